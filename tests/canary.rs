@@ -100,8 +100,8 @@ fn a_scenario_that_crashes_with_one_mistake_is_refused() {
 #[test]
 fn a_scenario_that_waits_forever_stops_the_proof() {
     let course = Course::sound("forever");
-    let asks = "while not (await client(\"c9\").call(\"n1\", {\"type\": \"double\", \"value\": 1})).ok:\n        pass";
-    course.write_scenario("cluster(nodes=2)", asks);
+    let endless_requests = "while not (await client(\"c9\").call(\"n1\", {\"type\": \"double\", \"value\": 1})).ok:\n        pass";
+    course.write_scenario("cluster(nodes=2)", endless_requests);
     let verdict = course.verdict(1);
     let problems = &verdict.tasks[0].problems;
     assert_eq!(stops(problems).len(), problems.len(), "{problems:?}");

@@ -71,7 +71,7 @@ pub struct Track {
     /// What the home page shows of it.
     pub card: TrackCard,
     /// What one will be able to answer after it.
-    pub questions: Vec<Question>,
+    pub questions: Vec<InterviewQuestion>,
     /// What goes wrong in real systems.
     pub common_mistakes: Vec<String>,
     /// What is weighed against what.
@@ -85,9 +85,10 @@ pub struct Track {
 /// An interview question.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Question {
+pub struct InterviewQuestion {
     /// The question.
-    pub asks: String,
+    #[serde(rename = "asks")]
+    pub question: String,
     /// A good answer; empty until somebody has written one.
     #[serde(default)]
     pub answer: String,

@@ -1,7 +1,7 @@
 //! `track.toml` and `task.toml` as they stand in the files. Unknown fields are refused.
 
 use crate::author::{AuthorError, Rule};
-use crate::course::{Category, Question, Reading};
+use crate::course::{Category, InterviewQuestion, Reading};
 use indexmap::IndexMap;
 use serde::{Deserialize, de::DeserializeOwned};
 use trace::wire::Submission;
@@ -20,7 +20,7 @@ pub struct TrackFile {
     pub tasks: Vec<String>,
     /// What one will be able to answer after it.
     #[serde(default)]
-    pub questions: Vec<Question>,
+    pub questions: Vec<InterviewQuestion>,
     /// What goes wrong in real systems.
     #[serde(default)]
     pub common_mistakes: Vec<String>,

@@ -24,7 +24,7 @@ pub mod prose;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use author::{AuthorError, Rule};
-pub use course::{Category, Course, Mistake, Question, Reading, Task, TaskCard, Track, TrackCard};
+pub use course::{Category, Course, InterviewQuestion, Mistake, Reading, Task, TaskCard, Track, TrackCard};
 #[cfg(not(target_arch = "wasm32"))]
 pub use folder::{Survey, read_course, read_track, survey};
 #[cfg(not(target_arch = "wasm32"))]

@@ -27,10 +27,10 @@ pub fn tell_report(report: &ScenarioReport) -> String {
 }
 
 fn statistics(numbers: &Statistics) -> String {
-    let Statistics { duration, events, sent, delivered, dropped, operations, answered } = numbers;
+    let Statistics { duration, events, sent, delivered, dropped, operations, succeeded } = numbers;
     format!(
         "{duration} simulated, {events} events, {sent} messages sent, {delivered} delivered, {dropped} dropped, \
-         {answered} of {operations} operations succeeded"
+         {succeeded} of {operations} operations succeeded"
     )
 }
 

@@ -9,7 +9,7 @@ pub(crate) struct Builder<'a> {
     pub trace: &'a Trace,
     pub picture: Picture,
     /// Which flight asks for a connection that is not answered yet.
-    pub asking: BTreeMap<ConnectionId, usize>,
+    pub pending_connects: BTreeMap<ConnectionId, usize>,
     flying: BTreeMap<(u32, u32), usize>,
     /// For each client, the levels that its open operations take.
     levels: BTreeMap<u32, Vec<bool>>,
@@ -22,7 +22,7 @@ impl<'a> Builder<'a> {
         Self {
             trace,
             picture,
-            asking: BTreeMap::new(),
+            pending_connects: BTreeMap::new(),
             flying: BTreeMap::new(),
             levels: BTreeMap::new(),
             away: BTreeMap::new(),

@@ -17,7 +17,7 @@ pub struct Connection {
     /// Who was asked.
     pub to: ProcessId,
     /// The asking.
-    pub asked: EventId,
+    pub requested: EventId,
     /// The yes, when it was one.
     pub accepted: Option<EventId>,
     /// What ended the asker's end and the other one: a no, a reset, a death, or both directions' ends.
@@ -28,8 +28,8 @@ pub struct Connection {
 }
 
 impl Connection {
-    const fn new(id: ConnectionId, from: ProcessId, to: ProcessId, asked: EventId) -> Self {
-        Self { id, from, to, asked, accepted: None, ended: [None, None], halves: 0 }
+    const fn new(id: ConnectionId, from: ProcessId, to: ProcessId, requested: EventId) -> Self {
+        Self { id, from, to, requested, accepted: None, ended: [None, None], halves: 0 }
     }
 
     /// Who is at the other end.
@@ -40,9 +40,9 @@ impl Connection {
 
     /// The times at which its ends were open: whose, since when, until when.
     pub fn spans(&self) -> impl Iterator<Item = (ProcessId, EventId, Option<EventId>)> {
-        let asker = (self.from, self.asked, self.ended[0]);
-        let asked = self.accepted.map(|since| (self.to, since, self.ended[1]));
-        std::iter::once(asker).chain(asked)
+        let initiator = (self.from, self.requested, self.ended[0]);
+        let responder = self.accepted.map(|since| (self.to, since, self.ended[1]));
+        std::iter::once(initiator).chain(responder)
     }
 
     fn end(&mut self, side: usize, event: EventId) {
@@ -87,9 +87,9 @@ impl Builder<'_> {
     fn connect(&mut self, id: EventId, connection: ConnectionId, from: ProcessId, to: ProcessId) {
         self.picture.links.insert(connection, self.picture.connections.len());
         self.picture.connections.push(Connection::new(connection, from, to, id));
-        self.asking.insert(connection, self.picture.flights.len());
-        let asking = Flight { kind: FlightKind::Connect, ..Flight::new(0, from, to, id) };
-        self.picture.flights.push(asking);
+        self.pending_connects.insert(connection, self.picture.flights.len());
+        let request = Flight { kind: FlightKind::Connect, ..Flight::new(0, from, to, id) };
+        self.picture.flights.push(request);
     }
 
     fn accept(&mut self, id: EventId, connection: ConnectionId) {
@@ -97,7 +97,7 @@ impl Builder<'_> {
             Some(found) => found.accepted = Some(id),
             None => self.picture.moments.push(id),
         }
-        self.asked(id, connection, Fate::Delivered);
+        self.finish_connect(id, connection, Fate::Delivered);
     }
 
     fn refuse(&mut self, id: EventId, connection: ConnectionId) {
@@ -105,12 +105,12 @@ impl Builder<'_> {
             Some(found) => found.end(0, id),
             None => self.picture.moments.push(id),
         }
-        self.asked(id, connection, Fate::Refused);
+        self.finish_connect(id, connection, Fate::Refused);
     }
 
     /// The asking for a connection came to its end.
-    fn asked(&mut self, id: EventId, connection: ConnectionId, fate: Fate) {
-        if let Some(index) = self.asking.remove(&connection) {
+    fn finish_connect(&mut self, id: EventId, connection: ConnectionId, fate: Fate) {
+        if let Some(index) = self.pending_connects.remove(&connection) {
             let flight = &mut self.picture.flights[index];
             (flight.ended, flight.fate) = (id, fate);
         }
@@ -148,10 +148,10 @@ impl Builder<'_> {
         if flew {
             found.end_of(other, id);
         }
-        if flew && !self.asking.contains_key(&connection) {
+        if flew && !self.pending_connects.contains_key(&connection) {
             return self.piece(id, connection, to, FlightKind::Reset);
         }
-        self.asked(id, connection, Fate::GivenUp);
+        self.finish_connect(id, connection, Fate::GivenUp);
         self.picture.moments.push(id);
     }
 

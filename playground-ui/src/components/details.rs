@@ -120,8 +120,8 @@ fn Variables(props: &DetailsProps) -> Html {
         .who(&props.shown.report.trace, id)
         .map(|who| props.shown.teller().name(who).to_owned());
     match &looking.inspected {
-        Inspected::Asking(at) if *at == id => {
-            html! { <p class="quiet" role="status">{ say::VARIABLES_ASKING }</p> }
+        Inspected::Pending(at) if *at == id => {
+            html! { <p class="quiet" role="status">{ say::VARIABLES_LOADING }</p> }
         }
         Inspected::Failed(at) if *at == id => {
             html! { <p class="quiet" role="status">{ say::VARIABLES_FAILED }</p> }
@@ -136,10 +136,10 @@ fn Variables(props: &DetailsProps) -> Html {
                 </div>
             }
         }
-        Inspected::No | Inspected::Asking(_) | Inspected::Failed(_) | Inspected::Known(..) => {
-            let ask = props.bench.inspect.reform(move |_: MouseEvent| id);
+        Inspected::No | Inspected::Pending(_) | Inspected::Failed(_) | Inspected::Known(..) => {
+            let on_click = props.bench.inspect.reform(move |_: MouseEvent| id);
             html! {
-                <button type="button" class="button is-small" data-test="variables-button" onclick={ask}>
+                <button type="button" class="button is-small" data-test="variables-button" onclick={on_click}>
                     { say::VARIABLES_SHOW }
                 </button>
             }

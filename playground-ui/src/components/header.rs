@@ -31,7 +31,7 @@ pub fn Header(props: &HeaderProps) -> Html {
         let help = help.clone();
         Callback::from(move |()| help.set(false))
     };
-    use_question_mark(&help);
+    use_help_shortcut(&help);
     html! {
         <header class="bar">
             <Link<Route> to={Route::Home} classes="bar-home">
@@ -52,15 +52,15 @@ pub fn Header(props: &HeaderProps) -> Html {
 /// A question mark opens the help, but only while the focus is where shortcuts are (in the run's view):
 /// a single key must never act on somebody who is typing or talking to the computer elsewhere.
 #[hook]
-fn use_question_mark(help: &UseStateHandle<bool>) {
+fn use_help_shortcut(help: &UseStateHandle<bool>) {
     let help = help.clone();
     use_effect_with((), move |()| {
         let document = web_sys::window().and_then(|window| window.document());
         let listener = document.map(|document| {
             EventListener::new(&document, "keydown", move |event| {
-                let asked = event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "?");
+                let is_help_key = event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "?");
                 let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-                if asked && target.is_some_and(|target| takes_shortcuts(&target)) {
+                if is_help_key && target.is_some_and(|target| takes_shortcuts(&target)) {
                     help.set(true);
                 }
             })

@@ -104,8 +104,11 @@ fn SolutionPart(props: &LessonProps) -> Html {
     };
     let click = |next: Solution| set(next).reform(|_: MouseEvent| ());
     let shown = solution == Solution::Shown;
-    let (word, next) =
-        if shown { (say::SOLUTION_HIDE, Solution::Hidden) } else { (say::SOLUTION_SHOW, Solution::Asked) };
+    let (word, next) = if shown {
+        (say::SOLUTION_HIDE, Solution::Hidden)
+    } else {
+        (say::SOLUTION_SHOW, Solution::Confirming)
+    };
     html! {
         <section class="lesson-part" aria-label={say::SOLUTION}>
             <h2>{ say::SOLUTION }</h2>
@@ -114,7 +117,7 @@ fn SolutionPart(props: &LessonProps) -> Html {
             if shown {
                 <SolutionText key="text" ..props.clone() />
             }
-            <Dialog key="ask" title={say::SOLUTION_ASK} open={solution == Solution::Asked} test="solution-dialog"
+            <Dialog key="ask" title={say::SOLUTION_CONFIRM_TITLE} open={solution == Solution::Confirming} test="solution-dialog"
                 on_close={closing(&props.bench)}>
                 <p>{ say::SOLUTION_WARN }</p>
                 <p class="dialog-buttons">
@@ -131,7 +134,7 @@ fn SolutionPart(props: &LessonProps) -> Html {
 fn closing(bench: &Bench) -> Callback<()> {
     let (dispatch, solution) = (bench.state.dispatcher(), bench.state.solution);
     Callback::from(move |()| {
-        if solution == Solution::Asked {
+        if solution == Solution::Confirming {
             dispatch.dispatch(Action::Solution(Solution::Hidden));
         }
     })

@@ -113,7 +113,7 @@ fn Meter(props: &PartProps) -> Html {
     let changed = props.bench.state.is_changed();
     let (class, says) = match &runs.stage {
         Stage::Idle => ("meter", say::IDLE.to_owned()),
-        Stage::Asked => ("meter is-busy", say::LOADING.to_owned()),
+        Stage::Requested => ("meter is-busy", say::LOADING.to_owned()),
         Stage::Running { done, of } => ("meter is-busy", say::progress(*done, *of)),
         Stage::Over { .. } if changed => ("meter", say::CHANGED.to_owned()),
         Stage::Over { end: End::Done, passed: true } => ("meter is-passed", say::PASSED.to_owned()),
@@ -124,7 +124,7 @@ fn Meter(props: &PartProps) -> Html {
     };
     let (done, of) = match runs.stage {
         Stage::Running { done, of } => (done, of.max(1)),
-        Stage::Idle | Stage::Asked | Stage::Over { .. } => (0, 1),
+        Stage::Idle | Stage::Requested | Stage::Over { .. } => (0, 1),
     };
     html! {
         <div {class} data-test="meter">

@@ -27,7 +27,7 @@ pub fn StatisticsLine(props: &StatisticsProps) -> Html {
                 { figure(name::MESSAGES, grouped(numbers.sent)) }
                 { figure(name::LOST, grouped(numbers.dropped)) }
                 { figure(name::OPERATIONS, grouped(numbers.operations)) }
-                { figure(name::ANSWERED, grouped(numbers.answered)) }
+                { figure(name::SUCCEEDED, grouped(numbers.succeeded)) }
             </dl>
             <p class="digest" title={say::DIGEST_TITLE}>
                 <span>{ say::DIGEST }</span><code data-test="digest">{ digest.clone() }</code>

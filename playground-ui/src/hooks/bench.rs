@@ -76,7 +76,7 @@ fn use_listing(
     let exam = task.exam();
     use_effect_with((), move |()| {
         if let Some(supervisor) = &supervisor {
-            let job = ask_listing(supervisor, exam, dispatch);
+            let job = request_scenario_list(supervisor, exam, dispatch);
             jobs.borrow_mut().others.push(job);
         }
         move || {
@@ -90,9 +90,13 @@ fn use_listing(
     });
 }
 
-fn ask_listing(supervisor: &Supervisor, exam: Exam, dispatch: UseReducerDispatcher<State>) -> JobId {
+fn request_scenario_list(
+    supervisor: &Supervisor,
+    exam: Exam,
+    dispatch: UseReducerDispatcher<State>,
+) -> JobId {
     let news = Callback::from(move |news| dispatch.dispatch(Action::Listing(news)));
-    supervisor.ask(&Request::List { exam }, news)
+    supervisor.submit(&Request::List { exam }, news)
 }
 
 /// Keeps draft and progress whenever they change.
@@ -128,7 +132,7 @@ fn run_callback(
         }
         if state.runs.tried.is_empty() {
             // The simulator may have been out of reach when the page was opened.
-            let job = ask_listing(supervisor, task.exam(), state.dispatcher());
+            let job = request_scenario_list(supervisor, task.exam(), state.dispatcher());
             jobs.borrow_mut().others.push(job);
         }
         let request = Request::Judge {
@@ -138,7 +142,7 @@ fn run_callback(
             seed: order.seed,
             seeds: SEEDS_A_RUN,
         };
-        state.dispatch(Action::Asked(order));
+        state.dispatch(Action::RunRequested(order));
         let (dispatch, done) = (state.dispatcher(), Rc::clone(&jobs));
         let news = Callback::from(move |news: News| {
             if matches!(news, News::Over(_)) {
@@ -146,7 +150,7 @@ fn run_callback(
             }
             dispatch.dispatch(Action::Running(news));
         });
-        let job = supervisor.ask(&request, news);
+        let job = supervisor.submit(&request, news);
         jobs.borrow_mut().run = Some(job);
     })
 }
@@ -164,7 +168,7 @@ fn inspect_callback(
         else {
             return;
         };
-        if matches!(state.looking.inspected, Inspected::Asking(_)) {
+        if matches!(state.looking.inspected, Inspected::Pending(_)) {
             return;
         }
         state.dispatch(Action::Look(Look::Inspect(event)));
@@ -177,7 +181,7 @@ fn inspect_callback(
         };
         let dispatch = state.dispatcher();
         let news = Callback::from(move |news| dispatch.dispatch(Action::Inspecting(event, news)));
-        let job = supervisor.ask(&request, news);
+        let job = supervisor.submit(&request, news);
         jobs.borrow_mut().others.push(job);
     })
 }

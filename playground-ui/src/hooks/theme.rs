@@ -60,8 +60,8 @@ pub fn use_theme_root() -> Theme {
         let system_dark = system_dark.clone();
         use_effect_with((), move |()| {
             let listener = system_query().map(|query| {
-                let asked = query.clone();
-                EventListener::new(&query, "change", move |_| system_dark.set(asked.matches()))
+                let media = query.clone();
+                EventListener::new(&query, "change", move |_| system_dark.set(media.matches()))
             });
             move || drop(listener)
         });

@@ -9,7 +9,7 @@ use crate::route::Route;
 use crate::store::Progress;
 use crate::strings::{frame, home, missing, task, track as say};
 use std::rc::Rc;
-use tracks::{Question, Reading, TaskCard, Track};
+use tracks::{InterviewQuestion, Reading, TaskCard, Track};
 use yew::prelude::*;
 use yew_router::prelude::Link;
 
@@ -95,14 +95,14 @@ fn list(title: &'static str, says: &'static str, items: &[String]) -> Html {
     }
 }
 
-fn questions(questions: &[Question]) -> Html {
+fn questions(questions: &[InterviewQuestion]) -> Html {
     if questions.is_empty() {
         return Html::default();
     }
-    let question = |question: &Question| {
+    let question = |question: &InterviewQuestion| {
         html! {
-            <details key={question.asks.clone()} class="question">
-                <summary>{ question.asks.clone() }</summary>
+            <details key={question.question.clone()} class="question">
+                <summary>{ question.question.clone() }</summary>
                 <p>{ question.answer.clone() }</p>
             </details>
         }
@@ -110,7 +110,7 @@ fn questions(questions: &[Question]) -> Html {
     html! {
         <section class="track-part" data-test="track-questions">
             <h2>{ say::QUESTIONS }</h2>
-            <p class="quiet">{ say::QUESTIONS_SAYS }</p>
+            <p class="quiet">{ say::QUESTIONS_INTRO }</p>
             { for questions.iter().map(question) }
         </section>
     }

@@ -105,7 +105,7 @@ pub mod track {
     pub const COMPARISONS: &str = "Comparisons";
     pub const COMPARISONS_SAYS: &str = "After this track, you can explain when to use each of these.";
     pub const QUESTIONS: &str = "Interview questions";
-    pub const QUESTIONS_SAYS: &str = "Answer each question yourself, then open it to compare.";
+    pub const QUESTIONS_INTRO: &str = "Answer each question yourself, then open it to compare.";
     pub const READING: &str = "Further reading";
 
     pub fn size(tasks: usize, minutes: u32) -> String {

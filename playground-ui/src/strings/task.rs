@@ -24,7 +24,7 @@ pub mod lesson {
     pub const SOLUTION: &str = "Solution";
     pub const SOLUTION_SHOW: &str = "Show the solution";
     pub const SOLUTION_HIDE: &str = "Hide the solution";
-    pub const SOLUTION_ASK: &str = "Show the solution?";
+    pub const SOLUTION_CONFIRM_TITLE: &str = "Show the solution?";
     pub const SOLUTION_WARN: &str = "You learn more if you solve the task yourself. Try the hints first: \
         each one tells you a little more.";
     pub const SOLUTION_YES: &str = "Show the solution";
@@ -326,7 +326,7 @@ pub mod view {
     pub const OTHER_END: &str = "See also";
     pub const VARIABLES: &str = "Variables";
     pub const VARIABLES_SHOW: &str = "Show the variables after this event";
-    pub const VARIABLES_ASKING: &str = "Replaying the run up to this event…";
+    pub const VARIABLES_LOADING: &str = "Replaying the run up to this event…";
     pub const VARIABLES_NONE: &str =
         "This node was not running at this time, or its program has no variables.";
     pub const VARIABLES_FAILED: &str = "Couldn't read the variables. Press Run and try again.";
@@ -377,6 +377,6 @@ pub mod statistics {
     pub const MESSAGES: &str = "Messages";
     pub const LOST: &str = "Messages not delivered";
     pub const OPERATIONS: &str = "Client requests";
-    pub const ANSWERED: &str = "Successful requests";
+    pub const SUCCEEDED: &str = "Successful requests";
     pub const EVENTS: &str = "Events";
 }

@@ -27,7 +27,7 @@ pub struct Generation(pub u32);
 #[derive(Debug, Clone, PartialEq)]
 pub enum Input {
     /// Somebody wants a job done.
-    Ask(JobId),
+    Submit(JobId),
     /// Somebody does not want a job any more.
     Cancel(JobId),
     /// The worker's code is there and compiled.
@@ -148,7 +148,7 @@ impl Core {
     /// Decides what to do about what happened at `now_ms`.
     pub fn handle(&mut self, now_ms: f64, input: Input) -> Vec<Effect> {
         match input {
-            Input::Ask(job) => self.queue.push_back(job),
+            Input::Submit(job) => self.queue.push_back(job),
             Input::Cancel(job) => self.cancel(job),
             Input::Loaded => self.code = Code::Loaded,
             Input::NotLoaded(why) => self.give_up(End::NotLoaded(why)),

@@ -16,7 +16,7 @@ fn ready(core: &mut Core, generation: u32) -> Vec<Effect> {
 /// A supervisor whose first worker is at work on job one, with a spare.
 fn at_work() -> Core {
     let mut core = core();
-    core.handle(0.0, Input::Ask(ONE));
+    core.handle(0.0, Input::Submit(ONE));
     core.handle(0.0, Input::Loaded);
     ready(&mut core, 1);
     ready(&mut core, 2);
@@ -30,7 +30,7 @@ fn over(job: JobId, end: End) -> Effect {
 #[test]
 fn a_job_waits_for_the_code_and_for_a_worker() {
     let mut core = core();
-    assert_eq!(core.handle(0.0, Input::Ask(ONE)), []);
+    assert_eq!(core.handle(0.0, Input::Submit(ONE)), []);
     assert_eq!(core.handle(0.0, Input::Loaded), [Effect::Spawn(Generation(1))]);
     assert_eq!(ready(&mut core, 1), [Effect::Post(Generation(1), ONE), Effect::Spawn(Generation(2))]);
 }
@@ -40,13 +40,13 @@ fn stopping_kills_the_worker_and_the_spare_takes_the_next_job() {
     let mut core = at_work();
     let effects = core.handle(5.0, Input::Cancel(ONE));
     assert_eq!(effects, [over(ONE, End::Stopped), Effect::Kill(Generation(1)), Effect::Spawn(Generation(3))]);
-    assert_eq!(core.handle(6.0, Input::Ask(TWO)), [Effect::Post(Generation(2), TWO)]);
+    assert_eq!(core.handle(6.0, Input::Submit(TWO)), [Effect::Post(Generation(2), TWO)]);
 }
 
 #[test]
 fn stopping_while_the_code_is_loading_takes_the_job_back() {
     let mut core = core();
-    core.handle(0.0, Input::Ask(ONE));
+    core.handle(0.0, Input::Submit(ONE));
     assert_eq!(core.handle(1.0, Input::Cancel(ONE)), [over(ONE, End::Stopped)]);
     core.handle(2.0, Input::Loaded);
     assert_eq!(ready(&mut core, 1), [Effect::Spawn(Generation(2))]);
@@ -56,7 +56,7 @@ fn stopping_while_the_code_is_loading_takes_the_job_back() {
 fn late_words_of_a_killed_worker_are_ignored() {
     let mut core = at_work();
     core.handle(5.0, Input::Cancel(ONE));
-    core.handle(6.0, Input::Ask(TWO));
+    core.handle(6.0, Input::Submit(TWO));
     let late = Response::Judged { passed: true };
     assert_eq!(core.handle(7.0, Input::Said(Generation(1), Box::new(late))), []);
     assert_eq!(core.handle(7.0, Input::Finished(Generation(1), 0.0)), []);
@@ -104,13 +104,13 @@ fn a_panic_is_a_bug_and_the_next_run_works() {
     let broken = Response::Broken { says: "index out of range".to_owned() };
     let effects = core.handle(1.0, Input::Said(Generation(1), Box::new(broken)));
     assert_eq!(effects[0], over(ONE, End::Bug("index out of range".to_owned())));
-    assert_eq!(core.handle(2.0, Input::Ask(TWO)), [Effect::Post(Generation(2), TWO)]);
+    assert_eq!(core.handle(2.0, Input::Submit(TWO)), [Effect::Post(Generation(2), TWO)]);
 }
 
 #[test]
 fn workers_that_never_start_end_every_job_with_the_reason() {
     let mut core = core();
-    core.handle(0.0, Input::Ask(ONE));
+    core.handle(0.0, Input::Submit(ONE));
     core.handle(0.0, Input::Loaded);
     for generation in 1..=2 {
         let effects = core.handle(0.0, Input::Died(Generation(generation), "no".to_owned()));
@@ -127,7 +127,7 @@ fn workers_that_never_start_end_every_job_with_the_reason() {
 #[test]
 fn a_worker_of_another_release_is_refused() {
     let mut core = core();
-    core.handle(0.0, Input::Ask(ONE));
+    core.handle(0.0, Input::Submit(ONE));
     core.handle(0.0, Input::Loaded);
     let other = Response::Ready { build: "c".to_owned() };
     let effects = core.handle(0.0, Input::Said(Generation(1), Box::new(other)));

@@ -33,7 +33,7 @@ struct Shared {
     bench: Option<Rc<Bench>>,
     desks: BTreeMap<u32, Desk>,
     jobs: BTreeMap<u32, Job>,
-    jobs_asked: u32,
+    last_job_id: u32,
     loading: bool,
     ticking: Option<Interval>,
 }
@@ -57,7 +57,7 @@ impl Supervisor {
             bench: None,
             desks: BTreeMap::new(),
             jobs: BTreeMap::new(),
-            jobs_asked: 0,
+            last_job_id: 0,
             loading: false,
             ticking: None,
         };
@@ -89,16 +89,16 @@ impl Supervisor {
     }
 
     /// Asks for something; `news` hears of it until it is over.
-    pub fn ask(&self, request: &Request, news: Callback<News>) -> JobId {
+    pub fn submit(&self, request: &Request, news: Callback<News>) -> JobId {
         let mut shared = self.shared.borrow_mut();
-        shared.jobs_asked += 1;
-        let job = JobId(shared.jobs_asked);
+        shared.last_job_id += 1;
+        let job = JobId(shared.last_job_id);
         // Plain data with owned strings always encodes; an empty request would be answered as a bug.
         let request = postcard::to_allocvec(request).unwrap_or_default();
         shared.jobs.insert(job.0, Job { request, news });
         drop(shared);
         self.warm_up();
-        self.happened(Input::Ask(job));
+        self.happened(Input::Submit(job));
         job
     }
 

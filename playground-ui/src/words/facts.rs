@@ -28,8 +28,8 @@ impl Teller<'_> {
     fn stream_facts(&self, connection: ConnectionId, what: &StreamEvent) -> Vec<Fact> {
         let mut facts = vec![(say::CONNECTION, connection.0.to_string())];
         if let Some(found) = self.picture.connection(connection) {
-            facts.push((say::ASKED_FOR_BY, self.name(found.from).to_owned()));
-            facts.push((say::ASKED_OF, self.name(found.to).to_owned()));
+            facts.push((say::INITIATOR, self.name(found.from).to_owned()));
+            facts.push((say::RESPONDER, self.name(found.to).to_owned()));
         }
         if let StreamEvent::Arrive { data, .. } = what {
             facts.push((say::BYTES, data.len().to_string()));

@@ -153,11 +153,12 @@ fn the_details_of_a_disk_name_the_file_and_what_was_moved() {
 
 #[test]
 fn a_sync_finds_its_end_among_those_of_other_files_and_steps() {
-    let ask = |file: &str| EventKind::Disk { process: N1, op: DiskOp::Sync, file: file.to_owned(), bytes: 0 };
+    let sync =
+        |file: &str| EventKind::Disk { process: N1, op: DiskOp::Sync, file: file.to_owned(), bytes: 0 };
     let done = |file: &str| EventKind::Synced { process: N1, file: file.to_owned(), ok: true };
     let timer = || EventKind::Timer { process: N1 };
     let mut trace =
-        run(vec![timer(), ask("a"), ask("b"), timer(), ask("b"), done("a"), done("b"), done("b")]);
+        run(vec![timer(), sync("a"), sync("b"), timer(), sync("b"), done("a"), done("b"), done("b")]);
     let causes = [None, Some(0), Some(0), None, Some(3), Some(0), Some(0), Some(3)];
     trace.events.iter_mut().zip(causes).for_each(|(event, cause)| event.cause = cause.map(EventId));
     let picture = Picture::of(&trace);

@@ -91,7 +91,7 @@ fn once(records: &[Record], (least, most): (bool, bool), nodes: Option<&[&str]>)
 
 #[test]
 fn how_often_things_are_applied_agrees_with_counting_them() {
-    for (name, asked) in
+    for (name, guarantees) in
         [("exactly_once", (true, true)), ("at_most_once", (false, true)), ("at_least_once", (true, false))]
     {
         let mut agreement = Agreement::default();
@@ -103,7 +103,7 @@ fn how_often_things_are_applied_agrees_with_counting_them() {
                 1 => (r#"{"per_node": true}"#, Some(&[])),
                 _ => (r#"{"per_node": true, "nodes": ["n1", "n2"]}"#, Some(&["n1", "n2"])),
             };
-            agreement.take(&run, judged(name, &run, options), once(&run.records, asked, nodes));
+            agreement.take(&run, judged(name, &run, options), once(&run.records, guarantees, nodes));
         }
         agreement.is_fair(name);
     }

@@ -112,7 +112,7 @@ fn simulated(recipe: &Recipe, dice: &mut Dice) -> Vec<Use> {
         place += 1;
         let can_begin = uses.len() < recipe.operations && under_way.len() < recipe.width;
         if under_way.is_empty() || (can_begin && dice.falls(1, 2)) {
-            let what = asked(recipe, &mut values, dice);
+            let what = random_request(recipe, &mut values, dice);
             under_way.push((uses.len(), false));
             uses.push(Use { what, called: place, returned: OPEN });
             continue;
@@ -150,7 +150,7 @@ fn fresh_values(count: usize, dice: &mut Dice) -> Vec<u32> {
 }
 
 /// What is asked, before it is known what is given: a removal is of nothing as yet.
-fn asked(recipe: &Recipe, values: &mut Vec<u32>, dice: &mut Dice) -> What {
+fn random_request(recipe: &Recipe, values: &mut Vec<u32>, dice: &mut Dice) -> What {
     match (recipe.kind, dice.below(10)) {
         (_, 0..=4) => What::Insert(values.pop().expect("a value for each operation")),
         (Kind::Set, 5..=7) => What::Contains(dice.below(recipe.operations as u64) as u32, false),
@@ -179,8 +179,8 @@ fn mutated(mut uses: Vec<Use>, dice: &mut Dice) -> Vec<Use> {
     let (one, other) = (pick(dice), pick(dice));
     match dice.below(8) {
         0..=2 => {
-            let is_answer = |done: &Use| !matches!(done.what, What::Insert(_) | What::RemoveUnknown);
-            if is_answer(&uses[one]) && is_answer(&uses[other]) {
+            let has_result = |done: &Use| !matches!(done.what, What::Insert(_) | What::RemoveUnknown);
+            if has_result(&uses[one]) && has_result(&uses[other]) {
                 (uses[one].what, uses[other].what) = (uses[other].what, uses[one].what);
             }
         }

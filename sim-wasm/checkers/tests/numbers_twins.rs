@@ -140,19 +140,19 @@ fn end(run: &mut Run, now: u64, dice: &mut Dice) {
     let mut call = run.calls[*dice.one_of(&under_way)].clone();
     let index = run.calls.iter().position(|other| other.called == call.called).unwrap();
     call.end = dice.one_of(&["ok", "ok", "ok", "fails", "gives up"]);
-    let mut answer = Vec::new();
+    let mut response = Vec::new();
     if call.end == "ok" {
         if call.f == "read" {
             call.value = Some(dice.below(4));
-            answer.push(format!("\"value\": {}", call.value.unwrap()));
+            response.push(format!("\"value\": {}", call.value.unwrap()));
         }
         if dice.falls(2, 3) {
             call.hit = Some(dice.falls(1, 2));
-            answer.push(format!("\"hit\": {}", call.hit.unwrap()));
+            response.push(format!("\"hit\": {}", call.hit.unwrap()));
         }
     }
-    let answer = if call.end == "ok" { format!(" {{{}}}", answer.join(", ")) } else { String::new() };
-    line(run, now, &format!("c{}", call.client), &format!("{}{answer}", call.end));
+    let response = if call.end == "ok" { format!(" {{{}}}", response.join(", ")) } else { String::new() };
+    line(run, now, &format!("c{}", call.client), &format!("{}{response}", call.end));
     call.ended = Some((run.lines.len(), now));
     run.calls[index] = call;
 }

@@ -92,7 +92,7 @@ fn served(run: &Evidence, within: u64, each: bool) -> Told {
     let heal = healed(events)?;
     let until = events[heal].at + Time::from_ms(within);
     let is_over = events.last()?.at >= until;
-    let (mut asked, mut undecided) = (false, false);
+    let (mut has_calls, mut undecided) = (false, false);
     for clients in judged_together(each) {
         let calls: Vec<Call> =
             all_calls(events).into_iter().filter(|call| clients.contains(&call.client)).collect();
@@ -103,7 +103,7 @@ fn served(run: &Evidence, within: u64, each: bool) -> Told {
         if calls.iter().find(waits).is_none() {
             continue;
         }
-        asked = true;
+        has_calls = true;
         let is_ok = |call: &Call| matches!(&call.ended, Some((at, OpOutcome::Ok(_))) if after(*at));
         match calls.iter().any(is_ok) {
             true => {}
@@ -111,7 +111,7 @@ fn served(run: &Evidence, within: u64, each: bool) -> Told {
             false => undecided = true,
         }
     }
-    (asked && !undecided).then_some(true)
+    (has_calls && !undecided).then_some(true)
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn waited(run: &Evidence, gap: u64, from: Option<usize>, (each, refusals): (bool
                 .iter()
                 .any(|call| call.called < index && call.ended.as_ref().is_none_or(|(end, _)| *end >= index))
         };
-        let answers = |index: usize| {
+        let is_response = |index: usize| {
             calls.iter().any(|call| match &call.ended {
                 Some((end, OpOutcome::Ok(_))) => *end == index,
                 Some((end, OpOutcome::Refused { .. })) => refusals && *end == index,
@@ -155,7 +155,7 @@ fn waited(run: &Evidence, gap: u64, from: Option<usize>, (each, refusals): (bool
         };
         for first in from.unwrap_or(0)..count {
             for second in first + 1..=count {
-                if !open_after(first) || !open_before(second) || (first + 1..second).any(answers) {
+                if !open_after(first) || !open_before(second) || (first + 1..second).any(is_response) {
                     continue;
                 }
                 waits = true;
@@ -203,7 +203,7 @@ struct Referred {
     /// Of each message: which event sent it, and its receiver.
     sends: Vec<(usize, u32)>,
     /// Who was asked for each connection.
-    asked: Vec<u32>,
+    responders: Vec<u32>,
     /// Who called each operation.
     calls: Vec<u32>,
 }
@@ -224,15 +224,15 @@ impl Referred {
     fn of_connection(&mut self, dice: &mut Dice) -> Kind {
         let (who, to) = (dice.below(4) as u32, dice.below(4) as u32);
         let process = ProcessId(who);
-        if self.asked.is_empty() || dice.falls(1, 2) {
-            self.asked.push(to);
-            let connection = ConnectionId(self.asked.len() as u32 - 1);
+        if self.responders.is_empty() || dice.falls(1, 2) {
+            self.responders.push(to);
+            let connection = ConnectionId(self.responders.len() as u32 - 1);
             let what = StreamEvent::Connect { from: process, to: ProcessId(to) };
             return (EventKind::Stream { connection, what }, Some(who), None);
         }
-        let connection = dice.below(self.asked.len() as u64) as usize;
+        let connection = dice.below(self.responders.len() as u64) as usize;
         let (what, whose) = match dice.below(3) {
-            0 => (StreamEvent::Accept, self.asked[connection]),
+            0 => (StreamEvent::Accept, self.responders[connection]),
             1 => (StreamEvent::Arrive { to: process, data: Vec::new() }, who),
             _ => (StreamEvent::Heard { by: process }, who),
         };

@@ -48,7 +48,7 @@ struct Run {
     installed: [Vec<i64>; 2],
 }
 
-fn asked(dice: &mut Dice, next: &mut i64) -> Txn {
+fn random_txn(dice: &mut Dice, next: &mut i64) -> Txn {
     let count = 1 + dice.below(3);
     let mut step = |dice: &mut Dice| {
         *next += 1;
@@ -66,7 +66,7 @@ fn asked(dice: &mut Dice, next: &mut i64) -> Txn {
 /// Runs steps one at a time: mostly transaction by transaction, now and then interleaved; reads are now and then stale.
 fn run(dice: &mut Dice, store: Store) -> Run {
     let mut next = 0;
-    let mut txns: Vec<Txn> = (0..2 + dice.below(3)).map(|_| asked(dice, &mut next)).collect();
+    let mut txns: Vec<Txn> = (0..2 + dice.below(3)).map(|_| random_txn(dice, &mut next)).collect();
     let (stale, interleaved) = (dice.below(3) * 8, dice.falls(1, 3));
     let mut state: [Vec<i64>; 2] = Default::default();
     let mut done: Vec<usize> = vec![0; txns.len()];

@@ -135,7 +135,7 @@ impl World {
     // ---- the disk ------------------------------------------------------------------------------
 
     /// Plans the end of a sync: a disk does one after the other.
-    fn sync(&mut self, process: ProcessId, token: u64, file: String, asked_by: EventId) {
+    fn sync(&mut self, process: ProcessId, token: u64, file: String, requested_by: EventId) {
         self.disk_did(process, DiskOp::Sync, file.clone(), 0);
         if !self.members[process.index()].lives() {
             return;
@@ -149,7 +149,7 @@ impl World {
         member.disk_free_at = member.disk_free_at.max(now) + takes;
         let (life, at) = (member.life, member.disk_free_at);
         let ticket = member.drive.disk_mut().begin_sync(&file);
-        let synced = Synced { process, life, token, file, ticket, asked_by };
+        let synced = Synced { process, life, token, file, ticket, requested_by };
         self.queue.push(at, Planned::Synced(Box::new(synced)));
     }
 

@@ -79,7 +79,7 @@ pub(crate) struct Synced {
     pub token: u64,
     pub file: String,
     pub ticket: crate::disk::SyncTicket,
-    pub asked_by: EventId,
+    pub requested_by: EventId,
 }
 
 /// A piece of a connection on its way.

@@ -114,7 +114,7 @@ impl World {
         // What the disk does goes on while its process stands still; only the news of it waits.
         let ok = member.drive.disk_mut().end_sync(synced.ticket);
         let file = synced.file.clone();
-        self.recorder.cause = Some(synced.asked_by);
+        self.recorder.cause = Some(synced.requested_by);
         let event = self.recorder.note(self.now, || EventKind::Synced { process, file, ok });
         self.seen(Seen::Synced { process, file: &synced.file }, false);
         let Synced { life, token, .. } = synced;

@@ -421,7 +421,7 @@ impl World {
     /// Notes that an operation ended for its client.
     pub fn complete(&mut self, op: OpId, outcome: OpOutcome) -> EventId {
         if matches!(outcome, OpOutcome::Ok(_)) {
-            self.recorder.statistics.answered += 1;
+            self.recorder.statistics.succeeded += 1;
         }
         self.recorder.note(self.now, || EventKind::Return { op, outcome })
     }

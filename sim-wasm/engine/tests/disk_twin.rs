@@ -79,22 +79,22 @@ fn what_a_crash_cannot_leave_is_refused() {
 
 /// Every list of answers that a crash can be given, one after the other; of many kinds of noise two.
 fn every_crash(disk: &Disk, mut look: impl FnMut(&Disk)) {
-    let mut answers: Vec<(u64, u64)> = Vec::new();
+    let mut choices: Vec<(u64, u64)> = Vec::new();
     loop {
-        let (mut torn, mut asked) = (disk.clone(), 0);
+        let (mut torn, mut used) = (disk.clone(), 0);
         torn.crash(&mut |options| {
-            if asked == answers.len() {
-                answers.push((0, if options > 100 { 2 } else { options }));
+            if used == choices.len() {
+                choices.push((0, if options > 100 { 2 } else { options }));
             }
-            asked += 1;
-            answers[asked - 1].0
+            used += 1;
+            choices[used - 1].0
         });
         look(&torn);
-        while answers.last().is_some_and(|(answer, options)| answer + 1 == *options) {
-            answers.pop();
+        while choices.last().is_some_and(|(choice, options)| choice + 1 == *options) {
+            choices.pop();
         }
-        match answers.last_mut() {
-            Some((answer, _)) => *answer += 1,
+        match choices.last_mut() {
+            Some((choice, _)) => *choice += 1,
             None => return,
         }
     }

@@ -93,7 +93,7 @@ fn under_one_law(mut plan: Plan) -> Plan {
 fn with_traffic(mut plan: Plan) -> Plan {
     let client = plan.members.iter().position(|(_, member)| member.kind == ProcessKind::Client);
     let client = ProcessId(client.expect("there is a client") as u32);
-    plan.asks.extend((0..40).map(|n| (Time(n * 500), client, ProcessId((n % 2) as u32))));
+    plan.requests.extend((0..40).map(|n| (Time(n * 500), client, ProcessId((n % 2) as u32))));
     plan
 }
 
@@ -166,13 +166,13 @@ fn clockwork(seed: u64, what: What) -> Plan {
     let mut dice = Dice::new(seed);
     let clients = [ProcessId(0), ProcessId(1), ProcessId(2)];
     let member = Member::plain(ProcessKind::Client);
-    let ask = |dice: &mut Dice, at| (Time::from_ms(at), *dice.pick(&clients), *dice.pick(&clients));
+    let request = |dice: &mut Dice, at| (Time::from_ms(at), *dice.pick(&clients), *dice.pick(&clients));
     Plan {
         seed,
         members: vec![(Time::ZERO, member); clients.len()],
         laws: vec![(Time::ZERO, Law::Clients(Latency::Exponential(Time::from_ms(5))))],
         troubles: vec![Trouble { from: Time::from_ms(20), until: Some(Time::from_ms(60)), what }],
-        asks: (0..100).map(|at| ask(&mut dice, at)).collect(),
+        requests: (0..100).map(|at| request(&mut dice, at)).collect(),
         ..Plan::default()
     }
 }

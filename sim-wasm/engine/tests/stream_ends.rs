@@ -315,9 +315,9 @@ fn a_caller_does_not_wait_for_an_answer_that_was_given_up() {
         streams.connect(ANNA, BORIS, SMALL);
         let open = only(&mut streams);
         streams.arrive(open, Receiver::Takes { accepts });
-        let answer = only(&mut streams);
+        let response = only(&mut streams);
         told(&mut streams);
-        streams.give_up(&answer);
+        streams.give_up(&response);
         let expected = [(BORIS, Notice::Reset), (ANNA, Notice::Reset)];
         assert_eq!(told(&mut streams), expected[usize::from(!accepts)..]);
         assert_eq!((streams.open(ANNA), streams.open(BORIS)), (0, 0));

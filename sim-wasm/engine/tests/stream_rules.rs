@@ -143,10 +143,10 @@ fn the_size_of_a_segment_is_chosen_by_its_own_key_within_what_the_rules_allow() 
     let rules = StreamRules { chunk_min: 3, chunk_max: 6, ..StreamRules::default() };
     let (mut streams, anna, _) = connected(rules);
     streams.write(anna, &[7; 14]).unwrap();
-    let mut asked = Vec::new();
+    let mut draws = Vec::new();
     let mut sizes = Vec::new();
     let mut choose = |connection, side, number, options| {
-        asked.push((connection, side, number, options));
+        draws.push((connection, side, number, options));
         1
     };
     while let Some(Segment { what: What::Bytes(bytes), .. }) = streams.depart(&mut choose) {
@@ -155,7 +155,7 @@ fn the_size_of_a_segment_is_chosen_by_its_own_key_within_what_the_rules_allow() 
     // Three to six: the second of four sizes, thrice; two bytes are left, and nothing to choose.
     assert_eq!(sizes, [4, 4, 4, 2]);
     let key = |number| (anna.connection, Side::Caller, number, 4);
-    assert_eq!(asked, [key(1), key(2), key(3)]);
+    assert_eq!(draws, [key(1), key(2), key(3)]);
 }
 
 #[test]

@@ -20,13 +20,13 @@ const MUTATIONS: &[(&str, &[Rule], Mutation)] = &[
     ("the end is read before the bytes", &[Rule::EarlyEnd], |e| read_bytes_as(e, Read::End)),
     ("the end is read instead of nothing", &[Rule::EarlyEnd], |e| read_as(e, &Read::Nothing, Read::End)),
     ("the end is not found", &[Rule::Amount], |e| read_as(e, &Read::End, Read::Nothing)),
-    ("a broken connection can be read", &[Rule::WrongAnswer], read_broken),
-    ("a reset is called a refusal", &[Rule::WrongAnswer], misnamed_failure),
-    ("a connection that stands cannot be written to", &[Rule::WrongAnswer], write_fails),
-    ("a broken connection can be written to", &[Rule::WrongAnswer], write_broken),
+    ("a broken connection can be read", &[Rule::WrongResult], read_broken),
+    ("a reset is called a refusal", &[Rule::WrongResult], misnamed_failure),
+    ("a connection that stands cannot be written to", &[Rule::WrongResult], write_fails),
+    ("a broken connection can be written to", &[Rule::WrongResult], write_broken),
     ("a write takes one byte too many", &[Rule::Taken], write_more),
     ("a write takes one byte too few", &[Rule::Taken], write_less),
-    ("a broken connection can be ended", &[Rule::WrongAnswer], end_broken),
+    ("a broken connection can be ended", &[Rule::WrongResult], end_broken),
     ("a segment carries other bytes", &[Rule::Altered], |e| bytes_depart_as(e, other_byte)),
     ("a segment's first byte departs twice", &[Rule::Altered, Rule::Overflow, Rule::Chunk], |e| {
         bytes_depart_as(e, first_twice)
@@ -236,8 +236,8 @@ fn write_broken(entry: &Entry) -> Option<Vec<Entry>> {
 }
 
 fn end_broken(entry: &Entry) -> Option<Vec<Entry>> {
-    let Entry::Ended { socket, answer: Err(_) } = entry else { return None };
-    Some(vec![Entry::Ended { socket: *socket, answer: Ok(()) }])
+    let Entry::Ended { socket, result: Err(_) } = entry else { return None };
+    Some(vec![Entry::Ended { socket: *socket, result: Ok(()) }])
 }
 
 /// Other rules than those in force, just before an entry of more than one byte.

@@ -221,16 +221,16 @@ fn whatever_a_trace_can_say_of_faults_is_seen_where_a_claim_is_broken() {
 // ---- the harness can say no ----------------------------------------------------------------------
 
 /// A clerk that is asked twice; the rest is to be added.
-const ASKED: &str = "nodes n1\nclients c1\nat 10 c1 asks n1 echo\nat 30 end\n";
+const BASE_SCRIPT: &str = "nodes n1\nclients c1\nat 10 c1 asks n1 echo\nat 30 end\n";
 
 fn refusal(more: &str) -> String {
-    played(&format!("{ASKED}{more}")).map(|got: Parts| got.with).expect_err("it is refused")
+    played(&format!("{BASE_SCRIPT}{more}")).map(|got: Parts| got.with).expect_err("it is refused")
 }
 
 #[test]
 fn a_fault_that_fires_and_matters_is_accepted() {
     let more = "claim every question is answered\nshows lost:\n! at 5 lose 1/1";
-    let got = played(&format!("{ASKED}{more}")).expect("it is accepted");
+    let got = played(&format!("{BASE_SCRIPT}{more}")).expect("it is accepted");
     assert!(got.without.ends_with("holds: every question is answered\n"), "{}", got.without);
     assert!(got.with.contains("broken: every question is answered: n1 never answers echo"), "{}", got.with);
 }
@@ -287,12 +287,12 @@ fn words_that_do_not_tell_the_runs_apart_are_refused() {
 fn a_cure_is_judged_the_other_way_round() {
     let more = "claim every question is answered\ncure\nshows lost:\nlink c1 > n1 loses 1/1\n\
                 ! link c1 > n1 loses 0/1";
-    let got = played(&format!("{ASKED}{more}")).expect("it is accepted");
+    let got = played(&format!("{BASE_SCRIPT}{more}")).expect("it is accepted");
     assert!(got.without.contains("broken: ") && got.with.contains("holds: "), "{got:?}");
 }
 
 #[test]
 #[should_panic(expected = "nobody can claim")]
 fn an_unknown_claim_is_no_claim() {
-    let _ = played(&format!("{ASKED}claim all is well\n! at 5 lose 1/1"));
+    let _ = played(&format!("{BASE_SCRIPT}claim all is well\n! at 5 lose 1/1"));
 }

@@ -153,9 +153,9 @@ fn a_module_plays_all_nodes_or_every_second_one() {
     };
     assert!(play(Company::All("echo".into())).passed());
     let half = play(Company::Half("echo".into()));
-    let answers =
+    let responses =
         half.trace.events.iter().filter(|event| matches!(event.kind, trace::EventKind::Return { .. }));
-    assert!(!half.passed() && answers.count() >= 2, "{:?}", half.checks);
+    assert!(!half.passed() && responses.count() >= 2, "{:?}", half.checks);
     assert!(!play(Company::Nobody).passed());
     let nobody = play(Company::All("ecko".into()));
     assert!(

@@ -3,7 +3,7 @@
 mod support;
 
 use std::collections::BTreeSet;
-use support::cluster::{Act, Played, Sent, ask, broadcast, play, reads, told};
+use support::cluster::{Act, Played, Sent, broadcast, play, reads, request, told};
 use trace::Value;
 
 // ---- random friends ------------------------------------------------------------------------------
@@ -42,12 +42,13 @@ fn friends_are_drawn_anew_for_each_value() {
 
 #[test]
 fn a_node_tells_how_many_friends_another_cluster_takes() {
-    let plan = |n: u32, loss: &str| (0, ask(0, &format!(r#"{{"type": "plan", "n": {n}, "loss": {loss}}}"#)));
+    let plan =
+        |n: u32, loss: &str| (0, request(0, &format!(r#"{{"type": "plan", "n": {n}, "loss": {loss}}}"#)));
     let acts = [plan(100, "0"), plan(100, "0.5"), plan(5, "0.9"), plan(100, "2"), plan(0, "0")];
     let played = play(&["random-cast"], 1, 10, &acts, 10);
-    let told = |(_, answer): &(usize, Value)| answer.get("friends").and_then(Value::as_int);
+    let told = |(_, response): &(usize, Value)| response.get("friends").and_then(Value::as_int);
     assert_eq!(
-        played.answers.iter().map(told).collect::<Vec<_>>(),
+        played.responses.iter().map(told).collect::<Vec<_>>(),
         [Some(10), Some(19), Some(4), None, None]
     );
 }
@@ -106,7 +107,7 @@ fn texts(what: &str, count: usize) -> Vec<Value> {
 
 fn load(node: usize, texts: Vec<Value>) -> (u64, Act) {
     let body = Value::map([("type", Value::text("load")), ("messages", Value::List(texts))]);
-    (0, Act::Ask(node, body))
+    (0, Act::Request(node, body))
 }
 
 /// How many texts travelled.

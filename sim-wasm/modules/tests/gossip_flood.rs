@@ -3,7 +3,7 @@
 
 mod support;
 
-use support::cluster::{Act, Played, ask, broadcast, play, reads, told};
+use support::cluster::{Act, Played, broadcast, play, reads, request, told};
 use trace::Value;
 
 /// Maelstrom's grid of five: n1 - n2 - n3 over n4 - n5, with 5 links.
@@ -62,10 +62,10 @@ fn before_a_topology_is_told_a_flood_goes_to_everybody() {
 
 #[test]
 fn what_nobody_can_answer_is_refused() {
-    let strange = ask(0, r#"{"type": "fly", "msg_id": 1}"#);
-    let empty = ask(0, r#"{"type": "broadcast", "msg_id": 2}"#);
+    let strange = request(0, r#"{"type": "fly", "msg_id": 1}"#);
+    let empty = request(0, r#"{"type": "broadcast", "msg_id": 2}"#);
     let played = play(&["flood"], 1, 10, &[(0, strange), (0, empty)], 10);
-    let codes: Vec<_> = played.answers.iter().map(|(_, answer)| support::code(answer)).collect();
+    let codes: Vec<_> = played.responses.iter().map(|(_, response)| support::code(response)).collect();
     assert_eq!(codes, [Some(10), Some(12)]);
 }
 

@@ -48,12 +48,12 @@ fn swim_2002_3_1_a_cut_link_between_two_makes_nobody_suspect_anybody() {
 fn swim_2002_4_3_each_of_the_others_is_asked_once_before_anybody_comes_again() {
     let played = play(&["probe-node"; 6], 1, 20, &[], 52_000);
     for node in 0..6 {
-        let asked: Vec<usize> =
+        let targets: Vec<usize> =
             played.of_type("ping").iter().filter(|ping| ping.from == node).map(|ping| ping.to).collect();
-        for pass in asked.as_chunks::<5>().0 {
+        for pass in targets.as_chunks::<5>().0 {
             let mut pass = pass.to_vec();
             pass.sort_unstable();
-            assert_eq!(pass, (0..6).filter(|other| *other != node).collect::<Vec<_>>(), "{asked:?}");
+            assert_eq!(pass, (0..6).filter(|other| *other != node).collect::<Vec<_>>(), "{targets:?}");
         }
     }
     // One ping a node and second, and its answer, however many there are: 6 nodes, 51 or 52 turns.

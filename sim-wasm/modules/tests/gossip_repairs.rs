@@ -3,7 +3,7 @@
 
 mod support;
 
-use support::cluster::{Act, Played, ask, broadcast, play, reads, told};
+use support::cluster::{Act, Played, broadcast, play, reads, request, told};
 
 /// A request that tells everybody these links, by places.
 fn topology(nodes: usize, links: &[(usize, usize)]) -> String {
@@ -121,7 +121,7 @@ fn a_node_that_comes_back_gets_what_is_new_and_not_what_is_old() {
     let mut acts = told(4, &topology(4, &SQUARE));
     acts.extend(values(&[0, 0, 0]));
     acts.extend([(1_500, Act::Kill(3)), (2_500, Act::Restart(3))]);
-    acts.push((2_600, ask(3, &topology(4, &SQUARE))));
+    acts.push((2_600, request(3, &topology(4, &SQUARE))));
     acts.extend(reads(4, 4_000));
     let played = play(&["eager-lazy"; 4], 1, 10, &acts, 100);
     let counts: Vec<_> = played.listed(4).iter().map(Vec::len).collect();
@@ -132,7 +132,11 @@ fn a_node_that_comes_back_gets_what_is_new_and_not_what_is_old() {
 fn an_id_of_a_second_life_is_none_of_the_first() {
     let mut acts = told(4, &topology(4, &SQUARE));
     acts.extend(values(&[0, 0]));
-    acts.extend([(1_500, Act::Kill(0)), (1_600, Act::Restart(0)), (1_700, ask(0, &topology(4, &SQUARE)))]);
+    acts.extend([
+        (1_500, Act::Kill(0)),
+        (1_600, Act::Restart(0)),
+        (1_700, request(0, &topology(4, &SQUARE))),
+    ]);
     acts.extend(reads(4, 4_000));
     let played = play(&["eager-lazy"; 4], 1, 10, &acts, 100);
     let counts: Vec<_> = played.listed(4).iter().map(Vec::len).collect();
@@ -159,10 +163,10 @@ fn leitao_2007_tree_repair_the_work_of_a_dead_node_is_done_by_whoever_finds_out(
     let mut acts = values(&[9, 9]);
     acts.push((500, Act::Kill(0)));
     let live: Vec<usize> = (1..25).collect();
-    acts.extend(live.iter().map(|node| (2_900, ask(*node, r#"{"type": "read"}"#))));
+    acts.extend(live.iter().map(|node| (2_900, request(*node, r#"{"type": "read"}"#))));
     let played = play(&TREE, 1, 50, &acts, 100);
-    assert!(live.iter().all(|node| played.answers.iter().any(|(from, answer)| from == node
-        && support::json("[0, 1]") == *answer.get("messages").unwrap_or(&trace::Value::Null))));
+    assert!(live.iter().all(|node| played.responses.iter().any(|(from, response)| from == node
+        && support::json("[0, 1]") == *response.get("messages").unwrap_or(&trace::Value::Null))));
     // The first value waits 150 ms for the root, the second does not; either goes to each of 23 others once, and the
     // first to the root in vain.
     assert_eq!(per_second(&played, "gossip", 2), [24, 23]);
@@ -202,8 +206,8 @@ fn chandra_1996_a_suspicion_that_was_wrong_is_taken_back_and_what_was_missed_is_
 fn a_warning_is_a_reason_to_ask_and_no_proof() {
     // Somebody says that the root was gone around; it is there, and answers n10's probe.
     let warning = r#"{"type": "gossip", "message": 7, "around": ["n1", "n99", 3]}"#;
-    let mut acts = vec![(100, ask(9, warning)), (1_000, broadcast(9, 8))];
-    acts.extend((1..25).map(|node| (2_000, ask(node, r#"{"type": "read"}"#))));
+    let mut acts = vec![(100, request(9, warning)), (1_000, broadcast(9, 8))];
+    acts.extend((1..25).map(|node| (2_000, request(node, r#"{"type": "read"}"#))));
     let played = play(&TREE, 1, 50, &acts, 100);
     assert_eq!([played.of_type("probe").len(), played.of_type("missed").len()], [1, 0]);
     assert_eq!(per_second(&played, "gossip", 1), [24]);

@@ -2,7 +2,7 @@
 
 mod support;
 
-use support::{Line, SERVICES, ask, code, json, replies};
+use support::{Line, SERVICES, code, json, replies, request};
 use trace::Value;
 
 /// Bodies that no service takes, with words that the answer must have.
@@ -48,7 +48,7 @@ const FOR_STORES: &[(&str, &str)] = &[
 ];
 
 fn check_refused(name: &str, table: &[(&str, &str)]) {
-    let lines: Vec<Line> = table.iter().map(|(body, _)| ask(0, body)).collect();
+    let lines: Vec<Line> = table.iter().map(|(body, _)| request(0, body)).collect();
     let got = replies(name, 1, &lines);
     assert_eq!(got.len(), table.len(), "{name}: each gets one reply");
     for ((body, words), reply) in table.iter().zip(&got) {
@@ -73,9 +73,9 @@ fn what_is_no_request_is_malformed_for_every_service() {
 #[test]
 fn a_refused_request_changes_nothing() {
     for name in &SERVICES[..3] {
-        let mut lines = vec![ask(0, r#"{"type": "write", "key": "x", "value": 5}"#)];
-        lines.extend(FOR_STORES.iter().map(|(body, _)| ask(0, body)));
-        let read = ask(0, r#"{"type": "read", "key": "x"}"#);
+        let mut lines = vec![request(0, r#"{"type": "write", "key": "x", "value": 5}"#)];
+        lines.extend(FOR_STORES.iter().map(|(body, _)| request(0, body)));
+        let read = request(0, r#"{"type": "read", "key": "x"}"#);
         // Often enough for both replicas of lww-kv to have met.
         lines.extend(std::iter::repeat_n(read, 30));
         let got = replies(name, 1, &lines);
@@ -86,8 +86,8 @@ fn a_refused_request_changes_nothing() {
 #[test]
 fn a_long_value_is_quoted_in_part() {
     let long = "ü".repeat(5_000);
-    let write = ask(0, &format!(r#"{{"type": "write", "key": "{long}", "value": "{long}"}}"#));
-    let cas = ask(0, &format!(r#"{{"type": "cas", "key": "{long}", "from": 1, "to": 2}}"#));
+    let write = request(0, &format!(r#"{{"type": "write", "key": "{long}", "value": "{long}"}}"#));
+    let cas = request(0, &format!(r#"{{"type": "cas", "key": "{long}", "from": 1, "to": 2}}"#));
     let got = replies("lin-kv", 0, &[write, cas]);
     let text = got[1].get("text").and_then(Value::as_text).unwrap();
     assert!(code(&got[1]) == Some(22) && text.chars().count() < 200 && text.contains('…'), "{text}");
@@ -147,7 +147,7 @@ fn whatever_is_asked_one_reply_comes_and_it_is_well_formed() {
     let mut met = [0_u32; 5];
     for (seed, name) in (1..).zip(SERVICES) {
         let mut dice = Dice(seed);
-        let lines: Vec<Line> = (0..2_000).map(|n| Line::Ask(n % 3, dice.request())).collect();
+        let lines: Vec<Line> = (0..2_000).map(|n| Line::Request(n % 3, dice.request())).collect();
         let got = replies(name, seed, &lines);
         assert_eq!(got.len(), lines.len(), "{name}");
         for (line, reply) in lines.iter().zip(&got) {

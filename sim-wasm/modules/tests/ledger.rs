@@ -32,7 +32,7 @@ const STATEMENT_MS: u64 = 15_000;
 const TICK_MS: u64 = 10;
 
 /// How long a front asks before it says that nobody knows.
-const ASKS_FOR_MS: u64 = 10_000;
+const RETRY_DURATION_MS: u64 = 10_000;
 
 /// What happens at a time, in ms.
 type Weather = Box<dyn FnMut(u64, &mut World, &Cast) + Send>;
@@ -55,7 +55,7 @@ struct Shop {
 }
 
 impl Shop {
-    fn ask(&mut self, whom: ProcessId, pairs: &[(&'static str, Value)], world: &mut World) {
+    fn send(&mut self, whom: ProcessId, pairs: &[(&'static str, Value)], world: &mut World) {
         let body = Value::map(pairs.iter().cloned());
         world.send(self.cast.customer, whom, Arc::new(Payload::Body(body)));
     }
@@ -65,7 +65,7 @@ impl Shop {
         self.bought.insert(number, (100 + number, self.ms));
         let front = self.cast.fronts[number as usize % 2];
         let amount = Value::Int(100 + number);
-        self.ask(
+        self.send(
             front,
             &[("type", Value::text("buy")), ("msg_id", Value::Int(number)), ("amount", amount)],
             world,
@@ -83,7 +83,7 @@ impl Shop {
             world.heal();
         }
         if self.ms == STATEMENT_MS {
-            self.ask(self.cast.ledger, &[("type", Value::text("statement"))], world);
+            self.send(self.cast.ledger, &[("type", Value::text("statement"))], world);
         }
         self.ms += TICK_MS;
         world.cue(Time::from_ms(TICK_MS), 0);
@@ -110,11 +110,11 @@ impl Shop {
                 charges.iter().filter(|line| number(line, "amount") == Some(*amount)).collect();
             let receipts: Vec<_> = lines.iter().map(|line| number(line, "receipt")).collect();
             broken.extend((lines.len() > 1).then_some("charged once"));
-            let Some((answer, at)) = self.told.get(id) else { continue };
-            match number(answer, "code") {
-                None if !receipts.contains(&number(answer, "receipt")) => broken.push("charged for good"),
+            let Some((response, at)) = self.told.get(id) else { continue };
+            match number(response, "code") {
+                None if !receipts.contains(&number(response, "receipt")) => broken.push("charged for good"),
                 None => {}
-                Some(0) if at - bought_ms >= ASKS_FOR_MS => {}
+                Some(0) if at - bought_ms >= RETRY_DURATION_MS => {}
                 Some(0) => broken.push("asks for 10 s"),
                 Some(_) if lines.is_empty() => {}
                 Some(_) => broken.push("no means no"),
@@ -307,7 +307,7 @@ fn the_sound_one_keeps_its_promises_in_any_weather() {
     for seed in 1..=SEEDS {
         let shop = play("ledger", seed, any(seed));
         assert_eq!(shop.broken(), [""; 0], "seed {seed}");
-        confirmed += shop.told.values().filter(|(answer, _)| answer.get("receipt").is_some()).count();
+        confirmed += shop.told.values().filter(|(response, _)| response.get("receipt").is_some()).count();
         for (name, breaks) in FLAWED.iter().zip(&mut breaks) {
             *breaks += usize::from(seed <= 60 && !play(name, seed, any(seed)).broken().is_empty());
         }

@@ -3,7 +3,7 @@
 mod support;
 
 use modules::{Role, module};
-use support::cluster::{Act, Played, ask, play};
+use support::cluster::{Act, Played, play, request};
 use support::{Line, json, replies_of};
 use trace::Value;
 
@@ -11,7 +11,7 @@ use trace::Value;
 fn report(notes: &str, at: i64) -> Value {
     let node = module(Role::Node, "measured-store").unwrap().process(&[]).unwrap();
     let body = format!(r#"{{"type": "report", "notes": {notes}, "at": {at}}}"#);
-    replies_of(node, 1, &[Line::Ask(0, json(&body))]).pop().unwrap()
+    replies_of(node, 1, &[Line::Request(0, json(&body))]).pop().unwrap()
 }
 
 #[test]
@@ -56,9 +56,9 @@ fn of_no_notes_there_are_no_figures() {
 /// So many nodes that are told that of 100 messages so many are lost, and what they do for two seconds.
 fn begun(nodes: usize, loss: &str) -> Played {
     let body = format!(r#"{{"type": "begin", "loss": {loss}}}"#);
-    let mut acts: Vec<(u64, Act)> = (0..nodes).map(|node| (0, ask(node, &body))).collect();
-    acts.push((1_000, ask(0, r#"{"type": "put", "key": "tea", "value": 5}"#)));
-    acts.extend((0..nodes).map(|node| (3_000, ask(node, r#"{"type": "get", "key": "tea"}"#))));
+    let mut acts: Vec<(u64, Act)> = (0..nodes).map(|node| (0, request(node, &body))).collect();
+    acts.push((1_000, request(0, r#"{"type": "put", "key": "tea", "value": 5}"#)));
+    acts.extend((0..nodes).map(|node| (3_000, request(node, r#"{"type": "get", "key": "tea"}"#))));
     play(&vec!["measured-store"; nodes], 1, 15, &acts, 100)
 }
 
@@ -68,7 +68,7 @@ fn karp_2000_twice_the_rounds_that_a_value_needs_fit_into_two_seconds() {
     // 10: 2.096 + 0.834 = 2.930; 25: 2.930 + 1.169 = 4.099 and 0.81; 40: 3.358 + 1.305 = 4.663 and 4 / 9.
     for (nodes, loss, period) in [(10, "0", 341), (25, "0.1", 197), (40, "0.333333", 95), (3, "1", 1)] {
         let played = begun(nodes, loss);
-        let told = played.answers.iter().filter_map(|(_, answer)| answer.get("period")?.as_int());
+        let told = played.responses.iter().filter_map(|(_, response)| response.get("period")?.as_int());
         assert_eq!(told.collect::<Vec<_>>(), vec![period; nodes]);
     }
 }
@@ -76,7 +76,7 @@ fn karp_2000_twice_the_rounds_that_a_value_needs_fit_into_two_seconds() {
 #[test]
 fn rounds_bring_a_put_to_all_nodes_within_two_seconds() {
     let played = begun(10, "0");
-    let got = played.answers.iter().filter(|(_, answer)| answer.get("value") == Some(&Value::Int(5)));
+    let got = played.responses.iter().filter(|(_, response)| response.get("value") == Some(&Value::Int(5)));
     assert_eq!(got.count(), 10);
     // Ten nodes, a round each 341 ms, for 3,100 ms.
     let rounds = played.of_type("exchange").len();

@@ -2,7 +2,7 @@
 
 mod support;
 
-use support::cluster::{Act, Played, ask, play};
+use support::cluster::{Act, Played, play, request};
 use support::json;
 use trace::Value;
 
@@ -13,24 +13,24 @@ const CALL_MS: i64 = 22;
 /// n1 drives n2 20 times a second for 3 s, and reports when all calls are over.
 fn drive(timeout_ms: u64, acts: &[(u64, Act)]) -> Played {
     let order = r#"{"type": "drive", "to": "n2", "rate": 20, "seconds": 3, "timeout": "#;
-    let mut all = vec![(0, ask(0, &format!("{order}{timeout_ms}}}")))];
+    let mut all = vec![(0, request(0, &format!("{order}{timeout_ms}}}")))];
     all.extend_from_slice(acts);
-    all.push((6_000, ask(0, r#"{"type": "report", "msg_id": 9}"#)));
+    all.push((6_000, request(0, r#"{"type": "report", "msg_id": 9}"#)));
     play(&["open-loop"; 2], 1, LINK_MS, &all, 100)
 }
 
 fn report(played: &Played) -> [Option<i64>; 3] {
-    let (_, answer) = played.answers.last().unwrap();
-    let report = answer.get("report").unwrap();
+    let (_, response) = played.responses.last().unwrap();
+    let report = response.get("report").unwrap();
     ["per_second", "p50", "p99"].map(|name| report.get(name).and_then(Value::as_int))
 }
 
 #[test]
 fn calls_leave_at_their_moments_while_the_other_stands_still() {
     let played = drive(2_000, &[(900, Act::Pause(1)), (1_900, Act::Resume(1))]);
-    let asked: Vec<u64> = played.of_type("ask").iter().map(|sent| sent.at_ms).collect();
+    let sent_ms: Vec<u64> = played.of_type("ask").iter().map(|sent| sent.at_ms).collect();
     // One in 50 ms, each prepared for 1 ms.
-    assert_eq!(asked, (0..60).map(|call| 50 * call + 1).collect::<Vec<u64>>());
+    assert_eq!(sent_ms, (0..60).map(|call| 50 * call + 1).collect::<Vec<u64>>());
     let [per_second, p50, p99] = report(&played);
     assert_eq!((per_second, p50), (Some(20), Some(CALL_MS)));
     // The call that left at 901 ms came first while n2 stood still. Its 2 ms of work began at 1,900, its answer took 10.
@@ -48,9 +48,9 @@ fn what_is_given_up_counts_with_the_time_it_was_waited_for() {
 #[test]
 fn a_report_before_any_drive_and_a_drive_of_nobody_are_refused() {
     let nobody = r#"{"type": "drive", "to": "n9", "rate": 20, "seconds": 3, "timeout": 100}"#;
-    let acts = [(0, ask(0, r#"{"type": "report"}"#)), (0, ask(0, nobody))];
+    let acts = [(0, request(0, r#"{"type": "report"}"#)), (0, request(0, nobody))];
     let played = play(&["open-loop"; 2], 1, LINK_MS, &acts, 100);
-    let codes = played.answers.iter().map(|(_, body)| body.get("code").and_then(Value::as_int));
+    let codes = played.responses.iter().map(|(_, body)| body.get("code").and_then(Value::as_int));
     assert_eq!(codes.collect::<Vec<_>>(), [Some(20), Some(12)]);
 }
 

@@ -2,7 +2,7 @@
 
 mod support;
 
-use support::cluster::{Act, Played, ask, play};
+use support::cluster::{Act, Played, play, request};
 use support::json;
 use trace::Value;
 
@@ -15,7 +15,7 @@ fn number(body: &Value, field: &str) -> Option<i64> {
 /// The answers of a type, from whichever node.
 fn of_type<'a>(played: &'a Played, kind: &str) -> Vec<&'a Value> {
     let is_wanted = |body: &&Value| body.get("type") == Some(&Value::text(kind));
-    played.answers.iter().map(|(_, body)| body).filter(is_wanted).collect()
+    played.responses.iter().map(|(_, body)| body).filter(is_wanted).collect()
 }
 
 // ---- windowed-counter -----------------------------------------------------------------------------------------
@@ -23,7 +23,7 @@ fn of_type<'a>(played: &'a Played, kind: &str) -> Vec<&'a Value> {
 /// A copy of a request of c1 comes; its delta is 10 for number 1, 20 for number 2, and so on.
 fn add(life: i64, seq: i64, done_below: i64) -> Act {
     let delta = 10 * seq;
-    ask(
+    request(
         0,
         &format!(
             r#"{{"type": "add", "client": "c1", "life": {life}, "seq": {seq}, "done_below": {done_below},
@@ -35,7 +35,7 @@ fn add(life: i64, seq: i64, done_below: i64) -> Act {
 /// The totals that were told, in order, and the one at the end.
 fn totals(acts: &[Act]) -> (Vec<Option<i64>>, Option<i64>) {
     let mut timed: Vec<(u64, Act)> = (0..).step_by(50).zip(acts.iter().cloned()).collect();
-    timed.push((50 * acts.len() as u64, ask(0, r#"{"type": "read"}"#)));
+    timed.push((50 * acts.len() as u64, request(0, r#"{"type": "read"}"#)));
     let played = play(&["windowed-counter"], 1, LINK_MS, &timed, 500);
     let told = of_type(&played, "add_ok").into_iter().map(|body| number(body, "total")).collect();
     (told, number(of_type(&played, "read_ok")[0], "total"))
@@ -84,7 +84,7 @@ fn no_more_is_kept_of_a_client_than_what_it_has_open() {
 const LEDGER: usize = 2;
 
 fn buy(front: usize, seq: i64) -> Act {
-    ask(
+    request(
         front,
         &format!(r#"{{"type": "buy", "customer": "c1", "seq": {seq}, "amount": 30, "msg_id": {seq}}}"#),
     )
@@ -94,7 +94,7 @@ fn buy(front: usize, seq: i64) -> Act {
 fn shop(seed: u64, acts: &[(u64, Act)]) -> Played {
     let last_ms = acts.iter().map(|(at_ms, _)| *at_ms).max().unwrap_or_default();
     let mut all = acts.to_vec();
-    all.push((last_ms + 13_000, ask(LEDGER, r#"{"type": "statement"}"#)));
+    all.push((last_ms + 13_000, request(LEDGER, r#"{"type": "statement"}"#)));
     play(&["numbered-ledger"; 3], seed, LINK_MS, &all, 500)
 }
 
@@ -107,7 +107,7 @@ fn receipts_charged(played: &Played) -> Vec<Option<i64>> {
 
 /// What the fronts said: the receipt, or the code.
 fn outcomes(played: &Played) -> Vec<(Option<i64>, Option<i64>)> {
-    let from_fronts = played.answers.iter().filter(|(place, _)| *place != LEDGER);
+    let from_fronts = played.responses.iter().filter(|(place, _)| *place != LEDGER);
     from_fronts.map(|(_, body)| (number(body, "receipt"), number(body, "code"))).collect()
 }
 
@@ -148,7 +148,7 @@ fn a_number_below_the_last_is_over() {
 fn a_front_that_hears_nothing_for_10_s_says_that_nobody_knows_and_asks_less_and_less_often() {
     let played = shop(1, &[(0, Act::Cut(LEDGER, 0)), (0, buy(0, 1)), (9_990, Act::Look)]);
     assert_eq!(outcomes(&played), [(None, Some(0))]);
-    let asked: Vec<u64> = played.of_type("charge").iter().map(|sent| sent.at_ms).collect();
+    let attempts_ms: Vec<u64> = played.of_type("charge").iter().map(|sent| sent.at_ms).collect();
     // Waits of 150, 300, 600 and then 1,000 ms, each up to twice as long: 3 + 4 attempts at least, 3 + 9 at most.
-    assert!((7..=13).contains(&asked.len()) && asked.last() >= Some(&8_000), "{asked:?}");
+    assert!((7..=13).contains(&attempts_ms.len()) && attempts_ms.last() >= Some(&8_000), "{attempts_ms:?}");
 }

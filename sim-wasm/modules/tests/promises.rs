@@ -4,16 +4,16 @@
 
 mod support;
 
-use support::{Line, ask, code, number_read, replies};
+use support::{Line, code, number_read, replies, request};
 
 const SEEDS: std::ops::Range<u64> = 0..200;
 
 fn write(client: usize, value: i64) -> Line {
-    ask(client, &format!(r#"{{"type": "write", "key": "x", "value": {value}}}"#))
+    request(client, &format!(r#"{{"type": "write", "key": "x", "value": {value}}}"#))
 }
 
 fn read(client: usize) -> Line {
-    ask(client, r#"{"type": "read", "key": "x"}"#)
+    request(client, r#"{"type": "read", "key": "x"}"#)
 }
 
 /// One client counts up, the other reads after each write: what it read.
@@ -85,7 +85,7 @@ fn a_write_that_changes_nothing_may_happen_in_the_past() {
     // The example of Maelstrom's page: after c0 writes 1, c1 makes it 2, and c0 writes 1 again, c1 may
     // still read 2: the second 1 was put before the 2.
     let lines =
-        [write(0, 1), ask(1, r#"{"type": "cas", "key": "x", "from": 1, "to": 2}"#), write(0, 1), read(1)];
+        [write(0, 1), request(1, r#"{"type": "cas", "key": "x", "from": 1, "to": 2}"#), write(0, 1), read(1)];
     let ends = |seed| {
         let got = replies("seq-kv", seed, &lines);
         code(&got[1]).is_none().then(|| number_read(&got[3]))
@@ -116,7 +116,7 @@ fn lww_kv_loses_an_acknowledged_write_in_some_runs() {
 fn in_lww_kv_a_write_never_loses_to_one_that_it_has_seen() {
     let lines: Vec<Line> = [write(0, 10), write(0, 11), write(0, 12)]
         .into_iter()
-        .chain([ask(1, r#"{"type": "cas", "key": "x", "from": 12, "to": 99}"#)])
+        .chain([request(1, r#"{"type": "cas", "key": "x", "from": 12, "to": 99}"#)])
         .chain((0..40).map(|n| read(n % 3)))
         .collect();
     let ends = |seed| {

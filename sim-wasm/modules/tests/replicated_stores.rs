@@ -4,7 +4,7 @@
 mod support;
 
 use modules::{Role, module};
-use support::{Line, ask, json, replies_of};
+use support::{Line, json, replies_of, request};
 use trace::Value;
 
 /// The last reply of a node to these lines.
@@ -24,10 +24,10 @@ fn orders<T: Clone>(items: &[T]) -> Vec<Vec<T>> {
 }
 
 /// Whether a node that is shown these states, in every order and each twice, answers a question always so.
-fn assert_always(name: &str, states: &[&str], question: &str, wanted: &str) {
+fn assert_always(name: &str, states: &[&str], query: &str, wanted: &str) {
     for order in orders(states) {
-        let shown = order.iter().chain(&order).map(|state| ask(0, state));
-        let lines: Vec<Line> = shown.chain([ask(0, question)]).collect();
+        let shown = order.iter().chain(&order).map(|state| request(0, state));
+        let lines: Vec<Line> = shown.chain([request(0, query)]).collect();
         assert_eq!(last(name, &lines), json(wanted), "{order:?}");
     }
 }
@@ -54,10 +54,10 @@ fn what_was_removed_never_comes_back_and_outlives_a_crash() {
     let late = r#"{"type": "exchange", "added": [17], "removed": []}"#;
     let wanted = json(r#"{"type": "read_ok", "in_reply_to": 9, "value": [4]}"#);
     for order in orders(&[add, add, remove, other, late]) {
-        let mut lines: Vec<Line> = order.iter().map(|line| ask(0, line)).collect();
-        lines.push(ask(0, READ));
+        let mut lines: Vec<Line> = order.iter().map(|line| request(0, line)).collect();
+        lines.push(request(0, READ));
         assert_eq!(last("two-phase-set", &lines), wanted, "{order:?}");
-        lines.extend([Line::Restart, ask(0, READ)]);
+        lines.extend([Line::Restart, request(0, READ)]);
         assert_eq!(last("two-phase-set", &lines), wanted, "{order:?}, after a crash");
     }
 }
@@ -91,9 +91,10 @@ fn a_change_wins_over_all_that_its_node_has_seen_and_outlives_a_crash() {
         (r#"{"type": "remove", "key": "tea"}"#, Value::Null),
     ];
     for (change, wanted) in changes {
-        let lines = [ask(0, AHEAD), ask(0, change), ask(0, AHEAD), ask(0, GET)];
+        let lines = [request(0, AHEAD), request(0, change), request(0, AHEAD), request(0, GET)];
         assert_eq!(last("last-writer-store", &lines).get("value"), Some(&wanted));
-        let crashed = [ask(0, AHEAD), ask(0, change), Line::Restart, ask(0, AHEAD), ask(0, GET)];
+        let crashed =
+            [request(0, AHEAD), request(0, change), Line::Restart, request(0, AHEAD), request(0, GET)];
         assert_eq!(last("last-writer-store", &crashed).get("value"), Some(&wanted));
     }
 }
@@ -102,8 +103,8 @@ fn a_change_wins_over_all_that_its_node_has_seen_and_outlives_a_crash() {
 fn entries_travel_as_they_were_stamped() {
     let shown =
         r#"{"type": "exchange", "table": {"tea": [7, "n2", null], "jam": [8, "n3", 4]}, "msg_id": 1}"#;
-    let asked = r#"{"type": "exchange", "table": {}, "msg_id": 2}"#;
-    let got = last("last-writer-store", &[ask(0, shown), ask(0, asked)]);
+    let query = r#"{"type": "exchange", "table": {}, "msg_id": 2}"#;
+    let got = last("last-writer-store", &[request(0, shown), request(0, query)]);
     assert_eq!(got.get("table"), Some(&json(r#"{"tea": [7, "n2", null], "jam": [8, "n3", 4]}"#)));
 }
 
@@ -116,16 +117,16 @@ fn what_is_no_state_changes_nothing() {
         r#"{"type": "exchange", "table": [], "added": [1.5, true, null]}"#,
     ];
     // A set answers every exchange, a store those that show a table.
-    let lines: Vec<Line> = wrong.iter().map(|body| ask(0, body)).collect();
+    let lines: Vec<Line> = wrong.iter().map(|body| request(0, body)).collect();
     let set = last("two-phase-set", &lines);
     assert_eq!(set, json(r#"{"type": "exchange_ok", "added": [], "removed": []}"#));
-    let stores: Vec<Line> = wrong[1..].iter().map(|body| ask(0, body)).collect();
+    let stores: Vec<Line> = wrong[1..].iter().map(|body| request(0, body)).collect();
     assert_eq!(last("last-writer-store", &stores), json(r#"{"type": "exchange_ok", "table": {}}"#));
 }
 
 #[test]
 fn a_change_of_nothing_that_could_be_named_is_refused() {
-    let refused = |name, line| last(name, &[ask(0, line)]).get("code").cloned();
+    let refused = |name, line| last(name, &[request(0, line)]).get("code").cloned();
     assert_eq!(refused("two-phase-set", r#"{"type": "add", "element": "x"}"#), Some(Value::Int(12)));
     assert_eq!(
         refused("last-writer-store", r#"{"type": "put", "key": 3, "value": 4}"#),

@@ -3,18 +3,18 @@
 mod support;
 
 use modules::{Role, module, modules};
-use support::{Line, SERVICES, ask, code, json, replies, replies_of};
+use support::{Line, SERVICES, code, json, replies, replies_of, request};
 use trace::Value;
 
 const STORES: [&str; 3] = ["lin-kv", "seq-kv", "lww-kv"];
 
 /// One client's dialogue: each request with the whole reply that it must get.
 fn check(name: &str, dialogue: &[(&str, Value)]) {
-    let lines: Vec<Line> = dialogue.iter().map(|(request, _)| ask(0, request)).collect();
+    let lines: Vec<Line> = dialogue.iter().map(|(body, _)| request(0, body)).collect();
     let got = replies(name, 0, &lines);
     assert_eq!(got.len(), dialogue.len(), "{name}");
-    for ((request, wanted), got) in dialogue.iter().zip(&got) {
-        assert_eq!(got.to_json(), wanted.to_json(), "{name}: {request}");
+    for ((body, wanted), got) in dialogue.iter().zip(&got) {
+        assert_eq!(got.to_json(), wanted.to_json(), "{name}: {body}");
     }
 }
 
@@ -84,7 +84,7 @@ fn a_cas_may_create_its_key_and_lww_kv_does_not_know_how() {
         // The creator has seen the state that it made.
         check(name, &[(create, made.clone()), (read, json(r#"{"type": "read_ok", "value": 7}"#))]);
         // A key that exists is compared all the same.
-        let again = replies(name, 0, &[ask(0, create), ask(0, create)]);
+        let again = replies(name, 0, &[request(0, create), request(0, create)]);
         assert_eq!(code(&again[1]), Some(22), "{name}: {}", again[1]);
     }
     let refused = "key \"x\" does not exist on the replica that was asked; create_if_not_exists is not known \
@@ -92,13 +92,13 @@ fn a_cas_may_create_its_key_and_lww_kv_does_not_know_how() {
     check("lww-kv", &[(create, error(1, 20, refused))]);
     let unset = r#"{"type": "cas", "key": "x", "from": 0, "to": 7, "create_if_not_exists": false}"#;
     for name in STORES {
-        assert_eq!(code(&replies(name, 0, &[ask(0, unset)])[0]), Some(20), "{name}");
+        assert_eq!(code(&replies(name, 0, &[request(0, unset)])[0]), Some(20), "{name}");
     }
 }
 
 #[test]
 fn lin_tso_counts_from_zero_for_everybody() {
-    let lines: Vec<Line> = (0..40).map(|n| ask(n % 3, r#"{"type": "ts"}"#)).collect();
+    let lines: Vec<Line> = (0..40).map(|n| request(n % 3, r#"{"type": "ts"}"#)).collect();
     let wanted: Vec<Value> = (0..40).map(|ts| json(&format!(r#"{{"type": "ts_ok", "ts": {ts}}}"#))).collect();
     assert_eq!(replies("lin-tso", 5, &lines), wanted);
     let refused = error(9, 10, r#"there is no request of type "read" here, only ts"#);
@@ -109,8 +109,8 @@ fn lin_tso_counts_from_zero_for_everybody() {
 fn keys_are_any_json_and_never_mixed_up() {
     let keys = ["1", "1.0", "\"1\"", "null", "true", "[1]", "[1, 2]", r#"{"a": 1}"#, r#"{"a": 1, "b": 2}"#];
     let write =
-        |(n, key): (usize, &&str)| ask(0, &format!(r#"{{"type": "write", "key": {key}, "value": {n}}}"#));
-    let read = |key: &&str| ask(0, &format!(r#"{{"type": "read", "key": {key}}}"#));
+        |(n, key): (usize, &&str)| request(0, &format!(r#"{{"type": "write", "key": {key}, "value": {n}}}"#));
+    let read = |key: &&str| request(0, &format!(r#"{{"type": "read", "key": {key}}}"#));
     let mut lines: Vec<Line> = keys.iter().enumerate().map(write).collect();
     lines.extend(keys.iter().map(read));
     lines.push(read(&r#"{"b": 2, "a": 1}"#));
@@ -122,14 +122,14 @@ fn keys_are_any_json_and_never_mixed_up() {
 #[test]
 fn a_killed_service_has_forgotten_everything() {
     for name in STORES {
-        let write = ask(0, r#"{"type": "write", "key": "x", "value": 1}"#);
-        let read = ask(0, r#"{"type": "read", "key": "x"}"#);
+        let write = request(0, r#"{"type": "write", "key": "x", "value": 1}"#);
+        let read = request(0, r#"{"type": "read", "key": "x"}"#);
         for seed in 0..20 {
             let got = replies(name, seed, &[write.clone(), Line::Restart, read.clone()]);
             assert_eq!(code(&got[1]), Some(20), "{name}, seed {seed}: {}", got[1]);
         }
     }
-    let ts = ask(0, r#"{"type": "ts"}"#);
+    let ts = request(0, r#"{"type": "ts"}"#);
     let got = replies("lin-tso", 0, &[ts.clone(), ts.clone(), Line::Restart, ts]);
     assert_eq!(got[2], json(r#"{"type": "ts_ok", "ts": 0}"#));
 }
@@ -179,6 +179,6 @@ fn a_copy_goes_on_from_where_it_was_made() {
         program: module(Role::Service, "lin-kv").unwrap().process(&[]).unwrap(),
         copy: None,
     });
-    let got = replies_of(program, 0, &lines.map(|body| ask(0, body)));
+    let got = replies_of(program, 0, &lines.map(|body| request(0, body)));
     assert_eq!([support::number_read(&got[3]), support::number_read(&got[5])], [2, 1]);
 }

@@ -2,7 +2,7 @@
 
 mod support;
 
-use support::cluster::{Act, Played, ask, play_beside};
+use support::cluster::{Act, Played, play_beside, request};
 use support::json;
 use trace::Value;
 
@@ -14,7 +14,7 @@ fn number(body: &Value, field: &str) -> Option<i64> {
 
 /// What n1 has told its clients.
 fn told(played: &Played) -> Vec<&Value> {
-    played.answers.iter().filter(|(place, _)| *place == 0).map(|(_, body)| body).collect()
+    played.responses.iter().filter(|(place, _)| *place == 0).map(|(_, body)| body).collect()
 }
 
 fn codes(played: &Played) -> Vec<Option<i64>> {
@@ -22,7 +22,7 @@ fn codes(played: &Played) -> Vec<Option<i64>> {
 }
 
 /// When n1 asked.
-fn asked_ms(played: &Played) -> Vec<u64> {
+fn attempt_times_ms(played: &Played) -> Vec<u64> {
     played.sent.iter().filter(|sent| sent.from == 0).map(|sent| sent.at_ms).collect()
 }
 
@@ -34,47 +34,47 @@ const PUT: &str = r#"{"type": "errand", "msg_id": 7, "deadline": 3000,
 
 /// A `retrier` beside a store in which room 7 has version 5, through these acts.
 fn errands(link_ms: u64, acts: &[(u64, Act)]) -> Played {
-    let mut all = vec![(0, ask(STORE, r#"{"type": "fill", "cells": {"room-7": ["Zoe", 5]}}"#))];
+    let mut all = vec![(0, request(STORE, r#"{"type": "fill", "cells": {"room-7": ["Zoe", 5]}}"#))];
     all.extend_from_slice(acts);
     play_beside(&[("store", "store", &[])], &["retrier"], 1, link_ms, &all, 5_000)
 }
 
 fn be_busy(busy: bool) -> Act {
-    ask(STORE, &format!(r#"{{"type": "busy", "busy": {busy}}}"#))
+    request(STORE, &format!(r#"{{"type": "busy", "busy": {busy}}}"#))
 }
 
 #[test]
 fn a_yes_to_the_first_attempt_counts_when_the_second_has_left() {
     // There and back it is 250 ms: one more attempt leaves after 200, and none after 400.
-    let played = errands(125, &[(10, ask(0, PUT))]);
+    let played = errands(125, &[(10, request(0, PUT))]);
     let yes = json(r#"{"type": "put_ok", "key": "room-7", "version": 6, "in_reply_to": 7}"#);
     assert_eq!(told(&played), [&yes]);
-    assert_eq!(asked_ms(&played), [10, 210]);
+    assert_eq!(attempt_times_ms(&played), [10, 210]);
 }
 
 #[test]
 fn a_no_while_another_attempt_is_unanswered_is_told_as_nobody_knows() {
-    let played = errands(LINK_MS, &[(10, Act::Cut(STORE, 0)), (10, ask(0, PUT)), (150, Act::Mend)]);
+    let played = errands(LINK_MS, &[(10, Act::Cut(STORE, 0)), (10, request(0, PUT)), (150, Act::Mend)]);
     assert_eq!(codes(&played), [Some(0)]);
-    assert_eq!(asked_ms(&played), [10, 210], "after the no nothing more is sent");
+    assert_eq!(attempt_times_ms(&played), [10, 210], "after the no nothing more is sent");
     assert_eq!(played.of_type("put_ok").len(), 1, "its own first attempt was in its way");
 }
 
 #[test]
 fn a_no_is_told_as_it_is_when_every_attempt_was_answered() {
     let late = PUT.replace("\"version\": 5", "\"version\": 4");
-    let played = errands(LINK_MS, &[(10, be_busy(true)), (20, ask(0, &late)), (150, be_busy(false))]);
+    let played = errands(LINK_MS, &[(10, be_busy(true)), (20, request(0, &late)), (150, be_busy(false))]);
     assert_eq!(codes(&played), [Some(22)]);
-    assert_eq!(asked_ms(&played), [20, 220], "after an 11 the next attempt has its time as usual");
+    assert_eq!(attempt_times_ms(&played), [20, 220], "after an 11 the next attempt has its time as usual");
 }
 
 #[test]
 fn a_call_ends_at_its_deadline_and_leaves_nothing_open() {
-    let acts = [(0, Act::Cut(0, STORE)), (10, ask(0, PUT)), (1_000, Act::Look), (3_011, Act::Look)];
+    let acts = [(0, Act::Cut(0, STORE)), (10, request(0, PUT)), (1_000, Act::Look), (3_011, Act::Look)];
     let played = errands(LINK_MS, &acts);
     assert_eq!(codes(&played), [Some(0)]);
     // One each 200 ms: 3,000 / 200.
-    assert_eq!(asked_ms(&played).len(), 15);
+    assert_eq!(attempt_times_ms(&played).len(), 15);
     let open = |look: usize| played.looks[look][0].as_ref().and_then(|view| number(view, "open"));
     // At 10, 210, ..., 810.
     assert_eq!((open(0), open(1)), (Some(5), Some(0)));
@@ -83,7 +83,7 @@ fn a_call_ends_at_its_deadline_and_leaves_nothing_open() {
 #[test]
 fn what_is_no_errand_is_refused() {
     let no_deadline = r#"{"type": "errand", "ask": {"type": "get", "key": "room-7"}}"#;
-    let played = errands(LINK_MS, &[(10, ask(0, no_deadline)), (10, ask(0, r#"{"type": "nap"}"#))]);
+    let played = errands(LINK_MS, &[(10, request(0, no_deadline)), (10, request(0, r#"{"type": "nap"}"#))]);
     assert_eq!(codes(&played), [Some(12), Some(10)]);
 }
 
@@ -96,12 +96,12 @@ fn prices(seed: u64, acts: &[(u64, Act)], rest_ms: u64) -> Played {
 }
 
 fn price() -> Act {
-    ask(0, r#"{"type": "price", "msg_id": 3}"#)
+    request(0, r#"{"type": "price", "msg_id": 3}"#)
 }
 
 /// How long n1 waited between its tries, each of which is given up after 100 ms.
 fn waits(played: &Played) -> Vec<u64> {
-    asked_ms(played).windows(2).map(|pair| pair[1] - pair[0] - 100).collect()
+    attempt_times_ms(played).windows(2).map(|pair| pair[1] - pair[0] - 100).collect()
 }
 
 #[test]
@@ -134,7 +134,7 @@ fn it_asks_until_it_is_answered_and_the_next_call_begins_anew() {
     for seed in 1..=20 {
         let played = prices(seed, &acts, 1_000);
         assert_eq!(told(&played), [&json(r#"{"type": "price_ok", "in_reply_to": 3}"#)], "seed {seed}");
-        let second: Vec<u64> = asked_ms(&played).into_iter().filter(|ms| *ms >= 12_000).collect();
+        let second: Vec<u64> = attempt_times_ms(&played).into_iter().filter(|ms| *ms >= 12_000).collect();
         assert!(second[0] == 12_000 && second[1] <= 12_200, "{second:?}, seed {seed}");
     }
 }
@@ -144,7 +144,7 @@ fn an_answer_counts_only_from_whoever_was_asked() {
     let mut acts = vec![(0, Act::Kill(SERVER)), (0, price())];
     // The client plays the server, under the numbers that a first life may use.
     let guess = |call: i64| format!(r#"{{"type": "work_ok", "in_reply_to": {}}}"#, (1_i64 << 32) + call);
-    acts.extend((0..3).map(|call| (20, ask(0, &guess(call)))));
+    acts.extend((0..3).map(|call| (20, request(0, &guess(call)))));
     assert_eq!(told(&prices(1, &acts, 500)), [&Value::Null; 0]);
 }
 
@@ -158,7 +158,7 @@ fn chain(acts: &[(u64, Act)]) -> Played {
 
 /// So many requests, one in each 25 ms.
 fn requests(from_ms: u64, count: u64) -> Vec<(u64, Act)> {
-    let work = |id| ask(0, &format!(r#"{{"type": "work", "id": {id}, "msg_id": {id}}}"#));
+    let work = |id| request(0, &format!(r#"{{"type": "work", "id": {id}, "msg_id": {id}}}"#));
     (0..count).map(|id| (from_ms + 25 * id, work(id))).collect()
 }
 

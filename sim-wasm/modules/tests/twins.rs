@@ -6,7 +6,7 @@ mod support;
 use engine::{Context, Effect, Input, Process};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
-use support::{Line, ask, code, json, replies, replies_of};
+use support::{Line, code, json, replies, replies_of, request};
 use trace::{Payload, ProcessId, Value};
 
 type State = BTreeMap<String, Value>;
@@ -34,7 +34,7 @@ fn run(state: &State, body: &Value) -> (Value, State) {
 }
 
 trait Dumb: Default + Send + 'static {
-    fn answer(&mut self, from: ProcessId, body: &Value, context: &mut Context<'_>) -> Value;
+    fn respond(&mut self, from: ProcessId, body: &Value, context: &mut Context<'_>) -> Value;
 }
 
 #[derive(Default)]
@@ -44,7 +44,7 @@ impl<D: Dumb> Process for Twin<D> {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         let Input::Message(delivery) = input else { return };
         let Payload::Body(body) = &**delivery.payload else { return };
-        let payload = Arc::new(Payload::Body(self.0.answer(delivery.from, body, context)));
+        let payload = Arc::new(Payload::Body(self.0.respond(delivery.from, body, context)));
         context.effects.push(Effect::Send { to: delivery.from, payload });
     }
 
@@ -66,7 +66,7 @@ struct Sequential {
 }
 
 impl Dumb for Sequential {
-    fn answer(&mut self, from: ProcessId, body: &Value, context: &mut Context<'_>) -> Value {
+    fn respond(&mut self, from: ProcessId, body: &Value, context: &mut Context<'_>) -> Value {
         if self.states.is_empty() {
             self.states.push_back(State::new());
         }
@@ -95,8 +95,8 @@ impl Dumb for Sequential {
 struct Eventual([(u64, State, BTreeMap<String, u64>); 2]);
 
 impl Dumb for Eventual {
-    fn answer(&mut self, _from: ProcessId, body: &Value, context: &mut Context<'_>) -> Value {
-        let [source, into, asked] = [(); 3].map(|()| context.choose(2) as usize);
+    fn respond(&mut self, _from: ProcessId, body: &Value, context: &mut Context<'_>) -> Value {
+        let [source, into, serving] = [(); 3].map(|()| context.choose(2) as usize);
         let (theirs, mut mine) = (self.0[source].clone(), self.0[into].clone());
         mine.0 = theirs.0.max(mine.0);
         for (key, stamp) in theirs.2 {
@@ -106,7 +106,7 @@ impl Dumb for Eventual {
             }
         }
         self.0[into] = mine;
-        let (clock, state, stamps) = &mut self.0[asked];
+        let (clock, state, stamps) = &mut self.0[serving];
         let (reply, after) = run(state, body);
         let kind = reply.get("type").and_then(Value::as_text);
         if kind == Some("write_ok") || kind == Some("cas_ok") {
@@ -128,7 +128,7 @@ fn mixture(seed: u64) -> Vec<Line> {
         state ^= state << 17;
         state % sides
     };
-    let mut request = move || {
+    let mut random_body = move || {
         let key = roll(3);
         match roll(3) {
             0 => format!(r#"{{"type": "read", "key": {key}}}"#),
@@ -136,7 +136,7 @@ fn mixture(seed: u64) -> Vec<Line> {
             _ => format!(r#"{{"type": "cas", "key": {key}, "from": {}, "to": {}}}"#, roll(3), roll(3)),
         }
     };
-    (0..300).map(|n| ask(n * 7 % 4, &request())).collect()
+    (0..300).map(|n| request(n * 7 % 4, &random_body())).collect()
 }
 
 /// What matters of replies: all but the sentences.

@@ -4,7 +4,7 @@
 mod support;
 
 use modules::{Role, module};
-use support::{Line, ask, code, json, replies_of};
+use support::{Line, code, json, replies_of, request};
 use trace::Value;
 
 /// The last reply of a node to these lines.
@@ -14,12 +14,12 @@ fn last(lines: &[Line]) -> Value {
 }
 
 fn swap(versions: &[&str]) -> Line {
-    ask(0, &format!(r#"{{"type": "swap", "table": {{"tea": [{}]}}}}"#, versions.join(", ")))
+    request(0, &format!(r#"{{"type": "swap", "table": {{"tea": [{}]}}}}"#, versions.join(", ")))
 }
 
 /// What is shown for tea after these lines: the values, and what has been seen.
 fn tea(mut lines: Vec<Line>) -> (Value, Value) {
-    lines.push(ask(0, r#"{"type": "get", "key": "tea"}"#));
+    lines.push(request(0, r#"{"type": "get", "key": "tea"}"#));
     let got = last(&lines);
     (got.get("values").unwrap().clone(), got.get("seen").unwrap().clone())
 }
@@ -51,16 +51,18 @@ fn what_comes_after_all_stays_alone_in_whatever_order_and_however_often_versions
 
 #[test]
 fn preguica_2010_two_puts_at_one_node_by_clients_who_had_seen_the_same_both_stay() {
-    let put = |value| ask(0, &format!(r#"{{"type": "put", "key": "tea", "value": {value}, "seen": {{}}}}"#));
+    let put =
+        |value| request(0, &format!(r#"{{"type": "put", "key": "tea", "value": {value}, "seen": {{}}}}"#));
     let (values, seen) = tea(vec![put(1), put(2)]);
     assert_eq!((values, seen.clone()), (json("[1, 2]"), json(r#"{"service": 2}"#)));
     let third = format!(r#"{{"type": "put", "key": "tea", "value": 3, "seen": {}}}"#, seen.to_json());
-    assert_eq!(tea(vec![put(1), put(2), ask(0, &third)]).0, json("[3]"));
+    assert_eq!(tea(vec![put(1), put(2), request(0, &third)]).0, json("[3]"));
 }
 
 #[test]
 fn a_confirmed_put_outlives_a_crash_and_the_next_one_has_another_number() {
-    let put = |value| ask(0, &format!(r#"{{"type": "put", "key": "tea", "value": {value}, "seen": {{}}}}"#));
+    let put =
+        |value| request(0, &format!(r#"{{"type": "put", "key": "tea", "value": {value}, "seen": {{}}}}"#));
     let (values, seen) = tea(vec![put(1), put(2), Line::Restart, put(3)]);
     assert_eq!((values, seen), (json("[1, 2, 3]"), json(r#"{"service": 3}"#)));
 }
@@ -72,16 +74,16 @@ fn what_is_no_version_changes_nothing() {
         r#"{"type": "swap", "table": {"tea": {}}}"#,
         r#"{"type": "swap", "table": []}"#,
     ];
-    let (values, seen) = tea(wrong.map(|line| ask(0, line)).to_vec());
+    let (values, seen) = tea(wrong.map(|line| request(0, line)).to_vec());
     assert_eq!((values, seen), (json("[]"), json("{}")));
-    assert_eq!(code(&last(&[ask(0, r#"{"type": "put", "key": 3, "value": 4}"#)])), Some(12));
+    assert_eq!(code(&last(&[request(0, r#"{"type": "put", "key": 3, "value": 4}"#)])), Some(12));
 }
 
 // ---- the audit -----------------------------------------------------------------------------------
 
 fn audit(changes: &str, last_read: &str) -> Value {
     let history = format!(r#"{{"changes": [{changes}], "last": {last_read}}}"#);
-    let reply = last(&[ask(0, &format!(r#"{{"type": "audit", "history": {history}}}"#))]);
+    let reply = last(&[request(0, &format!(r#"{{"type": "audit", "history": {history}}}"#))]);
     reply.get("lost").unwrap().clone()
 }
 

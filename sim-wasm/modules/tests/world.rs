@@ -3,13 +3,13 @@
 mod support;
 
 use modules::{Role, module};
-use support::{Line, ask, json, replies_of};
+use support::{Line, json, replies_of, request};
 use trace::Value;
 
 fn dialogue(name: &str, options: &[(&str, &str)], lines: &[&str]) -> Vec<Value> {
     let options: Vec<_> = options.iter().map(|(key, value)| ((*key).to_owned(), json(value))).collect();
     let process = module(Role::Service, name).unwrap().process(&options).unwrap();
-    let lines: Vec<Line> = lines.iter().map(|line| ask(0, line)).collect();
+    let lines: Vec<Line> = lines.iter().map(|line| request(0, line)).collect();
     replies_of(process, 1, &lines)
 }
 

@@ -3,7 +3,7 @@
 
 use crate::api;
 use crate::node::{CONNECTION_ERROR, TIME_STANDS_STILL};
-use crate::session::ASKS_WITHOUT_END;
+use crate::session::TOO_MANY_CALLS;
 use crate::source::Script;
 use monty_types::{ExcType, MontyException, StackFrame};
 use trace::{Blame, Diagnostic, Frame, Severity};
@@ -105,7 +105,7 @@ pub fn end(exception: &MontyException) -> Option<(String, String)> {
             "a handler didn't end: it computed for too long without waiting",
             "Look for a loop that never ends. To wait, use `await sleep(ms)` in an `async def`.",
         ),
-        ExcType::TimeoutError if message == ASKS_WITHOUT_END => (
+        ExcType::TimeoutError if message == TOO_MANY_CALLS => (
             "a handler didn't end: it made more than 200,000 calls without waiting",
             "Look for a loop that never ends. To wait, use `await sleep(ms)` in an `async def`.",
         ),

@@ -38,7 +38,7 @@ const PRINTED_BYTES_MAX: usize = 64 * 1024;
 /// Who answers the calls that a program makes.
 pub trait Host {
     /// Answers a call of a host function.
-    fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> Answer;
+    fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> HostResponse;
 
     /// What a wall clock shows, in microseconds since 1970.
     fn wall_clock(&self) -> u64;
@@ -48,11 +48,11 @@ pub trait Host {
 
     /// Counts what a program asks for, be it a call, a name or the system. Each time its clock begins
     /// anew, so that a loop of nothing else would never be stopped by it. Tells whether it may go on.
-    fn may_ask(&mut self) -> bool;
+    fn admit_call(&mut self) -> bool;
 }
 
 /// What the exception says that ends a program which asks without end.
-pub const ASKS_WITHOUT_END: &str = "asked without end";
+pub const TOO_MANY_CALLS: &str = "asked without end";
 
 /// What the exception says that ends a program whose top level waits.
 const WAITS_TOO_EARLY: &str =
@@ -60,7 +60,7 @@ const WAITS_TOO_EARLY: &str =
 
 /// An answer to a host call.
 #[derive(Debug, Clone)]
-pub enum Answer {
+pub enum HostResponse {
     /// A value, at once.
     Value(MontyObject),
     /// An exception, at once.
@@ -71,7 +71,7 @@ pub enum Answer {
     Stop,
 }
 
-impl Answer {
+impl HostResponse {
     /// Nothing to say.
     pub fn none() -> Self {
         Self::Value(MontyObject::none())
@@ -168,10 +168,15 @@ impl Session {
     ///
     /// # Errors
     /// The exception that no worker caught: it ends the session.
-    pub fn resolve(&mut self, id: u32, answer: Answer, host: &mut dyn Host) -> Result<(), MontyException> {
+    pub fn resolve(
+        &mut self,
+        id: u32,
+        response: HostResponse,
+        host: &mut dyn Host,
+    ) -> Result<(), MontyException> {
         let Some(blocked) = self.unblock() else { return Err(over()) };
         let mut printer = Printer::default();
-        let progress = blocked.resume(vec![(id, answer.into_result(id))], printer.writer());
+        let progress = blocked.resume(vec![(id, response.into_result(id))], printer.writer());
         self.drive(progress, printer, host)
     }
 
@@ -229,7 +234,7 @@ impl Session {
     ) -> Result<(), MontyException> {
         loop {
             printer.flush(host);
-            let asks = match progress.map_err(|failed| noted(failed.error))? {
+            let request = match progress.map_err(|failed| noted(failed.error))? {
                 blocked @ ReplProgress::ResolveFutures(_) => {
                     self.state = State::Blocked(Box::new(blocked));
                     return Ok(());
@@ -238,35 +243,35 @@ impl Session {
                     self.state = State::Idle(Box::new(repl));
                     return Ok(());
                 }
-                asks => asks,
+                request => request,
             };
-            if !host.may_ask() {
-                return Err(stopped(asks, ASKS_WITHOUT_END));
+            if !host.admit_call() {
+                return Err(stopped(request, TOO_MANY_CALLS));
             }
-            progress = answered(asks, &mut printer, host);
+            progress = serve_request(request, &mut printer, host);
         }
     }
 }
 
 /// Lets the host answer what a program asks for.
-fn answered(asks: ReplProgress, printer: &mut Printer, host: &mut dyn Host) -> Progress {
-    match asks {
+fn serve_request(request: ReplProgress, printer: &mut Printer, host: &mut dyn Host) -> Progress {
+    match request {
         // What nothing defines is taken for a function of the host's as soon as it is called.
         ReplProgress::FunctionCall(call) if !is_ours(&call.function_name) => {
             let nothing = ExtFunctionResult::NotFound(call.function_name.clone());
             call.resume(nothing, printer.writer())
         }
         ReplProgress::FunctionCall(call) => {
-            let (id, answer) = (call.call_id, host.call(call.call_id, &call.function_name, &call.args));
-            match answer {
-                Answer::Wait => call.resume_pending(printer.writer()),
-                Answer::Stop => call.abort(over(), printer.writer()),
+            let (id, response) = (call.call_id, host.call(call.call_id, &call.function_name, &call.args));
+            match response {
+                HostResponse::Wait => call.resume_pending(printer.writer()),
+                HostResponse::Stop => call.abort(over(), printer.writer()),
                 now => call.resume(now.into_result(id), printer.writer()),
             }
         }
         ReplProgress::OsCall(call) => {
-            let answer = os_call(call.call_id, &call.function_call, host);
-            call.resume(answer, printer.writer())
+            let response = os_call(call.call_id, &call.function_call, host);
+            call.resume(response, printer.writer())
         }
         ReplProgress::NameLookup(lookup) => {
             let found = host_function(&lookup.name);
@@ -277,9 +282,9 @@ fn answered(asks: ReplProgress, printer: &mut Printer, host: &mut dyn Host) -> P
 }
 
 /// Ends a program at what it asks for; no `except` of its own can keep it from ending.
-fn stopped(asks: ReplProgress, says: &str) -> MontyException {
+fn stopped(request: ReplProgress, says: &str) -> MontyException {
     let end = || MontyException::new(ExcType::TimeoutError, Some(says.to_owned()));
-    let ended = match asks {
+    let ended = match request {
         ReplProgress::FunctionCall(call) => call.abort(end(), PrintWriter::Disabled),
         ReplProgress::OsCall(call) => call.abort(end(), PrintWriter::Disabled),
         ReplProgress::NameLookup(lookup) => lookup.abort(end(), PrintWriter::Disabled),

@@ -65,7 +65,7 @@ pub struct Statistics {
     /// Operations that clients began.
     pub operations: u64,
     /// Operations answered without an error.
-    pub answered: u64,
+    pub succeeded: u64,
 }
 
 /// How bad a diagnostic is.

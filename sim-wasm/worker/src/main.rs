@@ -52,7 +52,7 @@ fn main() {
 pub fn answer(request: &[u8]) {
     let post: &mut Post<'_> = &mut |response| post(&response);
     match postcard::from_bytes(request) {
-        Ok(request) => SESSION.with_borrow_mut(|session| session.answer(request, post)),
+        Ok(request) => SESSION.with_borrow_mut(|session| session.handle(request, post)),
         Err(error) => post(Response::Broken { says: format!("a request that cannot be read: {error}") }),
     }
 }

@@ -16,13 +16,13 @@ pub struct Session {
 
 impl Session {
     /// Answers one request.
-    pub fn answer(&mut self, request: Request, post: &mut Post<'_>) {
-        if let Err(diagnostics) = self.try_to_answer(request, post) {
+    pub fn handle(&mut self, request: Request, post: &mut Post<'_>) {
+        if let Err(diagnostics) = self.try_handle(request, post) {
             post(Response::Unloadable { diagnostics });
         }
     }
 
-    fn try_to_answer(&mut self, request: Request, post: &mut Post<'_>) -> Result<(), Vec<Diagnostic>> {
+    fn try_handle(&mut self, request: Request, post: &mut Post<'_>) -> Result<(), Vec<Diagnostic>> {
         match request {
             Request::List { exam } => post(Response::Listed { scenarios: judge::list(&exam)? }),
             Request::Judge { exam, program, scenarios, seed, seeds } => {

@@ -36,7 +36,7 @@ fn exam() -> Exam {
 
 fn heard(request: Request) -> Vec<Response> {
     let mut heard = Vec::new();
-    Session::default().answer(request, &mut |response| heard.push(response));
+    Session::default().handle(request, &mut |response| heard.push(response));
     heard
 }
 
@@ -124,10 +124,10 @@ fn a_storm_comes_back_and_meets_another_program() {
 fn looks_into_one_run_agree_however_they_jump() {
     let look = |session: &mut Session, event: u32| {
         let (program, scenario) = (GOOD.to_owned(), "calm".to_owned());
-        let mut answers = Vec::new();
+        let mut responses = Vec::new();
         let request = Request::Inspect { exam: exam(), program, scenario, seed: 1, event };
-        session.answer(request, &mut |response| answers.push(response));
-        answers
+        session.handle(request, &mut |response| responses.push(response));
+        responses
     };
     let mut session = Session::default();
     for event in [6, 0, 3, 6, 1] {

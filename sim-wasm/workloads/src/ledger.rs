@@ -59,7 +59,7 @@ impl Ledger {
 
     fn take(&mut self, from: ProcessId, request: &Value, context: &mut Context<'_>) {
         match type_of(request) {
-            "ledger" => answer(from, request, body("ledger_ok", [("effects", self.told())]), context),
+            "ledger" => respond(from, request, body("ledger_ok", [("effects", self.told())]), context),
             "effect" | "request" => {
                 let work = self.service.sample(&mut Draws::new(&mut |options| context.choose(options)));
                 let done = self.cores.take(context.now, work);
@@ -67,7 +67,7 @@ impl Ledger {
                 self.under_way.insert(self.taken, (from, request.clone()));
                 context.effects.push(Effect::SetTimer { token: self.taken, after: done.since(context.now) });
             }
-            _ => answer(from, request, error(10, "a ledger knows effect, request and ledger"), context),
+            _ => respond(from, request, error(10, "a ledger knows effect, request and ledger"), context),
         }
     }
 
@@ -79,7 +79,7 @@ impl Ledger {
             "effect" => self.effect(&request, fails),
             _ => self.request(&request, fails),
         };
-        answer(from, &request, reply, context);
+        respond(from, &request, reply, context);
     }
 
     fn effect(&mut self, request: &Value, fails: bool) -> Value {
@@ -128,7 +128,7 @@ fn page(status: i64, text: &str) -> Value {
     body("request_ok", [("status", status), ("headers", headers), ("text", Value::text(text))])
 }
 
-fn answer(to: ProcessId, request: &Value, reply: Value, context: &mut Context<'_>) {
+fn respond(to: ProcessId, request: &Value, reply: Value, context: &mut Context<'_>) {
     let Value::Map(mut pairs) = reply else { return };
     pairs.extend(request.get("msg_id").map(|id| ("in_reply_to".to_owned(), id.clone())));
     context.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(Value::Map(pairs))) });

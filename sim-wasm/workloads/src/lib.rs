@@ -41,4 +41,4 @@ pub use plan::{Ending, Plan, Retries};
 pub use rpc::{Field, Holds, Rpc};
 pub use service_time::{Cores, ServiceTime};
 pub use topology::{TOPOLOGIES, Topology};
-pub use workload::{Ask, Caller, TIMEOUT_DEFAULT, Workload};
+pub use workload::{Caller, PlannedRequest, TIMEOUT_DEFAULT, Workload};

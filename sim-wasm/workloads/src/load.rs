@@ -6,13 +6,13 @@ use crate::draws::Draws;
 use crate::operation::{Counts, Kind, Operation};
 use crate::pace::{Gaps, Pace};
 use crate::plan::Plan;
-use crate::workload::{Ask, Caller, Workload};
+use crate::workload::{Caller, PlannedRequest, Workload};
 use engine::{Draw, Stream, World};
 use std::collections::VecDeque;
 use trace::{ProcessId, Time};
 
-mod asking;
 mod flow;
+mod requests;
 
 /// Where a load stands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -129,7 +129,7 @@ enum Task {
     /// A client in a closed loop has thought.
     Thought(usize),
     /// A client sends what it had planned.
-    Ask(usize, Kind, Ask),
+    Invoke(usize, Kind, PlannedRequest),
     /// A client has waited long enough.
     Timeout(usize),
     /// A client asks again.

@@ -1,6 +1,6 @@
 //! What a load writes down about each operation, for checks.
 
-use crate::workload::{answer, type_of};
+use crate::workload::{success_body, type_of};
 use trace::{EventId, OpId, OpOutcome, ProcessId, Time, Value};
 
 /// What an operation is part of.
@@ -59,7 +59,7 @@ impl Operation {
     /// The answer's body, when it was answered without an error.
     #[must_use]
     pub fn reply(&self) -> Option<&Value> {
-        answer(self.outcome.as_ref()?)
+        success_body(self.outcome.as_ref()?)
     }
 
     /// Whether it was answered without an error.

@@ -27,14 +27,14 @@ pub struct Caller<'a> {
 
 /// A request to come.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Ask {
+pub struct PlannedRequest {
     /// Its body, `type` first, without `msg_id`.
     pub body: Value,
     /// How long the client waits before it sends it.
     pub after: Time,
 }
 
-impl Ask {
+impl PlannedRequest {
     /// A request that is sent at once.
     #[must_use]
     pub const fn now(body: Value) -> Self {
@@ -69,7 +69,7 @@ pub trait Workload: Send + std::fmt::Debug {
         _request: &Value,
         _outcome: &OpOutcome,
         _draws: &mut Draws<'_>,
-    ) -> Option<Ask> {
+    ) -> Option<PlannedRequest> {
         None
     }
 
@@ -80,7 +80,12 @@ pub trait Workload: Send + std::fmt::Debug {
 
     /// The client's request number `nth`, from 0, for the end. What it learns there is not followed
     /// up by [`Workload::learn`].
-    fn next_final(&mut self, _caller: &Caller<'_>, _nth: u32, _draws: &mut Draws<'_>) -> Option<Ask> {
+    fn next_final(
+        &mut self,
+        _caller: &Caller<'_>,
+        _nth: u32,
+        _draws: &mut Draws<'_>,
+    ) -> Option<PlannedRequest> {
         None
     }
 
@@ -129,7 +134,7 @@ pub(crate) fn type_of(body: &Value) -> &str {
 }
 
 /// The answer's body, when the operation was answered without an error.
-pub(crate) fn answer(outcome: &OpOutcome) -> Option<&Value> {
+pub(crate) fn success_body(outcome: &OpOutcome) -> Option<&Value> {
     match outcome {
         OpOutcome::Ok(payload) => match &**payload {
             trace::Payload::Body(body) => Some(body),

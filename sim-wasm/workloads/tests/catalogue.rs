@@ -17,20 +17,20 @@ fn every_workload_runs_ten_seconds_on_a_node_that_means_nothing() {
         let think = engine::Latency::Constant(Time::from_ms(50));
         let closed = Plan { pace: workloads::Pace::Closed { think }, ending, ..Plan::closed(time_limit) };
         for plan in [Plan::maelstrom(Rate::per_second(50), time_limit), closed] {
-            let mut stage = Stage::of_stubs(3, Habit::Answers, info.name, plan);
+            let mut stage = Stage::of_stubs(3, Habit::Responds, info.name, plan);
             stage.clients = 6;
             let run = stage.run(2);
             assert_eq!(run.ended, Ended::Done, "{}", info.name);
             let operations = run.load().operations();
             assert!(operations.len() > 100, "{}: {}", info.name, operations.len());
-            operations.iter().for_each(|operation| assert_asked_as_told(info, operation));
+            operations.iter().for_each(|operation| assert_matches_schema(info, operation));
             assert!(operations.iter().all(|operation| operation.malformed.is_none() && operation.is_ok()));
         }
     }
 }
 
 /// That a request has the fields that the table names, all of them and no others.
-fn assert_asked_as_told(info: &Info, operation: &Operation) {
+fn assert_matches_schema(info: &Info, operation: &Operation) {
     let rpc = info.rpcs.iter().find(|rpc| rpc.name == operation.f()).expect("a request of the table");
     let Value::Map(pairs) = &operation.request else { panic!("a request is a map") };
     let mut names: Vec<&str> = pairs.iter().map(|(name, _)| name.as_str()).collect();
@@ -106,7 +106,7 @@ fn the_ends_of_every_range_run() {
             for value in [least, most] {
                 let value = Value::Int(value as i64);
                 let plan = Plan::maelstrom(Rate::per_second(50), Time::from_ms(500));
-                let stub = support::stub::Stub::new(info.name, Habit::Answers);
+                let stub = support::stub::Stub::new(info.name, Habit::Responds);
                 let program: support::stage::Program = Box::new(move || Box::new(stub.clone()));
                 let run = Stage::with_options(2, program, info.name, &[(setting.name, value)], plan).run(1);
                 assert!(!run.load().operations().is_empty(), "{} {}", info.name, setting.name);

@@ -4,10 +4,10 @@ use engine::{Chooser, Draw, Random, Stream};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use trace::{OpOutcome, Payload, Time, Value};
-use workloads::{Ask, Caller, Draws, Workload, named};
+use workloads::{Caller, Draws, PlannedRequest, Workload, named};
 
 /// A workload whose clients ask in turn, without a cluster.
-struct Asked {
+struct RequestGenerator {
     workload: Box<dyn Workload>,
     random: Random,
     drawn: u64,
@@ -15,7 +15,7 @@ struct Asked {
     clients: usize,
 }
 
-impl Asked {
+impl RequestGenerator {
     fn new(name: &str, options: &[(&str, Value)], nodes: usize, clients: usize) -> Self {
         let options: Vec<(String, Value)> =
             options.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect();
@@ -33,7 +33,7 @@ impl Asked {
         &mut self,
         client: usize,
         session: u32,
-        ask: impl FnOnce(&mut dyn Workload, &Caller<'_>, &mut Draws<'_>) -> T,
+        action: impl FnOnce(&mut dyn Workload, &Caller<'_>, &mut Draws<'_>) -> T,
     ) -> T {
         let Self { workload, random, drawn, nodes, clients } = self;
         let name = format!("c{client}");
@@ -43,7 +43,7 @@ impl Asked {
             *drawn += 1;
             random.choose(Draw { stream: Stream::Workload, who: 1, count: *drawn }, options)
         };
-        ask(&mut **workload, &caller, &mut Draws::new(&mut choose))
+        action(&mut **workload, &caller, &mut Draws::new(&mut choose))
     }
 
     fn next(&mut self, client: usize) -> Value {
@@ -55,7 +55,7 @@ impl Asked {
         (0..count).map(|at| self.next(at % self.clients)).collect()
     }
 
-    fn learn(&mut self, client: usize, request: &Value, reply: &str) -> Option<Ask> {
+    fn learn(&mut self, client: usize, request: &Value, reply: &str) -> Option<PlannedRequest> {
         let reply = Arc::new(Payload::Body(Value::from_json(reply).unwrap()));
         self.with(client, 0, |workload, caller, draws| {
             workload.learn(caller, request, &OpOutcome::Ok(reply), draws)
@@ -90,7 +90,7 @@ const MANY: usize = 20_000;
 
 #[test]
 fn echo_has_128_texts() {
-    let requests = Asked::new("echo", &[], 1, 1).many(MANY);
+    let requests = RequestGenerator::new("echo", &[], 1, 1).many(MANY);
     let texts: BTreeSet<&str> =
         requests.iter().map(|request| request.get("echo").and_then(Value::as_text).unwrap()).collect();
     assert_eq!(texts.len(), 128);
@@ -100,7 +100,7 @@ fn echo_has_128_texts() {
 #[test]
 fn sets_count_upwards_in_half_of_their_operations() {
     for (name, adds, key) in [("broadcast", "broadcast", "message"), ("g-set", "add", "element")] {
-        let requests = Asked::new(name, &[], 5, 5).many(MANY);
+        let requests = RequestGenerator::new(name, &[], 5, 5).many(MANY);
         let added = count(&requests, adds);
         assert_share(added, MANY, (1.0, 2.0), name);
         assert_eq!(ints(&requests, key), (0..added as i64).map(|element| (element, 1)).collect());
@@ -110,7 +110,7 @@ fn sets_count_upwards_in_half_of_their_operations() {
 
 #[test]
 fn a_pn_counter_takes_minus_5_to_4_in_half_of_its_operations() {
-    let requests = Asked::new("pn-counter", &[], 3, 3).many(MANY);
+    let requests = RequestGenerator::new("pn-counter", &[], 3, 3).many(MANY);
     assert_share(count(&requests, "add"), MANY, (1.0, 2.0), "adds");
     let deltas = ints(&requests, "delta");
     assert_eq!(deltas.keys().copied().collect::<Vec<_>>(), (-5..=4).collect::<Vec<_>>());
@@ -123,7 +123,7 @@ fn a_pn_counter_takes_minus_5_to_4_in_half_of_its_operations() {
 fn a_g_counter_leaves_out_what_takes_away() {
     // Of ten parts five read, each delta has half a one; the five half ones below zero are left out: five
     // of seven and a half read.
-    let requests = Asked::new("g-counter", &[], 3, 3).many(MANY);
+    let requests = RequestGenerator::new("g-counter", &[], 3, 3).many(MANY);
     assert_share(count(&requests, "read"), MANY, (2.0, 3.0), "reads");
     let deltas = ints(&requests, "delta");
     assert_eq!(deltas.keys().copied().collect::<Vec<_>>(), [0, 1, 2, 3, 4]);
@@ -135,8 +135,8 @@ fn a_g_counter_leaves_out_what_takes_away() {
 #[test]
 fn lin_kv_writes_once_and_compares_twice_with_values_of_five() {
     // Two nodes: the first two of four clients read, the others change.
-    let mut asked = Asked::new("lin-kv", &[], 2, 4);
-    let requests = asked.many(MANY);
+    let mut generator = RequestGenerator::new("lin-kv", &[], 2, 4);
+    let requests = generator.many(MANY);
     for (at, request) in requests.iter().enumerate() {
         assert_eq!(f(request) == "read", at % 4 < 2);
     }
@@ -151,34 +151,37 @@ fn lin_kv_writes_once_and_compares_twice_with_values_of_five() {
 
 #[test]
 fn groups_work_on_a_key_each_until_twenty_clients_have_touched_it() {
-    let mut asked = Asked::new("lin-kv", &[], 2, 8);
-    let key = |asked: &mut Asked, client, session| {
-        asked
+    let mut generator = RequestGenerator::new("lin-kv", &[], 2, 8);
+    let key = |generator: &mut RequestGenerator, client, session| {
+        generator
             .with(client, session, |workload, caller, draws| workload.next(caller, draws))
             .get("key")
             .unwrap()
             .as_int()
     };
-    assert_eq!([0, 3, 4, 7].map(|client| key(&mut asked, client, 0)), [Some(0), Some(0), Some(1), Some(1)]);
+    assert_eq!(
+        [0, 3, 4, 7].map(|client| key(&mut generator, client, 0)),
+        [Some(0), Some(0), Some(1), Some(1)]
+    );
     // Client 0 is replaced eighteen times: with client 3 the twenty that may touch the key.
     for session in 1..=18 {
-        assert_eq!(key(&mut asked, 0, session), Some(0));
+        assert_eq!(key(&mut generator, 0, session), Some(0));
     }
-    assert_eq!(key(&mut asked, 3, 0), Some(0));
-    assert_eq!(key(&mut asked, 1, 0), Some(2));
-    assert_eq!(key(&mut asked, 4, 0), Some(1));
+    assert_eq!(key(&mut generator, 3, 0), Some(0));
+    assert_eq!(key(&mut generator, 1, 0), Some(2));
+    assert_eq!(key(&mut generator, 4, 0), Some(1));
 }
 
 #[test]
 fn clients_that_make_no_whole_group_do_both() {
-    let requests = Asked::new("lin-kv", &[], 5, 3).many(MANY);
+    let requests = RequestGenerator::new("lin-kv", &[], 5, 3).many(MANY);
     assert_share(count(&requests, "read"), MANY, (1.0, 2.0), "reads");
 }
 
 #[test]
 fn transactions_have_elles_lengths_and_never_write_the_same_twice() {
     for (name, writes) in [("txn-list-append", "append"), ("txn-rw-register", "w")] {
-        let requests = Asked::new(name, &[], 2, 4).many(MANY);
+        let requests = RequestGenerator::new(name, &[], 2, 4).many(MANY);
         let mut lengths = BTreeMap::new();
         let mut written = BTreeSet::new();
         let mut steps = 0;
@@ -207,7 +210,7 @@ fn transactions_have_elles_lengths_and_never_write_the_same_twice() {
 
 #[test]
 fn kafka_assigns_once_in_64_and_sends_as_often_as_it_polls() {
-    let requests = Asked::new("kafka", &[], 2, 4).many(MANY);
+    let requests = RequestGenerator::new("kafka", &[], 2, 4).many(MANY);
     assert_share(count(&requests, "list_committed_offsets"), MANY, (1.0, 64.0), "assigns");
     let share = count(&requests, "send") as f64 / count(&requests, "poll") as f64;
     assert!((0.85..1.05).contains(&share), "{share}");
@@ -218,27 +221,28 @@ fn kafka_assigns_once_in_64_and_sends_as_often_as_it_polls() {
 
 #[test]
 fn kafka_polls_on_from_where_it_came_to_and_commits_what_it_saw() {
-    let mut asked = Asked::new("kafka", &[], 1, 1);
-    let of_kind = |asked: &mut Asked, kind: &str| loop {
-        let request = asked.next(0);
+    let mut generator = RequestGenerator::new("kafka", &[], 1, 1);
+    let of_kind = |generator: &mut RequestGenerator, kind: &str| loop {
+        let request = generator.next(0);
         if f(&request) == kind {
             return request;
         }
     };
-    assert_eq!(of_kind(&mut asked, "poll").get("offsets"), Some(&Value::Map(Vec::new())));
+    assert_eq!(of_kind(&mut generator, "poll").get("offsets"), Some(&Value::Map(Vec::new())));
     let assign = Value::from_json(r#"{"type": "list_committed_offsets", "keys": ["3", "7"]}"#).unwrap();
-    asked.learn(0, &assign, r#"{"type": "list_committed_offsets_ok", "offsets": {"7": 12}}"#);
-    let poll = of_kind(&mut asked, "poll");
+    generator.learn(0, &assign, r#"{"type": "list_committed_offsets_ok", "offsets": {"7": 12}}"#);
+    let poll = of_kind(&mut generator, "poll");
     assert_eq!(poll.get("offsets").unwrap().to_json(), r#"{"3": 0, "7": 12}"#);
-    let commit = asked.learn(0, &poll, r#"{"type": "poll_ok", "msgs": {"3": [[0, 9], [4, 8]], "7": []}}"#);
+    let commit =
+        generator.learn(0, &poll, r#"{"type": "poll_ok", "msgs": {"3": [[0, 9], [4, 8]], "7": []}}"#);
     assert_eq!(commit.unwrap().body.to_json(), r#"{"type": "commit_offsets", "offsets": {"3": 4}}"#);
-    assert_eq!(of_kind(&mut asked, "poll").get("offsets").unwrap().to_json(), r#"{"3": 5, "7": 12}"#);
+    assert_eq!(of_kind(&mut generator, "poll").get("offsets").unwrap().to_json(), r#"{"3": 5, "7": 12}"#);
 }
 
 #[test]
 fn the_favourites_of_a_cache_are_zipfs_and_a_scan_is_read_once() {
     let keys = |options: &[(&str, Value)]| {
-        let requests = Asked::new("cache", options, 1, 1).many(MANY);
+        let requests = RequestGenerator::new("cache", options, 1, 1).many(MANY);
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         for request in requests {
             *counts.entry(request.get("key").and_then(Value::as_text).unwrap().to_owned()).or_insert(0) += 1;
@@ -259,7 +263,7 @@ fn the_favourites_of_a_cache_are_zipfs_and_a_scan_is_read_once() {
 
 #[test]
 fn a_post_said_again_has_its_key_and_text_and_an_id_of_its_own() {
-    let requests = Asked::new("proxy", &[("repeat_percent", Value::Int(30))], 1, 1).many(MANY);
+    let requests = RequestGenerator::new("proxy", &[("repeat_percent", Value::Int(30))], 1, 1).many(MANY);
     let text = |request: &Value, key: &str| request.get(key).and_then(Value::as_text).unwrap().to_owned();
     let header = |request: &Value, key: &str| {
         request
@@ -284,7 +288,7 @@ fn a_post_said_again_has_its_key_and_text_and_an_id_of_its_own() {
 
 #[test]
 fn a_record_names_its_number_and_fills_its_line() {
-    let requests = Asked::new("file", &[], 1, 1).many(2_000);
+    let requests = RequestGenerator::new("file", &[], 1, 1).many(2_000);
     let mut paths = BTreeSet::new();
     let mut records = 0;
     for request in &requests {
@@ -303,84 +307,88 @@ fn a_record_names_its_number_and_fills_its_line() {
 
 #[test]
 fn a_lock_is_given_back_with_its_token_after_it_was_held() {
-    let mut asked = Asked::new("lock", &[("oversleeps_one_in", Value::Int(5))], 1, 1);
-    let acquire = asked.next(0);
+    let mut generator = RequestGenerator::new("lock", &[("oversleeps_one_in", Value::Int(5))], 1, 1);
+    let acquire = generator.next(0);
     assert_eq!(
         acquire.to_json(),
         r#"{"type": "acquire", "lock": "lock-0", "owner": "c0-0", "lease_ms": 2000}"#
     );
-    let held: Vec<Ask> = (0..1_000)
-        .map(|_| asked.learn(0, &acquire, r#"{"type": "acquire_ok", "token": 33}"#).unwrap())
+    let held: Vec<PlannedRequest> = (0..1_000)
+        .map(|_| generator.learn(0, &acquire, r#"{"type": "acquire_ok", "token": 33}"#).unwrap())
         .collect();
-    assert!(
-        held.iter().all(|ask| ask.body.to_json()
-            == r#"{"type": "release", "lock": "lock-0", "owner": "c0-0", "token": 33}"#)
-    );
-    let overslept = held.iter().filter(|ask| ask.after == Time::from_ms(4_000)).count();
+    assert!(held.iter().all(|planned| planned.body.to_json()
+        == r#"{"type": "release", "lock": "lock-0", "owner": "c0-0", "token": 33}"#));
+    let overslept = held.iter().filter(|planned| planned.after == Time::from_ms(4_000)).count();
     assert_share(overslept, 1_000, (1.0, 5.0), "overslept");
-    assert!(held.iter().all(|ask| ask.after <= Time::from_ms(100) || ask.after == Time::from_ms(4_000)));
+    assert!(
+        held.iter()
+            .all(|planned| planned.after <= Time::from_ms(100) || planned.after == Time::from_ms(4_000))
+    );
 }
 
 #[test]
 fn what_is_lent_by_a_queue_is_worked_on_and_acknowledged() {
     let options = [("enqueue_percent", Value::Int(0)), ("slow_one_in", Value::Int(4))];
-    let mut asked = Asked::new("queue", &options, 1, 1);
-    let dequeue = asked.next(0);
+    let mut generator = RequestGenerator::new("queue", &options, 1, 1);
+    let dequeue = generator.next(0);
     assert_eq!(dequeue.to_json(), r#"{"type": "dequeue", "wait_ms": 100}"#);
-    assert_eq!(asked.learn(0, &dequeue, r#"{"type": "dequeue_ok", "value": 5}"#), None);
+    assert_eq!(generator.learn(0, &dequeue, r#"{"type": "dequeue_ok", "value": 5}"#), None);
     let lent = r#"{"type": "dequeue_ok", "value": 5, "receipt": "r9"}"#;
-    let acks: Vec<Ask> = (0..1_000).map(|_| asked.learn(0, &dequeue, lent).unwrap()).collect();
-    assert!(acks.iter().all(|ask| ask.body.to_json() == r#"{"type": "ack", "receipt": "r9"}"#));
-    let slow = acks.iter().filter(|ask| ask.after == Time::from_ms(3_000)).count();
+    let acks: Vec<PlannedRequest> = (0..1_000).map(|_| generator.learn(0, &dequeue, lent).unwrap()).collect();
+    assert!(acks.iter().all(|planned| planned.body.to_json() == r#"{"type": "ack", "receipt": "r9"}"#));
+    let slow = acks.iter().filter(|planned| planned.after == Time::from_ms(3_000)).count();
     assert_share(slow, 1_000, (1.0, 4.0), "slow");
-    assert!(acks.iter().all(|ask| ask.after <= Time::from_ms(40) || ask.after == Time::from_ms(3_000)));
+    assert!(
+        acks.iter()
+            .all(|planned| planned.after <= Time::from_ms(40) || planned.after == Time::from_ms(3_000))
+    );
 }
 
 #[test]
 fn a_queue_is_emptied_in_the_end() {
-    let mut asked = Asked::new("queue", &[], 1, 1);
-    let next_final = |asked: &mut Asked, nth| {
-        asked.with(0, 0, |workload, caller, draws| workload.next_final(caller, nth, draws))
+    let mut generator = RequestGenerator::new("queue", &[], 1, 1);
+    let next_final = |generator: &mut RequestGenerator, nth| {
+        generator.with(0, 0, |workload, caller, draws| workload.next_final(caller, nth, draws))
     };
-    let dequeue = next_final(&mut asked, 0).unwrap().body;
+    let dequeue = next_final(&mut generator, 0).unwrap().body;
     assert_eq!(dequeue.to_json(), r#"{"type": "dequeue", "wait_ms": 0}"#);
-    asked.learn(0, &dequeue, r#"{"type": "dequeue_ok", "value": 5}"#);
-    assert!(next_final(&mut asked, 1).is_some());
-    asked.learn(0, &dequeue, r#"{"type": "dequeue_ok", "value": null}"#);
-    assert_eq!(next_final(&mut asked, 2), None);
+    generator.learn(0, &dequeue, r#"{"type": "dequeue_ok", "value": 5}"#);
+    assert!(next_final(&mut generator, 1).is_some());
+    generator.learn(0, &dequeue, r#"{"type": "dequeue_ok", "value": null}"#);
+    assert_eq!(next_final(&mut generator, 2), None);
 }
 
 #[test]
 fn a_job_is_asked_after_until_it_is_over() {
-    let mut asked = Asked::new("job", &[("polls_max", Value::Int(3))], 1, 1);
-    let submit = asked.next(0);
-    let ask = asked.learn(0, &submit, r#"{"type": "submit_ok"}"#).unwrap();
-    assert_eq!(ask.body.to_json(), r#"{"type": "status", "job": "job-0"}"#);
-    assert_eq!(ask.after, Time::from_ms(100));
+    let mut generator = RequestGenerator::new("job", &[("polls_max", Value::Int(3))], 1, 1);
+    let submit = generator.next(0);
+    let planned = generator.learn(0, &submit, r#"{"type": "submit_ok"}"#).unwrap();
+    assert_eq!(planned.body.to_json(), r#"{"type": "status", "job": "job-0"}"#);
+    assert_eq!(planned.after, Time::from_ms(100));
     let running = r#"{"type": "status_ok", "state": "running"}"#;
-    assert!(asked.learn(0, &ask.body, running).is_some());
-    assert_eq!(asked.learn(0, &ask.body, r#"{"type": "status_ok", "state": "done"}"#), None);
-    assert!(asked.learn(0, &ask.body, running).is_some());
+    assert!(generator.learn(0, &planned.body, running).is_some());
+    assert_eq!(generator.learn(0, &planned.body, r#"{"type": "status_ok", "state": "done"}"#), None);
+    assert!(generator.learn(0, &planned.body, running).is_some());
     // Given up after three questions.
-    assert_eq!(asked.learn(0, &ask.body, running), None);
+    assert_eq!(generator.learn(0, &planned.body, running), None);
 }
 
 #[test]
 fn a_reader_of_a_stream_goes_on_where_it_came_to() {
-    let mut asked = Asked::new("stream", &[("publish_percent", Value::Int(0))], 1, 2);
-    let fetch = asked.next(0);
-    asked.learn(0, &fetch, r#"{"type": "fetch_ok", "events": [[0, "k0", 5, 1]], "next": 1}"#);
-    assert_eq!(asked.next(0).get("from"), Some(&Value::Int(1)));
-    assert_eq!(asked.next(1).get("from"), Some(&Value::Int(0)));
+    let mut generator = RequestGenerator::new("stream", &[("publish_percent", Value::Int(0))], 1, 2);
+    let fetch = generator.next(0);
+    generator.learn(0, &fetch, r#"{"type": "fetch_ok", "events": [[0, "k0", 5, 1]], "next": 1}"#);
+    assert_eq!(generator.next(0).get("from"), Some(&Value::Int(1)));
+    assert_eq!(generator.next(1).get("from"), Some(&Value::Int(0)));
 }
 
 #[test]
 fn one_event_in_ten_is_late() {
-    let mut asked = Asked::new("stream", &[("publish_percent", Value::Int(100))], 1, 1);
+    let mut generator = RequestGenerator::new("stream", &[("publish_percent", Value::Int(100))], 1, 1);
     let mut late = 0;
     for _ in 0..MANY {
-        let now = Time::from_ms(asked.drawn).as_ms() as i64;
-        late += usize::from(asked.next(0).get("at_ms").unwrap().as_int().unwrap() < now);
+        let now = Time::from_ms(generator.drawn).as_ms() as i64;
+        late += usize::from(generator.next(0).get("at_ms").unwrap().as_int().unwrap() < now);
     }
     // One in ten, less those few whose lateness is below a millisecond, and those at the very start.
     assert!((late as f64 / MANY as f64 - 0.1).abs() < 0.015, "{late}");

@@ -31,10 +31,10 @@ fn trace_of(world: &engine::World) -> trace::Trace {
 fn an_open_loop_meets_its_rate() {
     // Evenly 200 a second for 10 s: exactly 2,000. Staggered, a gap of 5 ms has a standard deviation of
     // 2.9 ms: 26 operations; six of them.
-    let even = echo(5, Habit::Answers, every(200, ms(10_000))).run(1);
+    let even = echo(5, Habit::Responds, every(200, ms(10_000))).run(1);
     assert_ends(&even);
     assert_eq!((even.load().operations().len(), even.load().counts().arrived), (2_000, 2_000));
-    let staggered = echo(5, Habit::Answers, staggered(200, ms(10_000))).run(1);
+    let staggered = echo(5, Habit::Responds, staggered(200, ms(10_000))).run(1);
     assert!(staggered.load().operations().len().abs_diff(2_000) < 156);
     assert_eq!(even.load().operations()[7].invoked, ms(35));
 }
@@ -49,14 +49,14 @@ fn arrivals_keep_their_rate_when_the_cluster_does_not_answer() {
 
 #[test]
 fn rotating_turns_give_every_client_its_share() {
-    let run = echo(5, Habit::Answers, every(100, SECOND)).run(1);
+    let run = echo(5, Habit::Responds, every(100, SECOND)).run(1);
     let of = |client| run.load().operations().iter().filter(|operation| operation.client == client).count();
     assert_eq!(run.load().clients().map(of).collect::<Vec<_>>(), [20; 5]);
 }
 
 #[test]
 fn a_closed_loop_keeps_every_client_at_it() {
-    let mut stage = echo(2, Habit::Answers, closed(SECOND));
+    let mut stage = echo(2, Habit::Responds, closed(SECOND));
     (stage.clients, stage.client_latency) = (4, Latency::Constant(ms(10)));
     let run = stage.run(1);
     assert_ends(&run);
@@ -67,7 +67,7 @@ fn a_closed_loop_keeps_every_client_at_it() {
 
 #[test]
 fn a_closed_loop_without_any_latency_does_not_stop_the_clock() {
-    let run = echo(3, Habit::Answers, closed(SECOND)).run(1);
+    let run = echo(3, Habit::Responds, closed(SECOND)).run(1);
     assert_ends(&run);
     assert_eq!(run.load().operations().len(), 3 * 1_000);
 }
@@ -76,7 +76,7 @@ fn a_closed_loop_without_any_latency_does_not_stop_the_clock() {
 fn clients_in_a_closed_loop_think() {
     let mut plan = closed(SECOND);
     plan.pace = Pace::Closed { think: Latency::Constant(ms(90)) };
-    let mut stage = echo(1, Habit::Answers, plan);
+    let mut stage = echo(1, Habit::Responds, plan);
     stage.client_latency = Latency::Constant(ms(5));
     let invoked: Vec<Time> =
         stage.run(1).load().operations().iter().map(|operation| operation.invoked).collect();
@@ -89,7 +89,7 @@ fn what_waits_for_a_client_keeps_the_time_of_its_arrival() {
     let waiting = |busy| {
         // Skipping, it must be free a little before the next arrives.
         let service = ms(if busy == Busy::Skip { 99 } else { 100 });
-        let run = echo(1, Habit::AnswersAfter(service), open(20, Arrivals::Every, busy, SECOND)).run(1);
+        let run = echo(1, Habit::RespondsAfter(service), open(20, Arrivals::Every, busy, SECOND)).run(1);
         let late: Vec<u64> = run.load().operations().iter().map(|o| o.invoked.since(o.due).as_ms()).collect();
         (late, run.load().counts())
     };
@@ -110,7 +110,7 @@ fn what_waits_for_a_client_keeps_the_time_of_its_arrival() {
 #[test]
 fn nothing_begins_after_the_time_limit() {
     for plan in [every(1_000, SECOND), closed(SECOND)] {
-        let mut stage = echo(3, Habit::Answers, plan);
+        let mut stage = echo(3, Habit::Responds, plan);
         stage.client_latency = Latency::Constant(ms(7));
         let run = stage.run(1);
         assert_ends(&run);
@@ -123,7 +123,7 @@ fn nothing_begins_after_the_time_limit() {
 #[test]
 fn so_many_operations_begin_and_no_more() {
     let plan = Plan { most: Some(7), ..every(100, ms(60_000)) };
-    let run = echo(3, Habit::Answers, plan).run(1);
+    let run = echo(3, Habit::Responds, plan).run(1);
     assert_ends(&run);
     assert_eq!(run.load().operations().len(), 7);
     assert!(run.engine.world.now() < ms(1_000));
@@ -131,7 +131,7 @@ fn so_many_operations_begin_and_no_more() {
 
 #[test]
 fn a_rate_of_nothing_idles_till_the_limit() {
-    let run = Stage::of_stubs(3, Habit::Answers, "broadcast", every(0, ms(4_000))).run(1);
+    let run = Stage::of_stubs(3, Habit::Responds, "broadcast", every(0, ms(4_000))).run(1);
     assert_ends(&run);
     assert!(run.load().operations().iter().all(|operation| operation.kind == Kind::Final));
     assert_eq!(run.engine.world.now(), ms(14_000));
@@ -141,7 +141,7 @@ fn a_rate_of_nothing_idles_till_the_limit() {
 
 #[test]
 fn every_client_sets_its_node_up_before_anything_is_asked() {
-    let mut stage = Stage::of_stubs(3, Habit::AnswersFirstAfter(1, ms(40)), "broadcast", every(10, SECOND));
+    let mut stage = Stage::of_stubs(3, Habit::DelaysFirst(1, ms(40)), "broadcast", every(10, SECOND));
     stage.clients = 5;
     let run = stage.run(1);
     let set_up = run.load().set_up_requests();
@@ -160,7 +160,7 @@ fn every_client_sets_its_node_up_before_anything_is_asked() {
 
 #[test]
 fn final_reads_come_from_every_client_after_a_rest() {
-    let mut stage = Stage::of_stubs(3, Habit::Answers, "g-set", every(10, SECOND));
+    let mut stage = Stage::of_stubs(3, Habit::Responds, "g-set", every(10, SECOND));
     stage.clients = 7;
     let run = stage.run(1);
     assert_ends(&run);
@@ -181,7 +181,7 @@ fn final_reads_come_from_every_client_after_a_rest() {
 
 #[test]
 fn a_workload_without_final_requests_ends_with_its_last_operation() {
-    let run = echo(1, Habit::AnswersAfter(ms(30)), every(10, SECOND)).run(1);
+    let run = echo(1, Habit::RespondsAfter(ms(30)), every(10, SECOND)).run(1);
     assert_ends(&run);
     assert_eq!(run.engine.world.now(), SECOND);
     let phase = |event: &trace::Event| matches!(event.kind, EventKind::Phase(_));
@@ -191,7 +191,7 @@ fn a_workload_without_final_requests_ends_with_its_last_operation() {
 #[test]
 fn by_hand_the_director_says_when_the_end_begins() {
     let plan = Plan { ending: Ending::ByHand, ..every(10, SECOND) };
-    let mut engine = Stage::of_stubs(3, Habit::Answers, "g-set", plan).engine(1);
+    let mut engine = Stage::of_stubs(3, Habit::Responds, "g-set", plan).engine(1);
     engine.run_to(20);
     let load = engine.director.load.as_mut().unwrap();
     assert_eq!(load.stage(), workloads::Stage::Running);
@@ -209,7 +209,7 @@ fn by_hand_the_director_says_when_the_end_begins() {
 
 #[test]
 fn what_is_anothers_is_left_alone() {
-    let mut engine = echo(1, Habit::Answers, every(10, SECOND)).engine(1);
+    let mut engine = echo(1, Habit::Responds, every(10, SECOND)).engine(1);
     engine.run_to(5);
     let mine = engine.director.load.as_mut().unwrap();
     let node = mine.operations()[0].node;
@@ -226,7 +226,7 @@ fn what_is_anothers_is_left_alone() {
 #[test]
 fn the_same_seed_gives_the_same_bytes_and_another_seed_others() {
     let digest = |seed| {
-        let mut stage = Stage::of_stubs(3, Habit::Answers, "txn-list-append", staggered(50, SECOND));
+        let mut stage = Stage::of_stubs(3, Habit::Responds, "txn-list-append", staggered(50, SECOND));
         stage.client_latency = Latency::Exponential(ms(20));
         Digest::of(stage.run(seed).trace())
     };
@@ -236,24 +236,24 @@ fn the_same_seed_gives_the_same_bytes_and_another_seed_others() {
 
 #[test]
 fn what_is_asked_does_not_depend_on_what_is_answered() {
-    let asked = |habit| {
+    let requests_with = |habit| {
         let mut stage = Stage::of_stubs(2, habit, "cache", staggered(20, ms(3_000)));
         stage.clients = 100;
         let run = stage.run(9);
         let told = |operation: &Operation| (operation.due, operation.request.clone());
         run.load().operations().iter().map(told).collect::<Vec<_>>()
     };
-    let answered = asked(Habit::Answers);
-    assert!(answered.len() > 40);
-    assert_eq!(asked(Habit::IsSilent), answered);
-    assert_eq!(asked(Habit::AnswersAfter(ms(777))), answered);
+    let expected = requests_with(Habit::Responds);
+    assert!(expected.len() > 40);
+    assert_eq!(requests_with(Habit::IsSilent), expected);
+    assert_eq!(requests_with(Habit::RespondsAfter(ms(777))), expected);
 }
 
 #[test]
 fn a_load_taken_up_from_its_middle_goes_on_as_it_would_have() {
     for workload in ["kafka", "lin-kv", "lock", "job", "queue"] {
         let engine = || {
-            let mut stage = Stage::of_stubs(2, Habit::Answers, workload, staggered(50, ms(2_000)));
+            let mut stage = Stage::of_stubs(2, Habit::Responds, workload, staggered(50, ms(2_000)));
             (stage.clients, stage.client_latency) = (8, Latency::Exponential(ms(30)));
             stage.engine(7)
         };
@@ -262,10 +262,10 @@ fn a_load_taken_up_from_its_middle_goes_on_as_it_would_have() {
         let too_old = first.director.load.clone();
         first.run_to(300);
         let taken = first.director.load.clone();
-        let asked = taken.as_ref().map(|load| load.operations().len());
+        let snapshot_length = taken.as_ref().map(|load| load.operations().len());
         first.run();
         // The one that went on left the other as it was.
-        assert_eq!(taken.as_ref().map(|load| load.operations().len()), asked);
+        assert_eq!(taken.as_ref().map(|load| load.operations().len()), snapshot_length);
         let taken_up = |load| {
             let mut second = engine();
             second.run_to(300);

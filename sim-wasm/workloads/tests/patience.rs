@@ -44,7 +44,7 @@ fn errors_are_definite_or_not_as_maelstrom_has_them() {
 #[test]
 fn a_stale_answer_is_skipped() {
     // The first answer comes after 6 s, a second after the client gave up and asked something else.
-    let habit = Habit::AnswersFirstAfter(1, ms(6_000));
+    let habit = Habit::DelaysFirst(1, ms(6_000));
     let mut plan = every(1, ms(10_000));
     plan.timeout = Some(ms(5_000));
     let run = echo(1, habit, plan).run(1);
@@ -66,7 +66,7 @@ fn who_does_not_know_how_it_ended_is_replaced() {
     };
     assert_eq!(sessions(Habit::Fails(13)), [0, 1, 2]);
     assert_eq!(sessions(Habit::Fails(11)), [0, 0, 0]);
-    assert_eq!(sessions(Habit::Answers), [0, 0, 0]);
+    assert_eq!(sessions(Habit::Responds), [0, 0, 0]);
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn sent(run: &Run) -> Vec<(u64, Value)> {
 
 #[test]
 fn a_retrying_client_asks_the_same_again_and_is_one_operation() {
-    let run = echo(1, Habit::AnswersFirstAfter(2, ms(10_000)), retrying(5)).run(1);
+    let run = echo(1, Habit::DelaysFirst(2, ms(10_000)), retrying(5)).run(1);
     assert_ends(&run);
     let sent = sent(&run);
     // 300 ms of patience, then 100, then 200 ms of pause.
@@ -143,7 +143,7 @@ fn retries_come_to_an_end_and_may_turn_to_other_nodes() {
     plan.retries.elsewhere = true;
     let run = echo(3, Habit::Fails(11), plan).run(1);
     let client = run.load().clients().next().unwrap();
-    let asked: Vec<&str> = run
+    let receivers: Vec<&str> = run
         .trace()
         .events
         .iter()
@@ -154,7 +154,7 @@ fn retries_come_to_an_end_and_may_turn_to_other_nodes() {
             _ => None,
         })
         .collect();
-    assert_eq!(asked, ["n0", "n1", "n2", "n0"]);
+    assert_eq!(receivers, ["n0", "n1", "n2", "n0"]);
 }
 
 #[test]
@@ -173,7 +173,7 @@ fn what_is_of_no_use_any_more_never_begins() {
     // One client at 30 ms an operation, 20 at once, of use for 100 ms: it begins at 0, 30, 60 and 90.
     let plan = open(20, Arrivals::Bursts { size: 20 }, Busy::Queue, SECOND);
     let plan = Plan { deadline: Some(ms(100)), ..plan };
-    let run = echo(1, Habit::AnswersAfter(ms(30)), plan).run(1);
+    let run = echo(1, Habit::RespondsAfter(ms(30)), plan).run(1);
     assert_ends(&run);
     let counts = run.load().counts();
     assert_eq!((counts.arrived, counts.begun, counts.expired), (20, 4, 16));

@@ -46,7 +46,7 @@ impl Plan {
             seed,
             laws: laws(&mut dice, &cast.everybody),
             troubles: (0..dice.below(8)).map(|_| trouble(&mut dice, &cast)).collect(),
-            asks: (0..dice.below(8))
+            requests: (0..dice.below(8))
                 .map(|_| (moment(&mut dice), *dice.pick(&cast.clients), *dice.pick(&cast.nodes)))
                 .collect(),
             heals_at: dice.once_in(3).then(|| moment(&mut dice)),

@@ -18,7 +18,7 @@ pub struct Plan {
     /// What goes wrong.
     pub troubles: Vec<Trouble>,
     /// A client asks a node.
-    pub asks: Vec<(Time, ProcessId, ProcessId)>,
+    pub requests: Vec<(Time, ProcessId, ProcessId)>,
     /// When every fault is ended.
     pub heals_at: Option<Time>,
     /// When the director is done; without it the run goes on until nothing is left to happen.

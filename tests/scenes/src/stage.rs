@@ -15,7 +15,7 @@ enum Act {
     Decree(Law),
     Begin(usize),
     End(usize),
-    Ask(usize),
+    Request(usize),
     Heal,
     Over,
 }
@@ -32,7 +32,7 @@ pub struct Stage {
     plan: Arc<Plan>,
     acts: Vec<(Time, Act)>,
     cuts: BTreeMap<usize, FaultId>,
-    asked: BTreeMap<ProcessId, Vec<OpId>>,
+    pending_operations: BTreeMap<ProcessId, Vec<OpId>>,
     talks: Talks,
     pub(crate) begun: BTreeMap<usize, usize>,
 }
@@ -48,11 +48,11 @@ impl Stage {
             acts.push((trouble.from, Act::Begin(index)));
             acts.extend(trouble.until.map(|until| (until, Act::End(index))));
         }
-        acts.extend(plan.asks.iter().enumerate().map(|(ask, (at, ..))| (*at, Act::Ask(ask))));
+        acts.extend(plan.requests.iter().enumerate().map(|(index, (at, ..))| (*at, Act::Request(index))));
         acts.extend(plan.heals_at.map(|at| (at, Act::Heal)));
         acts.extend(plan.ends_at.map(|at| (at, Act::Over)));
-        let (cuts, asked, begun) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
-        Self { plan: Arc::new(plan.clone()), acts, cuts, asked, talks: Talks::new(), begun }
+        let (cuts, pending_operations, begun) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+        Self { plan: Arc::new(plan.clone()), acts, cuts, pending_operations, talks: Talks::new(), begun }
     }
 
     /// Does what is due at the start, and asks to be called for the rest.
@@ -73,7 +73,7 @@ impl Stage {
             Act::Decree(law) => decree(law, world),
             Act::Begin(index) => self.begin(index, world),
             Act::End(index) => self.end(index, world),
-            Act::Ask(index) => self.ask(index, world),
+            Act::Request(index) => self.send_request(index, world),
             Act::Heal => {
                 world.heal();
                 world.set_phase(Phase::Heal);
@@ -183,8 +183,8 @@ impl Stage {
         }
     }
 
-    fn ask(&mut self, index: usize, world: &mut World) {
-        let (_, client, node) = self.plan.asks[index];
+    fn send_request(&mut self, index: usize, world: &mut World) {
+        let (_, client, node) = self.plan.requests[index];
         let running = world.state(client) == Some(engine::ProcessState::Running);
         if !running || world.state(node).is_none() {
             return;
@@ -192,7 +192,7 @@ impl Stage {
         let body = Arc::new(Payload::Body(Value::map([("type", Value::text("ask"))])));
         let (op, _) = world.invoke(client, node, Arc::clone(&body));
         world.send(client, node, body);
-        self.asked.entry(client).or_default().push(op);
+        self.pending_operations.entry(client).or_default().push(op);
         if index.is_multiple_of(CALLS) {
             let rules = StreamRules { send_buffer: 20, receive_buffer: 10, chunk_min: 1, chunk_max: 6 };
             let socket = world.with_streams(|streams| streams.connect(client, node, rules));
@@ -201,8 +201,8 @@ impl Stage {
     }
 
     /// Takes whatever reaches a client for the answer to its oldest question.
-    fn answer(&mut self, client: ProcessId, payload: &Arc<Payload>, world: &mut World) {
-        let open = self.asked.entry(client).or_default();
+    fn on_response(&mut self, client: ProcessId, payload: &Arc<Payload>, world: &mut World) {
+        let open = self.pending_operations.entry(client).or_default();
         if !open.is_empty() {
             world.complete(open.remove(0), OpOutcome::Ok(Arc::clone(payload)));
         }
@@ -230,8 +230,8 @@ impl Director for Stage {
         match cue {
             Cue::Start => self.open(world),
             Cue::Time { token: WAITED } => {
-                if !self.plan.asks.is_empty() {
-                    self.ask(0, world);
+                if !self.plan.requests.is_empty() {
+                    self.send_request(0, world);
                 }
             }
             Cue::Time { token } => {
@@ -240,7 +240,9 @@ impl Director for Stage {
                 return !matches!(act, Act::Over);
             }
             // What a client only reads along, or takes in the middle, answers nothing.
-            Cue::Message { client, to, payload, .. } if to == client => self.answer(client, payload, world),
+            Cue::Message { client, to, payload, .. } if to == client => {
+                self.on_response(client, payload, world)
+            }
             Cue::Message { .. } => {}
             Cue::Stream { socket, notice, .. } => self.hears(socket, notice, world),
         }

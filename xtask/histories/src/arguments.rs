@@ -32,14 +32,14 @@ pub enum Command {
     /// By what may be judged?
     List,
     /// Judge files.
-    Check(Asked),
+    Check(CheckArguments),
     /// Measure, with the published files in this folder.
     Bench(PathBuf),
 }
 
 /// What is to be judged, and by what.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Asked {
+pub struct CheckArguments {
     /// A check or a model.
     pub check: String,
     /// The files.
@@ -69,7 +69,7 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Command, S
     let mut parser = Parser::from_args(arguments);
     let wrong = |error: lexopt::Error| error.to_string();
     match parser.next().map_err(wrong)? {
-        Some(Word(word)) if word == "check" => asked(&mut parser).map_err(wrong),
+        Some(Word(word)) if word == "check" => parse_check(&mut parser).map_err(wrong),
         Some(Word(word)) if word == "bench" => {
             let folder = parser.value().map_err(|_| BENCH.to_owned())?;
             let more = parser.next().map_err(wrong)?;
@@ -80,22 +80,22 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Command, S
     }
 }
 
-fn asked(parser: &mut Parser) -> Result<Command, lexopt::Error> {
-    let mut asked = Asked::default();
+fn parse_check(parser: &mut Parser) -> Result<Command, lexopt::Error> {
+    let mut arguments = CheckArguments::default();
     let mut words = Vec::new();
     while let Some(argument) = parser.next()? {
         match argument {
             Word(word) => words.push(word),
             Short('h') | Long("help") => return Ok(Command::Help),
             Long("list") => return Ok(Command::List),
-            Long("long") => asked.long = true,
-            Long("wasm") => asked.wasm = true,
-            Long("json") => asked.json = Some(parser.value()?.into()),
-            Long("format") => asked.format = Some(parser.value()?.parse_with(Format::by_name)?),
-            Long("set") => asked.options.push(parser.value()?.parse_with(option)?),
+            Long("long") => arguments.long = true,
+            Long("wasm") => arguments.wasm = true,
+            Long("json") => arguments.json = Some(parser.value()?.into()),
+            Long("format") => arguments.format = Some(parser.value()?.parse_with(Format::by_name)?),
+            Long("set") => arguments.options.push(parser.value()?.parse_with(option)?),
             Long("budget") => {
                 let budget: u32 = parser.value()?.parse()?;
-                asked.options.push(("budget".to_owned(), Value::Int(i64::from(budget))));
+                arguments.options.push(("budget".to_owned(), Value::Int(i64::from(budget))));
             }
             Long(other) => {
                 let near = nearest(other, OPTIONS);
@@ -105,15 +105,15 @@ fn asked(parser: &mut Parser) -> Result<Command, lexopt::Error> {
         }
     }
     let mut words = words.into_iter();
-    asked.check = match words.next() {
+    arguments.check = match words.next() {
         None => return Ok(Command::Help),
         Some(word) => word.string()?,
     };
-    asked.files = words.map(PathBuf::from).collect();
-    if asked.files.is_empty() {
-        return Err(format!("`{}` needs at least one file", asked.check).into());
+    arguments.files = words.map(PathBuf::from).collect();
+    if arguments.files.is_empty() {
+        return Err(format!("`{}` needs at least one file", arguments.check).into());
     }
-    Ok(Command::Check(asked))
+    Ok(Command::Check(arguments))
 }
 
 /// `name=json`; what is no JSON is a text.
@@ -136,7 +136,7 @@ mod tests {
     fn everything_that_may_be_said_is_understood() {
         let words = "check kv a.edn --format edn --set absent=\"\" b.edn --budget 5 --long --wasm --json out.json \
                      --set model=queue";
-        let wanted = Asked {
+        let wanted = CheckArguments {
             check: "kv".to_owned(),
             files: vec!["a.edn".into(), "b.edn".into()],
             format: Some(Format::Jepsen),

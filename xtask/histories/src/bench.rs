@@ -1,7 +1,7 @@
 //! What judging costs, natively and in wasm: the published histories, and some that are made ([`crate::samples`]).
 
-use crate::request::{Request, Wants, answer};
-use crate::{Checks, Clock, Question, node};
+use crate::request::{Request, Wants, respond};
+use crate::{Checks, Clock, SelectedCheck, node};
 use std::fs;
 use std::path::{Path, PathBuf};
 use trace::Value;
@@ -34,9 +34,9 @@ struct Task {
 pub fn rows(folder: &Path, checks: Checks<'_>, clock: Clock<'_>) -> Result<Value, String> {
     let mut tasks = published(&folder.join("linearizability"))?;
     tasks.extend(MADE.map(made));
-    tasks.retain(|task| Question::read(checks, &task.request.check, &[]).is_ok());
+    tasks.retain(|task| SelectedCheck::read(checks, &task.request.check, &[]).is_ok());
     let requests: Vec<_> = tasks.iter().map(|task| (task.path.clone(), task.request.clone())).collect();
-    let in_wasm = node::ask(&node::build()?, &requests)?;
+    let in_wasm = node::send_requests(&node::build()?, &requests)?;
     let row = |(task, wasm): (&Task, &Value)| row(task, wasm, checks, clock);
     Ok(Value::List(tasks.iter().zip(&in_wasm).map(row).collect::<Result<_, String>>()?))
 }
@@ -46,12 +46,12 @@ fn row(task: &Task, wasm: &Value, checks: Checks<'_>, clock: Clock<'_>) -> Resul
         Some(path) => fs::read(path).map_err(|why| format!("{}: {why}", path.display()))?,
         None => Vec::new(),
     };
-    let native = answer(task.request.to_json().as_bytes(), &bytes, checks, clock);
+    let native = respond(task.request.to_json().as_bytes(), &bytes, checks, clock);
     let native = Value::from_json(&native).map_err(|why| why.to_string())?;
     if native.get("verdict") != wasm.get("verdict") {
         return Err(format!("{}: natively {native}, in wasm {wasm}", task.name));
     }
-    let of = |answer: &Value, name: &str| answer.get(name).cloned().unwrap_or(Value::Null);
+    let of = |response: &Value, name: &str| response.get(name).cloned().unwrap_or(Value::Null);
     Ok(Value::map([
         ("name", Value::text(task.name.as_str())),
         ("check", Value::text(task.request.check.as_str())),

@@ -1,9 +1,9 @@
 //! What is printed for what was asked, and the exit code.
 
-use crate::arguments::{Asked, Command, USAGE, parse};
+use crate::arguments::{CheckArguments, Command, USAGE, parse};
 use crate::judging::by_name;
 use crate::request::{Request, Wants};
-use crate::{Checks, Clock, Line, Outcome, Question, bench, listed, node};
+use crate::{Checks, Clock, Line, Outcome, SelectedCheck, bench, listed, node};
 use std::ffi::OsString;
 use std::fmt::Write;
 use std::fs;
@@ -41,8 +41,8 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>, checks: Checks<'_>, cl
             Ok(rows) => out(format!("{}\n", rows.to_json())),
             Err(says) => err(format!("{says}\n")),
         },
-        Ok(Command::Check(asked)) => match lines(&asked, checks, clock) {
-            Ok(lines) => told(&asked, &lines),
+        Ok(Command::Check(arguments)) => match lines(&arguments, checks, clock) {
+            Ok(lines) => told(&arguments, &lines),
             Err(says) => err(format!("{says}\n")),
         },
     }
@@ -53,43 +53,49 @@ fn name(path: &Path) -> String {
     path.to_string_lossy().into_owned()
 }
 
-fn lines(asked: &Asked, checks: Checks<'_>, clock: Clock<'_>) -> Result<Vec<Line>, String> {
+fn lines(arguments: &CheckArguments, checks: Checks<'_>, clock: Clock<'_>) -> Result<Vec<Line>, String> {
     // What is wrong with the question is said once, not for each file.
-    Question::read(checks, &asked.check, &asked.options)?;
-    if asked.wasm { in_wasm(asked) } else { Ok(natively(asked, checks, clock)) }
+    SelectedCheck::read(checks, &arguments.check, &arguments.options)?;
+    if arguments.wasm { in_wasm(arguments) } else { Ok(natively(arguments, checks, clock)) }
 }
 
-fn natively(asked: &Asked, checks: Checks<'_>, clock: Clock<'_>) -> Vec<Line> {
+fn natively(arguments: &CheckArguments, checks: Checks<'_>, clock: Clock<'_>) -> Vec<Line> {
     let judged = |path: &PathBuf| match fs::read(path) {
-        Ok(bytes) => {
-            by_name(checks, &asked.check, &asked.options, (asked.format, &name(path), &bytes), clock)
-        }
+        Ok(bytes) => by_name(
+            checks,
+            &arguments.check,
+            &arguments.options,
+            (arguments.format, &name(path), &bytes),
+            clock,
+        ),
         Err(why) => vec![unreadable(path, &why)],
     };
-    asked.files.iter().flat_map(judged).collect()
+    arguments.files.iter().flat_map(judged).collect()
 }
 
 fn unreadable(path: &Path, why: &std::io::Error) -> Line {
     Line::error(&name(path), format!("can't read this file: {why}"))
 }
 
-fn in_wasm(asked: &Asked) -> Result<Vec<Line>, String> {
+fn in_wasm(arguments: &CheckArguments) -> Result<Vec<Line>, String> {
     let request = |path: &PathBuf| {
-        let (check, options) = (asked.check.clone(), asked.options.clone());
-        let request = Request { check, options, format: asked.format, name: name(path), wants: Wants::Lines };
+        let (check, options) = (arguments.check.clone(), arguments.options.clone());
+        let request =
+            Request { check, options, format: arguments.format, name: name(path), wants: Wants::Lines };
         (Some(path.clone()), request)
     };
     // Node is asked of those that can be read; of the others the line is made here.
     let closed = |path: &PathBuf| fs::File::open(path).err().map(|why| unreadable(path, &why));
-    let files: Vec<(&PathBuf, Option<Line>)> = asked.files.iter().map(|path| (path, closed(path))).collect();
+    let files: Vec<(&PathBuf, Option<Line>)> =
+        arguments.files.iter().map(|path| (path, closed(path))).collect();
     let open = files.iter().filter(|(_, closed)| closed.is_none());
     let requests: Vec<_> = open.map(|(path, _)| request(path)).collect();
-    let mut answers = node::ask(&node::build()?, &requests)?.into_iter();
+    let mut responses = node::send_requests(&node::build()?, &requests)?.into_iter();
     let mut lines = Vec::new();
     for (_, closed) in files {
         match closed {
             Some(line) => lines.push(line),
-            None => lines.extend(read_lines(&answers.next().unwrap_or(Value::Null))?),
+            None => lines.extend(read_lines(&responses.next().unwrap_or(Value::Null))?),
         }
     }
     Ok(lines)
@@ -99,21 +105,21 @@ fn in_wasm(asked: &Asked) -> Result<Vec<Line>, String> {
 ///
 /// # Errors
 /// When it is no such answer.
-pub fn read_lines(answer: &Value) -> Result<Vec<Line>, String> {
-    let lines = match answer {
+pub fn read_lines(response: &Value) -> Result<Vec<Line>, String> {
+    let lines = match response {
         Value::List(lines) => lines.iter().map(Line::from_value).collect(),
         _ => None,
     };
-    lines.ok_or_else(|| format!("unexpected response from Node: {answer}"))
+    lines.ok_or_else(|| format!("unexpected response from Node: {response}"))
 }
 
-fn told(asked: &Asked, lines: &[Line]) -> Said {
+fn told(arguments: &CheckArguments, lines: &[Line]) -> Said {
     let mut out = String::new();
     for line in lines {
-        print(&mut out, line, asked.long);
+        print(&mut out, line, arguments.long);
     }
     let code = lines.iter().map(|line| code(line.verdict)).max().unwrap_or(NOT_JUDGED);
-    if let Some(path) = &asked.json {
+    if let Some(path) = &arguments.json {
         let all = Value::List(lines.iter().map(Line::as_value).collect());
         if let Err(why) = fs::write(path, all.to_json()) {
             return Said { out, err: format!("can't write {}: {why}\n", path.display()), code: NOT_JUDGED };

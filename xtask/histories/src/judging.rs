@@ -1,6 +1,6 @@
 //! A file in, a line for each case in it out.
 
-use crate::{Checks, Clock, Question};
+use crate::{Checks, Clock, SelectedCheck};
 use checkers::formats::{Case, Format, text};
 use checkers::{Check, FAMILIES, Refused, Verdict};
 use trace::Value;
@@ -75,8 +75,8 @@ pub(crate) fn by_name(
     (format, name, bytes): (Option<Format>, &str, &[u8]),
     clock: Clock<'_>,
 ) -> Vec<Line> {
-    match Question::read(checks, check, options) {
-        Ok(Question { check, options }) => judge_by(check, &options, (format, name, bytes), clock),
+    match SelectedCheck::read(checks, check, options) {
+        Ok(SelectedCheck { check, options }) => judge_by(check, &options, (format, name, bytes), clock),
         Err(says) => vec![Line::error(name, says)],
     }
 }
@@ -110,12 +110,12 @@ pub(crate) fn cases(format: Option<Format>, name: &str, bytes: &[u8]) -> Result<
 
 /// What is set for a case: what it brings itself, then what was asked. What it brings is meant for the checks that take
 /// it; another takes none of it.
-pub(crate) fn settings(check: &Check, case: &Case, asked: &[(String, Value)]) -> Vec<(String, Value)> {
+pub(crate) fn settings(check: &Check, case: &Case, overrides: &[(String, Value)]) -> Vec<(String, Value)> {
     let takes = |name: &str| check.all_settings().iter().any(|setting| setting.name == name);
     let is_meant = case.options.iter().any(|(name, _)| takes(name));
     let brought =
-        case.options.iter().filter(|(name, _)| is_meant && asked.iter().all(|(set, _)| set != name));
-    brought.chain(asked).cloned().collect()
+        case.options.iter().filter(|(name, _)| is_meant && overrides.iter().all(|(set, _)| set != name));
+    brought.chain(overrides).cloned().collect()
 }
 
 fn judge_case(

@@ -38,24 +38,24 @@ pub fn build_in(target: &Path, profile: &str) -> Result<PathBuf, String> {
 ///
 /// # Errors
 /// When Node cannot be run, or an answer cannot be read.
-pub fn ask(wasm: &Path, requests: &[(Option<PathBuf>, Request)]) -> Result<Vec<Value>, String> {
-    let mut asked = String::new();
+pub fn send_requests(wasm: &Path, requests: &[(Option<PathBuf>, Request)]) -> Result<Vec<Value>, String> {
+    let mut input = String::new();
     for (path, request) in requests {
         let path = path.as_ref().map_or(Value::Null, |path| Value::text(path.to_string_lossy()));
-        asked += &Value::map([("path", path), ("request", Value::text(request.to_json()))]).to_json();
-        asked.push('\n');
+        input += &Value::map([("path", path), ("request", Value::text(request.to_json()))]).to_json();
+        input.push('\n');
     }
     let mut node = Command::new("node");
     node.arg(Path::new(HERE).join("node.mjs")).arg(wasm);
-    let told = output(&mut node, &asked)?;
-    let answers: Vec<&str> = told.lines().collect();
-    if answers.len() != requests.len() {
-        return Err(format!("Node responded to only {} of {} requests", answers.len(), requests.len()));
+    let told = output(&mut node, &input)?;
+    let responses: Vec<&str> = told.lines().collect();
+    if responses.len() != requests.len() {
+        return Err(format!("Node responded to only {} of {} requests", responses.len(), requests.len()));
     }
-    let answer = |json: &&str| {
+    let parse = |json: &&str| {
         Value::from_json(json).map_err(|why| format!("unexpected response from Node: {why}: {json}"))
     };
-    answers.iter().map(answer).collect()
+    responses.iter().map(parse).collect()
 }
 
 fn output(command: &mut Command, input: &str) -> Result<String, String> {

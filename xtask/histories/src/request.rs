@@ -2,7 +2,7 @@
 //! `node.mjs` hands the same over to the wasm.
 
 use crate::judging::{by_name, cases, settings};
-use crate::{Checks, Clock, Question, samples};
+use crate::{Checks, Clock, SelectedCheck, samples};
 use checkers::formats::{Case, Format};
 use checkers::{Evidence, Verdict};
 use trace::Value;
@@ -78,9 +78,9 @@ impl Request {
 
 /// Answers a request about a file; what is no request is answered by `{"error": ...}`.
 #[must_use]
-pub fn answer(request: &[u8], file: &[u8], checks: Checks<'_>, clock: Clock<'_>) -> String {
+pub fn respond(request: &[u8], file: &[u8], checks: Checks<'_>, clock: Clock<'_>) -> String {
     let request = str::from_utf8(request).map_err(|why| why.to_string()).and_then(Request::from_json);
-    let answered = request.and_then(|request| match &request.wants {
+    let result = request.and_then(|request| match &request.wants {
         Wants::Lines => {
             let of = (request.format, request.name.as_str(), file);
             let lines = by_name(checks, &request.check, &request.options, of, clock);
@@ -88,8 +88,8 @@ pub fn answer(request: &[u8], file: &[u8], checks: Checks<'_>, clock: Clock<'_>)
         }
         Wants::Time { rounds, sample } => timed(&request, (*rounds, sample.as_ref()), file, checks, clock),
     });
-    let answer = answered.unwrap_or_else(|says| Value::map([("error", Value::text(says))]));
-    answer.to_json()
+    let response = result.unwrap_or_else(|says| Value::map([("error", Value::text(says))]));
+    response.to_json()
 }
 
 fn timed(
@@ -99,7 +99,7 @@ fn timed(
     checks: Checks<'_>,
     clock: Clock<'_>,
 ) -> Result<Value, String> {
-    let Question { check, options } = Question::read(checks, &request.check, &request.options)?;
+    let SelectedCheck { check, options } = SelectedCheck::read(checks, &request.check, &request.options)?;
     let case = match sample {
         None => cases(request.format, &request.name, file)?.into_iter().next(),
         Some((kind, operations)) => {

@@ -43,9 +43,9 @@ impl Dice {
 /// Something that clients use.
 trait Object {
     /// What to ask next.
-    fn ask(&mut self, dice: &mut Dice) -> (&'static str, Vec<(String, Value)>);
+    fn next_request(&mut self, dice: &mut Dice) -> (&'static str, Vec<(String, Value)>);
     /// Carries it out, all at once.
-    fn take(&mut self, asked: &Operation) -> Value;
+    fn take(&mut self, operation: &Operation) -> Value;
 }
 
 /// Where a client is.
@@ -74,7 +74,7 @@ fn made(object: &mut impl Object, operations: u32) -> History {
         let made = history.operations.len();
         match *client {
             Client::Idle if made < operations as usize => {
-                history.operations.push(called(object.ask(&mut dice), process, turn));
+                history.operations.push(called(object.next_request(&mut dice), process, turn));
                 *client = Client::Called(made);
                 open += 1;
             }
@@ -128,7 +128,7 @@ impl Pile {
 }
 
 impl Object for Pile {
-    fn ask(&mut self, dice: &mut Dice) -> (&'static str, Vec<(String, Value)>) {
+    fn next_request(&mut self, dice: &mut Dice) -> (&'static str, Vec<(String, Value)>) {
         if self.spare > 0 && dice.below(2) == 0 {
             self.spare -= 1;
             return (if self.is_queue { "dequeue" } else { "pop" }, Vec::new());
@@ -138,8 +138,8 @@ impl Object for Pile {
         (if self.is_queue { "enqueue" } else { "push" }, vec![field])
     }
 
-    fn take(&mut self, asked: &Operation) -> Value {
-        if let Some(value) = asked.argument("value").and_then(Value::as_int) {
+    fn take(&mut self, operation: &Operation) -> Value {
+        if let Some(value) = operation.argument("value").and_then(Value::as_int) {
             self.items.push_back(value);
             self.spare += 1;
             return Value::Null;
@@ -154,7 +154,7 @@ impl Object for Pile {
 struct Lists {
     lists: BTreeMap<i64, Vec<Value>>,
     /// Appends to each key that were asked for.
-    asked: BTreeMap<i64, usize>,
+    append_counts: BTreeMap<i64, usize>,
     /// The first key in use.
     first: i64,
     next: i64,
@@ -163,13 +163,13 @@ struct Lists {
 impl Lists {
     fn part(&mut self, dice: &mut Dice) -> Value {
         let key = self.first + dice.below(KEYS).cast_signed();
-        let appends = self.asked.entry(key).or_default();
+        let appends = self.append_counts.entry(key).or_default();
         if *appends == APPENDS_MAX || dice.below(2) == 0 {
             return Value::List(vec![Value::text("r"), Value::Int(key), Value::Null]);
         }
         *appends += 1;
         self.next += 1;
-        while self.asked.get(&self.first) == Some(&APPENDS_MAX) {
+        while self.append_counts.get(&self.first) == Some(&APPENDS_MAX) {
             self.first += 1;
         }
         Value::List(vec![Value::text("append"), Value::Int(key), Value::Int(self.next)])
@@ -177,13 +177,13 @@ impl Lists {
 }
 
 impl Object for Lists {
-    fn ask(&mut self, dice: &mut Dice) -> (&'static str, Vec<(String, Value)>) {
+    fn next_request(&mut self, dice: &mut Dice) -> (&'static str, Vec<(String, Value)>) {
         let parts = (0..=dice.below(PARTS_MAX)).map(|_| self.part(dice)).collect();
         ("txn", vec![("txn".to_owned(), Value::List(parts))])
     }
 
-    fn take(&mut self, asked: &Operation) -> Value {
-        let Some(Value::List(parts)) = asked.argument("txn") else { return Value::Null };
+    fn take(&mut self, operation: &Operation) -> Value {
+        let Some(Value::List(parts)) = operation.argument("txn") else { return Value::Null };
         let mut given = Vec::new();
         for part in parts {
             let Value::List(part) = part else { continue };

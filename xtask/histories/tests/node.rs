@@ -37,11 +37,11 @@ fn the_same_lines_come_out_natively_and_in_node() {
     // A folder of its own: the one of this test run may be locked.
     let wasm = node::build_in(&Path::new(env!("CARGO_TARGET_TMPDIR")).join("histories-wasm"), "dev").unwrap();
     let requests = requests();
-    let answers = node::ask(&wasm, &requests).unwrap();
-    for ((path, request), answer) in requests.iter().zip(&answers) {
+    let responses = node::send_requests(&wasm, &requests).unwrap();
+    for ((path, request), response) in requests.iter().zip(&responses) {
         let bytes = fs::read(path.as_ref().unwrap()).unwrap();
         let natively = judge(&request.check, &request.options, request.format, &request.name, &bytes);
-        let in_node = read_lines(answer).unwrap().into_iter().map(|line| Line { ms: 0.0, ..line });
+        let in_node = read_lines(response).unwrap().into_iter().map(|line| Line { ms: 0.0, ..line });
         assert_eq!(in_node.collect::<Vec<Line>>(), natively, "{} of {}", request.check, request.name);
     }
 }

@@ -27,12 +27,12 @@ pub fn rows() -> Result<Vec<Row>, String> {
     let folder = std::env::temp_dir().join(format!("netsplit-bench-{}", std::process::id()));
     let rally = postcard::to_allocvec(&python::request()).map_err(|error| error.to_string())?;
     files::write(&folder.join("rally.postcard"), rally)?;
-    let rows = ask(&folder);
+    let rows = run_script(&folder);
     let _ = std::fs::remove_dir_all(&folder);
     rows
 }
 
-fn ask(folder: &Path) -> Result<Vec<Row>, String> {
+fn run_script(folder: &Path) -> Result<Vec<Row>, String> {
     let out = folder.join("rows.json");
     let status = Command::new("node").arg(SCRIPT).arg(&out).arg(folder.join("rally.postcard")).status();
     let status = status.map_err(|error| format!("{SCRIPT} needs node, which cannot be run: {error}"))?;

@@ -17,7 +17,7 @@ pub mod verdict;
 
 use crate::files;
 use crate::judging::{in_parallel, list};
-use probe::{Finding, Question, Subject};
+use probe::{Finding, Subject, TaskProbe};
 use problem::Problem;
 use selection::{belongs, chosen};
 use std::io::IsTerminal as _;
@@ -91,7 +91,7 @@ pub fn command(options: &VerifyOptions) -> Result<bool, String> {
 pub fn verify(options: &VerifyOptions) -> Result<Verdict, String> {
     let survey = files::survey(&options.root)?;
     let prepared = prepare(&survey, options)?;
-    let mut verdicts = ask_all(&prepared);
+    let mut verdicts = run_probes(&prepared);
     let course = complaints(&survey, options, &mut verdicts);
     Ok(Verdict { course, tasks: verdicts })
 }
@@ -126,7 +126,7 @@ fn prepare<'a>(
 fn bless(options: &VerifyOptions) -> Result<(), String> {
     let survey = files::survey(&options.root)?;
     let prepared = prepare(&survey, options)?;
-    in_parallel(&prepared, |(subject, _)| probe::answer(subject, &Question::Empty));
+    in_parallel(&prepared, |(subject, _)| probe::run_probe(subject, &TaskProbe::Empty));
     let jobs: Vec<_> = prepared
         .iter()
         .filter(|(subject, _)| !subject.scenario_stops.load(Ordering::Relaxed))
@@ -152,41 +152,41 @@ fn seeds_of(tasks: &[&Task], options: &VerifyOptions) -> Result<Vec<u32>, String
     Ok(tasks.iter().map(|task| if changed::touches(&files, task) { more } else { usual }).collect())
 }
 
-fn questions<'a>(subject: &'a Subject<'a>) -> Vec<Question<'a>> {
+fn probes<'a>(subject: &'a Subject<'a>) -> Vec<TaskProbe<'a>> {
     let runs =
         (1..=subject.seeds).flat_map(|seed| subject.scenarios.iter().map(move |scenario| (seed, scenario)));
-    let solution = runs.map(|(seed, scenario)| Question::Solution { scenario: &scenario.name, seed });
+    let solution = runs.map(|(seed, scenario)| TaskProbe::Solution { scenario: &scenario.name, seed });
     if subject.is_solution_alone {
         return solution.collect();
     }
     // The first two find scenarios that never end, and no other question is worth asking then.
-    let mut questions = vec![Question::Empty, Question::Starter];
-    questions.extend(solution);
-    questions.extend(stub::STUBS.map(Question::Stub));
-    questions.extend(subject.task.mistakes.iter().map(Question::Mistake));
+    let mut probes = vec![TaskProbe::Empty, TaskProbe::Starter];
+    probes.extend(solution);
+    probes.extend(stub::STUBS.map(TaskProbe::Stub));
+    probes.extend(subject.task.mistakes.iter().map(TaskProbe::Mistake));
     for module in &subject.task.modules {
         for company in [Company::All(module.clone()), Company::Half(module.clone())] {
-            let beside = |scenario: &'a ScenarioInfo| Question::Beside {
+            let beside = |scenario: &'a ScenarioInfo| TaskProbe::Beside {
                 company: company.clone(),
                 scenario: &scenario.name,
                 seeds: subject.seeds.div_ceil(COMPANY_SEEDS_EVERY).min(COMPANY_SEEDS_MAX),
             };
-            questions.extend(subject.scenarios.iter().map(beside));
+            probes.extend(subject.scenarios.iter().map(beside));
         }
     }
-    questions
+    probes
 }
 
-fn ask_all(prepared: &[(Subject<'_>, Option<Problem>)]) -> Vec<TaskVerdict> {
+fn run_probes(prepared: &[(Subject<'_>, Option<Problem>)]) -> Vec<TaskVerdict> {
     let mut jobs = Vec::new();
     for (index, (subject, _)) in prepared.iter().enumerate() {
         if !subject.scenarios.is_empty() {
-            jobs.extend(questions(subject).into_iter().map(|question| (index, question)));
+            jobs.extend(probes(subject).into_iter().map(|probe| (index, probe)));
         }
     }
     let progress = Progress::of(jobs.len());
-    let findings = in_parallel(&jobs, |(index, question)| {
-        let finding = probe::answer(&prepared[*index].0, question);
+    let findings = in_parallel(&jobs, |(index, probe)| {
+        let finding = probe::run_probe(&prepared[*index].0, probe);
         progress.step();
         finding
     });

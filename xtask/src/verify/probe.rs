@@ -36,7 +36,7 @@ pub struct Subject<'a> {
 
 /// One question.
 #[derive(Debug, Clone)]
-pub enum Question<'a> {
+pub enum TaskProbe<'a> {
     /// Does the empty program fail, and does every scenario finish with it?
     Empty,
     /// Does a program fail that knows nothing about the task?
@@ -93,18 +93,18 @@ pub struct Slowest {
 
 /// Answers a question. Once a scenario has stopped with a program that does nothing, most questions are skipped.
 #[must_use]
-pub fn answer(subject: &Subject<'_>, question: &Question<'_>) -> Finding {
-    let mut probe = Probe { subject, finding: Finding::default() };
-    match question {
-        Question::Empty => probe.empty(),
-        Question::Starter => probe.starter(),
+pub fn run_probe(subject: &Subject<'_>, probe: &TaskProbe<'_>) -> Finding {
+    let mut runner = Probe { subject, finding: Finding::default() };
+    match probe {
+        TaskProbe::Empty => runner.empty(),
+        TaskProbe::Starter => runner.starter(),
         _ if subject.scenario_stops.load(Ordering::Relaxed) => {}
-        Question::Stub(stub) => probe.stub(*stub),
-        Question::Solution { scenario, seed } => probe.solution(scenario, *seed),
-        Question::Mistake(mistake) => probe.mistake(mistake),
-        Question::Beside { company, scenario, seeds } => probe.beside(company, scenario, *seeds),
+        TaskProbe::Stub(stub) => runner.stub(*stub),
+        TaskProbe::Solution { scenario, seed } => runner.solution(scenario, *seed),
+        TaskProbe::Mistake(mistake) => runner.mistake(mistake),
+        TaskProbe::Beside { company, scenario, seeds } => runner.beside(company, scenario, *seeds),
     }
-    probe.finding
+    runner.finding
 }
 
 struct Probe<'a> {

@@ -34,8 +34,8 @@ pub fn sightings(subject: &Subject<'_>, mistake: &Mistake) -> Vec<Sighting> {
     if !seen.iter().any(is_own) {
         let runs =
             (1..=MISTAKE_SEEDS_MIN).flat_map(|seed| subject.scenarios.iter().map(move |of| (of, seed)));
-        let asking = runs.filter(|(scenario, _)| scenario.checks.contains(&mistake.fails));
-        let mut failures = asking.filter_map(|(scenario, seed)| failed(scenario, seed));
+        let relevant_runs = runs.filter(|(scenario, _)| scenario.checks.contains(&mistake.fails));
+        let mut failures = relevant_runs.filter_map(|(scenario, seed)| failed(scenario, seed));
         seen.extend(failures.find(|failures| failures.iter().any(is_own)).unwrap_or_default());
     }
     seen

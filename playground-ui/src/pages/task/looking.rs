@@ -83,7 +83,7 @@ pub enum Inspected {
     #[default]
     No,
     /// Asked for.
-    Asking(EventId),
+    Pending(EventId),
     /// There they are: (node's name, its variables).
     Known(EventId, Rc<[(String, Vec<Variable>)]>),
     /// They cannot be had.
@@ -134,7 +134,7 @@ impl Looking {
             Look::CloseWitness => self.witness = None,
             Look::Select(event) => self.select(event),
             Look::Step(rows, by) => self.step(&rows, by),
-            Look::Inspect(event) => self.inspected = Inspected::Asking(event),
+            Look::Inspect(event) => self.inspected = Inspected::Pending(event),
             Look::Move(by) => self.move_view(by),
             Look::Axis(axis) => self.set_axis(axis),
             Look::Filter(filter) => self.filter = filter,
@@ -165,7 +165,7 @@ impl Looking {
         }
         self.event = Some(event);
         self.view = self.view.map(|view| view.showing(&shown.report.trace, event));
-        if !matches!(self.inspected, Inspected::Known(at, _) | Inspected::Asking(at) if at == event) {
+        if !matches!(self.inspected, Inspected::Known(at, _) | Inspected::Pending(at) if at == event) {
             self.inspected = Inspected::No;
         }
     }

@@ -35,7 +35,7 @@ pub enum Stage {
     #[default]
     Idle,
     /// Asked for; the simulator has not begun.
-    Asked,
+    Requested,
     /// Running.
     Running {
         /// Runs finished.
@@ -154,7 +154,7 @@ impl Status {
 impl Runs {
     /// Whether something is running or about to.
     pub const fn is_busy(&self) -> bool {
-        matches!(self.stage, Stage::Asked | Stage::Running { .. })
+        matches!(self.stage, Stage::Requested | Stage::Running { .. })
     }
 
     /// Scenarios of a status.
@@ -186,8 +186,8 @@ impl Runs {
     }
 
     /// A run was asked for.
-    pub fn asked(&mut self, order: Order) {
-        self.stage = Stage::Asked;
+    pub fn start(&mut self, order: Order) {
+        self.stage = Stage::Requested;
         self.slow = false;
         self.unloadable.clear();
         self.order = Some(order);

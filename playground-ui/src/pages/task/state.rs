@@ -78,7 +78,7 @@ pub enum Solution {
     #[default]
     Hidden,
     /// The learner is asked whether they mean it.
-    Asked,
+    Confirming,
     /// Yes.
     Shown,
 }
@@ -110,7 +110,7 @@ pub enum Action {
     /// Others are to play nodes.
     Company(Company),
     /// A run was asked for.
-    Asked(Order),
+    RunRequested(Order),
     /// Waiting is fine.
     Wait,
     /// News of the listing.
@@ -160,10 +160,11 @@ impl State {
 
     /// Whether the program has changed since it was last run.
     pub fn is_changed(&self) -> bool {
-        let asked = self.order();
-        self.runs.order.as_ref().is_some_and(|order| {
-            asked.is_some_and(|asked| asked != Order { seed: asked.seed, ..order.clone() })
-        })
+        let next = self.order();
+        self.runs
+            .order
+            .as_ref()
+            .is_some_and(|order| next.is_some_and(|next| next != Order { seed: next.seed, ..order.clone() }))
     }
 
     /// What a press of Run asks for; `None` when the field holds no seed.
@@ -187,8 +188,8 @@ impl State {
             Action::RemarkRead => self.remark = None,
             Action::Seed(text) => self.seed_text = text,
             Action::Company(company) => self.company = company,
-            Action::Asked(order) => {
-                self.runs.asked(order);
+            Action::RunRequested(order) => {
+                self.runs.start(order);
                 self.panel = Panel::Results;
             }
             Action::Wait => self.runs.slow = false,
@@ -235,7 +236,7 @@ impl State {
     }
 
     fn inspecting(&mut self, event: EventId, news: News) {
-        if self.looking.inspected != Inspected::Asking(event) {
+        if self.looking.inspected != Inspected::Pending(event) {
             return;
         }
         match news {

@@ -34,7 +34,7 @@ fn a_seed_is_a_whole_number_or_nothing() {
 fn an_edit_after_a_run_is_noticed_and_its_undoing_too() {
     let mut state = state();
     assert!(!state.is_changed());
-    state.apply(Action::Asked(order(&state)));
+    state.apply(Action::RunRequested(order(&state)));
     state.apply(Action::Edited("pass  # more".to_owned()));
     assert!(state.is_changed());
     state.apply(Action::Edited("pass".to_owned()));
@@ -45,7 +45,7 @@ fn an_edit_after_a_run_is_noticed_and_its_undoing_too() {
 fn only_a_whole_run_that_passes_solves_the_task() {
     let solved = |passed: bool, end: End| {
         let mut state = state();
-        state.apply(Action::Asked(order(&state)));
+        state.apply(Action::RunRequested(order(&state)));
         if end == End::Done {
             state.apply(Action::Running(News::Said(Box::new(Response::Judged { passed }))));
         }
@@ -62,7 +62,7 @@ fn only_a_whole_run_that_passes_solves_the_task() {
 fn what_passes_with_modules_among_the_nodes_is_not_solved() {
     let mut state = state();
     state.apply(Action::Company(Company::Half("flood".to_owned())));
-    state.apply(Action::Asked(order(&state)));
+    state.apply(Action::RunRequested(order(&state)));
     state.apply(Action::Running(News::Said(Box::new(Response::Judged { passed: true }))));
     state.apply(Action::Running(News::Over(End::Done)));
     assert!(!state.progress.is_solved());
@@ -76,7 +76,7 @@ fn what_passes_with_functions_of_the_reference_is_not_solved() {
     let mut state = state();
     let switch = |state: &mut State| state.apply(Action::Reference("gossip".to_owned()));
     switch(&mut state);
-    state.apply(Action::Asked(order(&state)));
+    state.apply(Action::RunRequested(order(&state)));
     state.apply(Action::Running(News::Said(Box::new(Response::Judged { passed: true }))));
     state.apply(Action::Running(News::Over(End::Done)));
     assert!(!state.progress.is_solved() && !state.is_changed());
@@ -87,7 +87,7 @@ fn what_passes_with_functions_of_the_reference_is_not_solved() {
 #[test]
 fn progress_survives_a_later_failure() {
     let mut state = State::new(Draft::default(), 1, Progress { seeds: 3, tried: true });
-    state.apply(Action::Asked(order(&state)));
+    state.apply(Action::RunRequested(order(&state)));
     state.apply(Action::Running(News::Over(End::TooLong)));
     assert!(state.progress.is_solved());
 }
@@ -95,7 +95,7 @@ fn progress_survives_a_later_failure() {
 #[test]
 fn running_shows_the_results_on_a_narrow_screen() {
     let mut state = state();
-    state.apply(Action::Asked(order(&state)));
+    state.apply(Action::RunRequested(order(&state)));
     assert_eq!(state.panel, Panel::Results);
     assert_eq!(state.runs.tried[0].status, Status::Waiting);
 }
@@ -106,7 +106,7 @@ fn variables_that_come_too_late_are_not_shown() {
     let known = || News::Said(Box::new(Response::Inspected { nodes: Vec::new() }));
     state.apply(Action::Inspecting(EventId(3), known()));
     assert_eq!(state.looking.inspected, Inspected::No);
-    state.looking.inspected = Inspected::Asking(EventId(3));
+    state.looking.inspected = Inspected::Pending(EventId(3));
     state.apply(Action::Inspecting(EventId(3), known()));
     assert!(matches!(state.looking.inspected, Inspected::Known(EventId(3), _)));
 }

@@ -71,7 +71,7 @@ struct Reading {
     /// Of each message: its sending, and whom it is for.
     sent: BTreeMap<MessageId, (usize, ProcessId)>,
     callers: BTreeMap<OpId, ProcessId>,
-    asked: BTreeMap<ConnectionId, ProcessId>,
+    responders: BTreeMap<ConnectionId, ProcessId>,
 }
 
 impl Reading {
@@ -82,7 +82,7 @@ impl Reading {
             processes: vec![(0, None); processes],
             sent: BTreeMap::new(),
             callers: BTreeMap::new(),
-            asked: BTreeMap::new(),
+            responders: BTreeMap::new(),
         }
     }
 
@@ -114,7 +114,7 @@ impl Reading {
                 self.callers.insert(*op, *client);
             }
             EventKind::Stream { connection, what: StreamEvent::Connect { to, .. } } => {
-                self.asked.insert(*connection, *to);
+                self.responders.insert(*connection, *to);
             }
             _ => {}
         }
@@ -145,7 +145,7 @@ impl Reading {
                 | StreamEvent::End { to: process }
                 | StreamEvent::Reset { to: process }
                 | StreamEvent::Heard { by: process } => Some(*process),
-                StreamEvent::Accept | StreamEvent::Refuse => self.asked.get(connection).copied(),
+                StreamEvent::Accept | StreamEvent::Refuse => self.responders.get(connection).copied(),
             },
             EventKind::Copy { .. }
             | EventKind::Drop { .. }

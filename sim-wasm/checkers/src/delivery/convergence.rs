@@ -4,7 +4,7 @@ use super::facts::field;
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
 use crate::progress::condition::{Claim, Condition};
-use crate::progress::moments::{Moment, Question, holds_since, moments};
+use crate::progress::moments::{ClusterPredicate, Moment, holds_since, moments};
 use crate::progress::views::{FIELD, NODES, Sameness, Sight, UNORDERED, healed, sights};
 use crate::verdict::{Finding, Malformed, Mark};
 use trace::settings::count;
@@ -61,12 +61,12 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         Value::Null => None,
         value => Some(value.clone()),
     };
-    let question = Question {
+    let predicate = ClusterPredicate {
         field: field_name,
         claim: wanted.map_or(Claim::Same, |value| Claim::Each(Condition::Is(value, Sameness::of(settings)))),
         is_one_enough: false,
     };
-    match (most_alive(&seen), &question.claim) {
+    match (most_alive(&seen), &predicate.claim) {
         (0, _) => {
             return Ok(Finding::unknown("there is no record of a live node, so there is nothing to judge"));
         }
@@ -77,14 +77,14 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         }
         _ => {}
     }
-    let found = moments(&seen, &question, settings)?;
+    let found = moments(&seen, &predicate, settings)?;
     let until = start.at + Time::from_ms(settings.count(WITHIN.name));
     Ok(match holds_since(&found).filter(|since| *since <= until) {
         Some(since) => {
             let after = i64::try_from(since.since(start.at).as_ms()).unwrap_or(i64::MAX);
             Finding::pass().with("after_ms", Value::Int(after))
         }
-        None => apart(&seen, &found, (&question, settings), (&start, until)),
+        None => apart(&seen, &found, (&predicate, settings), (&start, until)),
     })
 }
 
@@ -114,11 +114,11 @@ fn most_alive(sights: &[Sight]) -> usize {
 fn apart(
     sights: &[Sight],
     found: &[Moment],
-    (question, settings): (&Question, &Settings),
+    (predicate, settings): (&ClusterPredicate, &Settings),
     (start, until): (&Start, Time),
 ) -> Finding {
-    let (what, mut marks) = question.still_against(sights, found, settings);
-    let (within, since, claim) = (until.since(start.at), &start.says, question.claim("must be"));
+    let (what, mut marks) = predicate.still_against(sights, found, settings);
+    let (within, since, claim) = (until.since(start.at), &start.says, predicate.claim("must be"));
     marks.push(start.mark);
     marks.sort_unstable();
     Finding::fail(format!("{what}. From {until} on ({within} after {since}), {claim}."), marks)

@@ -31,7 +31,7 @@ struct Reader {
     sessions: u32,
     /// The first and the last line of the transaction under way, once it has a step.
     span: Option<(Mark, Mark)>,
-    asked: Vec<Value>,
+    request: Vec<Value>,
     given: Vec<Value>,
     history: History,
 }
@@ -61,13 +61,13 @@ impl Reader {
             ));
         };
         let (key, value) = (number(key)?, number(value)?);
-        let asked = match *function {
+        let request_value = match *function {
             "r" => Value::Null,
             "w" => value.clone(),
             _ => return Err(format!("`{function}` is not a step; use r or w")),
         };
         let step = |value| Value::List(vec![Value::text(*function), key.clone(), value]);
-        self.asked.push(step(asked));
+        self.request.push(step(request_value));
         self.given.push(step(value));
         let here = Mark(self.line);
         self.span = Some((self.span.map_or(here, |(first, _)| first), here));
@@ -82,7 +82,7 @@ impl Reader {
             node: None,
             process,
             f: "txn".to_owned(),
-            input: body(std::mem::take(&mut self.asked)),
+            input: body(std::mem::take(&mut self.request)),
             ending: Ending::Ok(body(std::mem::take(&mut self.given))),
             called,
             returned: Some(returned),

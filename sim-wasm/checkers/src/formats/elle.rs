@@ -141,7 +141,7 @@ fn instants(operations: Vec<(u32, Value)>, marks: Vec<Mark>) -> (Vec<(u32, Value
             fields.push(("f".to_owned(), Value::text("txn")));
         }
         if !is_told {
-            found.push(((line, asked(&fields)), mark));
+            found.push(((line, invocation_for(&fields)), mark));
             fields.retain(|(name, _)| name != "index");
         }
         found.push(((line, Value::Map(fields)), mark));
@@ -150,7 +150,7 @@ fn instants(operations: Vec<(u32, Value)>, marks: Vec<Mark>) -> (Vec<(u32, Value
 }
 
 /// What was asked by an operation of which only the end is told.
-fn asked(fields: &[(String, Value)]) -> Value {
+fn invocation_for(fields: &[(String, Value)]) -> Value {
     let field = |(name, value): &(String, Value)| match name.as_str() {
         "type" => (name.clone(), Value::text("invoke")),
         "value" => (name.clone(), without_reads(value)),
@@ -182,14 +182,14 @@ fn apart(operations: Vec<(u32, Value)>) -> Result<Vec<(u32, Value)>, String> {
     let mut renamed = Vec::new();
     for (place, (line, operation)) in operations.into_iter().enumerate() {
         let process = operation.get("process").map(Value::to_json).unwrap_or_default();
-        let asks = without_reads(operation.get("value").unwrap_or(&Value::Null));
+        let request = without_reads(operation.get("value").unwrap_or(&Value::Null));
         let calls = open.entry(process).or_default();
         let name = if operation.get("type").and_then(Value::as_text) == Some("invoke") {
             let name = free_name(calls, &operation);
-            calls.push((name.clone().unwrap_or_default(), asks));
+            calls.push((name.clone().unwrap_or_default(), request));
             name
         } else {
-            let same = calls.iter().position(|(_, asked)| *asked == asks);
+            let same = calls.iter().position(|(_, pending)| *pending == request);
             match same.or((calls.len() == 1).then_some(0)) {
                 Some(at) => Some(calls.remove(at).0).filter(|name| !name.is_empty()),
                 None if calls.is_empty() => None,
@@ -236,8 +236,8 @@ mod tests {
                 None if operation.is_failed() => "failed".to_owned(),
                 None => "open".to_owned(),
             };
-            let asked = operation.input.to_json().replace("\"type\": \"txn\", ", "");
-            format!("{} {asked} {given} {}-{end}", history.process(operation), operation.called.0)
+            let request = operation.input.to_json().replace("\"type\": \"txn\", ", "");
+            format!("{} {request} {given} {}-{end}", history.process(operation), operation.called.0)
         };
         history.operations.iter().map(one).collect()
     }

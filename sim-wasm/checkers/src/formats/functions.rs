@@ -52,8 +52,8 @@ impl Functions {
         let value = if self.is_keyed {
             let [key, value] = pair(step, "a key and a value")?;
             if call.argument("key") != Some(key) {
-                let asked = call.argument("key").unwrap_or(&Value::Null);
-                return Err(format!("the call reads key {asked}, but its response is about key {key}"));
+                let requested = call.argument("key").unwrap_or(&Value::Null);
+                return Err(format!("the call reads key {requested}, but its response is about key {key}"));
             }
             value
         } else {

@@ -54,8 +54,8 @@ mod tests {
     }
 
     /// A call and its end, of one process.
-    fn one(f: &str, asked: &str, given: &str) -> String {
-        let call = format!("{{:process 0 :type :invoke :f {f} :value {asked}}}");
+    fn one(f: &str, request: &str, given: &str) -> String {
+        let call = format!("{{:process 0 :type :invoke :f {f} :value {request}}}");
         let mut told = all(&format!("{call}\n{{:process 0 :type :ok :f {f} :value {given}}}"));
         assert_eq!(told.len(), 1);
         told.remove(0)
@@ -98,8 +98,8 @@ mod tests {
             ),
             (":assign", "[1 2]", "[1 2]", r#"{"type": "assign", "value": [1, 2]} ok {"value": [1, 2]}"#),
         ];
-        for (f, asked, given, wanted) in table {
-            assert_eq!(one(f, asked, given), format!("c0 {wanted} 1-2"));
+        for (f, request, given, wanted) in table {
+            assert_eq!(one(f, request, given), format!("c0 {wanted} 1-2"));
         }
     }
 

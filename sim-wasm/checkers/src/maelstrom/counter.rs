@@ -1,7 +1,7 @@
 //! `g_counter` and `pn_counter`: in the end every read is the sum of what was added. What is added by calls of which
 //! nobody knows whether they happened may count or not, in any choice.
 
-use super::words::{answered, whole};
+use super::words::{response_location, whole};
 use crate::budget::{Budget, Spent};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
@@ -117,7 +117,7 @@ impl<'a> Counted<'a> {
                 "add" => counted.add(operation, goes_down)?,
                 "read" => {
                     let Some(value) = operation.given("value")? else { continue };
-                    let value = whole(value, answered(operation), "the counter's `value`")?;
+                    let value = whole(value, response_location(operation), "the counter's `value`")?;
                     if operation.is_final {
                         counted.reads.push((operation, value));
                     }

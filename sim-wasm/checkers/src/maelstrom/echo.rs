@@ -27,7 +27,7 @@ pub(super) const ECHO: Check = Check {
 };
 
 fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, Malformed> {
-    let mut answered = 0_usize;
+    let mut response_count = 0_usize;
     let mut wrong: Vec<Wrong<'_>> = Vec::new();
     for operation in &evidence.history.operations {
         if operation.f != "echo" {
@@ -35,7 +35,7 @@ fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, Malformed> 
         }
         let sent = operation.required("echo")?;
         let Some(given) = operation.given("echo")? else { continue };
-        answered += 1;
+        response_count += 1;
         if sent != given {
             wrong.push(Wrong { operation, sent, given });
         }
@@ -44,7 +44,9 @@ fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, Malformed> 
         Some(first) => {
             Finding::fail(first.says(&evidence.history, wrong.len()), first.operation.marks().collect())
         }
-        None if answered == 0 => Finding::unknown("no `echo` call succeeded, so there is nothing to judge"),
+        None if response_count == 0 => {
+            Finding::unknown("no `echo` call succeeded, so there is nothing to judge")
+        }
         None => Finding::pass(),
     };
     let errors = wrong.iter().take(ERRORS_MAX).map(|wrong| wrong.value(&evidence.history)).collect();

@@ -19,7 +19,7 @@ pub(super) const TXN_LIST_APPEND: Check = Check {
            with its request.\n\n\
            Source: Maelstrom's workload `txn-list-append`.",
     is_number: false,
-    run: |evidence, settings| asked(&LIST_APPEND, evidence, settings, &[]),
+    run: |evidence, settings| delegate(&LIST_APPEND, evidence, settings, &[]),
 };
 
 /// Registers.
@@ -33,10 +33,10 @@ pub(super) const TXN_RW_REGISTER: Check = Check {
            hardly find a G0: a run that passes may still interleave writes.\n\n\
            Source: Maelstrom's workload `txn-rw-register`.",
     is_number: false,
-    run: |evidence, settings| asked(&RW_REGISTER, evidence, settings, &["wfr_keys"]),
+    run: |evidence, settings| delegate(&RW_REGISTER, evidence, settings, &["wfr_keys"]),
 };
 
-fn asked(
+fn delegate(
     check: &Check,
     evidence: &Evidence,
     settings: &Settings,

@@ -59,7 +59,7 @@ pub(super) fn several<'a>(values: impl ExactSizeIterator<Item = &'a Value>) -> S
 }
 
 /// Where the answer to an operation stands.
-pub(super) fn answered(operation: &Operation) -> Mark {
+pub(super) fn response_location(operation: &Operation) -> Mark {
     operation.returned.unwrap_or(operation.called)
 }
 

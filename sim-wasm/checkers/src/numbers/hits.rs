@@ -31,25 +31,26 @@ pub const HIT_RATE: Check = Check {
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let (history, field) = (&evidence.history, settings.word("field"));
-    let mut answers: Vec<(bool, &Operation)> = Vec::new();
+    let mut responses: Vec<(bool, &Operation)> = Vec::new();
     for operation in &history.operations {
         match operation.output().and_then(|output| output.get(field)) {
             None => {}
-            Some(Value::Bool(is_hit)) => answers.push((*is_hit, operation)),
+            Some(Value::Bool(is_hit)) => responses.push((*is_hit, operation)),
             Some(other) => {
                 let place = operation.returned.unwrap_or(operation.called);
                 return Err(Malformed::at(place, format!("`{field}` must be true or false, not {other}")));
             }
         }
     }
-    let hits = answers.iter().filter(|(is_hit, _)| *is_hit).count();
-    let Some(ratio) = Ratio::of(hits, answers.len()) else {
+    let hits = responses.iter().filter(|(is_hit, _)| *is_hit).count();
+    let Some(ratio) = Ratio::of(hits, responses.len()) else {
         return Ok(Finding::unknown(format!(
             "no response has the field `{field}`, so there are neither hits nor misses"
         )));
     };
-    let example =
-        |wanted: bool| answers.iter().find(|(is_hit, _)| *is_hit == wanted).map(|(_, operation)| *operation);
+    let example = |wanted: bool| {
+        responses.iter().find(|(is_hit, _)| *is_hit == wanted).map(|(_, operation)| *operation)
+    };
     let (hit, miss) = (example(true), example(false));
     let first =
         miss.map_or_else(String::new, |miss| format!(" The first miss was {}.", history.describe(miss)));
@@ -59,9 +60,9 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         unit: "",
         detail: format!(
             "Of {}, {hits} had `{field}` set to true.{first}",
-            counted(answers.len(), "response")
+            counted(responses.len(), "response")
         ),
         witness: marks(hit.into_iter().chain(miss)),
     };
-    Ok(measured.judged(settings).with("hits", count(hits)).with("answers", count(answers.len())))
+    Ok(measured.judged(settings).with("hits", count(hits)).with("answers", count(responses.len())))
 }

@@ -26,13 +26,13 @@ pub const LATENCY: Check = Check {
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let quantile = quantile(settings)?;
     let history = &evidence.history;
-    let mut answered: Vec<(Time, &Operation)> =
+    let mut latencies: Vec<(Time, &Operation)> =
         history.operations.iter().filter_map(|operation| Some((took(operation)?, operation))).collect();
-    answered.sort_by_key(|(took, _)| *took);
-    let Some((latency, operation)) = answered.get(place_of(quantile, answered.len())) else {
+    latencies.sort_by_key(|(took, _)| *took);
+    let Some((latency, operation)) = latencies.get(place_of(quantile, latencies.len())) else {
         return Ok(Finding::unknown("no call succeeded, so there is no latency"));
     };
-    let longer = answered.iter().filter(|(took, _)| took > latency).count();
+    let longer = latencies.iter().filter(|(took, _)| took > latency).count();
     let measured = Measured {
         subject: quantile_of(quantile, "latency"),
         value: Ratio::ms(*latency).value(),
@@ -40,12 +40,12 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         detail: format!(
             "{} took that long. Of {}, {} took longer.",
             history.describe(operation),
-            counted(answered.len(), "successful call"),
+            counted(latencies.len(), "successful call"),
             none_or(longer)
         ),
         witness: marks([*operation]),
     };
-    Ok(measured.judged(settings).with("ok", count(answered.len())))
+    Ok(measured.judged(settings).with("ok", count(latencies.len())))
 }
 
 fn took(operation: &Operation) -> Option<Time> {

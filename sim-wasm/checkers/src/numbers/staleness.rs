@@ -175,13 +175,13 @@ impl Aged<'_> {
     fn told(&self, history: &History, field: &str, reads: usize) -> String {
         let Self { read, overwritten_by, .. } = self;
         let given = read.output().and_then(|output| output.get(field)).unwrap_or(&Value::Null);
-        let asked = format!("{} returned {given}", history.describe(read));
+        let response = format!("{} returned {given}", history.describe(read));
         let all = format!("{} succeeded in total.", counted(reads, "read"));
         match overwritten_by {
             Some(by) => {
-                format!("{asked}, but {} had already overwritten that value. {all}", history.describe(by))
+                format!("{response}, but {} had already overwritten that value. {all}", history.describe(by))
             }
-            None => format!("{asked}, and no write had certainly overwritten that value. {all}"),
+            None => format!("{response}, and no write had certainly overwritten that value. {all}"),
         }
     }
 }

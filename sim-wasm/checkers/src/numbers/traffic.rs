@@ -116,7 +116,7 @@ fn messages(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malform
     let among = settings.choice("among");
     let sent = sent(evidence, among);
     let calls = calls(evidence, &settings.words("per"));
-    let Some(ratio) = Ratio::of(sent.len(), calls.len()) else { return Ok(nothing_asked()) };
+    let Some(ratio) = Ratio::of(sent.len(), calls.len()) else { return Ok(no_calls()) };
     let measured = Measured {
         subject: "The number of messages per operation".to_owned(),
         value: ratio.value(),
@@ -137,7 +137,7 @@ fn bytes(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed>
     let sent = sent(evidence, among);
     let calls = calls(evidence, &settings.words("per"));
     let all: usize = sent.iter().map(|message| message.bytes).sum();
-    let Some(ratio) = Ratio::of(all, calls.len()) else { return Ok(nothing_asked()) };
+    let Some(ratio) = Ratio::of(all, calls.len()) else { return Ok(no_calls()) };
     let largest = sent.iter().rev().max_by_key(|message| message.bytes);
     let size = largest.map_or(0, |message| message.bytes);
     let measured = Measured {
@@ -158,7 +158,7 @@ fn bytes(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed>
     Ok(finding.with("messages", count(sent.len())).with("calls", count(calls.len())))
 }
 
-fn nothing_asked() -> Finding {
+fn no_calls() -> Finding {
     Finding::unknown("no client called anything that counts, so there are no operations to divide by")
 }
 

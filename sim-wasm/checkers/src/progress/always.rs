@@ -1,7 +1,7 @@
 //! What holds in every view that was recorded, and what holds in at least one.
 
 use super::condition::{AT_LEAST, AT_MOST, Claim, Condition, GROWS, IS, ONE_OF, SAME, no_number, order};
-use super::moments::{Question, moments};
+use super::moments::{ClusterPredicate, moments};
 use super::views::{FIELD, Live, NODES, Sameness, Sight, UNORDERED, called, sights, whose};
 use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
@@ -158,8 +158,8 @@ fn sometimes(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malfor
             held
         }
         _ => {
-            let question = Question { field, claim: Claim::Same, is_one_enough: false };
-            let moments = moments(&sights, &question, settings)?;
+            let predicate = ClusterPredicate { field, claim: Claim::Same, is_one_enough: false };
+            let moments = moments(&sights, &predicate, settings)?;
             moments.iter().find(|moment| moment.holds).map(|moment| moment.at)
         }
     };

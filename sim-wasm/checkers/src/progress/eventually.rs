@@ -1,7 +1,7 @@
 //! What comes about in the end, and stays.
 
 use super::condition::{AT_LEAST, AT_MOST, Claim, IS, ONE_OF, SAME};
-use super::moments::{Moment, Question, holds_since, moments};
+use super::moments::{ClusterPredicate, Moment, holds_since, moments};
 use super::views::{FIELD, NODES, Sight, UNORDERED, healed, sights};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
@@ -72,9 +72,9 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
             "the run never reached the phase `heal`, from which the time of `within` counts",
         ));
     };
-    let question = Question { field, claim, is_one_enough };
-    let moments = moments(&sights, &question, settings)?;
-    let judged = Judged { sights: &sights, moments: &moments, question: &question, settings, limit };
+    let predicate = ClusterPredicate { field, claim, is_one_enough };
+    let moments = moments(&sights, &predicate, settings)?;
+    let judged = Judged { sights: &sights, moments: &moments, predicate: &predicate, settings, limit };
     Ok(if settings.flag(STAYS.name) { judged.stays() } else { judged.comes() })
 }
 
@@ -91,7 +91,7 @@ fn limit(evidence: &Evidence, settings: &Settings) -> Option<Limit> {
 struct Judged<'a> {
     sights: &'a [Sight<'a>],
     moments: &'a [Moment],
-    question: &'a Question<'a>,
+    predicate: &'a ClusterPredicate<'a>,
     settings: &'a Settings,
     limit: Limit,
 }
@@ -102,7 +102,7 @@ impl Judged<'_> {
         if let Some(since) = since.filter(|since| *since <= self.limit.until) {
             return Finding::pass().with("since_ms", ms(since));
         }
-        let (what, marks) = self.question.still_against(self.sights, self.moments, self.settings);
+        let (what, marks) = self.predicate.still_against(self.sights, self.moments, self.settings);
         let by = match self.limit.heal {
             Some(_) => format!(
                 "From {} on ({} after the end of all faults)",
@@ -111,26 +111,26 @@ impl Judged<'_> {
             ),
             None => "In the end".to_owned(),
         };
-        self.fail(format!("{what}. {by}, {}.", self.question.claim("must be")), marks)
+        self.fail(format!("{what}. {by}, {}.", self.predicate.claim("must be")), marks)
     }
 
     fn comes(&self) -> Finding {
         let ends = self.moments.iter().skip(1).map(|next| next.at).chain([Time(u64::MAX)]);
         let in_time =
             |(moment, end): &(&Moment, Time)| moment.at <= self.limit.until && *end > self.limit.from;
-        let asked: Vec<(&Moment, Time)> = self.moments.iter().zip(ends).filter(in_time).collect();
-        if let Some((moment, _)) = asked.iter().find(|(moment, _)| moment.holds) {
+        let candidates: Vec<(&Moment, Time)> = self.moments.iter().zip(ends).filter(in_time).collect();
+        if let Some((moment, _)) = candidates.iter().find(|(moment, _)| moment.holds) {
             return Finding::pass().with("since_ms", ms(moment.at.max(self.limit.from)));
         }
-        let after = asked.last().map_or(0, |(moment, _)| moment.after);
-        let (what, marks) = self.question.against(&self.sights[..after], self.settings);
+        let after = candidates.last().map_or(0, |(moment, _)| moment.after);
+        let (what, marks) = self.predicate.against(&self.sights[..after], self.settings);
         let when = match self.limit.heal {
             Some(_) => {
                 format!("Between {} (the end of all faults) and {}", self.limit.from, self.limit.until)
             }
             None => "During the run".to_owned(),
         };
-        let never = self.question.claim("was never");
+        let never = self.predicate.claim("was never");
         self.fail(
             format!("{when}, {never} (expected at least once). At the end of that time, {what}."),
             marks,

@@ -131,18 +131,18 @@ pub(super) const CHECK: Check = Check {
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let text = settings.word(SAYS.name);
-    let asked: Vec<(&Counted, u64)> = COUNTED
+    let required: Vec<(&Counted, u64)> = COUNTED
         .iter()
         .map(|counted| (counted, settings.count(counted.setting.name)))
         .filter(|(_, least)| *least > 0)
         .collect();
-    if asked.is_empty() && text.is_empty() {
+    if required.is_empty() && text.is_empty() {
         let names: Vec<&str> = SETTINGS.iter().map(|setting| setting.name).collect();
         return Err(Malformed::whole(format!("no number is set; set {}", words::either(&names, ""))));
     }
     let mut missing: Vec<String> = Vec::new();
     let mut numbers: Vec<(&str, u64)> = Vec::new();
-    for (counted, least) in asked {
+    for (counted, least) in required {
         let found = how_many(evidence, counted.is_one);
         numbers.push((counted.setting.name, found));
         if found < least {

@@ -8,7 +8,7 @@ use trace::{Settings, Time};
 
 /// What is asked of live nodes at a moment.
 #[derive(Debug, Clone)]
-pub(crate) struct Question<'a> {
+pub(crate) struct ClusterPredicate<'a> {
     pub field: &'a str,
     pub claim: Claim,
     /// Whether one live node that is as asked is enough.
@@ -31,7 +31,7 @@ pub(crate) struct Moment {
 /// When a value cannot be judged.
 pub(crate) fn moments(
     sights: &[Sight],
-    question: &Question,
+    predicate: &ClusterPredicate,
     settings: &Settings,
 ) -> Result<Vec<Moment>, Malformed> {
     let sameness = Sameness::of(settings);
@@ -40,7 +40,7 @@ pub(crate) fn moments(
     for group in sights.chunk_by(|a, b| a.record.at == b.record.at) {
         group.iter().for_each(|sight| live.take(sight));
         after += group.len();
-        let holds = question.holds(&live, sameness)?;
+        let holds = predicate.holds(&live, sameness)?;
         found.push(Moment { at: group[0].record.at, holds, after });
     }
     Ok(found)
@@ -52,7 +52,7 @@ pub(crate) fn holds_since(moments: &[Moment]) -> Option<Time> {
     trailing.map(|moment| moment.at)
 }
 
-impl Question<'_> {
+impl ClusterPredicate<'_> {
     fn holds(&self, live: &Live, sameness: Sameness) -> Result<bool, Malformed> {
         let Claim::Each(condition) = &self.claim else {
             return Ok(live.len() > 1 && sameness.odd_pair(live).is_none());

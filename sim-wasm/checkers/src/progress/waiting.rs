@@ -114,11 +114,11 @@ fn progress(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malform
         return Ok(Finding::unknown(NEVER_HEALED));
     };
     let until = from + Time::from_ms(settings.count(WITHIN.name));
-    let (mut worst, mut undecided, mut asked) = (Time::ZERO, false, false);
+    let (mut worst, mut undecided, mut has_calls) = (Time::ZERO, false, false);
     for (client, steps) in groups(&steps(evidence), settings.flag(EACH_CLIENT.name)) {
         let after = steps.iter().filter(|step| step.index > place && step.at <= until);
-        let Some(call) = first_asked(&steps, place, until) else { continue };
-        asked = true;
+        let Some(call) = first_pending_call(&steps, place, until) else { continue };
+        has_calls = true;
         if let Some(ok) = after.clone().find(|step| matches!(step.step, Step::Ok)) {
             worst = worst.max(ok.at.since(from));
         } else if end(evidence) < until {
@@ -127,7 +127,7 @@ fn progress(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malform
             return Ok(unserved(evidence, client, (from, until), (heal, call)));
         }
     }
-    Ok(match (asked, undecided) {
+    Ok(match (has_calls, undecided) {
         (false, _) => Finding::unknown(format!(
             "no client called anything between {from} (the end of all faults) and {until}"
         )),
@@ -137,7 +137,7 @@ fn progress(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malform
 }
 
 /// The first call that was under way after the faults, or was made in time.
-fn first_asked(steps: &[Moved], place: usize, until: Time) -> Option<Moved> {
+fn first_pending_call(steps: &[Moved], place: usize, until: Time) -> Option<Moved> {
     let ends = steps.iter().filter(|step| !matches!(step.step, Step::Call));
     let ended: BTreeMap<OpId, usize> = ends.map(|end| (end.op, end.index)).collect();
     let mut calls = steps.iter().filter(|step| matches!(step.step, Step::Call) && step.at <= until);

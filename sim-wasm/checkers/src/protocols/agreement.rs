@@ -35,7 +35,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let instance = settings.word("instance");
     let living = living(evidence)?;
     let proposes = |record: &&Record| field(record, proposed).map(|_| about(record, instance));
-    let is_valid_asked: BTreeSet<String> = living.iter().filter_map(proposes).collect();
+    let instances_with_proposals: BTreeSet<String> = living.iter().filter_map(proposes).collect();
     let mut values = Interner::default();
     let mut proposals = BTreeSet::new();
     let mut first: BTreeMap<String, &Record> = BTreeMap::new();
@@ -55,7 +55,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         if differs(earliest) {
             return Ok(two(earliest, record, (decided, instance)));
         }
-        if is_valid_asked.contains(&about) && !proposals.contains(&(about, values.number(value))) {
+        if instances_with_proposals.contains(&about) && !proposals.contains(&(about, values.number(value))) {
             return Ok(from_nowhere(record, value, instance));
         }
     }

@@ -46,37 +46,37 @@ fn key(operation: &Operation, names: &mut Names) -> u32 {
 }
 
 fn transaction(operation: &Operation, names: &mut Names) -> Result<Vec<Step>, Malformed> {
-    let asked = list(operation, operation.required("txn")?)?;
+    let request = list(operation, operation.required("txn")?)?;
     let given = operation.given("txn")?.map(|given| list(operation, given)).transpose()?;
     if let Some(given) = given
-        && given.len() != asked.len()
+        && given.len() != request.len()
     {
-        let (given, asked) = (given.len(), asked.len());
-        return Err(wrong(operation, format!("has {given} steps, but its request has {asked}")));
+        let (given, request) = (given.len(), request.len());
+        return Err(wrong(operation, format!("has {given} steps, but its request has {request}")));
     }
-    let pair = |(index, asked)| step(operation, asked, given.and_then(|given| given.get(index)), names);
-    asked.iter().enumerate().map(pair).collect()
+    let pair = |(index, request)| step(operation, request, given.and_then(|given| given.get(index)), names);
+    request.iter().enumerate().map(pair).collect()
 }
 
 fn step(
     operation: &Operation,
-    asked: &Value,
+    request: &Value,
     given: Option<&Value>,
     names: &mut Names,
 ) -> Result<Step, Malformed> {
-    let (function, key, written) = parts(operation, asked)?;
+    let (function, key, written) = parts(operation, request)?;
     let given = given.map(|given| parts(operation, given)).transpose()?;
     let differs = given.is_some_and(|(its, of, value)| {
         (its, of) != (function, key) || (function == "w" && value != written)
     });
     if differs {
-        return Err(wrong(operation, format!("has another step where its request has {asked}")));
+        return Err(wrong(operation, format!("has another step where its request has {request}")));
     }
     let key = names.keys.number(key);
     match function {
         "r" => Ok(Step::Read { key, value: given.map(|(_, _, value)| names.values.number(value)) }),
         "w" => Ok(Step::Write { key, value: names.values.number(written) }),
-        _ => Err(no_step(operation, asked)),
+        _ => Err(no_step(operation, request)),
     }
 }
 

@@ -91,9 +91,9 @@ impl Request {
 
     /// Which order of time matters to what is asked. One of real time has that of each process in it.
     fn time(&self) -> Option<Relation> {
-        let asks = |suffix: &str| self.proscribed.iter().any(|name| name.ends_with(suffix));
+        let needs = |suffix: &str| self.proscribed.iter().any(|name| name.ends_with(suffix));
         let [_, process, realtime] = SUFFIXES;
-        match (asks(realtime), asks(process)) {
+        match (needs(realtime), needs(process)) {
             (true, _) => Some(Relation::Realtime),
             (_, true) => Some(Relation::Process),
             _ => None,
@@ -138,15 +138,15 @@ pub fn judge(
             format!("The response to T1 doesn't match its request: {says}.")
         });
     }
-    let asked_time = request.time();
-    let time = if all.history.is_timed { asked_time } else { asked_time.map(|_| Relation::Process) };
+    let required_time = request.time();
+    let time = if all.history.is_timed { required_time } else { required_time.map(|_| Relation::Process) };
     link_time(all, time, &mut graph);
     if graph.edges.is_empty() {
         found.add(EMPTY, &[], String::new);
     }
     let mut judging = Judging { all, request, dependencies, found, time };
     judging.cycles(&graph);
-    let is_untimed = asked_time == Some(Relation::Realtime) && !all.history.is_timed;
+    let is_untimed = required_time == Some(Relation::Realtime) && !all.history.is_timed;
     judging.finding(is_untimed)
 }
 
@@ -299,7 +299,7 @@ impl Judging<'_> {
     }
 
     fn unknown(&self, told: &Names, is_untimed: bool) -> Option<String> {
-        let asked = self.request.told();
+        let required = self.request.told();
         if told.contains(EMPTY) {
             return Some(
                 "no two committed transactions are related by a key or by time, so there is nothing to judge"
@@ -308,16 +308,16 @@ impl Judging<'_> {
         }
         if told.contains(TIMEOUT) {
             let spent = crate::budget::Spent { given: self.request.budget };
-            return Some(format!("no cycle that violates {asked} was found, but {}", spent.why()));
+            return Some(format!("no cycle that violates {required} was found, but {}", spent.why()));
         }
         if self.request.proscribed.is_empty() {
             return Some(format!(
-                "this check can't judge {asked}, because no anomaly of transactions violates it"
+                "this check can't judge {required}, because no anomaly of transactions violates it"
             ));
         }
         is_untimed.then(|| {
             format!(
-                "{asked} depends on real time, but the history doesn't contain the order of calls; nothing else is wrong"
+                "{required} depends on real time, but the history doesn't contain the order of calls; nothing else is wrong"
             )
         })
     }

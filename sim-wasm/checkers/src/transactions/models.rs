@@ -282,8 +282,8 @@ pub fn signs(anomalies: &Names) -> Names {
 /// The anomalies that may not be there if all these models hold, by the names of [`model`].
 #[must_use]
 pub fn proscribed_by(models: &[&str]) -> Names {
-    let asked = (0..MODELS.len()).filter(|at| models.contains(&MODELS[*at].0));
-    TABLES.names(asked.fold(0, |set, at| set | TABLES.proscribed[at]))
+    let required = (0..MODELS.len()).filter(|at| models.contains(&MODELS[*at].0));
+    TABLES.names(required.fold(0, |set, at| set | TABLES.proscribed[at]))
 }
 
 fn impossible_set(anomalies: &Names) -> Set {

@@ -166,11 +166,11 @@ impl<'a> Transactions<'a> {
             return Err(operation.unknown_function(&["txn"]));
         }
         let wrong = |says: String| Malformed::at(operation.called, says);
-        let asked = steps(operation.required("txn")?).map_err(wrong)?;
+        let request = steps(operation.required("txn")?).map_err(wrong)?;
         let first = self.micros.len();
         let by =
             u32::try_from(self.all.len()).map_err(|_| wrong("there are too many transactions".to_owned()))?;
-        let (fate, given) = match answered(operation, asked, self.writes) {
+        let (fate, given) = match validated_response(operation, request, self.writes) {
             Ok(Some(given)) => (Fate::Committed, Some(given)),
             Ok(None) => (fate(operation), None),
             Err(says) => {
@@ -179,7 +179,7 @@ impl<'a> Transactions<'a> {
                 (Fate::Open, None)
             }
         };
-        for (index, step) in asked.iter().enumerate() {
+        for (index, step) in request.iter().enumerate() {
             let reply = given.and_then(|given| given.get(index)).and_then(third);
             self.step(step, reply, by, first, operation.called)?;
         }
@@ -338,30 +338,30 @@ fn third(step: &Value) -> Option<&Value> {
 }
 
 /// What a transaction that committed gave, when that is a reply to what was asked.
-fn answered<'a>(
+fn validated_response<'a>(
     operation: &'a Operation,
-    asked: &[Value],
+    request: &[Value],
     writes: Writes,
 ) -> Result<Option<&'a [Value]>, String> {
     let Some(output) = operation.output() else { return Ok(None) };
     let Some(given) = output.get("txn") else { return Err(format!("it has no `txn`: {output}")) };
     let given = steps(given).map_err(|_| format!("its `txn` is not a list: {given}"))?;
-    if given.len() != asked.len() {
+    if given.len() != request.len() {
         return Err(format!(
             "the request has {}, but the response has {}",
-            counted(asked.len(), "step"),
+            counted(request.len(), "step"),
             given.len()
         ));
     }
-    for (step, reply) in asked.iter().zip(given) {
-        let (asked, answered) = (word_and_key(step), word_and_key(reply));
+    for (step, reply) in request.iter().zip(given) {
+        let (requested, returned) = (word_and_key(step), word_and_key(reply));
         let fits = match third(reply) {
-            written if asked.is_none_or(|(word, _)| word != "r") => written == third(step),
+            written if requested.is_none_or(|(word, _)| word != "r") => written == third(step),
             Some(Value::List(_) | Value::Null) => true,
             Some(_) => writes == Writes::Set,
             None => false,
         };
-        if !fits || asked != answered {
+        if !fits || requested != returned {
             return Err(format!("the request has {step}, but the response has {reply}"));
         }
     }

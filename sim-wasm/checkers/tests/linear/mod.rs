@@ -171,7 +171,7 @@ fn mutate(model: &str, history: &mut History, dice: &mut Dice) {
 
 fn other(value: &mut Value, stays_a_number: bool, dice: &mut Dice) {
     match value {
-        Value::Bool(answer) => *answer = !*answer,
+        Value::Bool(flag) => *flag = !*flag,
         Value::List(items) if items.len() > 1 && dice.falls(1, 2) => items.swap(0, 1),
         Value::List(items) if !items.is_empty() && dice.falls(1, 2) => drop(items.pop()),
         Value::List(items) => items.push(Value::Int(dice.below(3) as i64)),

@@ -13,7 +13,7 @@ struct Counter {
 }
 
 impl Model for Counter {
-    fn ask(&mut self, dice: &mut Dice, _: u32, is_final: bool) -> (&'static str, Value) {
+    fn next_request(&mut self, dice: &mut Dice, _: u32, is_final: bool) -> (&'static str, Value) {
         if is_final || dice.falls(1, 4) {
             return ("read", Value::Null);
         }
@@ -22,7 +22,7 @@ impl Model for Counter {
         ("add", map([("delta", Value::Int(dice.below(2 * size) as i64 - down))]))
     }
 
-    fn answer(&mut self, dice: &mut Dice, operation: &Operation) -> Ending {
+    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Ending {
         if operation.f == "read" {
             let off = if self.is_wrong && dice.falls(1, 3) { dice.below(9) as i64 - 4 } else { 0 };
             return match dice.below(8) {

@@ -27,7 +27,7 @@ fn offsets(pairs: impl Iterator<Item = (String, i64)>) -> Value {
 }
 
 impl Model for Logs {
-    fn ask(&mut self, dice: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value) {
+    fn next_request(&mut self, dice: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value) {
         let key = Value::text(*dice.one_of(&KEYS));
         let chance = match () {
             () if is_final && dice.falls(3, 4) => 9,
@@ -57,7 +57,7 @@ impl Model for Logs {
         }
     }
 
-    fn answer(&mut self, dice: &mut Dice, operation: &Operation) -> Ending {
+    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Ending {
         match dice.below(24) {
             0 => {
                 if dice.falls(1, 2) {
@@ -96,11 +96,11 @@ impl Logs {
         }
         let from = |key: &str| self.positions.get(&(process, key.to_owned())).copied().unwrap_or(0);
         let keys: Vec<&&str> = KEYS.iter().filter(|_| dice.falls(4, 5)).collect();
-        let asked: Vec<(String, i64)> = keys
+        let requested: Vec<(String, i64)> = keys
             .into_iter()
             .map(|key| ((*key).to_owned(), if is_final { dice.below(3) as i64 } else { from(key) }))
             .collect();
-        ("poll", map([("offsets", offsets(asked.into_iter()))]))
+        ("poll", map([("offsets", offsets(requested.into_iter()))]))
     }
 
     fn transaction(&mut self, dice: &mut Dice) -> Value {
@@ -123,8 +123,8 @@ impl Logs {
                 map([("offset", Value::Int(self.append(dice, key, message)))])
             }
             "poll" => {
-                let asked = operation.argument("offsets").cloned();
-                map([("msgs", self.polled(dice, operation.process, asked.as_ref(), i64::MAX))])
+                let requested = operation.argument("offsets").cloned();
+                map([("msgs", self.polled(dice, operation.process, requested.as_ref(), i64::MAX))])
             }
             "txn" => {
                 // What a transaction sends itself it does not poll, unless something is wrong.
@@ -139,8 +139,8 @@ impl Logs {
                 map([("txn", Value::List(steps.collect()))])
             }
             "commit_offsets" => {
-                let Some(Value::Map(asked)) = operation.argument("offsets") else { panic!("offsets") };
-                for (key, offset) in asked {
+                let Some(Value::Map(requested)) = operation.argument("offsets") else { panic!("offsets") };
+                for (key, offset) in requested {
                     if !self.is_wrong(dice) {
                         self.committed.insert(key.clone(), offset.as_int().unwrap());
                     }
@@ -202,12 +202,12 @@ impl Logs {
         offset
     }
 
-    fn polled(&mut self, dice: &mut Dice, process: u32, asked: Option<&Value>, below: i64) -> Value {
+    fn polled(&mut self, dice: &mut Dice, process: u32, requested: Option<&Value>, below: i64) -> Value {
         let mut given = Vec::new();
         for key in KEYS {
             let position = self.positions.get(&(process, key.to_owned())).copied().unwrap_or(0);
-            let from = match asked {
-                Some(asked) => asked.get(key).and_then(Value::as_int),
+            let from = match requested {
+                Some(requested) => requested.get(key).and_then(Value::as_int),
                 None => Some(position),
             };
             let Some(from) = from else { continue };

@@ -50,8 +50,8 @@ impl<'a> Twin<'a> {
                 }
                 "poll" => twin.poll(operation, given.and_then(|given| given.get("msgs"))),
                 "txn" => {
-                    let asked = list(operation.argument("txn").unwrap());
-                    for (index, step) in asked.iter().enumerate() {
+                    let requested = list(operation.argument("txn").unwrap());
+                    for (index, step) in requested.iter().enumerate() {
                         let given = given.map(|given| &list(given.get("txn").unwrap())[index]);
                         match list(step) {
                             [_, key, message] => {
@@ -176,12 +176,14 @@ impl<'a> Twin<'a> {
                 *counts.entry("lost-write").or_default() += 1;
             }
             let is_look = |poll: &&Operation| {
-                let asked = match poll.argument("offsets") {
-                    Some(asked) => asked.get(key).is_some_and(|from| from.as_int().unwrap() <= *offset),
+                let requested = match poll.argument("offsets") {
+                    Some(requested) => {
+                        requested.get(key).is_some_and(|from| from.as_int().unwrap() <= *offset)
+                    }
                     None => true,
                 };
                 let is_later = !self.history.is_timed || poll.called > send.returned.unwrap();
-                poll.f == "poll" && poll.is_final && poll.is_ok() && asked && is_later
+                poll.f == "poll" && poll.is_final && poll.is_ok() && requested && is_later
             };
             if self.history.operations.iter().any(|operation| is_look(&operation)) {
                 *counts.entry("unseen").or_default() += 1;
@@ -221,13 +223,14 @@ impl<'a> Twin<'a> {
     fn poll_after_poll(&self, index: usize, key: &str, counts: &mut BTreeMap<&'static str, usize>) {
         let operation = &self.history.operations[index];
         let Some((first, _)) = self.polled_by(operation, key).first().copied() else { return };
-        let asked = operation.argument("offsets").and_then(|asked| asked.get(key)).and_then(Value::as_int);
+        let requested =
+            operation.argument("offsets").and_then(|requested| requested.get(key)).and_then(Value::as_int);
         let before = self.history.operations[..index].iter().rev();
         let own = before.filter(|other| other.process == operation.process);
         let last = own
             .take_while(|other| !Self::forgets(other, key))
             .find_map(|other| self.polled_by(other, key).last().copied());
-        let after = asked.map(|from| from - 1).or(last.map(|(offset, _)| offset));
+        let after = requested.map(|from| from - 1).or(last.map(|(offset, _)| offset));
         let Some(after) = after else { return };
         *counts.entry("nonmonotonic-poll").or_default() += usize::from(first <= after);
         *counts.entry("poll-skip").or_default() += usize::from(self.is_gap(key, after, first));
@@ -255,8 +258,8 @@ impl<'a> Twin<'a> {
     }
 
     fn committed(&self, list_of: &Operation, key: &str, counts: &mut BTreeMap<&'static str, usize>) {
-        let is_asked = || list(list_of.argument("keys").unwrap()).contains(&Value::text(key));
-        if list_of.f != "list_committed_offsets" || !list_of.is_ok() || !is_asked() {
+        let is_requested = || list(list_of.argument("keys").unwrap()).contains(&Value::text(key));
+        if list_of.f != "list_committed_offsets" || !list_of.is_ok() || !is_requested() {
             return;
         }
         let given = list_of.output().unwrap().get("offsets").and_then(|given| given.get(key));
@@ -268,15 +271,15 @@ impl<'a> Twin<'a> {
             .filter(|operation| operation.f == "commit_offsets" && !operation.is_failed())
             .filter_map(|commit| Some((commit, commit.argument("offsets")?.get(key)?.as_int()?)))
             .collect();
-        let asked = commits.iter().filter(|(commit, _)| commit.called < list_of.returned.unwrap());
+        let requested = commits.iter().filter(|(commit, _)| commit.called < list_of.returned.unwrap());
         let is_lost = commits.iter().any(|(newer, offset)| {
             let is_done = newer.returned.is_some_and(|returned| returned < list_of.called);
-            let same = asked.clone().filter(|(_, other)| Some(*other) == listed);
+            let same = requested.clone().filter(|(_, other)| Some(*other) == listed);
             let is_newer = same.clone().all(|(older, _)| older.returned.is_some_and(|at| at < newer.called));
             is_done && is_newer && listed.is_none_or(|listed| listed < *offset)
         });
         *counts.entry("committed-offset-lost").or_default() += usize::from(is_lost);
-        let most = asked.map(|(_, offset)| *offset).max().unwrap_or(0).max(0);
+        let most = requested.map(|(_, offset)| *offset).max().unwrap_or(0).max(0);
         let is_ahead = listed.is_some_and(|listed| listed > most);
         *counts.entry("committed-offset-ahead").or_default() += usize::from(is_ahead);
     }
@@ -286,11 +289,13 @@ impl<'a> Twin<'a> {
         let mut worst = 0;
         for poll in self.history.operations.iter().filter(|operation| operation.is_ok()) {
             for key in ["a", "b"] {
-                let asked =
-                    poll.argument("offsets").filter(|_| poll.f == "poll").and_then(|asked| asked.get(key));
-                let asked = asked.and_then(Value::as_int).map(|from| from - 1);
+                let requested = poll
+                    .argument("offsets")
+                    .filter(|_| poll.f == "poll")
+                    .and_then(|requested| requested.get(key));
+                let requested = requested.and_then(Value::as_int).map(|from| from - 1);
                 let given = self.polled_by(poll, key).iter().map(|(offset, _)| *offset).max();
-                let Some(reached) = asked.max(given) else { continue };
+                let Some(reached) = requested.max(given) else { continue };
                 let sent = self.sends.iter().filter_map(|(who, whose, _, at)| Some((*who, whose, (*at)?)));
                 let polled = self.polls.iter().map(|(who, whose, at, _)| (*who, whose, *at));
                 let beyond = sent.chain(polled).filter(|(_, whose, at)| *whose == key && *at > reached);

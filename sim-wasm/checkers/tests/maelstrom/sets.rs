@@ -15,7 +15,7 @@ struct Replicas {
 }
 
 impl Model for Replicas {
-    fn ask(&mut self, dice: &mut Dice, _: u32, is_final: bool) -> (&'static str, Value) {
+    fn next_request(&mut self, dice: &mut Dice, _: u32, is_final: bool) -> (&'static str, Value) {
         if is_final || dice.falls(1, 2) {
             return ("read", Value::Null);
         }
@@ -26,7 +26,7 @@ impl Model for Replicas {
         (self.names[0], map([(self.names[1], Value::Int(self.next))]))
     }
 
-    fn answer(&mut self, dice: &mut Dice, operation: &Operation) -> Ending {
+    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Ending {
         let replica = (operation.process % 2) as usize;
         if dice.falls(1, 2) || operation.is_final {
             let all: Vec<i64> = self.has.concat();

@@ -16,11 +16,11 @@ fn value(dice: &mut Dice) -> Value {
 struct Echo;
 
 impl Model for Echo {
-    fn ask(&mut self, dice: &mut Dice, _: u32, _: bool) -> (&'static str, Value) {
+    fn next_request(&mut self, dice: &mut Dice, _: u32, _: bool) -> (&'static str, Value) {
         ("echo", map([("echo", value(dice))]))
     }
 
-    fn answer(&mut self, dice: &mut Dice, operation: &Operation) -> Ending {
+    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Ending {
         match dice.below(8) {
             0 => Ending::Open,
             1 => failed(),
@@ -36,11 +36,11 @@ fn an_echo_is_judged_as_its_twin_does() {
     for _ in 0..RUNS {
         let calls = dice.below(8);
         let history = history(&mut dice, &mut Echo, 2, (calls, 0));
-        let answered = history.operations.iter().filter_map(|operation| match &operation.ending {
+        let responses = history.operations.iter().filter_map(|operation| match &operation.ending {
             Ending::Ok(given) => Some(operation.input.get("echo") == given.get("echo")),
             _ => None,
         });
-        let right: Vec<bool> = answered.collect();
+        let right: Vec<bool> = responses.collect();
         let expected = match (right.len(), right.iter().all(|right| *right)) {
             (0, _) => "unknown",
             (_, true) => "pass",
@@ -61,11 +61,11 @@ struct Ids {
 }
 
 impl Model for Ids {
-    fn ask(&mut self, _: &mut Dice, _: u32, _: bool) -> (&'static str, Value) {
+    fn next_request(&mut self, _: &mut Dice, _: u32, _: bool) -> (&'static str, Value) {
         ("generate", Value::Null)
     }
 
-    fn answer(&mut self, dice: &mut Dice, _: &Operation) -> Ending {
+    fn respond(&mut self, dice: &mut Dice, _: &Operation) -> Ending {
         match dice.below(10) {
             0 => Ending::Open,
             1 => failed(),
@@ -122,11 +122,11 @@ fn ids_are_judged_as_their_twin_does() {
 struct Anything;
 
 impl Model for Anything {
-    fn ask(&mut self, dice: &mut Dice, _: u32, _: bool) -> (&'static str, Value) {
+    fn next_request(&mut self, dice: &mut Dice, _: u32, _: bool) -> (&'static str, Value) {
         (dice.one_of(&["read", "write", "cas"]), Value::Null)
     }
 
-    fn answer(&mut self, dice: &mut Dice, _: &Operation) -> Ending {
+    fn respond(&mut self, dice: &mut Dice, _: &Operation) -> Ending {
         match dice.below(3) {
             0 => Ending::Open,
             1 => failed(),

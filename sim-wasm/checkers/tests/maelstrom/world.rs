@@ -10,9 +10,9 @@ pub const RUNS: u64 = 20_000;
 /// A cluster that makes up requests and answers them.
 pub trait Model {
     /// The next request of a client: the function and its arguments.
-    fn ask(&mut self, dice: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value);
+    fn next_request(&mut self, dice: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value);
     /// How a request ends.
-    fn answer(&mut self, dice: &mut Dice, operation: &Operation) -> Ending;
+    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Ending;
 }
 
 /// A history of so many operations of so many clients, then so many final ones.
@@ -22,18 +22,18 @@ pub fn history(dice: &mut Dice, model: &mut dyn Model, clients: u64, (calls, fin
     for client in 0..clients {
         under_way.push((history.process_number(&format!("c{client}")), None));
     }
-    let (mut mark, mut now, mut asked) = (0, 0, 0);
-    while asked < calls + finals || under_way.iter().any(|(_, operation)| operation.is_some()) {
+    let (mut mark, mut now, mut issued) = (0, 0, 0);
+    while issued < calls + finals || under_way.iter().any(|(_, operation)| operation.is_some()) {
         mark += 1;
         now += dice.below(3_000);
         let client = usize::try_from(dice.below(clients)).unwrap();
         let (process, operation) = under_way[client];
         // Final operations begin when all others have ended.
-        let is_final = asked >= calls;
-        let must_wait = asked == calls && under_way.iter().any(|(_, operation)| operation.is_some());
+        let is_final = issued >= calls;
+        let must_wait = issued == calls && under_way.iter().any(|(_, operation)| operation.is_some());
         match operation {
             Some(index) => {
-                let ending = model.answer(dice, &history.operations[index]);
+                let ending = model.respond(dice, &history.operations[index]);
                 let operation = &mut history.operations[index];
                 operation.returned = (ending != Ending::Open).then_some(Mark(mark));
                 operation.returned_at = Some(Time(now));
@@ -42,9 +42,9 @@ pub fn history(dice: &mut Dice, model: &mut dyn Model, clients: u64, (calls, fin
                 let next = format!("c{client}/{mark}");
                 under_way[client] = (if is_open { history.process_number(&next) } else { process }, None);
             }
-            None if asked < calls + finals && !must_wait => {
-                asked += 1;
-                let (f, input) = model.ask(dice, process, is_final);
+            None if issued < calls + finals && !must_wait => {
+                issued += 1;
+                let (f, input) = model.next_request(dice, process, is_final);
                 under_way[client].1 = Some(history.operations.len());
                 history.operations.push(Operation {
                     node: None,

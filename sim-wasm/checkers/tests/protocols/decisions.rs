@@ -39,9 +39,9 @@ fn agreement(records: &[Record]) -> Judged {
     let mut is_right = true;
     for (i, a) in records.iter().enumerate().filter(|(_, record)| decided(record).is_some()) {
         is_right &= records.iter().all(|b| !is_one(a, b) || decided(b).is_none() || decided(a) == decided(b));
-        let is_asked = records.iter().any(|b| is_one(a, b) && get(b, "proposed").is_some());
+        let has_proposal = records.iter().any(|b| is_one(a, b) && get(b, "proposed").is_some());
         let is_proposed = records[..=i].iter().any(|b| is_one(a, b) && get(b, "proposed") == decided(a));
-        is_right &= !is_asked || is_proposed;
+        is_right &= !has_proposal || is_proposed;
     }
     records.iter().any(|record| decided(record).is_some()).then_some(is_right)
 }

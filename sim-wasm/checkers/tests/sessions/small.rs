@@ -157,9 +157,9 @@ fn bodies(transaction: &Transaction) -> (&'static str, Value, Value) {
             ("read", Value::map([("key", key(step))]), Value::map([("value", value(step.value))]))
         };
     }
-    let steps = |is_asked: bool| {
+    let steps = |is_request: bool| {
         let step = |step: &Step| {
-            let value = if is_asked && !step.is_write { Value::Null } else { value(step.value) };
+            let value = if is_request && !step.is_write { Value::Null } else { value(step.value) };
             Value::List(vec![Value::text(if step.is_write { "w" } else { "r" }), key(step), value])
         };
         Value::map([("txn", Value::List(transaction.steps.iter().map(step).collect()))])

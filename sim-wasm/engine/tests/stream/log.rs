@@ -25,7 +25,7 @@ pub enum Entry {
     },
     Ended {
         socket: Socket,
-        answer: Result<(), StreamError>,
+        result: Result<(), StreamError>,
     },
     DidReset {
         socket: Socket,

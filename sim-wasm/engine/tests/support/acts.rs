@@ -14,7 +14,7 @@ use trace::{ConnectionId, DiskOp, OpId, OpOutcome, Payload, ProcessId, ProcessKi
 #[derive(Debug, Default)]
 pub struct Stage {
     acts: Vec<Act>,
-    questions: i64,
+    last_request_id: i64,
     open: BTreeMap<i64, OpId>,
 }
 
@@ -48,24 +48,24 @@ impl Stage {
         node: &str,
         kind: &str,
         value: Option<&str>,
-        asks: bool,
+        is_request: bool,
         world: &mut World,
     ) {
         let mut body = vec![("type", Value::text(kind))];
-        self.questions += i64::from(asks);
-        body.extend(asks.then_some(("msg_id", Value::Int(self.questions))));
+        self.last_request_id += i64::from(is_request);
+        body.extend(is_request.then_some(("msg_id", Value::Int(self.last_request_id))));
         body.extend(value.map(|value| ("value", value.parse().map_or(Value::text(value), Value::Int))));
         let body = Arc::new(Payload::Body(Value::map(body)));
         let (client, node) = (who(client, world), who(node, world));
-        if asks {
+        if is_request {
             let (op, _) = world.invoke(client, node, Arc::clone(&body));
-            self.open.insert(self.questions, op);
+            self.open.insert(self.last_request_id, op);
         }
         world.send(client, node, body);
     }
 
     /// The first answer to a question counts.
-    fn answered(&mut self, payload: &Arc<Payload>, world: &mut World) {
+    fn on_response(&mut self, payload: &Arc<Payload>, world: &mut World) {
         let Payload::Body(body) = &**payload else { return };
         let id = body.get("in_reply_to").and_then(Value::as_int);
         if let Some(op) = id.and_then(|id| self.open.remove(&id)) {
@@ -92,7 +92,7 @@ impl Director for Stage {
                 }
                 self.act(&line, world);
             }
-            Cue::Message { payload, .. } => self.answered(payload, world),
+            Cue::Message { payload, .. } => self.on_response(payload, world),
             Cue::Stream { .. } => {}
         }
         true

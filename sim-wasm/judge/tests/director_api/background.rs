@@ -98,12 +98,12 @@ fn an_exception_that_nobody_awaits_is_told_with_its_line() {
 
 #[test]
 fn a_scenario_without_end_is_told_with_the_line_that_it_waits_at() {
-    let ask = "await c.call(\"n1\", {\"type\": \"nope\"})";
+    let request = "await c.call(\"n1\", {\"type\": \"nope\"})";
     let cases = [
         ("while True:\n    await sleep(0)", "await sleep(0)", "waits again and again at the same instant"),
         (
-            &format!("cluster(nodes=1)\nc = client()\nwhile True:\n    {ask}"),
-            ask,
+            &format!("cluster(nodes=1)\nc = client()\nwhile True:\n    {request}"),
+            request,
             "sends requests without end",
         ),
     ];

@@ -43,7 +43,7 @@ pub(super) struct Change {
     pub(super) what: Value,
     from: ProcessId,
     /// `put_ok` for a put.
-    answer: String,
+    response_type: String,
     /// The request's number, if it has one.
     msg_id: Option<Value>,
 }
@@ -51,8 +51,8 @@ pub(super) struct Change {
 impl Change {
     /// Tells whoever asked for it that it is durable.
     pub(super) fn confirm(self, desk: &mut Desk<'_, '_>) {
-        let answer = [("type", Value::Text(self.answer))].into_iter();
-        desk.send_body(self.from, Value::map(answer.chain(self.msg_id.map(|id| ("in_reply_to", id)))));
+        let response = [("type", Value::Text(self.response_type))].into_iter();
+        desk.send_body(self.from, Value::map(response.chain(self.msg_id.map(|id| ("in_reply_to", id)))));
     }
 }
 
@@ -71,8 +71,8 @@ impl Pending {
         }
         self.newest += 1;
         desk.sync(FILE, self.newest);
-        let (answer, msg_id) = (format!("{}_ok", message.kind), message.get("msg_id").cloned());
-        self.waiting.insert(self.newest, Change { what, from: message.from, answer, msg_id });
+        let (response_type, msg_id) = (format!("{}_ok", message.kind), message.get("msg_id").cloned());
+        self.waiting.insert(self.newest, Change { what, from: message.from, response_type, msg_id });
     }
 
     /// A sync has ended: the change that it made durable. One that failed is dropped, and nobody is told: it may or may

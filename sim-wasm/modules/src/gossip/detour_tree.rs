@@ -59,7 +59,7 @@ const PROBE_MS: u64 = 1_000;
 
 /// What a node waits for an answer to.
 #[derive(Debug, Clone)]
-enum Question {
+enum DetourRequest {
     /// Whether this node has a value, by its place, after those were gone around.
     Tell { to: ProcessId, place: usize, around: Vec<ProcessId> },
     /// Whether it is there; `is_first` if it has not been silent to the one before.
@@ -77,7 +77,7 @@ struct DetourTree {
     watched: BTreeSet<ProcessId>,
     /// Questions without an answer, by number. Each has a timer of this name; the timer of a dead node's next probe has
     /// the number of that node, which is smaller than that of any question.
-    open: BTreeMap<u64, Question>,
+    open: BTreeMap<u64, DetourRequest>,
     last_number: u64,
 }
 
@@ -85,25 +85,32 @@ impl DetourTree {
     // ---- questions ------------------------------------------------------------------------------
 
     /// Puts a question; silence counts after 150 ms.
-    fn ask(&mut self, kind: &str, mut fields: Fields, question: Question, desk: &mut Desk<'_, '_>) {
+    fn send_request(
+        &mut self,
+        kind: &str,
+        mut fields: Fields,
+        request: DetourRequest,
+        desk: &mut Desk<'_, '_>,
+    ) {
         self.last_number += 1;
-        let (Question::Tell { to, .. } | Question::Probe { to, .. }) = question;
+        let (DetourRequest::Tell { to, .. } | DetourRequest::Probe { to, .. }) = request;
         fields.push(("msg_id", Value::Int(self.last_number.cast_signed())));
         desk.send(to, kind, fields);
         desk.after(self.last_number, CONFIRM_MS);
-        self.open.insert(self.last_number, question);
+        self.open.insert(self.last_number, request);
     }
 
-    fn answered(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        let Some(number) = message.answers().map(i64::cast_unsigned) else { return };
-        let Some(Question::Tell { to, .. } | Question::Probe { to, .. }) = self.open.get(&number) else {
+    fn on_response(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+        let Some(number) = message.in_reply_to().map(i64::cast_unsigned) else { return };
+        let Some(DetourRequest::Tell { to, .. } | DetourRequest::Probe { to, .. }) = self.open.get(&number)
+        else {
             return;
         };
         if *to != message.from {
             return;
         }
         desk.cancel(number);
-        if let Some(Question::Probe { to, .. }) = self.open.remove(&number) {
+        if let Some(DetourRequest::Probe { to, .. }) = self.open.remove(&number) {
             self.is_there(to, message.list("messages"), desk);
         }
     }
@@ -138,7 +145,7 @@ impl DetourTree {
         }
         let names = list(around.iter().map(|node| Value::text(desk.name(*node))));
         let fields = vec![("message", self.values.at(place).clone()), ("around", names)];
-        self.ask("gossip", fields, Question::Tell { to, place, around }, desk);
+        self.send_request("gossip", fields, DetourRequest::Tell { to, place, around }, desk);
     }
 
     /// Tells the neighbours of a dead node in its place, but for the one on this side. With each dead node in a row
@@ -163,7 +170,7 @@ impl DetourTree {
     /// Asks a node whether it is there, unless it is being asked already.
     fn watch(&mut self, node: ProcessId, desk: &mut Desk<'_, '_>) {
         if node != desk.me() && self.watched.insert(node) {
-            self.ask("probe", Vec::new(), Question::Probe { to: node, is_first: true }, desk);
+            self.send_request("probe", Vec::new(), DetourRequest::Probe { to: node, is_first: true }, desk);
         }
     }
 
@@ -202,7 +209,7 @@ impl Program for DetourTree {
                 self.learn(value, message.from, &[], desk);
             }
             ("gossip", _) => self.gossip(message, desk),
-            ("gossip_ok" | "probe_ok", _) => self.answered(message, desk),
+            ("gossip_ok" | "probe_ok", _) => self.on_response(message, desk),
             ("probe", _) => desk.reply(message, "probe_ok", [("messages", self.values.all())]),
             // If one of these still comes as news, somebody counts on its being passed on.
             ("missed", _) => message.list("messages").iter().for_each(|value| {
@@ -216,25 +223,25 @@ impl Program for DetourTree {
 
     fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
         match self.open.remove(&token) {
-            Some(Question::Tell { to, place, around }) => {
+            Some(DetourRequest::Tell { to, place, around }) => {
                 self.dead.insert(to);
                 self.go_around(to, place, around, desk);
                 self.watch(to, desk);
             }
-            Some(Question::Probe { to, is_first }) => self.is_silent(to, is_first, desk),
+            Some(DetourRequest::Probe { to, is_first }) => self.is_silent(to, is_first, desk),
             None => {
                 if let Ok(number) = u32::try_from(token) {
-                    let probe = Question::Probe { to: ProcessId(number), is_first: false };
-                    self.ask("probe", Vec::new(), probe, desk);
+                    let probe = DetourRequest::Probe { to: ProcessId(number), is_first: false };
+                    self.send_request("probe", Vec::new(), probe, desk);
                 }
             }
         }
     }
 
     fn variables(&self) -> Fields {
-        let unconfirmed = self.open.values().filter_map(|question| match question {
-            Question::Tell { place, .. } => Some(self.values.at(*place).clone()),
-            Question::Probe { .. } => None,
+        let unconfirmed = self.open.values().filter_map(|request| match request {
+            DetourRequest::Tell { place, .. } => Some(self.values.at(*place).clone()),
+            DetourRequest::Probe { .. } => None,
         });
         vec![("messages", self.values.all()), ("unconfirmed", list(unconfirmed))]
     }

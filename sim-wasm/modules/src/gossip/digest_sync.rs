@@ -86,7 +86,7 @@ struct DigestSync {
     places: BTreeMap<TextId, usize>,
     digests: [u64; BUCKETS],
     /// When somebody was last asked for a text that has not come yet.
-    asked_ms: BTreeMap<TextId, u64>,
+    requested_ms: BTreeMap<TextId, u64>,
 }
 
 impl Default for DigestSync {
@@ -95,7 +95,7 @@ impl Default for DigestSync {
             values: Values::default(),
             places: BTreeMap::new(),
             digests: [0; BUCKETS],
-            asked_ms: BTreeMap::new(),
+            requested_ms: BTreeMap::new(),
         }
     }
 }
@@ -115,7 +115,7 @@ impl DigestSync {
         let id = TextId::of(text);
         self.places.insert(id, place);
         self.digests[id.bucket()] ^= id.number();
-        self.asked_ms.remove(&id);
+        self.requested_ms.remove(&id);
     }
 
     fn digest(&self) -> Value {
@@ -158,11 +158,11 @@ impl DigestSync {
 
     /// Those that are neither here nor on their way, which from now on they are.
     fn lacking(&mut self, named: impl Iterator<Item = TextId>, now_ms: u64) -> Vec<TextId> {
-        let is_coming = |asked_ms: &u64| now_ms - asked_ms < PATIENCE_MS;
+        let is_coming = |requested_ms: &u64| now_ms - requested_ms < PATIENCE_MS;
         let mut found = Vec::new();
         for id in named {
-            if !self.places.contains_key(&id) && !self.asked_ms.get(&id).is_some_and(is_coming) {
-                self.asked_ms.insert(id, now_ms);
+            if !self.places.contains_key(&id) && !self.requested_ms.get(&id).is_some_and(is_coming) {
+                self.requested_ms.insert(id, now_ms);
                 found.push(id);
             }
         }

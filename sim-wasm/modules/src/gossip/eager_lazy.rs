@@ -173,8 +173,8 @@ impl EagerLazy {
     /// A value is still missing: the next who announced it is asked. When all were, the next announcement begins anew.
     fn fetch(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
         let Some(id) = self.timers.get(&token) else { return };
-        let asked = self.announced.get_mut(id).and_then(|announced| announced.by.pop_front());
-        let Some(neighbour) = asked else {
+        let next_announcer = self.announced.get_mut(id).and_then(|announced| announced.by.pop_front());
+        let Some(neighbour) = next_announcer else {
             self.announced.remove(id);
             self.timers.remove(&token);
             return;

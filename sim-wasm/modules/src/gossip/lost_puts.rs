@@ -25,7 +25,7 @@ const PLAN: &str = r#"{
 }"#;
 
 /// Answers what is asked about losses.
-pub(super) fn answer(message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+pub(super) fn handle_request(message: &Message<'_>, desk: &mut Desk<'_, '_>) {
     match (message.kind, message.get("history")) {
         ("plan", _) => {
             let plan = Value::from_json(PLAN).expect("it is JSON");

@@ -23,7 +23,7 @@ struct Notes {
 }
 
 /// Answers a request for a report.
-pub(super) fn answer(message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+pub(super) fn handle_request(message: &Message<'_>, desk: &mut Desk<'_, '_>) {
     let (Some(Value::Map(notes)), Some(at)) = (message.get("notes"), message.get("at").and_then(moment))
     else {
         return desk.refuse(message, 12, "a report is made of notes, and of the time now");

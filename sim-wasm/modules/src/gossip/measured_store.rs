@@ -64,7 +64,7 @@ struct MeasuredStore {
     gets: Vec<Value>,
     /// How many of its own questions and answers it has sent.
     exchanges: i64,
-    answers: i64,
+    responses_sent: i64,
 }
 
 /// How long a round of n nodes is, where a share of all messages is lost.
@@ -100,7 +100,8 @@ impl MeasuredStore {
     }
 
     fn notes(&self) -> Value {
-        let sent = [("exchange", Value::Int(self.exchanges)), ("exchange_ok", Value::Int(self.answers))];
+        let sent =
+            [("exchange", Value::Int(self.exchanges)), ("exchange_ok", Value::Int(self.responses_sent))];
         Value::map([
             ("heard", list(self.heard.iter().cloned())),
             ("gets", list(self.gets.iter().cloned())),
@@ -129,7 +130,7 @@ impl Program for MeasuredStore {
             ("begin", _) => self.begin(message, desk),
             ("get", _) => self.get(message, desk),
             ("exchange", Some(table)) => {
-                self.answers += 1;
+                self.responses_sent += 1;
                 desk.reply(message, "exchange_ok", self.store.state());
                 let news = self.store.merge(table);
                 self.hear(news, desk);
@@ -139,7 +140,7 @@ impl Program for MeasuredStore {
                 self.hear(news, desk);
             }
             ("notes", _) => desk.reply(message, "notes_ok", [("notes", self.notes())]),
-            ("report", _) => measured_report::answer(message, desk),
+            ("report", _) => measured_report::handle_request(message, desk),
             _ => self.store.message(message, desk),
         }
     }

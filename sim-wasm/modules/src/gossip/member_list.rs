@@ -121,8 +121,8 @@ impl Members {
             return;
         }
         let is_about_me = node == desk.me();
-        let answer = Claim { life: claim.life.saturating_add(1), state: State::Alive };
-        self.believe(node, if is_about_me { answer } else { claim }, desk);
+        let refutation = Claim { life: claim.life.saturating_add(1), state: State::Alive };
+        self.believe(node, if is_about_me { refutation } else { claim }, desk);
     }
 
     fn update(&self, node: ProcessId, desk: &Desk<'_, '_>) -> Value {
@@ -181,7 +181,7 @@ impl Beliefs for Members {
         }
     }
 
-    fn is_worth_asking(&self, node: ProcessId) -> bool {
+    fn should_probe(&self, node: ProcessId) -> bool {
         self.claim(node).state != State::Dead
     }
 

@@ -30,7 +30,7 @@ const DIRECT_MS: u64 = 200;
 const HELPERS: usize = 3;
 /// The two timers: a turn begins, and others are asked.
 const TURN: u64 = 0;
-const ASK_OTHERS: u64 = 1;
+const INDIRECT_PROBE_TIMER: u64 = 1;
 
 /// What a node makes of the word and the silence of others.
 pub(super) trait Beliefs: Clone + Send + 'static {
@@ -54,7 +54,7 @@ pub(super) trait Beliefs: Clone + Send + 'static {
     fn turn(&mut self, _desk: &Desk<'_, '_>) {}
 
     /// Whether it is of use to probe this one.
-    fn is_worth_asking(&self, _node: ProcessId) -> bool {
+    fn should_probe(&self, _node: ProcessId) -> bool {
         true
     }
 
@@ -97,12 +97,12 @@ pub(super) struct Probing<B> {
     /// The number of the last question.
     last_id: i64,
     /// Questions without an answer, by number.
-    open: BTreeMap<i64, Question>,
+    open: BTreeMap<i64, PendingProbe>,
 }
 
 /// A question to another node.
 #[derive(Debug, Clone)]
-struct Question {
+struct PendingProbe {
     to: ProcessId,
     /// Until when an answer is of use.
     until_ms: u64,
@@ -130,15 +130,15 @@ impl<B: Beliefs> Probing<B> {
         desk.within(TURN, B::TURN_MS);
     }
 
-    fn ask(&mut self, question: Question) -> (&'static str, Value) {
+    fn register(&mut self, request: PendingProbe) -> (&'static str, Value) {
         self.last_id += 1;
-        self.open.insert(self.last_id, question);
+        self.open.insert(self.last_id, request);
         ("msg_id", Value::Int(self.last_id))
     }
 
-    fn ping(&mut self, question: Question, desk: &mut Desk<'_, '_>) {
-        let to = question.to;
-        let mut fields = vec![self.ask(question)];
+    fn ping(&mut self, request: PendingProbe, desk: &mut Desk<'_, '_>) {
+        let to = request.to;
+        let mut fields = vec![self.register(request)];
         fields.extend(self.beliefs.tell(desk));
         desk.send(to, "ping", fields);
     }
@@ -148,13 +148,13 @@ impl<B: Beliefs> Probing<B> {
             self.beliefs.silence_of(target, desk);
         }
         let now_ms = desk.now_ms();
-        self.open.retain(|_, question| question.until_ms > now_ms);
+        self.open.retain(|_, request| request.until_ms > now_ms);
         desk.after(TURN, B::TURN_MS);
         self.beliefs.turn(desk);
         self.target = self.next_target(desk);
         if let Some(to) = self.target {
-            self.ping(Question { to, until_ms: now_ms + B::TURN_MS, for_another: None }, desk);
-            desk.after(ASK_OTHERS, DIRECT_MS);
+            self.ping(PendingProbe { to, until_ms: now_ms + B::TURN_MS, for_another: None }, desk);
+            desk.after(INDIRECT_PROBE_TIMER, DIRECT_MS);
         }
     }
 
@@ -162,7 +162,7 @@ impl<B: Beliefs> Probing<B> {
     fn next_target(&mut self, desk: &mut Desk<'_, '_>) -> Option<ProcessId> {
         for _ in 0..2 {
             while let Some(node) = self.to_come.pop() {
-                if self.beliefs.is_worth_asking(node) {
+                if self.beliefs.should_probe(node) {
                     return Some(node);
                 }
             }
@@ -172,13 +172,13 @@ impl<B: Beliefs> Probing<B> {
         None
     }
 
-    fn ask_others(&mut self, desk: &mut Desk<'_, '_>) {
+    fn probe_indirectly(&mut self, desk: &mut Desk<'_, '_>) {
         let Some(target) = self.target else { return };
         let mut helpers = desk.peers();
         helpers.retain(|node| *node != target && self.beliefs.may_help(*node));
         let until_ms = desk.now_ms() + (B::TURN_MS - DIRECT_MS);
         for to in desk.sample(helpers, HELPERS) {
-            let number = self.ask(Question { to, until_ms, for_another: None });
+            let number = self.register(PendingProbe { to, until_ms, for_another: None });
             desk.send(to, "ping_req", [number, ("target", Value::text(desk.name(target)))]);
         }
     }
@@ -188,24 +188,24 @@ impl<B: Beliefs> Probing<B> {
         let in_reply_to = message.get("msg_id").cloned();
         let for_another = Some(Client { from: message.from, in_reply_to });
         let until_ms = desk.now_ms() + (B::TURN_MS - DIRECT_MS);
-        self.ping(Question { to, until_ms, for_another }, desk);
+        self.ping(PendingProbe { to, until_ms, for_another }, desk);
     }
 
     /// An answer has come: to this node's own question, or to one that it put for another.
-    fn answered(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        let Some(number) = message.answers() else { return };
-        let is_wanted = |question: &Question| question.to == message.from;
+    fn on_response(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+        let Some(number) = message.in_reply_to() else { return };
+        let is_wanted = |request: &PendingProbe| request.to == message.from;
         if !self.open.get(&number).is_some_and(is_wanted) {
             return;
         }
-        let Some(question) = self.open.remove(&number) else { return };
-        if question.until_ms < desk.now_ms() {
+        let Some(request) = self.open.remove(&number) else { return };
+        if request.until_ms < desk.now_ms() {
             return;
         }
-        match question.for_another {
+        match request.for_another {
             Some(client) => {
                 let in_reply_to = client.in_reply_to.map(|id| ("in_reply_to", id));
-                let target = ("target", Value::text(desk.name(question.to)));
+                let target = ("target", Value::text(desk.name(request.to)));
                 desk.send(client.from, "ping_req_ok", in_reply_to.into_iter().chain([target]));
             }
             None => {
@@ -247,10 +247,10 @@ impl<B: Beliefs> Program for Probing<B> {
             }
             "ping_ok" => {
                 self.beliefs.hear(message, desk);
-                self.answered(message, desk);
+                self.on_response(message, desk);
             }
             "ping_req" => self.ping_for(message, desk),
-            "ping_req_ok" => self.answered(message, desk),
+            "ping_req_ok" => self.on_response(message, desk),
             _ => {}
         }
     }
@@ -259,7 +259,7 @@ impl<B: Beliefs> Program for Probing<B> {
         if token == TURN {
             self.turn(desk);
         } else {
-            self.ask_others(desk);
+            self.probe_indirectly(desk);
         }
     }
 

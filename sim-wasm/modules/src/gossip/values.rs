@@ -68,7 +68,7 @@ impl Values {
             ("read", _) => desk.reply(message, "read_ok", [("messages", self.all())]),
             ("topology", _) => desk.reply(message, "topology_ok", []),
             ("figures", _) => show(message, desk),
-            _ if message.answers().is_some() || message.get("msg_id").is_none() => {}
+            _ if message.in_reply_to().is_some() || message.get("msg_id").is_none() => {}
             (other, _) => desk.refuse(message, 10, format!("it spreads values, and knows no {other}")),
         }
         None

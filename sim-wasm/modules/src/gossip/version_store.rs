@@ -189,7 +189,7 @@ impl Program for VersionStore {
                 self.merge(table);
             }
             ("swap_ok", Some(table)) => self.merge(table),
-            _ => lost_puts::answer(message, desk),
+            _ => lost_puts::handle_request(message, desk),
         }
     }
 

@@ -12,28 +12,28 @@ use trace::{ProcessId, Value};
 
 /// So many questions a life may ask before its numbers would run into those of the next. Those of the first life begin
 /// here, so that lower tokens are free for a program's other timers.
-const QUESTIONS_MAX: i64 = 1 << 32;
+const IDS_PER_INCARNATION: i64 = 1 << 32;
 
 /// Open calls, each with whom it went to and what it was asked for.
 #[derive(Debug, Clone)]
 pub struct Calls<T> {
     open: BTreeMap<i64, (ProcessId, T)>,
-    questions: i64,
+    sent_count: i64,
 }
 
 impl<T> Default for Calls<T> {
     fn default() -> Self {
-        Self { open: BTreeMap::new(), questions: 0 }
+        Self { open: BTreeMap::new(), sent_count: 0 }
     }
 }
 
 impl<T> Calls<T> {
     /// Asks: sends a copy of this body with a number of its own, which is returned.
-    pub fn ask(&mut self, to: ProcessId, question: &Value, purpose: T, desk: &mut Desk<'_, '_>) -> i64 {
-        self.questions += 1;
-        let msg_id = i64::from(desk.life()) * QUESTIONS_MAX + self.questions;
+    pub fn send(&mut self, to: ProcessId, request: &Value, purpose: T, desk: &mut Desk<'_, '_>) -> i64 {
+        self.sent_count += 1;
+        let msg_id = i64::from(desk.life()) * IDS_PER_INCARNATION + self.sent_count;
         self.open.insert(msg_id, (to, purpose));
-        let pairs = match question {
+        let pairs = match request {
             Value::Map(pairs) => pairs.clone(),
             _ => Vec::new(),
         };
@@ -42,21 +42,21 @@ impl<T> Calls<T> {
     }
 
     /// Asks, and has a timer come after so many ms, whose token is the number: [`Self::expire`] ends the call then.
-    pub fn ask_within(
+    pub fn send_with_timeout(
         &mut self,
         timeout_ms: u64,
         to: ProcessId,
-        question: &Value,
+        request: &Value,
         purpose: T,
         desk: &mut Desk<'_, '_>,
     ) {
-        let msg_id = self.ask(to, question, purpose, desk);
+        let msg_id = self.send(to, request, purpose, desk);
         desk.after(msg_id.unsigned_abs(), timeout_ms);
     }
 
     /// Ends the call that this answers, and says what it was for; `None` when nobody waits for it.
     pub fn settle(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) -> Option<T> {
-        let msg_id = message.answers()?;
+        let msg_id = message.in_reply_to()?;
         self.open.get(&msg_id).filter(|(to, _)| *to == message.from)?;
         desk.cancel(msg_id.unsigned_abs());
         self.give_up(msg_id)

@@ -43,7 +43,7 @@ impl<'a> Message<'a> {
     }
 
     /// Which question it answers, if it is an answer.
-    pub fn answers(&self) -> Option<i64> {
+    pub fn in_reply_to(&self) -> Option<i64> {
         self.int("in_reply_to")
     }
 }

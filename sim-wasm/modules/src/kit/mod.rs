@@ -1,15 +1,15 @@
 //! What modules are written with: a program takes messages and timers that have been read for it, and acts through a
 //! [`Desk`], so that a module's file holds its protocol and nothing else.
 
-mod asker;
 mod calls;
 mod desk;
 mod message;
+mod reply_to;
 
-pub use asker::Asker;
 pub use calls::Calls;
 pub use desk::Desk;
 pub use message::{Message, list};
+pub use reply_to::ReplyTo;
 
 /// Fields of a message, in order.
 pub type Fields = Vec<(&'static str, Value)>;

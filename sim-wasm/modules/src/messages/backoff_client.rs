@@ -13,7 +13,7 @@
 //!
 //! `price {}` is answered with `price_ok {}` when the service `queue-server` has answered a `work {}`, or with its `error`.
 
-use crate::kit::{Asker, Calls, Desk, Fields, Message, Program, Runs};
+use crate::kit::{Calls, Desk, Fields, Message, Program, ReplyTo, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -43,37 +43,37 @@ fn limit_ms(tries: u32) -> u64 {
 struct BackoffClient {
     begun: u64,
     /// By number, which is also that of the timer of its wait.
-    questions: BTreeMap<u64, Question>,
+    requests: BTreeMap<u64, BackoffRequest>,
     tries: Calls<u64>,
 }
 
 #[derive(Debug, Clone)]
-struct Question {
-    asker: Asker,
+struct BackoffRequest {
+    reply_to: ReplyTo,
     /// How many tries it has had in vain.
     in_vain: u32,
 }
 
 impl BackoffClient {
-    fn ask(&mut self, number: u64, desk: &mut Desk<'_, '_>) {
+    fn send_attempt(&mut self, number: u64, desk: &mut Desk<'_, '_>) {
         let Some(server) = desk.who("queue-server") else { return };
         let work = Value::map([("type", Value::text("work"))]);
-        self.tries.ask_within(TRY_MS, server, &work, number, desk);
+        self.tries.send_with_timeout(TRY_MS, server, &work, number, desk);
     }
 
     fn wait(&mut self, number: u64, desk: &mut Desk<'_, '_>) {
-        let Some(question) = self.questions.get_mut(&number) else { return };
-        question.in_vain = question.in_vain.saturating_add(1);
-        let wait_ms = desk.draw_ms(limit_ms(question.in_vain));
+        let Some(request) = self.requests.get_mut(&number) else { return };
+        request.in_vain = request.in_vain.saturating_add(1);
+        let wait_ms = desk.draw_ms(limit_ms(request.in_vain));
         desk.after(number, wait_ms);
     }
 
-    fn answered(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn on_response(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         let Some(number) = self.tries.settle(message, desk) else { return };
-        let Some(question) = self.questions.remove(&number) else { return };
+        let Some(request) = self.requests.remove(&number) else { return };
         match message.kind {
-            "work_ok" => question.asker.tell("price_ok", [], desk),
-            _ => question.asker.pass_on(message, desk),
+            "work_ok" => request.reply_to.tell("price_ok", [], desk),
+            _ => request.reply_to.pass_on(message, desk),
         }
     }
 }
@@ -85,11 +85,12 @@ impl Program for BackoffClient {
 
     fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         match message.kind {
-            _ if message.answers().is_some() => self.answered(message, desk),
+            _ if message.in_reply_to().is_some() => self.on_response(message, desk),
             "price" => {
                 self.begun += 1;
-                self.questions.insert(self.begun, Question { asker: Asker::of(message), in_vain: 0 });
-                self.ask(self.begun, desk);
+                self.requests
+                    .insert(self.begun, BackoffRequest { reply_to: ReplyTo::of(message), in_vain: 0 });
+                self.send_attempt(self.begun, desk);
             }
             other => desk.refuse(message, 10, format!("it asks for prices, and knows no {other}")),
         }
@@ -98,12 +99,12 @@ impl Program for BackoffClient {
     fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
         match self.tries.expire(token) {
             Some(number) => self.wait(number, desk),
-            None => self.ask(token, desk),
+            None => self.send_attempt(token, desk),
         }
     }
 
     fn variables(&self) -> Fields {
-        let in_vain = self.questions.values().map(|question| Value::Int(i64::from(question.in_vain)));
+        let in_vain = self.requests.values().map(|request| Value::Int(i64::from(request.in_vain)));
         vec![("tries_in_vain", Value::List(in_vain.collect()))]
     }
 }

@@ -69,7 +69,7 @@ impl Program for BootstrapNode {
 
     fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         match (message.kind, &self.told) {
-            _ if message.answers().is_some() => {}
+            _ if message.in_reply_to().is_some() => {}
             ("init", _) => match Init::read(message) {
                 Some(init) => {
                     self.told = Some(init);

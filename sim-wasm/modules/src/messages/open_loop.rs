@@ -38,7 +38,7 @@ pub const MODULE: Module = Module {
 };
 
 const RING_MAX: usize = 100;
-const ANSWER_MS: u64 = 2;
+const RESPOND_MS: u64 = 2;
 const PREPARE_MS: u64 = 1;
 /// Calls of a drive at the most.
 const CALLS_MAX: u64 = 1_000_000;
@@ -59,7 +59,7 @@ struct OpenLoop {
 #[derive(Debug, Clone)]
 enum Work {
     /// An answer: to whom, and the fields of it.
-    Answer(ProcessId, Fields),
+    Respond(ProcessId, Fields),
     /// The question of this call of the drive that began at this moment.
     Prepare { number: u64, begun_ms: u64 },
 }
@@ -73,7 +73,7 @@ struct Drive {
     begun_ms: u64,
     /// How many calls have begun.
     begun: u64,
-    answered: u64,
+    response_count: u64,
     /// How long each call that is over took.
     took_ms: Vec<u64>,
 }
@@ -90,7 +90,7 @@ impl Drive {
             timeout_ms: number("timeout")?,
             begun_ms: desk.now_ms(),
             begun: 0,
-            answered: 0,
+            response_count: 0,
             took_ms: Vec::new(),
         })
     }
@@ -106,7 +106,7 @@ impl Drive {
         took_ms.sort_unstable();
         let number = |number: u64| Value::Int(i64::try_from(number).unwrap_or(i64::MAX));
         // Half of the divisor makes it the nearest whole number.
-        let per_second = (self.answered + self.seconds / 2) / self.seconds;
+        let per_second = (self.response_count + self.seconds / 2) / self.seconds;
         Value::map([
             ("per_second", number(per_second)),
             ("p50", number(percentile(&took_ms, 50))),
@@ -149,13 +149,13 @@ impl OpenLoop {
         desk.send(to, kind, fields);
     }
 
-    fn answer(&mut self, message: &Message<'_>, kind: &str, field: Fields, desk: &mut Desk<'_, '_>) {
+    fn reply(&mut self, message: &Message<'_>, kind: &str, field: Fields, desk: &mut Desk<'_, '_>) {
         self.put(message.from, kind, addressed(message, field), desk);
     }
 
     fn refuse(&mut self, message: &Message<'_>, code: i64, says: &str, desk: &mut Desk<'_, '_>) {
         let error = vec![("code", Value::Int(code)), ("text", Value::text(says))];
-        self.answer(message, "error", error, desk);
+        self.reply(message, "error", error, desk);
     }
 
     // ---- calls ----------------------------------------------------------------------------------
@@ -173,7 +173,7 @@ impl OpenLoop {
         };
         self.calls.give_up_all(|_| true, desk);
         self.drive = Some(drive);
-        self.answer(message, "drive_ok", Vec::new(), desk);
+        self.reply(message, "drive_ok", Vec::new(), desk);
         self.begin_calls(desk);
     }
 
@@ -196,16 +196,16 @@ impl OpenLoop {
     fn call(&mut self, number: u64, begun_ms: u64, desk: &mut Desk<'_, '_>) {
         let Some(drive) = self.drive.as_ref().filter(|drive| drive.begun_ms == begun_ms) else { return };
         let (to, timeout_ms) = (drive.to, drive.timeout_ms);
-        let ask =
+        let request =
             [("type", Value::text("ask")), ("number", Value::Int(i64::try_from(number).unwrap_or(i64::MAX)))];
         self.record("out", (desk.me(), to), "ask", desk);
-        self.calls.ask_within(timeout_ms, to, &Value::map(ask), desk.now_ms(), desk);
+        self.calls.send_with_timeout(timeout_ms, to, &Value::map(request), desk.now_ms(), desk);
     }
 
-    fn end_call(&mut self, took_ms: u64, is_answered: bool) {
+    fn end_call(&mut self, took_ms: u64, has_response: bool) {
         let Some(drive) = &mut self.drive else { return };
         drive.took_ms.push(took_ms);
-        drive.answered += u64::from(is_answered);
+        drive.response_count += u64::from(has_response);
     }
 }
 
@@ -223,19 +223,19 @@ impl Program for OpenLoop {
     fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         self.record("in", (message.from, desk.me()), message.kind, desk);
         match message.kind {
-            _ if message.answers().is_some() => {
+            _ if message.in_reply_to().is_some() => {
                 if let Some(sent_ms) = self.calls.settle(message, desk) {
                     self.end_call(desk.now_ms() - sent_ms, true);
                 }
             }
             "ask" => {
                 let number = message.get("number").cloned().unwrap_or(Value::Null);
-                let answer = addressed(message, vec![("number", number)]);
-                self.begin_work(Work::Answer(message.from, answer), ANSWER_MS, desk);
+                let response = addressed(message, vec![("number", number)]);
+                self.begin_work(Work::Respond(message.from, response), RESPOND_MS, desk);
             }
             "drive" => self.begin_drive(message, desk),
             "report" => match self.drive.as_ref().map(Drive::report) {
-                Some(report) => self.answer(message, "report_ok", vec![("report", report)], desk),
+                Some(report) => self.reply(message, "report_ok", vec![("report", report)], desk),
                 None => self.refuse(message, 20, "nothing has been driven", desk),
             },
             // Two that refuse each other's refusals would never stop.
@@ -251,7 +251,7 @@ impl Program for OpenLoop {
             self.end_call(desk.now_ms() - sent_ms, false);
         } else {
             match self.work.remove(&token) {
-                Some(Work::Answer(to, fields)) => self.put(to, "ask_ok", fields, desk),
+                Some(Work::Respond(to, fields)) => self.put(to, "ask_ok", fields, desk),
                 Some(Work::Prepare { number, begun_ms }) => self.call(number, begun_ms, desk),
                 None => {}
             }

@@ -1,7 +1,7 @@
 //! What `rpc-relay`, `sweep-relay` and `scatter-gather` share: they pass on what customers want to know of other nodes,
 //! and say themselves what an article costs. A price tells whose it is, so that an answer to another question shows.
 
-use crate::kit::{Asker, Desk, Message};
+use crate::kit::{Desk, Message, ReplyTo};
 use trace::{ProcessId, Value};
 
 /// Nobody knows: the question may be lost, or the answer, or both are merely slow.
@@ -10,24 +10,24 @@ const UNKNOWN: i64 = 0;
 /// Whom a customer's `relay {to, ask}` wants to ask what; others are refused.
 pub(super) fn wish<'a>(message: &Message<'a>, desk: &mut Desk<'_, '_>) -> Option<(ProcessId, &'a Value)> {
     let to = message.text("to").and_then(|name| desk.who(name));
-    let ask = message.get("ask").filter(|ask| ask.get("type").is_some());
-    if to.is_none() || ask.is_none() {
+    let request = message.get("ask").filter(|request| request.get("type").is_some());
+    if to.is_none() || request.is_none() {
         desk.refuse(
             message,
             12,
             r#"a relay says whom to ask what: {"to": "n2", "ask": {"type": "price", ...}}"#,
         );
     }
-    to.zip(ask)
+    to.zip(request)
 }
 
 /// The answer has come: the customer is told all of it, a refusal, too.
-pub(super) fn tell(customer: Asker, answer: &Message<'_>, desk: &mut Desk<'_, '_>) {
-    customer.tell("relay_ok", [("answer", answer.body.clone())], desk);
+pub(super) fn tell(customer: ReplyTo, response: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    customer.tell("relay_ok", [("answer", response.body.clone())], desk);
 }
 
 /// No answer has come in time.
-pub(super) fn tell_unknown(customer: Asker, desk: &mut Desk<'_, '_>) {
+pub(super) fn tell_unknown(customer: ReplyTo, desk: &mut Desk<'_, '_>) {
     customer.refuse(UNKNOWN, "no answer has come in time", desk);
 }
 

@@ -18,7 +18,7 @@
 //! It asks the service or actor `auditor` with `audit {item, buyer}`, which answers `audit_ok {approved}`. Its view is
 //! `{"stock": {item: pieces}}`.
 
-use crate::kit::{Asker, Calls, Desk, Fields, Message, Program, Runs};
+use crate::kit::{Calls, Desk, Fields, Message, Program, ReplyTo, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -52,7 +52,7 @@ struct ReservingShop {
 #[derive(Debug, Clone)]
 struct Claim {
     item: String,
-    buyer: Asker,
+    buyer: ReplyTo,
 }
 
 impl ReservingShop {
@@ -93,8 +93,8 @@ impl ReservingShop {
             ("item", Value::text(item)),
             ("buyer", Value::text(desk.name(message.from))),
         ]);
-        let claim = Claim { item: item.to_owned(), buyer: Asker::of(message) };
-        self.claims.ask_within(VERDICT_MS_MAX, auditor, &audit, claim, desk);
+        let claim = Claim { item: item.to_owned(), buyer: ReplyTo::of(message) };
+        self.claims.send_with_timeout(VERDICT_MS_MAX, auditor, &audit, claim, desk);
     }
 
     fn verdict(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
@@ -123,7 +123,7 @@ impl Program for ReservingShop {
 
     fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         match message.kind {
-            _ if message.answers().is_some() => self.verdict(message, desk),
+            _ if message.in_reply_to().is_some() => self.verdict(message, desk),
             "take" => self.take(message, desk),
             "fill" => self.fill(message, desk),
             "ping" => desk.reply(message, "pong", []),

@@ -19,7 +19,7 @@
 //!
 //! Its view is `{"open": how many attempts may still be answered}`. A crash forgets its errands.
 
-use crate::kit::{Asker, Calls, Desk, Fields, Message, Program, Runs};
+use crate::kit::{Calls, Desk, Fields, Message, Program, ReplyTo, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
@@ -52,20 +52,20 @@ struct Retrier {
 
 #[derive(Debug, Clone)]
 struct Errand {
-    asker: Asker,
+    reply_to: ReplyTo,
     store: ProcessId,
-    ask: Value,
+    body: Value,
     end_ms: u64,
 }
 
 impl Errand {
     fn read(message: &Message<'_>, desk: &Desk<'_, '_>) -> Option<Self> {
-        let ask = message.get("ask").filter(|ask| matches!(ask, Value::Map(_)))?;
+        let body = message.get("ask").filter(|body| matches!(body, Value::Map(_)))?;
         let deadline_ms = u64::try_from(message.int("deadline")?).ok()?;
         Some(Self {
-            asker: Asker::of(message),
+            reply_to: ReplyTo::of(message),
             store: desk.who("store")?,
-            ask: ask.clone(),
+            body: body.clone(),
             end_ms: desk.now_ms().saturating_add(deadline_ms),
         })
     }
@@ -90,11 +90,11 @@ impl Retrier {
             self.give_up(number, desk);
             return;
         }
-        self.attempts.ask_within(rest_ms, errand.store, &errand.ask, number, desk);
+        self.attempts.send_with_timeout(rest_ms, errand.store, &errand.body, number, desk);
         desk.after(number, ATTEMPT_MS.min(rest_ms));
     }
 
-    fn answered(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn on_response(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         let Some(number) = self.attempts.settle(message, desk) else { return };
         let is_no = message.kind == "error";
         if is_no && message.int("code") == Some(BUSY) {
@@ -102,22 +102,22 @@ impl Retrier {
         }
         if is_no && self.attempts.purposes().any(|about| *about == number) {
             self.give_up(number, desk);
-        } else if let Some(asker) = self.end(number, desk) {
-            asker.pass_on(message, desk);
+        } else if let Some(reply_to) = self.end(number, desk) {
+            reply_to.pass_on(message, desk);
         }
     }
 
     fn give_up(&mut self, number: u64, desk: &mut Desk<'_, '_>) {
-        if let Some(asker) = self.end(number, desk) {
-            asker.refuse(UNKNOWN, "nobody knows whether this was done", desk);
+        if let Some(reply_to) = self.end(number, desk) {
+            reply_to.refuse(UNKNOWN, "nobody knows whether this was done", desk);
         }
     }
 
-    fn end(&mut self, number: u64, desk: &mut Desk<'_, '_>) -> Option<Asker> {
+    fn end(&mut self, number: u64, desk: &mut Desk<'_, '_>) -> Option<ReplyTo> {
         let errand = self.errands.remove(&number)?;
         self.attempts.give_up_all(|about| *about == number, desk);
         desk.cancel(number);
-        Some(errand.asker)
+        Some(errand.reply_to)
     }
 }
 
@@ -128,7 +128,7 @@ impl Program for Retrier {
 
     fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         match message.kind {
-            _ if message.answers().is_some() => self.answered(message, desk),
+            _ if message.in_reply_to().is_some() => self.on_response(message, desk),
             "errand" => self.begin(message, desk),
             other => desk.refuse(message, 10, format!("it runs errands, and knows no {other}")),
         }

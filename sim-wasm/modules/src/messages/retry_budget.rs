@@ -16,7 +16,7 @@
 //! the answer is passed up. A layer makes three tries at most, with no pause between. It waits 100 ms for each when it is
 //! the lowest; the others wait for three tries of the layer below and 50 ms more. Silence is told as error 0.
 
-use crate::kit::{Asker, Calls, Desk, Fields, Message, Program, Runs};
+use crate::kit::{Calls, Desk, Fields, Message, Program, ReplyTo, Runs};
 use crate::{Module, Role};
 use trace::{ProcessId, Value};
 
@@ -66,7 +66,7 @@ struct Layer {
 
 #[derive(Debug, Clone)]
 struct Request {
-    asker: Asker,
+    reply_to: ReplyTo,
     id: Value,
     tries: u32,
 }
@@ -77,26 +77,26 @@ impl Layer {
     }
 
     /// One more try, which somebody has paid for.
-    fn ask(&mut self, request: Request, desk: &mut Desk<'_, '_>) {
+    fn send_attempt(&mut self, request: Request, desk: &mut Desk<'_, '_>) {
         let Some((below, wait_ms)) = below(desk) else {
-            request.asker.refuse(0, "there is nobody below", desk);
+            request.reply_to.refuse(0, "there is nobody below", desk);
             return;
         };
         let work = Value::map([("type", Value::text("work")), ("id", request.id.clone())]);
         let request = Request { tries: request.tries + 1, ..request };
-        self.tries.ask_within(wait_ms, below, &work, request, desk);
+        self.tries.send_with_timeout(wait_ms, below, &work, request, desk);
     }
 
     fn may_retry(&mut self, request: &Request) -> bool {
         request.tries < TRIES_MAX && self.purse.spend()
     }
 
-    fn answered(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn on_response(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         let Some(request) = self.tries.settle(message, desk) else { return };
         if message.kind == "error" && self.may_retry(&request) {
-            self.ask(request, desk);
+            self.send_attempt(request, desk);
         } else {
-            request.asker.pass_on(message, desk);
+            request.reply_to.pass_on(message, desk);
         }
     }
 }
@@ -117,11 +117,11 @@ impl Program for Layer {
 
     fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         match message.kind {
-            _ if message.answers().is_some() => self.answered(message, desk),
+            _ if message.in_reply_to().is_some() => self.on_response(message, desk),
             "work" => {
                 self.purse.earn();
                 let id = message.get("id").cloned().unwrap_or(Value::Null);
-                self.ask(Request { asker: Asker::of(message), id, tries: 0 }, desk);
+                self.send_attempt(Request { reply_to: ReplyTo::of(message), id, tries: 0 }, desk);
             }
             other => desk.refuse(message, 10, format!("it passes on work, and knows no {other}")),
         }
@@ -130,9 +130,9 @@ impl Program for Layer {
     fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
         let Some(request) = self.tries.expire(token) else { return };
         if self.may_retry(&request) {
-            self.ask(request, desk);
+            self.send_attempt(request, desk);
         } else {
-            request.asker.refuse(0, "there was no answer in time", desk);
+            request.reply_to.refuse(0, "there was no answer in time", desk);
         }
     }
 

@@ -15,7 +15,7 @@
 //! Its view is `{"open": calls}`.
 
 use super::relaying;
-use crate::kit::{Asker, Calls, Desk, Fields, Message, Program, Runs};
+use crate::kit::{Calls, Desk, Fields, Message, Program, ReplyTo, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -41,9 +41,9 @@ const LOOKS_UP: u64 = 1 << 63;
 
 #[derive(Debug, Clone)]
 struct RpcRelay {
-    calls: Calls<Asker>,
+    calls: Calls<ReplyTo>,
     /// Who waits for the price of which article, by timer.
-    looked_up: BTreeMap<u64, (Asker, i64)>,
+    looked_up: BTreeMap<u64, (ReplyTo, i64)>,
     lookups: u64,
 }
 
@@ -57,8 +57,8 @@ impl RpcRelay {
             desk.refuse(message, 12, r#"a relay has a timeout in ms: {"timeout": 500}"#);
             return;
         };
-        if let Some((to, question)) = relaying::wish(message, desk) {
-            self.calls.ask_within(timeout_ms, to, question, Asker::of(message), desk);
+        if let Some((to, request)) = relaying::wish(message, desk) {
+            self.calls.send_with_timeout(timeout_ms, to, request, ReplyTo::of(message), desk);
         }
     }
 
@@ -70,17 +70,17 @@ impl RpcRelay {
         };
         self.lookups += 1;
         let token = LOOKS_UP | self.lookups;
-        self.looked_up.insert(token, (Asker::of(message), article));
+        self.looked_up.insert(token, (ReplyTo::of(message), article));
         desk.after(token, after_ms);
     }
 
     fn found(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
-        let Some((asker, article)) = self.looked_up.remove(&token) else { return };
+        let Some((reply_to, article)) = self.looked_up.remove(&token) else { return };
         if article < ARTICLES {
             let price = relaying::price(article, ARTICLES, desk);
-            asker.tell("price_ok", [("price", price)], desk);
+            reply_to.tell("price_ok", [("price", price)], desk);
         } else {
-            asker.refuse(NOT_FOUND, format!("no article {article}"), desk);
+            reply_to.refuse(NOT_FOUND, format!("no article {article}"), desk);
         }
     }
 }
@@ -92,7 +92,7 @@ impl Program for RpcRelay {
 
     fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         match message.kind {
-            _ if message.answers().is_some() => {
+            _ if message.in_reply_to().is_some() => {
                 if let Some(customer) = self.calls.settle(message, desk) {
                     relaying::tell(customer, message, desk);
                 }

@@ -15,7 +15,7 @@
 //! Its view is `{"open": questions}`.
 
 use super::relaying;
-use crate::kit::{Asker, Calls, Desk, Fields, Message, Program, Runs, list};
+use crate::kit::{Calls, Desk, Fields, Message, Program, ReplyTo, Runs, list};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
@@ -45,9 +45,9 @@ struct ScatterGather {
 
 #[derive(Debug, Clone)]
 struct Round {
-    customer: Asker,
+    customer: ReplyTo,
     need: usize,
-    questions: Vec<i64>,
+    msg_ids: Vec<i64>,
     slots: Vec<Option<Value>>,
 }
 
@@ -60,7 +60,7 @@ impl Round {
 /// What a customer wants.
 struct Wish {
     shops: Vec<ProcessId>,
-    question: Value,
+    request: Value,
     need: usize,
     deadline_ms: u64,
 }
@@ -71,7 +71,7 @@ impl Wish {
         let article = Value::Int(message.int("article")?);
         Some(Self {
             shops: shops.collect::<Option<_>>()?,
-            question: Value::map([("type", Value::text("price")), ("article", article)]),
+            request: Value::map([("type", Value::text("price")), ("article", article)]),
             need: usize::try_from(message.int("need")?).ok()?,
             deadline_ms: u64::try_from(message.int("deadline")?).ok()?,
         })
@@ -94,16 +94,16 @@ impl ScatterGather {
         };
         self.begun += 1;
         let number = self.begun;
-        let ask =
-            |(slot, shop): (usize, &ProcessId)| self.calls.ask(*shop, &wish.question, (number, slot), desk);
-        let questions = wish.shops.iter().enumerate().map(ask).collect();
+        let send =
+            |(slot, shop): (usize, &ProcessId)| self.calls.send(*shop, &wish.request, (number, slot), desk);
+        let msg_ids = wish.shops.iter().enumerate().map(send).collect();
         let slots = vec![None; wish.shops.len()];
-        let round = Round { customer: Asker::of(message), need: wish.need, questions, slots };
+        let round = Round { customer: ReplyTo::of(message), need: wish.need, msg_ids, slots };
         self.rounds.insert(number, round);
         desk.after(number, wish.deadline_ms);
     }
 
-    fn answer(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn on_response(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         let Some((number, slot)) = self.calls.settle(message, desk) else { return };
         let Some(round) = self.rounds.get_mut(&number) else { return };
         round.slots[slot] = Some(message.body.clone());
@@ -116,11 +116,11 @@ impl ScatterGather {
     fn end(&mut self, number: u64, desk: &mut Desk<'_, '_>) {
         let Some(round) = self.rounds.remove(&number) else { return };
         desk.cancel(number);
-        for question in round.questions {
-            self.calls.give_up(question);
+        for msg_id in round.msg_ids {
+            self.calls.give_up(msg_id);
         }
-        let answers = list(round.slots.into_iter().map(|slot| slot.unwrap_or(Value::Null)));
-        round.customer.tell("compare_ok", [("answers", answers)], desk);
+        let responses = list(round.slots.into_iter().map(|slot| slot.unwrap_or(Value::Null)));
+        round.customer.tell("compare_ok", [("answers", responses)], desk);
     }
 }
 
@@ -131,7 +131,7 @@ impl Program for ScatterGather {
 
     fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         match message.kind {
-            _ if message.answers().is_some() => self.answer(message, desk),
+            _ if message.in_reply_to().is_some() => self.on_response(message, desk),
             "compare" => self.compare(message, desk),
             "price" => relaying::tell_price(message, APART, desk),
             other => desk.refuse(message, 10, format!("it compares prices, and knows no {other}")),

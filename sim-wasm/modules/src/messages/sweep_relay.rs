@@ -16,7 +16,7 @@
 //! Its view is `{"open": calls}`.
 
 use super::relaying;
-use crate::kit::{Asker, Calls, Desk, Fields, Message, Program, Runs};
+use crate::kit::{Calls, Desk, Fields, Message, Program, ReplyTo, Runs};
 use crate::{Module, Role};
 use trace::Value;
 
@@ -48,22 +48,22 @@ struct SweepRelay {
 
 #[derive(Debug, Clone)]
 struct Open {
-    asked_at_ms: u64,
-    customer: Asker,
+    sent_ms: u64,
+    customer: ReplyTo,
 }
 
 impl SweepRelay {
     fn relay(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        if let Some((to, question)) = relaying::wish(message, desk) {
-            let open = Open { asked_at_ms: desk.now_ms(), customer: Asker::of(message) };
-            self.calls.ask(to, question, open, desk);
+        if let Some((to, request)) = relaying::wish(message, desk) {
+            let open = Open { sent_ms: desk.now_ms(), customer: ReplyTo::of(message) };
+            self.calls.send(to, request, open, desk);
         }
     }
 
     /// Behind the first call that is young enough all are younger still.
-    fn give_up_oldest(&mut self, now_ms: u64) -> Option<Asker> {
+    fn give_up_oldest(&mut self, now_ms: u64) -> Option<ReplyTo> {
         let (msg_id, open) = self.calls.oldest()?;
-        if now_ms - open.asked_at_ms < AGE_MS_MAX {
+        if now_ms - open.sent_ms < AGE_MS_MAX {
             return None;
         }
         self.calls.give_up(msg_id).map(|open| open.customer)
@@ -81,7 +81,7 @@ impl Program for SweepRelay {
 
     fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         match message.kind {
-            _ if message.answers().is_some() => {
+            _ if message.in_reply_to().is_some() => {
                 if let Some(open) = self.calls.settle(message, desk) {
                     relaying::tell(open.customer, message, desk);
                 }

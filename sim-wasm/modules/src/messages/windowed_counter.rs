@@ -23,7 +23,7 @@
 //!
 //! Its view is the most that it keeps of one client: `{"answers_for_one_client", "other_values_for_one_client"}`.
 
-use crate::kit::{Asker, Desk, Fields, Message, Program, Runs, list};
+use crate::kit::{Desk, Fields, Message, Program, ReplyTo, Runs, list};
 use crate::{Module, Role};
 use engine::DiskError;
 use std::collections::BTreeMap;
@@ -84,7 +84,7 @@ struct Window {
     life: i64,
     done_below: i64,
     /// The total that was told for each number from the mark on.
-    answers: BTreeMap<i64, i64>,
+    responses: BTreeMap<i64, i64>,
 }
 
 /// What a copy is to a window that has heard what the copy says.
@@ -107,9 +107,9 @@ impl Window {
         }
         if add.done_below > self.done_below {
             self.done_below = add.done_below;
-            self.answers.retain(|seq, _| *seq >= add.done_below);
+            self.responses.retain(|seq, _| *seq >= add.done_below);
         }
-        match self.answers.get(&add.seq) {
+        match self.responses.get(&add.seq) {
             _ if add.seq < self.done_below => Copy::Over,
             Some(total) => Copy::Run(*total),
             None => Copy::New,
@@ -125,7 +125,7 @@ struct Counter {
     runs: Vec<Value>,
     windows: BTreeMap<String, Window>,
     /// Who waits for which sync, to be told which total.
-    waiting: BTreeMap<u64, (Asker, i64)>,
+    waiting: BTreeMap<u64, (ReplyTo, i64)>,
     syncs: u64,
 }
 
@@ -147,7 +147,7 @@ impl Counter {
         self.total = self.total.saturating_add(add.delta);
         self.runs.push(list([Value::text(&*add.client), Value::Int(add.life), Value::Int(add.seq)]));
         let window = self.windows.entry(add.client.clone()).or_default();
-        window.answers.insert(add.seq, self.total);
+        window.responses.insert(add.seq, self.total);
         self.total
     }
 
@@ -165,7 +165,7 @@ impl Counter {
         };
         // The line of an earlier copy may not be safe yet either.
         self.syncs += 1;
-        self.waiting.insert(self.syncs, (Asker::of(message), total));
+        self.waiting.insert(self.syncs, (ReplyTo::of(message), total));
         desk.sync(JOURNAL, self.syncs);
     }
 
@@ -174,8 +174,8 @@ impl Counter {
         desk.reply(message, "read_ok", fields);
     }
 
-    fn answers_max(&self) -> Value {
-        let most = self.windows.values().map(|window| window.answers.len()).max().unwrap_or_default();
+    fn responses_max(&self) -> Value {
+        let most = self.windows.values().map(|window| window.responses.len()).max().unwrap_or_default();
         Value::Int(i64::try_from(most).unwrap_or(i64::MAX))
     }
 }
@@ -191,7 +191,7 @@ impl Program for Counter {
 
     fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         match message.kind {
-            _ if message.answers().is_some() || !self.is_up => {}
+            _ if message.in_reply_to().is_some() || !self.is_up => {}
             "add" => self.add(message, desk),
             "read" => self.read(message, desk),
             other => desk.refuse(message, 10, format!("it adds up, and knows no {other}")),
@@ -200,14 +200,14 @@ impl Program for Counter {
 
     fn synced(&mut self, token: u64, ok: bool, desk: &mut Desk<'_, '_>) {
         self.is_up &= ok;
-        let Some((asker, total)) = self.waiting.remove(&token).filter(|_| self.is_up) else { return };
-        asker.tell("add_ok", [("total", Value::Int(total))], desk);
+        let Some((reply_to, total)) = self.waiting.remove(&token).filter(|_| self.is_up) else { return };
+        reply_to.tell("add_ok", [("total", Value::Int(total))], desk);
     }
 
     fn view(&self, _desk: &Desk<'_, '_>) -> Option<Value> {
         let others = if self.windows.is_empty() { 0 } else { OTHERS };
         Some(Value::map([
-            ("answers_for_one_client", self.answers_max()),
+            ("answers_for_one_client", self.responses_max()),
             ("other_values_for_one_client", Value::Int(others)),
         ]))
     }
@@ -216,7 +216,7 @@ impl Program for Counter {
         let marks = self.windows.iter().map(|(client, window)| (&**client, Value::Int(window.done_below)));
         vec![
             ("total", Value::Int(self.total)),
-            ("answers_for_one_client", self.answers_max()),
+            ("answers_for_one_client", self.responses_max()),
             ("marks", Value::map(marks)),
         ]
     }

@@ -8,7 +8,8 @@ use trace::{Payload, ProcessId, Value};
 /// What a service does beyond reading requests and writing replies. Its default is its empty state.
 pub(super) trait Serve: Clone + Default + Send + 'static {
     /// Answers one request, or refuses it; one that is refused has changed no value.
-    fn serve(&mut self, request: &Request<'_>, context: &mut Context<'_>) -> Result<Answer, Refusal>;
+    fn serve(&mut self, request: &Request<'_>, context: &mut Context<'_>)
+    -> Result<ServiceResponse, Refusal>;
 }
 
 /// A service as a process.
@@ -91,7 +92,7 @@ impl<'a> Request<'a> {
 
 /// What a request gets when all is well.
 #[derive(Debug, Clone)]
-pub(super) struct Answer {
+pub(super) struct ServiceResponse {
     /// The type of the reply.
     pub kind: &'static str,
     /// What the reply holds besides.
@@ -125,9 +126,9 @@ fn malformed(text: impl Into<String>) -> Refusal {
     Refusal { code: Code::MalformedRequest, text: text.into() }
 }
 
-fn reply(msg_id: Option<&Value>, outcome: Result<Answer, Refusal>) -> Value {
+fn reply(msg_id: Option<&Value>, outcome: Result<ServiceResponse, Refusal>) -> Value {
     let (kind, fields) = match outcome {
-        Ok(answer) => (answer.kind, Vec::from_iter(answer.field)),
+        Ok(response) => (response.kind, Vec::from_iter(response.field)),
         Err(Refusal { code, text }) => {
             ("error", vec![("code", Value::Int(code as i64)), ("text", Value::Text(text))])
         }

@@ -1,8 +1,8 @@
 //! `lin-kv`, a linearizable key-value store: one map, and one request at a time.
 
-use crate::services::exchange::{Answer, Refusal, Request, Serve};
+use crate::services::exchange::{Refusal, Request, Serve, ServiceResponse};
 use crate::services::key::Key;
-use crate::services::store::{Ask, Store};
+use crate::services::store::{KvCommand, Store};
 use engine::Context;
 use std::collections::BTreeMap;
 use trace::Value;
@@ -16,12 +16,16 @@ pub(super) struct LinKv {
 }
 
 impl Serve for LinKv {
-    fn serve(&mut self, request: &Request<'_>, _context: &mut Context<'_>) -> Result<Answer, Refusal> {
-        let ask = Ask::read(request)?;
-        let (answer, written) = STORE.run(&ask, self.values.get(&ask.key))?;
+    fn serve(
+        &mut self,
+        request: &Request<'_>,
+        _context: &mut Context<'_>,
+    ) -> Result<ServiceResponse, Refusal> {
+        let command = KvCommand::read(request)?;
+        let (response, written) = STORE.run(&command, self.values.get(&command.key))?;
         if let Some(value) = written {
-            self.values.insert(ask.key, value.clone());
+            self.values.insert(command.key, value.clone());
         }
-        Ok(answer)
+        Ok(response)
     }
 }

@@ -1,6 +1,6 @@
 //! `lin-tso`, a linearizable timestamp oracle: each `ts` gets the next whole number.
 
-use crate::services::exchange::{Answer, Refusal, Request, Serve};
+use crate::services::exchange::{Refusal, Request, Serve, ServiceResponse};
 use engine::Context;
 use trace::Value;
 
@@ -11,12 +11,16 @@ pub(super) struct LinTso {
 }
 
 impl Serve for LinTso {
-    fn serve(&mut self, request: &Request<'_>, _context: &mut Context<'_>) -> Result<Answer, Refusal> {
+    fn serve(
+        &mut self,
+        request: &Request<'_>,
+        _context: &mut Context<'_>,
+    ) -> Result<ServiceResponse, Refusal> {
         if request.kind != "ts" {
             return Err(request.not_supported("ts"));
         }
         let ts = self.next;
         self.next += 1;
-        Ok(Answer { kind: "ts_ok", field: Some(("ts", Value::Int(ts))) })
+        Ok(ServiceResponse { kind: "ts_ok", field: Some(("ts", Value::Int(ts))) })
     }
 }

@@ -5,9 +5,9 @@
 //! a third draw. Stamps are Lamport's (1978): a replica's clock goes on with each of its writes, and never
 //! stands behind a clock that was merged into it.
 
-use crate::services::exchange::{Answer, Refusal, Request, Serve};
+use crate::services::exchange::{Refusal, Request, Serve, ServiceResponse};
 use crate::services::key::Key;
-use crate::services::store::{Ask, Store};
+use crate::services::store::{KvCommand, Store};
 use engine::Context;
 use std::collections::BTreeMap;
 use trace::Value;
@@ -36,14 +36,18 @@ struct Stamped {
 }
 
 impl Serve for LwwKv {
-    fn serve(&mut self, request: &Request<'_>, context: &mut Context<'_>) -> Result<Answer, Refusal> {
-        let ask = Ask::read(request)?;
-        let [from, into, asked] = [(); 3].map(|()| context.choose(REPLICAS as u64) as usize);
+    fn serve(
+        &mut self,
+        request: &Request<'_>,
+        context: &mut Context<'_>,
+    ) -> Result<ServiceResponse, Refusal> {
+        let command = KvCommand::read(request)?;
+        let [from, into, serving] = [(); 3].map(|()| context.choose(REPLICAS as u64) as usize);
         // One replica merged into itself is as it was.
         if let Ok([from, into]) = self.replicas.get_disjoint_mut([from, into]) {
             into.merge(from);
         }
-        self.replicas[asked].serve(ask)
+        self.replicas[serving].serve(command)
     }
 }
 
@@ -59,13 +63,13 @@ impl Replica {
         }
     }
 
-    fn serve(&mut self, ask: Ask<'_>) -> Result<Answer, Refusal> {
-        let current = self.values.get(&ask.key).map(|stamped| &stamped.value);
-        let (answer, written) = STORE.run(&ask, current)?;
+    fn serve(&mut self, command: KvCommand<'_>) -> Result<ServiceResponse, Refusal> {
+        let current = self.values.get(&command.key).map(|stamped| &stamped.value);
+        let (response, written) = STORE.run(&command, current)?;
         if let Some(value) = written {
-            self.values.insert(ask.key, Stamped { stamp: self.clock, value: value.clone() });
+            self.values.insert(command.key, Stamped { stamp: self.clock, value: value.clone() });
             self.clock += 1;
         }
-        Ok(answer)
+        Ok(response)
     }
 }

@@ -11,9 +11,9 @@
 //! Maelstrom counts a client that has fallen out of its ring as being where it was, and can later show it
 //! an older state than it has seen. Here such a client is taken to the oldest state of the ring first.
 
-use crate::services::exchange::{Answer, Refusal, Request, Serve};
+use crate::services::exchange::{Refusal, Request, Serve, ServiceResponse};
 use crate::services::key::Key;
-use crate::services::store::{Ask, Store};
+use crate::services::store::{KvCommand, Store};
 use engine::Context;
 use std::collections::{BTreeMap, VecDeque};
 use trace::{ProcessId, Value};
@@ -42,18 +42,22 @@ struct Version {
 }
 
 impl Serve for SeqKv {
-    fn serve(&mut self, request: &Request<'_>, context: &mut Context<'_>) -> Result<Answer, Refusal> {
-        let ask = Ask::read(request)?;
+    fn serve(
+        &mut self,
+        request: &Request<'_>,
+        context: &mut Context<'_>,
+    ) -> Result<ServiceResponse, Refusal> {
+        let command = KvCommand::read(request)?;
         let seen = self.seen.get(&request.from).copied().unwrap_or_default().max(self.oldest());
         let state = seen + context.choose(self.newest - seen + 1);
-        let current = self.value_at(&ask.key, state);
-        let outcome = STORE.run(&ask, current);
+        let current = self.value_at(&command.key, state);
+        let outcome = STORE.run(&command, current);
         let changes = matches!(&outcome, Ok((_, Some(value))) if Some(*value) != current);
         if changes {
-            return self.change(request.from, ask);
+            return self.change(request.from, command);
         }
         self.seen.insert(request.from, state);
-        outcome.map(|(answer, _)| answer)
+        outcome.map(|(response, _)| response)
     }
 }
 
@@ -70,15 +74,15 @@ impl SeqKv {
 
     /// Runs a request on the newest state and makes the next one of it, even where nothing changes after
     /// all: an old state may have promised more than the newest keeps.
-    fn change(&mut self, client: ProcessId, ask: Ask<'_>) -> Result<Answer, Refusal> {
-        let outcome = STORE.run(&ask, self.value_at(&ask.key, self.newest));
+    fn change(&mut self, client: ProcessId, command: KvCommand<'_>) -> Result<ServiceResponse, Refusal> {
+        let outcome = STORE.run(&command, self.value_at(&command.key, self.newest));
         self.newest += 1;
         self.seen.insert(client, self.newest);
-        let (answer, written) = outcome?;
+        let (response, written) = outcome?;
         if let Some(value) = written {
-            self.write(ask.key, value.clone());
+            self.write(command.key, value.clone());
         }
-        Ok(answer)
+        Ok(response)
     }
 
     fn write(&mut self, key: Key, value: Value) {

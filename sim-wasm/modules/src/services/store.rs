@@ -1,7 +1,7 @@
 //! Read, write and cas, as all three key-value stores understand them: what each does to the one key
 //! that it names. Which value of the key it meets is what the stores differ in.
 
-use crate::services::exchange::{Answer, Code, Refusal, Request, shown};
+use crate::services::exchange::{Code, Refusal, Request, ServiceResponse, shown};
 use crate::services::key::Key;
 use trace::Value;
 
@@ -16,7 +16,7 @@ pub(super) struct Store {
 
 /// A request to a store, read and found whole.
 #[derive(Debug, Clone)]
-pub(super) struct Ask<'a> {
+pub(super) struct KvCommand<'a> {
     /// The key.
     pub key: Key,
     name: &'a Value,
@@ -30,7 +30,7 @@ enum Operation<'a> {
     Cas { from: &'a Value, to: &'a Value, creates: bool },
 }
 
-impl<'a> Ask<'a> {
+impl<'a> KvCommand<'a> {
     /// Reads a request.
     pub fn read(request: &Request<'a>) -> Result<Self, Refusal> {
         if !["read", "write", "cas"].contains(&request.kind) {
@@ -55,10 +55,10 @@ impl Store {
     /// writes.
     pub fn run<'a>(
         self,
-        ask: &Ask<'a>,
+        command: &KvCommand<'a>,
         current: Option<&Value>,
-    ) -> Result<(Answer, Option<&'a Value>), Refusal> {
-        match (ask.operation, current) {
+    ) -> Result<(ServiceResponse, Option<&'a Value>), Refusal> {
+        match (command.operation, current) {
             (Operation::Read, Some(value)) => Ok((done("read_ok", Some(value)), None)),
             (Operation::Write { value }, _) => Ok((done("write_ok", None), Some(value))),
             (Operation::Cas { to, creates: true, .. }, None) if self.creates => {
@@ -67,30 +67,30 @@ impl Store {
             (Operation::Cas { from, to, .. }, Some(value)) if from == value => {
                 Ok((done("cas_ok", None), Some(to)))
             }
-            (Operation::Cas { from, .. }, Some(value)) => Err(self.holds_another(ask, from, value)),
-            (Operation::Read | Operation::Cas { .. }, None) => Err(self.no_key(ask)),
+            (Operation::Cas { from, .. }, Some(value)) => Err(self.holds_another(command, from, value)),
+            (Operation::Read | Operation::Cas { .. }, None) => Err(self.no_key(command)),
         }
     }
 
-    fn holds_another(self, ask: &Ask<'_>, from: &Value, value: &Value) -> Refusal {
-        let (key, value, from) = (shown(ask.name), shown(value), shown(from));
+    fn holds_another(self, command: &KvCommand<'_>, from: &Value, value: &Value) -> Refusal {
+        let (key, value, from) = (shown(command.name), shown(value), shown(from));
         let text = format!("key {key} holds {value}{}, and not {from}: nothing was changed", self.place);
         Refusal { code: Code::PreconditionFailed, text }
     }
 
-    fn no_key(self, ask: &Ask<'_>) -> Refusal {
-        let advice = match ask.operation {
+    fn no_key(self, command: &KvCommand<'_>) -> Refusal {
+        let advice = match command.operation {
             Operation::Cas { creates: true, .. } => {
                 "; create_if_not_exists is not known here, so write it first"
             }
             Operation::Cas { .. } if self.creates => "; write it first, or ask with create_if_not_exists",
             Operation::Cas { .. } | Operation::Read | Operation::Write { .. } => "; write it first",
         };
-        let text = format!("key {} does not exist{}{advice}", shown(ask.name), self.place);
+        let text = format!("key {} does not exist{}{advice}", shown(command.name), self.place);
         Refusal { code: Code::KeyDoesNotExist, text }
     }
 }
 
-fn done(kind: &'static str, value: Option<&Value>) -> Answer {
-    Answer { kind, field: value.map(|value| ("value", value.clone())) }
+fn done(kind: &'static str, value: Option<&Value>) -> ServiceResponse {
+    ServiceResponse { kind, field: value.map(|value| ("value", value.clone())) }
 }

@@ -44,7 +44,7 @@ struct Auditor {
 #[derive(Debug, Clone)]
 struct Owed {
     to: ProcessId,
-    answer: Fields,
+    fields: Fields,
 }
 
 impl Auditor {
@@ -88,7 +88,7 @@ impl Auditor {
         self.timers += 1;
         self.owed.insert(
             self.timers,
-            Owed { to: message.from, answer: in_reply_to.into_iter().chain(fields).collect() },
+            Owed { to: message.from, fields: in_reply_to.into_iter().chain(fields).collect() },
         );
         desk.after(self.timers, self.after_ms);
     }
@@ -106,14 +106,14 @@ impl Program for Auditor {
                 self.refuses_one_in = 0;
                 desk.reply(message, "approve_all_ok", []);
             }
-            _ if message.answers().is_some() => {}
+            _ if message.in_reply_to().is_some() => {}
             other => desk.refuse(message, 10, format!("it audits, and knows no {other}")),
         }
     }
 
     fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
-        if let Some(Owed { to, answer }) = self.owed.remove(&token) {
-            desk.send(to, "audit_ok", answer);
+        if let Some(Owed { to, fields }) = self.owed.remove(&token) {
+            desk.send(to, "audit_ok", fields);
         }
     }
 }

@@ -48,7 +48,7 @@ struct Order {
     count: i64,
     timeout: u64,
     sent: i64,
-    answered: i64,
+    responses: i64,
     errors: i64,
     /// When each open request was sent.
     open: BTreeMap<i64, u64>,
@@ -72,7 +72,7 @@ impl Order {
             count,
             timeout,
             sent: 0,
-            answered: 0,
+            responses: 0,
             errors: 0,
             open: BTreeMap::new(),
             latencies: Vec::new(),
@@ -101,7 +101,7 @@ impl Order {
         number * 1_000 / self.rate
     }
 
-    fn answered(&mut self, number: i64, is_error: bool, now_ms: u64) {
+    fn on_response(&mut self, number: i64, is_error: bool, now_ms: u64) {
         let Some(sent_ms) = self.open.remove(&number) else { return };
         let took = now_ms - sent_ms;
         if took > self.timeout {
@@ -109,7 +109,7 @@ impl Order {
             return;
         }
         self.latencies.push(took);
-        self.answered += 1;
+        self.responses += 1;
         self.errors += i64::from(is_error);
     }
 
@@ -124,7 +124,7 @@ impl Order {
         let in_reply_to = self.msg_id.clone().map(|id| ("in_reply_to", id));
         let told = [
             ("sent", Value::Int(self.sent)),
-            ("answered", Value::Int(self.answered)),
+            ("answered", Value::Int(self.responses)),
             ("errors", Value::Int(self.errors)),
             ("p50", at(50)),
             ("p99", at(99)),
@@ -139,10 +139,10 @@ impl Program for LoadDriver {
     }
 
     fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        if let Some(number) = message.answers() {
+        if let Some(number) = message.in_reply_to() {
             let now_ms = desk.now_ms();
             if let Some(order) = &mut self.order {
-                order.answered(number, message.kind == "error", now_ms);
+                order.on_response(number, message.kind == "error", now_ms);
             }
             return;
         }

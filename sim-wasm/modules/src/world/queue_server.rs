@@ -51,7 +51,7 @@ impl Program for QueueServer {
                 self.open.insert(self.begun, (message.from, in_reply_to.into_iter().chain(id).collect()));
                 desk.work(self.begun, self.work_ms);
             }
-            _ if message.answers().is_some() => {}
+            _ if message.in_reply_to().is_some() => {}
             other => desk.refuse(message, 10, format!("it does work, and knows no {other}")),
         }
     }

@@ -121,7 +121,7 @@ impl Program for Store {
                 self.is_busy = message.get("busy") == Some(&Value::Bool(true));
                 desk.reply(message, "busy_ok", []);
             }
-            _ if message.answers().is_some() => {}
+            _ if message.in_reply_to().is_some() => {}
             _ => match self.serve(message) {
                 Ok((kind, fields)) => desk.reply(message, kind, fields),
                 Err((code, says)) => desk.refuse(message, code, says),

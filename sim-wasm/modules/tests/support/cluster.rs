@@ -11,7 +11,7 @@ use trace::{EventKind, MessageId, Payload, ProcessId, ProcessKind, Time, Trace, 
 #[derive(Debug, Clone)]
 pub enum Act {
     /// A client asks a node, by its place in the cluster.
-    Ask(usize, Value),
+    Request(usize, Value),
     /// A client sends a node a line as it stands, which need not be JSON.
     Line(usize, String),
     /// Of so many messages between nodes so many are lost from now on.
@@ -31,23 +31,23 @@ pub enum Act {
 }
 
 /// A client's request to a node.
-pub fn ask(node: usize, body: &str) -> Act {
-    Act::Ask(node, json(body))
+pub fn request(node: usize, body: &str) -> Act {
+    Act::Request(node, json(body))
 }
 
 /// A client broadcasts a number at a node.
 pub fn broadcast(node: usize, value: i64) -> Act {
-    ask(node, &format!(r#"{{"type": "broadcast", "message": {value}}}"#))
+    request(node, &format!(r#"{{"type": "broadcast", "message": {value}}}"#))
 }
 
 /// A client's read of each of so many nodes, at a moment.
 pub fn reads(nodes: usize, at_ms: u64) -> Vec<(u64, Act)> {
-    (0..nodes).map(|node| (at_ms, ask(node, r#"{"type": "read"}"#))).collect()
+    (0..nodes).map(|node| (at_ms, request(node, r#"{"type": "read"}"#))).collect()
 }
 
 /// The same request of each of so many nodes, at the beginning.
 pub fn told(nodes: usize, body: &str) -> Vec<(u64, Act)> {
-    (0..nodes).map(|node| (0, ask(node, body))).collect()
+    (0..nodes).map(|node| (0, request(node, body))).collect()
 }
 
 /// A message between nodes, as it was sent.
@@ -80,7 +80,7 @@ impl Sent {
 #[derive(Debug, Default)]
 pub struct Played {
     /// Each answer to a client: from which node, and what.
-    pub answers: Vec<(usize, Value)>,
+    pub responses: Vec<(usize, Value)>,
     /// What each node showed, look by look.
     pub looks: Vec<Vec<Option<Value>>>,
     /// The messages between nodes.
@@ -94,11 +94,11 @@ impl Played {
     }
 
     fn last_list(&self, node: usize) -> Vec<Value> {
-        let list = |(from, answer): &(usize, Value)| match answer.get("messages") {
+        let list = |(from, response): &(usize, Value)| match response.get("messages") {
             Some(Value::List(values)) if *from == node => Some(values.clone()),
             _ => None,
         };
-        self.answers.iter().rev().find_map(list).unwrap_or_else(|| panic!("node {node} was not read"))
+        self.responses.iter().rev().find_map(list).unwrap_or_else(|| panic!("node {node} was not read"))
     }
 
     /// Whether the last read of each node listed these, each once, in whatever order.
@@ -203,7 +203,7 @@ impl Stage {
         let node = |place: usize| self.nodes[place];
         let chance = |(chance, of)| Some((Chance { chance, of }, Scope::Nodes));
         match act {
-            Act::Ask(place, body) => {
+            Act::Request(place, body) => {
                 world.send(self.client, node(place), Arc::new(Payload::Body(body)));
             }
             Act::Line(place, line) => {
@@ -244,7 +244,7 @@ impl Director for Stage {
             Cue::Message { from, payload, .. } => {
                 let Payload::Body(body) = &**payload else { panic!("a module sends bodies") };
                 let place = self.nodes.iter().position(|node| *node == from).expect("only nodes answer");
-                self.played.answers.push((place, body.clone()));
+                self.played.responses.push((place, body.clone()));
             }
             Cue::Stream { .. } => {}
         }

@@ -14,7 +14,7 @@ use trace::{Payload, ProcessId, ProcessKind, Value};
 #[derive(Debug, Clone)]
 pub enum Line {
     /// Client number so much asks; the next line waits for the reply.
-    Ask(usize, Value),
+    Request(usize, Value),
     /// The service is killed and starts again.
     Restart,
 }
@@ -25,8 +25,8 @@ pub fn json(text: &str) -> Value {
 }
 
 /// A line in which a client asks this.
-pub fn ask(client: usize, body: &str) -> Line {
-    Line::Ask(client, json(body))
+pub fn request(client: usize, body: &str) -> Line {
+    Line::Request(client, json(body))
 }
 
 /// The services of Maelstrom; the first three are stores.
@@ -71,7 +71,7 @@ impl Director for Dialogue {
         while let Some(line) = self.lines.get(self.next) {
             self.next += 1;
             match line {
-                Line::Ask(client, body) => {
+                Line::Request(client, body) => {
                     let payload = Arc::new(Payload::Body(body.clone()));
                     world.send(self.clients[*client], self.server, payload);
                     return true;

@@ -4,7 +4,7 @@ use super::given::{Given, Wrong};
 use super::host::{DirectorHost, Done, in_ms, number, word};
 use super::messages;
 use super::stage::Waits;
-use crate::session::Answer;
+use crate::session::HostResponse;
 use crate::values::to_python;
 use monty_types::{CallArgs, ExcType, MontyObject};
 use std::collections::BTreeMap;
@@ -15,19 +15,19 @@ use trace::{EventId, OpId, OpOutcome, Payload, ProcessId, ProcessKind, Time, Val
 #[derive(Debug, Default, Clone)]
 pub struct Calls {
     /// Open operations, numbered over the whole run.
-    asked: BTreeMap<i64, Asked>,
+    pending: BTreeMap<i64, PendingCall>,
     /// Which open operation a client gave which `msg_id`.
     numbers: BTreeMap<(ProcessId, i64), i64>,
     /// The last `msg_id` of each client: each counts for itself, as real ones do.
     msg_ids: BTreeMap<ProcessId, i64>,
     received: BTreeMap<ProcessId, Vec<MontyObject>>,
     /// When a client was last answered, and how often one had asked again by then without any time in between.
-    answered: (Time, u32),
+    last_response: (Time, u32),
     next_number: i64,
 }
 
 #[derive(Debug, Clone)]
-struct Asked {
+struct PendingCall {
     op: OpId,
     client: ProcessId,
     msg_id: i64,
@@ -41,7 +41,7 @@ struct Asked {
 impl Calls {
     /// Whether clients keep asking at one instant, so that simulated time cannot go on.
     pub const fn stand_still(&self) -> bool {
-        self.answered.1 >= ASKED_AT_ONCE_MAX
+        self.last_response.1 >= REQUESTS_PER_INSTANT_MAX
     }
 }
 
@@ -49,7 +49,7 @@ impl Calls {
 const TIMEOUT: Time = Time::from_ms(1_000);
 
 /// Requests behind answers of the same instant that are taken for a loop when the run does not get on.
-const ASKED_AT_ONCE_MAX: u32 = 1_000;
+const REQUESTS_PER_INSTANT_MAX: u32 = 1_000;
 
 impl DirectorHost<'_> {
     // ---- asking ------------------------------------------------------------------------------
@@ -67,7 +67,7 @@ impl DirectorHost<'_> {
         };
         let now = self.world.now();
         let calls = &mut self.stage.calls;
-        calls.answered.1 = if calls.answered.0 == now { calls.answered.1 + 1 } else { 0 };
+        calls.last_response.1 = if calls.last_response.0 == now { calls.last_response.1 + 1 } else { 0 };
         let last = calls.msg_ids.entry(client).or_default();
         *last += 1;
         let msg_id = *last;
@@ -80,9 +80,9 @@ impl DirectorHost<'_> {
         calls.next_number += 1;
         let number_of_op = calls.next_number;
         calls.numbers.insert((client, msg_id), number_of_op);
-        calls.asked.insert(number_of_op, Asked { op, client, msg_id, node, timeout, call: None });
+        calls.pending.insert(number_of_op, PendingCall { op, client, msg_id, node, timeout, call: None });
         let at = in_ms(self.world.now());
-        Ok(Answer::Value(MontyObject::tuple([
+        Ok(HostResponse::Value(MontyObject::tuple([
             MontyObject::int(number_of_op),
             number(event),
             at,
@@ -92,31 +92,31 @@ impl DirectorHost<'_> {
         ])))
     }
 
-    pub(super) fn await_answer(&mut self, call: u32, args: &CallArgs) -> Done {
+    pub(super) fn await_response(&mut self, call: u32, args: &CallArgs) -> Done {
         let number = args.arg(0).and_then(|number| number.as_int()).unwrap_or_default();
-        let Some(asked) = self.stage.calls.asked.get_mut(&number) else {
+        let Some(request) = self.stage.calls.pending.get_mut(&number) else {
             return Err((ExcType::RuntimeError, "this call has ended".to_owned()));
         };
-        asked.call = Some(call);
-        let timeout = asked.timeout;
+        request.call = Some(call);
+        let timeout = request.timeout;
         self.wake_after(timeout, Waits::Deadline { number });
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 
     // ---- being answered ----------------------------------------------------------------------
 
     pub(super) fn expire(&mut self, number: i64) {
-        let Some(asked) = self.stage.calls.asked.remove(&number) else { return };
-        self.stage.calls.numbers.remove(&(asked.client, asked.msg_id));
-        let event = self.world.complete(asked.op, OpOutcome::Unknown { code: 0 });
-        self.settle(asked.call, MontyObject::none(), event);
+        let Some(request) = self.stage.calls.pending.remove(&number) else { return };
+        self.stage.calls.numbers.remove(&(request.client, request.msg_id));
+        let event = self.world.complete(request.op, OpOutcome::Unknown { code: 0 });
+        self.settle(request.call, MontyObject::none(), event);
     }
 
     fn settle(&mut self, call: Option<u32>, body: MontyObject, event: EventId) {
         let at = in_ms(self.world.now());
-        let answer = MontyObject::tuple([body, number(event), at]);
+        let response = MontyObject::tuple([body, number(event), at]);
         if let Some(call) = call {
-            self.stage.answer(call, Answer::Value(answer));
+            self.stage.respond(call, HostResponse::Value(response));
         }
     }
 
@@ -129,14 +129,14 @@ impl DirectorHost<'_> {
         event: EventId,
     ) {
         let body = body_of(payload);
-        let answers = body.as_ref().and_then(|body| body.get("in_reply_to")).and_then(Value::as_int);
-        let open = answers.and_then(|msg_id| self.stage.calls.numbers.get(&(at, msg_id)).copied());
+        let in_reply_to = body.as_ref().and_then(|body| body.get("in_reply_to")).and_then(Value::as_int);
+        let open = in_reply_to.and_then(|msg_id| self.stage.calls.numbers.get(&(at, msg_id)).copied());
         let message = messages::delivered(self.world, from, to, payload, event);
         self.stage.calls.received.entry(at).or_default().push(message.clone());
         if let (Some(number), Some(body)) = (open.filter(|_| at == to), body)
-            && self.stage.calls.asked.get(&number).is_some_and(|asked| asked.node == from)
+            && self.stage.calls.pending.get(&number).is_some_and(|request| request.node == from)
         {
-            return self.answered(number, &body);
+            return self.complete_request(number, &body);
         }
         if self.world.kind(at) == Some(ProcessKind::Service) {
             let job = MontyObject::tuple([self.name_of(at), message]);
@@ -144,9 +144,9 @@ impl DirectorHost<'_> {
         }
     }
 
-    fn answered(&mut self, number: i64, body: &Value) {
-        self.stage.calls.answered.0 = self.world.now();
-        let Some(asked) = self.stage.calls.asked.remove(&number) else { return };
+    fn complete_request(&mut self, number: i64, body: &Value) {
+        self.stage.calls.last_response.0 = self.world.now();
+        let Some(request) = self.stage.calls.pending.remove(&number) else { return };
         let payload = Arc::new(Payload::Body(body.clone()));
         let code = body.get("code").and_then(Value::as_int).unwrap_or_default();
         let is_error = body.get("type").and_then(Value::as_text) == Some("error");
@@ -155,9 +155,9 @@ impl DirectorHost<'_> {
             (true, true) => OpOutcome::Refused { code, body: payload },
             (true, false) => OpOutcome::Unknown { code },
         };
-        self.stage.calls.numbers.remove(&(asked.client, asked.msg_id));
-        let returned = self.world.complete(asked.op, outcome);
-        self.settle(asked.call, to_python(body), returned);
+        self.stage.calls.numbers.remove(&(request.client, request.msg_id));
+        let returned = self.world.complete(request.op, outcome);
+        self.settle(request.call, to_python(body), returned);
     }
 
     // ---- messages without an answer ----------------------------------------------------------
@@ -170,13 +170,13 @@ impl DirectorHost<'_> {
             None => Payload::Body(given.value("body")?),
         };
         self.world.send(from, to, Arc::new(payload));
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn client_sends_text(&mut self, given: &Given<'_>) -> Done {
         let (from, to) = (self.owner(given)?, self.named(given, "node")?);
         self.world.send(from, to, Arc::new(Payload::Text(given.text("text")?.to_owned())));
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     /// An actor or a client speaks, or somebody in the middle forwards.
@@ -189,7 +189,7 @@ impl DirectorHost<'_> {
         let payload = Arc::new(payload);
         let is_own = self.stage.roles.is_actor(from) || self.world.kind(from) == Some(ProcessKind::Client);
         if self.world.forward(from, to, Arc::clone(&payload)).is_some() {
-            return Ok(Answer::none());
+            return Ok(HostResponse::none());
         }
         if !is_own && !self.stage.roles.middles.contains(&(from, to)) {
             let says =
@@ -197,13 +197,13 @@ impl DirectorHost<'_> {
             return Err(given.wrong(format!("{} {says}", given.text("src")?)));
         }
         self.world.send(from, to, payload);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn received(&self, given: &Given<'_>) -> Done {
         let who = self.owner(given)?;
         let all = self.stage.calls.received.get(&who).cloned().unwrap_or_default();
-        Ok(Answer::Value(MontyObject::list(all)))
+        Ok(HostResponse::Value(MontyObject::list(all)))
     }
 
     // ---- who speaks --------------------------------------------------------------------------
@@ -214,7 +214,7 @@ impl DirectorHost<'_> {
             None => self.stage.roles.next_client(self.world),
         };
         match self.world.join(&name, ProcessKind::Client, None) {
-            Some(_) => Ok(Answer::Value(MontyObject::string(name))),
+            Some(_) => Ok(HostResponse::Value(MontyObject::string(name))),
             None => Err(given.wrong(self.why_not_joined(&name))),
         }
     }
@@ -225,7 +225,7 @@ impl DirectorHost<'_> {
         let actor =
             joined.ok_or_else(|| (ExcType::ValueError, format!("actor: {}", self.why_not_joined(&name))))?;
         self.stage.roles.add_actor(actor);
-        Ok(Answer::Value(MontyObject::string(name)))
+        Ok(HostResponse::Value(MontyObject::string(name)))
     }
 
     /// Why nobody of this name could join.

@@ -3,7 +3,7 @@
 use super::given::{Given, Wrong};
 use super::host::{DirectorHost, Done};
 use crate::node::Rules;
-use crate::session::Answer;
+use crate::session::HostResponse;
 use crate::values::from_python;
 use engine::{Process, World};
 use monty_types::{ExcType, MontyObject, ObjectRef};
@@ -100,7 +100,7 @@ impl DirectorHost<'_> {
             return Err(given.wrong(format!("`programs` names {name:?}, and there is no such node")));
         }
         self.set_neighbours(given, &joined)?;
-        Ok(Answer::Value(MontyObject::list(joined.into_iter().map(|node| self.name_of(node)))))
+        Ok(HostResponse::Value(MontyObject::list(joined.into_iter().map(|node| self.name_of(node)))))
     }
 
     pub(super) fn join(&mut self, given: &Given<'_>) -> Done {
@@ -109,7 +109,7 @@ impl DirectorHost<'_> {
             None => next_name("n", &mut self.stage.roles.nodes, self.world),
         };
         let node = self.add_node(given, &name, given.maybe_text("program")?)?;
-        Ok(Answer::Value(self.name_of(node)))
+        Ok(HostResponse::Value(self.name_of(node)))
     }
 
     /// A node under the rules of the last cluster.
@@ -168,7 +168,7 @@ impl DirectorHost<'_> {
         let program = self.played(given, part)?;
         let joined = self.world.join(name, ProcessKind::Service, Some(program));
         joined.ok_or_else(|| given.wrong(self.why_not_joined(name)))?;
-        Ok(Answer::Value(MontyObject::string(name)))
+        Ok(HostResponse::Value(MontyObject::string(name)))
     }
 
     // ---- coming and going ----------------------------------------------------------------------
@@ -190,7 +190,7 @@ impl DirectorHost<'_> {
     pub(super) fn leave(&mut self, given: &Given<'_>) -> Done {
         let node = self.target(given)?;
         self.world.leave(node);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn replace(&mut self, given: &Given<'_>) -> Done {
@@ -210,7 +210,7 @@ impl DirectorHost<'_> {
         if new == old {
             self.load_finds(node, joined);
         }
-        Ok(Answer::Value(MontyObject::string(new)))
+        Ok(HostResponse::Value(MontyObject::string(new)))
     }
 
     // ---- neighbours ----------------------------------------------------------------------------

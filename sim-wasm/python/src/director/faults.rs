@@ -3,7 +3,7 @@
 use super::given::{Given, Wrong};
 use super::host::{DirectorHost, Done};
 use super::reading::{dict, files_of};
-use crate::session::Answer;
+use crate::session::HostResponse;
 use crate::values::to_python;
 use engine::{Death, Lies, Moment, Then, World};
 use monty_types::MontyObject;
@@ -44,7 +44,7 @@ impl DirectorHost<'_> {
     pub(super) fn on(&mut self, given: &Given<'_>, act: fn(&mut World, ProcessId)) -> Done {
         let who = self.target(given)?;
         act(self.world, who);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     // ---- dying ---------------------------------------------------------------------------------
@@ -52,7 +52,7 @@ impl DirectorHost<'_> {
     pub(super) fn kill(&mut self, given: &Given<'_>) -> Done {
         let (who, death) = (self.target(given)?, death(given)?);
         self.world.kill_with(who, death);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn power_cut(&mut self, given: &Given<'_>) -> Done {
@@ -63,7 +63,7 @@ impl DirectorHost<'_> {
             }
             self.world.kill_with(process, Death { erases: false, silent: true });
         }
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn restart(&mut self, given: &Given<'_>) -> Done {
@@ -78,7 +78,7 @@ impl DirectorHost<'_> {
             self.install(given, who, program)?;
         }
         self.world.restart(who);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn crash(&mut self, given: &Given<'_>) -> Done {
@@ -100,14 +100,14 @@ impl DirectorHost<'_> {
         let moment = match trigger {
             Trigger::Disk(op) => {
                 self.world.kill_at_disk(who, (op, file), nth, after, death);
-                return Ok(Answer::none());
+                return Ok(HostResponse::none());
             }
             Trigger::Send => Moment::Sent { from: Some(who), to, kind },
             Trigger::Receive => Moment::Delivered { from: None, to: Some(who), kind },
             Trigger::Synced => Moment::Synced { process: Some(who), file },
         };
         self.world.watch(moment, nth, false, !after, Then::Kill(who, death));
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     // ---- computing -----------------------------------------------------------------------------
@@ -116,14 +116,14 @@ impl DirectorHost<'_> {
         let who = self.machine(given)?;
         let percent = given.count("percent", 1, 1_000)?;
         self.world.set_speed(who, percent.unwrap_or(100));
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn cores(&mut self, given: &Given<'_>) -> Done {
         let who = self.machine(given)?;
         let cores = given.count("n", 1, 1_000)?;
         self.world.set_cores(who, cores.unwrap_or(1) as usize);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     // ---- lying and robbing ---------------------------------------------------------------------
@@ -140,13 +140,13 @@ impl DirectorHost<'_> {
             return Err(given.wrong("say how it lies: silent, equivocate, replay or forge"));
         }
         self.world.set_lies(who, Some(lies));
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn honest(&mut self, given: &Given<'_>) -> Done {
         let who = self.machine(given)?;
         self.world.set_lies(who, None);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn steal(&mut self, given: &Given<'_>) -> Done {
@@ -156,7 +156,7 @@ impl DirectorHost<'_> {
         });
         let variables = self.world.variables(who).into_iter();
         let variables = variables.map(|one| (MontyObject::string(one.name), to_python(&one.value)));
-        Ok(Answer::Value(dict([("disk", disk), ("variables", MontyObject::dict(variables))])))
+        Ok(HostResponse::Value(dict([("disk", disk), ("variables", MontyObject::dict(variables))])))
     }
 }
 

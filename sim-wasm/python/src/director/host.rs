@@ -7,7 +7,7 @@ use super::powers::power;
 use super::stage::{Stage, Waits};
 use super::storm::{Caller, marked};
 use super::{Cast, Declared};
-use crate::session::{Answer, Host};
+use crate::session::{Host, HostResponse};
 use engine::{Cue, ProcessState, World};
 use monty_types::{CallArgs, ExcType, MontyObject, ObjectRef};
 use trace::{Diagnostic, EventId, Phase, ProcessId, ProcessKind, Time};
@@ -27,15 +27,18 @@ impl<'a> DirectorHost<'a> {
     }
 }
 
-pub(super) type Done = Result<Answer, Wrong>;
+pub(super) type Done = Result<HostResponse, Wrong>;
 
 impl Host for DirectorHost<'_> {
-    fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> Answer {
-        let answer = self.asked(marked(id, self.caller), name, args);
-        if matches!(answer, Ok(Answer::Wait)) && self.caller == Caller::Scenario && name != "_sim_next" {
+    fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> HostResponse {
+        let response = self.dispatch(marked(id, self.caller), name, args);
+        if matches!(response, Ok(HostResponse::Wait))
+            && self.caller == Caller::Scenario
+            && name != "_sim_next"
+        {
             self.stage.awaits(id);
         }
-        answer.unwrap_or_else(|(kind, says)| Answer::Raise(kind, says))
+        response.unwrap_or_else(|(kind, says)| HostResponse::Raise(kind, says))
     }
 
     fn wall_clock(&self) -> u64 {
@@ -58,13 +61,13 @@ impl Host for DirectorHost<'_> {
         });
     }
 
-    fn may_ask(&mut self) -> bool {
-        self.stage.may_ask()
+    fn admit_call(&mut self) -> bool {
+        self.stage.admit_call()
     }
 }
 
 impl DirectorHost<'_> {
-    fn asked(&mut self, id: u32, name: &str, args: &CallArgs) -> Done {
+    fn dispatch(&mut self, id: u32, name: &str, args: &CallArgs) -> Done {
         if self.caller == Caller::Storm && name != "_sim_storm_over" {
             let entry = power(name).map_or(name, |power| power.form.name());
             self.storm_may(entry, args)?;
@@ -72,32 +75,32 @@ impl DirectorHost<'_> {
         match name {
             "_sim_next" => {
                 self.stage.is_free(id);
-                Ok(Answer::Wait)
+                Ok(HostResponse::Wait)
             }
             "_sim_declare" => self.declare(args),
             "_sim_done" => {
                 self.stage.done = true;
-                Ok(Answer::none())
+                Ok(HostResponse::none())
             }
             "_sim_recover" => Ok(self.recover()),
             "_sim_storm_over" => {
                 self.storm_over();
-                Ok(Answer::none())
+                Ok(HostResponse::none())
             }
             "_sim_join_actor" => self.join_actor(args),
             "_sim_note_check" => self.note_check(args),
-            "_sim_answer" => self.await_answer(id, args),
+            "_sim_answer" => self.await_response(id, args),
             "_sim_begin_work" => {
                 self.stage.act(MontyObject::int(number_of(args)));
-                Ok(Answer::none())
+                Ok(HostResponse::none())
             }
             "_sim_await_work" => {
                 self.stage.awaits_work(number_of(args), id);
-                Ok(Answer::Wait)
+                Ok(HostResponse::Wait)
             }
             "_sim_end_work" => {
                 self.stage.work_ends(number_of(args));
-                Ok(Answer::none())
+                Ok(HostResponse::none())
             }
             _ => match power(name) {
                 Some(power) => (power.act)(self, id, &Given::read(&power.form, args)?),
@@ -119,7 +122,7 @@ impl DirectorHost<'_> {
             checks,
             seeds: seeds.unwrap_or(3).max(1),
         });
-        Ok(Answer::Value(MontyObject::string(name)))
+        Ok(HostResponse::Value(MontyObject::string(name)))
     }
 
     // ---- time --------------------------------------------------------------------------------
@@ -141,15 +144,15 @@ impl DirectorHost<'_> {
 
     fn time_has_come(&mut self, token: u64) {
         match self.stage.waits.remove(&token) {
-            Some(Waits::Sleep { call }) => self.stage.answer(call, Answer::none()),
+            Some(Waits::Sleep { call }) => self.stage.respond(call, HostResponse::none()),
             Some(Waits::Deadline { number }) => self.expire(number),
             Some(Waits::Moment { call, until }) => {
                 self.stage.waits.retain(|token, _| Some(*token) != until);
-                self.stage.answer(call, Answer::Value(MontyObject::bool(true)));
+                self.stage.respond(call, HostResponse::Value(MontyObject::bool(true)));
             }
             Some(Waits::MomentOver { moment }) => {
                 if let Some(Waits::Moment { call, .. }) = self.stage.waits.remove(&moment) {
-                    self.stage.answer(call, Answer::Value(MontyObject::bool(false)));
+                    self.stage.respond(call, HostResponse::Value(MontyObject::bool(false)));
                 }
             }
             Some(Waits::Stream { call }) => self.stream_waited(call),
@@ -167,7 +170,7 @@ impl DirectorHost<'_> {
     pub(super) fn sleep(&mut self, call: u32, given: &Given<'_>) -> Done {
         let after = given.ms("ms")?.unwrap_or_default();
         self.wake_after(after, Waits::Sleep { call });
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 
     pub(super) fn begin_heal(&mut self, given: &Given<'_>) -> Done {
@@ -175,12 +178,12 @@ impl DirectorHost<'_> {
         self.world.heal();
         self.stage.cuts.clear();
         self.world.set_phase(Phase::Heal);
-        Ok(Answer::Value(in_ms(settle)))
+        Ok(HostResponse::Value(in_ms(settle)))
     }
 
-    fn recover(&mut self) -> Answer {
+    fn recover(&mut self) -> HostResponse {
         self.world.set_phase(Phase::Recover);
-        Answer::none()
+        HostResponse::none()
     }
 
     // ---- names -------------------------------------------------------------------------------

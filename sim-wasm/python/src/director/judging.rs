@@ -4,7 +4,7 @@ use super::given::{Given, Wrong};
 use super::host::{DirectorHost, Done, word};
 use super::names::unmarked;
 use super::stage::Verdict;
-use crate::session::Answer;
+use crate::session::HostResponse;
 use crate::values::{seen, to_python};
 use checkers::{Check, Evidence, FAMILIES, Finding, History, Malformed, Mark, Needs, Record, Refused};
 use monty_types::{CallArgs, ObjectRef};
@@ -45,7 +45,7 @@ impl DirectorHost<'_> {
             Err(Refused::Evidence(why)) => self.malformed(given, check, why)?,
         };
         self.note_finding(name, &finding, &unplaced);
-        Ok(Answer::Value(to_python(&finding.as_value())))
+        Ok(HostResponse::Value(to_python(&finding.as_value())))
     }
 
     /// `measure.NAME(of, **options)`: what a check finds, and nothing noted.
@@ -54,7 +54,7 @@ impl DirectorHost<'_> {
         let options = options(check, given)?;
         let (evidence, _) = self.evidence(check, &options, given)?;
         match check.judge(&evidence, &options) {
-            Ok(finding) => Ok(Answer::Value(to_python(&finding.as_value()))),
+            Ok(finding) => Ok(HostResponse::Value(to_python(&finding.as_value()))),
             Err(Refused::Settings(says)) => Err(given.wrong(says)),
             Err(Refused::Evidence(why)) => Err(given.wrong(why.says)),
         }
@@ -76,7 +76,7 @@ impl DirectorHost<'_> {
             return Err(given.wrong(format!("a run has {FIGURES_MAX} figures at the most")));
         }
         self.stage.figures.push(figure);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn note_check(&mut self, args: &CallArgs) -> Done {
@@ -90,7 +90,7 @@ impl DirectorHost<'_> {
             Verdict::Failed { witness, says }
         };
         self.note_verdict(&name, verdict);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     /// The first failure of a check stands; else that nobody can say.
@@ -135,11 +135,11 @@ impl DirectorHost<'_> {
     fn malformed(&self, given: &Given<'_>, check: &Check, why: Malformed) -> Result<Finding, Wrong> {
         let Malformed { mark, says } = why;
         let event = mark.and_then(|mark| self.world.recorder().log.iter().nth(mark.0 as usize));
-        let is_answer = check.needs != Needs::Records
+        let is_response = check.needs != Needs::Records
             && event.is_some_and(|event| matches!(event.kind, EventKind::Return { .. }));
         let is_view = check.needs == Needs::Records && given.get("of").is_none();
         match mark {
-            Some(mark) if is_answer || is_view => {
+            Some(mark) if is_response || is_view => {
                 Ok(Finding::fail(format!("{}.", capital(&says)), vec![mark]))
             }
             _ => Err(given.wrong(says)),

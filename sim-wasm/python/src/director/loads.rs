@@ -3,7 +3,7 @@
 use super::given::{Given, Wrong};
 use super::host::{DirectorHost, Done, in_ms, number};
 use super::reading::dict;
-use crate::session::Answer;
+use crate::session::HostResponse;
 use crate::values::{from_python, to_python};
 use engine::{Latency, World};
 use monty_types::{MontyObject, ObjectRef};
@@ -86,7 +86,7 @@ impl DirectorHost<'_> {
         let index = u16::try_from(number).expect("there are fewer than 65,536");
         let load = Load::begin(self.world, index, workload, plan, clients, nodes);
         self.stage.loads.held.push(Held { name: name.to_owned(), load, ends_itself, waiting: Vec::new() });
-        Ok(Answer::Value(MontyObject::int(number as i64)))
+        Ok(HostResponse::Value(MontyObject::int(number as i64)))
     }
 
     /// A node was replaced by another one of its name: clients find that one.
@@ -125,7 +125,7 @@ impl DirectorHost<'_> {
                 !come
             });
         }
-        ready.into_iter().for_each(|call| self.stage.answer(call, Answer::none()));
+        ready.into_iter().for_each(|call| self.stage.respond(call, HostResponse::none()));
     }
 
     // ---- calls ---------------------------------------------------------------------------------
@@ -149,7 +149,7 @@ impl DirectorHost<'_> {
             held.waiting.push((call, wanted));
         })?;
         self.settle_loads();
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 
     pub(super) fn finish_load(&mut self, call: u32, given: &Given<'_>) -> Done {
@@ -165,19 +165,19 @@ impl DirectorHost<'_> {
             return Err(given.wrong("operations are under way: await w.run() first"));
         }
         self.settle_loads();
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 
     pub(super) fn stop_load(&mut self, given: &Given<'_>) -> Done {
         self.with_load(given, |held, world| held.load.stop(world))?;
         self.settle_loads();
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn load_ops(&mut self, given: &Given<'_>) -> Done {
         let operations = self.with_load(given, |held, _| held.load.operations().to_vec())?;
         let told = operations.iter().map(|operation| self.told_operation(operation));
-        Ok(Answer::Value(MontyObject::list(told)))
+        Ok(HostResponse::Value(MontyObject::list(told)))
     }
 
     /// The operations of a load as the trace knows them, and where its final ones were called.
@@ -200,13 +200,13 @@ impl DirectorHost<'_> {
 
     pub(super) fn load_clients(&mut self, given: &Given<'_>) -> Done {
         let clients: Vec<ProcessId> = self.with_load(given, |held, _| held.load.clients().collect())?;
-        Ok(Answer::Value(MontyObject::list(clients.into_iter().map(|client| self.name_of(client)))))
+        Ok(HostResponse::Value(MontyObject::list(clients.into_iter().map(|client| self.name_of(client)))))
     }
 
     pub(super) fn load_counts(&mut self, given: &Given<'_>) -> Done {
         let counts = self.with_load(given, |held, _| held.load.counts())?;
         let count = |number: u64| MontyObject::int(number as i64);
-        Ok(Answer::Value(dict([
+        Ok(HostResponse::Value(dict([
             ("arrived", count(counts.arrived)),
             ("begun", count(counts.begun)),
             ("skipped", count(counts.skipped)),
@@ -217,13 +217,13 @@ impl DirectorHost<'_> {
     }
 
     fn told_operation(&self, operation: &Operation) -> MontyObject {
-        let (answer, code) = match &operation.outcome {
+        let (response, code) = match &operation.outcome {
             Some(OpOutcome::Ok(payload)) => (Some(payload), None),
             Some(OpOutcome::Refused { code, body }) => (Some(body), Some(*code)),
             Some(OpOutcome::Unknown { code }) => (None, Some(*code)),
             None => (None, Some(0)),
         };
-        let answer = answer.and_then(|payload| match &**payload {
+        let response = response.and_then(|payload| match &**payload {
             Payload::Body(body) => Some(to_python(body)),
             Payload::Text(_) => None,
         });
@@ -243,7 +243,7 @@ impl DirectorHost<'_> {
             ("kind", MontyObject::string(kind)),
             ("final", MontyObject::bool(operation.kind == Kind::Final)),
             ("request", to_python(&operation.request)),
-            ("answer", maybe(answer)),
+            ("answer", maybe(response)),
             ("ok", MontyObject::bool(operation.is_ok())),
             ("code", maybe(code.map(MontyObject::int))),
             ("malformed", maybe(operation.malformed.as_deref().map(MontyObject::string))),

@@ -3,7 +3,7 @@
 use super::given::{Given, Wrong};
 use super::host::{DirectorHost, Done, in_ms};
 use super::reading::{dict, files_of};
-use crate::session::Answer;
+use crate::session::HostResponse;
 use engine::{Counters, Crash, Disk, DiskRules, World};
 use monty_types::MontyObject;
 use trace::{ProcessId, ProcessKind, Time};
@@ -19,19 +19,19 @@ impl DirectorHost<'_> {
             return Err(given.wrong("it sets when the run begins: call it before any time passes"));
         }
         self.world.set_epoch(date);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn shift_clock(&mut self, given: &Given<'_>, shift: fn(&mut World, ProcessId, i64)) -> Done {
         let (who, by) = (self.machine(given)?, given.shift("ms")?);
         shift(self.world, who, by);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn smear(&mut self, given: &Given<'_>) -> Done {
         let (who, by, over) = (self.machine(given)?, given.shift("ms")?, given.some_ms("over")?);
         self.world.smear_clock(who, by, over);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn drift(&mut self, given: &Given<'_>) -> Done {
@@ -39,23 +39,23 @@ impl DirectorHost<'_> {
         // A clock that stands still or goes back would never let a timer fire.
         let ppm = given.whole("ppm", -900_000, 9_000_000)?.and_then(|ppm| i32::try_from(ppm).ok());
         self.world.set_drift(who, ppm.unwrap_or_default());
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn uncertainty(&mut self, given: &Given<'_>) -> Done {
         let who = self.machine(given)?;
         let uncertainty = given.ms("ms")?.unwrap_or_default();
         self.world.set_uncertainty(who, uncertainty);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn true_time(&self) -> Done {
-        Ok(Answer::Value(in_ms(self.world.epoch() + self.world.now())))
+        Ok(HostResponse::Value(in_ms(self.world.epoch() + self.world.now())))
     }
 
     pub(super) fn read_clock(&self, given: &Given<'_>) -> Done {
         let who = self.machine(given)?;
-        Ok(Answer::Value(in_ms(self.world.wall_clock(who).unwrap_or_default())))
+        Ok(HostResponse::Value(in_ms(self.world.wall_clock(who).unwrap_or_default())))
     }
 
     // ---- disks ---------------------------------------------------------------------------------
@@ -73,20 +73,20 @@ impl DirectorHost<'_> {
             whose = all.filter(|process| self.world.kind(*process) != Some(ProcessKind::Client)).collect();
         }
         whose.into_iter().for_each(|process| self.world.change_disk(process, |rules| news.apply(rules)));
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn disk_full(&mut self, given: &Given<'_>) -> Done {
         let (who, full) = (self.machine(given)?, given.flag("yes", true)?);
         self.world.set_disk_full(who, full);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn unreadable(&mut self, given: &Given<'_>) -> Done {
         let (who, file) = (self.machine(given)?, given.text("file")?);
         let unreadable = given.flag("yes", true)?;
         if self.world.set_unreadable(who, file, unreadable) {
-            Ok(Answer::none())
+            Ok(HostResponse::none())
         } else {
             Err(self.no_file(given, who))
         }
@@ -100,7 +100,7 @@ impl DirectorHost<'_> {
             return Err(self.no_file(given, who));
         };
         if self.world.rot(who, file, at as usize, u8::try_from(bit).unwrap_or_default()) {
-            return Ok(Answer::none());
+            return Ok(HostResponse::none());
         }
         Err(given.wrong(format!("{file:?} has {length} bytes, counted from 0: there is no byte {at}")))
     }
@@ -108,7 +108,7 @@ impl DirectorHost<'_> {
     pub(super) fn fail_sync(&mut self, given: &Given<'_>) -> Done {
         let (who, file) = (self.machine(given)?, given.text("file")?);
         self.world.fail_next_sync(who, file);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn misdirect(&mut self, given: &Given<'_>) -> Done {
@@ -116,26 +116,26 @@ impl DirectorHost<'_> {
         let sectors = given.whole("sectors", -1_000_000, 1_000_000)?.filter(|sectors| *sectors != 0);
         let sectors = sectors.ok_or_else(|| given.wants("sectors", "a whole number that is not 0"))?;
         self.world.misdirect_next_write(who, sectors);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn erase(&mut self, given: &Given<'_>) -> Done {
         let who = self.machine(given)?;
         self.world.erase_disk(who);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn files(&self, given: &Given<'_>) -> Done {
         let who = self.machine(given)?;
         let files = self.disk(who).map(|disk| files_of(disk.list().map(|name| (name, disk.content(name)))));
-        Ok(Answer::Value(files.unwrap_or_else(MontyObject::none)))
+        Ok(HostResponse::Value(files.unwrap_or_else(MontyObject::none)))
     }
 
     pub(super) fn durable(&self, given: &Given<'_>) -> Done {
         let who = self.machine(given)?;
         let files =
             self.disk(who).map(|disk| files_of(disk.durable_files().map(|(name, data)| (name, Some(data)))));
-        Ok(Answer::Value(files.unwrap_or_else(MontyObject::none)))
+        Ok(HostResponse::Value(files.unwrap_or_else(MontyObject::none)))
     }
 
     pub(super) fn counters(&self, given: &Given<'_>) -> Done {
@@ -144,7 +144,7 @@ impl DirectorHost<'_> {
             self.disk(who).map(|disk| file.map_or_else(|| disk.totals(), |file| disk.counters(file)));
         let Counters { reads, writes, syncs, bytes_read, bytes_written } = counted.unwrap_or_default();
         let number = |count: u64| MontyObject::int(count as i64);
-        Ok(Answer::Value(dict([
+        Ok(HostResponse::Value(dict([
             ("reads", number(reads)),
             ("writes", number(writes)),
             ("syncs", number(syncs)),

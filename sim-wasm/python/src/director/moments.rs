@@ -4,7 +4,7 @@ use super::faults::{disk_op, disk_ops};
 use super::given::{Given, Wrong};
 use super::host::{DirectorHost, Done};
 use super::stage::Waits;
-use crate::session::Answer;
+use crate::session::HostResponse;
 use engine::{Moment, Then};
 use trace::DiskOp;
 
@@ -42,7 +42,7 @@ impl DirectorHost<'_> {
             let over = self.wake_after(timeout, Waits::MomentOver { moment: token });
             self.stage.waits.insert(token, Waits::Moment { call, until: Some(over) });
         }
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 
     fn read_moment(&self, given: &Given<'_>, kind: &str) -> Result<Moment, Wrong> {

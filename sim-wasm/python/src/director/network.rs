@@ -2,7 +2,7 @@
 
 use super::given::{Given, Wrong};
 use super::host::{DirectorHost, Done};
-use crate::session::Answer;
+use crate::session::HostResponse;
 use engine::{Bandwidth, Chance, Latency, LinkRules, Links, Scope, Shape, World, apart, only};
 use monty_types::{MontyObject, ObjectRef};
 use trace::{FaultId, ProcessId, ProcessKind};
@@ -15,7 +15,7 @@ impl DirectorHost<'_> {
 
     pub(super) fn by_chance(&mut self, given: &Given<'_>, set: ByChance) -> Done {
         set(self.world, chance_and_scope(given)?);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn corrupt(&mut self, given: &Given<'_>) -> Done {
@@ -26,7 +26,7 @@ impl DirectorHost<'_> {
     pub(super) fn reorder(&mut self, given: &Given<'_>) -> Done {
         let by = given.ms("by_ms")?.unwrap_or_default();
         self.world.set_reordering(chance_and_scope(given)?, by);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     // ---- links ---------------------------------------------------------------------------------
@@ -34,20 +34,20 @@ impl DirectorHost<'_> {
     pub(super) fn latency(&mut self, given: &Given<'_>, set: fn(&mut World, Latency)) -> Done {
         let latency = given.latency("latency")?.ok_or_else(|| given.wants("latency", "a latency"))?;
         set(self.world, latency);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn link(&mut self, given: &Given<'_>) -> Done {
         let (from, to) = (self.named(given, "a")?, self.named(given, "b")?);
         let news = News::read(given)?;
         self.world.set_link(from, to, |rules| news.apply(rules));
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn uplink(&mut self, given: &Given<'_>) -> Done {
         let who = self.named(given, "name")?;
         self.world.set_uplink(who, given.bandwidth("bytes_per_ms", "per_second")?);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     // ---- cuts ----------------------------------------------------------------------------------
@@ -144,16 +144,16 @@ impl DirectorHost<'_> {
         Ok(self.cut(links))
     }
 
-    fn cut(&mut self, links: Links) -> Answer {
+    fn cut(&mut self, links: Links) -> HostResponse {
         let fault = self.world.cut(links);
         self.kept(vec![fault])
     }
 
     /// A cut's number, for its mending.
-    fn kept(&mut self, faults: Vec<FaultId>) -> Answer {
+    fn kept(&mut self, faults: Vec<FaultId>) -> HostResponse {
         self.stage.next_cut += 1;
         self.stage.cuts.insert(self.stage.next_cut, faults);
-        Answer::Value(MontyObject::int(self.stage.next_cut))
+        HostResponse::Value(MontyObject::int(self.stage.next_cut))
     }
 
     pub(super) fn mend(&mut self, given: &Given<'_>) -> Done {
@@ -161,7 +161,7 @@ impl DirectorHost<'_> {
         match cut.and_then(|cut| self.stage.cuts.remove(&cut)) {
             Some(faults) => {
                 faults.into_iter().for_each(|fault| self.world.mend(fault));
-                Ok(Answer::none())
+                Ok(HostResponse::none())
             }
             None if cut.is_some_and(|cut| (1..=self.stage.next_cut).contains(&cut)) => {
                 Err(given.wrong("this cut is mended already"))
@@ -175,7 +175,7 @@ impl DirectorHost<'_> {
     pub(super) fn mend_all(&mut self) -> Done {
         self.world.mend_network();
         self.stage.cuts.clear();
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     // ---- third parties -------------------------------------------------------------------------
@@ -184,7 +184,7 @@ impl DirectorHost<'_> {
         &mut self,
         given: &Given<'_>,
         place: fn(&mut World, ProcessId, ProcessId, ProcessId) -> FaultId,
-    ) -> Result<(Vec<(ProcessId, ProcessId)>, Answer), Wrong> {
+    ) -> Result<(Vec<(ProcessId, ProcessId)>, HostResponse), Wrong> {
         let (a, b, by) = (self.named(given, "a")?, self.named(given, "b")?, self.named(given, "by")?);
         if by == a || by == b || a == b {
             return Err(given.wrong("three are needed: two ends of a link and somebody else"));
@@ -206,7 +206,7 @@ impl DirectorHost<'_> {
 
     pub(super) fn authenticated(&mut self, given: &Given<'_>) -> Done {
         self.world.set_authenticated(given.flag("yes", true)?);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 }
 

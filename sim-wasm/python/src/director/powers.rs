@@ -4,7 +4,7 @@
 use super::given::{Form, Given};
 use super::host::{DirectorHost, Done, in_ms};
 use crate::api::DIRECTOR_PAGE;
-use crate::session::Answer;
+use crate::session::HostResponse;
 use checkers::checks;
 use engine::World;
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,7 +42,7 @@ const JUDGES: [&str; 2] = ["check", "measure"];
 const POWERS: &[(&str, Act)] = &[
     ("c.call", |host, _, given| host.invoke(given)),
     ("sleep", |host, call, given| host.sleep(call, given)),
-    ("now", |host, _, _| Ok(Answer::Value(in_ms(host.world.now())))),
+    ("now", |host, _, _| Ok(HostResponse::Value(in_ms(host.world.now())))),
     ("moment", |host, call, given| host.moment(call, given)),
     ("heal", |host, _, given| host.begin_heal(given)),
     ("view", |host, _, given| host.view(given)),

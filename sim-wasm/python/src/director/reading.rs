@@ -3,7 +3,7 @@
 use super::given::Given;
 use super::host::{DirectorHost, Done, in_ms, number};
 use super::messages;
-use crate::session::Answer;
+use crate::session::HostResponse;
 use crate::values::to_python;
 use monty_types::MontyObject;
 use std::collections::BTreeMap;
@@ -33,8 +33,8 @@ fn id(index: usize) -> EventId {
     EventId(u32::try_from(index).unwrap_or(u32::MAX))
 }
 
-pub(super) fn list(answer: impl IntoIterator<Item = MontyObject>) -> Done {
-    Ok(Answer::Value(MontyObject::list(answer)))
+pub(super) fn list(items: impl IntoIterator<Item = MontyObject>) -> Done {
+    Ok(HostResponse::Value(MontyObject::list(items)))
 }
 
 impl DirectorHost<'_> {
@@ -45,7 +45,7 @@ impl DirectorHost<'_> {
 
     pub(super) fn view(&mut self, given: &Given<'_>) -> Done {
         let who = self.named(given, "name")?;
-        Ok(Answer::Value(self.world.view(who).map_or_else(MontyObject::none, |view| to_python(&view))))
+        Ok(HostResponse::Value(self.world.view(who).map_or_else(MontyObject::none, |view| to_python(&view))))
     }
 
     pub(super) fn messages(&self, given: &Given<'_>) -> Done {
@@ -54,7 +54,7 @@ impl DirectorHost<'_> {
             to: self.maybe_named(given, "dest")?,
             kind: given.maybe_text("type")?.map(str::to_owned),
         };
-        Ok(Answer::Value(messages::list(self.world.recorder(), self.world.directory(), &filter)))
+        Ok(HostResponse::Value(messages::list(self.world.recorder(), self.world.directory(), &filter)))
     }
 
     /// Exceptions in steps and refused sends so far.
@@ -136,12 +136,12 @@ impl DirectorHost<'_> {
         let types = types.into_iter().map(|(kind, (sent, bytes))| {
             (MontyObject::string(kind), dict([("sent", count(sent)), ("bytes", count(bytes))]))
         });
-        Ok(Answer::Value(dict([
+        Ok(HostResponse::Value(dict([
             ("sent", count(statistics.sent)),
             ("delivered", count(statistics.delivered)),
             ("dropped", count(statistics.dropped)),
             ("operations", count(statistics.operations)),
-            ("answered", count(statistics.answered)),
+            ("answered", count(statistics.succeeded)),
             ("events", count(statistics.events)),
             ("types", MontyObject::dict(types)),
         ])))
@@ -181,7 +181,7 @@ impl DirectorHost<'_> {
             ("id", MontyObject::int(i64::from(connection.0))),
             ("src", name(told.from)),
             ("dest", name(told.to)),
-            ("asked_at", time(told.asked)),
+            ("asked_at", time(told.requested)),
             ("accepted_at", time(told.accepted)),
             ("refused_at", time(told.refused)),
             ("reset_at", time(told.reset)),
@@ -197,7 +197,7 @@ impl DirectorHost<'_> {
 struct Told {
     from: Option<ProcessId>,
     to: Option<ProcessId>,
-    asked: Option<Time>,
+    requested: Option<Time>,
     accepted: Option<Time>,
     refused: Option<Time>,
     reset: Option<Time>,
@@ -210,7 +210,7 @@ impl Told {
     fn note(&mut self, at: Time, what: &StreamEvent) {
         match what {
             StreamEvent::Connect { from, to } => {
-                (self.from, self.to, self.asked) = (Some(*from), Some(*to), Some(at));
+                (self.from, self.to, self.requested) = (Some(*from), Some(*to), Some(at));
             }
             StreamEvent::Accept => self.accepted = Some(at),
             StreamEvent::Refuse => self.refused = Some(at),

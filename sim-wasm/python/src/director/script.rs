@@ -7,7 +7,7 @@ use super::scenarios::{Declared, Scenarios};
 use super::stage::{Stage, Verdict, Waits};
 use super::storm::{self, Caller, blown_out, unmarked};
 use crate::explain;
-use crate::session::{ASKS_WITHOUT_END, Answer, Brake, Session};
+use crate::session::{Brake, HostResponse, Session, TOO_MANY_CALLS};
 use crate::source::Script;
 use engine::{Cue, Director, Ended, World};
 use monty_types::{ExcType, MontyException, MontyObject};
@@ -125,12 +125,12 @@ impl ScriptDirector {
             if self.stage.done || self.stage.broken {
                 return Ok(());
             }
-            let Some((call, answer)) = self.stage.next_answer() else { return Ok(()) };
+            let Some((call, response)) = self.stage.next_response() else { return Ok(()) };
             let (caller, call) = unmarked(call);
             let mut host = DirectorHost::new(&mut self.stage, world, &mut *self.cast, caller);
             match caller {
-                Caller::Scenario => self.session.resolve(call, answer, &mut host)?,
-                Caller::Storm => self.storm_goes_on(call, answer, world),
+                Caller::Scenario => self.session.resolve(call, response, &mut host)?,
+                Caller::Storm => self.storm_goes_on(call, response, world),
             }
         }
     }
@@ -151,10 +151,10 @@ impl ScriptDirector {
     }
 
     /// A storm whose time is over is not answered any more.
-    fn storm_goes_on(&mut self, call: u32, answer: Answer, world: &mut World) {
+    fn storm_goes_on(&mut self, call: u32, response: HostResponse, world: &mut World) {
         let mut host = DirectorHost::new(&mut self.stage, world, &mut *self.cast, Caller::Storm);
         let Some((session, file)) = self.storm.as_mut().filter(|_| host.storm_rages()) else { return };
-        if let Err(exception) = session.resolve(call, answer, &mut host) {
+        if let Err(exception) = session.resolve(call, response, &mut host) {
             let file = file.clone();
             self.storm_breaks(&exception, &file, world);
         }
@@ -171,7 +171,7 @@ impl ScriptDirector {
     fn waits_at(&mut self, world: &mut World) -> Vec<Frame> {
         let Some(call) = self.stage.last_pending() else { return Vec::new() };
         let mut host = DirectorHost::new(&mut self.stage, world, &mut *self.cast, Caller::Scenario);
-        let stop = Answer::Raise(ExcType::KeyboardInterrupt, String::new());
+        let stop = HostResponse::Raise(ExcType::KeyboardInterrupt, String::new());
         match self.session.resolve(call, stop, &mut host) {
             Ok(()) => Vec::new(),
             Err(exception) => self.scenarios.files.told(&exception, &self.fed).frames,
@@ -219,7 +219,7 @@ impl Director for ScriptDirector {
         if *ended == Ended::Aborted && self.stage.calls.stand_still() {
             world.withdraw_end();
             self.breaks(
-                Diagnostic { frames, advice: Some(LET_TIME_PASS.to_owned()), ..stopped(ASKS_AT_ONCE) },
+                Diagnostic { frames, advice: Some(LET_TIME_PASS.to_owned()), ..stopped(LIVELOCK_MESSAGE) },
                 world,
             );
         } else if *ended == Ended::Quiet || world.now() >= world.limits().time_max {
@@ -271,7 +271,7 @@ pub(super) fn told(exception: &MontyException, script: &Script, file: &str) -> D
             diagnostic.advice = Some(TOO_LONG.to_owned());
             return diagnostic;
         }
-        ExcType::TimeoutError if message == ASKS_WITHOUT_END => {
+        ExcType::TimeoutError if message == TOO_MANY_CALLS => {
             "the scenario does not come to an end: it makes calls without waiting".to_owned()
         }
         ExcType::MemoryError => "the scenario ran out of memory".to_owned(),
@@ -296,7 +296,7 @@ fn missing_power(message: &str) -> Option<(String, Option<String>)> {
     Some((format!("{object} has no `{wanted}`"), Some(advice)))
 }
 
-const ASKS_AT_ONCE: &str = "the scenario sends requests without end, and no simulated time passes";
+const LIVELOCK_MESSAGE: &str = "the scenario sends requests without end, and no simulated time passes";
 
 const LET_TIME_PASS: &str = "Wait between two requests, `await sleep(1)`, or give clients a latency: \
                              `cluster(clients=constant(1))`.";

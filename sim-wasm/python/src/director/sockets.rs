@@ -3,7 +3,7 @@
 use super::given::{Given, Wrong};
 use super::host::{DirectorHost, Done};
 use super::stage::Waits;
-use crate::session::Answer;
+use crate::session::HostResponse;
 use engine::{Notice, Read, Socket, StreamError, StreamRules};
 use monty_types::unstable::{MontyNode, node};
 use monty_types::{ExcType, MontyObject, ObjectRef};
@@ -49,19 +49,19 @@ impl DirectorHost<'_> {
         let timeout = given.ms("timeout")?.unwrap_or(TIMEOUT);
         let socket = self.world.with_streams(|streams| streams.connect(client, node, StreamRules::default()));
         self.wait_for(call, socket, ForWhat::Open, Some(timeout));
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 
     pub(super) fn read_bytes(&mut self, call: u32, given: &Given<'_>) -> Done {
         let socket = self.socket(given)?;
         let limit = given.count("limit", 1, READ_MAX)?.unwrap_or(64 * 1024) as usize;
         let timeout = given.ms("timeout")?;
-        if let Some(answer) = self.read_now(socket, limit) {
-            return self.stage.at_once(call, answer);
+        if let Some(response) = self.read_now(socket, limit) {
+            return self.stage.at_once(call, response);
         }
         self.refuse_second(given, socket, |what| matches!(what, ForWhat::Bytes { .. }))?;
         self.wait_for(call, socket, ForWhat::Bytes { limit }, timeout);
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 
     pub(super) fn write_bytes(&mut self, given: &Given<'_>) -> Done {
@@ -69,36 +69,36 @@ impl DirectorHost<'_> {
         let data =
             given.get("data").and_then(bytes_of).ok_or_else(|| given.wants("data", "bytes or a str"))?;
         let taken = self.world.with_streams(|streams| streams.write(socket, &data)).map_err(broken)?;
-        Ok(Answer::Value(MontyObject::int(taken as i64)))
+        Ok(HostResponse::Value(MontyObject::int(taken as i64)))
     }
 
     pub(super) fn writable(&mut self, call: u32, given: &Given<'_>) -> Done {
         let socket = self.socket(given)?;
         let timeout = given.ms("timeout")?;
         if self.has_room(socket).map_err(broken)? {
-            return self.stage.at_once(call, Answer::none());
+            return self.stage.at_once(call, HostResponse::none());
         }
         self.refuse_second(given, socket, |what| what == ForWhat::Room)?;
         self.wait_for(call, socket, ForWhat::Room, timeout);
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 
     pub(super) fn end_stream(&mut self, given: &Given<'_>) -> Done {
         let socket = self.socket(given)?;
         self.world.with_streams(|streams| streams.end(socket)).map_err(broken)?;
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn reset_stream(&mut self, given: &Given<'_>) -> Done {
         let socket = self.socket(given)?;
         self.world.with_streams(|streams| streams.reset(socket)).map_err(broken)?;
         self.broke(socket, StreamError::Reset);
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     pub(super) fn open_streams(&self, given: &Given<'_>) -> Done {
         let who = self.named(given, "name")?;
-        Ok(Answer::Value(MontyObject::int(self.world.streams().open(who) as i64)))
+        Ok(HostResponse::Value(MontyObject::int(self.world.streams().open(who) as i64)))
     }
 
     fn socket(&self, given: &Given<'_>) -> Result<Socket, Wrong> {
@@ -134,11 +134,11 @@ impl DirectorHost<'_> {
     }
 
     /// A waiting call has its answer.
-    fn settle_stream(&mut self, call: u32, answer: Answer) {
+    fn settle_stream(&mut self, call: u32, response: HostResponse) {
         if let Some(until) = self.stage.sockets.waiting.remove(&call).and_then(|waiting| waiting.until) {
             self.stage.waits.remove(&until);
         }
-        self.stage.answer(call, answer);
+        self.stage.respond(call, response);
     }
 
     /// A waiting call's patience has come to its end.
@@ -153,7 +153,7 @@ impl DirectorHost<'_> {
             ForWhat::Bytes { .. } => "no bytes came in time",
             ForWhat::Room => "no room came in time",
         };
-        self.settle_stream(call, Answer::Raise(ExcType::TimeoutError, says.to_owned()));
+        self.settle_stream(call, HostResponse::Raise(ExcType::TimeoutError, says.to_owned()));
     }
 
     /// Something happened to a connection of a client.
@@ -166,7 +166,7 @@ impl DirectorHost<'_> {
                     sockets.next += 1;
                     sockets.held.insert(sockets.next, socket);
                     let number = MontyObject::int(sockets.next);
-                    self.settle_stream(call, Answer::Value(number));
+                    self.settle_stream(call, HostResponse::Value(number));
                 }
             }
             Notice::Refused => self.broke(socket, StreamError::Refused),
@@ -174,9 +174,9 @@ impl DirectorHost<'_> {
             Notice::Readable => {
                 if let Some((call, ForWhat::Bytes { limit })) =
                     self.waiter(socket, |what| matches!(what, ForWhat::Bytes { .. }))
-                    && let Some(answer) = self.read_now(socket, limit)
+                    && let Some(response) = self.read_now(socket, limit)
                 {
-                    self.settle_stream(call, answer);
+                    self.settle_stream(call, response);
                 }
             }
             Notice::Writable => {
@@ -184,7 +184,7 @@ impl DirectorHost<'_> {
                 if let Some((call, _)) = self.waiter(socket, |what| what == ForWhat::Room)
                     && self.has_room(socket).unwrap_or(true)
                 {
-                    self.settle_stream(call, Answer::none());
+                    self.settle_stream(call, HostResponse::none());
                 }
             }
         }
@@ -200,19 +200,19 @@ impl DirectorHost<'_> {
     fn broke(&mut self, socket: Socket, why: StreamError) {
         while let Some((call, _)) = self.waiter(socket, |_| true) {
             let (kind, says) = broken(why);
-            self.settle_stream(call, Answer::Raise(kind, says));
+            self.settle_stream(call, HostResponse::Raise(kind, says));
         }
     }
 
     /// What can be read at once; `None` when nothing can.
-    fn read_now(&mut self, socket: Socket, limit: usize) -> Option<Answer> {
+    fn read_now(&mut self, socket: Socket, limit: usize) -> Option<HostResponse> {
         match self.world.with_streams(|streams| streams.read(socket, limit)) {
-            Ok(Read::Bytes(data)) => Some(Answer::Value(MontyObject::bytes(data))),
-            Ok(Read::End) => Some(Answer::Value(MontyObject::bytes(Vec::new()))),
+            Ok(Read::Bytes(data)) => Some(HostResponse::Value(MontyObject::bytes(data))),
+            Ok(Read::End) => Some(HostResponse::Value(MontyObject::bytes(Vec::new()))),
             Ok(Read::Nothing) => None,
             Err(error) => {
                 let (kind, says) = broken(error);
-                Some(Answer::Raise(kind, says))
+                Some(HostResponse::Raise(kind, says))
             }
         }
     }

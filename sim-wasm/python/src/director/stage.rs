@@ -7,7 +7,7 @@ use super::host::Done;
 use super::loads::Loads;
 use super::sockets::Sockets;
 use super::storm::Weather;
-use crate::session::Answer;
+use crate::session::HostResponse;
 use monty_types::MontyObject;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use trace::{EventId, FaultId, Figure, Time};
@@ -56,7 +56,7 @@ pub struct Stage {
     pub done: bool,
     pub broken: bool,
     idle: VecDeque<u32>,
-    ready: VecDeque<(u32, Answer)>,
+    ready: VecDeque<(u32, HostResponse)>,
     backlog: VecDeque<MontyObject>,
     /// Who waits for the end of which work in the background.
     awaited_work: BTreeMap<i64, u32>,
@@ -74,7 +74,7 @@ pub struct Stage {
     pub(super) watches: bool,
     pub(super) weather: Weather,
     pub figures: Vec<Figure>,
-    asked: u32,
+    call_count: u32,
     cues: u32,
     last_cue: Time,
     cues_at_once: u32,
@@ -82,7 +82,7 @@ pub struct Stage {
 
 impl Stage {
     /// A waiting call that can be answered now.
-    pub fn next_answer(&mut self) -> Option<(u32, Answer)> {
+    pub fn next_response(&mut self) -> Option<(u32, HostResponse)> {
         if let Some(ready) = self.ready.pop_front() {
             self.pending.remove(&ready.0);
             return Some(ready);
@@ -93,7 +93,7 @@ impl Stage {
         let job = self.backlog.pop_front()?;
         let worker = self.idle.pop_front()?;
         let is_last = MontyObject::bool(self.idle.is_empty());
-        Some((worker, Answer::Value(MontyObject::tuple([job, is_last]))))
+        Some((worker, HostResponse::Value(MontyObject::tuple([job, is_last]))))
     }
 
     /// A worker waits for something to do.
@@ -114,7 +114,7 @@ impl Stage {
     /// Some work in the background has ended.
     pub(super) fn work_ends(&mut self, work: i64) {
         if let Some(call) = self.awaited_work.remove(&work) {
-            self.answer(call, Answer::none());
+            self.respond(call, HostResponse::none());
         }
     }
 
@@ -126,14 +126,14 @@ impl Stage {
     }
 
     /// Answers a waiting call as soon as the scenario goes on.
-    pub(super) fn answer(&mut self, call: u32, answer: Answer) {
-        self.ready.push_back((call, answer));
+    pub(super) fn respond(&mut self, call: u32, respond: HostResponse) {
+        self.ready.push_back((call, respond));
     }
 
     /// An answer to something that is awaited, although it is there already.
-    pub(super) fn at_once(&mut self, call: u32, answer: Answer) -> Done {
-        self.answer(call, answer);
-        Ok(Answer::Wait)
+    pub(super) fn at_once(&mut self, call: u32, response: HostResponse) -> Done {
+        self.respond(call, response);
+        Ok(HostResponse::Wait)
     }
 
     /// The scenario's last call that still waits.
@@ -147,14 +147,14 @@ impl Stage {
     }
 
     /// Counts what the scenario asks for; tells whether it may go on before time does.
-    pub(super) const fn may_ask(&mut self) -> bool {
-        self.asked += 1;
-        self.asked <= ASKED_MAX
+    pub(super) const fn admit_call(&mut self) -> bool {
+        self.call_count += 1;
+        self.call_count <= CALLS_PER_INPUT_MAX
     }
 
     /// Something happened that the scenario reacts to.
     pub(super) const fn is_cued(&mut self) {
-        self.asked = 0;
+        self.call_count = 0;
     }
 
     /// Counts that time woke the scenario; tells why it may not go on like this.
@@ -173,7 +173,7 @@ impl Stage {
 }
 
 /// Calls that a scenario may make before it lets time go on.
-const ASKED_MAX: u32 = 2_000_000;
+const CALLS_PER_INPUT_MAX: u32 = 2_000_000;
 
 /// How often a scenario may be woken in a run, and at one instant.
 const CUES_MAX: u32 = 1_000_000;

@@ -13,7 +13,7 @@ use super::scenarios::PRELUDE;
 use super::script::told;
 use super::stage::Waits;
 use crate::explain;
-use crate::session::{Answer, Brake, Session};
+use crate::session::{Brake, HostResponse, Session};
 use crate::source::Script;
 use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
 use trace::{Blame, Diagnostic, Time};
@@ -125,21 +125,21 @@ impl DirectorHost<'_> {
         let token = self.wake_after(until, Waits::StormOver);
         self.stage.weather.waiting = Some((call, token));
         self.stage.weather.begins = true;
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 
     pub(super) fn storm_actions(&mut self) -> Done {
         let action = |action: &Action| {
             dict([("name", MontyObject::string(action.name.as_str())), ("at", in_ms(action.at))])
         };
-        Ok(Answer::Value(MontyObject::list(self.stage.weather.actions.iter().map(action))))
+        Ok(HostResponse::Value(MontyObject::list(self.stage.weather.actions.iter().map(action))))
     }
 
     /// It has ended, or may go on no longer.
     pub(super) fn storm_over(&mut self) {
         if let Some((call, token)) = self.stage.weather.waiting.take() {
             self.stage.waits.remove(&token);
-            self.stage.answer(call, Answer::none());
+            self.stage.respond(call, HostResponse::none());
         }
     }
 

@@ -3,7 +3,7 @@
 
 use super::given::{Given, Wrong};
 use super::host::{DirectorHost, Done};
-use crate::session::Answer;
+use crate::session::HostResponse;
 use checkers::{Check, Mark, Record, grown};
 use engine::{Change, Field, Seen, Shown, World};
 use std::collections::BTreeSet;
@@ -30,7 +30,7 @@ impl DirectorHost<'_> {
             fields.iter().map(|name| name.as_str().map(str::to_owned)).collect();
         self.world.keep_views(&named, &fields.ok_or_else(|| given.wants("fields", wanted))?);
         self.stage.watches = true;
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     /// What the watched views were, for a check with these options.

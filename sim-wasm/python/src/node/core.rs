@@ -6,7 +6,7 @@ use super::host::{NodeHost, number, refused, unanswered};
 use super::life::{Job, Life, Purpose, Want};
 use super::outcomes::Outcomes;
 use crate::program::Program;
-use crate::session::{Answer, Brake, Session};
+use crate::session::{Brake, HostResponse, Session};
 use crate::values::to_python;
 use engine::{Context, Delivery, Effect, Input, Notice, Socket};
 use monty_types::{ExcType, MontyException, MontyObject};
@@ -104,14 +104,14 @@ impl Core {
             return self.plan(Job { kind: "raw", key: Value::Null, argument: Value::Text(line) }, context);
         }
         let Payload::Body(body) = &**delivery.payload else { return };
-        let answers = body.get("in_reply_to");
+        let in_reply_to = body.get("in_reply_to");
         if let Some((call, timer)) =
-            answers.and_then(Value::as_int).and_then(|id| self.life.calls.remove(&id))
+            in_reply_to.and_then(Value::as_int).and_then(|id| self.life.calls.remove(&id))
         {
             host(&mut self.life, context).cancel_timer(timer);
-            return self.life.ready.push_back((call, Answer::Value(to_python(body))));
+            return self.life.ready.push_back((call, HostResponse::Value(to_python(body))));
         }
-        let kind = if answers.is_some() { "reply" } else { "message" };
+        let kind = if in_reply_to.is_some() { "reply" } else { "message" };
         let argument = envelope(delivery.from, context.me, body, context);
         let key = body.get("type").cloned().unwrap_or(Value::Null);
         self.plan(Job { kind, key, argument }, context);
@@ -133,13 +133,13 @@ impl Core {
     fn timer(&mut self, token: u64, context: &mut Context<'_>) {
         match self.life.timers.remove(&token) {
             Some(Purpose::Wake { call }) => {
-                let result = self.life.results.remove(&call).unwrap_or_else(Answer::none);
+                let result = self.life.results.remove(&call).unwrap_or_else(HostResponse::none);
                 self.life.ready.push_back((call, result));
             }
             Some(Purpose::Expire { msg_id, after_ms }) => {
                 if let Some((call, _)) = self.life.calls.remove(&msg_id) {
                     let says = format!("no answer within {after_ms} ms");
-                    self.life.ready.push_back((call, Answer::Raise(ExcType::TimeoutError, says)));
+                    self.life.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, says)));
                 }
             }
             Some(Purpose::GiveUp { mailbox, call }) => self.give_up(mailbox, call),
@@ -158,13 +158,13 @@ impl Core {
 
     fn synced(&mut self, token: u64, ok: bool) {
         let Some(Purpose::Synced { call, file }) = self.life.timers.remove(&token) else { return };
-        let answer = if ok {
-            Answer::none()
+        let response = if ok {
+            HostResponse::none()
         } else {
             let says = format!("disk.sync({file:?}) failed, and the unsynced data is lost");
-            Answer::Raise(ExcType::OSError, says)
+            HostResponse::Raise(ExcType::OSError, says)
         };
-        self.life.ready.push_back((call, answer));
+        self.life.ready.push_back((call, response));
     }
 
     fn stream(&mut self, socket: Socket, notice: Notice, context: &mut Context<'_>) {
@@ -176,7 +176,7 @@ impl Core {
         let mut others = Vec::new();
         for (call, want) in waiting {
             match tells(notice, want, end) {
-                Some(answer) => self.life.ready.push_back((call, answer)),
+                Some(response) => self.life.ready.push_back((call, response)),
                 None => others.push((call, want)),
             }
         }
@@ -190,7 +190,7 @@ impl Core {
             takers.retain(|(waiting, _)| *waiting != call);
         }
         let says = "nothing was put into the mailbox in time".to_owned();
-        self.life.ready.push_back((call, Answer::Raise(ExcType::TimeoutError, says)));
+        self.life.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, says)));
     }
 
     fn plan(&mut self, job: Job, context: &mut Context<'_>) {
@@ -208,7 +208,7 @@ impl Core {
     /// Answers what can be answered and hands out jobs, until every worker waits.
     fn pump(&mut self, context: &mut Context<'_>) -> Result<(), MontyException> {
         loop {
-            let (call, answer) = if let Some(ready) = self.life.ready.pop_front() {
+            let (call, response) = if let Some(ready) = self.life.ready.pop_front() {
                 ready
             } else if !self.life.idle.is_empty()
                 && let Some(job) = self.life.backlog.pop_front()
@@ -218,13 +218,13 @@ impl Core {
                 return Ok(());
             };
             (self.life.ticks, self.life.ticked_at) = (0, None);
-            self.session.resolve(call, answer, &mut host(&mut self.life, context))?;
+            self.session.resolve(call, response, &mut host(&mut self.life, context))?;
         }
     }
 
-    fn hand_out(&mut self, job: &Job) -> Answer {
+    fn hand_out(&mut self, job: &Job) -> HostResponse {
         self.jobs += 1;
-        Answer::Value(MontyObject::tuple([
+        HostResponse::Value(MontyObject::tuple([
             MontyObject::string(job.kind),
             to_python(&job.key),
             to_python(&job.argument),
@@ -278,8 +278,9 @@ impl Core {
 
     fn look_for(&mut self, what: MontyObject, context: &mut Context<'_>) -> Result<(), MontyException> {
         let Some(call) = self.life.looker.take() else { return Ok(()) };
-        (self.life.asked, self.life.looking) = (0, true);
-        let looked = self.session.resolve(call, Answer::Value(what), &mut host(&mut self.life, context));
+        (self.life.call_count, self.life.looking) = (0, true);
+        let looked =
+            self.session.resolve(call, HostResponse::Value(what), &mut host(&mut self.life, context));
         self.life.looking = false;
         looked
     }
@@ -312,15 +313,15 @@ fn envelope(from: ProcessId, to: ProcessId, body: &Value, context: &Context<'_>)
 
 /// What whoever waits at a connection is answered when something happens to it; `None` when it is not
 /// what he waits for.
-fn tells(notice: Notice, want: Want, end: i64) -> Option<Answer> {
-    let raise = |(kind, says): Wrong| Some(Answer::Raise(kind, says));
+fn tells(notice: Notice, want: Want, end: i64) -> Option<HostResponse> {
+    let raise = |(kind, says): Wrong| Some(HostResponse::Raise(kind, says));
     match (notice, want) {
-        (Notice::Opened, Want::Opened) => Some(Answer::Value(MontyObject::int(end))),
+        (Notice::Opened, Want::Opened) => Some(HostResponse::Value(MontyObject::int(end))),
         (Notice::Refused, Want::Opened) => raise(refused()),
         (Notice::Reset, Want::Opened) => raise(unanswered()),
         // Whoever reads or writes looks again, and finds out what it is.
-        (Notice::Readable, Want::Readable) | (Notice::Writable, Want::Writable) => Some(Answer::none()),
-        (Notice::Reset | Notice::Refused, Want::Readable | Want::Writable) => Some(Answer::none()),
+        (Notice::Readable, Want::Readable) | (Notice::Writable, Want::Writable) => Some(HostResponse::none()),
+        (Notice::Reset | Notice::Refused, Want::Readable | Want::Writable) => Some(HostResponse::none()),
         _ => None,
     }
 }

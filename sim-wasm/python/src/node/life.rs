@@ -3,7 +3,7 @@
 
 use super::Rules;
 use super::outcomes::Outcomes;
-use crate::session::Answer;
+use crate::session::HostResponse;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use trace::{Frame, Time, Value, Variable};
 
@@ -84,9 +84,9 @@ pub struct Life {
     /// What timers are for.
     pub timers: BTreeMap<u64, Purpose>,
     /// What those get who wait for the end of some work, where it is not nothing.
-    pub results: BTreeMap<u32, Answer>,
+    pub results: BTreeMap<u32, HostResponse>,
     /// Waiting calls to answer as soon as the interpreter is blocked.
-    pub ready: VecDeque<(u32, Answer)>,
+    pub ready: VecDeque<(u32, HostResponse)>,
     /// Jobs that no worker was free for.
     pub backlog: VecDeque<Job>,
     /// What came of what it did to its disk and its connections.
@@ -110,7 +110,7 @@ pub struct Life {
     /// What the view has shown.
     pub view: Option<Value>,
     /// What the program has asked for since it was last woken.
-    pub asked: u32,
+    pub call_count: u32,
     /// Whether it printed more than one step may.
     pub flooded: bool,
     /// Connections that it has asked for.
@@ -146,7 +146,7 @@ impl Life {
 
     /// Notes that the program is woken; tells whether simulated time still goes on for it.
     pub fn wakes_at(&mut self, now: Time) -> bool {
-        self.asked = 0;
+        self.call_count = 0;
         self.woken = if self.woken.0 == now { (now, self.woken.1 + 1) } else { (now, 1) };
         self.woken.1 <= WOKEN_MAX
     }

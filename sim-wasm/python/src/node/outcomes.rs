@@ -3,12 +3,12 @@
 //! is lived again to explain a failure; nothing is done then.
 
 use super::arguments::{Wrong, data_of};
-use crate::session::Answer;
+use crate::session::HostResponse;
 use monty_types::ObjectRef;
 use std::collections::VecDeque;
 
 /// What a call of a program comes to.
-pub type Asked = Result<Answer, Wrong>;
+pub type NodeHostResult = Result<HostResponse, Wrong>;
 
 /// Outcomes of a life that are kept.
 const KEPT_MAX: usize = 100_000;
@@ -20,7 +20,7 @@ const BYTES_MAX: usize = 4 * 1024 * 1024;
 #[derive(Debug, Clone, Default)]
 pub struct Outcomes {
     /// Each with the number of effects that it had.
-    kept: VecDeque<(Asked, usize)>,
+    kept: VecDeque<(NodeHostResult, usize)>,
     bytes: usize,
     /// Whether there were more than are kept.
     overflows: bool,
@@ -30,20 +30,20 @@ pub struct Outcomes {
 
 impl Outcomes {
     /// Keeps what came of something, and how many effects it had.
-    pub fn keep(&mut self, asked: &Asked, effects: usize) {
-        self.bytes += weight(asked);
+    pub fn keep(&mut self, result: &NodeHostResult, effects: usize) {
+        self.bytes += weight(result);
         self.overflows |= self.kept.len() >= KEPT_MAX || self.bytes > BYTES_MAX;
         if self.overflows {
             self.kept.clear();
         } else {
-            self.kept.push_back((asked.clone(), effects));
+            self.kept.push_back((result.clone(), effects));
         }
     }
 
     /// What came of the next thing; `None` in a life that is lived for the first time. Where a life that
     /// is lived again comes further than the first, it ends.
-    pub fn again(&mut self) -> Option<(Asked, usize)> {
-        self.again.then(|| self.kept.pop_front().unwrap_or((Ok(Answer::Stop), 0)))
+    pub fn again(&mut self) -> Option<(NodeHostResult, usize)> {
+        self.again.then(|| self.kept.pop_front().unwrap_or((Ok(HostResponse::Stop), 0)))
     }
 
     /// The same for a life that is lived again; `None` when not all are there.
@@ -53,11 +53,11 @@ impl Outcomes {
 }
 
 /// About how many bytes an outcome takes.
-fn weight(asked: &Asked) -> usize {
+fn weight(result: &NodeHostResult) -> usize {
     const EACH: usize = 64;
     let text = |object: ObjectRef<'_>| data_of(object).map_or(0, <[u8]>::len);
-    match asked {
-        Ok(Answer::Value(value)) => {
+    match result {
+        Ok(HostResponse::Value(value)) => {
             let object = value.as_ref();
             let items: usize =
                 object.items().unwrap_or_default().into_iter().map(|item| EACH + text(item)).sum();
@@ -72,8 +72,8 @@ mod tests {
     use super::*;
     use monty_types::MontyObject;
 
-    fn text(length: usize) -> Asked {
-        Ok(Answer::Value(MontyObject::string("x".repeat(length))))
+    fn text(length: usize) -> NodeHostResult {
+        Ok(HostResponse::Value(MontyObject::string("x".repeat(length))))
     }
 
     #[test]
@@ -83,9 +83,9 @@ mod tests {
         outcomes.keep(&text(1), 1);
         outcomes.keep(&Err((monty_types::ExcType::OSError, "full".to_owned())), 0);
         let mut again = outcomes.for_another_time().unwrap();
-        assert!(matches!(again.again(), Some((Ok(Answer::Value(_)), 1))));
+        assert!(matches!(again.again(), Some((Ok(HostResponse::Value(_)), 1))));
         assert!(matches!(again.again(), Some((Err(_), 0))));
-        assert!(matches!(again.again(), Some((Ok(Answer::Stop), 0))));
+        assert!(matches!(again.again(), Some((Ok(HostResponse::Stop), 0))));
     }
 
     #[test]
@@ -97,7 +97,8 @@ mod tests {
         assert!(outcomes.for_another_time().is_some());
         outcomes.keep(&text(1), 1);
         assert!(outcomes.for_another_time().is_none());
-        let list = Ok(Answer::Value(MontyObject::list((0..9).map(|_| MontyObject::string("x".repeat(10))))));
+        let list =
+            Ok(HostResponse::Value(MontyObject::list((0..9).map(|_| MontyObject::string("x".repeat(10))))));
         assert_eq!(weight(&list), 64 + 9 * 74);
     }
 }

@@ -69,7 +69,7 @@ impl Teller<'_> {
             EventKind::Invoke { client, node, body, .. } => {
                 format!("request from {} to {}: {}", self.name(*client), self.name(*node), words(body))
             }
-            EventKind::Return { op, outcome } => self.answer(*op, outcome),
+            EventKind::Return { op, outcome } => self.response(*op, outcome),
             EventKind::FaultStart { kind, .. } => self.fault_begins(kind),
             EventKind::FaultEnd { fault } => self.fault_ends(*fault),
             EventKind::Phase(phase) => phase_words(*phase).to_owned(),
@@ -142,14 +142,14 @@ impl Teller<'_> {
         }
     }
 
-    fn answer(&self, op: OpId, outcome: &OpOutcome) -> String {
-        let asked =
+    fn response(&self, op: OpId, outcome: &OpOutcome) -> String {
+        let endpoints =
             self.trace.events[..self.event.index()].iter().rev().find_map(|event| match &event.kind {
                 EventKind::Invoke { op: begun, client, node, .. } if *begun == op => Some((*client, *node)),
                 _ => None,
             });
         let (client, node) =
-            asked.map_or(("a client", "a node"), |(client, node)| (self.name(client), self.name(node)));
+            endpoints.map_or(("a client", "a node"), |(client, node)| (self.name(client), self.name(node)));
         match outcome {
             OpOutcome::Ok(body) => format!("response from {node} to {client}: {}", words(body)),
             OpOutcome::Refused { code, body } => {

@@ -17,8 +17,8 @@ impl Teller<'_> {
             StreamEvent::Connect { from, to } => {
                 format!("{} tries to connect to {} (connection {number})", self.name(*from), self.name(*to))
             }
-            StreamEvent::Accept => self.answered(connection, "accepts", "accepted"),
-            StreamEvent::Refuse => self.answered(connection, "refuses", "refused"),
+            StreamEvent::Accept => self.connect_result(connection, "accepts", "accepted"),
+            StreamEvent::Refuse => self.connect_result(connection, "refuses", "refused"),
             StreamEvent::Arrive { to, data } => {
                 let size = count(data.len() as u64);
                 format!("{} receives {size} on connection {number}: {}", self.name(*to), content(data))
@@ -38,7 +38,7 @@ impl Teller<'_> {
         }
     }
 
-    fn answered(&self, connection: ConnectionId, does: &str, is: &str) -> String {
+    fn connect_result(&self, connection: ConnectionId, does: &str, is: &str) -> String {
         let number = connection.0;
         match self.ends(connection) {
             Some((from, to)) => {
@@ -52,8 +52,8 @@ impl Teller<'_> {
     /// an attempt follows soon after it.
     fn ends(&self, connection: ConnectionId) -> Option<(ProcessId, ProcessId)> {
         self.trace.events[..self.event.index()].iter().rev().find_map(|event| match &event.kind {
-            EventKind::Stream { connection: asked, what: StreamEvent::Connect { from, to } }
-                if *asked == connection =>
+            EventKind::Stream { connection: id, what: StreamEvent::Connect { from, to } }
+                if *id == connection =>
             {
                 Some((*from, *to))
             }

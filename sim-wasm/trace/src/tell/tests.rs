@@ -139,8 +139,8 @@ fn the_end_of_a_sync_says_what_it_was_for() {
 
 /// What happens to connection 4, which `n1` asks `n2` for first.
 fn connection(what: Vec<StreamEvent>) -> Vec<String> {
-    let asked = StreamEvent::Connect { from: N1, to: N2 };
-    let events = std::iter::once(asked).chain(what);
+    let connect = StreamEvent::Connect { from: N1, to: N2 };
+    let events = std::iter::once(connect).chain(what);
     told(events.map(|what| EventKind::Stream { connection: ConnectionId(4), what }).collect())
 }
 

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::pace::{Busy, Pace, Turns};
 use crate::plan::Ending;
-use crate::workload::Ask;
+use crate::workload::PlannedRequest;
 use engine::World;
 use trace::{Phase, Time};
 
@@ -15,9 +15,11 @@ impl Load {
         match task {
             Task::Arrival => self.arrive(world),
             Task::Thought(client) => self.thought(client, world),
-            Task::Ask(client, kind, ask) => self.ask(client, kind, ask.body, world.now(), world),
+            Task::Invoke(client, kind, request) => {
+                self.invoke(client, kind, request.body, world.now(), world)
+            }
             Task::Timeout(client) => self.timed_out(client, world),
-            Task::Again(client) => self.request(client, world),
+            Task::Again(client) => self.send_attempt(client, world),
             Task::Limit => self.limit(world),
             Task::Recovered => {
                 world.set_phase(Phase::Recover);
@@ -31,7 +33,7 @@ impl Load {
     pub(super) fn set_up(&mut self, world: &mut World) {
         for client in 0..self.clients.len() {
             if let Some(body) = self.workload.set_up(&self.caller(client, world.now())) {
-                self.ask(client, Kind::SetUp, body, world.now(), world);
+                self.invoke(client, Kind::SetUp, body, world.now(), world);
             }
         }
         self.open_when_set_up(world);
@@ -176,7 +178,7 @@ impl Load {
             }
             workload.next(&caller((clients, *real), node_names, client, now), draws)
         });
-        self.ask(client, Kind::Load, body, due, world);
+        self.invoke(client, Kind::Load, body, due, world);
         self.counts.begun += 1;
         if self.plan.most.is_some_and(|most| self.counts.begun >= most) {
             self.limit(world);
@@ -252,20 +254,27 @@ impl Load {
         let next = drawing(number, world, Part::Final, index, |draws| {
             workload.next_final(&caller((clients, *real), node_names, client, now), nth, draws)
         });
-        let is_in_time = |ask: &Ask| now + ask.after < self.finals_until && nth < FINALS_MAX;
-        let next = next.filter(|ask| nth == 0 || is_in_time(ask));
-        if let Some(ask) = next {
+        let is_in_time =
+            |request: &PlannedRequest| now + request.after < self.finals_until && nth < FINALS_MAX;
+        let next = next.filter(|request| nth == 0 || is_in_time(request));
+        if let Some(request) = next {
             self.clients[client].finals += 1;
-            self.ask_later(client, Kind::Final, ask, world);
+            self.invoke_planned(client, Kind::Final, request, world);
         }
     }
 
-    pub(super) fn ask_later(&mut self, client: usize, kind: Kind, ask: Ask, world: &mut World) {
-        if ask.after == Time::ZERO {
-            self.ask(client, kind, ask.body, world.now(), world);
+    pub(super) fn invoke_planned(
+        &mut self,
+        client: usize,
+        kind: Kind,
+        request: PlannedRequest,
+        world: &mut World,
+    ) {
+        if request.after == Time::ZERO {
+            self.invoke(client, kind, request.body, world.now(), world);
         } else {
             self.clients[client].doing = Doing::Pausing;
-            self.agenda.add(world, world.now() + ask.after, Task::Ask(client, kind, ask));
+            self.agenda.add(world, world.now() + request.after, Task::Invoke(client, kind, request));
         }
     }
 

@@ -4,7 +4,7 @@ use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{Holds, Rpc, field};
 use crate::topology::{TOPOLOGIES, Topology};
-use crate::workload::{Ask, Caller, Workload, body, int};
+use crate::workload::{Caller, PlannedRequest, Workload, body, int};
 use trace::Value;
 use trace::{Setting, Takes};
 
@@ -73,8 +73,13 @@ impl Workload for Broadcast {
         true
     }
 
-    fn next_final(&mut self, _caller: &Caller<'_>, nth: u32, _draws: &mut Draws<'_>) -> Option<Ask> {
-        (nth == 0).then(|| Ask::now(body("read", [])))
+    fn next_final(
+        &mut self,
+        _caller: &Caller<'_>,
+        nth: u32,
+        _draws: &mut Draws<'_>,
+    ) -> Option<PlannedRequest> {
+        (nth == 0).then(|| PlannedRequest::now(body("read", [])))
     }
 
     fn is_idempotent(&self, request: &str) -> bool {

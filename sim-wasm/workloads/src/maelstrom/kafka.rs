@@ -7,7 +7,7 @@ use crate::draws::Draws;
 use crate::named::Info;
 use crate::pool::{KeyPool, Touch};
 use crate::rpc::{Holds, Rpc, field};
-use crate::workload::{Ask, Caller, Workload, answer, body, int, type_of};
+use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body, type_of};
 use std::collections::BTreeMap;
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
@@ -237,8 +237,8 @@ impl Workload for Kafka {
         request: &Value,
         outcome: &OpOutcome,
         _draws: &mut Draws<'_>,
-    ) -> Option<Ask> {
-        let Some(reply) = answer(outcome) else {
+    ) -> Option<PlannedRequest> {
+        let Some(reply) = success_body(outcome) else {
             if matches!(outcome, OpOutcome::Unknown { .. }) {
                 self.offsets.remove(&caller.client);
             }
@@ -250,7 +250,7 @@ impl Workload for Kafka {
             "poll" => {
                 let done = self.polled(caller.client, reply);
                 return (!done.is_empty())
-                    .then(|| Ask::now(body("commit_offsets", [("offsets", value_of(&done))])));
+                    .then(|| PlannedRequest::now(body("commit_offsets", [("offsets", value_of(&done))])));
             }
             _ => {}
         }
@@ -261,7 +261,7 @@ impl Workload for Kafka {
         true
     }
 
-    fn next_final(&mut self, caller: &Caller<'_>, nth: u32, draws: &mut Draws<'_>) -> Option<Ask> {
+    fn next_final(&mut self, caller: &Caller<'_>, nth: u32, draws: &mut Draws<'_>) -> Option<PlannedRequest> {
         let Self { offsets, targets, seen, .. } = self;
         if nth == 0 {
             targets.insert(caller.client, seen.clone());
@@ -274,7 +274,7 @@ impl Workload for Kafka {
         let offsets = offsets.entry(caller.client).or_insert_with(from_start);
         let is_behind = targets.get(&caller.client).is_some_and(|targets| !targets.is_empty());
         let after = if nth == 0 { Time::ZERO } else { Time(draws.below(2 * FINAL_GAP.0)) };
-        is_behind.then(|| Ask { body: body("poll", [("offsets", value_of(offsets))]), after })
+        is_behind.then(|| PlannedRequest { body: body("poll", [("offsets", value_of(offsets))]), after })
     }
 
     fn is_idempotent(&self, request: &str) -> bool {

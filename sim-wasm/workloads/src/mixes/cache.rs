@@ -43,7 +43,7 @@ pub const INFO: Info = Info {
             keys,
             put_one_in: settings.count("put_one_in"),
             scan_keys: settings.count("scan_keys"),
-            asked: 0,
+            request_count: 0,
             scanned: 0,
             put: 0,
         })
@@ -80,7 +80,7 @@ struct Cache {
     keys: Keys,
     put_one_in: u64,
     scan_keys: u64,
-    asked: u64,
+    request_count: u64,
     scanned: u64,
     put: u64,
 }
@@ -91,8 +91,8 @@ impl Workload for Cache {
     }
 
     fn next(&mut self, _caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
-        self.asked += 1;
-        if !self.asked.is_multiple_of(self.scan_keys + 1) {
+        self.request_count += 1;
+        if !self.request_count.is_multiple_of(self.scan_keys + 1) {
             self.scanned += 1;
             return body("get", [("key", Value::Text(format!("s{}", self.scanned - 1)))]);
         }

@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{Holds, Rpc, field};
-use crate::workload::{Ask, Caller, Workload, body};
+use crate::workload::{Caller, PlannedRequest, Workload, body};
 use trace::Value;
 
 pub const INFO: Info = Info {
@@ -44,8 +44,13 @@ impl Workload for Election {
         true
     }
 
-    fn next_final(&mut self, _caller: &Caller<'_>, nth: u32, _draws: &mut Draws<'_>) -> Option<Ask> {
-        (nth == 0).then(|| Ask::now(body("leader", [])))
+    fn next_final(
+        &mut self,
+        _caller: &Caller<'_>,
+        nth: u32,
+        _draws: &mut Draws<'_>,
+    ) -> Option<PlannedRequest> {
+        (nth == 0).then(|| PlannedRequest::now(body("leader", [])))
     }
 
     fn is_idempotent(&self, _request: &str) -> bool {

@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{Holds, Rpc, field, optional};
-use crate::workload::{Ask, Caller, Workload, body, int};
+use crate::workload::{Caller, PlannedRequest, Workload, body, int};
 use trace::Value;
 use trace::settings::count;
 
@@ -115,9 +115,14 @@ impl Workload for File {
         true
     }
 
-    fn next_final(&mut self, caller: &Caller<'_>, nth: u32, _draws: &mut Draws<'_>) -> Option<Ask> {
+    fn next_final(
+        &mut self,
+        caller: &Caller<'_>,
+        nth: u32,
+        _draws: &mut Draws<'_>,
+    ) -> Option<PlannedRequest> {
         let path = self.paths.get(nth as usize * caller.clients + caller.client)?;
-        Some(Ask::now(read(Value::text(path.as_str()))))
+        Some(PlannedRequest::now(read(Value::text(path.as_str()))))
     }
 
     fn is_idempotent(&self, request: &str) -> bool {

@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{Holds, Rpc, field, optional};
-use crate::workload::{Ask, Caller, Workload, answer, body, int, type_of};
+use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body, type_of};
 use engine::Latency;
 use std::collections::BTreeMap;
 use trace::settings::count;
@@ -97,16 +97,19 @@ impl Workload for Job {
         request: &Value,
         outcome: &OpOutcome,
         _draws: &mut Draws<'_>,
-    ) -> Option<Ask> {
+    ) -> Option<PlannedRequest> {
         let polls = self.polls.entry(caller.client).or_insert(0);
-        let state = answer(outcome).and_then(|reply| reply.get("state")).and_then(Value::as_text);
+        let state = success_body(outcome).and_then(|reply| reply.get("state")).and_then(Value::as_text);
         let is_final = matches!(state, Some("done" | "failed"));
         let is_lost = type_of(request) == "submit" && matches!(outcome, OpOutcome::Refused { .. });
         if is_final || is_lost || *polls >= self.polls_max {
             return None;
         }
         *polls += 1;
-        Some(Ask { body: body("status", [("job", request.get("job")?.clone())]), after: self.poll })
+        Some(PlannedRequest {
+            body: body("status", [("job", request.get("job")?.clone())]),
+            after: self.poll,
+        })
     }
 
     fn is_idempotent(&self, request: &str) -> bool {

@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{Holds, Rpc, field};
-use crate::workload::{Ask, Caller, Workload, answer, body, int, type_of};
+use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body, type_of};
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
 
@@ -97,16 +97,19 @@ impl Workload for Lock {
         request: &Value,
         outcome: &OpOutcome,
         draws: &mut Draws<'_>,
-    ) -> Option<Ask> {
+    ) -> Option<PlannedRequest> {
         if type_of(request) != "acquire" {
             return None;
         }
-        let token = answer(outcome)?.get("token")?.clone();
+        let token = success_body(outcome)?.get("token")?.clone();
         let (lock, owner) = (request.get("lock")?.clone(), request.get("owner")?.clone());
         let oversleeps = self.oversleeps_one_in > 0 && draws.happens(1, self.oversleeps_one_in);
         let held = draws.below(self.hold.0 * 2 + 1);
         let after = if oversleeps { Time::from_ms(self.lease_ms * 2) } else { Time(held) };
-        Some(Ask { body: body("release", [("lock", lock), ("owner", owner), ("token", token)]), after })
+        Some(PlannedRequest {
+            body: body("release", [("lock", lock), ("owner", owner), ("token", token)]),
+            after,
+        })
     }
 
     fn fork(&self) -> Box<dyn Workload> {

@@ -32,7 +32,7 @@ pub const INFO: Info = Info {
             users: settings.count("users"),
             post_percent: settings.count("post_percent"),
             repeat_percent: settings.count("repeat_percent"),
-            asked: 0,
+            request_count: 0,
             last_posts: Vec::new(),
         })
     },
@@ -68,7 +68,7 @@ struct Proxy {
     users: u64,
     post_percent: u64,
     repeat_percent: u64,
-    asked: u64,
+    request_count: u64,
     last_posts: Vec<Post>,
 }
 
@@ -86,7 +86,7 @@ impl Proxy {
         }
         let post = Post {
             user: self.user(draws),
-            key: format!("order-{}", self.asked),
+            key: format!("order-{}", self.request_count),
             text: format!("{} of item {}", draws.between(1, 5), draws.below(100)),
         };
         if self.last_posts.len() == REMEMBERED_MAX {
@@ -107,8 +107,8 @@ impl Workload for Proxy {
     }
 
     fn next(&mut self, _caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
-        self.asked += 1;
-        let id = ("request-id", Value::Text(format!("r{}", self.asked)));
+        self.request_count += 1;
+        let id = ("request-id", Value::Text(format!("r{}", self.request_count)));
         if draws.happens(self.post_percent, 100) {
             let Post { user, key, text } = self.post(draws);
             let headers =
@@ -120,11 +120,11 @@ impl Workload for Proxy {
     }
 
     fn numbered(&self) -> u64 {
-        self.asked
+        self.request_count
     }
 
     fn number_after(&mut self, last: u64) {
-        self.asked = last;
+        self.request_count = last;
     }
 
     fn fork(&self) -> Box<dyn Workload> {

@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{Holds, Rpc, field, optional};
-use crate::workload::{Ask, Caller, Workload, answer, body, int, type_of};
+use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body, type_of};
 use std::collections::BTreeSet;
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
@@ -108,8 +108,8 @@ impl Workload for Queue {
         request: &Value,
         outcome: &OpOutcome,
         draws: &mut Draws<'_>,
-    ) -> Option<Ask> {
-        let Some(reply) = answer(outcome) else {
+    ) -> Option<PlannedRequest> {
+        let Some(reply) = success_body(outcome) else {
             self.failed.insert(caller.client);
             return None;
         };
@@ -122,21 +122,26 @@ impl Workload for Queue {
             return None;
         }
         let receipt = reply.get("receipt").filter(|receipt| **receipt != Value::Null)?;
-        Some(Ask { body: body("ack", [("receipt", receipt.clone())]), after: self.work(draws) })
+        Some(PlannedRequest { body: body("ack", [("receipt", receipt.clone())]), after: self.work(draws) })
     }
 
     fn has_finals(&self) -> bool {
         true
     }
 
-    fn next_final(&mut self, caller: &Caller<'_>, nth: u32, _draws: &mut Draws<'_>) -> Option<Ask> {
+    fn next_final(
+        &mut self,
+        caller: &Caller<'_>,
+        nth: u32,
+        _draws: &mut Draws<'_>,
+    ) -> Option<PlannedRequest> {
         if nth == 0 {
             self.found_empty.remove(&caller.client);
         }
         let goes_on = !self.found_empty.contains(&caller.client);
         let body = || body("dequeue", [("wait_ms", int(0_u64))]);
         let after = if self.failed.contains(&caller.client) { AFTER_FAILURE } else { Time::ZERO };
-        goes_on.then(|| Ask { body: body(), after })
+        goes_on.then(|| PlannedRequest { body: body(), after })
     }
 
     fn numbered(&self) -> u64 {

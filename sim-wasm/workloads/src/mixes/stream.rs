@@ -4,7 +4,7 @@ use crate::draws::Draws;
 use crate::keys::Keys;
 use crate::named::Info;
 use crate::rpc::{Holds, Rpc, field, optional};
-use crate::workload::{Ask, Caller, Workload, answer, body, int};
+use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body};
 use engine::Latency;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::settings::count;
@@ -128,8 +128,8 @@ impl Workload for Stream {
         _request: &Value,
         outcome: &OpOutcome,
         _draws: &mut Draws<'_>,
-    ) -> Option<Ask> {
-        let Some(reply) = answer(outcome) else {
+    ) -> Option<PlannedRequest> {
+        let Some(reply) = success_body(outcome) else {
             self.failed.insert(caller.client);
             return None;
         };
@@ -148,13 +148,18 @@ impl Workload for Stream {
         true
     }
 
-    fn next_final(&mut self, caller: &Caller<'_>, nth: u32, _draws: &mut Draws<'_>) -> Option<Ask> {
+    fn next_final(
+        &mut self,
+        caller: &Caller<'_>,
+        nth: u32,
+        _draws: &mut Draws<'_>,
+    ) -> Option<PlannedRequest> {
         if nth == 0 {
             self.at_end.remove(&caller.client);
         }
         let after = if self.failed.contains(&caller.client) { AFTER_FAILURE } else { Time::ZERO };
         let goes_on = !self.at_end.contains(&caller.client);
-        goes_on.then(|| Ask { body: self.fetch(caller.client), after })
+        goes_on.then(|| PlannedRequest { body: self.fetch(caller.client), after })
     }
 
     fn is_idempotent(&self, request: &str) -> bool {

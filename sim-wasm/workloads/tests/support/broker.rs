@@ -15,7 +15,7 @@ pub struct Broker {
 }
 
 impl Broker {
-    fn answer(&mut self, request: &Value) -> (&'static str, Value) {
+    fn execute(&mut self, request: &Value) -> (&'static str, Value) {
         match request.get("type").and_then(Value::as_text) {
             Some("send") => ("offset", self.send(request)),
             Some("poll") => ("msgs", self.poll(request)),
@@ -67,7 +67,7 @@ impl Process for Broker {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         let Input::Message(delivery) = input else { return };
         let Payload::Body(request) = &**delivery.payload else { return };
-        let (key, value) = self.answer(request);
+        let (key, value) = self.execute(request);
         let name = request.get("type").and_then(Value::as_text).unwrap();
         let mut reply = vec![("type".to_owned(), Value::Text(format!("{name}_ok")))];
         if !key.is_empty() {

@@ -9,7 +9,7 @@ use workloads::Operation;
 #[derive(Debug, Clone)]
 pub struct Entry {
     pub invoked: (EventId, Time),
-    pub answered: Option<(EventId, Time)>,
+    pub completed: Option<(EventId, Time)>,
     pub what: What,
 }
 
@@ -37,8 +37,8 @@ pub fn entries(operations: &[Operation]) -> Vec<Entry> {
             "broadcast" => What::Add(operation.request.get("message")?.as_int()?),
             _ => What::Read(operation.reply().map(elements).unwrap_or_default()),
         };
-        let answered = operation.return_event.zip(operation.ended).filter(|_| operation.is_ok());
-        Some(Entry { invoked: (operation.invoke_event?, operation.invoked), answered, what })
+        let completed = operation.return_event.zip(operation.ended).filter(|_| operation.is_ok());
+        Some(Entry { invoked: (operation.invoke_event?, operation.invoked), completed, what })
     };
     operations.iter().filter_map(entry).collect()
 }
@@ -64,7 +64,7 @@ pub fn fates(entries: &[Entry]) -> BTreeMap<i64, Fate> {
     let mut events: Vec<(EventId, bool, &Entry)> = Vec::new();
     for entry in entries {
         events.push((entry.invoked.0, false, entry));
-        events.extend(entry.answered.map(|(event, _)| (event, true, entry)));
+        events.extend(entry.completed.map(|(event, _)| (event, true, entry)));
     }
     events.sort_by_key(|(event, ..)| *event);
     let mut elements: BTreeMap<i64, Element> = BTreeMap::new();
@@ -75,7 +75,7 @@ pub fn fates(entries: &[Entry]) -> BTreeMap<i64, Fate> {
             }
             (What::Add(element), true) => {
                 let element = elements.get_mut(element).expect("an end comes after its beginning");
-                element.known = element.known.or(entry.answered);
+                element.known = element.known.or(entry.completed);
             }
             (What::Read(_), false) => {}
             (What::Read(seen), true) => {
@@ -91,7 +91,7 @@ impl Element {
         let side = if has_it { &mut self.present } else { &mut self.absent };
         *side = (*side).max(Some(entry.invoked));
         if has_it {
-            self.known = self.known.or(entry.answered);
+            self.known = self.known.or(entry.completed);
         }
     }
 
@@ -123,17 +123,17 @@ mod tests {
     use super::*;
 
     /// Events are numbered by their times, which are milliseconds.
-    fn entry(invoked: u32, answered: Option<u32>, what: What) -> Entry {
+    fn entry(invoked: u32, completed: Option<u32>, what: What) -> Entry {
         let at = |ms: u32| (EventId(ms), Time::from_ms(u64::from(ms)));
-        Entry { invoked: at(invoked), answered: answered.map(at), what }
+        Entry { invoked: at(invoked), completed: completed.map(at), what }
     }
 
-    fn read(invoked: u32, answered: u32, seen: &[i64]) -> Entry {
-        entry(invoked, Some(answered), What::Read(seen.iter().copied().collect()))
+    fn read(invoked: u32, completed: u32, seen: &[i64]) -> Entry {
+        entry(invoked, Some(completed), What::Read(seen.iter().copied().collect()))
     }
 
-    fn add(invoked: u32, answered: Option<u32>, element: i64) -> Entry {
-        entry(invoked, answered, What::Add(element))
+    fn add(invoked: u32, completed: Option<u32>, element: i64) -> Entry {
+        entry(invoked, completed, What::Add(element))
     }
 
     #[test]

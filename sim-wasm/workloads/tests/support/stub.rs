@@ -11,11 +11,11 @@ use workloads::{Field, Holds, Rpc, WORKLOADS};
 #[derive(Debug, Clone)]
 pub enum Habit {
     /// Answers at once.
-    Answers,
+    Responds,
     /// Answers so much later.
-    AnswersAfter(Time),
+    RespondsAfter(Time),
     /// Answers the first so many so much later, others at once.
-    AnswersFirstAfter(u64, Time),
+    DelaysFirst(u64, Time),
     /// Says nothing.
     IsSilent,
     /// Says nothing to the first so many, then answers with this error.
@@ -30,14 +30,14 @@ pub enum Habit {
 pub struct Stub {
     rpcs: &'static [Rpc],
     habit: Habit,
-    asked: u64,
+    request_count: u64,
     late: BTreeMap<u64, (ProcessId, Value)>,
 }
 
 impl Stub {
     pub fn new(workload: &str, habit: Habit) -> Self {
         let info = WORKLOADS.iter().find(|info| info.name == workload).expect("a workload of the table");
-        Self { rpcs: info.rpcs, habit, asked: 0, late: BTreeMap::new() }
+        Self { rpcs: info.rpcs, habit, request_count: 0, late: BTreeMap::new() }
     }
 
     fn as_promised(&self, request: &Value) -> Value {
@@ -84,22 +84,22 @@ impl Process for Stub {
         };
         let Payload::Body(request) = &**delivery.payload else { return };
         let from = delivery.from;
-        self.asked += 1;
+        self.request_count += 1;
         let is_set_up = request.get("type").and_then(Value::as_text) == Some("topology");
         match self.habit {
             Habit::Says(text) if !is_set_up => {
                 reply(from, request, Value::from_json(text).unwrap(), context);
             }
             Habit::IsSilent => {}
-            Habit::IsSilentThenFails(first, _) if self.asked <= first => {}
+            Habit::IsSilentThenFails(first, _) if self.request_count <= first => {}
             Habit::Fails(code) | Habit::IsSilentThenFails(_, code) => {
                 reply(from, request, error(code), context);
             }
-            Habit::AnswersAfter(after) => self.answer_after(from, request, after, context),
-            Habit::AnswersFirstAfter(first, after) if self.asked <= first => {
-                self.answer_after(from, request, after, context);
+            Habit::RespondsAfter(after) => self.respond_after(from, request, after, context),
+            Habit::DelaysFirst(first, after) if self.request_count <= first => {
+                self.respond_after(from, request, after, context);
             }
-            Habit::Answers | Habit::AnswersFirstAfter(..) | Habit::Says(_) => {
+            Habit::Responds | Habit::DelaysFirst(..) | Habit::Says(_) => {
                 reply(from, request, self.as_promised(request), context);
             }
         }
@@ -115,8 +115,8 @@ impl Process for Stub {
 }
 
 impl Stub {
-    fn answer_after(&mut self, from: ProcessId, request: &Value, after: Time, context: &mut Context<'_>) {
-        self.late.insert(self.asked, (from, request.clone()));
-        context.effects.push(Effect::SetTimer { token: self.asked, after });
+    fn respond_after(&mut self, from: ProcessId, request: &Value, after: Time, context: &mut Context<'_>) {
+        self.late.insert(self.request_count, (from, request.clone()));
+        context.effects.push(Effect::SetTimer { token: self.request_count, after });
     }
 }

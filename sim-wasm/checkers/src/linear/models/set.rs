@@ -49,11 +49,11 @@ impl Set {
         }
         let element = self.elements.number(operation.required("element")?);
         Ok(match operation.f.as_str() {
-            "add" => Call::Add(element, answer(operation)?),
-            "remove" => Call::Remove(element, answer(operation)?),
+            "add" => Call::Add(element, boolean_result(operation)?),
+            "remove" => Call::Remove(element, boolean_result(operation)?),
             _ => {
                 operation.given("value")?;
-                Call::Contains(element, answer(operation)?.unwrap_or_default())
+                Call::Contains(element, boolean_result(operation)?.unwrap_or_default())
             }
         })
     }
@@ -137,16 +137,16 @@ impl Steps for Set {
     fn step(&mut self, state: u32, call: u32) -> Option<u32> {
         match *self.calls.get(call) {
             Call::Read { state: read, .. } => (read == state).then_some(state),
-            Call::Contains(element, answer) => (self.has(state, element) == answer).then_some(state),
+            Call::Contains(element, result) => (self.has(state, element) == result).then_some(state),
             Call::Add(element, is_new) => {
                 let was_there = self.has(state, element);
                 let next = if was_there { state } else { self.with(state, element, true) };
                 is_new.is_none_or(|is_new| is_new != was_there).then_some(next)
             }
-            Call::Remove(element, answer) => {
+            Call::Remove(element, result) => {
                 let was_there = self.has(state, element);
                 let next = if was_there { self.with(state, element, false) } else { state };
-                answer.is_none_or(|answer| answer == was_there).then_some(next)
+                result.is_none_or(|result| result == was_there).then_some(next)
             }
         }
     }
@@ -184,7 +184,7 @@ impl Model for Set {
             Call::Remove(element, Some(true)) => Some(What::Remove(element)),
             Call::Add(element, Some(false)) => Some(What::Contains(element, true)),
             Call::Remove(element, Some(false)) => Some(What::Contains(element, false)),
-            Call::Contains(element, answer) => Some(What::Contains(element, answer)),
+            Call::Contains(element, result) => Some(What::Contains(element, result)),
             Call::Remove(_, None) | Call::Read { .. } => None,
         };
         let whats = calls.iter().map(what).collect::<Option<_>>()?;
@@ -199,9 +199,9 @@ impl Model for Set {
     fn details(&self, call: u32, _: &str) -> String {
         match *self.calls.get(call) {
             Call::Add(element, None) | Call::Remove(element, None) => self.told(element),
-            Call::Add(element, Some(answer))
-            | Call::Remove(element, Some(answer))
-            | Call::Contains(element, answer) => format!("{}: {answer}", self.told(element)),
+            Call::Add(element, Some(result))
+            | Call::Remove(element, Some(result))
+            | Call::Contains(element, result) => format!("{}: {result}", self.told(element)),
             Call::Read { given: NEVER, .. } => String::new(),
             Call::Read { given, .. } => self.told(given),
         }
@@ -221,15 +221,15 @@ impl Model for Set {
     }
 
     fn objection(&self, state: u32, call: u32, name: &str) -> String {
-        let answered = |element, answer: bool| {
+        let describe = |element, result: bool| {
             let (told, was) = (self.told(element), if self.has(state, element) { "was" } else { "was not" });
-            format!("of {told} returned {answer}, but {told} {was} in {name}")
+            format!("of {told} returned {result}, but {told} {was} in {name}")
         };
         match *self.calls.get(call) {
             Call::Read { state: read, given } => self.difference(state, read, given, name),
-            Call::Contains(element, answer) => answered(element, answer),
-            Call::Add(element, answer) | Call::Remove(element, answer) => {
-                answered(element, answer.unwrap_or_default())
+            Call::Contains(element, result) => describe(element, result),
+            Call::Add(element, result) | Call::Remove(element, result) => {
+                describe(element, result.unwrap_or_default())
             }
         }
     }
@@ -251,10 +251,10 @@ impl Model for Set {
 }
 
 /// Whether it changed or found something, where that was told.
-fn answer(operation: &Operation) -> Result<Option<bool>, Malformed> {
+fn boolean_result(operation: &Operation) -> Result<Option<bool>, Malformed> {
     match optional(operation, "value") {
         None => Ok(None),
-        Some(Value::Bool(answer)) => Ok(Some(*answer)),
+        Some(Value::Bool(result)) => Ok(Some(*result)),
         Some(other) => Err(wrong_result(operation, "true or false as `value`", other)),
     }
 }

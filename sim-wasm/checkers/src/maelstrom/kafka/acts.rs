@@ -1,6 +1,6 @@
 //! What each operation sent, polled and committed, with keys and messages as numbers.
 
-use super::super::words::{answered, items, whole};
+use super::super::words::{items, response_location, whole};
 use crate::history::{History, Operation};
 use crate::intern::Interner;
 use crate::verdict::{Malformed, Mark};
@@ -41,7 +41,7 @@ pub(super) struct Act<'a> {
     /// What it sends, in order.
     pub sends: Vec<Sent>,
     /// From where it asks for messages, by key; `None` when it does not say.
-    pub asked: Option<Map<Key, i64>>,
+    pub start_offsets: Option<Map<Key, i64>>,
     /// What it polled, by key, in order.
     pub polled: Map<Key, Vec<Entry>>,
     /// What else it does.
@@ -114,8 +114,13 @@ impl<'a> Acts<'a> {
     }
 
     fn act(&mut self, operation: &'a Operation) -> Taken<Act<'a>> {
-        let mut act =
-            Act { operation, sends: Vec::new(), asked: None, polled: Map::default(), rest: Rest::Nothing };
+        let mut act = Act {
+            operation,
+            sends: Vec::new(),
+            start_offsets: None,
+            polled: Map::default(),
+            rest: Rest::Nothing,
+        };
         match operation.f.as_str() {
             "send" => act.sends.push(self.send(operation)?),
             "poll" => self.poll(&mut act)?,
@@ -138,14 +143,15 @@ impl<'a> Acts<'a> {
         let key = self.key_of(operation.required("key")?, operation.called)?;
         let message = self.messages.number(operation.required("msg")?);
         let offset = operation.given("offset")?;
-        let offset = offset.map(|offset| whole(offset, answered(operation), "an offset")).transpose()?;
+        let offset =
+            offset.map(|offset| whole(offset, response_location(operation), "an offset")).transpose()?;
         Ok(Sent { key, message, offset })
     }
 
     fn poll(&mut self, act: &mut Act<'_>) -> Taken<()> {
         let operation = act.operation;
         if let Some(offsets) = operation.argument("offsets").filter(|offsets| **offsets != Value::Null) {
-            act.asked = Some(self.offsets(offsets, operation.called)?.into_iter().collect());
+            act.start_offsets = Some(self.offsets(offsets, operation.called)?.into_iter().collect());
         }
         match operation.given("msgs")? {
             Some(given) => self.messages_given(given, act),
@@ -157,20 +163,20 @@ impl<'a> Acts<'a> {
     /// `{"txn": [["send", "a", [0, 1]], ["poll", {"a": [[0, 1]]}]]}`.
     fn transaction(&mut self, act: &mut Act<'_>) -> Taken<()> {
         let operation = act.operation;
-        let asked = items(operation.required("txn")?, operation.called, "`txn`")?;
+        let requested = items(operation.required("txn")?, operation.called, "`txn`")?;
         let Some(given) = operation.given("txn")? else {
-            return asked.iter().try_for_each(|step| self.step(act, step, None));
+            return requested.iter().try_for_each(|step| self.step(act, step, None));
         };
-        let given = items(given, answered(operation), "`txn` in the response")?;
-        if asked.len() != given.len() {
+        let given = items(given, response_location(operation), "`txn` in the response")?;
+        if requested.len() != given.len() {
             let says = format!(
                 "the response to `txn` has {} steps, but its request has {}",
                 given.len(),
-                asked.len()
+                requested.len()
             );
-            return Err(Malformed::at(answered(operation), says));
+            return Err(Malformed::at(response_location(operation), says));
         }
-        asked.iter().zip(given).try_for_each(|(step, given)| self.step(act, step, Some(given)))
+        requested.iter().zip(given).try_for_each(|(step, given)| self.step(act, step, Some(given)))
     }
 
     fn step(&mut self, act: &mut Act<'_>, step: &Value, given: Option<&Value>) -> Taken<()> {
@@ -207,15 +213,15 @@ impl<'a> Acts<'a> {
             && let [Value::Text(f), key, Value::List(entry)] = step.as_slice()
             && f == "send"
             && let [offset, message] = entry.as_slice()
-            && (self.key_of(key, answered(operation))?, self.messages.number(message)) == sent
+            && (self.key_of(key, response_location(operation))?, self.messages.number(message)) == sent
         {
-            return whole(offset, answered(operation), "an offset");
+            return whole(offset, response_location(operation), "an offset");
         }
         Err(mismatch(operation, wants, given))
     }
 
     fn messages_given(&mut self, given: &Value, act: &mut Act<'_>) -> Taken<()> {
-        let mark = answered(act.operation);
+        let mark = response_location(act.operation);
         for (key, entries) in pairs(given, mark, "the polled messages")? {
             let key = self.key_number(key);
             let entries = items(entries, mark, "the polled messages of a key")?;
@@ -235,7 +241,7 @@ impl<'a> Acts<'a> {
     fn list(&mut self, operation: &Operation) -> Taken<Rest> {
         let keys = self.keys(operation.required("keys")?, operation.called)?;
         let given = match operation.given("offsets")? {
-            Some(given) => self.offsets(given, answered(operation))?,
+            Some(given) => self.offsets(given, response_location(operation))?,
             None => Vec::new(),
         };
         Ok(Rest::List(keys, given))
@@ -278,7 +284,7 @@ fn pairs<'v>(value: &'v Value, mark: Mark, what: &str) -> Taken<&'v [(String, Va
 
 fn mismatch(operation: &Operation, wants: &str, given: &Value) -> Malformed {
     Malformed::at(
-        answered(operation),
+        response_location(operation),
         format!("a step in the response to `txn` must be {wants}, not {given}"),
     )
 }

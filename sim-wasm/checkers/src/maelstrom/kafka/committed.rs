@@ -1,7 +1,7 @@
 //! Whether committed offsets are kept: what is listed for a key is what somebody committed, and no commit that was done
 //! is forgotten. Nothing is assumed of which commit wins: a later one of a lower offset may replace a higher one.
 
-use super::super::words::answered;
+use super::super::words::response_location;
 use super::acts::{Act, Acts, Key, Map, Rest};
 use super::cases::{Cases, Kind, Told};
 use crate::verdict::Mark;
@@ -59,7 +59,7 @@ pub(super) fn judge(acts: &Acts<'_>, cases: &mut Cases) {
 
 impl Book {
     fn judge(&self, acts: &Acts<'_>, key: Key, cases: &mut Cases) {
-        let highest = self.highest_asked();
+        let highest = self.prefix_maxima();
         let last_returns = LastReturns::of(&self.commits);
         let mut done: Vec<(usize, Mark)> = self
             .commits
@@ -72,7 +72,7 @@ impl Book {
         let mut kept = Highest::of(self.commits.len());
         for &(index, listed) in &self.lists {
             let list = &acts.all[index];
-            let (called, returned) = (list.operation.called, answered(list.operation));
+            let (called, returned) = (list.operation.called, response_location(list.operation));
             while let Some((rank, _)) = done.next_if(|(_, at)| *at < called) {
                 kept.raise(rank, self.commits[rank].offset);
             }
@@ -88,17 +88,17 @@ impl Book {
                     acts.commit_lost(key, (list, listed), (commit, offset))
                 });
             }
-            let asked = self.commits.partition_point(|commit| commit.called < returned);
-            let most = asked.checked_sub(1).map_or(0, |last| highest[last].max(0));
+            let called_count = self.commits.partition_point(|commit| commit.called < returned);
+            let most = called_count.checked_sub(1).map_or(0, |last| highest[last].max(0));
             if let Some(listed) = listed.filter(|listed| *listed > most) {
-                let most = asked.checked_sub(1).map(|last| highest[last]);
+                let most = called_count.checked_sub(1).map(|last| highest[last]);
                 cases.note(Kind::CommittedOffsetAhead, || acts.commit_ahead(key, (list, listed), most));
             }
         }
     }
 
     /// For each commit, the highest offset that it or one called before it asked for.
-    fn highest_asked(&self) -> Vec<i64> {
+    fn prefix_maxima(&self) -> Vec<i64> {
         let offsets = self.commits.iter().map(|commit| commit.offset);
         offsets
             .scan(i64::MIN, |highest, offset| {
@@ -198,12 +198,12 @@ impl Acts<'_> {
     }
 
     fn commit_ahead(&self, key: Key, (list, listed): (&Act<'_>, i64), most: Option<i64>) -> Told {
-        let asked = most.map_or_else(
+        let explanation = most.map_or_else(
             || "no client had committed any offset".to_owned(),
             |most| format!("clients had only committed up to offset {most}"),
         );
         let says = format!(
-            "{} contains offset {listed} for key {}, but {asked} by then. A client that continues from there skips \
+            "{} contains offset {listed} for key {}, but {explanation} by then. A client that continues from there skips \
              messages that nobody has processed.",
             self.describe(list),
             self.key(key)

@@ -1,7 +1,7 @@
 //! Messages that were acknowledged and that nobody ever polled: lost when somebody read past them, unseen when somebody
 //! looked for them in the end.
 
-use super::super::words::{answered, int};
+use super::super::words::{int, response_location};
 use super::acts::{Act, Acts, Key, Map, Sent};
 use super::cases::{Cases, Kind, Told};
 use super::logs::Logs;
@@ -25,7 +25,7 @@ pub(super) fn judge(acts: &Acts<'_>, logs: &Logs, cases: &mut Cases) -> Value {
             if let Some((past, reader)) = highest.filter(|(highest, _)| offset <= *highest) {
                 cases.note(Kind::LostWrite, || acts.lost((act, sent, offset), (&acts.all[reader], past)));
             }
-            let after = if acts.history.is_timed { answered(act.operation) } else { Mark(0) };
+            let after = if acts.history.is_timed { response_location(act.operation) } else { Mark(0) };
             if let Some(look) = finals.look(sent.key, offset, after) {
                 cases.note(Kind::Unseen, || acts.unseen((act, sent, offset), &acts.all[look]));
             }
@@ -48,10 +48,10 @@ impl Finals {
             |act: &Act<'_>| act.operation.is_final && act.operation.is_ok() && act.operation.f == "poll";
         for (index, act) in acts.all.iter().enumerate().filter(|(_, act)| is_final_poll(act)) {
             let called = act.operation.called;
-            match &act.asked {
+            match &act.start_offsets {
                 None => finals.of_all.push((called, i64::MIN, index)),
-                Some(asked) => {
-                    for (key, from) in asked {
+                Some(requested) => {
+                    for (key, from) in requested {
                         finals.by_key.entry(*key).or_default().push((called, *from, index));
                     }
                 }
@@ -99,15 +99,15 @@ impl Acts<'_> {
         };
         let says =
             format!("{}, but no poll ever returned it. {passed}, so the message is lost.", self.stored(sent));
-        (says, sent.0.operation.marks().chain([answered(reader.operation)]).collect())
+        (says, sent.0.operation.marks().chain([response_location(reader.operation)]).collect())
     }
 
     fn unseen(&self, sent: (&Act<'_>, &Sent, i64), look: &Act<'_>) -> Told {
-        let from = look.asked.as_ref().and_then(|asked| asked.get(&sent.1.key));
-        let asked = from.map_or_else(String::new, |from| format!(", which started at offset {from}"));
+        let from = look.start_offsets.as_ref().and_then(|requested| requested.get(&sent.1.key));
+        let requested = from.map_or_else(String::new, |from| format!(", which started at offset {from}"));
         let look_says = self.history.describe_as(look.operation, "final poll");
         let says = format!(
-            "{}, but no poll ever returned it. It was missing even from {look_says}{asked}.",
+            "{}, but no poll ever returned it. It was missing even from {look_says}{requested}.",
             self.stored(sent)
         );
         (says, sent.0.operation.marks().chain(look.operation.marks()).collect())

@@ -1,7 +1,7 @@
 //! Whether operations meet messages in the order of the log: what one operation polls or sends, and what a process polls
 //! and sends from one operation to the next.
 
-use super::super::words::answered;
+use super::super::words::response_location;
 use super::acts::{Act, Acts, Key, Map, Message, Rest, Sent};
 use super::cases::{Cases, Kind, Told};
 use super::logs::{Logs, Place};
@@ -58,7 +58,7 @@ fn within_poll(acts: &Acts<'_>, logs: &Logs, act: &Act<'_>, cases: &mut Cases) {
     for (key, entries) in &act.polled {
         for pair in entries.windows(2) {
             let [(before, _), (after, _)] = [pair[0], pair[1]];
-            let marks = || vec![answered(act.operation)];
+            let marks = || vec![response_location(act.operation)];
             if after <= before {
                 cases.note(Kind::InternalNonmonotonicPoll, || {
                     let (poll, key) = (acts.describe(act), acts.key(*key));
@@ -136,16 +136,16 @@ fn from_poll_to_poll(
 /// Where a poll has to begin, and why.
 enum Begin {
     /// Where it asked to.
-    Asked(i64),
+    Requested(i64),
     /// After the offset that this act came to.
     After(usize, i64),
 }
 
 impl Begin {
     fn of(act: &Act<'_>, key: Key, polled: &Last) -> Option<Self> {
-        let asked = act.asked.as_ref().and_then(|asked| asked.get(&key));
-        match asked {
-            Some(offset) => Some(Self::Asked(*offset)),
+        let requested = act.start_offsets.as_ref().and_then(|requested| requested.get(&key));
+        match requested {
+            Some(offset) => Some(Self::Requested(*offset)),
             None => polled.get(&key).map(|(act, offset)| Self::After(*act, *offset)),
         }
     }
@@ -158,7 +158,7 @@ impl Begin {
         cases: &mut Cases,
     ) {
         let (is_back, skipped) = match *self {
-            Self::Asked(from) => (first < from, logs.log(key).and_then(|log| log.between(from, first))),
+            Self::Requested(from) => (first < from, logs.log(key).and_then(|log| log.between(from, first))),
             Self::After(_, last) => (first <= last, skipped(logs, key, last, first)),
         };
         if is_back {
@@ -181,7 +181,7 @@ impl Begin {
     fn says(&self, acts: &Acts<'_>, act: &Act<'_>, key: Key, first: i64) -> String {
         let (poll, key) = (acts.describe(act), acts.key(key));
         match self {
-            Self::Asked(from) => {
+            Self::Requested(from) => {
                 format!(
                     "{poll} asked for key {key} from offset {from}, but the response starts at offset {first}"
                 )
@@ -195,9 +195,9 @@ impl Begin {
 
     fn marks(&self, acts: &Acts<'_>, act: &Act<'_>) -> Vec<Mark> {
         match self {
-            Self::Asked(_) => act.operation.marks().collect(),
+            Self::Requested(_) => act.operation.marks().collect(),
             Self::After(before, _) => {
-                vec![answered(acts.all[*before].operation), answered(act.operation)]
+                vec![response_location(acts.all[*before].operation), response_location(act.operation)]
             }
         }
     }
@@ -233,7 +233,7 @@ impl Acts<'_> {
 
     /// The marks with that of the act which shows where a message stands.
     fn also(&self, place: Place, mut marks: Vec<Mark>) -> Vec<Mark> {
-        marks.push(answered(self.all[place.act].operation));
+        marks.push(response_location(self.all[place.act].operation));
         marks
     }
 

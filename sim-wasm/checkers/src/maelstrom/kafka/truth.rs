@@ -1,6 +1,6 @@
 //! Whether logs are what they must be: one message an offset, one offset a message, and nothing polled that was not sent.
 
-use super::super::words::answered;
+use super::super::words::response_location;
 use super::acts::{Act, Acts, Key, Message, Sent};
 use super::cases::{Cases, Kind, Told};
 use super::logs::{Logs, Place};
@@ -72,7 +72,7 @@ impl Acts<'_> {
     }
 
     fn marks(&self, places: [&Place; 2]) -> Vec<Mark> {
-        places.iter().map(|place| answered(self.all[place.act].operation)).collect()
+        places.iter().map(|place| response_location(self.all[place.act].operation)).collect()
     }
 
     fn inconsistent(&self, key: Key, first: &Place, second: &Place) -> Told {
@@ -113,7 +113,7 @@ impl Acts<'_> {
             let (poll, message, key) = (self.describe(act), self.message(message), self.key(key));
             format!("{poll} returned message {message} at offset {offset} of key {key}, but")
         };
-        let at = answered(act.operation);
+        let at = response_location(act.operation);
         match (senders.sent.map(|sent| &self.all[sent]), senders.failed.map(|failed| &self.all[failed])) {
             (None, None) => {
                 Some((Kind::UnsentRead, (format!("{} no client ever sent it.", polled()), vec![at])))

@@ -4,7 +4,7 @@
 mod seen;
 mod told;
 
-use super::words::{answered, items};
+use super::words::{items, response_location};
 use crate::check::{Check, Needs};
 use crate::history::{History, Operation};
 use crate::intern::Interner;
@@ -153,7 +153,8 @@ impl<'a> Sets<'a> {
             return Ok(());
         }
         element.added.get_or_insert(operation);
-        let is_first = element.acknowledged.is_none_or(|first| answered(operation) < answered(first));
+        let is_first =
+            element.acknowledged.is_none_or(|first| response_location(operation) < response_location(first));
         if operation.is_ok() && is_first {
             element.acknowledged = Some(operation);
         }
@@ -163,7 +164,7 @@ impl<'a> Sets<'a> {
     fn take_read(&mut self, operation: &'a Operation) -> Result<(), Malformed> {
         let Some(given) = operation.given(self.names.elements)? else { return Ok(()) };
         let what = format!("`{}`", self.names.elements);
-        let values = items(given, answered(operation), &what)?;
+        let values = items(given, response_location(operation), &what)?;
         let mut numbers: Vec<u32> = values.iter().map(|value| self.number(value)).collect();
         numbers.sort_unstable();
         let position = u32::try_from(self.reads.len()).expect("a history has fewer reads than 2^32");

@@ -1,6 +1,6 @@
 //! What became of each element: which read had it last, which had it not, and what that makes of it.
 
-use super::super::words::answered;
+use super::super::words::response_location;
 use super::{Element, Sets};
 use crate::history::Operation;
 use crate::verdict::Mark;
@@ -52,7 +52,8 @@ pub(super) enum Outcome {
 impl<'a> Seen<'a> {
     pub(super) fn of(sets: &Sets<'a>) -> Self {
         let mut by_return: Vec<u32> = (0_u32..).zip(&sets.reads).map(|(position, _)| position).collect();
-        by_return.sort_by_key(|position| std::cmp::Reverse(answered(sets.reads[*position as usize])));
+        by_return
+            .sort_by_key(|position| std::cmp::Reverse(response_location(sets.reads[*position as usize])));
         let mut seen = Self { fates: Vec::new(), unexpected: Vec::new() };
         for (number, element) in (0_u32..).zip(&sets.elements) {
             if let Some((read, why)) = element.unexpected(sets) {
@@ -77,7 +78,8 @@ impl<'a> Element<'a> {
             (None, None) => Some((first, Unexpected::NeverAdded)),
             (None, Some(failed)) => Some((first, Unexpected::Failed(failed))),
             (Some(added), _) => {
-                let is_too_early = |read: &&Operation| sets.history.is_timed && answered(read) < added.called;
+                let is_too_early =
+                    |read: &&Operation| sets.history.is_timed && response_location(read) < added.called;
                 self.reads(sets).find(is_too_early).map(|read| (read, Unexpected::TooEarly(added)))
             }
         }
@@ -90,10 +92,11 @@ impl<'a> Element<'a> {
 
     fn fate(&self, sets: &Sets<'a>, by_return: &[u32]) -> Fate<'a> {
         let called = self.called();
-        let counted = |read: &&Operation| answered(read) > called;
+        let counted = |read: &&Operation| response_location(read) > called;
         let present = self.reads(sets).rev().find(counted);
-        let first_read = self.reads(sets).filter(counted).min_by_key(|read| answered(read));
-        let known = self.acknowledged.into_iter().chain(first_read).min_by_key(|known| answered(known));
+        let first_read = self.reads(sets).filter(counted).min_by_key(|read| response_location(read));
+        let known =
+            self.acknowledged.into_iter().chain(first_read).min_by_key(|known| response_location(known));
         let absent = self.last_absent(sets, by_return);
         Fate { known, present, absent, outcome: outcome(known, present, absent) }
     }
@@ -114,7 +117,8 @@ impl<'a> Element<'a> {
         if sets.reads.last().is_some_and(|last| last.called > called) {
             return None;
         }
-        let under_way = by_return.iter().take_while(|at| answered(sets.reads[**at as usize]) > called);
+        let under_way =
+            by_return.iter().take_while(|at| response_location(sets.reads[**at as usize]) > called);
         let absent = under_way.filter(|at| self.present.binary_search(at).is_err());
         absent.max().map(|at| sets.reads[*at as usize])
     }
@@ -124,7 +128,7 @@ fn outcome(known: Option<&Operation>, present: Option<&Operation>, absent: Optio
     match (known, present, absent) {
         (_, Some(_), None) => Outcome::Stable,
         (_, Some(present), Some(absent)) if absent.called < present.called => Outcome::Stable,
-        (Some(known), _, Some(absent)) if answered(known) < absent.called => Outcome::Lost,
+        (Some(known), _, Some(absent)) if response_location(known) < absent.called => Outcome::Lost,
         _ => Outcome::NeverRead,
     }
 }

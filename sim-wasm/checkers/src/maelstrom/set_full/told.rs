@@ -1,6 +1,6 @@
 //! The finding on a set: results by Maelstrom's names, and failures in sentences.
 
-use super::super::words::{answered, int, list, several, sorted};
+use super::super::words::{int, list, response_location, several, sorted};
 use super::Sets;
 use super::seen::{Fate, Outcome, Seen, Unexpected};
 use crate::history::Operation;
@@ -123,7 +123,7 @@ impl Sets<'_> {
             let elements = self.sorted(lost.iter().map(|(number, _)| *number));
             format!(" In total, {} {what}s are lost: {}.", lost.len(), several(elements.into_iter()))
         };
-        let before = [fate.known, fate.present].into_iter().flatten().map(answered);
+        let before = [fate.known, fate.present].into_iter().flatten().map(response_location);
         let marks = before.chain(fate.absent.into_iter().flat_map(Operation::marks));
         let what = capital(what);
         let says = format!("{what} {element} is lost: {known}, but {absent} doesn't contain it.{last}{all}");
@@ -146,7 +146,7 @@ impl Sets<'_> {
             self.history.describe(read),
             times(*count)
         );
-        (says, vec![answered(read)])
+        (says, vec![response_location(read)])
     }
 
     fn unexpected(
@@ -167,7 +167,7 @@ impl Sets<'_> {
             1 => String::new(),
             _ => format!(" In total, reads contain {count} unexpected {what}s."),
         };
-        let marks = other.into_iter().flat_map(Operation::marks).chain([answered(read)]);
+        let marks = other.into_iter().flat_map(Operation::marks).chain([response_location(read)]);
         let element = self.values.value(*number);
         let says = format!("{} contains {what} {element}, but {because}.{others}", history.describe(read));
         (says, marks.collect())

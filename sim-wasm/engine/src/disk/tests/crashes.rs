@@ -13,9 +13,9 @@ fn torn(old: &[u8], new: &[u8]) -> Disk {
 }
 
 /// What is left of it after these answers.
-fn left(old: &[u8], new: &[u8], answers: &[u64]) -> Vec<u8> {
+fn left(old: &[u8], new: &[u8], choices: &[u64]) -> Vec<u8> {
     let mut disk = torn(old, new);
-    crash_with(&mut disk, answers);
+    crash_with(&mut disk, choices);
     assert_eq!(disk.durable("a"), disk.content("a"), "what is left is durable");
     assert_eq!(disk.used(), content(&disk, "a").len());
     content(&disk, "a").to_vec()

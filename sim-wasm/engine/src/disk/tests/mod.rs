@@ -25,14 +25,14 @@ fn crash(disk: &mut Disk) {
 }
 
 /// Crashes a disk with these answers, every one of which must be asked for.
-fn crash_with(disk: &mut Disk, answers: &[u64]) {
-    let mut left = answers.iter();
+fn crash_with(disk: &mut Disk, choices: &[u64]) {
+    let mut left = choices.iter();
     disk.crash(&mut |options| {
-        let answer = *left.next().expect("an answer for every question");
-        assert!(answer < options, "{answer} is none of {options}");
-        answer
+        let choice = *left.next().expect("an answer for every question");
+        assert!(choice < options, "{choice} is none of {options}");
+        choice
     });
-    assert_eq!(left.len(), 0, "answers that nobody asked for, of {answers:?}");
+    assert_eq!(left.len(), 0, "answers that nobody asked for, of {choices:?}");
 }
 
 fn content<'a>(disk: &'a Disk, name: &str) -> &'a [u8] {

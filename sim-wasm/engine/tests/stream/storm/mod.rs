@@ -20,7 +20,7 @@ const CONNECTIONS: usize = 4;
 enum Machine {
     Runs,
     /// The process is dead, the machine answers.
-    Answers,
+    Crashed,
     /// Nothing answers.
     Dark,
 }
@@ -216,8 +216,8 @@ impl Storm {
     fn end(&mut self, index: usize) {
         let program = &mut self.programs[index];
         program.ended = true;
-        let answer = self.streams.end(program.socket);
-        self.log.push(Entry::Ended { socket: program.socket, answer });
+        let result = self.streams.end(program.socket);
+        self.log.push(Entry::Ended { socket: program.socket, result });
     }
 
     fn reset(&mut self, index: usize) {
@@ -234,13 +234,13 @@ impl Storm {
         match machine {
             Machine::Runs if self.weather.kills && self.once_in(3) => {
                 let silent = self.once_in(2);
-                self.machines[index] = if silent { Machine::Dark } else { Machine::Answers };
+                self.machines[index] = if silent { Machine::Dark } else { Machine::Crashed };
                 let who = ProcessId(index as u32);
                 self.streams.died(who, silent);
                 self.log.push(Entry::Died { who, silent });
             }
             Machine::Runs => {}
-            Machine::Answers | Machine::Dark => self.machines[index] = Machine::Runs,
+            Machine::Crashed | Machine::Dark => self.machines[index] = Machine::Runs,
         }
     }
 
@@ -300,7 +300,7 @@ impl Storm {
         let accepts = !(self.weather.refuses && self.once_in(2));
         let receiver = match self.machines[to.index()] {
             Machine::Runs => Receiver::Takes { accepts },
-            Machine::Answers | Machine::Dark => Receiver::Gone,
+            Machine::Crashed | Machine::Dark => Receiver::Gone,
         };
         let flight = &mut self.flights[index];
         flight.arrived = true;

@@ -20,7 +20,7 @@ pub enum Rule {
     /// An end departed or was read before the last byte, or without a writer's end.
     EarlyEnd,
     /// A call was answered as it should not have been.
-    WrongAnswer,
+    WrongResult,
     /// A write took more or less than there was room for.
     Taken,
     /// More bytes departed than the reader had room for.
@@ -121,7 +121,7 @@ impl Twin {
             Entry::Connected { from, to, rules, .. } => self.connected(*from, *to, *rules),
             Entry::Wrote { socket, offered, taken } => self.wrote(*socket, offered, *taken),
             Entry::DidRead { socket, limit, got } => self.read(*socket, *limit, got),
-            Entry::Ended { socket, answer } => self.ended(*socket, *answer),
+            Entry::Ended { socket, result } => self.ended(*socket, *result),
             Entry::DidReset { socket } => self.did_reset(*socket),
             Entry::Ruled { connection, rules } => self.connections[connection.index()].rules = *rules,
             Entry::Died { who, silent } => self.died(*who, *silent),
@@ -207,7 +207,7 @@ impl Twin {
                 way.short = taken < offered.len();
                 self.check(taken == room, Rule::Taken, "a write took another number of bytes");
             }
-            (taken, failure) => self.check(taken.err() == failure, Rule::WrongAnswer, "a write"),
+            (taken, failure) => self.check(taken.err() == failure, Rule::WrongResult, "a write"),
         }
     }
 
@@ -226,23 +226,23 @@ impl Twin {
             (Ok(Read::Bytes(got)), Ok(Read::Bytes(wanted))) if got.len() == wanted.len() => Rule::Altered,
             (Ok(Read::End), Ok(_)) => Rule::EarlyEnd,
             (Ok(_), Ok(_)) => Rule::Amount,
-            _ => Rule::WrongAnswer,
+            _ => Rule::WrongResult,
         };
         self.check(*got == wanted, rule, "a read gave something else");
     }
 
-    fn ended(&mut self, socket: Socket, answer: Result<(), StreamError>) {
+    fn ended(&mut self, socket: Socket, result: Result<(), StreamError>) {
         let failure = self.failure(socket);
         let way = self.out(socket);
         way.ending |= failure.is_none();
         // Who writes no more waits for no room.
         way.short &= failure.is_some();
-        self.check(answer.err() == failure, Rule::WrongAnswer, "an end");
+        self.check(result.err() == failure, Rule::WrongResult, "an end");
     }
 
     fn did_reset(&mut self, socket: Socket) {
         let there = !matches!(self.life(socket), Life::Absent | Life::Gone);
-        self.check(there, Rule::WrongAnswer, "a reset of what is not there");
+        self.check(there, Rule::WrongResult, "a reset of what is not there");
         if self.is_open(socket) {
             self.go(socket, Life::Reset, true);
         }

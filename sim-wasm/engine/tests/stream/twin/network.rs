@@ -59,13 +59,13 @@ impl Twin {
                 self.out(sender).arrive(number);
             }
             (What::Open, Receiver::Takes { .. }) | (What::Refused, Receiver::Gone) => {}
-            (_, Receiver::Gone) => self.answered_with_reset(socket),
+            (_, Receiver::Gone) => self.expect_reset(socket),
             (_, Receiver::Takes { .. }) if self.is_open(socket) => {
                 self.out(sender).arrive(number);
                 self.opened(socket);
             }
             (_, Receiver::Takes { .. }) if self.spent(socket) => {}
-            (_, Receiver::Takes { .. }) => self.answered_with_reset(socket),
+            (_, Receiver::Takes { .. }) => self.expect_reset(socket),
         }
     }
 
@@ -79,9 +79,9 @@ impl Twin {
 
     /// A caller has its answer, perhaps.
     fn opened(&mut self, socket: Socket) {
-        let answer = self.out(socket.other()).sent.first().cloned();
+        let response = self.out(socket.other()).sent.first().cloned();
         if self.life(socket) == Life::Opening && self.out(socket.other()).in_order > 0 {
-            if answer == Some(What::Opened) {
+            if response == Some(What::Opened) {
                 self.of(socket).lives[socket.side.index()] = Life::Open;
                 self.owed_notices.push((socket, Notice::Opened));
             } else {
@@ -90,7 +90,7 @@ impl Twin {
         }
     }
 
-    fn answered_with_reset(&mut self, socket: Socket) {
+    fn expect_reset(&mut self, socket: Socket) {
         let sender = socket.other();
         if self.life(socket) == Life::Absent {
             self.of(socket).lives[socket.side.index()] = Life::Gone;

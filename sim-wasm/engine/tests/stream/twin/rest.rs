@@ -67,10 +67,10 @@ impl Twin {
             let counted = self.out(socket).flow();
             self.check(flow == counted, Rule::Miscounted, "a flow");
             let way = self.out(socket);
-            let answered = way.in_order == way.sent.len() && way.departed == way.written.len();
+            let acknowledged = way.in_order == way.sent.len() && way.departed == way.written.len();
             let hangs = match self.life(socket) {
                 Life::Opening => true,
-                Life::Open => !self.spent(socket) && !answered,
+                Life::Open => !self.spent(socket) && !acknowledged,
                 _ => false,
             };
             self.check(!hangs, Rule::Hanging, "an end that will never know");

@@ -1,11 +1,11 @@
 //! What programs promise: a closed set of sentences, each a function over the trace of a run. One that
 //! finds nothing to judge says so, and counts for nothing.
 
-mod questions;
 mod reads;
+mod requests;
 mod words;
 
-use questions::questions;
+use requests::requests;
 use trace::{EventKind, ProcessId, Time, Trace, Value};
 
 /// What a claim finds in a run.
@@ -49,11 +49,11 @@ pub fn judge(claim: &str, trace: &Trace) -> Verdict {
         .filter_map(|(word, said)| (word == "*").then_some(said))
         .collect();
     match (sentence, &holes[..]) {
-        ("every question is answered", _) => questions::all_answered(trace),
-        ("no answer takes longer than * ms", [most]) => questions::answered_within(trace, most),
-        ("no time goes back", _) => questions::no_time_goes_back(trace),
-        ("the true time is within every interval", _) => questions::true_time_within(trace),
-        ("what was answered is read back", _) => reads::answered_is_read(trace),
+        ("every question is answered", _) => requests::all_get_responses(trace),
+        ("no answer takes longer than * ms", [most]) => requests::responses_within(trace, most),
+        ("no time goes back", _) => requests::no_time_goes_back(trace),
+        ("the true time is within every interval", _) => requests::true_time_within(trace),
+        ("what was answered is read back", _) => reads::acknowledged_writes_are_read(trace),
         ("what was not answered is not read back", _) => reads::unanswered_is_not_read(trace),
         ("nothing is read twice", _) => reads::nothing_twice(trace),
         ("nothing is made up", _) => reads::nothing_made_up(trace),

@@ -1,25 +1,25 @@
 //! Claims about what programs hold, as they tell when they are asked to `read`. A process that was
 //! replaced under its name counts as the same.
 
-use super::questions::Question;
-use super::{Verdict, name, questions, shown, verdict};
+use super::requests::TracedRequest;
+use super::{Verdict, name, requests, shown, verdict};
 use trace::{EventKind, Payload, Trace, Value};
 
 /// Questions that ask for something to be kept.
-fn keeps(question: &Question) -> bool {
-    ["put", "save", "write", "promise", "share", "both", "tell", "pass"].contains(&question.kind.as_str())
+fn keeps(request: &TracedRequest) -> bool {
+    ["put", "save", "write", "promise", "share", "both", "tell", "pass"].contains(&request.kind.as_str())
 }
 
 /// Every answered `read`, with one of the lists that it tells.
-fn reads(trace: &Trace, list: &str) -> Vec<(Question, Vec<Value>)> {
-    let told = |question: Question| {
-        let values = match question.answer.as_ref()?.1.get(list) {
+fn reads(trace: &Trace, list: &str) -> Vec<(TracedRequest, Vec<Value>)> {
+    let told = |request: TracedRequest| {
+        let values = match request.response.as_ref()?.1.get(list) {
             Some(Value::List(values)) => values.clone(),
             _ => Vec::new(),
         };
-        (question.kind == "read").then_some((question, values))
+        (request.kind == "read").then_some((request, values))
     };
-    questions(trace).into_iter().filter_map(told).collect()
+    requests(trace).into_iter().filter_map(told).collect()
 }
 
 /// What a process told last.
@@ -30,32 +30,32 @@ fn last(trace: &Trace, of: &str) -> Option<Vec<Value>> {
 }
 
 /// What was kept, by whom, whether it was answered, and whether a later read of the same shows it.
-fn kept(trace: &Trace) -> Vec<(Question, bool)> {
+fn kept(trace: &Trace) -> Vec<(TracedRequest, bool)> {
     let reads = reads(trace, "holds");
-    let shown = |question: Question| {
-        let same = |read: &&(Question, Vec<Value>)| {
-            name(trace, read.0.node) == name(trace, question.node) && read.0.asked >= question.asked
+    let shown = |request: TracedRequest| {
+        let same = |read: &&(TracedRequest, Vec<Value>)| {
+            name(trace, read.0.node) == name(trace, request.node) && read.0.sent_at >= request.sent_at
         };
         let values = &reads.iter().rev().find(same)?.1;
-        let shown = values.contains(&question.value);
-        Some((question, shown))
+        let shown = values.contains(&request.value);
+        Some((request, shown))
     };
-    questions(trace).into_iter().filter(keeps).filter_map(shown).collect()
+    requests(trace).into_iter().filter(keeps).filter_map(shown).collect()
 }
 
-pub fn answered_is_read(trace: &Trace) -> Verdict {
+pub fn acknowledged_writes_are_read(trace: &Trace) -> Verdict {
     let all = kept(trace);
-    let lost = all.iter().find(|(question, shown)| question.answer.is_some() && !shown);
-    let answered = all.iter().filter(|(question, _)| question.answer.is_some()).count();
+    let lost = all.iter().find(|(request, shown)| request.response.is_some() && !shown);
+    let acknowledged = all.iter().filter(|(request, _)| request.response.is_some()).count();
     let reason = lost.map(|(lost, _)| {
         format!("{} answered {} {} and does not have it", name(trace, lost.node), lost.kind, lost.value)
     });
-    verdict(answered, reason)
+    verdict(acknowledged, reason)
 }
 
 pub fn unanswered_is_not_read(trace: &Trace) -> Verdict {
     let all = kept(trace);
-    let there = all.iter().find(|(question, shown)| question.answer.is_none() && *shown);
+    let there = all.iter().find(|(request, shown)| request.response.is_none() && *shown);
     let reason = there.map(|(there, _)| {
         format!("{} never answered {} {} and has it", name(trace, there.node), there.kind, there.value)
     });

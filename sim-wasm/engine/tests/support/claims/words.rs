@@ -122,7 +122,7 @@ pub fn no_leases_overlap(trace: &Trace) -> Verdict {
 /// What one talker was asked to say is what the other reads, piece by piece.
 pub fn reads_what_is_said(trace: &Trace, reader: &str, writer: &str) -> Verdict {
     let texts = |all: Vec<(Time, String)>| all.into_iter().map(|(_, text)| text).collect::<Vec<_>>();
-    let (said, read) = (texts(asked_to_say(trace, writer)), texts(read(trace, reader)));
+    let (said, read) = (texts(requested_writes(trace, writer)), texts(read(trace, reader)));
     let reason = format!("{writer} said {said:?}, {reader} reads {read:?}");
     verdict(said.len(), (said != read).then_some(reason))
 }
@@ -130,18 +130,18 @@ pub fn reads_what_is_said(trace: &Trace, reader: &str, writer: &str) -> Verdict 
 /// The same, and soon.
 pub fn reads_in_time(trace: &Trace, reader: &str, writer: &str, most: &str) -> Verdict {
     let most = Time::from_ms(most.parse().expect("a number of milliseconds"));
-    let (said, read) = (asked_to_say(trace, writer), read(trace, reader));
-    let late = said.iter().enumerate().find_map(|(place, (asked, text))| match read.get(place) {
-        Some((at, other)) if other == text && at.since(*asked) <= most => None,
-        Some((at, other)) if other == text => Some(format!("{text} takes {}", at.since(*asked))),
+    let (said, read) = (requested_writes(trace, writer), read(trace, reader));
+    let late = said.iter().enumerate().find_map(|(place, (sent_at, text))| match read.get(place) {
+        Some((at, other)) if other == text && at.since(*sent_at) <= most => None,
+        Some((at, other)) if other == text => Some(format!("{text} takes {}", at.since(*sent_at))),
         _ => Some(format!("{text} is never read")),
     });
     verdict(said.len(), late)
 }
 
 /// What clients ask a talker to say, and when.
-fn asked_to_say(trace: &Trace, writer: &str) -> Vec<(Time, String)> {
-    let asked = |event: &Event| match &event.kind {
+fn requested_writes(trace: &Trace, writer: &str) -> Vec<(Time, String)> {
+    let request = |event: &Event| match &event.kind {
         EventKind::Send { to, payload, .. } if name(trace, *to) == writer => match &**payload {
             Payload::Body(body) if body.get("type").and_then(Value::as_text) == Some("say") => {
                 Some((event.at, body.get("value")?.as_text()?.to_owned()))
@@ -150,7 +150,7 @@ fn asked_to_say(trace: &Trace, writer: &str) -> Vec<(Time, String)> {
         },
         _ => None,
     };
-    trace.events.iter().filter_map(asked).collect()
+    trace.events.iter().filter_map(request).collect()
 }
 
 /// What a talker reads, and when.

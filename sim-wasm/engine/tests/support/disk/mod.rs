@@ -41,7 +41,7 @@ pub enum Deed {
 
 /// What it answers.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Answer {
+pub enum DiskResponse {
     Nothing,
     Done(Result<(), DiskError>),
     Bytes(Result<Vec<u8>, DiskError>),

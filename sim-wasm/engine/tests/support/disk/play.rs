@@ -3,7 +3,7 @@
 use super::bugs::Bug;
 use super::tears::{Fate, explained};
 use super::twin::Twin;
-use super::{Answer, Deed, Look, NAMES, Name};
+use super::{Deed, DiskResponse, Look, NAMES, Name};
 use crate::support::dice::Dice;
 use engine::{Crash, Disk, DiskRules, SyncTicket};
 use std::collections::{BTreeMap, BTreeSet};
@@ -91,24 +91,24 @@ impl Player {
         }
     }
 
-    fn does(&mut self, deed: &Deed, dice: &mut Dice) -> Answer {
+    fn does(&mut self, deed: &Deed, dice: &mut Dice) -> DiskResponse {
         let disk = &mut self.disk;
         match deed {
-            Deed::Append(name, data) => Answer::Done(disk.append(name, data)),
-            Deed::Write(name, data) => Answer::Done(disk.write(name, data)),
-            Deed::WriteAt(name, data, at) => Answer::Done(disk.write_at(name, data, *at)),
-            Deed::Read(name) => Answer::Bytes(disk.read(name).map(<[u8]>::to_vec)),
+            Deed::Append(name, data) => DiskResponse::Done(disk.append(name, data)),
+            Deed::Write(name, data) => DiskResponse::Done(disk.write(name, data)),
+            Deed::WriteAt(name, data, at) => DiskResponse::Done(disk.write_at(name, data, *at)),
+            Deed::Read(name) => DiskResponse::Bytes(disk.read(name).map(<[u8]>::to_vec)),
             Deed::ReadAt(name, at, length) => {
-                Answer::Bytes(disk.read_at(name, *at, *length).map(<[u8]>::to_vec))
+                DiskResponse::Bytes(disk.read_at(name, *at, *length).map(<[u8]>::to_vec))
             }
-            Deed::Truncate(name, length) => Answer::Done(disk.truncate(name, *length)),
-            Deed::Rename(from, to) => Answer::Done(disk.rename(from, to)),
-            Deed::Delete(name) => Answer::Done(disk.delete(name)),
-            Deed::Rot(name, at, bit) => Answer::Done(disk.rot(name, *at, *bit)),
-            Deed::Unreadable(name, unreadable) => Answer::Done(disk.set_unreadable(name, *unreadable)),
-            Deed::EndSync(_) if self.tickets.is_empty() => Answer::Nothing,
+            Deed::Truncate(name, length) => DiskResponse::Done(disk.truncate(name, *length)),
+            Deed::Rename(from, to) => DiskResponse::Done(disk.rename(from, to)),
+            Deed::Delete(name) => DiskResponse::Done(disk.delete(name)),
+            Deed::Rot(name, at, bit) => DiskResponse::Done(disk.rot(name, *at, *bit)),
+            Deed::Unreadable(name, unreadable) => DiskResponse::Done(disk.set_unreadable(name, *unreadable)),
+            Deed::EndSync(_) if self.tickets.is_empty() => DiskResponse::Nothing,
             Deed::EndSync(which) => {
-                Answer::Ended(disk.end_sync(self.tickets.remove(which % self.tickets.len())))
+                DiskResponse::Ended(disk.end_sync(self.tickets.remove(which % self.tickets.len())))
             }
             quiet => {
                 match quiet {
@@ -120,7 +120,7 @@ impl Player {
                     Deed::Freeze => disk.freeze(),
                     _ => disk.crash(&mut |options| dice.below(options)),
                 }
-                Answer::Nothing
+                DiskResponse::Nothing
             }
         }
     }
@@ -158,7 +158,7 @@ pub fn play(seed: u64, crash: Crash, bug: Bug) -> Result<Fates, String> {
     let mut twin = Twin::new(rules, bug);
     let mut fates = Fates::new();
     for (at, deed) in story.iter().enumerate() {
-        let answer = player.does(deed, &mut dice);
+        let result = player.does(deed, &mut dice);
         let left = player.look();
         let wrong = |what: String| format!("seed {seed}, {rules:?}, {:?}: {what}", &story[..=at]);
         if *deed == Deed::Crash {
@@ -167,8 +167,8 @@ pub fn play(seed: u64, crash: Crash, bug: Bug) -> Result<Fates, String> {
             twin.adopt(&left);
         } else {
             let expected = twin.does(deed);
-            if answer != expected {
-                return Err(wrong(format!("answered {answer:?}, not {expected:?}")));
+            if result != expected {
+                return Err(wrong(format!("answered {result:?}, not {expected:?}")));
             }
         }
         let expected = twin.look();

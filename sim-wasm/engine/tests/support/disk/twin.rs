@@ -3,7 +3,7 @@
 
 use super::bugs::Bug;
 use super::history::{Change, File, remains};
-use super::{Answer, Deed, Look, NAMES, Name};
+use super::{Deed, DiskResponse, Look, NAMES, Name};
 use engine::{Counters, DiskError, DiskRules};
 
 #[derive(Debug, Clone)]
@@ -96,40 +96,40 @@ impl Twin {
     }
 
     /// Does anything but crash.
-    pub fn does(&mut self, deed: &Deed) -> Answer {
+    pub fn does(&mut self, deed: &Deed) -> DiskResponse {
         match deed {
-            Deed::Read(name) => Answer::Bytes(self.read(name, 0, usize::MAX)),
-            Deed::ReadAt(name, at, length) => Answer::Bytes(self.read(name, *at, *length)),
+            Deed::Read(name) => DiskResponse::Bytes(self.read(name, 0, usize::MAX)),
+            Deed::ReadAt(name, at, length) => DiskResponse::Bytes(self.read(name, *at, *length)),
             Deed::BeginSync(name) => self.begin_sync(name),
             Deed::EndSync(which) => self.end_sync(*which),
-            Deed::Rot(name, at, bit) => Answer::Done(self.rot(name, *at, 1 << bit)),
+            Deed::Rot(name, at, bit) => DiskResponse::Done(self.rot(name, *at, 1 << bit)),
             Deed::Unreadable(name, unreadable) => {
-                Answer::Done(self.found(name).map(|file| self.files[file].unreadable = *unreadable))
+                DiskResponse::Done(self.found(name).map(|file| self.files[file].unreadable = *unreadable))
             }
             Deed::FailNextSync(name) => {
                 self.failing.push(name);
-                Answer::Nothing
+                DiskResponse::Nothing
             }
             Deed::Misdirect(by) => {
                 self.misdirected = Some(*by);
-                Answer::Nothing
+                DiskResponse::Nothing
             }
             Deed::Capacity(bytes) => {
                 self.rules.capacity = *bytes;
-                Answer::Nothing
+                DiskResponse::Nothing
             }
             Deed::Erase => {
                 self.files.iter_mut().for_each(|file| file.name = None);
                 self.failing.clear();
                 self.misdirected = None;
-                Answer::Nothing
+                DiskResponse::Nothing
             }
             Deed::Freeze => {
                 self.frozen = true;
-                Answer::Nothing
+                DiskResponse::Nothing
             }
             Deed::Crash => unreachable!("what a crash leaves is asked of the disk"),
-            change => Answer::Done(if self.frozen { Ok(()) } else { self.change(change) }),
+            change => DiskResponse::Done(if self.frozen { Ok(()) } else { self.change(change) }),
         }
     }
 
@@ -220,7 +220,7 @@ impl Twin {
         Ok(read)
     }
 
-    fn begin_sync(&mut self, name: Name) -> Answer {
+    fn begin_sync(&mut self, name: Name) -> DiskResponse {
         let mut ticket = Ticket { name: name.to_owned(), fails: false, covers: None };
         if !self.frozen {
             ticket.fails = self.failing.contains(&name);
@@ -232,15 +232,15 @@ impl Twin {
             self.note(name, Kind::Sync, 0);
         }
         self.tickets.push(ticket);
-        Answer::Nothing
+        DiskResponse::Nothing
     }
 
-    fn end_sync(&mut self, which: usize) -> Answer {
+    fn end_sync(&mut self, which: usize) -> DiskResponse {
         if self.tickets.is_empty() {
-            return Answer::Nothing;
+            return DiskResponse::Nothing;
         }
         let ticket = self.tickets.remove(which % self.tickets.len());
-        Answer::Ended(self.frozen || self.ended(&ticket))
+        DiskResponse::Ended(self.frozen || self.ended(&ticket))
     }
 
     fn ended(&mut self, ticket: &Ticket) -> bool {

@@ -139,7 +139,7 @@ impl<'a> Observer<'a> {
             EventKind::Disk { process, op, file, .. } => {
                 self.does(*process, event);
                 if *op == DiskOp::Sync {
-                    self.asks_for_sync(*process, file, event);
+                    self.on_sync_start(*process, file, event);
                 }
             }
             EventKind::Trouble { process, says, .. } => {

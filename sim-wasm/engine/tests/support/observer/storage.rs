@@ -18,7 +18,7 @@ impl Syncs {
 }
 
 impl Observer<'_> {
-    pub(super) fn asks_for_sync(&mut self, process: ProcessId, file: &str, event: &Event) {
+    pub(super) fn on_sync_start(&mut self, process: ProcessId, file: &str, event: &Event) {
         self.syncs.under_way.entry(process).or_default().push_back((event.cause, file.to_owned()));
     }
 

@@ -9,7 +9,7 @@ use trace::{ConnectionId, Event, ProcessId, StreamEvent};
 #[derive(Debug)]
 struct Talk {
     ends: [ProcessId; 2],
-    answered: bool,
+    responded: bool,
     accepted: bool,
     /// Bytes that arrived, by who wrote them.
     arrived: [u64; 2],
@@ -25,7 +25,7 @@ impl Observer<'_> {
     pub(super) fn on_stream(&mut self, event: &Event, connection: ConnectionId, what: &StreamEvent) {
         if let StreamEvent::Connect { from, to } = *what {
             self.require(self.may_be_reached(from), Rule::Unconnected);
-            let talk = Talk { ends: [from, to], answered: false, accepted: false, arrived: [0; 2] };
+            let talk = Talk { ends: [from, to], responded: false, accepted: false, arrived: [0; 2] };
             // Whoever dies in the step that wanted one never asks for it: numbers may be left out.
             let before = self.talks.talks.insert(connection, talk);
             return self.require(before.is_none(), Rule::Twice);
@@ -37,7 +37,7 @@ impl Observer<'_> {
         match what {
             StreamEvent::Connect { .. } => {}
             StreamEvent::Accept | StreamEvent::Refuse => {
-                let twice = std::mem::replace(&mut talk.answered, true);
+                let twice = std::mem::replace(&mut talk.responded, true);
                 talk.accepted = matches!(what, StreamEvent::Accept);
                 let accepted = talk.accepted;
                 self.require(!twice, Rule::Twice);

@@ -1,7 +1,7 @@
 //! A small server that keeps everything in memory: it answers, keeps values, tells its peers, reads its
 //! clock and does work, each as a message asks. On another's link it changes what it takes.
 
-use super::{Question, peers, say, tell};
+use super::{IncomingRequest, peers, say, tell};
 use engine::{Context, Delivery, Effect, Input, Process};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,30 +15,30 @@ pub struct Clerk {
     holds: Vec<Value>,
     /// Its peers, as they were when it began.
     known: Vec<ProcessId>,
-    working: BTreeMap<u64, Question>,
+    working: BTreeMap<u64, IncomingRequest>,
     works: u64,
 }
 
 impl Clerk {
-    fn message(&mut self, asked: Question, context: &mut Context<'_>) {
-        let value = asked.value.clone();
-        match asked.kind.as_str() {
+    fn message(&mut self, request: IncomingRequest, context: &mut Context<'_>) {
+        let value = request.value.clone();
+        match request.kind.as_str() {
             "put" | "note" => self.holds.push(value),
             "tell" => self.tell(&peers(context), value, context),
             "greet" => self.tell(&self.known.clone(), value, context),
             "pass" => self.pass(value, context),
             "exit" => context.effects.push(Effect::Exit),
-            "work" => return self.work(asked, context),
+            "work" => return self.work(request, context),
             _ => {}
         }
-        asked.answer(self.said(&asked, context), context);
+        request.respond(self.said(&request, context), context);
     }
 
     /// What an answer says.
-    fn said(&self, asked: &Question, context: &Context<'_>) -> Vec<(&'static str, Value)> {
+    fn said(&self, request: &IncomingRequest, context: &Context<'_>) -> Vec<(&'static str, Value)> {
         let clock = context.clock.0 as i64 - EPOCH;
         let uncertainty = context.uncertainty.0 as i64;
-        match asked.kind.as_str() {
+        match request.kind.as_str() {
             "read" => vec![("holds", Value::List(self.holds.clone()))],
             "clock" => vec![("clock", Value::Int(clock))],
             "interval" => vec![
@@ -64,16 +64,16 @@ impl Clerk {
     }
 
     /// Computes for as many milliseconds as it is told, then answers.
-    fn work(&mut self, asked: Question, context: &mut Context<'_>) {
-        let cost = Time::from_ms(asked.value.as_int().unwrap_or(0).unsigned_abs());
+    fn work(&mut self, request: IncomingRequest, context: &mut Context<'_>) {
+        let cost = Time::from_ms(request.value.as_int().unwrap_or(0).unsigned_abs());
         self.works += 1;
-        self.working.insert(self.works, asked);
+        self.working.insert(self.works, request);
         context.effects.push(Effect::Work { token: self.works, cost });
     }
 
     /// Changes what it took from a link, and sends it on.
     fn falsify(delivery: Delivery<'_>, to: ProcessId, context: &mut Context<'_>) {
-        let Some(taken) = Question::read(delivery.from, delivery.payload) else { return };
+        let Some(taken) = IncomingRequest::read(delivery.from, delivery.payload) else { return };
         let value = taken.value.as_int().map_or(Value::Null, |number| Value::Int(number + 100));
         let body = Value::map([("type", Value::text(taken.kind)), ("value", value)]);
         let payload = Arc::new(Payload::Body(body));
@@ -86,17 +86,17 @@ impl Process for Clerk {
         match input {
             Input::Start => self.known = peers(context),
             Input::Message(delivery) => {
-                if let Some(asked) = Question::read(delivery.from, delivery.payload) {
-                    self.message(asked, context);
+                if let Some(request) = IncomingRequest::read(delivery.from, delivery.payload) {
+                    self.message(request, context);
                 }
             }
             Input::Timer { token } => {
-                if let Some(asked) = self.working.remove(&token) {
-                    asked.answer(Vec::new(), context);
+                if let Some(request) = self.working.remove(&token) {
+                    request.respond(Vec::new(), context);
                 }
             }
             Input::Overheard { delivery, .. } => {
-                if let Some(told) = Question::read(delivery.from, delivery.payload) {
+                if let Some(told) = IncomingRequest::read(delivery.from, delivery.payload) {
                     say(format!("overhears {}", told.value), context);
                 }
             }

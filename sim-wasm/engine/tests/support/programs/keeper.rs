@@ -1,7 +1,7 @@
 //! A small server that keeps its values in files: `log`, and for some a `copy`. Each value is written
 //! with a mark behind it. It believes in its disk: no checksum, no look at how a sync ended.
 
-use super::{Question, peers, say, tell};
+use super::{IncomingRequest, peers, say, tell};
 use engine::{Context, DiskError, Input, Process};
 use std::collections::BTreeMap;
 use trace::{Payload, ProcessId, Value};
@@ -13,8 +13,8 @@ pub struct Keeper {
     /// What stands behind each value.
     mark: u8,
     /// Whom each sync answers.
-    saving: BTreeMap<u64, Vec<Question>>,
-    waiting: Vec<Question>,
+    saving: BTreeMap<u64, Vec<IncomingRequest>>,
+    waiting: Vec<IncomingRequest>,
     syncs: u64,
 }
 
@@ -24,38 +24,38 @@ impl Keeper {
     }
 
     fn message(&mut self, from: ProcessId, payload: &Payload, context: &mut Context<'_>) {
-        let Some(asked) = Question::read(from, payload) else { return };
-        if let Err(error) = self.serve(asked, context) {
+        let Some(request) = IncomingRequest::read(from, payload) else { return };
+        if let Err(error) = self.serve(request, context) {
             say(error.to_string(), context);
         }
     }
 
-    fn serve(&mut self, asked: Question, context: &mut Context<'_>) -> Result<(), DiskError> {
-        match asked.kind.as_str() {
+    fn serve(&mut self, request: IncomingRequest, context: &mut Context<'_>) -> Result<(), DiskError> {
+        match request.kind.as_str() {
             "save" | "share" | "note" => {
-                self.append("log", &asked.value, context)?;
-                self.waiting.push(asked);
+                self.append("log", &request.value, context)?;
+                self.waiting.push(request);
                 if !self.groups || self.saving.is_empty() {
                     self.sync("log", context);
                 }
             }
             // Hasty: answered before it is safe.
             "write" => {
-                self.append("log", &asked.value, context)?;
-                asked.answer(Vec::new(), context);
+                self.append("log", &request.value, context)?;
+                request.respond(Vec::new(), context);
                 self.sync("log", context);
             }
             // Hastier: answered before it is written.
             "promise" => {
-                asked.answer(Vec::new(), context);
-                self.append("log", &asked.value, context)?;
+                request.respond(Vec::new(), context);
+                self.append("log", &request.value, context)?;
                 self.sync("log", context);
             }
             "both" => {
-                self.append("log", &asked.value, context)?;
-                self.append("copy", &asked.value, context)?;
+                self.append("log", &request.value, context)?;
+                self.append("copy", &request.value, context)?;
                 self.sync("log", context);
-                self.waiting.push(asked);
+                self.waiting.push(request);
                 self.sync("copy", context);
             }
             "read" => {
@@ -63,9 +63,9 @@ impl Keeper {
                 if context.disk.disk().exists("copy") {
                     said.push(("copy", self.values("copy", context)?));
                 }
-                asked.answer(said, context);
+                request.respond(said, context);
             }
-            _ => asked.answer(Vec::new(), context),
+            _ => request.respond(Vec::new(), context),
         }
         Ok(())
     }
@@ -96,11 +96,11 @@ impl Keeper {
     }
 
     fn synced(&mut self, token: u64, context: &mut Context<'_>) {
-        for asked in self.saving.remove(&token).unwrap_or_default() {
-            if asked.kind == "share" {
-                peers(context).into_iter().for_each(|peer| tell(peer, "note", &asked.value, context));
+        for request in self.saving.remove(&token).unwrap_or_default() {
+            if request.kind == "share" {
+                peers(context).into_iter().for_each(|peer| tell(peer, "note", &request.value, context));
             }
-            asked.answer(Vec::new(), context);
+            request.respond(Vec::new(), context);
         }
         if !self.waiting.is_empty() {
             self.sync("log", context);

@@ -1,7 +1,7 @@
 //! Takes a lease from the first member of the cluster, which grants one at a time. Both count its length
 //! by their own clocks.
 
-use super::{Question, say, tell};
+use super::{IncomingRequest, say, tell};
 use engine::{Context, Effect, Input, Process};
 use trace::{Time, Value};
 
@@ -18,12 +18,12 @@ pub struct Lessee {
 }
 
 impl Lessee {
-    fn message(&mut self, asked: &Question, context: &mut Context<'_>) {
-        match asked.kind.as_str() {
+    fn message(&mut self, request: &IncomingRequest, context: &mut Context<'_>) {
+        match request.kind.as_str() {
             "lease" => tell(context.directory.nodes[0], "request", &Value::Null, context),
             "request" if !self.granted => {
                 self.granted = true;
-                tell(asked.from, "grant", &Value::Null, context);
+                tell(request.from, "grant", &Value::Null, context);
                 context.effects.push(Effect::SetTimer { token: GRANTED, after: LEASE });
             }
             "grant" => {
@@ -39,8 +39,8 @@ impl Process for Lessee {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         match input {
             Input::Message(delivery) => {
-                if let Some(asked) = Question::read(delivery.from, delivery.payload) {
-                    self.message(&asked, context);
+                if let Some(request) = IncomingRequest::read(delivery.from, delivery.payload) {
+                    self.message(&request, context);
                 }
             }
             Input::Timer { token: HELD } => say("gives the lease up", context),

@@ -25,14 +25,14 @@ pub fn program(name: &str) -> Box<dyn Process> {
 
 /// What somebody wants to know, kept until it can be answered.
 #[derive(Debug, Clone)]
-pub struct Question {
+pub struct IncomingRequest {
     pub from: ProcessId,
     pub kind: String,
     pub value: Value,
     id: Option<Value>,
 }
 
-impl Question {
+impl IncomingRequest {
     /// Reads a message; `None` when it is no body of a type.
     pub fn read(from: ProcessId, payload: &Payload) -> Option<Self> {
         let Payload::Body(body) = payload else { return None };
@@ -42,7 +42,7 @@ impl Question {
     }
 
     /// Answers it, if it asks for an answer.
-    pub fn answer(&self, said: Vec<(&str, Value)>, context: &mut Context<'_>) {
+    pub fn respond(&self, said: Vec<(&str, Value)>, context: &mut Context<'_>) {
         let Some(id) = &self.id else { return };
         let kind = ("type", Value::text(format!("{}_ok", self.kind)));
         let whole = [kind].into_iter().chain(said).chain([("in_reply_to", id.clone())]);

@@ -2,13 +2,13 @@
 //! message, a write for all that it was given, and the end of the other's words for the end of all. What
 //! ends with a question mark is sent back after a while.
 
-use super::{Question, peers, say};
+use super::{IncomingRequest, peers, say};
 use engine::{Context, Effect, Input, Notice, Process, Read, Side, Socket, StreamRules};
 use std::collections::BTreeMap;
 use trace::{Time, Value};
 
 /// How long an answer takes.
-const ANSWER: Time = Time::from_ms(10);
+const ECHO_DELAY: Time = Time::from_ms(10);
 
 /// Bytes of one read at the most.
 const READ_MAX: usize = 1_460;
@@ -16,14 +16,14 @@ const READ_MAX: usize = 1_460;
 #[derive(Debug, Clone, Default)]
 pub struct Talker {
     line: Option<Socket>,
-    answers: BTreeMap<u64, (Socket, Vec<u8>)>,
+    pending_echoes: BTreeMap<u64, (Socket, Vec<u8>)>,
     heard: u64,
 }
 
 impl Talker {
-    fn message(&mut self, asked: &Question, context: &mut Context<'_>) {
-        match asked.kind.as_str() {
-            "say" => self.write(&asked.value, context),
+    fn message(&mut self, request: &IncomingRequest, context: &mut Context<'_>) {
+        match request.kind.as_str() {
+            "say" => self.write(&request.value, context),
             "hang-up" => {
                 if let Some(line) = self.line {
                     let _ = context.streams.end(line);
@@ -60,8 +60,8 @@ impl Talker {
         say(format!("reads {}", String::from_utf8_lossy(&bytes)), context);
         if socket.side == Side::Answerer && bytes.ends_with(b"?") {
             self.heard += 1;
-            self.answers.insert(self.heard, (socket, bytes));
-            context.effects.push(Effect::SetTimer { token: self.heard, after: ANSWER });
+            self.pending_echoes.insert(self.heard, (socket, bytes));
+            context.effects.push(Effect::SetTimer { token: self.heard, after: ECHO_DELAY });
         }
     }
 }
@@ -70,14 +70,14 @@ impl Process for Talker {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         match input {
             Input::Message(delivery) => {
-                if let Some(asked) = Question::read(delivery.from, delivery.payload) {
-                    self.message(&asked, context);
+                if let Some(request) = IncomingRequest::read(delivery.from, delivery.payload) {
+                    self.message(&request, context);
                 }
             }
             Input::Stream { socket, notice: Notice::Readable } => self.read(socket, context),
             Input::Stream { notice: Notice::Reset, .. } => say("has lost its connection", context),
             Input::Timer { token } => {
-                if let Some((socket, bytes)) = self.answers.remove(&token) {
+                if let Some((socket, bytes)) = self.pending_echoes.remove(&token) {
                     let _ = context.streams.write(socket, &bytes);
                 }
             }

@@ -1,7 +1,7 @@
 //! A front: whoever buys is answered once the ledger has answered, however many attempts that takes.
 
 use super::Flaw;
-use crate::kit::{Asker, Desk, Fields, Message, list};
+use crate::kit::{Desk, Fields, Message, ReplyTo, list};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
@@ -24,21 +24,28 @@ pub(super) struct Front {
     /// What has no answer yet, by number, which is also that of its timer.
     open: BTreeMap<u64, Purchase>,
     /// Which purchase a question was about, by its `msg_id`.
-    asked: BTreeMap<i64, u64>,
+    purchase_ids: BTreeMap<i64, u64>,
     purchases: u64,
-    questions: i64,
+    last_msg_id: i64,
 }
 
 #[derive(Debug, Clone)]
 struct Purchase {
-    customer: Asker,
+    customer: ReplyTo,
     amount: i64,
     attempts: u64,
 }
 
 impl Front {
     pub(super) const fn with(flaw: Option<Flaw>) -> Self {
-        Self { flaw, ledger: None, open: BTreeMap::new(), asked: BTreeMap::new(), purchases: 0, questions: 0 }
+        Self {
+            flaw,
+            ledger: None,
+            open: BTreeMap::new(),
+            purchase_ids: BTreeMap::new(),
+            purchases: 0,
+            last_msg_id: 0,
+        }
     }
 
     pub(super) fn start(&mut self, desk: &Desk<'_, '_>) {
@@ -51,7 +58,7 @@ impl Front {
             return;
         };
         self.purchases += 1;
-        self.open.insert(self.purchases, Purchase { customer: Asker::of(message), amount, attempts: 0 });
+        self.open.insert(self.purchases, Purchase { customer: ReplyTo::of(message), amount, attempts: 0 });
         self.attempt(self.purchases, desk);
     }
 
@@ -66,15 +73,15 @@ impl Front {
             return;
         }
         purchase.attempts += 1;
-        self.questions += 1;
-        self.asked.insert(self.questions, number);
+        self.last_msg_id += 1;
+        self.purchase_ids.insert(self.last_msg_id, number);
         // As old as the purchase, and as new: no other front has this name, no other life this number.
         let mut key = format!("{}-{}-{number}", desk.name(desk.me()), desk.life());
         if self.flaw == Some(Flaw::NewKeyPerTry) {
             key = format!("{key}-{}", purchase.attempts);
         }
         let charge = [
-            ("msg_id", Value::Int(self.questions)),
+            ("msg_id", Value::Int(self.last_msg_id)),
             ("key", Value::Text(key)),
             ("amount", Value::Int(purchase.amount)),
         ];
@@ -83,14 +90,14 @@ impl Front {
     }
 
     /// The ledger has answered, perhaps an attempt of long ago.
-    pub(super) fn answer(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    pub(super) fn on_response(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         if Some(message.from) != self.ledger {
             return;
         }
-        let question = message.answers().and_then(|question| self.asked.get(&question));
+        let request = message.in_reply_to().and_then(|request| self.purchase_ids.get(&request));
         let number = match self.flaw {
             Some(Flaw::RepliesBySender) => self.open.keys().next(),
-            _ => question,
+            _ => request,
         };
         let Some(number) = number.copied() else { return };
         match (message.kind, message.get("receipt")) {
@@ -111,7 +118,7 @@ impl Front {
         desk: &mut Desk<'_, '_>,
     ) {
         let Some(purchase) = self.open.remove(&number) else { return };
-        self.asked.retain(|_, about| *about != number);
+        self.purchase_ids.retain(|_, about| *about != number);
         desk.cancel(number);
         purchase.customer.tell(kind, fields, desk);
     }

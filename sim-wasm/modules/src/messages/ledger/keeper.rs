@@ -6,7 +6,7 @@
 //! and fronts ask again.
 
 use super::{Flaw, KEEPERS};
-use crate::kit::{Asker, Desk, Fields, Message, list};
+use crate::kit::{Desk, Fields, Message, ReplyTo, list};
 use engine::DiskError;
 use std::collections::BTreeMap;
 use trace::Value;
@@ -60,7 +60,7 @@ struct Charge {
 struct UnderWay {
     amount: i64,
     receipt: i64,
-    copies: Vec<Asker>,
+    copies: Vec<ReplyTo>,
 }
 
 impl Keeper {
@@ -120,24 +120,24 @@ impl Keeper {
         }
         if let Some(charge) = self.charged.get(key) {
             match charge.amount == amount {
-                true => confirm(Asker::of(message), charge.receipt, desk),
+                true => confirm(ReplyTo::of(message), charge.receipt, desk),
                 false => refuse(message, desk),
             }
         } else if let Some(under_way) = self.under_way.get_mut(key) {
             match under_way.amount == amount {
-                true => under_way.copies.push(Asker::of(message)),
+                true => under_way.copies.push(ReplyTo::of(message)),
                 false => refuse(message, desk),
             }
         } else {
-            self.ask_bank(key, amount, Asker::of(message), desk);
+            self.request_approval(key, amount, ReplyTo::of(message), desk);
         }
     }
 
-    fn ask_bank(&mut self, key: &str, amount: i64, asker: Asker, desk: &mut Desk<'_, '_>) {
+    fn request_approval(&mut self, key: &str, amount: i64, reply_to: ReplyTo, desk: &mut Desk<'_, '_>) {
         self.begun += 1;
         let token = KEEPERS | self.begun;
         self.keys.insert(token, key.to_owned());
-        self.under_way.insert(key.to_owned(), UnderWay { amount, receipt: 0, copies: vec![asker] });
+        self.under_way.insert(key.to_owned(), UnderWay { amount, receipt: 0, copies: vec![reply_to] });
         desk.after(token, BANK_MS);
     }
 
@@ -183,8 +183,8 @@ impl Keeper {
         let Some(key) = self.keys.remove(&token) else { return };
         let Some(UnderWay { amount, receipt, copies }) = self.under_way.remove(&key) else { return };
         self.remember(key, Charge { amount, receipt });
-        for asker in copies {
-            confirm(asker, receipt, desk);
+        for reply_to in copies {
+            confirm(reply_to, receipt, desk);
         }
     }
 
@@ -215,8 +215,8 @@ fn read_line(line: &str) -> Option<(String, Charge)> {
     Some((line.get("key")?.as_text()?.to_owned(), charge))
 }
 
-fn confirm(asker: Asker, receipt: i64, desk: &mut Desk<'_, '_>) {
-    asker.tell("charge_ok", [("receipt", Value::Int(receipt))], desk);
+fn confirm(reply_to: ReplyTo, receipt: i64, desk: &mut Desk<'_, '_>) {
+    reply_to.tell("charge_ok", [("receipt", Value::Int(receipt))], desk);
 }
 
 fn refuse(message: &Message<'_>, desk: &mut Desk<'_, '_>) {

@@ -120,7 +120,7 @@ impl Program for Ledger {
 
     fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         match message.kind {
-            _ if message.answers().is_some() => self.front.answer(message, desk),
+            _ if message.in_reply_to().is_some() => self.front.on_response(message, desk),
             "buy" => self.front.buy(message, desk),
             "charge" => self.keeper.charge(message, desk),
             "statement" => Keeper::statement(message, desk),

@@ -1,7 +1,7 @@
 //! The keeper of the ledger: one outcome a purchase, in one line of the journal, told to nobody before that line is safe.
 
 use super::{Name, Purchase, UNKNOWN};
-use crate::kit::{Asker, Desk, Fields, Message};
+use crate::kit::{Desk, Fields, Message, ReplyTo};
 use engine::DiskError;
 use std::collections::BTreeMap;
 use trace::Value;
@@ -35,7 +35,7 @@ struct UnderWay {
     amount: i64,
     /// What is written down, and not safe yet.
     outcome: Outcome,
-    askers: Vec<Asker>,
+    askers: Vec<ReplyTo>,
 }
 
 impl Keeper {
@@ -69,20 +69,20 @@ impl Keeper {
         }
         let (customer, seq) = &purchase.name;
         match self.latest.get(customer) {
-            Some((last, outcome)) if seq == last => tell(Asker::of(message), *outcome, desk),
+            Some((last, outcome)) if seq == last => tell(ReplyTo::of(message), *outcome, desk),
             // The customer has bought since, so nobody waits; but a front may still be asking.
             Some((last, _)) if seq < last => desk.refuse(message, UNKNOWN, "this purchase is over"),
             _ => match self.under_way.get_mut(&purchase.name) {
-                Some(under_way) => under_way.askers.push(Asker::of(message)),
-                None => self.ask_bank(purchase, Asker::of(message), desk),
+                Some(under_way) => under_way.askers.push(ReplyTo::of(message)),
+                None => self.request_approval(purchase, ReplyTo::of(message), desk),
             },
         }
     }
 
-    fn ask_bank(&mut self, purchase: Purchase, asker: Asker, desk: &mut Desk<'_, '_>) {
+    fn request_approval(&mut self, purchase: Purchase, reply_to: ReplyTo, desk: &mut Desk<'_, '_>) {
         self.begun += 1;
         self.names.insert(self.begun, purchase.name.clone());
-        let under_way = UnderWay { amount: purchase.amount, outcome: None, askers: vec![asker] };
+        let under_way = UnderWay { amount: purchase.amount, outcome: None, askers: vec![reply_to] };
         self.under_way.insert(purchase.name, under_way);
         desk.after(self.begun, BANK_MS);
     }
@@ -112,8 +112,8 @@ impl Keeper {
         let Some(name) = self.names.remove(&token).filter(|_| self.is_up) else { return };
         let Some(UnderWay { outcome, askers, .. }) = self.under_way.remove(&name) else { return };
         self.remember(name, outcome);
-        for asker in askers {
-            tell(asker, outcome, desk);
+        for reply_to in askers {
+            tell(reply_to, outcome, desk);
         }
     }
 
@@ -143,9 +143,9 @@ fn read_line(line: &str) -> Option<(Name, Outcome)> {
     Some((name, line.get("receipt")?.as_int()))
 }
 
-fn tell(asker: Asker, outcome: Outcome, desk: &mut Desk<'_, '_>) {
+fn tell(reply_to: ReplyTo, outcome: Outcome, desk: &mut Desk<'_, '_>) {
     match outcome {
-        Some(receipt) => asker.tell("buy_ok", [("receipt", Value::Int(receipt))], desk),
-        None => asker.refuse(REFUSED, "the bank refuses", desk),
+        Some(receipt) => reply_to.tell("buy_ok", [("receipt", Value::Int(receipt))], desk),
+        None => reply_to.refuse(REFUSED, "the bank refuses", desk),
     }
 }

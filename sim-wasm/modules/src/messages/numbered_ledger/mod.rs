@@ -89,7 +89,7 @@ impl Program for Node {
 
     fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
         match (message.kind, Purchase::read(message.body)) {
-            _ if message.answers().is_some() => self.front.answered(message, desk),
+            _ if message.in_reply_to().is_some() => self.front.on_response(message, desk),
             ("buy", Some(purchase)) => self.front.buy(purchase, message, desk),
             ("charge", Some(purchase)) => self.keeper.charge(purchase, message, desk),
             ("statement", _) => self.keeper.statement(message, desk),

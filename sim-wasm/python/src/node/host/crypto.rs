@@ -4,8 +4,8 @@
 use super::NodeHost;
 use super::pure::wrong;
 use crate::node::arguments::Given;
-use crate::node::outcomes::Asked;
-use crate::session::Answer;
+use crate::node::outcomes::NodeHostResult;
+use crate::session::HostResponse;
 use monty_types::MontyObject;
 use trace::Time;
 
@@ -22,7 +22,7 @@ const SLOW_HASH_ROUNDS: u32 = 64;
 const KEY_PAIR_BYTES: usize = 64 * 1024;
 
 impl NodeHost<'_> {
-    pub(super) fn crypto(&mut self, primitive: &str, id: u32, given: &Given<'_>) -> Asked {
+    pub(super) fn crypto(&mut self, primitive: &str, id: u32, given: &Given<'_>) -> NodeHostResult {
         *self.life.crypto.entry(given.entry.name).or_default() += 1;
         let data = |name, what| given.data(name, what, None);
         let made = match primitive {
@@ -36,12 +36,12 @@ impl NodeHost<'_> {
             "seal" | "open" => return self.seal(primitive == "seal", given),
             "equal" => {
                 let (a, b) = (data("a", "what is compared")?, data("b", "what is compared")?);
-                return Ok(Answer::Value(MontyObject::bool(crypto::equal(a, self.counted(b)))));
+                return Ok(HostResponse::Value(MontyObject::bool(crypto::equal(a, self.counted(b)))));
             }
             "random_bytes" => self.random_bytes(given)?,
             "hex" => {
                 let data = self.counted(data("data", "what is written as hex")?);
-                return Ok(Answer::Value(MontyObject::string(crypto::hex(data))));
+                return Ok(HostResponse::Value(MontyObject::string(crypto::hex(data))));
             }
             "unhex" => {
                 let text = given.text("text", "hex")?;
@@ -58,7 +58,7 @@ impl NodeHost<'_> {
         data
     }
 
-    fn hkdf(&mut self, given: &Given<'_>) -> Asked {
+    fn hkdf(&mut self, given: &Given<'_>) -> NodeHostResult {
         let secret = given.data("secret", "a secret", None)?;
         let salt = given.data("salt", "a salt", Some(b""))?;
         let info = given.data("info", "info", Some(b""))?;
@@ -67,7 +67,7 @@ impl NodeHost<'_> {
         crypto::hkdf(secret, salt, info, length as usize).map(bytes).map_err(|error| wrong(given, &error))
     }
 
-    fn slow_hash(&mut self, id: u32, given: &Given<'_>) -> Asked {
+    fn slow_hash(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
         let password = given.data("password", "a password", None)?;
         let salt = given.data("salt", "a salt", None)?;
         let cost = given.whole("cost_ms", "cost_ms", 1..=SLOW_HASH_MS_MAX, None)?;
@@ -78,7 +78,7 @@ impl NodeHost<'_> {
         self.occupy(id, Time::from_ms(cost.unsigned_abs()), Some(MontyObject::bytes(hash)))
     }
 
-    fn seal(&mut self, seals: bool, given: &Given<'_>) -> Asked {
+    fn seal(&mut self, seals: bool, given: &Given<'_>) -> NodeHostResult {
         let (key, nonce) = (given.bytes("key", "a key")?, given.bytes("nonce", "a nonce")?);
         let associated = given.data("associated", "associated data", Some(b""))?;
         let made = if seals {
@@ -90,7 +90,7 @@ impl NodeHost<'_> {
         made.map(bytes).map_err(|error| wrong(given, &error))
     }
 
-    fn key_pair(&mut self, primitive: &str, given: &Given<'_>) -> Asked {
+    fn key_pair(&mut self, primitive: &str, given: &Given<'_>) -> NodeHostResult {
         self.handles(KEY_PAIR_BYTES);
         let made = match primitive {
             "x25519_public" => crypto::x25519_public(given.bytes("secret", "a secret")?).map(Vec::from),
@@ -108,7 +108,7 @@ impl NodeHost<'_> {
                 let public = given.bytes("public", "a public key")?;
                 let signature = given.bytes("signature", "a signature")?;
                 let valid = crypto::ed25519_verify(public, self.counted(message), signature);
-                return Ok(Answer::Value(MontyObject::bool(valid)));
+                return Ok(HostResponse::Value(MontyObject::bool(valid)));
             }
         };
         made.map(bytes).map_err(|error| wrong(given, &error))
@@ -130,6 +130,6 @@ impl NodeHost<'_> {
     }
 }
 
-fn bytes(bytes: Vec<u8>) -> Answer {
-    Answer::Value(MontyObject::bytes(bytes))
+fn bytes(bytes: Vec<u8>) -> HostResponse {
+    HostResponse::Value(MontyObject::bytes(bytes))
 }

@@ -3,13 +3,13 @@
 use super::NodeHost;
 use crate::node::arguments::{Given, Wrong, disk_error, text};
 use crate::node::life::Purpose;
-use crate::node::outcomes::Asked;
-use crate::session::Answer;
+use crate::node::outcomes::NodeHostResult;
+use crate::session::HostResponse;
 use engine::{DiskError, Drive};
 use monty_types::MontyObject;
 
 impl NodeHost<'_> {
-    pub(super) fn disk(&mut self, operation: &str, id: u32, given: &Given<'_>) -> Asked {
+    pub(super) fn disk(&mut self, operation: &str, id: u32, given: &Given<'_>) -> NodeHostResult {
         match operation {
             "sync" => self.sync(id, given),
             "list" | "exists" | "size" => self.witnessed(|host| host.tell(operation, given)),
@@ -25,20 +25,20 @@ impl NodeHost<'_> {
     }
 
     /// What costs nothing.
-    fn tell(&self, operation: &str, given: &Given<'_>) -> Asked {
+    fn tell(&self, operation: &str, given: &Given<'_>) -> NodeHostResult {
         let disk = self.disk.disk();
         if operation == "list" {
-            return Ok(Answer::Value(MontyObject::list(disk.list().map(text))));
+            return Ok(HostResponse::Value(MontyObject::list(disk.list().map(text))));
         }
         let name = file(given)?;
-        Ok(Answer::Value(if operation == "exists" {
+        Ok(HostResponse::Value(if operation == "exists" {
             MontyObject::bool(disk.exists(name))
         } else {
             MontyObject::int(disk.size(name).map_err(disk_error)? as i64)
         }))
     }
 
-    fn read(&mut self, operation: &str, given: &Given<'_>) -> Asked {
+    fn read(&mut self, operation: &str, given: &Given<'_>) -> NodeHostResult {
         let content = self.content(given);
         let content = match content {
             // A file that is not there has no lines, as after the very first start.
@@ -48,7 +48,7 @@ impl NodeHost<'_> {
             Ok(content) => content,
         };
         self.handles(content.len());
-        Ok(Answer::Value(match operation {
+        Ok(HostResponse::Value(match operation {
             "read_bytes" => MontyObject::bytes(content),
             "read" => text(&String::from_utf8_lossy(&content)),
             _ => MontyObject::list(String::from_utf8_lossy(&content).lines().map(text)),
@@ -70,7 +70,7 @@ impl NodeHost<'_> {
         })
     }
 
-    fn change(&mut self, operation: &str, given: &Given<'_>) -> Asked {
+    fn change(&mut self, operation: &str, given: &Given<'_>) -> NodeHostResult {
         let name = file(given)?;
         let done = match operation {
             "append" => {
@@ -91,18 +91,18 @@ impl NodeHost<'_> {
             "rename" => self.disk.rename(name, given.text("to", "a file's new name")?, self.effects),
             _ => self.disk.delete(name, self.effects),
         };
-        done.map(|()| Answer::none()).map_err(disk_error)
+        done.map(|()| HostResponse::none()).map_err(disk_error)
     }
 
-    fn sync(&mut self, id: u32, given: &Given<'_>) -> Asked {
+    fn sync(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
         let name = file(given)?;
         self.room(1)?;
-        if let stopped @ Answer::Stop = self.witnessed(|host| must_exist(host.disk, name))? {
+        if let stopped @ HostResponse::Stop = self.witnessed(|host| must_exist(host.disk, name))? {
             return Ok(stopped);
         }
         let token = self.token(Purpose::Synced { call: id, file: name.to_owned() });
         self.disk.sync(name, token, self.effects);
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 }
 
@@ -128,6 +128,6 @@ fn file<'a>(given: &Given<'a>) -> Result<&'a str, Wrong> {
     given.text("name", "a file's name")
 }
 
-fn must_exist(drive: &Drive, name: &str) -> Asked {
-    drive.disk().size(name).map(|_| Answer::none()).map_err(disk_error)
+fn must_exist(drive: &Drive, name: &str) -> NodeHostResult {
+    drive.disk().size(name).map(|_| HostResponse::none()).map_err(disk_error)
 }

@@ -3,8 +3,8 @@
 use super::NodeHost;
 use crate::node::arguments::{Given, Wrong};
 use crate::node::life::Purpose;
-use crate::node::outcomes::Asked;
-use crate::session::Answer;
+use crate::node::outcomes::NodeHostResult;
+use crate::session::HostResponse;
 use crate::values::{from_python, seen, words};
 use engine::{Effect, Limits};
 use monty_types::{CallArgs, ExcType};
@@ -18,7 +18,7 @@ const NAME_CHARS_MAX: usize = 80;
 const TAKES_AS_LONG_AS: usize = 4;
 
 impl NodeHost<'_> {
-    pub(super) fn send(&mut self, given: &Given<'_>) -> Asked {
+    pub(super) fn send(&mut self, given: &Given<'_>) -> NodeHostResult {
         let (to, body) = self.envelope(given)?;
         let from = self.sender(given)?;
         self.may_do(1)?;
@@ -28,7 +28,7 @@ impl NodeHost<'_> {
         } else {
             Effect::SendAs { from, to, payload }
         });
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     fn sender(&self, given: &Given<'_>) -> Result<ProcessId, Wrong> {
@@ -67,7 +67,7 @@ impl NodeHost<'_> {
     }
 
     /// Puts a line of text on the wire, if it is an envelope that this node may send.
-    pub(super) fn emit(&mut self, given: &Given<'_>) -> Asked {
+    pub(super) fn emit(&mut self, given: &Given<'_>) -> NodeHostResult {
         let Some(line) = given.get("text").and_then(|line| line.as_str()) else {
             return Err((ExcType::TypeError, "emit takes one line of JSON, a str".to_owned()));
         };
@@ -80,7 +80,7 @@ impl NodeHost<'_> {
                 self.trouble(severity, says, advice);
             }
         }
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     /// The receiver and the body of a line. That nobody has the receiver's name is only worth a note:
@@ -109,25 +109,25 @@ impl NodeHost<'_> {
         Ok((to, body.clone()))
     }
 
-    pub(super) fn rpc(&mut self, id: u32, given: &Given<'_>) -> Asked {
+    pub(super) fn rpc(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
         let (to, body) = self.envelope(given)?;
         let after = given.span("timeout", Some(Time::from_ms(1_000)))?;
         self.room(2)?;
         let msg_id = self.life.next_msg_id;
         self.life.next_msg_id += 1;
-        let Value::Map(mut pairs) = body else { return Ok(Answer::none()) };
+        let Value::Map(mut pairs) = body else { return Ok(HostResponse::none()) };
         pairs.retain(|(key, _)| key != "msg_id");
         pairs.push(("msg_id".to_owned(), Value::Int(msg_id)));
         self.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(Value::Map(pairs))) });
         let token = self.set_timer(after, Purpose::Expire { msg_id, after_ms: after.as_ms() });
         self.life.calls.insert(msg_id, (id, token));
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 
     /// A message of a type for which the program has no step: refused, if it asks for an answer.
-    pub(super) fn no_step(&mut self, args: &CallArgs) -> Asked {
+    pub(super) fn no_step(&mut self, args: &CallArgs) -> NodeHostResult {
         let Some(message) = args.arg(0).and_then(|message| seen(message).ok()) else {
-            return Ok(Answer::none());
+            return Ok(HostResponse::none());
         };
         let body = message.get("body").cloned().unwrap_or(Value::Null);
         let sender = message.get("src").and_then(Value::as_text).and_then(|src| self.directory.id(src));
@@ -141,6 +141,6 @@ impl NodeHost<'_> {
             ]);
             self.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(refusal)) });
         }
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 }

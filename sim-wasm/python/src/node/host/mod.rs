@@ -13,9 +13,9 @@ pub use streams::{number, refused, unanswered};
 
 use super::arguments::{Given, Wrong, data_of, flood, text, whole};
 use super::life::{Job, Life};
-use super::outcomes::{Asked, Outcomes};
+use super::outcomes::{NodeHostResult, Outcomes};
 use crate::api::{Entry, NODE_PAGE};
-use crate::session::{Answer, Host};
+use crate::session::{Host, HostResponse};
 use engine::{Directory, Drive, Effect, Limits, Notary, Streams};
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::{ProcessId, Time, Value};
@@ -24,7 +24,7 @@ use trace::{ProcessId, Time, Value};
 const WAITING_MAX: usize = 10_000;
 
 /// Calls, names and the like that a program may ask for before it lets time go on.
-const ASKED_MAX: u32 = 200_000;
+const CALLS_PER_INPUT_MAX: u32 = 200_000;
 
 /// Bytes of whose handling a program may ask for as for one call.
 const BYTES_PER_CALL: usize = 1024;
@@ -68,14 +68,14 @@ pub struct NodeHost<'a> {
 }
 
 impl Host for NodeHost<'_> {
-    fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> Answer {
+    fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> HostResponse {
         let bytes = args.args().map(|given| data_of(given).map_or(0, <[u8]>::len)).sum();
         self.handles(bytes);
-        let asked = match NODE_PAGE.behind(name) {
+        let result = match NODE_PAGE.behind(name) {
             Some(entry) => self.offered(entry, id, args),
             None => self.inside(id, name, args),
         };
-        asked.unwrap_or_else(|(kind, says)| Answer::Raise(kind, says))
+        result.unwrap_or_else(|(kind, says)| HostResponse::Raise(kind, says))
     }
 
     fn wall_clock(&self) -> u64 {
@@ -90,15 +90,15 @@ impl Host for NodeHost<'_> {
         }
     }
 
-    fn may_ask(&mut self) -> bool {
-        self.life.asked = self.life.asked.saturating_add(1);
-        self.life.asked <= ASKED_MAX
+    fn admit_call(&mut self) -> bool {
+        self.life.call_count = self.life.call_count.saturating_add(1);
+        self.life.call_count <= CALLS_PER_INPUT_MAX
     }
 }
 
 impl NodeHost<'_> {
     /// What the reference page tells of.
-    fn offered(&mut self, entry: &'static Entry, id: u32, args: &CallArgs) -> Asked {
+    fn offered(&mut self, entry: &'static Entry, id: u32, args: &CallArgs) -> NodeHostResult {
         let name = entry.name;
         // What is imported by its own name is withheld when it is imported.
         if name.contains('.') && self.life.is_withheld(name) {
@@ -118,16 +118,16 @@ impl NodeHost<'_> {
         }
     }
 
-    fn plain(&mut self, name: &str, id: u32, given: &Given<'_>) -> Asked {
+    fn plain(&mut self, name: &str, id: u32, given: &Given<'_>) -> NodeHostResult {
         match name {
             "send" => self.send(given),
             "emit" => self.emit(given),
             "rpc" => self.rpc(id, given),
             "sleep" => self.sleep(id, given),
             "work" => self.work(id, given),
-            "now" => Ok(Answer::Value(MontyObject::int(self.now.as_ms() as i64))),
-            "clock" => Ok(Answer::Value(MontyObject::int(self.clock.as_ms() as i64))),
-            "interval" => Ok(Answer::Value(self.interval())),
+            "now" => Ok(HostResponse::Value(MontyObject::int(self.now.as_ms() as i64))),
+            "clock" => Ok(HostResponse::Value(MontyObject::int(self.clock.as_ms() as i64))),
+            "interval" => Ok(HostResponse::Value(self.interval())),
             "connect" => self.connect(id, given),
             "sign" => self.sign(given),
             "verify" => self.verify(given),
@@ -142,19 +142,19 @@ impl NodeHost<'_> {
     }
 
     /// What the prelude alone asks for.
-    fn inside(&mut self, id: u32, name: &str, args: &CallArgs) -> Asked {
+    fn inside(&mut self, id: u32, name: &str, args: &CallArgs) -> NodeHostResult {
         match name {
             "_sim_next" => {
                 self.life.idle.push_back(id);
-                Ok(Answer::Wait)
+                Ok(HostResponse::Wait)
             }
             "_sim_next_look" => {
                 self.life.looker = Some(id);
-                Ok(Answer::Wait)
+                Ok(HostResponse::Wait)
             }
-            "_sim_identity" => Ok(Answer::Value(self.identity())),
+            "_sim_identity" => Ok(HostResponse::Value(self.identity())),
             "_sim_timer" => self.timer(args),
-            "_sim_mailbox_id" => Ok(Answer::Value(self.mailbox_id())),
+            "_sim_mailbox_id" => Ok(HostResponse::Value(self.mailbox_id())),
             "_sim_wait" => self.wait(id, args),
             "_sim_wake" => self.wake(args),
             "_sim_peer" => self.peer(args),
@@ -195,20 +195,20 @@ impl NodeHost<'_> {
     }
 
     /// It registers a step of a kind, or ends.
-    fn node(&mut self, what: &str) -> Answer {
+    fn node(&mut self, what: &str) -> HostResponse {
         match what {
             "exit" => {
                 self.life.exited = true;
-                return Answer::Stop;
+                return HostResponse::Stop;
             }
             "raw" => self.life.reads_text = true,
             "accept" => self.life.accepts = true,
             _ => {}
         }
-        Answer::none()
+        HostResponse::none()
     }
 
-    fn starts(&mut self, args: &CallArgs) -> Asked {
+    fn starts(&mut self, args: &CallArgs) -> NodeHostResult {
         for number in 0..whole(args, 0, "start")?.min(STARTS_MAX) {
             self.life.backlog.push_back(Job {
                 kind: "start",
@@ -216,7 +216,7 @@ impl NodeHost<'_> {
                 argument: Value::Null,
             });
         }
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
     // ---- how much ----------------------------------------------------------------------------
@@ -243,22 +243,22 @@ impl NodeHost<'_> {
     /// Counts the handling of so many bytes among what the program asks for: it takes real time.
     fn handles(&mut self, bytes: usize) {
         let calls = u32::try_from(bytes / BYTES_PER_CALL).unwrap_or(u32::MAX);
-        self.life.asked = self.life.asked.saturating_add(calls);
+        self.life.call_count = self.life.call_count.saturating_add(calls);
     }
 
     /// Does something whose outcome is not a function of the program's inputs; in a life that is lived
     /// again it is not done, and comes out as it did.
-    fn witnessed(&mut self, act: impl FnOnce(&mut Self) -> Asked) -> Asked {
+    fn witnessed(&mut self, act: impl FnOnce(&mut Self) -> NodeHostResult) -> NodeHostResult {
         if let Some((again, effects)) = self.outcomes().again() {
             // They count as they did, and go nowhere.
             self.effects.extend((0..effects).map(|_| Effect::Say(String::new())));
             return again;
         }
         let before = self.effects.len();
-        let asked = act(self);
+        let result = act(self);
         let effects = self.effects.len() - before;
-        self.outcomes().keep(&asked, effects);
-        asked
+        self.outcomes().keep(&result, effects);
+        result
     }
 
     fn outcomes(&mut self) -> &mut Outcomes {

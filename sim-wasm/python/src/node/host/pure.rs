@@ -2,8 +2,8 @@
 
 use super::NodeHost;
 use crate::node::arguments::{Given, Wrong, data_of};
-use crate::node::outcomes::Asked;
-use crate::session::Answer;
+use crate::node::outcomes::NodeHostResult;
+use crate::session::HostResponse;
 use crate::values::from_python;
 use crypto::CryptoError;
 use monty_types::{CallArgs, ExcType, MontyObject};
@@ -16,26 +16,26 @@ const UNFOLDED_PER_MICROSECOND: u64 = 200;
 impl NodeHost<'_> {
     // ---- signatures --------------------------------------------------------------------------
 
-    pub(super) fn sign(&mut self, given: &Given<'_>) -> Asked {
+    pub(super) fn sign(&mut self, given: &Given<'_>) -> NodeHostResult {
         let body = canonical(given)?;
         self.handles(body.len());
-        Ok(Answer::Value(MontyObject::string(mark(self.notary.sign(self.me, &body)))))
+        Ok(HostResponse::Value(MontyObject::string(mark(self.notary.sign(self.me, &body)))))
     }
 
     /// What a liar may have sent, a name or a mark of no use, is no error.
-    pub(super) fn verify(&mut self, given: &Given<'_>) -> Asked {
+    pub(super) fn verify(&mut self, given: &Given<'_>) -> NodeHostResult {
         let node = given.text("node", "node, the name of who should have signed,")?;
         let body = canonical(given)?;
         self.handles(body.len());
         let found = given.get("mark").and_then(|mark| mark.as_str());
         let signer = self.directory.id(node);
         let good = signer.is_some_and(|signer| found == Some(mark(self.notary.sign(signer, &body)).as_str()));
-        Ok(Answer::Value(MontyObject::bool(good)))
+        Ok(HostResponse::Value(MontyObject::bool(good)))
     }
 
     // ---- bytes -------------------------------------------------------------------------------
 
-    pub(super) fn pack(&mut self, given: &Given<'_>) -> Asked {
+    pub(super) fn pack(&mut self, given: &Given<'_>) -> NodeHostResult {
         let width = given.whole("width", "width, a number of bytes,", 1..=8, None)?;
         // Python's numbers may be wider than those that come in here, by the one bit that has no sign.
         let wide = given.get("number").filter(|number| number.type_name() == "int");
@@ -52,17 +52,17 @@ impl NodeHost<'_> {
     }
 
     /// Gives its two halves of 32 bits, as numbers of 64 do not all fit.
-    pub(super) fn unpack(&mut self, given: &Given<'_>) -> Asked {
+    pub(super) fn unpack(&mut self, given: &Given<'_>) -> NodeHostResult {
         let data = given.bytes("data", "what is unpacked")?;
         let number = crypto::unpack(data).map_err(|_| {
             let says = format!("unpack: a packed number has 1 to 8 bytes, not {}", data.len());
             (ExcType::ValueError, says)
         })?;
         let half = |half: u64| MontyObject::int(i64::from(half as u32));
-        Ok(Answer::Value(MontyObject::tuple([half(number >> 32), half(number)])))
+        Ok(HostResponse::Value(MontyObject::tuple([half(number >> 32), half(number)])))
     }
 
-    pub(super) fn fold(&mut self, id: u32, given: &Given<'_>) -> Asked {
+    pub(super) fn fold(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
         let data = given.data("data", "what is folded", None)?;
         let folded = crypto::fold(data).map_err(|error| wrong(given, &error))?;
         self.handles(data.len().saturating_mul(8));
@@ -70,7 +70,7 @@ impl NodeHost<'_> {
         self.occupy(id, cost, Some(MontyObject::bytes(folded)))
     }
 
-    pub(super) fn unfold(&mut self, id: u32, given: &Given<'_>) -> Asked {
+    pub(super) fn unfold(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
         let data = given.bytes("data", "what is unfolded")?;
         let most = crypto::PLAIN_BYTES_MAX as i64;
         let limit = given.whole("limit", "limit, a number of bytes,", 0..=most, Some(most))?;
@@ -81,18 +81,18 @@ impl NodeHost<'_> {
     }
 
     /// A number for a text or bytes that is another in each life of a node, as Python's `hash` gives.
-    pub(super) fn salted(&mut self, args: &CallArgs) -> Asked {
+    pub(super) fn salted(&mut self, args: &CallArgs) -> NodeHostResult {
         let value = args.arg(0);
         let data = value.and_then(data_of).unwrap_or_default();
         let salt = self.life.random.0.to_le_bytes();
         let hash = crypto::sha256(&[b"netsplit hash ".as_slice(), &salt, data].concat());
         let [a, b, c, d, e, f, g, h, ..] = hash;
-        Ok(Answer::Value(MontyObject::int(i64::from_le_bytes([a, b, c, d, e, f, g, h]) >> 2)))
+        Ok(HostResponse::Value(MontyObject::int(i64::from_le_bytes([a, b, c, d, e, f, g, h]) >> 2)))
     }
 }
 
-fn bytes(bytes: Vec<u8>) -> Answer {
-    Answer::Value(MontyObject::bytes(bytes))
+fn bytes(bytes: Vec<u8>) -> HostResponse {
+    HostResponse::Value(MontyObject::bytes(bytes))
 }
 
 /// What a primitive complains about, in the words that it has for it.

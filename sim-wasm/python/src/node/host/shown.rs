@@ -3,8 +3,8 @@
 use super::NodeHost;
 use crate::node::arguments::Given;
 use crate::node::life::{Failed, Place};
-use crate::node::outcomes::Asked;
-use crate::session::Answer;
+use crate::node::outcomes::NodeHostResult;
+use crate::session::HostResponse;
 use crate::values::{self, from_python, seen, shown, words};
 use engine::Effect;
 use monty_types::{CallArgs, ExcType};
@@ -23,7 +23,7 @@ const NAME_CHARS_MAX: usize = 80;
 const TICKS_MAX: u32 = 100_000;
 
 impl NodeHost<'_> {
-    pub(super) fn log(&mut self, given: &Given<'_>) -> Asked {
+    pub(super) fn log(&mut self, given: &Given<'_>) -> NodeHostResult {
         self.may_do(1)?;
         let mut line = String::new();
         for part in given.all().take(LINE_CHARS_MAX) {
@@ -32,10 +32,10 @@ impl NodeHost<'_> {
             line.push_str(&values::text(part, room));
         }
         self.effects.push(Effect::Say(line));
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
-    pub(super) fn metric(&mut self, given: &Given<'_>) -> Asked {
+    pub(super) fn metric(&mut self, given: &Given<'_>) -> NodeHostResult {
         self.may_do(1)?;
         let name: String = given.text("name", "a number's name")?.chars().take(NAME_CHARS_MAX).collect();
         let value = given.get("value").and_then(|value| from_python(value).ok());
@@ -45,63 +45,63 @@ impl NodeHost<'_> {
             }
             _ => return Err((ExcType::TypeError, "metric(name, value): value is a number".to_owned())),
         }
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
-    pub(super) fn returned(&mut self, args: &CallArgs) -> Answer {
+    pub(super) fn returned(&mut self, args: &CallArgs) -> HostResponse {
         if !std::mem::replace(&mut self.life.return_told, true) {
             let key = args.arg(1).map(words).unwrap_or_default();
             let says = format!("the handler for {key} returned a value, which is ignored");
             let advice = Some("To send a response, call `reply(msg, {...})`.".to_owned());
             self.trouble(Severity::Note, says, advice);
         }
-        Answer::none()
+        HostResponse::none()
     }
 
     /// A call that gives something to await stood alone on its line: told once for each line.
-    pub(super) fn unawaited(&mut self, args: &CallArgs) -> Answer {
+    pub(super) fn unawaited(&mut self, args: &CallArgs) -> HostResponse {
         let name = args.arg(0).map(|name| values::text(name, NAME_CHARS_MAX)).unwrap_or_default();
         let place = place(args, 1).filter(|place| self.life.unawaited.insert(place.clone()));
-        let Some(place) = place else { return Answer::none() };
+        let Some(place) = place else { return HostResponse::none() };
         let says = format!("`{name}` was called without `await`, so your code doesn't wait for it");
         let advice = Some(format!("Write `await {name}(...)`, in an `async def`."));
         self.trouble(Severity::Note, says, advice);
         if let Some(Effect::Trouble(note)) = self.effects.last_mut() {
             note.frames.push(place.frame());
         }
-        Answer::none()
+        HostResponse::none()
     }
 
-    pub(super) fn failed(&mut self, args: &CallArgs) -> Answer {
+    pub(super) fn failed(&mut self, args: &CallArgs) -> HostResponse {
         let word =
             |n: usize| args.arg(n).map(|word| values::text(word, FAILURE_CHARS_MAX)).unwrap_or_default();
         let job =
             args.arg(0).and_then(|job| job.as_int()).and_then(|job| u64::try_from(job).ok()).unwrap_or(0);
         self.life.failed.push(Failed { job, exception: (word(1), word(2)) });
-        Answer::none()
+        HostResponse::none()
     }
 
-    pub(super) fn show(&mut self, args: &CallArgs) -> Answer {
+    pub(super) fn show(&mut self, args: &CallArgs) -> HostResponse {
         if let (Some(name), Some(value)) = (args.arg(0).and_then(|name| name.as_str()), args.arg(1)) {
             self.life.shown.push(Variable { name: name.to_owned(), value: shown(value) });
         }
-        Answer::none()
+        HostResponse::none()
     }
 
-    pub(super) fn view(&mut self, args: &CallArgs) -> Asked {
+    pub(super) fn view(&mut self, args: &CallArgs) -> NodeHostResult {
         let value = args.arg(0).map(seen);
         match value {
             Some(Ok(value)) => self.life.view = Some(value),
             Some(Err(why)) => return Err((ExcType::TypeError, format!("a view cannot hold {why}"))),
             None => {}
         }
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 
-    pub(super) fn tick(&mut self, args: &CallArgs) -> Asked {
+    pub(super) fn tick(&mut self, args: &CallArgs) -> NodeHostResult {
         self.life.ticks += 1;
         self.life.ticked_at = place(args, 0);
-        Ok(if self.life.ticks < TICKS_MAX { Answer::none() } else { Answer::Stop })
+        Ok(if self.life.ticks < TICKS_MAX { HostResponse::none() } else { HostResponse::Stop })
     }
 
     pub(super) fn trouble(&mut self, severity: Severity, says: String, advice: Option<String>) {

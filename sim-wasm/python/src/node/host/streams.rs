@@ -4,8 +4,8 @@
 use super::NodeHost;
 use crate::node::arguments::{CONNECTION_ERROR, Given, Wrong, text, whole};
 use crate::node::life::Want;
-use crate::node::outcomes::Asked;
-use crate::session::Answer;
+use crate::node::outcomes::NodeHostResult;
+use crate::session::HostResponse;
 use engine::{Read, Side, Socket, StreamError, StreamRules};
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::ConnectionId;
@@ -17,7 +17,7 @@ const OPEN_MAX: usize = 1_000;
 const CONNECTS_MAX: u32 = 50_000;
 
 impl NodeHost<'_> {
-    pub(super) fn connect(&mut self, id: u32, given: &Given<'_>) -> Asked {
+    pub(super) fn connect(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
         let name = given.text("dest", "dest, a node's name,")?;
         let to = self.directory.id(name).ok_or_else(|| (ExcType::ValueError, self.nobody(name)))?;
         self.room(1)?;
@@ -26,23 +26,23 @@ impl NodeHost<'_> {
             let says = format!("this node has asked for more than {CONNECTS_MAX} connections");
             return Err((ExcType::RuntimeError, says));
         }
-        let asked = self.witnessed(|host| {
+        let response = self.witnessed(|host| {
             if host.streams.open(host.me) >= OPEN_MAX {
                 let says = format!("this node has {OPEN_MAX} connections open: end or reset some of them");
                 return Err((ExcType::OSError, says));
             }
             let socket = host.streams.connect(host.me, to, StreamRules::default());
-            Ok(Answer::Value(MontyObject::int(number(socket))))
+            Ok(HostResponse::Value(MontyObject::int(number(socket))))
         })?;
-        if let Answer::Value(end) = &asked {
+        if let HostResponse::Value(end) = &response {
             let end = end.as_ref().as_int().unwrap_or_default();
             self.life.listeners.entry(end).or_default().push((id, Want::Opened));
-            return Ok(Answer::Wait);
+            return Ok(HostResponse::Wait);
         }
-        Ok(asked)
+        Ok(response)
     }
 
-    pub(super) fn connection(&mut self, operation: &str, given: &Given<'_>) -> Asked {
+    pub(super) fn connection(&mut self, operation: &str, given: &Given<'_>) -> NodeHostResult {
         let end = given.hidden().and_then(|end| end.as_int()).and_then(socket).ok_or_else(no_connection)?;
         match operation {
             "read" => {
@@ -55,7 +55,7 @@ impl NodeHost<'_> {
                 self.witnessed(|host| {
                     host.mine(end)?;
                     let taken = host.streams.write(end, data).map_err(stream_error)?;
-                    Ok(Answer::Value(MontyObject::int(taken as i64)))
+                    Ok(HostResponse::Value(MontyObject::int(taken as i64)))
                 })
             }
             "writable" => self.witnessed(|host| host.has_room(end)),
@@ -63,15 +63,15 @@ impl NodeHost<'_> {
                 host.mine(end)?;
                 let ends = operation == "end";
                 let done = if ends { host.streams.end(end) } else { host.streams.reset(end) };
-                done.map(|()| Answer::none()).map_err(stream_error)
+                done.map(|()| HostResponse::none()).map_err(stream_error)
             }),
         }
     }
 
     /// The next bytes; `None` where nothing has arrived yet.
-    fn read_end(&mut self, end: Socket, limit: usize) -> Asked {
+    fn read_end(&mut self, end: Socket, limit: usize) -> NodeHostResult {
         self.mine(end)?;
-        Ok(Answer::Value(match self.streams.read(end, limit).map_err(stream_error)? {
+        Ok(HostResponse::Value(match self.streams.read(end, limit).map_err(stream_error)? {
             Read::Bytes(bytes) => {
                 self.handles(bytes.len());
                 MontyObject::bytes(bytes)
@@ -81,14 +81,14 @@ impl NodeHost<'_> {
         }))
     }
 
-    fn has_room(&mut self, end: Socket) -> Asked {
+    fn has_room(&mut self, end: Socket) -> NodeHostResult {
         self.mine(end)?;
         let room = self.streams.room(end) > 0;
         if !room {
             // A write that takes nothing: only whoever was held up is told of room.
             self.streams.write(end, &[0]).map_err(stream_error)?;
         }
-        Ok(Answer::Value(MontyObject::bool(room)))
+        Ok(HostResponse::Value(MontyObject::bool(room)))
     }
 
     /// Whether an end is this process's own.
@@ -97,25 +97,25 @@ impl NodeHost<'_> {
     }
 
     /// Who is at the other end.
-    pub(super) fn peer(&mut self, args: &CallArgs) -> Asked {
+    pub(super) fn peer(&mut self, args: &CallArgs) -> NodeHostResult {
         let end = socket(whole(args, 0, "peer")?).ok_or_else(no_connection)?;
         if self.life.is_withheld("conn.peer") {
-            return Ok(Answer::none());
+            return Ok(HostResponse::none());
         }
         self.witnessed(|host| {
             let peer = host.streams.peer(end).ok_or_else(no_connection)?;
-            Ok(Answer::Value(text(host.directory.name(peer))))
+            Ok(HostResponse::Value(text(host.directory.name(peer))))
         })
     }
 
     /// Waits until something happens to an end.
-    pub(super) fn listen(&mut self, id: u32, args: &CallArgs) -> Asked {
+    pub(super) fn listen(&mut self, id: u32, args: &CallArgs) -> NodeHostResult {
         let end = whole(args, 0, "read")?;
         let writes = args.arg(1).is_some_and(|writes| writes.is_truthy());
         self.room(1)?;
         let want = if writes { Want::Writable } else { Want::Readable };
         self.life.listeners.entry(end).or_default().push((id, want));
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 }
 

@@ -3,39 +3,39 @@
 use super::NodeHost;
 use crate::node::arguments::{Given, span, whole};
 use crate::node::life::Purpose;
-use crate::node::outcomes::Asked;
-use crate::session::Answer;
+use crate::node::outcomes::NodeHostResult;
+use crate::session::HostResponse;
 use engine::Effect;
 use monty_types::{CallArgs, ExcType, MontyObject};
 use std::collections::VecDeque;
 use trace::Time;
 
 impl NodeHost<'_> {
-    pub(super) fn sleep(&mut self, id: u32, given: &Given<'_>) -> Asked {
+    pub(super) fn sleep(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
         let after = given.span("ms", None)?;
         self.room(1)?;
         self.set_timer(after, Purpose::Wake { call: id });
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 
-    pub(super) fn work(&mut self, id: u32, given: &Given<'_>) -> Asked {
+    pub(super) fn work(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
         let cost = given.span("ms", None)?;
         self.occupy(id, cost, None)
     }
 
     /// Occupies a core; whoever called goes on behind that, with `result`.
-    pub(super) fn occupy(&mut self, id: u32, cost: Time, result: Option<MontyObject>) -> Asked {
+    pub(super) fn occupy(&mut self, id: u32, cost: Time, result: Option<MontyObject>) -> NodeHostResult {
         self.room(1)?;
         let token = self.token(Purpose::Wake { call: id });
         if let Some(result) = result {
-            self.life.results.insert(id, Answer::Value(result));
+            self.life.results.insert(id, HostResponse::Value(result));
         }
         self.effects.push(Effect::Work { token, cost });
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 
     /// Sets the timer of an `every` or `after`.
-    pub(super) fn timer(&mut self, args: &CallArgs) -> Asked {
+    pub(super) fn timer(&mut self, args: &CallArgs) -> NodeHostResult {
         let given = args
             .arg(0)
             .filter(|ms| ms.type_name() != "NoneType")
@@ -47,7 +47,7 @@ impl NodeHost<'_> {
         }
         self.room(1)?;
         let token = self.set_timer(after, Purpose::Callback { again: again.then_some(after) });
-        Ok(Answer::Value(MontyObject::int(token as i64)))
+        Ok(HostResponse::Value(MontyObject::int(token as i64)))
     }
 
     /// A new token, and what it is for.
@@ -87,7 +87,7 @@ impl NodeHost<'_> {
         MontyObject::int(i64::from(self.life.next_mailbox))
     }
 
-    pub(super) fn wait(&mut self, id: u32, args: &CallArgs) -> Asked {
+    pub(super) fn wait(&mut self, id: u32, args: &CallArgs) -> NodeHostResult {
         let mailbox = u32::try_from(whole(args, 0, "take")?).unwrap_or_default();
         self.room(1)?;
         let left = match args.arg(1).filter(|left| left.type_name() != "NoneType") {
@@ -99,18 +99,18 @@ impl NodeHost<'_> {
         };
         let token = left.map(|left| self.set_timer(left, Purpose::GiveUp { mailbox, call: id }));
         self.life.takers.entry(mailbox).or_default().push_back((id, token));
-        Ok(Answer::Wait)
+        Ok(HostResponse::Wait)
     }
 
-    pub(super) fn wake(&mut self, args: &CallArgs) -> Asked {
+    pub(super) fn wake(&mut self, args: &CallArgs) -> NodeHostResult {
         let mailbox = u32::try_from(whole(args, 0, "put")?).unwrap_or_default();
         let taker = self.life.takers.get_mut(&mailbox).and_then(VecDeque::pop_front);
         if let Some((call, token)) = taker {
             if let Some(token) = token {
                 self.cancel_timer(token);
             }
-            self.life.ready.push_back((call, Answer::none()));
+            self.life.ready.push_back((call, HostResponse::none()));
         }
-        Ok(Answer::none())
+        Ok(HostResponse::none())
     }
 }

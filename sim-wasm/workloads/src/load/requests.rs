@@ -21,10 +21,10 @@ impl Load {
             Payload::Body(reply) => reply,
             Payload::Text(_) => &Value::Null,
         };
-        match self.answered_by(client, reply) {
+        match self.find_request(client, reply) {
             Some((client, request)) => {
                 self.agenda.remove(request.patience);
-                self.answered(client, request, reply, payload, world);
+                self.on_response(client, request, reply, payload, world);
             }
             None => self.counts.stale += 1,
         }
@@ -32,16 +32,16 @@ impl Load {
     }
 
     /// The request of a process that a reply answers.
-    fn answered_by(&self, process: ProcessId, reply: &Value) -> Option<(usize, Request)> {
+    fn find_request(&self, process: ProcessId, reply: &Value) -> Option<(usize, Request)> {
         let mut own = self.clients.iter().enumerate().filter(|(_, client)| client.process == process);
         own.find_map(|(place, client)| match client.doing {
-            Doing::Waiting(request) if answers(request.msg_id, reply) => Some((place, request)),
+            Doing::Waiting(request) if is_response_to(request.msg_id, reply) => Some((place, request)),
             _ => None,
         })
     }
 
     /// A client begins a request that arrived at `due`.
-    pub(super) fn ask(&mut self, client: usize, kind: Kind, request: Value, due: Time, world: &mut World) {
+    pub(super) fn invoke(&mut self, client: usize, kind: Kind, request: Value, due: Time, world: &mut World) {
         let Client { process, session, place, .. } = &self.clients[client];
         let operation = Operation {
             kind,
@@ -65,11 +65,11 @@ impl Load {
         let patience = (Time::ZERO, 0);
         let request = Request { kind, index, msg_id: NO_MESSAGE, patience, is_unsure: false };
         self.clients[client].doing = Doing::Waiting(request);
-        self.request(client, world);
+        self.send_attempt(client, world);
     }
 
     /// Sends a client's request, for the first time or again.
-    pub(super) fn request(&mut self, client: usize, world: &mut World) {
+    pub(super) fn send_attempt(&mut self, client: usize, world: &mut World) {
         let Client { doing: Doing::Waiting(mut request), place, .. } = self.clients[client] else { return };
         // Requests of one client that overlap share its numbers.
         let numbers = &mut self.clients[place].messages;
@@ -99,8 +99,8 @@ impl Load {
 
     /// Whose turn it is to be asked.
     fn node_for(&self, client: usize, request: Request) -> ProcessId {
-        let asked = self.operation(request).requests as usize;
-        let moved = if self.plan.retries.elsewhere { asked } else { 0 };
+        let attempts = self.operation(request).requests as usize;
+        let moved = if self.plan.retries.elsewhere { attempts } else { 0 };
         self.nodes[(self.clients[client].place + moved) % self.nodes.len()]
     }
 
@@ -127,7 +127,7 @@ impl Load {
         self.failed(client, request, TIMEOUT, Arc::new(Payload::Body(silence)), world);
     }
 
-    fn answered(
+    fn on_response(
         &mut self,
         client: usize,
         request: Request,
@@ -135,8 +135,8 @@ impl Load {
         payload: &Arc<Payload>,
         world: &mut World,
     ) {
-        let asked = type_of(&self.operation(request).request).to_owned();
-        let rpc = self.workload.rpcs().iter().find(|rpc| rpc.name == asked);
+        let request_type = type_of(&self.operation(request).request).to_owned();
+        let rpc = self.workload.rpcs().iter().find(|rpc| rpc.name == request_type);
         let code = reply.get("code").and_then(Value::as_int);
         let wrong = match (type_of(reply), code) {
             ("error", Some(code)) => return self.failed(client, request, code, Arc::clone(payload), world),
@@ -148,7 +148,7 @@ impl Load {
             Some(wrong) => {
                 let node = self.operation(request).node;
                 let node = world.directory().name(node);
-                let says = format!("{node} responded to \"{asked}\" with {reply}, but {wrong}");
+                let says = format!("{node} responded to \"{request_type}\" with {reply}, but {wrong}");
                 self.operation_mut(request).malformed = Some(says);
                 self.end(client, request, OpOutcome::Unknown { code: MALFORMED_REPLY }, world);
             }
@@ -196,22 +196,22 @@ impl Load {
         }
         self.clients[client].session += u32::from(matches!(outcome, OpOutcome::Unknown { .. }));
         let Self { number, workload, clients, real, node_names, operations, .. } = self;
-        let asked = &operations[request.index].request;
+        let request_body = &operations[request.index].request;
         let follows = drawing(*number, world, Part::Learn, request.index, |draws| {
-            workload.learn(&caller((clients, *real), node_names, client, now), asked, &outcome, draws)
+            workload.learn(&caller((clients, *real), node_names, client, now), request_body, &outcome, draws)
         });
         match (request.kind, follows) {
             (Kind::Final, _) => {
                 self.next_final(client, world);
                 self.end_when_free();
             }
-            (_, Some(ask)) => self.ask_later(client, Kind::FollowUp, ask, world),
+            (_, Some(follow_up)) => self.invoke_planned(client, Kind::FollowUp, follow_up, world),
             (_, None) => self.freed(client, request.index, world),
         }
     }
 }
 
-fn answers(msg_id: i64, reply: &Value) -> bool {
+fn is_response_to(msg_id: i64, reply: &Value) -> bool {
     reply.get("in_reply_to").and_then(Value::as_int) == Some(msg_id)
 }
 

@@ -5,13 +5,13 @@ use trace::{ProcessId, Value};
 
 /// Who asked, and under which number.
 #[derive(Debug, Clone)]
-pub struct Asker {
+pub struct ReplyTo {
     /// Who.
     pub who: ProcessId,
     msg_id: Option<Value>,
 }
 
-impl Asker {
+impl ReplyTo {
     /// Whoever sent this.
     pub fn of(message: &Message<'_>) -> Self {
         Self { who: message.from, msg_id: message.get("msg_id").cloned() }
@@ -34,8 +34,8 @@ impl Asker {
     }
 
     /// Answers with what somebody else has said; only the numbers of the envelope are those of this question.
-    pub fn pass_on(self, answer: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        let Value::Map(pairs) = answer.body else { return };
+    pub fn pass_on(self, response: &Message<'_>, desk: &mut Desk<'_, '_>) {
+        let Value::Map(pairs) = response.body else { return };
         let is_said = |(field, _): &&(String, Value)| field != "msg_id" && field != "in_reply_to";
         let said = pairs.iter().filter(is_said).cloned();
         let in_reply_to = self.msg_id.map(|id| ("in_reply_to".to_owned(), id));

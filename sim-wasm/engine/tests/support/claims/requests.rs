@@ -5,31 +5,38 @@ use trace::{EventKind, OpId, OpOutcome, Payload, ProcessId, Time, Trace, Value};
 
 /// A client's question.
 #[derive(Debug, Clone)]
-pub struct Question {
+pub struct TracedRequest {
     pub op: OpId,
-    pub asked: Time,
+    pub sent_at: Time,
     pub node: ProcessId,
     pub kind: String,
     pub value: Value,
     /// When it was answered, and what.
-    pub answer: Option<(Time, Value)>,
+    pub response: Option<(Time, Value)>,
 }
 
 /// All questions, in order of asking.
-pub fn questions(trace: &Trace) -> Vec<Question> {
-    let mut all: Vec<Question> = Vec::new();
+pub fn requests(trace: &Trace) -> Vec<TracedRequest> {
+    let mut all: Vec<TracedRequest> = Vec::new();
     for event in &trace.events {
         match &event.kind {
             EventKind::Invoke { op, node, body, .. } => {
                 let Payload::Body(body) = &**body else { continue };
                 let kind = body.get("type").and_then(Value::as_text).unwrap_or_default().to_owned();
                 let value = body.get("value").cloned().unwrap_or(Value::Null);
-                all.push(Question { op: *op, asked: event.at, node: *node, kind, value, answer: None });
+                all.push(TracedRequest {
+                    op: *op,
+                    sent_at: event.at,
+                    node: *node,
+                    kind,
+                    value,
+                    response: None,
+                });
             }
-            EventKind::Return { op, outcome: OpOutcome::Ok(answer) } => {
-                let Payload::Body(answer) = &**answer else { continue };
-                let asked = all.iter_mut().find(|question| question.op == *op);
-                asked.expect("what returns was asked").answer = Some((event.at, answer.clone()));
+            EventKind::Return { op, outcome: OpOutcome::Ok(response) } => {
+                let Payload::Body(response) = &**response else { continue };
+                let request = all.iter_mut().find(|request| request.op == *op);
+                request.expect("what returns was asked").response = Some((event.at, response.clone()));
             }
             _ => {}
         }
@@ -37,20 +44,20 @@ pub fn questions(trace: &Trace) -> Vec<Question> {
     all
 }
 
-pub fn all_answered(trace: &Trace) -> Verdict {
-    let all = questions(trace);
-    let open = all.iter().find(|question| question.answer.is_none());
+pub fn all_get_responses(trace: &Trace) -> Verdict {
+    let all = requests(trace);
+    let open = all.iter().find(|request| request.response.is_none());
     let reason = open.map(|open| {
         format!("{} never answers {} (question {})", name(trace, open.node), open.kind, open.op.0 + 1)
     });
     verdict(all.len(), reason)
 }
 
-pub fn answered_within(trace: &Trace, most: &str) -> Verdict {
+pub fn responses_within(trace: &Trace, most: &str) -> Verdict {
     let most = Time::from_ms(most.parse().expect("a number of milliseconds"));
-    let all = questions(trace);
-    let took = |question: &Question| question.answer.as_ref().map(|(at, _)| at.since(question.asked));
-    let slow = all.iter().find(|question| took(question).is_none_or(|took| took > most));
+    let all = requests(trace);
+    let took = |request: &TracedRequest| request.response.as_ref().map(|(at, _)| at.since(request.sent_at));
+    let slow = all.iter().find(|request| took(request).is_none_or(|took| took > most));
     let reason = slow.map(|slow| {
         let took = took(slow).map_or("for ever".to_owned(), |took| took.to_string());
         format!("question {} takes {took}", slow.op.0 + 1)
@@ -60,12 +67,12 @@ pub fn answered_within(trace: &Trace, most: &str) -> Verdict {
 
 /// Clocks that are read one after the other show one time after the other.
 pub fn no_time_goes_back(trace: &Trace) -> Verdict {
-    let mut all = questions(trace);
-    all.retain(|question| question.kind == "clock" && question.answer.is_some());
-    let shown = |question: &Question| question.answer.as_ref()?.1.get("clock")?.as_int();
+    let mut all = requests(trace);
+    all.retain(|request| request.kind == "clock" && request.response.is_some());
+    let shown = |request: &TracedRequest| request.response.as_ref()?.1.get("clock")?.as_int();
     let back = all.windows(2).find(|pair| shown(&pair[1]) < shown(&pair[0]));
-    let told = |question: &Question| {
-        format!("{} shows {} us", name(trace, question.node), shown(question).unwrap_or_default())
+    let told = |request: &TracedRequest| {
+        format!("{} shows {} us", name(trace, request.node), shown(request).unwrap_or_default())
     };
     let reason = back.map(|pair| format!("{}, and later {}", told(&pair[0]), told(&pair[1])));
     verdict(all.len().saturating_sub(1), reason)

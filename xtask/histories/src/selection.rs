@@ -7,7 +7,7 @@ use trace::{Takes, Value, nearest};
 
 /// A check, and what is set about it.
 #[derive(Debug, Clone)]
-pub struct Question<'a> {
+pub struct SelectedCheck<'a> {
     /// The check.
     pub check: &'a Check,
     /// What is set.
@@ -17,7 +17,7 @@ pub struct Question<'a> {
 /// The check that has the models.
 const MODELLED: &str = "linearizable";
 
-impl<'a> Question<'a> {
+impl<'a> SelectedCheck<'a> {
     /// Reads what was asked.
     ///
     /// # Errors
