@@ -109,10 +109,10 @@ fn an_arrow_that_points_up_is_seen() {
         ("worker", "monty", "worker may not know the interpreter (monty)"),
         ("judge", "ruff_python_parser", "judge may not know the interpreter (ruff_python_parser)"),
     ];
-    for (from, to, says) in cases {
+    for (from, to, message) in cases {
         let mut graph: Graph = ARROWS.iter().map(|(name, _)| ((*name).to_owned(), BTreeSet::new())).collect();
         graph.get_mut(from).unwrap().insert(to.to_owned());
-        assert_eq!(forbidden(&graph), [says.to_owned()]);
+        assert_eq!(forbidden(&graph), [message.to_owned()]);
     }
 }
 

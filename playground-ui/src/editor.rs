@@ -258,7 +258,7 @@ impl Mark {
             Severity::Error | Severity::Fatal => "error",
         };
         let advice = diagnostic.advice.as_ref().map_or(String::new(), |advice| format!("\n{advice}"));
-        let message = format!("{}{advice}", diagnostic.says);
+        let message = format!("{}{advice}", diagnostic.message);
         Some(Self { line: frame.line, column: frame.column, column_end: frame.column_end, severity, message })
     }
 

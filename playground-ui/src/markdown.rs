@@ -41,9 +41,9 @@ impl Builder {
         match event {
             Event::Start(tag) => self.open(tag.into_static()),
             Event::End(end) => self.close(end),
-            Event::Text(text) | Event::InlineMath(text) | Event::DisplayMath(text) => self.say(&text),
+            Event::Text(text) | Event::InlineMath(text) | Event::DisplayMath(text) => self.push_text(&text),
             Event::Code(text) => self.children.push(html! { <code>{ text.to_string() }</code> }),
-            Event::SoftBreak => self.say("\n"),
+            Event::SoftBreak => self.push_text("\n"),
             Event::HardBreak => self.children.push(html! { <br /> }),
             Event::Rule => self.children.push(html! { <hr /> }),
             Event::Html(_)
@@ -54,7 +54,7 @@ impl Builder {
     }
 
     /// Text inside of code and of pictures is collected, elsewhere it becomes a node at once.
-    fn say(&mut self, text: &str) {
+    fn push_text(&mut self, text: &str) {
         match self.stack.last() {
             Some((Open::Code { .. } | Open::Image, _)) => self.text.push_str(text),
             Some((Open::Nothing, _)) => {}

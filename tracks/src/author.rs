@@ -12,15 +12,20 @@ pub struct AuthorError {
     /// The rule that is broken.
     pub rule: Rule,
     /// What is wrong.
-    pub says: String,
+    pub message: String,
     /// What to do about it.
     pub fix: String,
 }
 
 impl AuthorError {
     /// A complaint about a whole file or folder.
-    pub fn new(rule: Rule, path: impl Into<String>, says: impl Into<String>, fix: impl Into<String>) -> Self {
-        Self { path: path.into(), line: None, rule, says: says.into(), fix: fix.into() }
+    pub fn new(
+        rule: Rule,
+        path: impl Into<String>,
+        message: impl Into<String>,
+        fix: impl Into<String>,
+    ) -> Self {
+        Self { path: path.into(), line: None, rule, message: message.into(), fix: fix.into() }
     }
 
     /// The same complaint about one line.
@@ -38,7 +43,7 @@ impl fmt::Display for AuthorError {
         if let Some(line) = self.line {
             write!(f, ":{line}")?;
         }
-        write!(f, ": {}; {}", self.says, self.fix)
+        write!(f, ": {}; {}", self.message, self.fix)
     }
 }
 

@@ -156,12 +156,12 @@ impl Reader {
         let file = format!("{path}/track.toml");
         for (index, task) in listed.iter().enumerate() {
             if listed[..index].contains(task) {
-                let says = format!("the task {task} is listed twice");
-                self.complain(AuthorError::new(Rule::Listed, &file, says, "list it once"));
+                let message = format!("the task {task} is listed twice");
+                self.complain(AuthorError::new(Rule::Listed, &file, message, "list it once"));
             } else if !entries.iter().any(|entry| entry.is_folder && entry.name == *task) {
-                let says = format!("the task {task} has no folder");
+                let message = format!("the task {task} has no folder");
                 let fix = format!("make it with `./dev new {}/{task}`, or take it off the list", last(path));
-                self.complain(AuthorError::new(Rule::Listed, &file, says, fix));
+                self.complain(AuthorError::new(Rule::Listed, &file, message, fix));
             }
         }
     }
@@ -279,9 +279,9 @@ impl Reader {
             }
         }
         if let Some(slug) = seen.keys().next() {
-            let says = format!("it tells of {slug}, and there is no such mistake");
+            let message = format!("it tells of {slug}, and there is no such mistake");
             let fix = "./dev verify <task> --bless writes it anew";
-            self.complain(AuthorError::new(Rule::Claimed, format!("{folder}/{SEEN_FILE}"), says, fix));
+            self.complain(AuthorError::new(Rule::Claimed, format!("{folder}/{SEEN_FILE}"), message, fix));
         }
         mistakes
     }
@@ -300,10 +300,10 @@ impl Reader {
         let mut field = |line: usize, name: &str, example: &str| {
             let found = source::header(&program, line, name).map(str::to_owned);
             if found.is_none() {
-                let says = format!("line {line} does not say `# {name}: ...`");
+                let message = format!("line {line} does not say `# {name}: ...`");
                 let fix = format!("write `# {name}: {example}` there");
                 let at = u32::try_from(line).unwrap_or(u32::MAX);
-                self.complain(AuthorError::new(Rule::Header, file, says, fix).at(at));
+                self.complain(AuthorError::new(Rule::Header, file, message, fix).at(at));
             }
             found
         };
@@ -326,8 +326,8 @@ impl Reader {
         for Import { line, module } in source::imports(text) {
             let Some(name) = module else {
                 let fix = "write `from lib.<name> import <names>`";
-                let says = "this import of the library cannot be followed";
-                self.complain(AuthorError::new(Rule::Imports, path, says, fix).at(line));
+                let message = "this import of the library cannot be followed";
+                self.complain(AuthorError::new(Rule::Imports, path, message, fix).at(line));
                 continue;
             };
             if open.contains(&name) || found.iter().any(|(known, _)| *known == name) {
@@ -335,9 +335,9 @@ impl Reader {
             }
             let file = format!("{}/lib/{name}.py", self.course);
             if !self.base.join(&file).is_file() {
-                let says = format!("there is no {file}");
+                let message = format!("there is no {file}");
                 self.complain(
-                    AuthorError::new(Rule::Imports, path, says, "write it, or mend the name").at(line),
+                    AuthorError::new(Rule::Imports, path, message, "write it, or mend the name").at(line),
                 );
                 continue;
             }
@@ -369,9 +369,9 @@ impl Reader {
 
     // ---- files ---------------------------------------------------------------------------------
 
-    fn stray(&mut self, path: &str, says: &str) {
-        let says = format!("nothing claims this: {says}");
-        self.complain(AuthorError::new(Rule::Claimed, path, says, "delete it, or give it its right name"));
+    fn stray(&mut self, path: &str, message: &str) {
+        let message = format!("nothing claims this: {message}");
+        self.complain(AuthorError::new(Rule::Claimed, path, message, "delete it, or give it its right name"));
     }
 
     fn toml<T: serde::de::DeserializeOwned>(&mut self, path: &str) -> Option<T> {
@@ -390,9 +390,9 @@ impl Reader {
                 AuthorError::new(Rule::Readable, path, format!("cannot be read ({error})"), "mend its rights")
             }
             Ok(bytes) if bytes.len() > FILE_BYTES_MAX => {
-                let says =
+                let message =
                     format!("{} bytes are more than the {FILE_BYTES_MAX} a file may have", bytes.len());
-                AuthorError::new(Rule::Sized, path, says, "say it in fewer words")
+                AuthorError::new(Rule::Sized, path, message, "say it in fewer words")
             }
             Ok(bytes) => match String::from_utf8(bytes) {
                 Ok(text) if !text.trim().is_empty() => return Some(text.replace("\r\n", "\n")),
@@ -417,8 +417,8 @@ impl Reader {
                 })
                 .collect(),
             Err(error) => {
-                let says = format!("this folder cannot be read ({error})");
-                self.complain(AuthorError::new(Rule::Readable, path, says, "make it, or name another"));
+                let message = format!("this folder cannot be read ({error})");
+                self.complain(AuthorError::new(Rule::Readable, path, message, "make it, or name another"));
                 Vec::new()
             }
         };

@@ -68,9 +68,9 @@ pub struct TaskFile {
 pub fn parse<T: DeserializeOwned>(path: &str, text: &str) -> Result<T, AuthorError> {
     toml::from_str(text).map_err(|error| {
         let error_at = error.span().map_or(0, |span| span.start);
-        let says = error.message().replace('\n', " ");
+        let message = error.message().replace('\n', " ");
         let fix = "the fields and their types are listed in tracks/README.md";
-        AuthorError::new(Rule::Fields, path, says, fix).at(line_of(text, error_at))
+        AuthorError::new(Rule::Fields, path, message, fix).at(line_of(text, error_at))
     })
 }
 

@@ -78,9 +78,9 @@ impl Complaints {
         Self { path: path.into(), errors: Vec::new() }
     }
 
-    fn unless(&mut self, holds: bool, rule: Rule, says: &str, fix: &str) {
+    fn unless(&mut self, holds: bool, rule: Rule, message: &str, fix: &str) {
         if !holds {
-            self.errors.push(AuthorError::new(rule, &self.path, says, fix));
+            self.errors.push(AuthorError::new(rule, &self.path, message, fix));
         }
     }
 }
@@ -105,11 +105,11 @@ fn fields(found: &mut Complaints, task: &Task) {
 }
 
 fn hints(found: &mut Complaints, task: &Task) {
-    let says = format!("{} hints are not {} to {}", task.hints.len(), HINTS.start(), HINTS.end());
+    let message = format!("{} hints are not {} to {}", task.hints.len(), HINTS.start(), HINTS.end());
     found.unless(
         HINTS.contains(&task.hints.len()),
         Rule::Hints,
-        &says,
+        &message,
         "go from a nudge to nearly the answer",
     );
     let empty = task.hints.iter().any(|hint| hint.trim().is_empty());
@@ -124,11 +124,11 @@ fn checks(found: &mut Complaints, task: &Task) {
         none,
         "describe each check of scenarios.py under [checks]",
     );
-    for (name, says) in &task.checks {
+    for (name, description) in &task.checks {
         let kebab = "use lower-case words joined by hyphens, as in scenarios.py";
         found.unless(is_slug(name), Rule::Named, &format!("{name:?} is no name for a check"), kebab);
         let fix = "say in a sentence what it demands";
-        found.unless(!says.trim().is_empty(), Rule::Checks, &format!("{name} is not described"), fix);
+        found.unless(!description.trim().is_empty(), Rule::Checks, &format!("{name} is not described"), fix);
         let reserved = format!("{ACTIVITY} is listed by itself");
         found.unless(name != ACTIVITY, Rule::Checks, &reserved, "take it out of [checks]");
     }
@@ -179,9 +179,9 @@ fn steps(folder: &str, task: &Task) -> Vec<AuthorError> {
     for (file, text) in [("starter.py", &task.starter), ("solution.py", &task.solution)] {
         let functions = source::functions(text);
         for step in task.steps.iter().filter(|step| !functions.contains(&step.as_str())) {
-            let says = format!("the step {step} is no top-level function here");
+            let message = format!("the step {step} is no top-level function here");
             let fix = "define it, or mend `steps` of task.toml";
-            errors.push(AuthorError::new(Rule::Steps, format!("{folder}/{file}"), says, fix));
+            errors.push(AuthorError::new(Rule::Steps, format!("{folder}/{file}"), message, fix));
         }
     }
     errors
@@ -192,11 +192,11 @@ fn lesson(path: &str, lesson: &str) -> Vec<AuthorError> {
     let has_heading = lesson.lines().next().is_some_and(|line| line.starts_with("# "));
     found.unless(has_heading, Rule::Lesson, "the first line is no heading", "begin with `# ` and a title");
     let words = lesson.split_whitespace().count();
-    let says = format!("{words} words are more than the {LESSON_WORDS_MAX} that fit a screen");
+    let message = format!("{words} words are more than the {LESSON_WORDS_MAX} that fit a screen");
     found.unless(
         words <= LESSON_WORDS_MAX,
         Rule::Lesson,
-        &says,
+        &message,
         "keep the why and the contract, cut the rest",
     );
     found.errors
@@ -205,15 +205,15 @@ fn lesson(path: &str, lesson: &str) -> Vec<AuthorError> {
 fn mistakes(folder: &str, task: &Task) -> Vec<AuthorError> {
     let mut errors = Vec::new();
     if task.mistakes.len() < MISTAKES_MIN {
-        let says = format!("{} mistakes are fewer than {MISTAKES_MIN}", task.mistakes.len());
+        let message = format!("{} mistakes are fewer than {MISTAKES_MIN}", task.mistakes.len());
         let fix = "write down more of what real learners get wrong";
-        errors.push(AuthorError::new(Rule::Mistakes, format!("{folder}/mistakes"), says, fix));
+        errors.push(AuthorError::new(Rule::Mistakes, format!("{folder}/mistakes"), message, fix));
     }
     let names: Vec<&str> = task.checks.iter().map(|(name, _)| name.as_str()).chain([ACTIVITY]).collect();
     for mistake in task.mistakes.iter().filter(|mistake| !names.contains(&mistake.fails.as_str())) {
-        let says = format!("there is no check {:?}", mistake.fails);
+        let message = format!("there is no check {:?}", mistake.fails);
         let fix = format!("name one of {}", names.join(", "));
-        errors.push(AuthorError::new(Rule::Header, mistake_path(folder, &mistake.slug), says, fix).at(1));
+        errors.push(AuthorError::new(Rule::Header, mistake_path(folder, &mistake.slug), message, fix).at(1));
     }
     errors
 }
@@ -227,8 +227,8 @@ fn copies(folder: &str, task: &Task) -> Vec<AuthorError> {
     let mut errors = Vec::new();
     for (index, (path, code)) in programs.iter().enumerate() {
         if let Some((twin, _)) = programs[..index].iter().find(|(_, known)| known == code) {
-            let says = format!("the same program as {twin}");
-            errors.push(AuthorError::new(Rule::Distinct, path, says, "change it, or delete it"));
+            let message = format!("the same program as {twin}");
+            errors.push(AuthorError::new(Rule::Distinct, path, message, "change it, or delete it"));
         }
     }
     errors
@@ -236,8 +236,9 @@ fn copies(folder: &str, task: &Task) -> Vec<AuthorError> {
 
 fn placeholders(folder: &str, task: &Task) -> Vec<AuthorError> {
     let toml = [&task.card.title].into_iter().chain(&task.concepts).chain(&task.hints);
-    let toml =
-        toml.chain(task.checks.iter().map(|(_, says)| says)).chain(task.cites.iter().map(|cite| &cite.title));
+    let toml = toml
+        .chain(task.checks.iter().map(|(_, description)| description))
+        .chain(task.cites.iter().map(|cite| &cite.title));
     let toml = toml.map(|text| ("task.toml".to_owned(), text));
     let files = [("lesson.md", &task.lesson), ("starter.py", &task.starter), ("solution.py", &task.solution)];
     let files = files.into_iter().chain([("scenarios.py", &task.scenarios)]);

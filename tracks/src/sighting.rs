@@ -43,12 +43,12 @@ impl Sighting {
     #[must_use]
     pub fn all(report: &ScenarioReport) -> Vec<Self> {
         let failed = |check: &trace::CheckReport| match &check.outcome {
-            Outcome::Fail { says, .. } => Some(Self {
+            Outcome::Fail { reason, .. } => Some(Self {
                 scenario: report.scenario.clone(),
                 seed: report.seed,
                 check: check.name.clone(),
-                shape: digest(&shape(says)),
-                words: digest(says),
+                shape: digest(&shape(reason)),
+                words: digest(reason),
             }),
             Outcome::Pass | Outcome::Unknown { .. } => None,
         };
@@ -112,9 +112,9 @@ fn digest(text: &str) -> String {
 }
 
 /// A sentence without what differs from run to run: numbers become `#`, and a list of like things one of them.
-fn shape(says: &str) -> String {
-    let mut shape = String::with_capacity(says.len());
-    for letter in says.chars() {
+fn shape(message: &str) -> String {
+    let mut shape = String::with_capacity(message.len());
+    for letter in message.chars() {
         let is_number = letter.is_ascii_digit() || (letter == '.' && shape.ends_with('#'));
         if !is_number {
             shape.push(letter);
@@ -131,9 +131,9 @@ fn shape(says: &str) -> String {
 mod tests {
     use super::*;
 
-    fn sighting(scenario: &str, check: &str, says: &str) -> Sighting {
+    fn sighting(scenario: &str, check: &str, message: &str) -> Sighting {
         let (scenario, check) = (scenario.to_owned(), check.to_owned());
-        Sighting { scenario, seed: 1, check, shape: digest(&shape(says)), words: digest(says) }
+        Sighting { scenario, seed: 1, check, shape: digest(&shape(message)), words: digest(message) }
     }
 
     fn mistake(slug: &str, fails: &str, seen: Vec<Sighting>) -> Mistake {
@@ -180,7 +180,7 @@ mod tests {
 
     #[test]
     fn of_two_alike_the_one_in_the_very_words_is_first() {
-        let seen = |says: &str| vec![sighting("calm", "in-time", says)];
+        let seen = |message: &str| vec![sighting("calm", "in-time", message)];
         let task = task(vec![
             mistake("one", "in-time", seen("took 30 ms")),
             mistake("two", "in-time", seen("took 40 ms")),

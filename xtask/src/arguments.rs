@@ -253,7 +253,7 @@ fn command(name: &str, given: Given) -> Command {
 mod tests {
     use super::*;
 
-    fn said(line: &str) -> Result<Command, String> {
+    fn parse_line(line: &str) -> Result<Command, String> {
         parse(line.split_whitespace().map(OsString::from))
     }
 
@@ -272,7 +272,7 @@ mod tests {
             table: None,
         };
         let line = "verify --seeds 20 01-messages/echo/ --sample 40 --shard 2/3 --changed --bless --json out.json --root=t";
-        assert_eq!(said(line), Ok(Command::Verify(wanted)));
+        assert_eq!(parse_line(line), Ok(Command::Verify(wanted)));
     }
 
     #[test]
@@ -293,7 +293,7 @@ mod tests {
             "verify -h",
             "",
         ] {
-            assert!(said(line).is_ok(), "{line}");
+            assert!(parse_line(line).is_ok(), "{line}");
         }
     }
 
@@ -307,8 +307,8 @@ mod tests {
             ("verify --shard 3/2", "verify: cannot parse argument \"3/2\": write i/n, with i from 1 to n"),
             ("verify --seeds 0", "verify: cannot parse argument \"0\": write a number from 1 on"),
         ];
-        for (line, says) in cases {
-            assert_eq!(said(line), Err(says.to_owned()), "{line}");
+        for (line, message) in cases {
+            assert_eq!(parse_line(line), Err(message.to_owned()), "{line}");
         }
     }
 }

@@ -109,7 +109,7 @@ fn our_bug(panic: &Box<dyn std::any::Any + Send>) -> Diagnostic {
         blame: Blame::Playground,
         process: None,
         event: None,
-        says: format!("a bug of the playground: {text}"),
+        message: format!("a bug of the playground: {text}"),
         advice: Some("Report it with the task, the program and the seed.".to_owned()),
         frames: Vec::new(),
         count: 1,
@@ -195,7 +195,7 @@ mod tests {
     fn a_panic_is_told_as_ours() {
         let told = guarded::<()>(|| panic!("the queue is empty")).unwrap_err();
         assert_eq!(
-            (told[0].blame, told[0].says.as_str()),
+            (told[0].blame, told[0].message.as_str()),
             (Blame::Playground, "a bug of the playground: the queue is empty")
         );
     }

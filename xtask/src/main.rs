@@ -10,21 +10,21 @@ use xtask::{bench, digests, mutate, new, pack, run, tidy, verify};
 static ALLOCATOR: monty_alloc::LimitedAllocator = monty_alloc::LimitedAllocator;
 
 fn main() -> ExitCode {
-    if let Err(says) = monty_alloc::set_hard_limit(None) {
-        eprintln!("memory will not be limited: {says}");
+    if let Err(message) = monty_alloc::set_hard_limit(None) {
+        eprintln!("memory will not be limited: {message}");
     }
     let command = match parse(std::env::args_os().skip(1)) {
         Ok(command) => command,
-        Err(says) => {
-            eprintln!("{says}\n\n{USAGE}");
+        Err(message) => {
+            eprintln!("{message}\n\n{USAGE}");
             return ExitCode::from(2);
         }
     };
     match carry_out(&command) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::from(1),
-        Err(says) => {
-            eprintln!("{says}");
+        Err(message) => {
+            eprintln!("{message}");
             ExitCode::from(2)
         }
     }

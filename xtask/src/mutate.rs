@@ -159,7 +159,8 @@ fn mutants_of(task: &Task) -> Vec<Mutant> {
 }
 
 fn runs(exam: &Exam) -> Result<Vec<(String, u64)>, String> {
-    let scenarios = list(exam).map_err(|why| why.first().map(|why| why.says.clone()).unwrap_or_default())?;
+    let scenarios =
+        list(exam).map_err(|why| why.first().map(|why| why.message.clone()).unwrap_or_default())?;
     let each = |seed| scenarios.iter().map(move |scenario| (scenario.name.clone(), seed));
     Ok((1..=SEEDS).flat_map(each).collect())
 }

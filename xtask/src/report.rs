@@ -43,8 +43,8 @@ fn tell_check(out: &mut String, trace: &Trace, check: &CheckReport) {
         Outcome::Unknown { why } => {
             let _ = writeln!(out, "  ?     {name}: undecided: {why}");
         }
-        Outcome::Fail { witness, says } => {
-            let _ = writeln!(out, "  FAIL  {name}: {says}");
+        Outcome::Fail { witness, reason } => {
+            let _ = writeln!(out, "  FAIL  {name}: {reason}");
             for event in witness.iter().take(WITNESS_MAX) {
                 let _ = writeln!(out, "          {}", event_line(trace, *event));
             }
@@ -65,7 +65,7 @@ pub fn tell_diagnostic(out: &mut String, diagnostic: &Diagnostic, trace: Option<
     let process = diagnostic.process.zip(trace).and_then(|(id, trace)| trace.processes.get(id.index()));
     let who = process.map(|info| format!(" in {}", info.name)).unwrap_or_default();
     let times = if diagnostic.count > 1 { format!(", {} times", diagnostic.count) } else { String::new() };
-    let _ = writeln!(out, "  {word}{who}{times}: {}", diagnostic.says);
+    let _ = writeln!(out, "  {word}{who}{times}: {}", diagnostic.message);
     for frame in &diagnostic.frames {
         let _ = writeln!(out, "          {}", frame_line(diagnostic.blame, frame));
     }
@@ -104,7 +104,7 @@ pub fn transcript(trace: &Trace) -> String {
 pub fn why_failed(report: &ScenarioReport) -> String {
     let told = |check: &CheckReport| match &check.outcome {
         Outcome::Pass => None,
-        Outcome::Fail { says, .. } => Some(format!("{}: {says}", check.name)),
+        Outcome::Fail { reason, .. } => Some(format!("{}: {reason}", check.name)),
         Outcome::Unknown { why } => Some(format!("{} is undecided: {why}", check.name)),
     };
     let fatal = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
@@ -122,7 +122,7 @@ pub fn why_failed(report: &ScenarioReport) -> String {
 #[must_use]
 pub fn diagnostic_line(diagnostic: &Diagnostic) -> String {
     let line = diagnostic.line().map(|line| format!("line {line}: ")).unwrap_or_default();
-    format!("{line}{}", diagnostic.says)
+    format!("{line}{}", diagnostic.message)
 }
 
 #[cfg(test)]
@@ -148,12 +148,12 @@ mod tests {
             blame: Blame::Program,
             process: Some(ProcessId(0)),
             event: None,
-            says: "IndexError: list index out of range".to_owned(),
+            message: "IndexError: list index out of range".to_owned(),
             advice: Some("Look at the length first.".to_owned()),
             frames: vec![frame],
             count: 2,
         };
-        let fail = Outcome::Fail { witness: vec![EventId(0)], says: "got 5".to_owned() };
+        let fail = Outcome::Fail { witness: vec![EventId(0)], reason: "got 5".to_owned() };
         let unknown = Outcome::Unknown { why: "never asked".to_owned() };
         let check = |name: &str, outcome| CheckReport { name: name.to_owned(), outcome };
         ScenarioReport {

@@ -67,7 +67,7 @@ impl<'a> Builder<'a> {
                 self.picture.moments.push(id);
             }
             EventKind::Timer { .. }
-            | EventKind::Say { .. }
+            | EventKind::Log { .. }
             | EventKind::Metric { .. }
             | EventKind::Trouble { .. } => self.picture.moments.push(id),
             EventKind::Violation { .. } => self.picture.violations.push(id),

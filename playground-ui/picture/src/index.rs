@@ -242,7 +242,7 @@ impl Picture {
             | EventKind::Timer { process }
             | EventKind::Disk { process, .. }
             | EventKind::Synced { process, .. }
-            | EventKind::Say { process, .. }
+            | EventKind::Log { process, .. }
             | EventKind::Metric { process, .. }
             | EventKind::Trouble { process, .. } => Some(*process),
             EventKind::Send { from, .. } => Some(*from),

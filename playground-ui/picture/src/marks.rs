@@ -39,7 +39,7 @@ fn moment(pen: &mut Pen<'_>, (x, y): (f64, f64), kind: &EventKind) -> (f64, f64)
         }
         EventKind::Disk { .. } | EventKind::Synced { .. } => return disk(pen, (x, y), kind),
         EventKind::Stream { what, .. } => piece(pen, (x, y), what),
-        EventKind::Say { .. } | EventKind::Metric { .. } => pen.path(StrokeKind::Say).diamond((x, y), 3.5),
+        EventKind::Log { .. } | EventKind::Metric { .. } => pen.path(StrokeKind::Log).diamond((x, y), 3.5),
         // What has a width or a way is drawn with that.
         EventKind::Kill { .. }
         | EventKind::Exit { .. }

@@ -173,7 +173,7 @@ pub enum StrokeKind {
     /// A sync failed.
     SyncFailed,
     /// A process logged or measured something.
-    Say,
+    Log,
     /// A step went wrong.
     Trouble,
     /// A check found that it does not hold.

@@ -64,10 +64,10 @@ fn reason(props: &CheckProps) -> Html {
     match &props.check.outcome {
         Outcome::Pass => Html::default(),
         Outcome::Unknown { why } => html! { <p class="check-reason" data-test="reason">{ why.clone() }</p> },
-        Outcome::Fail { witness, says } if witness.is_empty() => {
-            html! { <p class="check-reason" data-test="reason">{ says.clone() }</p> }
+        Outcome::Fail { witness, reason } if witness.is_empty() => {
+            html! { <p class="check-reason" data-test="reason">{ reason.clone() }</p> }
         }
-        Outcome::Fail { says, .. } => {
+        Outcome::Fail { reason, .. } => {
             let (dispatch, report, on_show) =
                 (props.bench.state.dispatcher(), props.report.clone(), props.on_show.clone());
             let show = Callback::from(move |_: MouseEvent| {
@@ -76,7 +76,7 @@ fn reason(props: &CheckProps) -> Html {
             });
             html! {
                 <button type="button" class="check-reason is-link" data-test="reason" onclick={show}>
-                    <span>{ says.clone() }</span>{ " " }
+                    <span>{ reason.clone() }</span>{ " " }
                     <span class="check-show">{ say::SHOW }<Icon sign={Sign::Right} /></span>
                 </button>
             }

@@ -7,7 +7,7 @@ use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
 /// How long the button says that it copied, in milliseconds.
-const SAID_MS: u32 = 1_600;
+const CONFIRMATION_MS: u32 = 1_600;
 
 /// What to copy.
 #[derive(Properties, PartialEq)]
@@ -31,15 +31,15 @@ pub fn CopyButton(props: &CopyProps) -> Html {
                 // Where copying is not allowed the text can still be selected.
                 if JsFuture::from(window.navigator().clipboard().write_text(&text)).await.is_ok() {
                     copied.set(true);
-                    Timeout::new(SAID_MS, move || copied.set(false)).forget();
+                    Timeout::new(CONFIRMATION_MS, move || copied.set(false)).forget();
                 }
             });
         })
     };
-    let says = if *copied { lesson::COPIED } else { lesson::COPY };
+    let caption = if *copied { lesson::COPIED } else { lesson::COPY };
     html! {
         <button type="button" class="button is-quiet is-small" aria-label={props.label.clone()} onclick={copy}>
-            <Icon sign={if *copied { Sign::Pass } else { Sign::Copy }} /><span>{ says }</span>
+            <Icon sign={if *copied { Sign::Pass } else { Sign::Copy }} /><span>{ caption }</span>
         </button>
     }
 }

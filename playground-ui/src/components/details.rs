@@ -98,8 +98,10 @@ fn body(props: &DetailsProps, id: EventId) -> Html {
             (Value::from_json(text).map_or_else(|_| text.clone(), |line| pretty(&line, LINES_MAX)), true)
         }
         None => match teller.event(id).map(|event| &event.kind) {
-            Some(EventKind::Say { text, .. }) => (text.clone(), true),
-            Some(EventKind::Trouble { says, .. } | EventKind::Violation { says, .. }) => (says.clone(), true),
+            Some(EventKind::Log { text, .. }) => (text.clone(), true),
+            Some(EventKind::Trouble { message, .. } | EventKind::Violation { reason: message, .. }) => {
+                (message.clone(), true)
+            }
             Some(EventKind::Stream { what: StreamEvent::Arrive { data, .. }, .. }) => {
                 (bytes_as_text(data), false)
             }

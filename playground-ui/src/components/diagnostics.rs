@@ -42,7 +42,7 @@ fn DiagnosticRow(props: &RowProps) -> Html {
     let line = diagnostic.line().filter(|_| diagnostic.blame == Blame::Program);
     html! {
         <li {class} data-test="diagnostic" data-severity={slug} data-line={line.map(|line| line.to_string())}>
-            <p class="diagnostic-says">{ diagnostic.says.clone() }
+            <p class="diagnostic-says">{ diagnostic.message.clone() }
                 if diagnostic.count > 1 {
                     { " " }<span class="quiet">{ format!("({})", say::times(diagnostic.count)) }</span>
                 }

@@ -53,7 +53,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     use_wheel(&node, width, &look);
     let keys = keys_callback(looking, &look);
     let pointer = use_pointer(width, &scene, &look, &hovered);
-    let says = match (&looking.shown, hovered.or(looking.event)) {
+    let readout = match (&looking.shown, hovered.or(looking.event)) {
         (Some(shown), Some(event)) => sentence(shown, event),
         _ => String::new(),
     };
@@ -67,7 +67,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     <SceneView scene={Rc::clone(&scene)} shown={shown.clone()} {width} />
                 }
             </div>
-            <p key="readout" class="readout" aria-live="polite">{ says }
+            <p key="readout" class="readout" aria-live="polite">{ readout }
                 if scene.hidden > 0 {
                     <span class="quiet">{ say::hidden(scene.hidden) }</span>
                 }

@@ -134,13 +134,13 @@ fn FileTabs(props: &EditorPaneProps) -> Html {
 #[component]
 fn EditorRemark(props: &RemarkProps) -> Html {
     let state = &props.bench.state;
-    let (class, says) = match state.remark {
+    let (class, message) = match state.remark {
         _ if state.file.is_some() => ("editor-remark", say::GIVEN_TITLE),
         Some(Remark::Reset) => ("editor-remark", say::RESET_DONE),
         None if state.saved => ("editor-remark", say::SAVED),
         None => ("editor-remark is-raised", say::NOT_SAVED),
     };
-    html! { <div {class} role="status" data-test="editor-remark"><span>{ says }</span></div> }
+    html! { <div {class} role="status" data-test="editor-remark"><span>{ message }</span></div> }
 }
 
 #[derive(Properties, PartialEq)]

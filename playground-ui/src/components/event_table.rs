@@ -143,7 +143,7 @@ const fn kind_class(kind: &EventKind) -> &'static str {
         | EventKind::Stream { .. }
         | EventKind::Invoke { .. }
         | EventKind::Return { .. }
-        | EventKind::Say { .. }
+        | EventKind::Log { .. }
         | EventKind::Metric { .. } => "is-plain",
     }
 }

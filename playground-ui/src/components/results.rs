@@ -98,8 +98,8 @@ fn Before(props: &BeforeProps) -> Html {
         html! { <li key={name.clone()}><code>{ name.clone() }</code><span>{ sentence.clone() }</span></li> }
     };
     let before = match props.task.submission {
-        Submission::Node => say::BEFORE_SAYS,
-        Submission::Storm => say::BEFORE_STORM_SAYS,
+        Submission::Node => say::PROGRAM_INTRO,
+        Submission::Storm => say::FAULT_SCHEDULE_INTRO,
     };
     html! {
         <div class="before">
@@ -171,7 +171,7 @@ fn Notices(props: &ResultsProps) -> Html {
             if passed && own {
                 <div key="solved" class="notice is-solved" data-test="solved">
                     <Icon sign={Sign::Pass} />
-                    <p><strong>{ say::SOLVED }</strong>{ " " }{ say::SOLVED_SAYS }</p>
+                    <p><strong>{ say::SOLVED }</strong>{ " " }{ say::SOLVED_DETAIL }</p>
                     if let Some((to, title)) = &props.next {
                         <Link<Route> to={to.clone()} classes="button is-small">
                             { task::NEXT_SHORT }{ ": " }{ title.clone() }<Icon sign={Sign::Right} />
@@ -211,8 +211,8 @@ struct EndingProps {
 /// How a run ended, unless it simply was done.
 #[component]
 fn Ending(props: &EndingProps) -> Html {
-    let owned = |(title, says): (&str, &str)| (title.to_owned(), says.to_owned());
-    let (grade, (title, says)) = match &props.end {
+    let owned = |(title, advice): (&str, &str)| (title.to_owned(), advice.to_owned());
+    let (grade, (title, advice)) = match &props.end {
         End::Done => return Html::default(),
         End::Stopped => (Grade::Plain, owned(ends::STOPPED)),
         End::TooLong => (Grade::Error, owned(ends::TOO_LONG)),
@@ -230,7 +230,7 @@ fn Ending(props: &EndingProps) -> Html {
     });
     html! {
         <Notice {grade} {title} test="ending">
-            <p>{ says }</p>
+            <p>{ advice }</p>
             if props.end == End::Outdated {
                 <button type="button" class="button is-small" onclick={reload}>{ frame::RELOAD }</button>
             }

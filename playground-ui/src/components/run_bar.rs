@@ -111,7 +111,7 @@ fn random_seed() -> u64 {
 fn Meter(props: &PartProps) -> Html {
     let runs = &props.bench.state.runs;
     let changed = props.bench.state.is_changed();
-    let (class, says) = match &runs.stage {
+    let (class, message) = match &runs.stage {
         Stage::Idle => ("meter", say::IDLE.to_owned()),
         Stage::Requested => ("meter is-busy", say::LOADING.to_owned()),
         Stage::Running { done, of } => ("meter is-busy", say::progress(*done, *of)),
@@ -128,7 +128,7 @@ fn Meter(props: &PartProps) -> Html {
     };
     html! {
         <div {class} data-test="meter">
-            <span>{ says }</span>
+            <span>{ message }</span>
             <progress value={done.to_string()} max={of.to_string()} hidden={!runs.is_busy()} aria-label={say::RUN} />
         </div>
     }

@@ -26,7 +26,7 @@ pub fn RunView(props: &RunViewProps) -> Html {
         return html! {
             <section class="pane run-view is-empty" aria-label={say::TITLE} data-test="run-view">
                 <h2>{ say::EMPTY }</h2>
-                <p class="quiet">{ say::EMPTY_SAYS }</p>
+                <p class="quiet">{ say::EMPTY_HINT }</p>
                 <Sketch />
             </section>
         };
@@ -65,15 +65,15 @@ fn WitnessBar(props: &RunViewProps) -> Html {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Look(look.clone())))
     };
-    let says =
+    let reason =
         report.checks.iter().find(|known| known.name == *check).and_then(|known| match &known.outcome {
-            trace::Outcome::Fail { says, .. } => Some(says.clone()),
+            trace::Outcome::Fail { reason, .. } => Some(reason.clone()),
             trace::Outcome::Pass | trace::Outcome::Unknown { .. } => None,
         });
     html! {
         <div class="witness-bar" role="group" data-test="witness-bar">
             <Icon sign={Sign::Pin} />
-            <p><code>{ check.clone() }</code>{ " " }{ says }</p>
+            <p><code>{ check.clone() }</code>{ " " }{ reason }</p>
             <span class="figure">{ say::witness(at + 1, events.len()) }</span>
             <button type="button" class="button is-small" data-test="witness-previous" disabled={*at == 0}
                 onclick={look(Look::StepWitness(false))}><Icon sign={Sign::Left} />{ say::WITNESS_PREVIOUS }</button>

@@ -174,7 +174,7 @@ const fn stroke_class(kind: StrokeKind) -> &'static str {
         StrokeKind::Leave => "is-leave",
         StrokeKind::Strike => "is-strike",
         StrokeKind::SyncFailed => "is-sync-failed",
-        StrokeKind::Say => "is-say",
+        StrokeKind::Log => "is-say",
         StrokeKind::Trouble => "is-trouble",
         StrokeKind::Violation => "is-violation",
         StrokeKind::Witness => "is-witness",

@@ -11,8 +11,8 @@ use yew_router::prelude::Link;
 #[derive(Properties, PartialEq)]
 pub struct MissingProps {
     /// A sentence about what is missing.
-    #[prop_or(AttrValue::Static(say::SAYS))]
-    pub says: AttrValue,
+    #[prop_or(AttrValue::Static(say::MESSAGE))]
+    pub message: AttrValue,
 }
 
 /// The page.
@@ -24,7 +24,7 @@ pub fn Missing(props: &MissingProps) -> Html {
             <Header />
             <main class="missing" id="content" data-test="missing">
                 <h1 id={HEADING} tabindex="-1">{ say::TITLE }</h1>
-                <p>{ props.says.clone() }</p>
+                <p>{ props.message.clone() }</p>
                 <p><Link<Route> to={Route::Home} classes="button is-primary">{ say::HOME }</Link<Route>></p>
             </main>
         </>

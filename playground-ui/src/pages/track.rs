@@ -42,7 +42,7 @@ pub fn TrackPage(props: &TrackPageProps) -> Html {
                 </main>
             </>
         },
-        Load::Unknown => html! { <Missing says={missing::track(&props.track)} /> },
+        Load::Unknown => html! { <Missing message={missing::track(&props.track)} /> },
         Load::Ready(track) => html! { <Whole {track} /> },
     }
 }
@@ -73,8 +73,8 @@ fn Whole(props: &WholeProps) -> Html {
                             progress={progress(card)} />
                     }) }
                 </ol>
-                { list(say::MISTAKES, say::MISTAKES_SAYS, &track.common_mistakes) }
-                { list(say::COMPARISONS, say::COMPARISONS_SAYS, &track.comparisons) }
+                { list(say::MISTAKES, say::MISTAKES_INTRO, &track.common_mistakes) }
+                { list(say::COMPARISONS, say::COMPARISONS_INTRO, &track.comparisons) }
                 { questions(&track.questions) }
                 { reading(&track.reading) }
             </main>
@@ -82,14 +82,14 @@ fn Whole(props: &WholeProps) -> Html {
     }
 }
 
-fn list(title: &'static str, says: &'static str, items: &[String]) -> Html {
+fn list(title: &'static str, description: &'static str, items: &[String]) -> Html {
     if items.is_empty() {
         return Html::default();
     }
     html! {
         <section class="track-part">
             <h2>{ title }</h2>
-            <p class="quiet">{ says }</p>
+            <p class="quiet">{ description }</p>
             <ul>{ for items.iter().map(|item| html! { <li key={item.clone()}>{ item.clone() }</li> }) }</ul>
         </section>
     }

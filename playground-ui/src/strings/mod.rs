@@ -84,7 +84,7 @@ pub mod home {
 /// Pages that do not exist.
 pub mod missing {
     pub const TITLE: &str = "Page not found";
-    pub const SAYS: &str =
+    pub const MESSAGE: &str =
         "There is no page at this address. Check the link, or choose a task from the list.";
     pub const HOME: &str = "Show all tasks";
 
@@ -101,9 +101,9 @@ pub mod missing {
 pub mod track {
     pub const FAILED: &str = "Couldn't load this track. Check your connection and try again.";
     pub const MISTAKES: &str = "Common mistakes";
-    pub const MISTAKES_SAYS: &str = "Real systems often fail because of these mistakes.";
+    pub const MISTAKES_INTRO: &str = "Real systems often fail because of these mistakes.";
     pub const COMPARISONS: &str = "Comparisons";
-    pub const COMPARISONS_SAYS: &str = "After this track, you can explain when to use each of these.";
+    pub const COMPARISONS_INTRO: &str = "After this track, you can explain when to use each of these.";
     pub const QUESTIONS: &str = "Interview questions";
     pub const QUESTIONS_INTRO: &str = "Answer each question yourself, then open it to compare.";
     pub const READING: &str = "Further reading";

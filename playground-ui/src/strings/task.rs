@@ -129,11 +129,11 @@ pub mod ends {
         )
     }
 
-    pub fn bug(says: &str, seed: u64) -> (String, String) {
+    pub fn bug(message: &str, seed: u64) -> (String, String) {
         (
             "The run failed because of a bug in Netsplit, not because of your program.".to_owned(),
             format!(
-                "Your code is still here. Please report the bug with the seed {seed} and this text: {says}"
+                "Your code is still here. Please report the bug with the seed {seed} and this text: {message}"
             ),
         )
     }
@@ -144,9 +144,9 @@ pub mod results {
     pub const TITLE: &str = "Results";
     pub const LIST: &str = "Scenarios and checks";
     pub const BEFORE: &str = "What your program must do";
-    pub const BEFORE_SAYS: &str = "Press Run to test your program. Each scenario below then runs three times \
+    pub const PROGRAM_INTRO: &str = "Press Run to test your program. Each scenario below then runs three times \
         with different seeds, and every node runs your program. These checks must pass:";
-    pub const BEFORE_STORM_SAYS: &str = "Press Run to test your fault schedule. Each scenario below then \
+    pub const FAULT_SCHEDULE_INTRO: &str = "Press Run to test your fault schedule. Each scenario below then \
         runs three times with different seeds, and your schedule decides which faults happen. These checks \
         must pass:";
     pub const SCENARIOS: &str = "Scenarios";
@@ -166,7 +166,7 @@ pub mod results {
         "This task can't run because of a bug in Netsplit. Your program is not the cause";
     pub const SHOW_RUN: &str = "Show this run in the timeline";
     pub const SOLVED: &str = "Task solved.";
-    pub const SOLVED_SAYS: &str = "All checks passed in all scenarios.";
+    pub const SOLVED_DETAIL: &str = "All checks passed in all scenarios.";
 
     pub fn checks_of(scenario: &str) -> String {
         format!("Checks in the scenario: {scenario}")
@@ -291,7 +291,7 @@ pub mod trade {
 pub mod view {
     pub const TITLE: &str = "Timeline";
     pub const EMPTY: &str = "No run yet";
-    pub const EMPTY_SAYS: &str = "Press Run. You can then see here which messages were sent, which ones were \
+    pub const EMPTY_HINT: &str = "Press Run. You can then see here which messages were sent, which ones were \
         lost, and where a check failed.";
     pub const DIAGRAM: &str = "Space-time diagram with one line per process. Time goes to the right, and \
         each arrow is a message. Use the arrow keys to select events, plus and minus to zoom, comma and full \

@@ -35,7 +35,7 @@ pub enum Input {
     /// The worker's code cannot be had.
     NotLoaded(String),
     /// A worker said something.
-    Said(Generation, Box<Response>),
+    Response(Generation, Box<Response>),
     /// A worker has answered its request whole; its memory has so many bytes.
     Finished(Generation, f64),
     /// A worker died.
@@ -61,7 +61,7 @@ pub enum Effect {
 #[derive(Debug, Clone, PartialEq)]
 pub enum News {
     /// The worker's answer, or a part of it.
-    Said(Box<Response>),
+    Response(Box<Response>),
     /// It takes long; the learner may stop it or wait.
     Slow,
     /// That was all.
@@ -152,9 +152,9 @@ impl Core {
             Input::Cancel(job) => self.cancel(job),
             Input::Loaded => self.code = Code::Loaded,
             Input::NotLoaded(why) => self.give_up(End::NotLoaded(why)),
-            Input::Said(generation, response) => self.said(now_ms, generation, response),
+            Input::Response(generation, response) => self.on_response(now_ms, generation, response),
             Input::Finished(generation, memory) => self.finished(generation, memory),
-            Input::Died(generation, says) => self.died(generation, &says),
+            Input::Died(generation, message) => self.died(generation, &message),
             Input::Tick => self.tick(now_ms),
         }
         self.proceed(now_ms);
@@ -212,22 +212,22 @@ impl Core {
         }
     }
 
-    fn said(&mut self, now_ms: f64, generation: Generation, response: Box<Response>) {
+    fn on_response(&mut self, now_ms: f64, generation: Generation, response: Box<Response>) {
         if let Response::Ready { build } = response.as_ref() {
             return self.ready(generation, build);
         }
         if !self.is_active(generation) {
             return;
         }
-        if let Response::Broken { says } = response.as_ref() {
-            self.end_work(End::Bug(says.clone()));
+        if let Response::Broken { message } = response.as_ref() {
+            self.end_work(End::Bug(message.clone()));
             return self.replace();
         }
         if let Some(work) = &mut self.work {
             work.heard_ms = now_ms;
             work.told_slow = false;
             let job = work.job;
-            self.tell(job, News::Said(response));
+            self.tell(job, News::Response(response));
         }
     }
 
@@ -250,13 +250,13 @@ impl Core {
         }
     }
 
-    fn died(&mut self, generation: Generation, says: &str) {
+    fn died(&mut self, generation: Generation, message: &str) {
         let was_ready = [self.active, self.spare]
             .iter()
             .flatten()
             .any(|desk| desk.generation == generation && desk.ready);
         if self.is_active(generation) {
-            self.end_work(cause_of_death(says));
+            self.end_work(cause_of_death(message));
             self.replace();
         } else if self.spare.is_some_and(|desk| desk.generation == generation) {
             self.spare = None;
@@ -266,7 +266,7 @@ impl Core {
         }
         self.stillborn += u32::from(!was_ready);
         if self.stillborn >= STILLBORN_MAX {
-            self.give_up(End::NotLoaded(says.to_owned()));
+            self.give_up(End::NotLoaded(message.to_owned()));
         }
     }
 
@@ -306,15 +306,15 @@ impl Core {
 }
 
 /// Why a worker died. A panic says so before it traps; a trap without a word is memory or depth.
-fn cause_of_death(says: &str) -> End {
-    let lower = says.to_ascii_lowercase();
+fn cause_of_death(message: &str) -> End {
+    let lower = message.to_ascii_lowercase();
     let has = |word| lower.contains(word);
     if has("call stack") || has("recursion") || has("out of bounds") {
         End::TooDeep
     } else if has("unreachable") || has("memory") {
         End::OutOfMemory
     } else {
-        End::Bug(says.to_owned())
+        End::Bug(message.to_owned())
     }
 }
 

@@ -10,7 +10,10 @@ fn core() -> Core {
 }
 
 fn ready(core: &mut Core, generation: u32) -> Vec<Effect> {
-    core.handle(0.0, Input::Said(Generation(generation), Box::new(Response::Ready { build: "b".to_owned() })))
+    core.handle(
+        0.0,
+        Input::Response(Generation(generation), Box::new(Response::Ready { build: "b".to_owned() })),
+    )
 }
 
 /// A supervisor whose first worker is at work on job one, with a spare.
@@ -58,7 +61,7 @@ fn late_words_of_a_killed_worker_are_ignored() {
     core.handle(5.0, Input::Cancel(ONE));
     core.handle(6.0, Input::Submit(TWO));
     let late = Response::Judged { passed: true };
-    assert_eq!(core.handle(7.0, Input::Said(Generation(1), Box::new(late))), []);
+    assert_eq!(core.handle(7.0, Input::Response(Generation(1), Box::new(late))), []);
     assert_eq!(core.handle(7.0, Input::Finished(Generation(1), 0.0)), []);
     assert_eq!(core.handle(7.0, Input::Died(Generation(1), "late".to_owned())), []);
 }
@@ -77,7 +80,7 @@ fn silence_is_told_once_and_ended_in_the_end() {
 fn a_word_in_between_starts_the_clock_again() {
     let mut core = at_work();
     let word = Response::Progress { scenario: "calm".to_owned(), seed: 1, done: 0, of: 3 };
-    core.handle(59_000.0, Input::Said(Generation(1), Box::new(word)));
+    core.handle(59_000.0, Input::Response(Generation(1), Box::new(word)));
     assert_eq!(core.handle(61_000.0, Input::Tick), []);
 }
 
@@ -92,7 +95,8 @@ fn a_worker_that_grew_is_replaced_after_its_run() {
 
 #[test]
 fn deaths_are_told_apart() {
-    let death = |says: &str| at_work().handle(1.0, Input::Died(Generation(1), says.to_owned()))[0].clone();
+    let death =
+        |message: &str| at_work().handle(1.0, Input::Died(Generation(1), message.to_owned()))[0].clone();
     assert_eq!(death("RuntimeError: unreachable"), over(ONE, End::OutOfMemory));
     assert_eq!(death("RangeError: Maximum call stack size exceeded"), over(ONE, End::TooDeep));
     assert_eq!(death("TypeError: x"), over(ONE, End::Bug("TypeError: x".to_owned())));
@@ -101,8 +105,8 @@ fn deaths_are_told_apart() {
 #[test]
 fn a_panic_is_a_bug_and_the_next_run_works() {
     let mut core = at_work();
-    let broken = Response::Broken { says: "index out of range".to_owned() };
-    let effects = core.handle(1.0, Input::Said(Generation(1), Box::new(broken)));
+    let broken = Response::Broken { message: "index out of range".to_owned() };
+    let effects = core.handle(1.0, Input::Response(Generation(1), Box::new(broken)));
     assert_eq!(effects[0], over(ONE, End::Bug("index out of range".to_owned())));
     assert_eq!(core.handle(2.0, Input::Submit(TWO)), [Effect::Post(Generation(2), TWO)]);
 }
@@ -130,6 +134,6 @@ fn a_worker_of_another_release_is_refused() {
     core.handle(0.0, Input::Submit(ONE));
     core.handle(0.0, Input::Loaded);
     let other = Response::Ready { build: "c".to_owned() };
-    let effects = core.handle(0.0, Input::Said(Generation(1), Box::new(other)));
+    let effects = core.handle(0.0, Input::Response(Generation(1), Box::new(other)));
     assert_eq!(effects, [Effect::Kill(Generation(1)), over(ONE, End::Outdated)]);
 }

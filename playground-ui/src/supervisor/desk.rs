@@ -112,8 +112,8 @@ fn understood(generation: Generation, data: &JsValue) -> Input {
     }
     let bytes = Uint8Array::new(data).to_vec();
     let response =
-        postcard::from_bytes(&bytes).unwrap_or_else(|error| Response::Broken { says: error.to_string() });
-    Input::Said(generation, Box::new(response))
+        postcard::from_bytes(&bytes).unwrap_or_else(|error| Response::Broken { message: error.to_string() });
+    Input::Response(generation, Box::new(response))
 }
 
 /// A thrown value as text.

@@ -56,7 +56,7 @@ impl Family {
             | EventKind::FaultStart { .. }
             | EventKind::FaultEnd { .. }
             | EventKind::Phase(_) => Self::Fault,
-            EventKind::Say { .. } | EventKind::Metric { .. } => Self::Note,
+            EventKind::Log { .. } | EventKind::Metric { .. } => Self::Note,
             EventKind::Trouble { .. } | EventKind::Violation { .. } => Self::Trouble,
             EventKind::Timer { .. } => Self::Timer,
         }

@@ -256,7 +256,7 @@ fn bars_have_room_for_a_few_words() {
         (FaultKind::Tap { from: N1, to: N2, by: C1 }, "c1 reads n1→n2"),
         (FaultKind::Interception { from: N1, to: N2, by: C1 }, "c1 intercepts n1→n2"),
     ];
-    for (kind, says) in words {
-        assert_eq!(teller.fault(&kind), says);
+    for (kind, label) in words {
+        assert_eq!(teller.fault(&kind), label);
     }
 }

@@ -15,7 +15,7 @@ pub struct Check {
     /// What may be set.
     pub settings: &'static [Setting],
     /// What it claims, exactly; what its results are; where it comes from. Full sentences.
-    pub says: &'static str,
+    pub description: &'static str,
     /// Whether it is a number (in `results` as `value`) that is judged by `at_most` and `at_least`, one of which must
     /// then be set.
     pub is_number: bool,
@@ -40,7 +40,7 @@ pub struct Family {
     /// Its heading.
     pub name: &'static str,
     /// What is true of all of them, in full sentences; may be empty.
-    pub says: &'static str,
+    pub description: &'static str,
     /// In the order in which they are told.
     pub checks: &'static [Check],
 }
@@ -67,12 +67,12 @@ pub const OF_HISTORIES: [Setting; 2] = [
     Setting {
         name: "functions",
         takes: Takes::Names,
-        says: "Which of the program's functions is which of the check's: `{\"put\": \"write\"}`.",
+        description: "Which of the program's functions is which of the check's: `{\"put\": \"write\"}`.",
     },
     Setting {
         name: "only",
         takes: Takes::Words,
-        says: "The functions (by the check's names) that are judged; all others are left out.",
+        description: "The functions (by the check's names) that are judged; all others are left out.",
     },
 ];
 

@@ -101,8 +101,8 @@ impl Operation {
     /// When it is not.
     pub fn required(&self, name: &str) -> Result<&Value, Malformed> {
         self.argument(name).ok_or_else(|| {
-            let says = format!("the `{}` request has no field `{name}`: {}", self.f, self.input);
-            Malformed::at(self.called, says)
+            let message = format!("the `{}` request has no field `{name}`: {}", self.f, self.input);
+            Malformed::at(self.called, message)
         })
     }
 
@@ -114,8 +114,8 @@ impl Operation {
         let Some(output) = self.output() else { return Ok(None) };
         let place = self.returned.unwrap_or(self.called);
         output.get(name).map(Some).ok_or_else(|| {
-            let says = format!("the response to `{}` has no field `{name}`: {output}", self.f);
-            Malformed::at(place, says)
+            let message = format!("the response to `{}` has no field `{name}`: {output}", self.f);
+            Malformed::at(place, message)
         })
     }
 
@@ -128,13 +128,13 @@ impl Operation {
     #[must_use]
     pub fn unknown_function(&self, known: &[&str]) -> Malformed {
         let near = trace::nearest(&self.f, known.iter().copied());
-        let says = format!(
+        let message = format!(
             "unknown function `{}`; did you mean `{near}`? It judges {}. If yours has another name, set \
              `functions`",
             self.f,
             listed(known, "nothing")
         );
-        Malformed::at(self.called, says)
+        Malformed::at(self.called, message)
     }
 }
 

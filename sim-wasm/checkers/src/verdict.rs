@@ -12,18 +12,18 @@ pub struct Malformed {
     /// Where, if it is at one place.
     pub mark: Option<Mark>,
     /// What is wrong and what was expected, in a sentence without a full stop.
-    pub says: String,
+    pub message: String,
 }
 
 impl Malformed {
     /// Something wrong at a place.
-    pub fn at(mark: Mark, says: impl Into<String>) -> Self {
-        Self { mark: Some(mark), says: says.into() }
+    pub fn at(mark: Mark, message: impl Into<String>) -> Self {
+        Self { mark: Some(mark), message: message.into() }
     }
 
     /// Something wrong as a whole.
-    pub fn whole(says: impl Into<String>) -> Self {
-        Self { mark: None, says: says.into() }
+    pub fn whole(message: impl Into<String>) -> Self {
+        Self { mark: None, message: message.into() }
     }
 }
 
@@ -56,7 +56,7 @@ pub enum Verdict {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Failure {
     /// Why, in one or more full sentences for a learner: who did what, what that rules out.
-    pub says: String,
+    pub reason: String,
     /// The places that show it, in order.
     pub witness: Vec<Mark>,
     /// What it is made of, by the field's own names, where there are such.
@@ -69,7 +69,7 @@ pub struct Anomaly {
     /// `G-single-item`, `lost-write`.
     pub name: String,
     /// It in full sentences.
-    pub says: String,
+    pub reason: String,
     /// The places that show it, in order.
     pub witness: Vec<Mark>,
 }
@@ -108,8 +108,8 @@ impl Finding {
     }
 
     /// It did not hold, in full sentences and by these places.
-    pub fn fail(says: impl Into<String>, witness: Vec<Mark>) -> Self {
-        Self::of(Verdict::Fail(Failure { says: says.into(), witness, anomalies: Vec::new() }))
+    pub fn fail(reason: impl Into<String>, witness: Vec<Mark>) -> Self {
+        Self::of(Verdict::Fail(Failure { reason: reason.into(), witness, anomalies: Vec::new() }))
     }
 
     /// Nobody can say.
@@ -167,7 +167,7 @@ impl Finding {
         let anomaly = |anomaly: &Anomaly| {
             Value::map([
                 ("name", Value::text(anomaly.name.as_str())),
-                ("says", Value::text(anomaly.says.as_str())),
+                ("says", Value::text(anomaly.reason.as_str())),
                 ("witness", marks(&anomaly.witness)),
             ])
         };

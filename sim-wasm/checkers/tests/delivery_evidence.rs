@@ -113,10 +113,12 @@ const NO_EVIDENCE: [(&str, &str, &str, &str); 21] = [
 
 #[test]
 fn what_is_no_evidence_is_told_in_words() {
-    for (name, set, text, says) in NO_EVIDENCE {
+    for (name, set, text, message) in NO_EVIDENCE {
         let evidence = netsplit::read(text).unwrap();
         match check(name).unwrap().judge(&evidence, &options(set)) {
-            Err(Refused::Evidence(why)) => assert!(why.says.starts_with(says), "{name}: {}", why.says),
+            Err(Refused::Evidence(why)) => {
+                assert!(why.message.starts_with(message), "{name}: {}", why.message)
+            }
             other => panic!("{name} {set} {text}: {other:?}"),
         }
     }
@@ -258,7 +260,7 @@ fn whatever_is_done_to_a_run_there_is_a_verdict_or_a_reason_and_always_the_same(
             counts[match found.map(|finding| finding.verdict) {
                 Ok(Verdict::Pass) => 0,
                 Ok(Verdict::Fail(failure)) => {
-                    assert!(failure.says.ends_with('.'), "{}", failure.says);
+                    assert!(failure.reason.ends_with('.'), "{}", failure.reason);
                     1
                 }
                 Ok(Verdict::Unknown { .. }) => 2,

@@ -153,7 +153,7 @@ fn a_thousand_changed_files_give_a_history_or_a_line_that_exists() {
                     let last = bytes.iter().filter(|byte| **byte == b'\n').count() + 1;
                     let told = String::from_utf8_lossy(&bytes);
                     assert!((1..=last).contains(&(why.line as usize)), "{format:?}: {why}\n{told}");
-                    assert!(!why.says.is_empty() && !why.says.ends_with('.'), "{why}");
+                    assert!(!why.message.is_empty() && !why.message.ends_with('.'), "{why}");
                 }
             }
         }

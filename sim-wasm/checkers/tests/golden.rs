@@ -50,9 +50,9 @@ fn told(finding: &Finding) -> Vec<String> {
         Verdict::Unknown { why } => vec![format!("# says: {why}")],
         Verdict::Fail(failure) => {
             let lines: Vec<String> = failure.witness.iter().map(|mark| mark.0.to_string()).collect();
-            let said = failure.says.lines().map(|line| format!("# says: {line}"));
+            let reasons = failure.reason.lines().map(|line| format!("# says: {line}"));
             let anomalies = failure.anomalies.iter().map(|anomaly| format!("# anomaly: {}", anomaly.name));
-            said.chain(anomalies).chain([format!("# lines: {}", lines.join(" "))]).collect()
+            reasons.chain(anomalies).chain([format!("# lines: {}", lines.join(" "))]).collect()
         }
     }
 }
@@ -98,12 +98,12 @@ fn the_bad_histories_fail_in_the_words_kept_and_each_for_its_own_reason() {
             let failure =
                 finding.failure().unwrap_or_else(|| panic!("{}: {:?}", path.display(), finding.verdict));
             assert!(
-                failure.says.trim_end().ends_with('.'),
+                failure.reason.trim_end().ends_with('.'),
                 "{}: full sentences: {}",
                 path.display(),
-                failure.says
+                failure.reason
             );
-            reasons.insert(failure.says.clone());
+            reasons.insert(failure.reason.clone());
             agrees(&path, &text, &finding);
         }
         assert!(reasons.len() >= FAILS_MIN, "{} fails for {} reasons", check.name, reasons.len());
@@ -143,11 +143,11 @@ fn every_check_says_what_it_claims() {
     let mut names = BTreeSet::new();
     for check in checks() {
         assert!(names.insert(check.name), "two checks are called {}", check.name);
-        assert!(check.says.ends_with('.'), "{}: full sentences", check.name);
+        assert!(check.description.ends_with('.'), "{}: full sentences", check.name);
         let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_';
         assert!(check.name.chars().all(plain), "{} is not a name of Python's", check.name);
         for setting in check.settings {
-            assert!(setting.says.ends_with('.'), "{}: {}", check.name, setting.name);
+            assert!(setting.description.ends_with('.'), "{}: {}", check.name, setting.name);
         }
     }
 }

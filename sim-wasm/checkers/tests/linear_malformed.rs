@@ -119,9 +119,9 @@ const REFUSED: &[(&str, &str, u32, &str)] = &[
 
 #[test]
 fn what_is_no_call_of_the_model_is_told_with_its_line() {
-    for (model, text, line, says) in REFUSED {
+    for (model, text, line, expected) in REFUSED {
         let malformed = refused(text, &options(model));
-        assert!(malformed.says.starts_with(*says), "{text}: {}", malformed.says);
+        assert!(malformed.message.starts_with(*expected), "{text}: {}", malformed.message);
         assert_eq!(malformed.mark.map(|mark| mark.0), Some(*line), "{text}");
     }
 }
@@ -131,7 +131,7 @@ fn a_counter_begins_at_a_whole_number() {
     let mut options = options("counter");
     options.push(("initial".to_owned(), Value::text("a")));
     assert_eq!(
-        refused("c1 calls read", &options).says,
+        refused("c1 calls read", &options).message,
         "the `initial` value of a counter must be a whole number, not \"a\""
     );
 }
@@ -142,7 +142,7 @@ fn a_return_before_its_call_is_refused() {
     evidence.history.operations[0].called = checkers::Mark(5);
     for check in both() {
         let Err(Refused::Evidence(malformed)) = check.judge(&evidence, &[]) else { panic!("{}", check.name) };
-        assert_eq!(malformed.says, "the `read` call returned before it started");
+        assert_eq!(malformed.message, "the `read` call returned before it started");
     }
 }
 

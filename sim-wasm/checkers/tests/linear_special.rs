@@ -141,6 +141,6 @@ fn a_contradiction_in_a_large_history_is_told_by_its_few_operations() {
     spoiled.operations[first].ending = std::mem::replace(&mut spoiled.operations[last].ending, ending);
     let finding = judged(spoiled, 0);
     let failure = finding.failure().expect("two answers were exchanged");
-    assert!(failure.says.contains("operations are enough to show it"), "{}", failure.says);
+    assert!(failure.reason.contains("operations are enough to show it"), "{}", failure.reason);
     assert!(failure.witness.len() <= 12, "{:?}", failure.witness);
 }

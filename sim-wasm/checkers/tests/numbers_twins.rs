@@ -480,7 +480,7 @@ const REFUSED: &[(&str, &str, &str, &str)] = &[
 
 #[test]
 fn evidence_that_makes_no_sense_is_told_with_its_place() {
-    for (name, option, text, says) in REFUSED {
+    for (name, option, text, message) in REFUSED {
         let options: Vec<(String, Value)> = option
             .split_once('=')
             .map(|(name, json)| (name.to_owned(), Value::from_json(json).unwrap()))
@@ -488,8 +488,8 @@ fn evidence_that_makes_no_sense_is_told_with_its_place() {
             .collect();
         let refused = check(name).unwrap().judge(&netsplit::read(text).unwrap(), &options).unwrap_err();
         let checkers::Refused::Evidence(malformed) = refused else { panic!("{name}: {refused:?}") };
-        let told = format!("{:?}: {}", malformed.mark, malformed.says);
-        assert!(told.starts_with(says), "{name}: {told}");
+        let told = format!("{:?}: {}", malformed.mark, malformed.message);
+        assert!(told.starts_with(message), "{name}: {told}");
     }
 }
 

@@ -278,7 +278,7 @@ fn alone(dice: &mut Dice) -> Kind {
         0 => (EventKind::Start { process, life: 1 + other }, Some(who), None),
         1 => (EventKind::Kill { process }, Some(who), None),
         2 => (EventKind::Timer { process }, Some(who), None),
-        3 => (EventKind::Say { process, text: format!("a{other}") }, Some(who), None),
+        3 => (EventKind::Log { process, text: format!("a{other}") }, Some(who), None),
         4 => (EventKind::Phase(Phase::Heal), None, None),
         _ => {
             let kind =
@@ -371,10 +371,13 @@ fn what_happened_agrees_with_counting_by_what_events_are_called() {
             _ => ("restarts", count(&|name| name.starts_with("Start") && !name.contains("life: 1"))),
         };
         twin &= found >= other;
-        let says = if dice.falls(1, 5) { "a1" } else { "" };
-        twin &= says.is_empty() || count(&|name| name.starts_with("Say") && name.contains("a1")) > 0;
-        let options =
-            Value::map([(name, Value::Int(least)), (second, Value::Int(other)), ("says", Value::text(says))]);
+        let log_text = if dice.falls(1, 5) { "a1" } else { "" };
+        twin &= log_text.is_empty() || count(&|name| name.starts_with("Say") && name.contains("a1")) > 0;
+        let options = Value::map([
+            (name, Value::Int(least)),
+            (second, Value::Int(other)),
+            ("says", Value::text(log_text)),
+        ]);
         agreement.take(&run, judged("happened", &run, &options.to_json()), Some(twin));
     }
     agreement.is_fair("happened");

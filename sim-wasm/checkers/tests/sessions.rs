@@ -76,9 +76,9 @@ fn what_is_no_evidence_is_told_with_its_place() {
         ),
     ];
     for name in NAMES {
-        for (text, line, says) in table {
+        for (text, line, message) in table {
             let Err(Refused::Evidence(malformed)) = judged(name, text, &[]) else { panic!("{name}: {text}") };
-            assert!(malformed.says.starts_with(says), "{text}: {}", malformed.says);
+            assert!(malformed.message.starts_with(message), "{text}: {}", malformed.message);
             assert_eq!(malformed.mark.map(|mark| mark.0), Some(line), "{text}");
         }
     }

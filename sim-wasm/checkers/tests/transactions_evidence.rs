@@ -19,8 +19,8 @@ fn judged(name: &str, text: &str, options: &str) -> Result<Finding, Refused> {
 
 fn refused(name: &str, text: &str, options: &str) -> String {
     match judged(name, text, options) {
-        Err(Refused::Evidence(malformed)) => malformed.says,
-        Err(Refused::Settings(says)) => says,
+        Err(Refused::Evidence(malformed)) => malformed.message,
+        Err(Refused::Settings(message)) => message,
         Ok(finding) => panic!("{text}: {finding:?}"),
     }
 }
@@ -46,9 +46,9 @@ fn what_is_no_history_of_transactions_is_told() {
             "1 is written to x twice, but all writes to a key must differ",
         ),
     ];
-    for (name, text, says) in table {
+    for (name, text, expected) in table {
         let told = refused(name, text, "{}");
-        assert!(told.starts_with(says), "{text}: {told}");
+        assert!(told.starts_with(expected), "{text}: {told}");
     }
 }
 
@@ -75,8 +75,8 @@ fn wrong_settings_are_told_with_what_was_probably_meant() {
             "`transaction_order` has 7: 1, which is not a transaction and its position",
         ),
     ];
-    for (options, says) in table {
-        assert_eq!(refused("rw_register", text, options), says);
+    for (options, expected) in table {
+        assert_eq!(refused("rw_register", text, options), expected);
     }
 }
 

@@ -222,23 +222,23 @@ fn a_signature_cannot_be_rewritten() {
 
 #[test]
 fn wrong_lengths_say_what_was_wanted() {
-    let says = |error: CryptoError| error.to_string();
+    let message = |error: CryptoError| error.to_string();
     assert_eq!(
-        says(seal(b"short", &[0; 12], b"", b"").unwrap_err()),
+        message(seal(b"short", &[0; 12], b"", b"").unwrap_err()),
         "the key of a box has 32 bytes, and this one has 5"
     );
     assert_eq!(
-        says(open(&[0; 32], &[0; 8], b"", b"").unwrap_err()),
+        message(open(&[0; 32], &[0; 8], b"", b"").unwrap_err()),
         "a nonce has 12 bytes, and this one has 8"
     );
     let still_hex = "a secret has 32 bytes, and this one has 64; is it still in hex? unhex() it first";
-    assert_eq!(says(x25519_public(&[b'a'; 64]).unwrap_err()), still_hex);
+    assert_eq!(message(x25519_public(&[b'a'; 64]).unwrap_err()), still_hex);
     assert_eq!(
-        says(x25519_shared(&[1; 32], &[]).unwrap_err()),
+        message(x25519_shared(&[1; 32], &[]).unwrap_err()),
         "a public share has 32 bytes, and this one has 0"
     );
-    assert_eq!(says(ed25519_public(&[0; 33]).unwrap_err()), "a seed has 32 bytes, and this one has 33");
-    assert_eq!(says(ed25519_sign(&[], b"").unwrap_err()), "a seed has 32 bytes, and this one has 0");
+    assert_eq!(message(ed25519_public(&[0; 33]).unwrap_err()), "a seed has 32 bytes, and this one has 33");
+    assert_eq!(message(ed25519_sign(&[], b"").unwrap_err()), "a seed has 32 bytes, and this one has 0");
 }
 
 #[test]

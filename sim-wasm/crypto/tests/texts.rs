@@ -49,8 +49,8 @@ fn what_is_no_hex_says_where() {
     for (text, at) in cases {
         assert_eq!(unhex(text), Err(CryptoError::NotHex { at }), "{text}");
     }
-    let says = unhex("0g").unwrap_err().to_string();
-    assert_eq!(says, "this is no hex: character 1 (from 0) is none of 0-9 and a-f");
+    let message = unhex("0g").unwrap_err().to_string();
+    assert_eq!(message, "this is no hex: character 1 (from 0) is none of 0-9 and a-f");
 }
 
 #[test]
@@ -114,14 +114,14 @@ fn numbers_stand_in_their_width_with_the_highest_byte_first() {
 
 #[test]
 fn numbers_that_do_not_fit_say_what_does() {
-    let says = |error: CryptoError| error.to_string();
+    let message = |error: CryptoError| error.to_string();
     assert_eq!(
-        says(pack(256, 1).unwrap_err()),
+        message(pack(256, 1).unwrap_err()),
         "a number of this width is at least 0 and at most 255, and this one is 256"
     );
     let width = "the width of a packed number is at least 1 and at most 8, and this one is";
-    assert_eq!(says(pack(0, 0).unwrap_err()), format!("{width} 0"));
-    assert_eq!(says(pack(0, 9).unwrap_err()), format!("{width} 9"));
-    assert_eq!(says(unpack(&[]).unwrap_err()), format!("{width} 0"));
-    assert_eq!(says(unpack(&[0; 9]).unwrap_err()), format!("{width} 9"));
+    assert_eq!(message(pack(0, 0).unwrap_err()), format!("{width} 0"));
+    assert_eq!(message(pack(0, 9).unwrap_err()), format!("{width} 9"));
+    assert_eq!(message(unpack(&[]).unwrap_err()), format!("{width} 0"));
+    assert_eq!(message(unpack(&[0; 9]).unwrap_err()), format!("{width} 9"));
 }

@@ -13,9 +13,10 @@ impl World {
         let most = self.limits.effects_per_step_max;
         if effects.len() > most {
             effects.truncate(most);
-            let says = format!("one step asked for more than {most} things at once; the rest was not done");
+            let message =
+                format!("one step asked for more than {most} things at once; the rest was not done");
             let advice = "Look for a loop that sends or logs without end.".to_owned();
-            let flood = Effect::Trouble(Box::new(complaint(Severity::Error, says, Some(advice))));
+            let flood = Effect::Trouble(Box::new(complaint(Severity::Error, message, Some(advice))));
             effects.push(flood);
         }
         for effect in effects.drain(..) {
@@ -46,7 +47,7 @@ impl World {
                 self.members[process.index()].drive.told();
                 self.disk_did(process, op, file, bytes);
             }
-            Effect::Say(text) => self.say(process, event, text),
+            Effect::Log(text) => self.log_line(process, event, text),
             Effect::Metric { name, value } => {
                 self.recorder.note(self.now, || EventKind::Metric { process, name, value });
             }
@@ -94,15 +95,15 @@ impl World {
         (from, to): (ProcessId, ProcessId),
         payload: Arc<Payload>,
     ) {
-        if let Some(says) = self.too_large(&payload) {
+        if let Some(message) = self.too_large(&payload) {
             let advice = "Send less at once: only what the receiver does not have yet.".to_owned();
-            return self.trouble(process, event, complaint(Severity::Error, says, Some(advice)));
+            return self.trouble(process, event, complaint(Severity::Error, message, Some(advice)));
         }
         self.keep(payload.footprint());
         if from != process && !self.may_send_as(process, from, to) {
-            let says = format!("a message in the name of {} was not sent", self.directory.name(from));
+            let message = format!("a message in the name of {} was not sent", self.directory.name(from));
             let advice = "Only a liar may borrow a name, and only where senders are not checked.".to_owned();
-            return self.trouble(process, event, complaint(Severity::Error, says, Some(advice)));
+            return self.trouble(process, event, complaint(Severity::Error, message, Some(advice)));
         }
         if !self.watches.is_empty() {
             self.seen(Seen::Sent { from, to, payload: &payload }, true);
@@ -163,12 +164,12 @@ impl World {
 
     // ---- words ---------------------------------------------------------------------------------
 
-    fn say(&mut self, process: ProcessId, event: EventId, mut text: String) {
+    fn log_line(&mut self, process: ProcessId, event: EventId, mut text: String) {
         let limits = self.limits;
         self.lines += 1;
         if self.lines > limits.lines_max {
-            let says = format!("more than {} lines were printed; the rest is not shown", limits.lines_max);
-            self.trouble_quietly(process, event, complaint(Severity::Note, says, None));
+            let message = format!("more than {} lines were printed; the rest is not shown", limits.lines_max);
+            self.trouble_quietly(process, event, complaint(Severity::Note, message, None));
             return;
         }
         if text.len() > limits.line_bytes_max {
@@ -177,15 +178,15 @@ impl World {
             text.push_str(" …");
         }
         let words = (!self.watches.is_empty()).then(|| text.clone());
-        self.recorder.note(self.now, || EventKind::Say { process, text });
+        self.recorder.note(self.now, || EventKind::Log { process, text });
         if let Some(text) = words {
-            self.seen(Seen::Said { process, text: &text }, false);
+            self.seen(Seen::Logged { process, text: &text }, false);
         }
     }
 
     fn trouble(&mut self, process: ProcessId, event: EventId, diagnostic: Diagnostic) {
-        let (says, line) = (diagnostic.says.clone(), diagnostic.line());
-        self.recorder.note(self.now, || EventKind::Trouble { process, says, line });
+        let (message, line) = (diagnostic.message.clone(), diagnostic.line());
+        self.recorder.note(self.now, || EventKind::Trouble { process, message, line });
         self.trouble_quietly(process, event, diagnostic);
     }
 
@@ -197,13 +198,13 @@ impl World {
 }
 
 /// A diagnostic of the engine about a program.
-const fn complaint(severity: Severity, says: String, advice: Option<String>) -> Diagnostic {
+const fn complaint(severity: Severity, message: String, advice: Option<String>) -> Diagnostic {
     Diagnostic {
         severity,
         blame: Blame::Program,
         process: None,
         event: None,
-        says,
+        message,
         advice,
         frames: Vec::new(),
         count: 1,

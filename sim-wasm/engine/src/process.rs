@@ -165,7 +165,7 @@ pub enum Effect {
     /// It ends by itself, in an orderly way.
     Exit,
     /// Show a line.
-    Say(String),
+    Log(String),
     /// Show a number.
     Metric {
         /// Of what.

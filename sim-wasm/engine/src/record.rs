@@ -83,7 +83,7 @@ impl Recorder {
     pub(crate) fn diagnose(&mut self, mut diagnostic: Diagnostic, limits: &Limits) {
         let same = |known: &&mut Diagnostic| {
             known.severity == diagnostic.severity
-                && known.says == diagnostic.says
+                && known.message == diagnostic.message
                 && known.line() == diagnostic.line()
                 && known.blame == diagnostic.blame
         };

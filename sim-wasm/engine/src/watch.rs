@@ -49,7 +49,7 @@ pub enum Moment {
         process: Option<ProcessId>,
     },
     /// A process said a line that holds this text.
-    Said {
+    Logged {
         /// Who.
         process: Option<ProcessId>,
         /// The text.
@@ -96,7 +96,7 @@ pub(crate) enum Seen<'a> {
     Disk { process: ProcessId, op: DiskOp, file: &'a str },
     Synced { process: ProcessId, file: &'a str },
     Started { process: ProcessId },
-    Said { process: ProcessId, text: &'a str },
+    Logged { process: ProcessId, text: &'a str },
 }
 
 impl Moment {
@@ -113,7 +113,7 @@ impl Moment {
                 is(*process, p) && file.as_deref().is_none_or(|file| file == f)
             }
             (Self::Started { process }, Seen::Started { process: p }) => is(*process, p),
-            (Self::Said { process, text }, Seen::Said { process: p, text: t }) => {
+            (Self::Logged { process, text }, Seen::Logged { process: p, text: t }) => {
                 is(*process, p) && t.contains(text.as_str())
             }
             _ => false,

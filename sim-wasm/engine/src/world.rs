@@ -463,9 +463,9 @@ impl World {
     }
 
     /// Marks the moment at which a check was first seen not to hold.
-    pub fn violation(&mut self, check: &str, says: &str) -> EventId {
+    pub fn violation(&mut self, check: &str, reason: &str) -> EventId {
         self.recorder
-            .note(self.now, || EventKind::Violation { check: check.to_owned(), says: says.to_owned() })
+            .note(self.now, || EventKind::Violation { check: check.to_owned(), reason: reason.to_owned() })
     }
 
     /// Takes back what was told of the end of a run, for a director that knows its cause.

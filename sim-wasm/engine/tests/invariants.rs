@@ -132,9 +132,9 @@ fn name(event: &Event) -> &'static str {
         EventKind::FaultStart { kind, .. } => fault(kind),
         EventKind::FaultEnd { .. } => "fault",
         EventKind::Phase(_) => "phase",
-        EventKind::Say { .. } => "line",
+        EventKind::Log { .. } => "line",
         EventKind::Metric { .. } => "number",
-        EventKind::Trouble { says, .. } if says.contains("in the name of") => "forbidden name",
+        EventKind::Trouble { message, .. } if message.contains("in the name of") => "forbidden name",
         EventKind::Trouble { .. } => "complaint",
         EventKind::Violation { .. } => "violation",
     }

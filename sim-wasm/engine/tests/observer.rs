@@ -153,8 +153,8 @@ fn has_restart(trace: &Trace) -> bool {
     find(trace, |kind| matches!(kind, EventKind::Start { life, .. } if *life > 1)).is_some()
 }
 
-fn says(process: ProcessId) -> EventKind {
-    EventKind::Say { process, text: "I am not here".to_owned() }
+fn log_event(process: ProcessId) -> EventKind {
+    EventKind::Log { process, text: "I am not here".to_owned() }
 }
 
 // ---- mutations -----------------------------------------------------------------------------------
@@ -306,7 +306,7 @@ fn wrong_cause(trace: &Trace) -> Option<Trace> {
 }
 
 fn no_cause(trace: &Trace) -> Option<Trace> {
-    let at = find(trace, |kind| matches!(kind, EventKind::Say { .. }))?;
+    let at = find(trace, |kind| matches!(kind, EventKind::Log { .. }))?;
     let mut trace = trace.clone();
     trace.events[at].cause = None;
     Some(trace)
@@ -315,17 +315,17 @@ fn no_cause(trace: &Trace) -> Option<Trace> {
 fn by_dead(trace: &Trace) -> Option<Trace> {
     let at = find(trace, |kind| matches!(kind, EventKind::Kill { .. }))?;
     let EventKind::Kill { process } = trace.events[at].kind else { return None };
-    Some(inserted(trace, at + 1, start_of(trace, process), says(process)))
+    Some(inserted(trace, at + 1, start_of(trace, process), log_event(process)))
 }
 
 fn by_paused(trace: &Trace) -> Option<Trace> {
     let at = find(trace, |kind| matches!(kind, EventKind::Pause { .. }))?;
     let EventKind::Pause { process } = trace.events[at].kind else { return None };
-    Some(inserted(trace, at + 1, start_of(trace, process), says(process)))
+    Some(inserted(trace, at + 1, start_of(trace, process), log_event(process)))
 }
 
 fn by_unstarted(trace: &Trace) -> Option<Trace> {
-    Some(inserted(trace, start_of(trace, ProcessId(1))?, Some(0), says(ProcessId(1))))
+    Some(inserted(trace, start_of(trace, ProcessId(1))?, Some(0), log_event(ProcessId(1))))
 }
 
 fn former_life(trace: &Trace) -> Option<Trace> {
@@ -359,5 +359,5 @@ fn heal_early(trace: &Trace) -> Option<Trace> {
 }
 
 fn one_less(trace: &Trace) -> Option<Trace> {
-    Some(removed(trace, find(trace, |kind| matches!(kind, EventKind::Say { .. }))?))
+    Some(removed(trace, find(trace, |kind| matches!(kind, EventKind::Log { .. }))?))
 }

@@ -73,7 +73,7 @@ fn place(lines: &[String], what: &str) -> usize {
 /// One operation that takes a millisecond, then a word.
 fn slow(name: &str, context: &mut Context<'_>) {
     context.disk.append("log", b"x", context.effects).expect("the disk has room");
-    context.effects.push(Effect::Say(name.to_owned()));
+    context.effects.push(Effect::Log(name.to_owned()));
 }
 
 fn slow_node(world: &mut World) -> ProcessId {
@@ -140,11 +140,11 @@ fn what_a_process_dies_of_comes_before_its_death() {
     let writes = Doer(|_, context| {
         context.disk.append("log", b"x", context.effects).expect("the disk has room");
         context.disk.sync("log", 1, context.effects);
-        context.effects.push(Effect::Say("a line".to_owned()));
+        context.effects.push(Effect::Log("a line".to_owned()));
     });
     let moments = [
         (Moment::Disk { process: None, op: Some(trace::DiskOp::Sync), file: None }, "n1 starts to sync log"),
-        (Moment::Said { process: None, text: "line".to_owned() }, "n1 logs: a line"),
+        (Moment::Logged { process: None, text: "line".to_owned() }, "n1 logs: a line"),
     ];
     for (moment, what) in moments {
         let scene = |world: &mut World| {
@@ -164,8 +164,8 @@ fn what_a_process_dies_of_comes_before_its_death() {
 
 #[test]
 fn another_program_is_for_the_next_life() {
-    let old = |_: &str, context: &mut Context<'_>| context.effects.push(Effect::Say("old".to_owned()));
-    let new = |_: &str, context: &mut Context<'_>| context.effects.push(Effect::Say("new".to_owned()));
+    let old = |_: &str, context: &mut Context<'_>| context.effects.push(Effect::Log("old".to_owned()));
+    let new = |_: &str, context: &mut Context<'_>| context.effects.push(Effect::Log("new".to_owned()));
     let scene = move |world: &mut World| {
         let node = world.join("n1", ProcessKind::Node, Some(Box::new(Doer(old)))).expect("a new name");
         let client = client(world);

@@ -97,17 +97,17 @@ fn played(what: &str, role: Role, name: &str, options: &[(String, Value)]) -> Pa
 }
 
 /// A scenario asks for what there is not.
-fn refused(says: String) -> Part {
-    Part::Refused(Box::new(complaint(says)))
+fn refused(message: String) -> Part {
+    Part::Refused(Box::new(complaint(message)))
 }
 
-fn complaint(says: String) -> Diagnostic {
+fn complaint(message: String) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,
         blame: Blame::Scenario,
         process: None,
         event: None,
-        says,
+        message,
         advice: None,
         frames: Vec::new(),
         count: 1,

@@ -98,13 +98,13 @@ fn why_cut_short(ended: &Ended, director: &ScriptDirector) -> Option<(String, &'
     }
 }
 
-fn cut_short(says: &str, advice: &str) -> Diagnostic {
+fn cut_short(message: &str, advice: &str) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,
         blame: Blame::Program,
         process: None,
         event: None,
-        says: says.to_owned(),
+        message: message.to_owned(),
         advice: Some(advice.to_owned()),
         frames: Vec::new(),
         count: 1,

@@ -19,8 +19,8 @@ pub fn verdicts(declared: Option<&Declared>, director: &ScriptDirector, ended: &
 /// scenario ran to its end.
 fn outcome(name: &str, director: &ScriptDirector, ended: &Ended) -> Outcome {
     match director.verdicts().get(name) {
-        Some(Verdict::Failed { witness, says }) => {
-            Outcome::Fail { witness: witness.clone(), says: says.clone() }
+        Some(Verdict::Failed { witness, reason }) => {
+            Outcome::Fail { witness: witness.clone(), reason: reason.clone() }
         }
         Some(Verdict::Unknown { why }) => Outcome::Unknown { why: why.clone() },
         Some(Verdict::Holds) if director.is_done() => Outcome::Pass,

@@ -52,10 +52,10 @@ fn memory_without_end_is_withheld() {
 
 #[test]
 fn sources_that_cannot_be_read_are_refused() {
-    let case = |(name, program, says): (&str, String, &str)| Case {
+    let case = |(name, program, expected): (&str, String, &str)| Case {
         name: name.to_owned(),
         program,
-        says: says.to_owned(),
+        expected: expected.to_owned(),
         at_a_line: true,
     };
     let cases: Vec<Case> = sources().into_iter().map(case).collect();

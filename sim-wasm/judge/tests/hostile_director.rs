@@ -279,7 +279,7 @@ fn every_wrong_call_is_answered_at_its_line_with_what_is_wanted() {
         let report = run(exam, call);
         let told = report.diagnostics.iter().find(|told| told.severity == Severity::Fatal);
         let is_told = told.is_some_and(|told| {
-            told.says.contains(words)
+            told.message.contains(words)
                 && told.blame == Blame::Scenario
                 && told.line() == u32::try_from(line).ok()
         });
@@ -300,7 +300,7 @@ fn what_only_looks_wrong_does_no_harm() {
 fn fatal(report: &ScenarioReport) -> String {
     let told = report.diagnostics.iter().find(|told| told.severity == Severity::Fatal);
     let told = told.unwrap_or_else(|| panic!("nothing is told: {:#?}", report.checks));
-    format!("{} | {}", told.says, told.advice.as_deref().unwrap_or_default())
+    format!("{} | {}", told.message, told.advice.as_deref().unwrap_or_default())
 }
 
 #[test]
@@ -333,7 +333,7 @@ fn a_top_level_without_end_is_stopped_before_anything_runs() {
     let endless = Exam { scenarios: "while True:\n    pass\n".to_owned(), ..exam("pass") };
     let again = endless.clone();
     let wrong = patiently("listing", move || judge::list(&endless)).expect_err("it does not come to an end");
-    assert!(wrong[0].says.contains("does not come to an end"), "{wrong:?}");
+    assert!(wrong[0].message.contains("does not come to an end"), "{wrong:?}");
     let report = run(again, "a top level without end");
     assert!(fatal(&report).contains("does not come to an end"), "{}", fatal(&report));
 }
@@ -367,6 +367,6 @@ fn misspelt_imports_and_wrong_sources_are_told_before_anything_runs() {
     for (scenarios, words) in cases {
         let exam = Exam { scenarios: scenarios.to_owned(), ..exam("pass") };
         let wrong = judge::list(&exam).expect_err("it cannot be loaded");
-        assert!(wrong[0].says.contains(words), "{scenarios}: {wrong:?}");
+        assert!(wrong[0].message.contains(words), "{scenarios}: {wrong:?}");
     }
 }

@@ -107,9 +107,9 @@ assert disk.list() == []
 fn a_failure_behind_what_a_disk_gave_is_found_by_living_again() {
     let above = "runs = disk.read_lines(\"runs\")\ndisk.append(\"runs\", \"x\\n\")\n";
     let go = "await disk.sync(\"runs\")\nif len(runs) == 1:\n    await sleep(5)\n    raise ValueError(disk.read(\"runs\"))\n";
-    let (says, line) = told(&program(above, go), "twice");
+    let (message, line) = told(&program(above, go), "twice");
     assert_eq!(
-        (says.as_str(), line.as_str()),
+        (message.as_str(), line.as_str()),
         ("ValueError: x\nx\n", "raise ValueError(disk.read(\"runs\"))")
     );
 }
@@ -127,7 +127,7 @@ fn a_view_reads_the_disk_and_changes_nothing() {
         reads.replace("    return {\"lines\"", "    disk.write(\"log\", \"b\")\n    return {\"lines\"");
     let report = judge::run(&exam(&scenario), &writes, "go", 1).unwrap();
     let told = first_error(&report.diagnostics).unwrap();
-    assert_eq!(told.says, "RuntimeError: disk.write: a view can only read state");
+    assert_eq!(told.message, "RuntimeError: disk.write: a view can only read state");
     assert_eq!(told.frames.last().map(|frame| frame.code.as_str()), Some("disk.write(\"log\", \"b\")"));
 }
 
@@ -152,18 +152,18 @@ assert lives == ["x"]
 "#,
     );
     let report = passes_in(&exits, "twice");
-    let said = |wanted: &str| {
-        let is_it = |kind: &EventKind| matches!(kind, EventKind::Say { text, .. } if text == wanted);
+    let log_count = |wanted: &str| {
+        let is_it = |kind: &EventKind| matches!(kind, EventKind::Log { text, .. } if text == wanted);
         report.trace.events.iter().filter(|event| is_it(&event.kind)).count()
     };
-    assert_eq!((said("last words"), said("never said")), (1, 0));
+    assert_eq!((log_count("last words"), log_count("never said")), (1, 0));
     assert!(report.trace.events.iter().any(|event| matches!(event.kind, EventKind::Exit { .. })));
 }
 
 #[test]
 fn a_name_may_be_borrowed_by_liars_alone() {
-    let (says, _) = told(&program("", "send(\"n2\", {\"type\": \"x\"}, src=\"c1\")"), "go");
-    assert_eq!(says, "a message in the name of c1 was not sent");
+    let (message, _) = told(&program("", "send(\"n2\", {\"type\": \"x\"}, src=\"c1\")"), "go");
+    assert_eq!(message, "a message in the name of c1 was not sent");
     passes("@node.on(\"x\")\ndef x(msg):\n    pass\n", "send(\"n2\", {\"type\": \"x\"}, src=\"n1\")");
 }
 
@@ -185,9 +185,9 @@ fn names_with_a_dot_can_be_withheld() {
         let report = judge::run(&exam(&scenario), &program, "go", 1).unwrap();
         let told = first_error(&report.diagnostics).unwrap_or_else(|| panic!("{name}"));
         assert!(
-            told.says.contains(&format!("`{name}` isn't available in this task")),
+            told.message.contains(&format!("`{name}` isn't available in this task")),
             "{name}: {}",
-            told.says
+            told.message
         );
         assert!(
             told.advice
@@ -201,7 +201,7 @@ fn names_with_a_dot_can_be_withheld() {
     for name in ["connect", "sign", "fold", "crypto", "interval"] {
         let scenario = SCENARIO.replace("nodes=2,", &format!("nodes=2, without=[\"{name}\"],"));
         let report = judge::run(&exam(&scenario), &program("", "pass"), "go", 1).unwrap();
-        assert_eq!(report.diagnostics[0].says, format!("`{name}` isn't available in this task"));
+        assert_eq!(report.diagnostics[0].message, format!("`{name}` isn't available in this task"));
     }
 }
 
@@ -218,6 +218,6 @@ fn the_example_of_the_reference_page_runs() {
     let report = judge::run(&exam(&scenario), example, "twice", 1).unwrap();
     assert!(report.passed() && report.diagnostics.is_empty(), "{}", listed(&report.diagnostics));
     assert!(outcome(&report, "went").is_pass());
-    let total = |kind: &EventKind| matches!(kind, EventKind::Say { text, .. } if text == "total is now 4");
+    let total = |kind: &EventKind| matches!(kind, EventKind::Log { text, .. } if text == "total is now 4");
     assert!(report.trace.events.iter().any(|event| total(&event.kind)), "what was synced is there again");
 }

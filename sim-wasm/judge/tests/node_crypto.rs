@@ -148,11 +148,11 @@ assert len(crypto.random_bytes(65536)) == 65536 and crypto.random_bytes(0) == b"
     let drawn = |go: &str| {
         let program = program("import random\n", &format!("{go}\nlog(random.random())"));
         let report = passes_in(&program, "go");
-        let said = report.trace.events.iter().find_map(|event| match &event.kind {
-            EventKind::Say { text, .. } => Some(text.clone()),
+        let log_line = report.trace.events.iter().find_map(|event| match &event.kind {
+            EventKind::Log { text, .. } => Some(text.clone()),
             _ => None,
         });
-        said.expect("it is logged")
+        log_line.expect("it is logged")
     };
     assert_eq!(drawn("pass"), drawn("crypto.random_bytes(100)"));
 }

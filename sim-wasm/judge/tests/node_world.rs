@@ -28,7 +28,7 @@ async def go(msg):
 
 #[test]
 fn a_sync_that_fails_raises_and_what_it_covered_is_lost() {
-    assert_eq!(play(SYNCS, &[(0, go)]).said(), ["durable", "ab"]);
+    assert_eq!(play(SYNCS, &[(0, go)]).log_lines(), ["durable", "ab"]);
     let fails = |world: &mut World| world.fail_next_sync(N1, "log");
     // The first sync takes a millisecond; the message takes none before the tenth.
     let played = play(
@@ -38,7 +38,7 @@ fn a_sync_that_fails_raises_and_what_it_covered_is_lost() {
         ),
         &[(0, go), (40, fails)],
     );
-    assert_eq!(played.said(), ["disk.sync(\"log\") failed, and the unsynced data is lost", "a"]);
+    assert_eq!(played.log_lines(), ["disk.sync(\"log\") failed, and the unsynced data is lost", "a"]);
 }
 
 #[test]
@@ -57,11 +57,11 @@ async def go(msg):
     let rots = |world: &mut World| assert!(world.rot(N1, "log", 1, 1));
     let played = play(program, &[(0, go), (40, rots)]);
     let told = &played.diagnostics[0];
-    assert_eq!((told.says.as_str(), told.line()), ("ValueError: acaa", Some(10)));
+    assert_eq!((told.message.as_str(), told.line()), ("ValueError: acaa", Some(10)));
     let breaks = |world: &mut World| assert!(world.set_unreadable(N1, "log", true));
     let played = play(program, &[(0, go), (90, breaks)]);
     let told = &played.diagnostics[0];
-    assert!(told.says.starts_with("OSError: the file \"log\" cannot be read"), "{told:?}");
+    assert!(told.message.starts_with("OSError: the file \"log\" cannot be read"), "{told:?}");
     assert_eq!(told.line(), Some(11));
 }
 
@@ -83,7 +83,10 @@ async def go(msg):
         world.set_unreadable(N1, "log", true);
     };
     let unreadable = "the file \"log\" cannot be read: its sectors are bad";
-    assert_eq!(play(program, &[(0, go), (40, breaks)]).said(), ["the disk is full", unreadable, unreadable]);
+    assert_eq!(
+        play(program, &[(0, go), (40, breaks)]).log_lines(),
+        ["the disk is full", unreadable, unreadable]
+    );
 }
 
 #[test]
@@ -105,7 +108,7 @@ async def go(msg):
         world.kill_with(N1, Death::default());
         world.restart(N1);
     };
-    assert_eq!(play(program, &[(0, go), (100, dies)]).said(), ["True first True"]);
+    assert_eq!(play(program, &[(0, go), (100, dies)]).log_lines(), ["True first True"]);
 }
 
 // ---- time ----------------------------------------------------------------------------------------
@@ -124,9 +127,9 @@ async def one():
 async def go(msg):
     log(await asyncio.gather(one(), one(), one()))
 "#;
-    assert_eq!(play(program, &[(0, |world| world.set_cores(N1, 2)), (1, go)]).said(), ["[10, 10, 20]"]);
+    assert_eq!(play(program, &[(0, |world| world.set_cores(N1, 2)), (1, go)]).log_lines(), ["[10, 10, 20]"]);
     let slow = |world: &mut World| world.set_speed(N1, 50);
-    assert_eq!(play(program, &[(0, slow), (1, go)]).said(), ["[20, 40, 60]"]);
+    assert_eq!(play(program, &[(0, slow), (1, go)]).log_lines(), ["[20, 40, 60]"]);
 }
 
 #[test]
@@ -139,7 +142,7 @@ fn an_interval_is_rounded_outwards() {
         world.set_client_latency(engine::Latency::Constant(Time(400)));
     };
     // The clock shows 20.4 ms: 18.9 and 21.9 are rounded to 18 and 22.
-    assert_eq!(play(program, &[(0, uncertain), (20, go)]).said(), ["-2 2"]);
+    assert_eq!(play(program, &[(0, uncertain), (20, go)]).log_lines(), ["-2 2"]);
 }
 
 #[test]
@@ -162,7 +165,7 @@ def tell(msg):
 "#;
     let told = |workers| {
         let rules = Rules { workers, ..Rules::default() };
-        play_under(&rules, program, &[(0, go), (10_000, |_| {})]).said().join(" ")
+        play_under(&rules, program, &[(0, go), (10_000, |_| {})]).log_lines().join(" ")
     };
     assert_eq!(told(512), "0");
     assert_eq!(told(10_000), "0", "more than there may be are as many as there may be");
@@ -199,9 +202,9 @@ fn somebody_in_the_middle_holds_messages_and_sends_what_he_likes() {
     let between = |world: &mut World| {
         world.intercept_link(N1, N2, N3);
     };
-    assert_eq!(play(MEDDLES, &[(0, between), (1, go)]).said(), ["n3 holds n1 n2", "n2 got n3 from n1"]);
+    assert_eq!(play(MEDDLES, &[(0, between), (1, go)]).log_lines(), ["n3 holds n1 n2", "n2 got n3 from n1"]);
     let silent = MEDDLES.replace("@node.intercept\n", "");
-    assert!(play(&silent, &[(0, between), (1, go)]).said().is_empty());
+    assert!(play(&silent, &[(0, between), (1, go)]).log_lines().is_empty());
 }
 
 #[test]
@@ -215,9 +218,9 @@ fn somebody_who_reads_along_changes_nothing() {
             (1, go),
         ],
     );
-    let mut said = played.said();
-    said.sort_unstable();
-    assert_eq!(said, ["n2 got n2 from n1", "n3 heard n1 n2 n2"]);
+    let mut log_lines = played.log_lines();
+    log_lines.sort_unstable();
+    assert_eq!(log_lines, ["n2 got n2 from n1", "n3 heard n1 n2 n2"]);
 }
 
 #[test]
@@ -236,7 +239,7 @@ fn an_exception_over_an_intercepted_message_has_its_line() {
         ],
     );
     let told = &played.diagnostics[0];
-    assert_eq!((told.says.as_str(), told.line()), ("KeyError: n2", Some(14)));
+    assert_eq!((told.message.as_str(), told.line()), ("KeyError: n2", Some(14)));
 }
 
 #[test]
@@ -253,12 +256,12 @@ def vote(msg):
 "#;
     let lies = |world: &mut World| world.set_lies(N1, Some(Lies::default()));
     let played = play(program, &[(0, lies), (1, go)]);
-    assert_eq!(played.diagnostics[0].says, "a message in the name of n3 was not sent");
+    assert_eq!(played.diagnostics[0].message, "a message in the name of n3 was not sent");
     let unchecked = |world: &mut World| {
         world.set_lies(N1, Some(Lies::default()));
         world.set_authenticated(false);
     };
-    assert_eq!(play(program, &[(0, unchecked), (1, go)]).said(), ["n3 False True"]);
+    assert_eq!(play(program, &[(0, unchecked), (1, go)]).log_lines(), ["n3 False True"]);
 }
 
 // ---- counting ------------------------------------------------------------------------------------
@@ -323,7 +326,7 @@ async def go(msg):
         world.cut([(N1, N2), (N2, N1)].into());
     };
     let played = play(program, &[(0, cut), (1, go), (60_000, |_| {})]);
-    assert_eq!(played.said(), ["True no response for a long time: the node is unreachable or down"]);
+    assert_eq!(played.log_lines(), ["True no response for a long time: the node is unreachable or down"]);
 }
 
 #[test]
@@ -342,14 +345,14 @@ fn a_node_that_accepts_is_the_same_when_it_is_copied() {
     let mut copy = Engine::new(engine.world.fork().expect("scripts can be copied"), Waits);
     engine.run();
     copy.run();
-    let said = |engine: Engine<Waits>| {
+    let hello_count = |engine: Engine<Waits>| {
         let events = engine.world.into_recorder().trace.events;
         events
             .iter()
-            .filter(|event| matches!(&event.kind, EventKind::Say { text, .. } if text == "hello"))
+            .filter(|event| matches!(&event.kind, EventKind::Log { text, .. } if text == "hello"))
             .count()
     };
-    assert_eq!((said(engine), said(copy)), (1, 1));
+    assert_eq!((hello_count(engine), hello_count(copy)), (1, 1));
 }
 
 struct Waits;

@@ -87,8 +87,10 @@ fn a_good_program_passes_and_its_run_is_the_same_twice() {
 #[test]
 fn the_empty_program_fails_with_a_witness() {
     let report = run("");
-    let Outcome::Fail { witness, says } = outcome(&report, "answered") else { panic!("{:?}", report.checks) };
-    assert!(says.starts_with("add 0 at n"), "{says}");
+    let Outcome::Fail { witness, reason } = outcome(&report, "answered") else {
+        panic!("{:?}", report.checks)
+    };
+    assert!(reason.starts_with("add 0 at n"), "{reason}");
     assert!(matches!(report.trace.events[witness[0].index()].kind, EventKind::Invoke { .. }));
 }
 
@@ -104,7 +106,7 @@ fn an_exception_is_told_with_the_learners_line_and_the_process_goes_on() {
     let program = "from sim import node, reply\ndef part(body):\n    return body[\"nope\"]\n\n@node.on(\"add\")\nasync def add(msg):\n    part(msg[\"body\"])\n";
     let report = run(program);
     let told = first_error(&report);
-    assert!(told.says.starts_with("KeyError"), "{told:?}");
+    assert!(told.message.starts_with("KeyError"), "{told:?}");
     assert_eq!(told.frames.iter().map(|frame| frame.line).collect::<Vec<_>>(), [7, 3]);
     assert_eq!(told.frames[1].function.as_deref(), Some("part"));
     assert_eq!(told.frames[1].code, "return body[\"nope\"]");
@@ -117,7 +119,7 @@ fn a_later_exception_is_found_by_living_again() {
     let step = "    if msg[\"body\"][\"delta\"] == 3:\n        x = await mailbox().take(timeout=5)\n    reply(msg, {\"type\": \"add_ok\"})";
     let report = run(&with_step(step));
     let told = first_error(&report);
-    assert!(told.says.starts_with("TimeoutError"), "{told:?}");
+    assert!(told.message.starts_with("TimeoutError"), "{told:?}");
     assert_eq!(told.line(), Some(5));
 }
 
@@ -125,7 +127,7 @@ fn a_later_exception_is_found_by_living_again() {
 fn a_step_that_spins_is_stopped_at_its_line() {
     let report = run(&with_step("    while True:\n        pass"));
     let told = first_error(&report);
-    assert!(told.says.contains("didn't end"), "{told:?}");
+    assert!(told.message.contains("didn't end"), "{told:?}");
     assert_eq!(told.severity, Severity::Fatal);
     assert!(matches!(told.line(), Some(4 | 5)), "{told:?}");
     assert!(matches!(outcome(&report, "answered"), Outcome::Unknown { .. }));
@@ -134,7 +136,7 @@ fn a_step_that_spins_is_stopped_at_its_line() {
 #[test]
 fn a_spinning_top_level_is_stopped() {
     let told = run("while True:\n    pass\n").diagnostics.remove(0);
-    assert!(told.says.contains("didn't end"), "{told:?}");
+    assert!(told.message.contains("didn't end"), "{told:?}");
 }
 
 #[test]
@@ -146,7 +148,7 @@ fn a_syntax_error_is_told_before_anything_runs() {
 
 #[test]
 fn floods_and_monsters_are_cut_with_a_message() {
-    let told = |step: &str| first_error(&run(&with_step(step))).says.clone();
+    let told = |step: &str| first_error(&run(&with_step(step))).message.clone();
     assert!(
         told("    for i in range(100000):\n        send(\"n1\", {\"type\": \"x\"})")
             .contains("more than 5000 things")
@@ -173,9 +175,10 @@ fn a_print_flood_is_cut_and_the_run_goes_on() {
     let report = run(&with_step(
         "    for i in range(3000):\n        print(i)\n    reply(msg, {\"type\": \"add_ok\"})",
     ));
-    let said = report.trace.events.iter().filter(|event| matches!(event.kind, EventKind::Say { .. })).count();
-    assert_eq!(said, 2_000);
-    assert!(report.diagnostics.iter().any(|told| told.says.contains("more than 2000 lines")));
+    let log_lines =
+        report.trace.events.iter().filter(|event| matches!(event.kind, EventKind::Log { .. })).count();
+    assert_eq!(log_lines, 2_000);
+    assert!(report.diagnostics.iter().any(|told| told.message.contains("more than 2000 lines")));
     assert!(outcome(&report, "answered").is_pass());
 }
 
@@ -186,7 +189,7 @@ fn messages_without_end_end_the_run() {
     );
     let report = run(&program);
     assert!(
-        report.diagnostics.iter().any(|told| told.says.contains("the run was ended")),
+        report.diagnostics.iter().any(|told| told.message.contains("the run was ended")),
         "{:?}",
         report.diagnostics
     );
@@ -225,7 +228,7 @@ fn what_a_task_withholds_cannot_be_imported() {
     let scenarios = SCENARIOS.replace("clients=exponential(5))", "without=[\"rpc\"])");
     let exam = Exam { scenarios, ..exam() };
     let report = judge::run(&exam, "from sim import node, rpc\n", "lossy", 1).unwrap();
-    assert_eq!(report.diagnostics[0].says, "`rpc` isn't available in this task");
+    assert_eq!(report.diagnostics[0].message, "`rpc` isn't available in this task");
     assert!(!report.passed());
 }
 
@@ -253,7 +256,7 @@ fn an_authors_mistake_is_told_to_the_author() {
     let exam = Exam { scenarios: SCENARIOS.replace("net.loss(1, 3)", "net.loss(5, 3)"), ..exam() };
     let report = judge::run(&exam, GOOD, "lossy", 1).unwrap();
     let told = report.diagnostics.iter().find(|told| told.blame == trace::Blame::Scenario).unwrap();
-    assert!(told.says.contains("a chance is two whole numbers"), "{told:?}");
+    assert!(told.message.contains("a chance is two whole numbers"), "{told:?}");
     assert_eq!(told.line(), Some(7));
     assert!(!report.passed());
 }

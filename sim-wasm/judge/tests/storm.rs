@@ -118,7 +118,7 @@ fn what_is_no_storm_is_refused_with_a_reason() {
         (cheat.to_text(), "choice 0 of this recorded run is not one of its options"),
     ];
     for (text, wanted) in cases {
-        let says = Recorded::from_text(&text).expect_err("it is no storm");
-        assert!(says.contains(wanted), "{says}");
+        let message = Recorded::from_text(&text).expect_err("it is no storm");
+        assert!(message.contains(wanted), "{message}");
     }
 }

@@ -113,22 +113,22 @@ fn what_is_wrong_with_a_storm_is_told_to_its_author_with_the_line() {
         ("from sim import fault\nasync def storm():\n    fault.kill('n9')\n", 3, "nobody is called"),
         ("async def storm():\n    return 1 / 0\n", 2, "ZeroDivisionError"),
     ];
-    for (storm, line, says) in table {
+    for (storm, line, expected) in table {
         let report = blow(storm);
         let told = report.diagnostics.iter().find(|one| one.blame == Blame::Program).expect(storm);
-        assert!(told.says.contains(says), "{storm}: {}", told.says);
-        assert_eq!(told.line(), Some(line), "{storm}: {}", told.says);
+        assert!(told.message.contains(expected), "{storm}: {}", told.message);
+        assert_eq!(told.line(), Some(line), "{storm}: {}", told.message);
         assert!(!report.passed());
     }
     let spins = blow("async def storm():\n    while True:\n        pass\n");
     let told = &spins.diagnostics[0];
-    assert_eq!(told.says, "`storm` didn't end: it computed for too long without waiting");
+    assert_eq!(told.message, "`storm` didn't end: it computed for too long without waiting");
     assert_eq!(told.blame, Blame::Program);
     let nameless = blow("def rain():\n    pass\n");
-    assert_eq!(nameless.diagnostics[0].says, "this program has no storm");
+    assert_eq!(nameless.diagnostics[0].message, "this program has no storm");
     let exam = exam(Submission::Storm, Company::Nobody);
     let refused = judge::run(&exam, "from sim import check\n", "blow", 1).expect_err("no storm may judge");
-    assert_eq!(refused[0].says, "`sim` has no `check`");
+    assert_eq!(refused[0].message, "`sim` has no `check`");
 }
 
 const ECHOES: &str = r#"
@@ -159,7 +159,7 @@ fn a_module_plays_all_nodes_or_every_second_one() {
     assert!(!play(Company::Nobody).passed());
     let nobody = play(Company::All("ecko".into()));
     assert!(
-        nobody.diagnostics[0].says.contains("there is no program \"ecko\". Did you mean \"echo\"?"),
+        nobody.diagnostics[0].message.contains("there is no program \"ecko\". Did you mean \"echo\"?"),
         "{:?}",
         nobody.diagnostics
     );

@@ -35,7 +35,7 @@ pub struct Module {
     /// What scenarios and pages call it.
     pub name: &'static str,
     /// What it does, and what it promises.
-    pub says: &'static str,
+    pub description: &'static str,
     /// What it can be.
     pub role: Role,
     /// What may be set about it.
@@ -83,7 +83,7 @@ mod tests {
         let all: Vec<_> = FAMILIES.iter().flat_map(|(_, modules)| *modules).collect();
         let names: BTreeSet<_> = all.iter().map(|module| module.name).collect();
         assert_eq!(names.len(), all.len());
-        assert!(all.iter().all(|module| module.says.ends_with('.')));
+        assert!(all.iter().all(|module| module.description.ends_with('.')));
         assert!(all.iter().all(|module| module.process(&[]).is_ok()));
     }
 }

@@ -35,12 +35,18 @@ fn describe(module: &Module, text: &mut String) {
         Role::Node => "Node.",
         Role::Service => "Service.",
     };
-    let _ = write!(text, "\n### `{}`\n\n{role} {}\n", module.name, module.says);
+    let _ = write!(text, "\n### `{}`\n\n{role} {}\n", module.name, module.description);
     if !module.settings.is_empty() {
         text.push_str("\n| option | default | meaning |\n| --- | --- | --- |\n");
     }
     for setting in module.settings {
-        let _ = writeln!(text, "| `{}` | `{}` | {} |", setting.name, setting.takes.default(), setting.says);
+        let _ = writeln!(
+            text,
+            "| `{}` | `{}` | {} |",
+            setting.name,
+            setting.takes.default(),
+            setting.description
+        );
     }
 }
 

@@ -183,8 +183,8 @@ fn a_verdict_that_comes_after_500_ms_sells_nothing() {
 
 fn relay(to: &str, article: i64, after_ms: i64, timeout_ms: i64) -> Act {
     let price = format!(r#"{{"type": "price", "article": {article}, "after": {after_ms}}}"#);
-    let says = format!(r#"{{"type": "relay", "to": "{to}", "ask": {price}, "timeout": {timeout_ms}}}"#);
-    request(0, &says)
+    let body = format!(r#"{{"type": "relay", "to": "{to}", "ask": {price}, "timeout": {timeout_ms}}}"#);
+    request(0, &body)
 }
 
 /// The prices that customers were told, `None` where it was an error.
@@ -238,9 +238,9 @@ fn an_answer_to_a_former_life_settles_nothing() {
 // ---- scatter-gather ---------------------------------------------------------------------------------
 
 fn compare(need: usize) -> Act {
-    let says =
+    let body =
         r#"{"type": "compare", "shops": ["n4", "n2", "n3"], "article": 7, "need": NEED, "deadline": 200}"#;
-    request(0, &says.replace("NEED", &need.to_string()))
+    request(0, &body.replace("NEED", &need.to_string()))
 }
 
 fn compared(response: &Value) -> Vec<Option<i64>> {

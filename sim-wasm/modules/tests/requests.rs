@@ -33,7 +33,12 @@ fn each_service_is_there_by_name_and_says_what_it_is() {
     assert!(SERVICES.iter().all(|name| module(Role::Service, name).is_some()));
     assert!(module(Role::Service, "lin-kw").is_none() && module(Role::Node, "lin-kv").is_none());
     for service in modules(Role::Service) {
-        assert!(service.says.ends_with('.') && service.says.len() > 40, "{}: {}", service.name, service.says);
+        assert!(
+            service.description.ends_with('.') && service.description.len() > 40,
+            "{}: {}",
+            service.name,
+            service.description
+        );
     }
 }
 

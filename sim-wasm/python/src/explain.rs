@@ -29,7 +29,7 @@ pub fn diagnostic(exception: &MontyException, sources: &[(&Script, &str)], sever
         blame,
         process: None,
         event: None,
-        says: said(exception),
+        message: exception_message(exception),
         advice: advice(exception, blame, given),
         frames,
         count: 1,
@@ -58,7 +58,7 @@ pub fn shortened(line: &str) -> String {
     }
 }
 
-fn said(exception: &MontyException) -> String {
+fn exception_message(exception: &MontyException) -> String {
     let message = exception.message().unwrap_or_default();
     named(&exception.exc_type().to_string(), &as_the_author_knows_it(message))
 }
@@ -100,7 +100,7 @@ pub fn as_the_author_knows_it(message: &str) -> String {
 /// an exception of its own.
 pub fn end(exception: &MontyException) -> Option<(String, String)> {
     let message = exception.message().unwrap_or_default();
-    let (says, advice) = match exception.exc_type() {
+    let (summary, advice) = match exception.exc_type() {
         ExcType::TimeoutError if message.contains("time limit exceeded") => (
             "a handler didn't end: it computed for too long without waiting",
             "Look for a loop that never ends. To wait, use `await sleep(ms)` in an `async def`.",
@@ -118,7 +118,7 @@ pub fn end(exception: &MontyException) -> Option<(String, String)> {
         }
         _ => return None,
     };
-    Some((says.to_owned(), advice.to_owned()))
+    Some((summary.to_owned(), advice.to_owned()))
 }
 
 /// A complaint about a step that printed more than the rest of the run has room for.
@@ -129,7 +129,7 @@ pub fn print_flood() -> Diagnostic {
         blame: Blame::Program,
         process: None,
         event: None,
-        says: format!("one handler did more than {most} things at once, so the rest was ignored"),
+        message: format!("one handler did more than {most} things at once, so the rest was ignored"),
         advice: Some(FLOOD_ADVICE.to_owned()),
         frames: Vec::new(),
         count: 1,

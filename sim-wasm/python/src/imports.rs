@@ -100,10 +100,10 @@ impl<'a> Imports<'a> {
 
     fn import(&mut self, import: &StmtImport) {
         if import.names.iter().any(|alias| alias.name.id.as_str() == "sim") {
-            let says = "`import sim` doesn't work".to_owned();
+            let message = "`import sim` doesn't work".to_owned();
             let advice =
                 Some("Import the names that you use: `from sim import node, send, reply`.".to_owned());
-            self.complain(import.range, says, advice);
+            self.complain(import.range, message, advice);
         }
     }
 
@@ -116,12 +116,12 @@ impl<'a> Imports<'a> {
         self.complain(at, format!("`sim` has no `{wanted}`"), Some(advice));
     }
 
-    fn complain(&mut self, at: TextRange, says: String, advice: Option<String>) {
+    fn complain(&mut self, at: TextRange, message: String, advice: Option<String>) {
         let start = self.source.position(at.start().to_usize());
         let end = self.source.position(at.end().to_usize());
         let end_column = if end.0 == start.0 { end.1 } else { start.1 + 1 };
         if self.wrong.is_none() {
-            self.wrong = Some(self.source.complaint(start.0, (start.1, end_column), says, advice));
+            self.wrong = Some(self.source.complaint(start.0, (start.1, end_column), message, advice));
         }
     }
 

@@ -58,9 +58,9 @@ impl Program {
     pub(crate) fn uses_withheld(&self, withheld: &[String]) -> Option<Diagnostic> {
         self.files.iter().find_map(|file| {
             let (name, line) = file.imports.iter().find(|(name, _)| withheld.contains(name))?;
-            let says = format!("`{name}` isn't available in this task");
+            let message = format!("`{name}` isn't available in this task");
             let advice = "In this task you build it yourself. Use what the given code imports.".to_owned();
-            Some(file.source().complaint(*line, (1, 1), says, Some(advice)))
+            Some(file.source().complaint(*line, (1, 1), message, Some(advice)))
         })
     }
 

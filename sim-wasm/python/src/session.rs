@@ -80,7 +80,7 @@ impl HostResponse {
     fn into_result(self, id: u32) -> ExtFunctionResult {
         match self {
             Self::Value(value) => ExtFunctionResult::Return(value),
-            Self::Raise(kind, says) => ExtFunctionResult::Error(MontyException::new(kind, Some(says))),
+            Self::Raise(kind, message) => ExtFunctionResult::Error(MontyException::new(kind, Some(message))),
             Self::Wait => ExtFunctionResult::Future(id),
             Self::Stop => ExtFunctionResult::Error(over()),
         }
@@ -183,8 +183,8 @@ impl Session {
     /// Ends a program that waits although its driver does not run yet; gives where it waits.
     pub fn end_waiting(&mut self) -> Option<MontyException> {
         let blocked = self.unblock()?;
-        let says = MontyException::new(ExcType::RuntimeError, Some(WAITS_TOO_EARLY.to_owned()));
-        blocked.abort(says, PrintWriter::Disabled).err().map(|failed| failed.error)
+        let exception = MontyException::new(ExcType::RuntimeError, Some(WAITS_TOO_EARLY.to_owned()));
+        blocked.abort(exception, PrintWriter::Disabled).err().map(|failed| failed.error)
     }
 
     /// Takes the waiting program out, if it waits.
@@ -282,8 +282,8 @@ fn serve_request(request: ReplProgress, printer: &mut Printer, host: &mut dyn Ho
 }
 
 /// Ends a program at what it asks for; no `except` of its own can keep it from ending.
-fn stopped(request: ReplProgress, says: &str) -> MontyException {
-    let end = || MontyException::new(ExcType::TimeoutError, Some(says.to_owned()));
+fn stopped(request: ReplProgress, message: &str) -> MontyException {
+    let end = || MontyException::new(ExcType::TimeoutError, Some(message.to_owned()));
     let ended = match request {
         ReplProgress::FunctionCall(call) => call.abort(end(), PrintWriter::Disabled),
         ReplProgress::OsCall(call) => call.abort(end(), PrintWriter::Disabled),
@@ -312,7 +312,8 @@ fn host_function(name: &str) -> NameLookupResult {
 }
 
 fn os_call(id: u32, call: &OsFunctionCall, host: &mut dyn Host) -> ExtFunctionResult {
-    let raise = |kind, says: &str| ExtFunctionResult::Error(MontyException::new(kind, Some(says.to_owned())));
+    let raise =
+        |kind, message: &str| ExtFunctionResult::Error(MontyException::new(kind, Some(message.to_owned())));
     match call {
         OsFunctionCall::Time(_) => {
             ExtFunctionResult::Return(MontyObject::float(host.wall_clock() as f64 / 1_000_000.0))

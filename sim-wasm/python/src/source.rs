@@ -35,18 +35,18 @@ impl<'a> SourceText<'a> {
     pub fn parse(self) -> Result<ModModule, Diagnostic> {
         let source = self.text;
         if source.len() > SOURCE_BYTES_MAX {
-            let says = format!("this program is longer than {} kB", SOURCE_BYTES_MAX / 1024);
-            return Err(self.complaint(1, (1, 1), says, None));
+            let message = format!("this program is longer than {} kB", SOURCE_BYTES_MAX / 1024);
+            return Err(self.complaint(1, (1, 1), message, None));
         }
         if !monty::source_within_nesting_bound(source, 0) {
-            let says = "brackets or blocks are nested too deeply".to_owned();
-            return Err(self.complaint(1, (1, 1), says, Some("Split the expression.".to_owned())));
+            let message = "brackets or blocks are nested too deeply".to_owned();
+            return Err(self.complaint(1, (1, 1), message, Some("Split the expression.".to_owned())));
         }
         if let Some(at) = crate::depth::too_deep(source) {
             let (line, column) = self.position(at);
-            let says = "this expression is too long".to_owned();
+            let message = "this expression is too long".to_owned();
             let advice = Some("Split it into several, or write a loop.".to_owned());
-            return Err(self.complaint(line, (column, column + 1), says, advice));
+            return Err(self.complaint(line, (column, column + 1), message, advice));
         }
         match parse_module(source) {
             Ok(parsed) => Ok(parsed.into_syntax()),
@@ -54,9 +54,9 @@ impl<'a> SourceText<'a> {
                 let start = self.position(error.location.start().to_usize());
                 let end = self.position(error.location.end().to_usize());
                 let end_column = if end.0 == start.0 { end.1.max(start.1 + 1) } else { start.1 + 1 };
-                let says = format!("SyntaxError: {}", error.error);
+                let message = format!("SyntaxError: {}", error.error);
                 let advice = crate::explain::syntax_advice(source, start.0);
-                Err(self.complaint(start.0, (start.1, end_column), says, advice))
+                Err(self.complaint(start.0, (start.1, end_column), message, advice))
             }
         }
     }
@@ -73,7 +73,7 @@ impl<'a> SourceText<'a> {
         self,
         line: u32,
         columns: (u32, u32),
-        says: String,
+        message: String,
         advice: Option<String>,
     ) -> Diagnostic {
         let code = self.text.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default();
@@ -91,7 +91,7 @@ impl<'a> SourceText<'a> {
             blame,
             process: None,
             event: None,
-            says,
+            message,
             advice,
             frames: vec![frame],
             count: 1,

@@ -18,7 +18,7 @@ fn imports_from_sim_are_resolved_on_their_own_lines() {
 #[test]
 fn a_misspelt_import_names_the_line_and_the_fix() {
     let wrong = program("x = 1\nfrom sim import node, sned\n").unwrap_err();
-    assert_eq!((wrong.says.as_str(), wrong.line()), ("`sim` has no `sned`", Some(2)));
+    assert_eq!((wrong.message.as_str(), wrong.line()), ("`sim` has no `sned`", Some(2)));
     assert_eq!(wrong.advice.as_deref(), Some("Did you mean `send`?"));
 }
 
@@ -26,13 +26,13 @@ fn a_misspelt_import_names_the_line_and_the_fix() {
 fn a_syntax_error_points_at_the_learners_line() {
     let wrong = program("def f(:\n    pass\n").unwrap_err();
     assert_eq!(wrong.line(), Some(1));
-    assert!(wrong.says.starts_with("SyntaxError: "), "{}", wrong.says);
+    assert!(wrong.message.starts_with("SyntaxError: "), "{}", wrong.message);
 }
 
 #[test]
 fn deep_nesting_is_refused_and_not_followed() {
     let deep = format!("x = {}1{}", "(".repeat(100_000), ")".repeat(100_000));
-    assert!(program(&deep).unwrap_err().says.contains("deeply"));
+    assert!(program(&deep).unwrap_err().message.contains("deeply"));
 }
 
 #[test]

@@ -182,7 +182,7 @@ pub enum EventKind {
     /// The run entered another phase.
     Phase(Phase),
     /// A process said something with `log` or `print`.
-    Say {
+    Log {
         /// Who.
         process: ProcessId,
         /// What.
@@ -202,7 +202,7 @@ pub enum EventKind {
         /// Who.
         process: ProcessId,
         /// What, in the learner's words.
-        says: String,
+        message: String,
         /// The learner's line, from 1, where one is to blame.
         line: Option<u32>,
     },
@@ -211,7 +211,7 @@ pub enum EventKind {
         /// The check's name.
         check: String,
         /// Why.
-        says: String,
+        reason: String,
     },
 }
 

@@ -13,7 +13,7 @@ pub enum Outcome {
         /// The events that show it, in order.
         witness: Vec<EventId>,
         /// Why, in a sentence for the learner.
-        says: String,
+        reason: String,
     },
     /// Nobody can say: the run ended before the check was asked, or a budget ran out.
     Unknown {

@@ -102,7 +102,7 @@ pub struct Diagnostic {
     /// The event at which it was first seen.
     pub event: Option<EventId>,
     /// What happened, in a sentence.
-    pub says: String,
+    pub message: String,
     /// What to do about it, where that is known.
     pub advice: Option<String>,
     /// Where, innermost last, in the source of whoever is to blame. Empty when no line is to blame.

@@ -12,7 +12,7 @@ pub struct Setting {
     /// What it takes, and what it is when nothing is said.
     pub takes: Takes,
     /// What it means, with its unit.
-    pub says: &'static str,
+    pub description: &'static str,
 }
 
 /// What a setting takes.
@@ -103,9 +103,9 @@ pub const fn count(
     name: &'static str,
     default: u64,
     (least, most): (u64, u64),
-    says: &'static str,
+    description: &'static str,
 ) -> Setting {
-    Setting { name, takes: Takes::Count { default, least, most }, says }
+    Setting { name, takes: Takes::Count { default, least, most }, description }
 }
 
 /// What was set about one thing, defaults where nothing was.
@@ -212,13 +212,13 @@ mod tests {
         Setting {
             name: "model",
             takes: Takes::Choice { default: "set", of: &["set", "queue"] },
-            says: "Model.",
+            description: "Model.",
         },
-        Setting { name: "strict", takes: Takes::Flag { default: true }, says: "Strict." },
-        Setting { name: "at_most", takes: Takes::Limit, says: "At most." },
-        Setting { name: "only", takes: Takes::Words, says: "Only." },
-        Setting { name: "names", takes: Takes::Names, says: "Names." },
-        Setting { name: "field", takes: Takes::Word { default: "term" }, says: "Field." },
+        Setting { name: "strict", takes: Takes::Flag { default: true }, description: "Strict." },
+        Setting { name: "at_most", takes: Takes::Limit, description: "At most." },
+        Setting { name: "only", takes: Takes::Words, description: "Only." },
+        Setting { name: "names", takes: Takes::Names, description: "Names." },
+        Setting { name: "field", takes: Takes::Word { default: "term" }, description: "Field." },
     ];
 
     fn read(name: &str, json: &str) -> Result<Settings, String> {
@@ -267,8 +267,8 @@ mod tests {
                 "check \"x\" has no option \"key\"; did you mean \"keys\"? It takes keys, model, strict, at_most, only, names, field",
             ),
         ];
-        for (name, json, says) in table {
-            assert_eq!(read(name, json).unwrap_err(), says);
+        for (name, json, expected) in table {
+            assert_eq!(read(name, json).unwrap_err(), expected);
         }
     }
 }

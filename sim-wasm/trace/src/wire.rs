@@ -180,7 +180,7 @@ pub enum Response {
     /// A bug of the playground: the worker cannot go on and wants to be replaced.
     Broken {
         /// What it knows.
-        says: String,
+        message: String,
     },
 }
 

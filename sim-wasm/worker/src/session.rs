@@ -54,13 +54,13 @@ impl Session {
     }
 }
 
-fn no_storm(says: String) -> Diagnostic {
+fn no_storm(message: String) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,
         blame: Blame::Program,
         process: None,
         event: None,
-        says,
+        message,
         advice: Some("Export the storm again, or run the scenario with a seed.".to_owned()),
         frames: Vec::new(),
         count: 1,

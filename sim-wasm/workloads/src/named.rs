@@ -15,7 +15,7 @@ pub struct Info {
     /// Its name.
     pub name: &'static str,
     /// What its clients do.
-    pub says: &'static str,
+    pub description: &'static str,
     /// What may be set.
     pub settings: &'static [Setting],
     /// Its requests and their answers.

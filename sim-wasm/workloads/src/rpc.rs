@@ -10,7 +10,7 @@ pub struct Rpc {
     /// The request's `type`; the answer's is this with `_ok`.
     pub name: &'static str,
     /// What it asks for.
-    pub says: &'static str,
+    pub description: &'static str,
     /// What the request holds beside `type` and `msg_id`.
     pub request: &'static [Field],
     /// What the answer holds beside `type`, `in_reply_to` and perhaps `msg_id`.
@@ -27,7 +27,7 @@ pub struct Field {
     /// Whether it may be missing.
     pub is_optional: bool,
     /// What it means, with its unit.
-    pub says: &'static str,
+    pub description: &'static str,
 }
 
 /// What a field may hold.
@@ -48,13 +48,13 @@ pub enum Holds {
 }
 
 /// A field that must be there.
-pub(crate) const fn field(name: &'static str, holds: Holds, says: &'static str) -> Field {
-    Field { name, holds, is_optional: false, says }
+pub(crate) const fn field(name: &'static str, holds: Holds, description: &'static str) -> Field {
+    Field { name, holds, is_optional: false, description }
 }
 
 /// A field that may be missing.
-pub(crate) const fn optional(name: &'static str, holds: Holds, says: &'static str) -> Field {
-    Field { name, holds, is_optional: true, says }
+pub(crate) const fn optional(name: &'static str, holds: Holds, description: &'static str) -> Field {
+    Field { name, holds, is_optional: true, description }
 }
 
 /// Keys that every answer may have.
@@ -76,7 +76,7 @@ impl Holds {
 
     /// In words, with its article.
     #[must_use]
-    pub const fn says(self) -> &'static str {
+    pub const fn description(self) -> &'static str {
         match self {
             Self::Any => "any value",
             Self::Int => "a whole number",
@@ -114,7 +114,7 @@ impl Field {
             None if self.is_optional => None,
             None => Some(format!("\"{}\" is missing", self.name)),
             Some(value) if self.holds.admits(value) => None,
-            Some(_) => Some(format!("\"{}\" must be {}", self.name, self.holds.says())),
+            Some(_) => Some(format!("\"{}\" must be {}", self.name, self.holds.description())),
         }
     }
 }
@@ -126,7 +126,7 @@ mod tests {
 
     const READ: Rpc = Rpc {
         name: "read",
-        says: "Reads.",
+        description: "Reads.",
         request: &[],
         reply: &[field("value", Holds::Int, "it"), optional("version", Holds::Int, "its version")],
     };
@@ -151,8 +151,8 @@ mod tests {
             (r#"{"type": "read_ok", "value": 3, "val": 4}"#, "it must not have the field \"val\""),
             ("[]", "its type must be \"read_ok\""),
         ];
-        for (reply, says) in cases {
-            assert_eq!(refuses(reply).as_deref(), Some(says), "{reply}");
+        for (reply, expected) in cases {
+            assert_eq!(refuses(reply).as_deref(), Some(expected), "{reply}");
         }
     }
 }

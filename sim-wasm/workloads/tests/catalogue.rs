@@ -79,11 +79,14 @@ fn maelstroms_ten_are_there_with_its_requests() {
 fn the_table_says_something_about_everything_once() {
     let mut names = std::collections::BTreeSet::new();
     for info in WORKLOADS {
-        assert!(names.insert(info.name) && info.says.ends_with('.'), "{}", info.name);
-        assert!(info.settings.iter().all(|setting| !setting.says.is_empty()));
+        assert!(names.insert(info.name) && info.description.ends_with('.'), "{}", info.name);
+        assert!(info.settings.iter().all(|setting| !setting.description.is_empty()));
         for rpc in info.rpcs {
             let fields = rpc.request.iter().chain(rpc.reply);
-            assert!(rpc.says.ends_with('.') && fields.into_iter().all(|field| !field.says.is_empty()));
+            assert!(
+                rpc.description.ends_with('.')
+                    && fields.into_iter().all(|field| !field.description.is_empty())
+            );
         }
     }
 }

@@ -276,9 +276,9 @@ fn a_post_said_again_has_its_key_and_text_and_an_id_of_its_own() {
     assert_share(posts.len(), MANY, (1.0, 5.0), "posts");
     let mut by_key = BTreeMap::new();
     for post in &posts {
-        let said = (header(post, "user"), text(post, "text"));
-        let known = by_key.entry(header(post, "idempotency-key").unwrap()).or_insert_with(|| said.clone());
-        assert_eq!(*known, said);
+        let content = (header(post, "user"), text(post, "text"));
+        let known = by_key.entry(header(post, "idempotency-key").unwrap()).or_insert_with(|| content.clone());
+        assert_eq!(*known, content);
     }
     assert_share(posts.len() - by_key.len(), posts.len(), (3.0, 10.0), "repeated");
     let ids: BTreeSet<_> = requests.iter().map(|request| header(request, "request-id").unwrap()).collect();

@@ -33,8 +33,8 @@ fn errors_are_definite_or_not_as_maelstrom_has_them() {
         let run = echo(1, Habit::Fails(code), every(5, SECOND)).run(1);
         for operation in run.load().operations() {
             match operation.outcome.as_ref().unwrap() {
-                OpOutcome::Refused { code: said, .. } => assert!(is_definite && *said == code),
-                OpOutcome::Unknown { code: said } => assert!(!is_definite && *said == code),
+                OpOutcome::Refused { code: actual, .. } => assert!(is_definite && *actual == code),
+                OpOutcome::Unknown { code: actual } => assert!(!is_definite && *actual == code),
                 OpOutcome::Ok(_) => panic!("{code} is an error"),
             }
         }
@@ -71,8 +71,8 @@ fn who_does_not_know_how_it_ended_is_replaced() {
 
 #[test]
 fn an_answer_of_another_form_is_told_in_words() {
-    let says = r#"{"type": "echo_ok", "ecco": 1}"#;
-    let run = echo(1, Habit::Says(says), every(1, SECOND)).run(1);
+    let response = r#"{"type": "echo_ok", "ecco": 1}"#;
+    let run = echo(1, Habit::RespondsWith(response), every(1, SECOND)).run(1);
     let operation = &run.load().operations()[0];
     assert!(matches!(operation.outcome, Some(OpOutcome::Unknown { code: MALFORMED_REPLY })));
     let told = operation.malformed.as_deref().unwrap();
@@ -80,7 +80,7 @@ fn an_answer_of_another_form_is_told_in_words() {
         told,
         r#"n0 responded to "echo" with {"type": "echo_ok", "ecco": 1, "in_reply_to": 1}, but "echo" is missing"#
     );
-    let run = echo(1, Habit::Says(r#"{"type": "error"}"#), every(1, SECOND)).run(1);
+    let run = echo(1, Habit::RespondsWith(r#"{"type": "error"}"#), every(1, SECOND)).run(1);
     assert!(run.load().operations()[0].malformed.as_deref().unwrap().contains("\"code\""));
 }
 

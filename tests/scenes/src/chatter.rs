@@ -131,13 +131,13 @@ pub(crate) fn broken(context: &mut Context<'_>, what: &str) {
     context.effects.push(Effect::Trouble(complaint(&format!("{BROKEN}{what}"))));
 }
 
-pub(crate) fn complaint(says: &str) -> Box<Diagnostic> {
+pub(crate) fn complaint(message: &str) -> Box<Diagnostic> {
     Box::new(Diagnostic {
         severity: Severity::Error,
         blame: Blame::Program,
         process: None,
         event: None,
-        says: says.to_owned(),
+        message: message.to_owned(),
         advice: None,
         frames: Vec::new(),
         count: 1,

@@ -30,7 +30,7 @@ impl Chatter {
                 context.effects.push(Effect::CancelTimer { token });
             }
             12..=15 if self.skills.stores => self.store(context),
-            16 => context.effects.push(Effect::Say("a line".to_owned())),
+            16 => context.effects.push(Effect::Log("a line".to_owned())),
             17 => {
                 let value = Value::Int(i64::from(self.deeds_left));
                 context.effects.push(Effect::Metric { name: "deeds".to_owned(), value });
@@ -54,13 +54,13 @@ impl Chatter {
     }
 
     fn send(&mut self, context: &mut Context<'_>) {
-        let says = format!("{} says {}", context.me.0, self.deeds_left);
-        let mark = context.notary.sign(context.me, &says);
+        let text = format!("{} says {}", context.me.0, self.deeds_left);
+        let mark = context.notary.sign(context.me, &text);
         let body = Value::map([
             ("type", Value::text(if self.dice.once_in(2) { "chat" } else { "talk" })),
             ("who", Value::Int(i64::from(context.me.0))),
             ("mark", Value::Int(mark as i64)),
-            ("text", Value::text(&says)),
+            ("text", Value::text(&text)),
         ]);
         let to = self.anybody(context);
         context.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(body)) });
@@ -101,7 +101,7 @@ impl Chatter {
             }
         };
         if let Err(error) = done {
-            effects.push(Effect::Say(error.to_string()));
+            effects.push(Effect::Log(error.to_string()));
         }
     }
 

@@ -100,7 +100,7 @@ fn a_moment(dice: &mut Dice, cast: &Cast) -> Moment {
         }
         5 => Moment::Synced { process: somebody(dice), file: file(dice) },
         6 => Moment::Started { process: somebody(dice) },
-        _ => Moment::Said { process: somebody(dice), text: "line".to_owned() },
+        _ => Moment::Logged { process: somebody(dice), text: "line".to_owned() },
     }
 }
 

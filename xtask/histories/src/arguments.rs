@@ -128,7 +128,7 @@ fn option(text: &str) -> Result<(String, Value), String> {
 mod tests {
     use super::*;
 
-    fn said(words: &str) -> Result<Command, String> {
+    fn parse_line(words: &str) -> Result<Command, String> {
         parse(words.split_whitespace().map(OsString::from))
     }
 
@@ -149,12 +149,12 @@ mod tests {
             wasm: true,
             json: Some("out.json".into()),
         };
-        assert_eq!(said(words), Ok(Command::Check(wanted)));
-        assert_eq!(said("bench data"), Ok(Command::Bench("data".into())));
+        assert_eq!(parse_line(words), Ok(Command::Check(wanted)));
+        assert_eq!(parse_line("bench data"), Ok(Command::Bench("data".into())));
         for words in ["", "check", "--help", "check kv --help", "check -h"] {
-            assert_eq!(said(words), Ok(Command::Help), "{words}");
+            assert_eq!(parse_line(words), Ok(Command::Help), "{words}");
         }
-        assert_eq!(said("check --list"), Ok(Command::List));
+        assert_eq!(parse_line("check --list"), Ok(Command::List));
     }
 
     #[test]
@@ -169,9 +169,9 @@ mod tests {
             ("bench", "bench needs one folder"),
             ("bench a b", "bench needs one folder"),
         ];
-        for (words, says) in table {
-            let told = said(words).unwrap_err();
-            assert!(told.contains(says), "{words}: {told}");
+        for (words, expected) in table {
+            let told = parse_line(words).unwrap_err();
+            assert!(told.contains(expected), "{words}: {told}");
         }
     }
 }

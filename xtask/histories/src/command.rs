@@ -19,7 +19,7 @@ const NOT_JUDGED: u8 = 2;
 
 /// What is printed, and the exit code.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Said {
+pub struct CommandOutput {
     /// For standard output.
     pub out: String,
     /// For standard error.
@@ -30,20 +30,24 @@ pub struct Said {
 
 /// Carries a command line out.
 #[must_use]
-pub fn run(arguments: impl IntoIterator<Item = OsString>, checks: Checks<'_>, clock: Clock<'_>) -> Said {
-    let out = |out: String| Said { out, err: String::new(), code: ALL_PASS };
-    let err = |err: String| Said { out: String::new(), err, code: NOT_JUDGED };
+pub fn run(
+    arguments: impl IntoIterator<Item = OsString>,
+    checks: Checks<'_>,
+    clock: Clock<'_>,
+) -> CommandOutput {
+    let out = |out: String| CommandOutput { out, err: String::new(), code: ALL_PASS };
+    let err = |err: String| CommandOutput { out: String::new(), err, code: NOT_JUDGED };
     match parse(arguments) {
-        Err(says) => err(format!("{says}\nRun ./dev check --help for the usage.\n")),
+        Err(message) => err(format!("{message}\nRun ./dev check --help for the usage.\n")),
         Ok(Command::Help) => out(format!("{USAGE}\n\n{}\n", listed(checks))),
         Ok(Command::List) => out(format!("{}\n", listed(checks))),
         Ok(Command::Bench(folder)) => match bench::rows(&folder, checks, clock) {
             Ok(rows) => out(format!("{}\n", rows.to_json())),
-            Err(says) => err(format!("{says}\n")),
+            Err(message) => err(format!("{message}\n")),
         },
         Ok(Command::Check(arguments)) => match lines(&arguments, checks, clock) {
             Ok(lines) => told(&arguments, &lines),
-            Err(says) => err(format!("{says}\n")),
+            Err(message) => err(format!("{message}\n")),
         },
     }
 }
@@ -113,7 +117,7 @@ pub fn read_lines(response: &Value) -> Result<Vec<Line>, String> {
     lines.ok_or_else(|| format!("unexpected response from Node: {response}"))
 }
 
-fn told(arguments: &CheckArguments, lines: &[Line]) -> Said {
+fn told(arguments: &CheckArguments, lines: &[Line]) -> CommandOutput {
     let mut out = String::new();
     for line in lines {
         print(&mut out, line, arguments.long);
@@ -122,10 +126,14 @@ fn told(arguments: &CheckArguments, lines: &[Line]) -> Said {
     if let Some(path) = &arguments.json {
         let all = Value::List(lines.iter().map(Line::as_value).collect());
         if let Err(why) = fs::write(path, all.to_json()) {
-            return Said { out, err: format!("can't write {}: {why}\n", path.display()), code: NOT_JUDGED };
+            return CommandOutput {
+                out,
+                err: format!("can't write {}: {why}\n", path.display()),
+                code: NOT_JUDGED,
+            };
         }
     }
-    Said { out, err: String::new(), code }
+    CommandOutput { out, err: String::new(), code }
 }
 
 const fn code(verdict: Outcome) -> u8 {
@@ -137,11 +145,11 @@ const fn code(verdict: Outcome) -> u8 {
 }
 
 fn print(out: &mut String, line: &Line, long: bool) {
-    let Line { file, case, verdict, operations, says, ms, .. } = line;
+    let Line { file, case, verdict, operations, reason, ms, .. } = line;
     let case = if case.is_empty() { String::new() } else { format!(":{case}") };
     let written = write!(out, "{:<8}{ms:>10.2} ms{operations:>8} ops  {file}{case}", verdict.name());
     written.expect("a text takes whatever is written to it");
-    let mut sentences = says.lines();
+    let mut sentences = reason.lines();
     if long {
         out.extend(sentences.map(|sentence| format!("\n    {sentence}")));
     } else if let Some(first) = sentences.next() {

@@ -45,7 +45,7 @@ pub struct Line {
     /// How many operations it has.
     pub operations: u64,
     /// Why it did not hold, cannot be said or cannot be judged; empty when it held.
-    pub says: String,
+    pub reason: String,
     /// What the check gave besides, `valid` first; null when it could not be judged.
     pub results: Value,
     /// What shows the verdict: witness, anomalies and picture; null when it could not be judged.
@@ -77,7 +77,7 @@ pub(crate) fn by_name(
 ) -> Vec<Line> {
     match SelectedCheck::read(checks, check, options) {
         Ok(SelectedCheck { check, options }) => judge_by(check, &options, (format, name, bytes), clock),
-        Err(says) => vec![Line::error(name, says)],
+        Err(reason) => vec![Line::error(name, reason)],
     }
 }
 
@@ -91,7 +91,7 @@ pub fn judge_by(
 ) -> Vec<Line> {
     let cases = match cases(format, name, bytes) {
         Ok(cases) => cases,
-        Err(says) => return vec![Line::error(name, says)],
+        Err(reason) => return vec![Line::error(name, reason)],
     };
     let lines = bytes.iter().filter(|byte| **byte == b'\n').count() + 1;
     cases.iter().map(|case| judge_case(check, options, (name, lines), case, clock)).collect()
@@ -131,32 +131,32 @@ fn judge_case(
     let ms = clock() - begun;
     let (results, shown) =
         judged.as_ref().map_or((Value::Null, Value::Null), |finding| (finding.as_value(), finding.shown()));
-    let (verdict, says) = match judged.map(|finding| finding.verdict) {
+    let (verdict, reason) = match judged.map(|finding| finding.verdict) {
         Ok(Verdict::Pass) => (Outcome::Pass, String::new()),
-        Ok(Verdict::Fail(failure)) => (Outcome::Fail, failure.says),
+        Ok(Verdict::Fail(failure)) => (Outcome::Fail, failure.reason),
         Ok(Verdict::Unknown { why }) => (Outcome::Unknown, why),
-        Err(Refused::Settings(says)) => (Outcome::Error, says),
+        Err(Refused::Settings(reason)) => (Outcome::Error, reason),
         Err(Refused::Evidence(why)) => {
             let is_line = |place: u32| case.name.is_empty() && (1..=lines).contains(&(place as usize));
             let word = |place: u32| if is_line(place) { "line" } else { "operation" };
             let place = why.mark.map_or(String::new(), |mark| format!("{} {}: ", word(mark.0), mark.0));
-            (Outcome::Error, format!("{place}{}", why.says))
+            (Outcome::Error, format!("{place}{}", why.message))
         }
     };
     let name = if case.name.is_empty() { String::new() } else { format!("{} {}", case.line, case.name) };
     let operations = case.evidence.history.operations.len() as u64;
-    Line { file: file.to_owned(), case: name, verdict, operations, says, results, shown, ms }
+    Line { file: file.to_owned(), case: name, verdict, operations, reason, results, shown, ms }
 }
 
 impl Line {
     /// A file that could not be judged at all.
-    pub(crate) fn error(file: &str, says: impl Into<String>) -> Self {
+    pub(crate) fn error(file: &str, reason: impl Into<String>) -> Self {
         Self {
             file: file.to_owned(),
             case: String::new(),
             verdict: Outcome::Error,
             operations: 0,
-            says: says.into(),
+            reason: reason.into(),
             results: Value::Null,
             shown: Value::Null,
             ms: 0.0,
@@ -171,7 +171,7 @@ impl Line {
             ("case", Value::text(self.case.as_str())),
             ("verdict", Value::text(self.verdict.name())),
             ("operations", Value::Int(self.operations.cast_signed())),
-            ("says", Value::text(self.says.as_str())),
+            ("says", Value::text(self.reason.as_str())),
             ("results", self.results.clone()),
             ("shown", self.shown.clone()),
             ("ms", Value::Float(self.ms)),
@@ -188,7 +188,7 @@ impl Line {
             case: text("case")?,
             verdict: Outcome::ALL.into_iter().find(|known| known.name() == verdict)?,
             operations: value.get("operations")?.as_int()?.cast_unsigned(),
-            says: text("says")?,
+            reason: text("says")?,
             results: value.get("results")?.clone(),
             shown: value.get("shown")?.clone(),
             ms: match value.get("ms")? {

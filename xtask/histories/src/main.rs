@@ -9,8 +9,8 @@ use std::time::Instant;
 fn main() -> ExitCode {
     let begun = Instant::now();
     let clock = || begun.elapsed().as_secs_f64() * 1_000.0;
-    let said = histories::command::run(std::env::args_os().skip(1), checkers::FAMILIES, &clock);
-    print!("{}", said.out);
-    eprint!("{}", said.err);
-    ExitCode::from(said.code)
+    let output = histories::command::run(std::env::args_os().skip(1), checkers::FAMILIES, &clock);
+    print!("{}", output.out);
+    eprint!("{}", output.err);
+    ExitCode::from(output.code)
 }

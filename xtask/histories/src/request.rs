@@ -88,7 +88,7 @@ pub fn respond(request: &[u8], file: &[u8], checks: Checks<'_>, clock: Clock<'_>
         }
         Wants::Time { rounds, sample } => timed(&request, (*rounds, sample.as_ref()), file, checks, clock),
     });
-    let response = result.unwrap_or_else(|says| Value::map([("error", Value::text(says))]));
+    let response = result.unwrap_or_else(|message| Value::map([("error", Value::text(message))]));
     response.to_json()
 }
 

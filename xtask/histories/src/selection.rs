@@ -64,7 +64,7 @@ pub fn listed(checks: Checks<'_>) -> String {
     }
     lines.push(format!("Models of {MODELLED}:\n    {}", models(checks).join(", ")));
     lines.push("Formats:".to_owned());
-    let formats = Format::ALL.map(|format| format!("    {:<9} {}", format.name(), format.says()));
+    let formats = Format::ALL.map(|format| format!("    {:<9} {}", format.name(), format.description()));
     lines.extend(formats);
     lines.join("\n")
 }

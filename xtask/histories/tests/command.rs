@@ -2,7 +2,7 @@
 //! for this, so that the words of real ones may change.
 
 use checkers::{Check, Evidence, Family, Finding, Malformed, Needs, Verdict};
-use histories::command::{Said, run};
+use histories::command::{CommandOutput, run};
 use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,17 +11,17 @@ use trace::{Setting, Settings, Takes, Value};
 const MODEL: Setting = Setting {
     name: "model",
     takes: Takes::Choice { default: "register", of: &["register", "cas-register"] },
-    says: "The object.",
+    description: "The object.",
 };
-const MODELS: Setting = Setting { name: "models", takes: Takes::Words, says: "Models." };
-const ANOMALIES: Setting = Setting { name: "anomalies", takes: Takes::Words, says: "Anomalies." };
+const MODELS: Setting = Setting { name: "models", takes: Takes::Words, description: "Models." };
+const ANOMALIES: Setting = Setting { name: "anomalies", takes: Takes::Words, description: "Anomalies." };
 
 const fn made_up(
     name: &'static str,
     settings: &'static [Setting],
     run: fn(&Evidence, &Settings) -> Result<Finding, Malformed>,
 ) -> Check {
-    Check { name, needs: Needs::History, settings, says: "Made up.", is_number: false, run }
+    Check { name, needs: Needs::History, settings, description: "Made up.", is_number: false, run }
 }
 
 /// A read gives null only while nothing has been written. A single operation is too little to say.
@@ -33,11 +33,11 @@ fn registers(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malfor
             "read" | "get" => {
                 let is_null = operation.given("value")? == Some(&Value::Null);
                 if let (Some(write), true) = (written, is_null) {
-                    let says = format!(
+                    let reason = format!(
                         "{} read nothing. That was written at {write}.\nIt is gone.",
                         history.process(operation)
                     );
-                    return Ok(Finding::fail(says, operation.marks().collect()));
+                    return Ok(Finding::fail(reason, operation.marks().collect()));
                 }
             }
             "write" | "append" => written = operation.returned.map(|mark| mark.0),
@@ -61,7 +61,7 @@ fn lists(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed>
 
 const CHECKS: &[Family] = &[Family {
     name: "Made up",
-    says: "",
+    description: "",
     checks: &[
         made_up("linearizable", &[MODEL], registers),
         made_up("list_append", &[MODELS, ANOMALIES], lists),
@@ -73,7 +73,7 @@ fn folder() -> PathBuf {
 }
 
 /// Runs `check` on words; those with a dot are files of the folder.
-fn check(words: &str) -> Said {
+fn check(words: &str) -> CommandOutput {
     let word = |word: &str| {
         if word.contains('.') { folder().join(word).into_os_string() } else { OsString::from(word) }
     };
@@ -81,8 +81,8 @@ fn check(words: &str) -> Said {
 }
 
 /// What is printed, the folder apart.
-fn printed(said: &Said) -> String {
-    said.out.replace(&format!("{}/", folder().display()), "")
+fn printed(output: &CommandOutput) -> String {
+    output.out.replace(&format!("{}/", folder().display()), "")
 }
 
 #[test]
@@ -134,8 +134,12 @@ fn every_format_is_judged_in_a_line_a_case() {
         ),
     ];
     for (words, wanted, code) in table {
-        let said = check(words);
-        assert_eq!((printed(&said).as_str(), said.err.as_str(), said.code), (wanted, "", code), "{words}");
+        let output = check(words);
+        assert_eq!(
+            (printed(&output).as_str(), output.err.as_str(), output.code),
+            (wanted, "", code),
+            "{words}"
+        );
     }
 }
 
@@ -148,8 +152,8 @@ fn what_a_case_brings_is_set_unless_something_else_is_asked() {
             format!("check {words} --json").split_whitespace().map(OsString::from).collect();
         words.push(path.clone().into_os_string());
         words.push(folder().join("cases.jsonl").into_os_string());
-        let said = run(words, CHECKS, &|| 0.0);
-        assert_eq!(said.err, "");
+        let output = run(words, CHECKS, &|| 0.0);
+        assert_eq!(output.err, "");
         let lines = Value::from_json(&fs::read_to_string(&path).unwrap()).unwrap();
         fs::remove_file(path).unwrap();
         let Value::List(lines) = lines else { panic!("a list of lines") };
@@ -162,8 +166,8 @@ fn what_a_case_brings_is_set_unless_something_else_is_asked() {
 
 #[test]
 fn what_a_case_brings_for_another_check_is_left_out() {
-    let said = check("register cases.jsonl");
-    assert!(said.out.contains("operation 0: unknown function `txn`"), "{}", said.out);
+    let output = check("register cases.jsonl");
+    assert!(output.out.contains("operation 0: unknown function `txn`"), "{}", output.out);
 }
 
 #[test]
@@ -178,13 +182,13 @@ fn what_is_asked_wrongly_is_answered_once() {
         ("register etcd.log --format etc", "did you mean \"etcd\"?"),
         ("register etcd.log --lng", "did you mean --long?"),
     ];
-    for (words, says) in table {
-        let said = check(words);
-        assert!(said.err.contains(says), "{words}: {}", said.err);
-        assert_eq!((said.out.as_str(), said.code), ("", 2), "{words}");
+    for (words, expected) in table {
+        let output = check(words);
+        assert!(output.err.contains(expected), "{words}: {}", output.err);
+        assert_eq!((output.out.as_str(), output.code), ("", 2), "{words}");
     }
-    let said = check("register etcd.log --set modle=3");
-    assert!(said.out.contains("has no option \"modle\"; did you mean \"model\"?"), "{}", said.out);
+    let output = check("register etcd.log --set modle=3");
+    assert!(output.out.contains("has no option \"modle\"; did you mean \"model\"?"), "{}", output.out);
 }
 
 #[test]
@@ -202,8 +206,12 @@ fn help_lists_all_that_can_be_asked_for() {
 fn a_file_of_one_operation_is_unknown_which_is_no_pass() {
     let path = std::env::temp_dir().join(format!("netsplit-histories-{}.txt", std::process::id()));
     fs::write(&path, "c1 calls read\nc1 ok {\"value\": 3}\n").unwrap();
-    let said = run(["check".into(), "register".into(), path.clone().into_os_string()], CHECKS, &|| 0.0);
+    let output = run(["check".into(), "register".into(), path.clone().into_os_string()], CHECKS, &|| 0.0);
     fs::remove_file(path).unwrap();
-    assert!(said.out.starts_with("unknown ") && said.out.ends_with(": One is too few\n"), "{}", said.out);
-    assert_eq!(said.code, 2);
+    assert!(
+        output.out.starts_with("unknown ") && output.out.ends_with(": One is too few\n"),
+        "{}",
+        output.out
+    );
+    assert_eq!(output.code, 2);
 }

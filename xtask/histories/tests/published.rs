@@ -44,8 +44,8 @@ fn the_linearizability_files_have_the_published_verdicts() {
         let model = model.trim_start_matches('"').split([',', ' ']).next().unwrap();
         let (name, bytes) = read(&folder.join(file));
         let lines = judge(model, &[], None, &name, &bytes);
-        let [Line { verdict: found, says, .. }] = lines.as_slice() else { panic!("{lines:?}") };
-        assert_eq!(*found, verdict(holds == "true"), "{file}: {says}");
+        let [Line { verdict: found, reason, .. }] = lines.as_slice() else { panic!("{lines:?}") };
+        assert_eq!(*found, verdict(holds == "true"), "{file}: {reason}");
         if holds == "true" { good += 1 } else { bad += 1 }
     }
     assert!(good > 10 && bad > 10, "{good} good, {bad} bad");
@@ -79,8 +79,8 @@ fn the_isolation_files_have_the_published_verdicts() {
         for row in &rows {
             let (name, bytes) = read(&folder.join(&row[0]));
             let lines = judge(check, &[], Some(Format::Awdit), &name, &bytes);
-            let [Line { verdict: found, says, .. }] = lines.as_slice() else { panic!("{lines:?}") };
-            assert_eq!(*found, verdict(row[column] == "true"), "{check} of {name}: {says}");
+            let [Line { verdict: found, reason, .. }] = lines.as_slice() else { panic!("{lines:?}") };
+            assert_eq!(*found, verdict(row[column] == "true"), "{check} of {name}: {reason}");
         }
     }
 }
@@ -113,10 +113,10 @@ fn the_transaction_cases_have_the_published_verdicts() {
                 Some(Value::Bool(holds)) => verdict(*holds),
                 _ => Outcome::Unknown,
             };
-            assert_eq!(line.verdict, wanted, "{name}:{}: {}", line.case, line.says);
+            assert_eq!(line.verdict, wanted, "{name}:{}: {}", line.case, line.reason);
             for fields in [["anomaly-types", "anomaly_types"], ["not", "not"]] {
                 let (found, wanted) = (names(Some(&line.results), fields), names(expected, fields));
-                assert_eq!(found, wanted, "{name}:{}: {} {}", line.case, fields[0], line.says);
+                assert_eq!(found, wanted, "{name}:{}: {} {}", line.case, fields[0], line.reason);
             }
         }
     }

@@ -65,8 +65,8 @@ fn steps_a_second() -> Result<f64, String> {
     let exam = exam();
     let watch = Stopwatch::start();
     let report = judging::run(&exam, PROGRAM, "rally", 1).map_err(|why| {
-        let says = why.first().map(|first| first.says.clone()).unwrap_or_default();
-        format!("the rally cannot be loaded: {says}")
+        let message = why.first().map(|first| first.message.clone()).unwrap_or_default();
+        format!("the rally cannot be loaded: {message}")
     })?;
     let seconds = watch.elapsed().as_secs_f64();
     if report.passed() {

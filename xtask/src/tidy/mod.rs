@@ -20,12 +20,12 @@ pub struct Untidy {
     /// The rule.
     pub rule: Rule,
     /// What is wrong, and the fix.
-    pub says: String,
+    pub message: String,
 }
 
 impl fmt::Display for Untidy {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}:{}: {}", self.path, self.line, self.says)
+        write!(f, "{}:{}: {}", self.path, self.line, self.message)
     }
 }
 

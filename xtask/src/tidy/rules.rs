@@ -43,8 +43,8 @@ impl Source<'_> {
     }
 
     /// A complaint about a line.
-    pub fn untidy(&self, line: usize, rule: Rule, says: impl Into<String>) -> Untidy {
-        Untidy { path: self.path.to_owned(), line, rule, says: says.into() }
+    pub fn untidy(&self, line: usize, rule: Rule, message: impl Into<String>) -> Untidy {
+        Untidy { path: self.path.to_owned(), line, rule, message: message.into() }
     }
 }
 
@@ -79,21 +79,22 @@ fn header(source: &Source<'_>) -> Option<Untidy> {
     let first = lines.next().unwrap_or_default().trim_start();
     let starts: &[&str] = if source.path.ends_with(".py") { &["#", "\"\"\"", "'''"] } else { &["//", "/*"] };
     let is_comment = starts.iter().any(|start| first.starts_with(start));
-    let says = "no word on what this file is; begin it with a comment that says what it is and why it exists";
-    (!is_comment).then(|| source.untidy(1, Rule::Header, says))
+    let message =
+        "no word on what this file is; begin it with a comment that says what it is and why it exists";
+    (!is_comment).then(|| source.untidy(1, Rule::Header, message))
 }
 
 fn length(source: &Source<'_>) -> Option<Untidy> {
     let lines = source.text.lines().count();
-    let says = format!("{lines} lines are more than {LINES_MAX}; find the seam and split the file");
-    (lines > LINES_MAX).then(|| source.untidy(lines, Rule::File, says))
+    let message = format!("{lines} lines are more than {LINES_MAX}; find the seam and split the file");
+    (lines > LINES_MAX).then(|| source.untidy(lines, Rule::File, message))
 }
 
 fn machine_path(source: &Source<'_>, number: usize, line: &str) -> Option<Untidy> {
     let folders = MACHINE_FOLDERS.map(|(a, b)| [a, b].concat());
     let folder = folders.iter().find(|folder| names_a_folder(line, folder))?;
-    let says = format!("{folder} is a folder of one machine; name it relative to the repository");
-    Some(source.untidy(number, Rule::MachinePath, says))
+    let message = format!("{folder} is a folder of one machine; name it relative to the repository");
+    Some(source.untidy(number, Rule::MachinePath, message))
 }
 
 /// Whether the line names it from the root on: not as the middle of a longer path or an address.
@@ -109,6 +110,6 @@ fn left_over(source: &Source<'_>, number: usize, line: &str) -> Option<Untidy> {
         line.split(|letter: char| !letter.is_alphanumeric() && letter != '_').any(|part| part == word)
     };
     let word = words.iter().find(|word| is_word(word))?;
-    let says = format!("{word} is left over; do it, or open an issue and take the note out");
-    Some(source.untidy(number, Rule::LeftOver, says))
+    let message = format!("{word} is left over; do it, or open an issue and take the note out");
+    Some(source.untidy(number, Rule::LeftOver, message))
 }

@@ -46,10 +46,10 @@ fn functions(source: &Source<'_>) -> Vec<Untidy> {
         let Some((end, _)) = lines[index..].iter().find(closes).filter(|_| !is_one_line) else { continue };
         let length = end - number + 1;
         if length > FUNCTION_LINES_MAX {
-            let says = format!(
+            let message = format!(
                 "a function of {length} lines is more than {FUNCTION_LINES_MAX}; name its parts and split it"
             );
-            found.push(source.untidy(*number, Rule::Function, says));
+            found.push(source.untidy(*number, Rule::Function, message));
         }
     }
     found
@@ -72,9 +72,9 @@ fn unwraps(source: &Source<'_>) -> Vec<Untidy> {
             awaits_tests = false;
             tests_until = line.trim_end().ends_with('{').then(|| indentation(line));
         } else if line.contains(&unwrap) && !line.trim_start().starts_with("//") {
-            let says =
+            let message =
                 "unwrap tells nobody what was wrong; give an error, or `expect` with why it cannot happen";
-            found.push(source.untidy(number, Rule::Unwrap, says));
+            found.push(source.untidy(number, Rule::Unwrap, message));
         }
     }
     found

@@ -149,7 +149,7 @@ impl Probe<'_> {
             line: error.line().filter(|_| error.blame == Blame::Scenario),
             program: program.to_owned(),
             seed: report.seed,
-            message: error.says.clone(),
+            message: error.message.clone(),
         });
         true
     }
@@ -200,7 +200,7 @@ impl Probe<'_> {
                     fails |= !report.passed();
                     explains |= report.checks.iter().any(|check| {
                         check.name != ACTIVITY
-                            && reason(&check.outcome).is_some_and(|says| !says.trim().is_empty())
+                            && failure_reason(&check.outcome).is_some_and(|reason| !reason.trim().is_empty())
                     });
                 }
             }
@@ -239,7 +239,7 @@ impl Probe<'_> {
         }
         for error in report.diagnostics.iter().filter(|diagnostic| diagnostic.severity != Severity::Note) {
             let (scenario, seeds) = (scenario.clone(), seeds.clone());
-            let (line, message) = (error.line(), error.says.clone());
+            let (line, message) = (error.line(), error.message.clone());
             self.complain(Problem::SolutionRaises { scenario, line, seeds, message });
         }
     }
@@ -252,7 +252,7 @@ impl Probe<'_> {
             let reason = match judged {
                 Ok(report) if report.passed() => continue,
                 Ok(report) => report::why_failed(&report),
-                Err(why) => why.first().map(|why| why.says.clone()).unwrap_or_default(),
+                Err(why) => why.first().map(|why| why.message.clone()).unwrap_or_default(),
             };
             let (company, scenario) = (company.clone(), scenario.to_owned());
             return self.complain(Problem::ModuleFails { company, scenario, seed, reason });
@@ -282,7 +282,7 @@ impl Probe<'_> {
                     self.complain_about(mistake, MistakeProblem::NotRecorded { check, scenario, seed });
                     return self.caught(mistake, message);
                 }
-                let failed = report.checks.iter().filter(|check| reason(&check.outcome).is_some());
+                let failed = report.checks.iter().filter(|check| failure_reason(&check.outcome).is_some());
                 instead.extend(failed.map(|check| check.name.clone()));
                 match fatal(&report) {
                     // It would stop on every other seed too, each time after all that a run may cost.
@@ -326,7 +326,7 @@ impl Probe<'_> {
 /// Why a scenario stopped before its end, unless the program caused it. A program that is idle can't cause anything.
 fn why_stopped(report: &ScenarioReport, is_idle: bool) -> Option<&Diagnostic> {
     fatal(report).filter(|error| {
-        let is_exception = error.says.split(':').next().is_some_and(|kind| !kind.contains(' '));
+        let is_exception = error.message.split(':').next().is_some_and(|kind| !kind.contains(' '));
         (error.blame == Blame::Scenario && is_exception) || (is_idle && error.process.is_none())
     })
 }
@@ -337,13 +337,13 @@ fn fatal(report: &ScenarioReport) -> Option<&Diagnostic> {
 
 /// The message with which a check failed.
 fn failure<'a>(report: &'a ScenarioReport, name: &str) -> Option<&'a str> {
-    report.checks.iter().find(|check| check.name == name).and_then(|check| reason(&check.outcome))
+    report.checks.iter().find(|check| check.name == name).and_then(|check| failure_reason(&check.outcome))
 }
 
 /// Why a check failed; `None` when it did not fail.
-fn reason(outcome: &Outcome) -> Option<&str> {
+fn failure_reason(outcome: &Outcome) -> Option<&str> {
     match outcome {
-        Outcome::Fail { says, .. } => Some(says),
+        Outcome::Fail { reason, .. } => Some(reason),
         Outcome::Pass | Outcome::Unknown { .. } => None,
     }
 }
@@ -359,5 +359,5 @@ pub fn unloadable(task: &Task, file: &str, why: &[Diagnostic]) -> Problem {
         Blame::Playground => task.id.clone(),
     };
     let line = first.line().map(|line| format!(":{line}")).unwrap_or_default();
-    Problem::Unloadable { place: place + &line, message: first.says.clone() }
+    Problem::Unloadable { place: place + &line, message: first.message.clone() }
 }

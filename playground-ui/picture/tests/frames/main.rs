@@ -236,7 +236,7 @@ fn too_many_messages_are_thinned_out_and_counted() {
 
 #[test]
 fn the_overview_shows_the_window_and_the_troubles() {
-    let trouble = EventKind::Trouble { process: N1, says: "KeyError".to_owned(), line: Some(3) };
+    let trouble = EventKind::Trouble { process: N1, message: "KeyError".to_owned(), line: Some(3) };
     let trace = run(vec![(0, send(0, N1, N2)), (50, trouble), (100, deliver(0, 0))]);
     let picture = Picture::of(&trace);
     let view = View::whole(&trace, Axis::Time).zoomed(0.5, 0.0);

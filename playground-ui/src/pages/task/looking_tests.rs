@@ -12,14 +12,14 @@ fn report(witness: Vec<u32>) -> Report {
         let process = if index.is_multiple_of(2) { N1 } else { N2 };
         let kind = match index % 3 {
             0 => EventKind::Timer { process },
-            _ => EventKind::Say { process, text: format!("word {index}") },
+            _ => EventKind::Log { process, text: format!("word {index}") },
         };
         Event { at: Time::from_ms(u64::from(index)), cause: None, kind }
     };
     let trace =
         Trace { processes: vec![process("n1"), process("n2")], events: (0..600).map(event).collect() };
     let outcome =
-        Outcome::Fail { witness: witness.into_iter().map(EventId).collect(), says: "no".to_owned() };
+        Outcome::Fail { witness: witness.into_iter().map(EventId).collect(), reason: "no".to_owned() };
     Report::from(ScenarioReport {
         scenario: "calm".to_owned(),
         title: "Calm".to_owned(),

@@ -176,8 +176,9 @@ impl Runs {
         let all = self.unloadable.iter().chain(reports.flat_map(|report| &report.diagnostics));
         let mut unique: Vec<&Diagnostic> = Vec::new();
         for diagnostic in all.filter(|diagnostic| diagnostic.blame == Blame::Program) {
-            let same =
-                |known: &&Diagnostic| known.line() == diagnostic.line() && known.says == diagnostic.says;
+            let same = |known: &&Diagnostic| {
+                known.line() == diagnostic.line() && known.message == diagnostic.message
+            };
             if !unique.iter().any(same) {
                 unique.push(diagnostic);
             }
@@ -200,7 +201,7 @@ impl Runs {
     /// The supervisor has news of the listing.
     pub fn listing_heard(&mut self, news: News) {
         match news {
-            News::Said(response) => match *response {
+            News::Response(response) => match *response {
                 Response::Listed { scenarios } => self.list(scenarios),
                 Response::Unloadable { diagnostics } => self.unloadable = diagnostics,
                 _ => {}
@@ -222,14 +223,14 @@ impl Runs {
         match news {
             News::Slow => self.slow = true,
             News::Over(end) => self.over(end),
-            News::Said(response) => {
+            News::Response(response) => {
                 self.slow = false;
-                self.said(*response);
+                self.handle_response(*response);
             }
         }
     }
 
-    fn said(&mut self, response: Response) {
+    fn handle_response(&mut self, response: Response) {
         match response {
             Response::Progress { scenario, done, of, .. } => {
                 self.settle_current();

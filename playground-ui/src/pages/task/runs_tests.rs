@@ -23,7 +23,7 @@ fn report(scenario: &str, seed: u64, outcome: Outcome) -> Response {
 }
 
 fn failure() -> Outcome {
-    Outcome::Fail { witness: Vec::new(), says: "no".to_owned() }
+    Outcome::Fail { witness: Vec::new(), reason: "no".to_owned() }
 }
 
 fn progress(scenario: &str, seed: u64, done: u32) -> Response {
@@ -33,7 +33,7 @@ fn progress(scenario: &str, seed: u64, done: u32) -> Response {
 fn listed() -> Runs {
     let mut runs = Runs::default();
     let scenarios = vec![info("calm"), info("lossy")];
-    runs.listing_heard(News::Said(Box::new(Response::Listed { scenarios })));
+    runs.listing_heard(News::Response(Box::new(Response::Listed { scenarios })));
     runs
 }
 
@@ -41,7 +41,7 @@ fn after(responses: Vec<Response>, end: Option<End>) -> Runs {
     let mut runs = listed();
     runs.start(Order { program: Rc::from("pass"), seed: 1, company: Company::Nobody, reference: Vec::new() });
     for response in responses {
-        runs.run_heard(News::Said(Box::new(response)));
+        runs.run_heard(News::Response(Box::new(response)));
     }
     if let Some(end) = end {
         runs.run_heard(News::Over(end));
@@ -114,7 +114,7 @@ fn a_program_that_cannot_be_loaded_runs_nothing() {
         blame: Blame::Program,
         process: None,
         event: None,
-        says: "a colon is missing".to_owned(),
+        message: "a colon is missing".to_owned(),
         advice: None,
         frames: Vec::new(),
         count: 1,
@@ -129,7 +129,7 @@ fn silence_is_shown_until_something_is_heard() {
     let mut runs = after(vec![progress("calm", 1, 0)], None);
     runs.run_heard(News::Slow);
     assert!(runs.slow);
-    runs.run_heard(News::Said(Box::new(progress("calm", 2, 1))));
+    runs.run_heard(News::Response(Box::new(progress("calm", 2, 1))));
     assert!(!runs.slow);
 }
 

@@ -240,7 +240,7 @@ impl State {
             return;
         }
         match news {
-            News::Said(response) => {
+            News::Response(response) => {
                 self.looking.inspected = match *response {
                     Response::Inspected { nodes } => Inspected::Known(event, nodes.into()),
                     _ => Inspected::Failed(event),

@@ -8,7 +8,7 @@ use trace::wire::ScenarioInfo;
 fn state() -> State {
     let mut state = State::new(Draft { text: "pass".to_owned() }, 7, Progress::default());
     let info = ScenarioInfo { name: "calm".to_owned(), title: "Calm".to_owned(), checks: Vec::new() };
-    state.apply(Action::Listing(News::Said(Box::new(Response::Listed { scenarios: vec![info] }))));
+    state.apply(Action::Listing(News::Response(Box::new(Response::Listed { scenarios: vec![info] }))));
     state
 }
 
@@ -47,7 +47,7 @@ fn only_a_whole_run_that_passes_solves_the_task() {
         let mut state = state();
         state.apply(Action::RunRequested(order(&state)));
         if end == End::Done {
-            state.apply(Action::Running(News::Said(Box::new(Response::Judged { passed }))));
+            state.apply(Action::Running(News::Response(Box::new(Response::Judged { passed }))));
         }
         state.apply(Action::Running(News::Over(end)));
         assert!(state.progress.tried);
@@ -63,7 +63,7 @@ fn what_passes_with_modules_among_the_nodes_is_not_solved() {
     let mut state = state();
     state.apply(Action::Company(Company::Half("flood".to_owned())));
     state.apply(Action::RunRequested(order(&state)));
-    state.apply(Action::Running(News::Said(Box::new(Response::Judged { passed: true }))));
+    state.apply(Action::Running(News::Response(Box::new(Response::Judged { passed: true }))));
     state.apply(Action::Running(News::Over(End::Done)));
     assert!(!state.progress.is_solved());
     assert!(!state.is_changed());
@@ -77,7 +77,7 @@ fn what_passes_with_functions_of_the_reference_is_not_solved() {
     let switch = |state: &mut State| state.apply(Action::Reference("gossip".to_owned()));
     switch(&mut state);
     state.apply(Action::RunRequested(order(&state)));
-    state.apply(Action::Running(News::Said(Box::new(Response::Judged { passed: true }))));
+    state.apply(Action::Running(News::Response(Box::new(Response::Judged { passed: true }))));
     state.apply(Action::Running(News::Over(End::Done)));
     assert!(!state.progress.is_solved() && !state.is_changed());
     switch(&mut state);
@@ -103,7 +103,7 @@ fn running_shows_the_results_on_a_narrow_screen() {
 #[test]
 fn variables_that_come_too_late_are_not_shown() {
     let mut state = state();
-    let known = || News::Said(Box::new(Response::Inspected { nodes: Vec::new() }));
+    let known = || News::Response(Box::new(Response::Inspected { nodes: Vec::new() }));
     state.apply(Action::Inspecting(EventId(3), known()));
     assert_eq!(state.looking.inspected, Inspected::No);
     state.looking.inspected = Inspected::Pending(EventId(3));

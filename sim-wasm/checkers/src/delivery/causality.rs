@@ -132,7 +132,7 @@ impl Reading {
             | EventKind::Timer { process }
             | EventKind::Disk { process, .. }
             | EventKind::Synced { process, .. }
-            | EventKind::Say { process, .. }
+            | EventKind::Log { process, .. }
             | EventKind::Metric { process, .. }
             | EventKind::Trouble { process, .. }
             | EventKind::Send { from: process, .. }

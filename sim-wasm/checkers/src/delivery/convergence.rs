@@ -14,12 +14,12 @@ const WITHIN: Setting = count("within", 1_000, (0, 1_000_000_000), "How long it 
 const TO: Setting = Setting {
     name: "to",
     takes: Takes::Anything,
-    says: "The value that all nodes must have in the end. Without it, any value will do.",
+    description: "The value that all nodes must have in the end. Without it, any value will do.",
 };
 const UPDATE: Setting = Setting {
     name: "update",
     takes: Takes::Word { default: "" },
-    says: "The field that marks a record as an update, such as `sent`. The time then counts from the last update. Without it, \
+    description: "The field that marks a record as an update, such as `sent`. The time then counts from the last update. Without it, \
            the time counts from the end of all faults.",
 };
 
@@ -27,7 +27,7 @@ pub(super) const CHECK: Check = Check {
     name: "convergence",
     needs: Needs::Records,
     settings: &[FIELD, NODES, WITHIN, TO, UPDATE, UNORDERED],
-    says: "The nodes converge: all live nodes have the same value within a time limit, and keep it until the end of the run. \
+    description: "The nodes converge: all live nodes have the same value within a time limit, and keep it until the end of the run. \
            This is **eventual consistency** with a limit. The time counts from the end of all faults (phase `heal`) or \
            from the last update, whichever is later.\n\n\
            A record of a node is valid until its next record or its crash. Records without the field are ignored.\n\n\
@@ -43,7 +43,7 @@ pub(super) const CHECK: Check = Check {
 struct Start {
     at: Time,
     mark: Mark,
-    says: String,
+    description: String,
 }
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
@@ -89,14 +89,17 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
 }
 
 fn start(evidence: &Evidence, settings: &Settings) -> Result<Option<Start>, Malformed> {
-    let heal =
-        healed(evidence).map(|(at, mark, _)| Start { at, mark, says: "the end of all faults".to_owned() });
+    let heal = healed(evidence).map(|(at, mark, _)| Start {
+        at,
+        mark,
+        description: "the end of all faults".to_owned(),
+    });
     let update = settings.word(UPDATE.name);
     let mut last = None;
     for record in evidence.records.iter().filter(|_| !update.is_empty()) {
         if let Some(value) = field(record, update)? {
-            let says = format!("the last update, {value} by {}", record.who);
-            last = Some(Start { at: record.at, mark: record.mark, says });
+            let description = format!("the last update, {value} by {}", record.who);
+            last = Some(Start { at: record.at, mark: record.mark, description });
         }
     }
     Ok([heal, last].into_iter().flatten().max_by_key(|start| start.at))
@@ -118,7 +121,7 @@ fn apart(
     (start, until): (&Start, Time),
 ) -> Finding {
     let (what, mut marks) = predicate.still_against(sights, found, settings);
-    let (within, since, claim) = (until.since(start.at), &start.says, predicate.claim("must be"));
+    let (within, since, claim) = (until.since(start.at), &start.description, predicate.claim("must be"));
     marks.push(start.mark);
     marks.sort_unstable();
     Finding::fail(format!("{what}. From {until} on ({within} after {since}), {claim}."), marks)

@@ -10,25 +10,25 @@ use trace::{Setting, Takes, Value};
 pub(super) const SENT: Setting = Setting {
     name: "sent",
     takes: Takes::Word { default: "sent" },
-    says: "The record field with the id that the process sent.",
+    description: "The record field with the id that the process sent.",
 };
 /// The field of a delivery.
 pub(super) const DELIVERED: Setting = Setting {
     name: "delivered",
     takes: Takes::Word { default: "delivered" },
-    says: "The record field with the id of the message that the process delivered to its program.",
+    description: "The record field with the id of the message that the process delivered to its program.",
 };
 /// The field of a delivery's sender.
 pub(super) const FROM: Setting = Setting {
     name: "from",
     takes: Takes::Word { default: "from" },
-    says: "The field of a delivery that names the message's sender.",
+    description: "The field of a delivery that names the message's sender.",
 };
 /// The field of a sending's receivers.
 pub(super) const TO: Setting = Setting {
     name: "to",
     takes: Takes::Word { default: "to" },
-    says: "The field of a sent message that names its receiver or a list of receivers. Without it, the message is for all \
+    description: "The field of a sent message that names its receiver or a list of receivers. Without it, the message is for all \
            processes.",
 };
 
@@ -134,9 +134,9 @@ impl<'a> Facts<'a> {
         let sender = self.number(&record.who);
         let message = self.messages.len();
         if self.known.insert((sender, self.ids.number(id)), message).is_some() {
-            let says =
+            let reason =
                 format!("{} sent {id} twice, but every message of a sender needs its own id", record.who);
-            return Err(Malformed::at(record.mark, says));
+            return Err(Malformed::at(record.mark, reason));
         }
         let to = receivers(record, to)?;
         self.sent_by[sender].push(message);
@@ -148,8 +148,9 @@ impl<'a> Facts<'a> {
 
     fn deliver(&mut self, record: &'a Record, id: &'a Value, from: &str) -> Result<(), Malformed> {
         let from = record.get(from).and_then(Value::as_text).ok_or_else(|| {
-            let says = format!("a delivery must name its sender in `{from}`; this record is {}", record.what);
-            Malformed::at(record.mark, says)
+            let reason =
+                format!("a delivery must name its sender in `{from}`; this record is {}", record.what);
+            Malformed::at(record.mark, reason)
         })?;
         let who = self.number(&record.who);
         let sender = self.number(from);

@@ -13,7 +13,7 @@ mod total_order;
 use crate::check::{Check, Family};
 
 /// The family.
-pub const FAMILY: Family = Family { name: "Delivery and effects", says: "", checks: CHECKS };
+pub const FAMILY: Family = Family { name: "Delivery and effects", description: "", checks: CHECKS };
 
 /// The checks of this family.
 pub const CHECKS: &[Check] = &[

@@ -11,23 +11,23 @@ use trace::{Setting, Settings, Takes, Value};
 const APPLIED: Setting = Setting {
     name: "applied",
     takes: Takes::Word { default: "applied" },
-    says: "The record field with the id that the process applied.",
+    description: "The record field with the id that the process applied.",
 };
 const PER_NODE: Setting = Setting {
     name: "per_node",
     takes: Takes::Flag { default: false },
-    says: "Whether to judge each node on its own, as for replicas. If not, the check judges all nodes together.",
+    description: "Whether to judge each node on its own, as for replicas. If not, the check judges all nodes together.",
 };
 const NODES: Setting = Setting {
     name: "nodes",
     takes: Takes::Words,
-    says: "With `per_node`: the nodes that must apply every id. If the list is empty, these are all nodes that applied \
+    description: "With `per_node`: the nodes that must apply every id. If the list is empty, these are all nodes that applied \
            anything.",
 };
 
 const SETTINGS: &[Setting] = &[SENT, APPLIED, PER_NODE, NODES];
 
-macro_rules! says {
+macro_rules! description {
     ($claim:literal) => {
         concat!(
             $claim,
@@ -51,7 +51,7 @@ pub(super) const EXACTLY_ONCE: Check = Check {
     name: "exactly_once",
     needs: Needs::Records,
     settings: SETTINGS,
-    says: says!("**Exactly once**: every id that was sent is applied exactly once."),
+    description: description!("**Exactly once**: every id that was sent is applied exactly once."),
     is_number: false,
     run: |evidence, settings| judge(evidence, settings, (true, true)),
 };
@@ -60,7 +60,7 @@ pub(super) const AT_MOST_ONCE: Check = Check {
     name: "at_most_once",
     needs: Needs::Records,
     settings: SETTINGS,
-    says: says!("**At most once**: every id that was sent is applied once or never."),
+    description: description!("**At most once**: every id that was sent is applied once or never."),
     is_number: false,
     run: |evidence, settings| judge(evidence, settings, (false, true)),
 };
@@ -69,7 +69,7 @@ pub(super) const AT_LEAST_ONCE: Check = Check {
     name: "at_least_once",
     needs: Needs::Records,
     settings: SETTINGS,
-    says: says!("**At least once**: every id that was sent is applied once or more often."),
+    description: description!("**At least once**: every id that was sent is applied once or more often."),
     is_number: false,
     run: |evidence, settings| judge(evidence, settings, (true, false)),
 };
@@ -150,7 +150,7 @@ impl<'a> Counted<'a> {
 
     fn again(&self, (id, record, before): &(u32, &Record, &Record)) -> Finding {
         let (id, first, second) = (self.id(*id), before.at, record.at);
-        let says = if record.who == before.who {
+        let reason = if record.who == before.who {
             format!("{} applied id {id} at {first} and again at {second} (expected once).", record.who)
         } else {
             format!(
@@ -158,7 +158,7 @@ impl<'a> Counted<'a> {
                 before.who, record.who
             )
         };
-        Finding::fail(says, vec![before.mark, record.mark])
+        Finding::fail(reason, vec![before.mark, record.mark])
     }
 
     fn never(&self, lost: &[(u32, &str)], (id, place): (u32, &str)) -> Option<Finding> {

@@ -15,13 +15,13 @@ use trace::{Setting, Settings, Takes, Value};
 const GAPS: Setting = Setting {
     name: "gaps",
     takes: Takes::Flag { default: true },
-    says: "Whether a receiver may skip a message and deliver the next one. If not, it must first deliver all earlier messages \
+    description: "Whether a receiver may skip a message and deliver the next one. If not, it must first deliver all earlier messages \
            that are for it, except its own.",
 };
 
 const SETTINGS: &[Setting] = &[SENT, DELIVERED, FROM, TO, GAPS];
 
-macro_rules! says {
+macro_rules! description {
     ($claim:literal, $source:literal) => {
         concat!(
             $claim,
@@ -41,7 +41,7 @@ pub(super) const FIFO_DELIVERY: Check = Check {
     name: "fifo_delivery",
     needs: Needs::Records,
     settings: SETTINGS,
-    says: says!(
+    description: description!(
         "**FIFO order**: every receiver delivers the messages of one sender in the order in which they were sent.",
         "Hadzilacos and Toueg, A Modular Approach to Fault-Tolerant Broadcasts, 1994, section 3."
     ),
@@ -53,7 +53,7 @@ pub(super) const CAUSAL_DELIVERY: Check = Check {
     name: "causal_delivery",
     needs: Needs::Records,
     settings: SETTINGS,
-    says: says!(
+    description: description!(
         "**Causal order**: if message a happened before message b, no receiver delivers b before a. Message a happened before b \
          if the sender of b had sent or delivered a by then, or through a chain of such steps.",
         "Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast, 1991, section 3; Lamport, Time, Clocks, \
@@ -153,11 +153,11 @@ impl<'a> Pass<'a> {
     fn broken(&mut self, message: usize, fact: Fact<'a>) -> Option<Finding> {
         let sent = &self.facts.messages[message];
         if !self.facts.is_for(message, fact.who) {
-            let says = format!(
+            let reason = format!(
                 "At {}, {} delivered message {} from {}, but {} had sent it only to other processes.",
                 fact.record.at, fact.record.who, sent.id, sent.record.who, sent.record.who
             );
-            return Some(Finding::fail(says, vec![sent.record.mark, fact.record.mark]));
+            return Some(Finding::fail(reason, vec![sent.record.mark, fact.record.mark]));
         }
         if self.done[fact.who].passed[sent.sender] >= sent.nth {
             return self.overtaken(message, fact);
@@ -176,7 +176,7 @@ impl<'a> Pass<'a> {
         }
         let missing = self.facts.sent_by[sender][whole as usize];
         let (cause, effect) = (&self.facts.messages[missing], &self.facts.messages[message]);
-        let says = format!(
+        let reason = format!(
             "At {}, {} delivered message {} from {} without delivering message {} from {} first. {}",
             fact.record.at,
             fact.record.who,
@@ -186,7 +186,7 @@ impl<'a> Pass<'a> {
             cause.record.who,
             self.because(missing, message)
         );
-        Some(Finding::fail(says, sorted([cause.record.mark, effect.record.mark, fact.record.mark])))
+        Some(Finding::fail(reason, sorted([cause.record.mark, effect.record.mark, fact.record.mark])))
     }
 
     /// How many of a sender's messages a process has delivered, or need not, without a gap.
@@ -207,7 +207,7 @@ impl<'a> Pass<'a> {
         let mut deliveries = self.done[fact.who].delivered.iter();
         let (by, record) = deliveries.find(|(by, _)| self.before[*by][cause.sender] >= cause.nth)?;
         let effect = &self.facts.messages[*by];
-        let says = format!(
+        let reason = format!(
             "{} delivered message {} from {} at {}, and message {} from {} {}, at {}. {}",
             fact.record.who,
             effect.id,
@@ -220,7 +220,7 @@ impl<'a> Pass<'a> {
             self.because(message, *by)
         );
         let marks = [cause.record.mark, effect.record.mark, record.mark, fact.record.mark];
-        Some(Finding::fail(says, sorted(marks)))
+        Some(Finding::fail(reason, sorted(marks)))
     }
 
     fn stray(&self, fact: Fact, from: &str, id: &Value) -> Finding {

@@ -11,19 +11,19 @@ use trace::{Setting, Settings, Takes, Value};
 const APPLIED: Setting = Setting {
     name: "applied",
     takes: Takes::Word { default: "applied" },
-    says: "The field of a view that lists the updates that the node has applied. Order and duplicates don't matter.",
+    description: "The field of a view that lists the updates that the node has applied. Order and duplicates don't matter.",
 };
 const STATE: Setting = Setting {
     name: "state",
     takes: Takes::Word { default: "state" },
-    says: "The field of a view with the state that follows from these updates.",
+    description: "The field of a view with the state that follows from these updates.",
 };
 
 pub(super) const CHECK: Check = Check {
     name: "strong_eventual",
     needs: Needs::Records,
     settings: &[APPLIED, STATE, NODES, UNORDERED],
-    says: "Nodes that have applied the same set of updates have the same state, in whatever order they applied them. This is \
+    description: "Nodes that have applied the same set of updates have the same state, in whatever order they applied them. This is \
            the **strong convergence** of a CRDT (conflict-free replicated data type). The check compares all views with each \
            other, also those from different times and of the same node. Views without both fields are ignored.\n\n\
            The verdict is unknown if no two nodes have applied the same updates.\n\n\
@@ -68,11 +68,11 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         }
     }
     if let (0, Some(record)) = (views, without) {
-        let says = format!(
+        let reason = format!(
             "no record has both `{applied}` and `{state}`; the first one, from {}, is {}",
             record.who, record.what
         );
-        return Err(Malformed::at(record.mark, says));
+        return Err(Malformed::at(record.mark, reason));
     }
     let shared = by_set.iter().any(|(set, shown)| !set.is_empty() && shown.is_shared);
     let finding = broken.unwrap_or_else(|| {
@@ -96,10 +96,10 @@ fn differ(first: &Shown, (record, shown): (&Record, &Value), (list, state): (&[V
         )
     };
     let (one, two) = (whose(&first.record.who, state), whose(&record.who, state));
-    let says = format!(
+    let reason = format!(
         "{who}. At {}, {one} was {}. At {}, {two} was {shown}. The state must not depend on the order of the updates, or on \
          duplicates.",
         first.record.at, first.state, record.at
     );
-    Finding::fail(says, vec![first.record.mark, record.mark])
+    Finding::fail(reason, vec![first.record.mark, record.mark])
 }

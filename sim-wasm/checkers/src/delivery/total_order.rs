@@ -11,7 +11,7 @@ use trace::{Setting, Settings, Takes, Value};
 const PREFIX: Setting = Setting {
     name: "prefix",
     takes: Takes::Flag { default: false },
-    says: "Whether nodes may not skip messages either: of the deliveries of two nodes, one sequence must be a prefix of the \
+    description: "Whether nodes may not skip messages either: of the deliveries of two nodes, one sequence must be a prefix of the \
            other.",
 };
 
@@ -19,7 +19,7 @@ pub(super) const CHECK: Check = Check {
     name: "total_order",
     needs: Needs::Records,
     settings: &[DELIVERED, FROM, PREFIX],
-    says: "**Total order**: all nodes deliver their common messages in the same order, and no node delivers a message twice. \
+    description: "**Total order**: all nodes deliver their common messages in the same order, and no node delivers a message twice. \
            The deliveries of a node before its crash count too. With `prefix`, no node may skip a message either, as in the \
            copies of a replicated log. The id identifies a message, together with the sender if the delivery names one.\n\n\
            The verdict is unknown if no two nodes delivered the same two messages.\n\n\
@@ -67,11 +67,11 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
 }
 
 fn delivered_twice((first, again, id): (&Record, &Record, &Value)) -> Finding {
-    let says = format!(
+    let reason = format!(
         "{} delivered message {id} at {} and again at {} (expected once).",
         again.who, first.at, again.at
     );
-    Finding::fail(says, vec![first.mark, again.mark])
+    Finding::fail(reason, vec![first.mark, again.mark])
 }
 
 struct Order<'a> {
@@ -124,7 +124,7 @@ impl Order<'_> {
         let all = [at(one, a), at(one, b), at(other, b), at(other, a)];
         let times: Vec<String> = all.iter().flatten().map(|(at, _)| at.to_string()).collect();
         let (first, second) = (self.name(a), self.name(b));
-        let says = format!(
+        let reason = format!(
             "{} delivered {first} before {second} (at {}), but {} delivered {second} before {first} (at {}). All nodes must \
              deliver messages in the same order.",
             one.who,
@@ -134,7 +134,7 @@ impl Order<'_> {
         );
         let mut marks: Vec<Mark> = all.iter().flatten().map(|(_, mark)| *mark).collect();
         marks.sort_unstable();
-        Finding::fail(says, marks)
+        Finding::fail(reason, marks)
     }
 
     fn prefixes(&self) -> Finding {
@@ -148,7 +148,7 @@ impl Order<'_> {
         for log in self.logs {
             let mut places = log.order.iter().zip(&longest.order).enumerate();
             if let Some((place, (mine, its))) = places.find(|(_, (mine, its))| mine.0 != its.0) {
-                let says = format!(
+                let reason = format!(
                     "Delivery {} of {} was {} (at {}), but delivery {} of {} was {} (at {}). All nodes must deliver the same \
                      messages in the same order.",
                     place + 1,
@@ -162,7 +162,7 @@ impl Order<'_> {
                 );
                 let mut marks = vec![mine.1.mark, its.1.mark];
                 marks.sort_unstable();
-                return Finding::fail(says, marks);
+                return Finding::fail(reason, marks);
             }
         }
         Finding::pass()

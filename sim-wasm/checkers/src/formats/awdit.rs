@@ -18,7 +18,7 @@ pub fn read(text: &str) -> Result<Evidence, Unreadable> {
     let mut reader = Reader { sessions: 1, ..Reader::default() };
     for (index, line) in text.lines().enumerate() {
         reader.line = u32::try_from(index + 1).unwrap_or(u32::MAX);
-        reader.take(line.trim()).map_err(|says| Unreadable { line: reader.line, says })?;
+        reader.take(line.trim()).map_err(|message| Unreadable { line: reader.line, message })?;
     }
     reader.end_transaction();
     Ok(Evidence { history: reader.history, ..Evidence::default() })
@@ -145,9 +145,9 @@ mod tests {
             ("r 0 1.5", "line 1: `1.5` is not a whole number"),
             ("w 9999999999999999999 1", "line 1: `9999999999999999999` is not a whole number"),
         ];
-        for (text, says) in table {
+        for (text, expected) in table {
             let told = read(text).unwrap_err().to_string();
-            assert!(told.starts_with(says), "{text}: {told}");
+            assert!(told.starts_with(expected), "{text}: {told}");
         }
     }
 }

@@ -46,8 +46,8 @@ struct Reader<'a> {
 type Read<T> = Result<T, Unreadable>;
 
 impl<'a> Reader<'a> {
-    fn wrong(&self, says: impl Into<String>) -> Unreadable {
-        Unreadable { line: self.line, says: says.into() }
+    fn wrong(&self, message: impl Into<String>) -> Unreadable {
+        Unreadable { line: self.line, message: message.into() }
     }
 
     fn peek(&self) -> Option<char> {
@@ -99,7 +99,7 @@ impl<'a> Reader<'a> {
             Some(close @ (']' | ')' | '}')) => Err(self.wrong(format!("`{close}` has no opening bracket"))),
             Some(_) => {
                 let word = self.word();
-                atom(word).map_err(|says| Unreadable { line: begun, says })
+                atom(word).map_err(|message| Unreadable { line: begun, message })
             }
         }
     }
@@ -120,8 +120,8 @@ impl<'a> Reader<'a> {
                     return Ok(());
                 }
                 None => {
-                    let says = format!("the bracket that opens here has no closing `{close}`");
-                    return Err(Unreadable { line: begun, says });
+                    let message = format!("the bracket that opens here has no closing `{close}`");
+                    return Err(Unreadable { line: begun, message });
                 }
                 Some(_) => {
                     let line = self.line;
@@ -145,7 +145,7 @@ impl<'a> Reader<'a> {
         self.each_until('}', begun, depth, |_, value| {
             if keys.len() == values.len() { keys.push(key(value)) } else { values.push(value) }
         })?;
-        let wrong = |says: String| Err(Unreadable { line: begun, says });
+        let wrong = |message: String| Err(Unreadable { line: begun, message });
         if keys.len() != values.len() {
             return wrong(format!("the key `{}` has no value", keys.last().map_or("", String::as_str)));
         }
@@ -177,8 +177,8 @@ impl<'a> Reader<'a> {
         loop {
             match self.bump() {
                 None => {
-                    let says = "the string that starts here has no end".to_owned();
-                    return Err(Unreadable { line: begun, says });
+                    let message = "the string that starts here has no end".to_owned();
+                    return Err(Unreadable { line: begun, message });
                 }
                 Some('"') => return Ok(Value::Text(text)),
                 Some('\\') => text.push(self.escaped()?),
@@ -223,8 +223,8 @@ impl<'a> Reader<'a> {
             _ if name.chars().count() == 1 => Some(first),
             _ => name.strip_prefix('u').and_then(letter_of),
         };
-        let says = format!("`\\{}` is not a valid character", name.escape_debug());
-        letter.map(Value::text).ok_or(Unreadable { line, says })
+        let message = format!("`\\{}` is not a valid character", name.escape_debug());
+        letter.map(Value::text).ok_or(Unreadable { line, message })
     }
 
     /// Everything up to what ends a word.
@@ -352,9 +352,9 @@ lines""#,
             (&discards, "line 1: values are nested more than 64 levels deep"),
             (&tags, "line 1: values are nested more than 64 levels deep"),
         ];
-        for (text, says) in table {
+        for (text, expected) in table {
             let told = forms(text).unwrap_err().to_string();
-            assert!(told.starts_with(says), "{}: {told}", &text[..text.len().min(40)]);
+            assert!(told.starts_with(expected), "{}: {told}", &text[..text.len().min(40)]);
         }
     }
 }

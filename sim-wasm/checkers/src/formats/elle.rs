@@ -18,11 +18,11 @@ pub fn read(text: &str) -> Result<Vec<Case>, Unreadable> {
     let mut values = Vec::new();
     for (line, json) in items(text)? {
         let value = Value::from_json(json)
-            .map_err(|why| Unreadable { line, says: format!("this is not valid JSON: {why}") })?;
+            .map_err(|why| Unreadable { line, message: format!("this is not valid JSON: {why}") })?;
         values.push((line, value));
     }
     match values.first() {
-        None => Err(Unreadable { line: 1, says: "the file contains no history".to_owned() }),
+        None => Err(Unreadable { line: 1, message: "the file contains no history".to_owned() }),
         Some((_, first)) if first.get("history").is_some() => {
             values.into_iter().map(|(line, told)| case(line, told)).collect()
         }
@@ -48,11 +48,11 @@ fn items(text: &str) -> Result<Vec<(u32, &str)>, Unreadable> {
             let rest = text.get(at + 1..).unwrap_or_default();
             let blank = rest.len() - rest.trim_start().len();
             let line = split.line + line_number(rest[..blank].matches('\n').count());
-            let says = "there is more text after the end of the history".to_owned();
-            return if rest.len() == blank { Ok(split.items) } else { Err(Unreadable { line, says }) };
+            let message = "there is more text after the end of the history".to_owned();
+            return if rest.len() == blank { Ok(split.items) } else { Err(Unreadable { line, message }) };
         }
     }
-    Err(Unreadable { line: 1, says: "the array that starts the file has no closing `]`".to_owned() })
+    Err(Unreadable { line: 1, message: "the array that starts the file has no closing `]`".to_owned() })
 }
 
 /// An array while its items are told apart. All that tells them apart is ASCII, so bytes are enough.
@@ -94,7 +94,7 @@ impl<'a> Split<'a> {
 }
 
 fn case(line: u32, told: Value) -> Result<Case, Unreadable> {
-    let wrong = |says: String| Unreadable { line, says };
+    let wrong = |message: String| Unreadable { line, message };
     let field = |name: &str| told.get(name).cloned();
     let Some(Value::List(operations)) = field("history") else {
         return Err(wrong("a case needs a `history`, which is a list of operations".to_owned()));
@@ -328,9 +328,9 @@ mod tests {
             ("{\"history\": [], \"options\": 3}".to_owned(), "line 1: `options` must be a map, not 3"),
             (both, "line 1: operation 2 could be the response to several calls"),
         ];
-        for (text, says) in table {
+        for (text, expected) in table {
             let told = read(&text).unwrap_err().to_string();
-            assert!(told.starts_with(says), "{}: {told}", &text[..text.len().min(200)]);
+            assert!(told.starts_with(expected), "{}: {told}", &text[..text.len().min(200)]);
         }
     }
 }

@@ -19,7 +19,7 @@ pub fn read(text: &str) -> Result<Evidence, Unreadable> {
     for (index, line) in lines {
         let number = line_number(index + 1);
         let taken = step(line).and_then(|step| pairs.take(&step, Mark(number), &Register));
-        taken.map_err(|says| Unreadable { line: number, says })?;
+        taken.map_err(|message| Unreadable { line: number, message })?;
     }
     Ok(Evidence { history: pairs.history(), ..Evidence::default() })
 }
@@ -29,7 +29,7 @@ fn step(line: &str) -> Result<Step, String> {
     let told = told.and_then(|told| told.strip_prefix("jepsen.util")).map(str::trim_start);
     let told = told.and_then(|told| told.strip_prefix('-'));
     let told = told.ok_or("a line must start with `INFO jepsen.util -`")?;
-    let forms = edn::forms(told).map_err(|why| why.says)?;
+    let forms = edn::forms(told).map_err(|why| why.message)?;
     let [(_, process), (_, Value::Text(kind)), (_, Value::Text(f)), (_, value)] = forms.as_slice() else {
         return Err(
             "a line must have a process, a type, a function and a value: `0 :invoke :write 3`".to_owned()
@@ -165,9 +165,9 @@ mod tests {
             ),
             (&["0 :invoke :write [3"], "line 1: the bracket that opens here has no closing `]`"),
         ];
-        for (lines, says) in table {
+        for (lines, expected) in table {
             let told = read(&log(lines)).unwrap_err().to_string();
-            assert!(told.starts_with(says), "{lines:?}: {told}");
+            assert!(told.starts_with(expected), "{lines:?}: {told}");
         }
         assert!(read("hello").unwrap_err().to_string().starts_with("line 1: a line must start with"));
     }

@@ -25,7 +25,7 @@ pub(super) fn history(operations: Vec<(u32, Value)>, marks: &[Mark]) -> Result<H
     let mut pairs = Pairs::default();
     for ((line, told), mark) in operations.into_iter().zip(marks) {
         let step = Step::of(told).and_then(|step| pairs.take(&step, *mark, &functions));
-        step.map_err(|says| Unreadable { line, says })?;
+        step.map_err(|message| Unreadable { line, message })?;
     }
     Ok(pairs.history())
 }
@@ -195,9 +195,9 @@ mod tests {
                 "line 2: the value of this `read` must be a key and a value",
             ),
         ];
-        for (before, line, says) in table {
+        for (before, line, expected) in table {
             let told = read(&format!("{before}{line}")).unwrap_err().to_string();
-            assert!(told.starts_with(says), "{line}: {told}");
+            assert!(told.starts_with(expected), "{line}: {told}");
         }
     }
 }

@@ -17,7 +17,7 @@ pub fn read(text: &str) -> Result<Evidence, Unreadable> {
     let mut pairs = Pairs::default();
     for ((line, told), mark) in operations.into_iter().zip(marks) {
         let taken = Step::of(told).and_then(|step| pairs.take(&step, mark, &Store));
-        taken.map_err(|says| Unreadable { line, says })?;
+        taken.map_err(|message| Unreadable { line, message })?;
     }
     Ok(Evidence { history: pairs.history(), ..Evidence::default() })
 }
@@ -116,9 +116,9 @@ mod tests {
                 "line 1: the value of a `get` call must be nil",
             ),
         ];
-        for (before, line, says) in table {
+        for (before, line, expected) in table {
             let told = read(&format!("{before}{line}")).unwrap_err().to_string();
-            assert!(told.starts_with(says), "{line}: {told}");
+            assert!(told.starts_with(expected), "{line}: {told}");
         }
     }
 }

@@ -21,12 +21,12 @@ pub struct Unreadable {
     /// The line, from 1.
     pub line: u32,
     /// What is wrong and what was expected, in a sentence without a full stop.
-    pub says: String,
+    pub message: String,
 }
 
 impl std::fmt::Display for Unreadable {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "line {}: {}", self.line, self.says)
+        write!(f, "line {}: {}", self.line, self.message)
     }
 }
 
@@ -86,7 +86,7 @@ impl Format {
 
     /// What such a file looks like, in a few words.
     #[must_use]
-    pub const fn says(self) -> &'static str {
+    pub const fn description(self) -> &'static str {
         match self {
             Self::Netsplit => "Netsplit's own lines: @12 c1 calls write {\"value\": 3}",
             Self::Jepsen => "history.edn of Jepsen or Maelstrom: {:process 0, :type :invoke, :f :read}",
@@ -194,8 +194,8 @@ pub fn text(bytes: &[u8]) -> Result<&str, Unreadable> {
     str::from_utf8(bytes).map_err(|error| {
         let before = bytes.get(..error.valid_up_to()).unwrap_or_default();
         let line = before.iter().filter(|byte| **byte == b'\n').count() + 1;
-        let says = "this line is not valid UTF-8 text".to_owned();
-        Unreadable { line: line_number(line), says }
+        let message = "this line is not valid UTF-8 text".to_owned();
+        Unreadable { line: line_number(line), message }
     })
 }
 

@@ -40,7 +40,7 @@ pub fn read(text: &str) -> Result<Evidence, Unreadable> {
     let mut reader = Reader::default();
     for (index, line) in text.lines().enumerate() {
         reader.line = u32::try_from(index + 1).unwrap_or(u32::MAX);
-        reader.take(line.trim()).map_err(|says| Unreadable { line: reader.line, says })?;
+        reader.take(line.trim()).map_err(|message| Unreadable { line: reader.line, message })?;
     }
     Ok(reader.evidence())
 }
@@ -108,7 +108,7 @@ impl Reader {
             "says" => {
                 let text = json(rest)?.as_text().map(str::to_owned).ok_or("a log line must be in quotes")?;
                 let process = self.process(subject);
-                self.note(EventKind::Say { process, text })
+                self.note(EventKind::Log { process, text })
             }
             "metric" => {
                 let (name, rest) = word(rest);
@@ -344,9 +344,9 @@ mod tests {
             ("n1", "line 1: `n1` needs a verb"),
             ("phase dusk", "line 1: `dusk` is not a phase"),
         ];
-        for (text, says) in table {
+        for (text, expected) in table {
             let told = read(text).unwrap_err().to_string();
-            assert!(told.starts_with(says), "{text}: {told}");
+            assert!(told.starts_with(expected), "{text}: {told}");
         }
     }
 }

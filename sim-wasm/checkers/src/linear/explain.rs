@@ -54,7 +54,7 @@ pub(super) fn stuck(judged: &mut Judged, index: usize, longest: &[u32], next: &[
         }
     };
     let failure =
-        Failure { says: lines.join("\n"), witness: judged.witness(&objections), anomalies: Vec::new() };
+        Failure { reason: lines.join("\n"), witness: judged.witness(&objections), anomalies: Vec::new() };
     let picture = judged.picture_of_part(part, longest, &objections);
     Finding { picture: Some(picture), ..Finding::of(Verdict::Fail(failure)) }
 }
@@ -146,16 +146,16 @@ impl Judged<'_> {
         let skipped = longest.len().saturating_sub(ORDER_TOLD);
         let order: Vec<String> =
             reached.order[skipped..].iter().map(|(piece, _)| self.short(*piece)).collect();
-        let mut says = format!(
+        let mut text = format!(
             "The longest order that works explains {} of them{}: {}.",
             part.closed_in(longest),
             if skipped == 0 { "" } else { " and ends with" },
             order.join(", then ")
         );
         if !self.has_mixed_keys() {
-            says += &format!(" After that, {}.", self.holds(key, reached));
+            text += &format!(" After that, {}.", self.holds(key, reached));
         }
-        says
+        text
     }
 
     fn holds(&self, key: usize, reached: &Reached) -> String {
@@ -171,7 +171,7 @@ impl Judged<'_> {
         let other = self.coming_before(piece, index, reached);
         Objection {
             operation: piece.place,
-            why: why + &self.reason(piece, change, other),
+            why: why + &self.describe_cause(piece, change, other),
             because: other.into_iter().chain([change]).map(|piece| piece.place).collect(),
         }
     }
@@ -206,7 +206,7 @@ impl Judged<'_> {
     }
 
     /// Which change led to the state that an operation does not fit, and why the operation comes after it.
-    fn reason(&self, piece: Piece, change: Piece, other: Option<Piece>) -> String {
+    fn describe_cause(&self, piece: Piece, change: Piece, other: Option<Piece>) -> String {
         let (changed, f) = (self.described(change), &self.operation(piece).f);
         let rule = match self.keeps {
             Keeps::RealTime => format!("had returned before this {f} started"),

@@ -115,7 +115,7 @@ impl Judged<'_> {
         }
         match self.special(index, &container) {
             Special::Explained => Told::Explained,
-            Special::Contradicted(says, shown) => self.contradicted(&says, shown),
+            Special::Contradicted(reason, shown) => self.contradicted(&reason, shown),
             Special::General => self.searched(index, budget, states).unwrap_or_else(given_up),
         }
     }
@@ -135,7 +135,7 @@ impl Judged<'_> {
     }
 
     /// What contradicts itself is few, and is searched alone for the explanation.
-    fn contradicted(&mut self, says: &str, shown: Part) -> Told {
+    fn contradicted(&mut self, reason: &str, shown: Part) -> Told {
         let witness = |part: &Part, history: &History| {
             let mut marks: Vec<_> =
                 part.pieces.iter().flat_map(|piece| history.operations[piece.place].marks()).collect();
@@ -150,13 +150,13 @@ impl Judged<'_> {
         match told {
             Ok(Told::Ends { mut finding, ordered }) => {
                 if let Verdict::Fail(failure) = &mut finding.verdict {
-                    failure.says =
-                        format!("{says}\n{count} operations are enough to show it. {}", failure.says);
+                    failure.reason =
+                        format!("{reason}\n{count} operations are enough to show it. {}", failure.reason);
                     failure.witness = marks;
                 }
                 Told::Ends { finding, ordered }
             }
-            _ => Told::Ends { finding: Finding::fail(says, marks), ordered: 0 },
+            _ => Told::Ends { finding: Finding::fail(reason, marks), ordered: 0 },
         }
     }
 

@@ -13,7 +13,7 @@ pub(super) const CHECK: Check = Check {
     name: "linearizable",
     needs: Needs::History,
     settings: models::SETTINGS,
-    says: "The history is **linearizable**: one order of all operations explains every response, as if one client had called \
+    description: "The history is **linearizable**: one order of all operations explains every response, as if one client had called \
          them one after the other. The order respects real time: if an operation returned before another one started, it \
          comes first. An operation with an unknown outcome may take effect at any time after its call, or never. The check \
          judges each key on its own, which gives the same verdict.\n\n\

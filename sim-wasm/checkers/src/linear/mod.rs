@@ -21,7 +21,7 @@ use crate::check::{Check, Family};
 /// The family.
 pub const FAMILY: Family = Family {
     name: "Linearizability and sequential consistency",
-    says: include_str!("family.md"),
+    description: include_str!("family.md"),
     checks: CHECKS,
 };
 

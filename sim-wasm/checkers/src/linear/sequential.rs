@@ -12,7 +12,7 @@ pub(super) const CHECK: Check = Check {
     name: "sequential",
     needs: Needs::History,
     settings: models::SETTINGS,
-    says: "The history is **sequentially consistent**: one order of all operations explains every response, as if one client \
+    description: "The history is **sequentially consistent**: one order of all operations explains every response, as if one client \
          had called them one after the other. The operations of each process stay in the order in which it called them. Real \
          time doesn't matter: a process may read old values, but all processes see the same order. An operation with an \
          unknown outcome may take effect at any place after the earlier operations of its process, or never. The check judges \

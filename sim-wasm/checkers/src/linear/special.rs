@@ -53,9 +53,9 @@ impl Judged<'_> {
                         .get(value as usize)
                         .map_or_else(String::new, |value| self.model.value(*value))
                 };
-                let says = contradiction.reason.says(name);
+                let reason = contradiction.reason.describe(name);
                 let shown = contradiction.operations.iter().filter_map(|at| part.pieces.get(*at).copied());
-                Special::Contradicted(says, Part::of(shown.collect(), self.history))
+                Special::Contradicted(reason, Part::of(shown.collect(), self.history))
             }
             Err(_) => Special::General,
         }

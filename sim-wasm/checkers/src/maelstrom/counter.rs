@@ -30,7 +30,7 @@ pub(super) const G_COUNTER: Check = Check {
     name: "g_counter",
     needs: Needs::History,
     settings: SETTINGS,
-    says: "The same as `pn_counter`, for a counter that only grows: an `add` with a negative `delta` is an error in the \
+    description: "The same as `pn_counter`, for a counter that only grows: an `add` with a negative `delta` is an error in the \
            scenario.\n\n\
            Source: Maelstrom's workload `g-counter`.",
     is_number: false,
@@ -42,7 +42,7 @@ pub(super) const PN_COUNTER: Check = Check {
     name: "pn_counter",
     needs: Needs::History,
     settings: SETTINGS,
-    says: "Every final `read` returns the sum of the `delta` of all adds that succeeded. A final read is one that a client \
+    description: "Every final `read` returns the sum of the `delta` of all adds that succeeded. A final read is one that a client \
            called after all faults had ended and the cluster had had time to recover. An `add` with an unknown outcome may \
            be part of the sum or not. An `add` that failed must not be part of it.\n\n\
            The verdict is unknown if there is no final read or no `add`.\n\n\
@@ -76,9 +76,10 @@ fn judge(evidence: &Evidence, settings: &Settings, goes_down: bool) -> Result<Fi
     let wrong: Vec<&(&Operation, i64)> =
         counted.reads.iter().filter(|(_, value)| !holds(&ranges, i128::from(*value))).collect();
     let finding = match wrong.first() {
-        Some((read, value)) => {
-            Finding::fail(counted.says(&evidence.history, read, *value, &ranges), read.marks().collect())
-        }
+        Some((read, value)) => Finding::fail(
+            counted.describe_invalid_read(&evidence.history, read, *value, &ranges),
+            read.marks().collect(),
+        ),
         None if counted.reads.is_empty() => Finding::unknown(
             "no final read succeeded, and a read before the end of all faults may still miss some adds",
         ),
@@ -131,9 +132,9 @@ impl<'a> Counted<'a> {
     fn add(&mut self, operation: &Operation, goes_down: bool) -> Result<(), Malformed> {
         let delta = whole(operation.required("delta")?, operation.called, "`delta`")?;
         if delta < 0 && !goes_down {
-            let says =
+            let message =
                 format!("a counter that only grows can't add {delta}; use `pn_counter` for one that can");
-            return Err(Malformed::at(operation.called, says));
+            return Err(Malformed::at(operation.called, message));
         }
         self.adds += 1;
         if operation.is_ok() {
@@ -177,7 +178,13 @@ impl<'a> Counted<'a> {
         parts
     }
 
-    fn says(&self, history: &History, read: &Operation, value: i64, ranges: &Ranges) -> String {
+    fn describe_invalid_read(
+        &self,
+        history: &History,
+        read: &Operation,
+        value: i64,
+        ranges: &Ranges,
+    ) -> String {
         let (read, sum) = (history.describe_as(read, "final read"), self.sum);
         if self.open.is_empty() {
             let off = i128::from(value) - sum;

@@ -15,7 +15,7 @@ pub(super) const ECHO: Check = Check {
     name: "echo",
     needs: Needs::History,
     settings: &[],
-    says: "Every response to `echo` contains the value that the client sent. Values are compared as JSON: the order of \
+    description: "Every response to `echo` contains the value that the client sent. Values are compared as JSON: the order of \
            a map's keys doesn't matter, but 1, 1.0 and \"1\" are three different values. Only calls that succeeded are \
            judged.\n\n\
            The verdict is unknown if no call succeeded.\n\n\
@@ -42,7 +42,7 @@ fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, Malformed> 
     }
     let finding = match wrong.first() {
         Some(first) => {
-            Finding::fail(first.says(&evidence.history, wrong.len()), first.operation.marks().collect())
+            Finding::fail(first.describe(&evidence.history, wrong.len()), first.operation.marks().collect())
         }
         None if response_count == 0 => {
             Finding::unknown("no `echo` call succeeded, so there is nothing to judge")
@@ -61,7 +61,7 @@ struct Wrong<'a> {
 }
 
 impl Wrong<'_> {
-    fn says(&self, history: &History, count: usize) -> String {
+    fn describe(&self, history: &History, count: usize) -> String {
         let call = history.describe(self.operation);
         let others = match count {
             1 => String::new(),

@@ -13,7 +13,7 @@ pub(super) const LIN_KV: Check = Check {
     name: "lin_kv",
     needs: Needs::History,
     settings: &[BUDGET],
-    says: "Each key is a linearizable register with `read` {key} -> {value}, `write` {key, value} and `cas` {key, from, to}. \
+    description: "Each key is a linearizable register with `read` {key} -> {value}, `write` {key, value} and `cas` {key, from, to}. \
            See `linearizable` with the model `cas-register`. A key that no client has written holds null. Unlike \
            Maelstrom's checker, this one also judges a history whose first operation failed, and it judges every \
            key to its end.\n\n\
@@ -27,7 +27,7 @@ pub(super) const LIN_KV: Check = Check {
 const BUDGET: Setting = Setting {
     name: "budget",
     takes: trace::Takes::Count { default: 2_000_000, least: 1, most: 1_000_000_000 },
-    says: "The most steps that the search may take for one key. One step tries one operation.",
+    description: "The most steps that the search may take for one key. One step tries one operation.",
 };
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {

@@ -14,7 +14,7 @@ mod words;
 use crate::check::{Check, Family};
 
 /// The family.
-pub const FAMILY: Family = Family { name: "Maelstrom's workloads", says: "", checks: CHECKS };
+pub const FAMILY: Family = Family { name: "Maelstrom's workloads", description: "", checks: CHECKS };
 
 /// The checks of this family.
 pub const CHECKS: &[Check] = &[

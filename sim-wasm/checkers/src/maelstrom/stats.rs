@@ -13,7 +13,7 @@ pub(super) const STATS: Check = Check {
     name: "stats",
     needs: Needs::History,
     settings: &[],
-    says: "Every function that clients called succeeded at least once. Use it together with other checks, because most of \
+    description: "Every function that clients called succeeded at least once. Use it together with other checks, because most of \
            them pass easily if nothing ever works.\n\n\
            The verdict is unknown if no client called anything.\n\n\
            Results: `count` is the number of operations. `ok_count` of them succeeded, `fail_count` failed and \
@@ -55,7 +55,7 @@ impl Counts {
         ]
     }
 
-    fn says(&self, f: &str) -> String {
+    fn describe_failure(&self, f: &str) -> String {
         let calls = match (self.failed, self.open) {
             (1, 0) => format!("The only `{f}` call failed"),
             (0, 1) => format!("The only `{f}` call has an unknown outcome"),
@@ -86,10 +86,10 @@ fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, Malformed> 
     } else if never.is_empty() {
         Finding::pass()
     } else {
-        let says: Vec<String> = never.iter().map(|(f, counts)| counts.says(f)).collect();
+        let reasons: Vec<String> = never.iter().map(|(f, counts)| counts.describe_failure(f)).collect();
         let mut marks: Vec<Mark> = never.iter().filter_map(|(_, counts)| counts.first).collect();
         marks.sort_unstable();
-        Finding::fail(says.join("\n"), marks)
+        Finding::fail(reasons.join("\n"), marks)
     };
     for (field, value) in all.fields() {
         finding = finding.with(field, value);

@@ -14,7 +14,7 @@ pub(super) const TXN_LIST_APPEND: Check = Check {
     name: "txn_list_append",
     needs: Needs::History,
     settings: SETTINGS,
-    says: "Transactions `txn` {txn} that append to lists and read them are as isolated as `models` demands. See \
+    description: "Transactions `txn` {txn} that append to lists and read them are as isolated as `models` demands. See \
            `list_append`, which also explains the results. Unlike Maelstrom's checker, this one compares each response \
            with its request.\n\n\
            Source: Maelstrom's workload `txn-list-append`.",
@@ -27,7 +27,7 @@ pub(super) const TXN_RW_REGISTER: Check = Check {
     name: "txn_rw_register",
     needs: Needs::History,
     settings: SETTINGS,
-    says: "Transactions `txn` {txn} that write registers and read them are as isolated as `models` demands. See \
+    description: "Transactions `txn` {txn} that write registers and read them are as isolated as `models` demands. See \
            `rw_register`, which also explains the results. As in Maelstrom, a transaction that reads a key and then writes \
            it replaces the value that it read (`wfr_keys`). The order of the other versions is unknown, so the check can \
            hardly find a G0: a run that passes may still interleave writes.\n\n\

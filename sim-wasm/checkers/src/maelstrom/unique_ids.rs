@@ -17,7 +17,7 @@ pub(super) const UNIQUE_IDS: Check = Check {
     name: "unique_ids",
     needs: Needs::History,
     settings: &[],
-    says: "Every call of `generate` returns a different `id`. Ids are compared as JSON: 1, 1.0 and \"1\" are three \
+    description: "Every call of `generate` returns a different `id`. Ids are compared as JSON: 1, 1.0 and \"1\" are three \
            different ids.\n\n\
            The verdict is unknown if no call succeeded.\n\n\
            Results:\n\n\
@@ -84,7 +84,7 @@ fn repeats(evidence: &Evidence, id: &Value, to: &[&Operation], count: usize) -> 
         2 => " 1 other id was returned more than once too.".to_owned(),
         _ => format!(" {} other ids were returned more than once too.", count - 1),
     };
-    let says = format!(
+    let reason = format!(
         "The id {id} was returned {}: {first_two} {} and {}. Every id must be unique.{others}",
         times(to.len()),
         history.describe(first),
@@ -92,5 +92,5 @@ fn repeats(evidence: &Evidence, id: &Value, to: &[&Operation], count: usize) -> 
     );
     let mut marks: Vec<Mark> = first.marks().chain(second.marks()).collect();
     marks.sort_unstable();
-    Finding::fail(says, marks)
+    Finding::fail(reason, marks)
 }

@@ -15,7 +15,7 @@ pub const AVAILABILITY: Check = Check {
     name: "availability",
     needs: Needs::History,
     settings: &[AT_MOST, AT_LEAST],
-    says: "The **availability**: the share of all calls that succeeded, from 0 to 1. Calls that failed and calls with an \
+    description: "The **availability**: the share of all calls that succeeded, from 0 to 1. Calls that failed and calls with an \
            unknown outcome didn't succeed.\n\n\
            The verdict is unknown if no client called anything.\n\n\
            Results: `value` is the availability, `ok` the number of calls that succeeded, `calls` the number of all calls.\n\n\
@@ -28,7 +28,7 @@ pub const THROUGHPUT: Check = Check {
     name: "throughput",
     needs: Needs::History,
     settings: &[AT_MOST, AT_LEAST],
-    says: "The **throughput**: how many calls succeeded per second of simulated time. The time begins with the first call and \
+    description: "The **throughput**: how many calls succeeded per second of simulated time. The time begins with the first call and \
            ends when the last call starts or ends.\n\n\
            The verdict is unknown if no time passed.\n\n\
            Results: `value` is the throughput in calls per second, `ok` the number of calls that succeeded, `ms` the time.",
@@ -40,7 +40,7 @@ pub const DURATION: Check = Check {
     name: "duration",
     needs: Needs::Trace,
     settings: &[AT_MOST, AT_LEAST],
-    says: "The simulated time from the first event of the run to the last, in milliseconds.\n\n\
+    description: "The simulated time from the first event of the run to the last, in milliseconds.\n\n\
            The verdict is unknown if nothing happened.\n\n\
            Results: `value` is the time.",
     is_number: true,

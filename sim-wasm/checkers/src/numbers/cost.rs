@@ -14,9 +14,13 @@ pub const COST: Check = Check {
     settings: &[
         AT_MOST,
         AT_LEAST,
-        Setting { name: "metric", takes: Takes::Word { default: "cost" }, says: "The name of the metric." },
+        Setting {
+            name: "metric",
+            takes: Takes::Word { default: "cost" },
+            description: "The name of the metric.",
+        },
     ],
-    says: "The sum of all values that nodes reported for one metric during the run.\n\n\
+    description: "The sum of all values that nodes reported for one metric during the run.\n\n\
            The verdict is unknown if no node reported the metric.\n\n\
            Results: `value` is the sum, `reports` the number of reported values.",
     is_number: true,

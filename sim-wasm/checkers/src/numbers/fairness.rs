@@ -19,10 +19,10 @@ pub const FAIRNESS: Check = Check {
         Setting {
             name: "by",
             takes: Takes::Word { default: "" },
-            says: "The request field that groups the calls, such as `tenant`. Without it, the check compares clients.",
+            description: "The request field that groups the calls, such as `tenant`. Without it, the check compares clients.",
         },
     ],
-    says: "How evenly the successful calls are distributed over the clients, as **Jain's fairness index**. The index is 1 if \
+    description: "How evenly the successful calls are distributed over the clients, as **Jain's fairness index**. The index is 1 if \
            all clients have equally many, and 1/n if one of n clients has all of them. For the counts x1 to xn it is \
            (x1 + ... + xn)² / (n * (x1² + ... + xn²)). A client whose calls all failed counts as 0.\n\n\
            The verdict is unknown if no call succeeded.\n\n\

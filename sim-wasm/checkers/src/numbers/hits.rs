@@ -18,10 +18,10 @@ pub const HIT_RATE: Check = Check {
         Setting {
             name: "field",
             takes: Takes::Word { default: "hit" },
-            says: "The response field that is true for a hit and false for a miss.",
+            description: "The response field that is true for a hit and false for a miss.",
         },
     ],
-    says: "The **hit rate** of a cache, from 0 to 1: the share of responses whose field `hit` is true, of all successful \
+    description: "The **hit rate** of a cache, from 0 to 1: the share of responses whose field `hit` is true, of all successful \
            responses that have the field.\n\n\
            The verdict is unknown if no response has the field.\n\n\
            Results: `value` is the hit rate, `hits` the number of hits, `answers` the number of responses with the field.",

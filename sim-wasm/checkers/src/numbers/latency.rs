@@ -15,7 +15,7 @@ pub const LATENCY: Check = Check {
     name: "latency",
     needs: Needs::History,
     settings: &[AT_MOST, AT_LEAST, QUANTILE],
-    says: "The **latency** of successful calls: the time from the call to its response, in milliseconds of simulated time. \
+    description: "The **latency** of successful calls: the time from the call to its response, in milliseconds of simulated time. \
            `quantile` says which of the latencies to judge.\n\n\
            The verdict is unknown if no call succeeded.\n\n\
            Results: `value` is the latency, `ok` the number of calls that succeeded.",

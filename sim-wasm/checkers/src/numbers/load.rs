@@ -19,16 +19,16 @@ pub const LOAD_BALANCE: Check = Check {
         Setting {
             name: "among",
             takes: Takes::Choice { default: "all", of: &["servers", "clients", "all"] },
-            says: "Which messages count: \"servers\" for those from nodes and services, \"clients\" for those from clients, or \
+            description: "Which messages count: \"servers\" for those from nodes and services, \"clients\" for those from clients, or \
                    \"all\".",
         },
         Setting {
             name: "nodes",
             takes: Takes::Words,
-            says: "The nodes to compare. If the list is empty, the check compares all nodes.",
+            description: "The nodes to compare. If the list is empty, the check compares all nodes.",
         },
     ],
-    says: "How much more the busiest node received than the average node: its number of delivered messages, divided by the mean \
+    description: "How much more the busiest node received than the average node: its number of delivered messages, divided by the mean \
            over all nodes. The value is 1 if all nodes received equally many messages, and n if one of n nodes received all of \
            them. Duplicated messages count each time.\n\n\
            The verdict is unknown if no message was delivered to these nodes.\n\n\

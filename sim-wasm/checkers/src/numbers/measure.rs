@@ -5,17 +5,17 @@ use trace::{Setting, Settings, Takes, Time, Value};
 
 /// The most that a number may be.
 pub const AT_MOST: Setting =
-    Setting { name: "at_most", takes: Takes::Limit, says: "The highest value that passes." };
+    Setting { name: "at_most", takes: Takes::Limit, description: "The highest value that passes." };
 
 /// The least that a number may be.
 pub const AT_LEAST: Setting =
-    Setting { name: "at_least", takes: Takes::Limit, says: "The lowest value that passes." };
+    Setting { name: "at_least", takes: Takes::Limit, description: "The lowest value that passes." };
 
 /// Which of many numbers is judged.
 pub const QUANTILE: Setting = Setting {
     name: "quantile",
     takes: Takes::Limit,
-    says: "Which of the measured values to judge, from 0 to 1: 0.5 is the median, 1 the maximum. Without it, the check \
+    description: "Which of the measured values to judge, from 0 to 1: 0.5 is the median, 1 the maximum. Without it, the check \
            judges the maximum. Of n sorted values, quantile p is the one at index min(n - 1, floor(n * p)), as in Maelstrom.",
 };
 
@@ -74,11 +74,11 @@ impl Measured {
     fn fails(&self, bound: &str, limit: f64, is_beyond: impl Fn(f64) -> bool) -> Finding {
         let Self { subject, value, unit, detail, witness } = self;
         let value = shown(*value, is_beyond);
-        let says = format!("{subject} was {value}{unit} (expected {bound} {limit}{unit}). {detail}");
+        let reason = format!("{subject} was {value}{unit} (expected {bound} {limit}{unit}). {detail}");
         let mut witness = witness.clone();
         witness.sort_unstable();
         witness.dedup();
-        Finding::fail(says, witness)
+        Finding::fail(reason, witness)
     }
 }
 

@@ -15,7 +15,7 @@ mod traffic;
 use crate::check::{Check, Family};
 
 /// The family.
-pub const FAMILY: Family = Family { name: "Numbers", says: "", checks: CHECKS };
+pub const FAMILY: Family = Family { name: "Numbers", description: "", checks: CHECKS };
 
 /// The checks of this family.
 pub const CHECKS: &[Check] = &[

@@ -19,20 +19,20 @@ pub const MOVEMENT: Check = Check {
         Setting {
             name: "who",
             takes: Takes::Word { default: "owners" },
-            says: "The name under which the records of the owners are kept.",
+            description: "The name under which the records of the owners are kept.",
         },
         Setting {
             name: "field",
             takes: Takes::Word { default: "" },
-            says: "The record field that holds the map from key to owner. Without it, the whole record is the map.",
+            description: "The record field that holds the map from key to owner. Without it, the whole record is the map.",
         },
         Setting {
             name: "of",
             takes: Takes::Choice { default: "keys", of: &["keys", "excess"] },
-            says: "What to measure: \"keys\" for the share of keys that moved, or \"excess\" for the share that moved without need.",
+            description: "What to measure: \"keys\" for the share of keys that moved, or \"excess\" for the share that moved without need.",
         },
     ],
-    says: "The share of keys that moved to another owner between the first record and the last, from 0 to 1. Only keys in both \
+    description: "The share of keys that moved to another owner between the first record and the last, from 0 to 1. Only keys in both \
            records count. With consistent hashing, adding the nth node should move 1/n of the keys.\n\n\
            With of=\"excess\", the keys that had to move are subtracted. That is the smallest number of moves after which \
            every owner of the last record has an equal part of the keys, give or take one key.\n\n\
@@ -85,12 +85,12 @@ fn owners<'a>(record: &'a Record, field: &str) -> Result<&'a [(String, Value)], 
     match map {
         Some(Value::Map(pairs)) => Ok(pairs),
         Some(other) => {
-            let says = format!("the owners must be a map from key to owner, not {other}");
-            Err(Malformed::at(record.mark, says))
+            let message = format!("the owners must be a map from key to owner, not {other}");
+            Err(Malformed::at(record.mark, message))
         }
         None => {
-            let says = format!("the record of `{}` has no field `{field}`: {}", record.who, record.what);
-            Err(Malformed::at(record.mark, says))
+            let message = format!("the record of `{}` has no field `{field}`: {}", record.who, record.what);
+            Err(Malformed::at(record.mark, message))
         }
     }
 }

@@ -23,15 +23,15 @@ pub const STALENESS: Check = Check {
         Setting {
             name: "key",
             takes: Takes::Word { default: "key" },
-            says: "The request field that names the register. All calls without it use the same register.",
+            description: "The request field that names the register. All calls without it use the same register.",
         },
         Setting {
             name: "value",
             takes: Takes::Word { default: "value" },
-            says: "The field that holds the value, in the request of a write and in the response to a read.",
+            description: "The field that holds the value, in the request of a write and in the response to a read.",
         },
     ],
-    says: "The **staleness** of successful reads, in milliseconds of simulated time: how long before the read its value had \
+    description: "The **staleness** of successful reads, in milliseconds of simulated time: how long before the read its value had \
            been overwritten. It is 0 if no write had certainly overwritten the value by then. `quantile` says which of the \
            reads to judge.\n\n\
            The functions are `read`, `write`, and `cas`, which writes its `to` if it succeeds. A write certainly overwrites a \

@@ -12,21 +12,21 @@ use trace::{EventId, EventKind, Payload, ProcessId, ProcessKind, Setting, Settin
 pub const AMONG: Setting = Setting {
     name: "among",
     takes: Takes::Choice { default: "servers", of: &["servers", "clients", "all"] },
-    says: "Which messages count: \"servers\" for those between nodes and services, \"clients\" for those from or to a client, or \
+    description: "Which messages count: \"servers\" for those between nodes and services, \"clients\" for those from or to a client, or \
            \"all\".",
 };
 
 const PER: Setting = Setting {
     name: "per",
     takes: Takes::Words,
-    says: "The functions whose calls count as operations. If the list is empty, all calls count.",
+    description: "The functions whose calls count as operations. If the list is empty, all calls count.",
 };
 
 pub const MESSAGES_PER_OPERATION: Check = Check {
     name: "messages_per_operation",
     needs: Needs::Trace,
     settings: &[AT_MOST, AT_LEAST, AMONG, PER],
-    says: "The number of messages per operation: all sent messages of the run, divided by all calls of clients. Lost messages \
+    description: "The number of messages per operation: all sent messages of the run, divided by all calls of clients. Lost messages \
            count, and so do failed calls. Messages that the network duplicated count once.\n\n\
            The verdict is unknown if no client called anything.\n\n\
            Results: `value` is the ratio, `messages` and `calls` are the two numbers.\n\n\
@@ -39,7 +39,7 @@ pub const BYTES_PER_OPERATION: Check = Check {
     name: "bytes_per_operation",
     needs: Needs::Trace,
     settings: &[AT_MOST, AT_LEAST, AMONG, PER],
-    says: "The number of bytes per operation: the total length of all sent messages of the run, divided by all calls of \
+    description: "The number of bytes per operation: the total length of all sent messages of the run, divided by all calls of \
            clients. The length of a message is that of its JSON line {\"src\": ..., \"dest\": ..., \"body\": ...} without the line \
            break. Messages that the network duplicated count once.\n\n\
            The verdict is unknown if no client called anything.\n\n\

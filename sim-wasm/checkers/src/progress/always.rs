@@ -14,14 +14,14 @@ use trace::{Setting, Settings, Takes, Value};
 const FORGETS: Setting = Setting {
     name: "forgets",
     takes: Takes::Flag { default: false },
-    says: "With `grows`: whether the value may decrease when a node restarts, because the node lost its memory.",
+    description: "With `grows`: whether the value may decrease when a node restarts, because the node lost its memory.",
 };
 
 pub(super) const ALWAYS: Check = Check {
     name: "always",
     needs: Needs::Records,
     settings: &[FIELD, NODES, IS, ONE_OF, AT_LEAST, AT_MOST, GROWS, SAME, FORGETS, UNORDERED],
-    says: "A condition holds in every record of every node: an **invariant**. With `grows`, a node's value never decreases. \
+    description: "A condition holds in every record of every node: an **invariant**. With `grows`, a node's value never decreases. \
            With `same`, all live nodes that have the field have the same value at every moment. Records without the field \
            are ignored.\n\n\
            The verdict is unknown if no live node has the field, or, with `same`, if no two live nodes have it at the same time.\n\n\
@@ -36,7 +36,7 @@ pub(super) const SOMETIMES: Check = Check {
     name: "sometimes",
     needs: Needs::Records,
     settings: &[FIELD, NODES, IS, ONE_OF, AT_LEAST, AT_MOST, SAME, UNORDERED],
-    says: "A condition holds in at least one record. Use it to make sure that the interesting case happened (a leader was \
+    description: "A condition holds in at least one record. Use it to make sure that the interesting case happened (a leader was \
            elected, a cache was full), so that the other checks could judge it. With `same`, all live nodes that have the \
            field have the same value at one moment at least. There must be two or more of them. Records without the field are \
            ignored.\n\n\
@@ -82,8 +82,8 @@ fn each(sights: &[Sight], condition: &Condition, field: &str) -> Result<Option<F
         if !condition.holds(value, (sight.record, field))? {
             let (record, wanted) = (sight.record, condition.words());
             let whose = whose(&record.who, field);
-            let says = format!("At {}, {whose} was {value} (expected {wanted}).", record.at);
-            return Ok(Some(Finding::fail(says, vec![record.mark])));
+            let reason = format!("At {}, {whose} was {value} (expected {wanted}).", record.at);
+            return Ok(Some(Finding::fail(reason, vec![record.mark])));
         }
     }
     Ok(None)
@@ -109,8 +109,8 @@ fn shrunk(sights: &[Sight], field: &str, forgets: bool) -> Result<Option<Finding
 
 fn fell((old, before): (&Value, &Record), (new, now): (&Value, &Record), field: &str) -> Finding {
     let whose = whose(&now.who, field);
-    let says = format!("At {}, {whose} went back from {old} to {new}. It must never decrease.", now.at);
-    Finding::fail(says, vec![before.mark, now.mark])
+    let reason = format!("At {}, {whose} went back from {old} to {new}. It must never decrease.", now.at);
+    Finding::fail(reason, vec![before.mark, now.mark])
 }
 
 /// What comes of comparing all live nodes at all moments.
@@ -129,12 +129,12 @@ fn differed(sights: &[Sight], field: &str, settings: &Settings) -> Compared {
         let Some([(value, record), (other, its)]) = sameness.odd_pair(&live) else { continue };
         let (one, two) = (whose(&record.who, field), whose(&its.who, field));
         let at = record.at.max(its.at);
-        let says = format!(
+        let reason = format!(
             "At {at}, {one} was {value}, but {two} was {other}. All live nodes must have the same value."
         );
         let mut marks = vec![record.mark, its.mark];
         marks.sort_unstable();
-        return Compared::Differing(Finding::fail(says, marks));
+        return Compared::Differing(Finding::fail(reason, marks));
     }
     if ever { Compared::Alike } else { Compared::Never }
 }
@@ -173,7 +173,7 @@ fn sometimes(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malfor
 fn never(seen: &[&Sight], claim: &Claim, field: &str) -> Finding {
     let Some(last) = seen.last() else { return nothing() };
     let records = counted(seen.len(), "record");
-    let says = match claim {
+    let reason = match claim {
         Claim::Each(condition) => {
             let value = last.value.map(Value::to_string).unwrap_or_default();
             format!(
@@ -190,5 +190,5 @@ fn never(seen: &[&Sight], claim: &Claim, field: &str) -> Finding {
             last.record.at
         ),
     };
-    Finding::fail(says, vec![last.record.mark])
+    Finding::fail(reason, vec![last.record.mark])
 }

@@ -9,36 +9,36 @@ use trace::{Setting, Settings, Takes, Value};
 
 /// The settings of a condition on one value.
 pub(crate) const IS: Setting =
-    Setting { name: "is", takes: Takes::Anything, says: "Condition: the field has this value." };
+    Setting { name: "is", takes: Takes::Anything, description: "Condition: the field has this value." };
 /// One of some values.
 pub(crate) const ONE_OF: Setting = Setting {
     name: "one_of",
     takes: Takes::Anything,
-    says: "Condition: the field has one of the values in this list.",
+    description: "Condition: the field has one of the values in this list.",
 };
 /// A lower bound.
 pub(crate) const AT_LEAST: Setting = Setting {
     name: "at_least",
     takes: Takes::Limit,
-    says: "Condition: the field is a number, and at least this one. You can combine it with `at_most`.",
+    description: "Condition: the field is a number, and at least this one. You can combine it with `at_most`.",
 };
 /// An upper bound.
 pub(crate) const AT_MOST: Setting = Setting {
     name: "at_most",
     takes: Takes::Limit,
-    says: "Condition: the field is a number, and at most this one. You can combine it with `at_least`.",
+    description: "Condition: the field is a number, and at most this one. You can combine it with `at_least`.",
 };
 /// A number that never goes back.
 pub(crate) const GROWS: Setting = Setting {
     name: "grows",
     takes: Takes::Flag { default: false },
-    says: "Condition: the field is a number that never decreases on a node.",
+    description: "Condition: the field is a number that never decreases on a node.",
 };
 /// Agreement.
 pub(crate) const SAME: Setting = Setting {
     name: "same",
     takes: Takes::Flag { default: false },
-    says: "Condition: the field has the same value on all live nodes.",
+    description: "Condition: the field has the same value on all live nodes.",
 };
 
 /// What one value is asked for.

@@ -20,13 +20,13 @@ const WITHIN: Setting = count(
 const WHO: Setting = Setting {
     name: "who",
     takes: Takes::Choice { default: "all", of: &["all", "some"] },
-    says: "Whether the condition must hold on all live nodes, or on at least one.",
+    description: "Whether the condition must hold on all live nodes, or on at least one.",
 };
 
 const STAYS: Setting = Setting {
     name: "stays",
     takes: Takes::Flag { default: true },
-    says: "Whether the condition must then hold until the end of the run. If not, it must hold at one moment at least (with \
+    description: "Whether the condition must then hold until the end of the run. If not, it must hold at one moment at least (with \
            `within`: after all faults have ended).",
 };
 
@@ -34,7 +34,7 @@ pub(super) const CHECK: Check = Check {
     name: "eventually",
     needs: Needs::Records,
     settings: &[FIELD, NODES, IS, ONE_OF, AT_LEAST, AT_MOST, SAME, WHO, WITHIN, STAYS, UNORDERED],
-    says: "From some moment on, a condition holds until the end of the run. This is \"eventually always\" in temporal logic. \
+    description: "From some moment on, a condition holds until the end of the run. This is \"eventually always\" in temporal logic. \
            With `within`, that moment comes at most so long after all faults have ended.\n\n\
            A record of a node is valid until its next record or its crash. The condition doesn't hold at a moment without a \
            record of a live node. With `same`, there must be two or more of them. Records without the field are ignored.\n\n\
@@ -137,10 +137,10 @@ impl Judged<'_> {
         )
     }
 
-    fn fail(&self, says: String, mut marks: Vec<Mark>) -> Finding {
+    fn fail(&self, reason: String, mut marks: Vec<Mark>) -> Finding {
         marks.extend(self.limit.heal);
         marks.sort_unstable();
-        Finding::fail(says, marks)
+        Finding::fail(reason, marks)
     }
 }
 

@@ -102,14 +102,14 @@ const COUNTED: [Counted; 15] = [
     counted!("timers", "The minimum number of timers that fired.", "fired timer", EventKind::Timer { .. }),
 ];
 
-const SAYS: Setting = Setting {
+const LOG_TEXT: Setting = Setting {
     name: "says",
     takes: Takes::Word { default: "" },
-    says: "A text that at least one log line of a process must contain. If it is empty, no line is needed.",
+    description: "A text that at least one log line of a process must contain. If it is empty, no line is needed.",
 };
 
 const SETTINGS: [Setting; COUNTED.len() + 1] = {
-    let mut all = [SAYS; COUNTED.len() + 1];
+    let mut all = [LOG_TEXT; COUNTED.len() + 1];
     let mut index = 0;
     while index < COUNTED.len() {
         all[index] = COUNTED[index].setting;
@@ -122,7 +122,7 @@ pub(super) const CHECK: Check = Check {
     name: "happened",
     needs: Needs::Trace,
     settings: &SETTINGS,
-    says: "Enough happened in the run: operations, messages, faults. Use it together with checks of what must never happen, \
+    description: "Enough happened in the run: operations, messages, faults. Use it together with checks of what must never happen, \
            because those also pass in a run in which nothing happens. Every number that you set must be reached.\n\n\
            Results: for each number that you set, the number that was found, under the same name.",
     is_number: false,
@@ -130,7 +130,7 @@ pub(super) const CHECK: Check = Check {
 };
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let text = settings.word(SAYS.name);
+    let text = settings.word(LOG_TEXT.name);
     let required: Vec<(&Counted, u64)> = COUNTED
         .iter()
         .map(|counted| (counted, settings.count(counted.setting.name)))
@@ -149,7 +149,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
             missing.push(format!("{} (expected at least {least})", words::counted(found, counted.name)));
         }
     }
-    if !text.is_empty() && !is_said(evidence, text) {
+    if !text.is_empty() && !has_log_line(evidence, text) {
         missing.push(format!("no log line with {}", Value::text(text)));
     }
     // What is missing is seen where the run ends.
@@ -170,7 +170,8 @@ fn how_many(evidence: &Evidence, is_one: fn(&EventKind) -> bool) -> u64 {
     evidence.trace.events.iter().filter(|event| is_one(&event.kind)).count() as u64
 }
 
-fn is_said(evidence: &Evidence, text: &str) -> bool {
-    let said = |kind: &EventKind| matches!(kind, EventKind::Say { text: line, .. } if line.contains(text));
-    evidence.trace.events.iter().any(|event| said(&event.kind))
+fn has_log_line(evidence: &Evidence, text: &str) -> bool {
+    let is_match =
+        |kind: &EventKind| matches!(kind, EventKind::Log { text: line, .. } if line.contains(text));
+    evidence.trace.events.iter().any(|event| is_match(&event.kind))
 }

@@ -15,24 +15,27 @@ const PREFIX: &str = "then_";
 const THEN_FIELD: Setting = Setting {
     name: "then_field",
     takes: Takes::Word { default: "" },
-    says: "The field of the second condition. If it is empty, it is the same field.",
+    description: "The field of the second condition. If it is empty, it is the same field.",
 };
-const THEN_IS: Setting =
-    Setting { name: "then_is", takes: Takes::Anything, says: "Second condition: the field has this value." };
+const THEN_IS: Setting = Setting {
+    name: "then_is",
+    takes: Takes::Anything,
+    description: "Second condition: the field has this value.",
+};
 const THEN_ONE_OF: Setting = Setting {
     name: "then_one_of",
     takes: Takes::Anything,
-    says: "Second condition: the field has one of the values in this list.",
+    description: "Second condition: the field has one of the values in this list.",
 };
 const THEN_AT_LEAST: Setting = Setting {
     name: "then_at_least",
     takes: Takes::Limit,
-    says: "Second condition: the field is a number, and at least this one.",
+    description: "Second condition: the field is a number, and at least this one.",
 };
 const THEN_AT_MOST: Setting = Setting {
     name: "then_at_most",
     takes: Takes::Limit,
-    says: "Second condition: the field is a number, and at most this one.",
+    description: "Second condition: the field is a number, and at most this one.",
 };
 const WITHIN: Setting = count(
     "within",
@@ -43,7 +46,7 @@ const WITHIN: Setting = count(
 const ON: Setting = Setting {
     name: "on",
     takes: Takes::Choice { default: "same", of: &["same", "any"] },
-    says: "Whether the second condition must hold on the same node, or on any node.",
+    description: "Whether the second condition must hold on the same node, or on any node.",
 };
 
 pub(super) const CHECK: Check = Check {
@@ -65,7 +68,7 @@ pub(super) const CHECK: Check = Check {
         ON,
         UNORDERED,
     ],
-    says: "Whenever a first condition holds in a record, a second condition holds at that moment or within a time limit. This \
+    description: "Whenever a first condition holds in a record, a second condition holds at that moment or within a time limit. This \
            is \"leads to\" in temporal logic. A value is valid until the next record of its node, so the second condition may \
            already hold before the first one does. Records that have neither field are ignored.\n\n\
            A record isn't judged if the run ends before the time limit. With on=\"same\", it isn't judged either if its node \
@@ -204,14 +207,14 @@ impl Judge<'_> {
         let until = record.at + self.within;
         let on = if self.is_any { "some node's".to_owned() } else { format!("{}'s", record.who) };
         let what = called(self.then_field);
-        let says = format!(
+        let reason = format!(
             "At {}, {} was {value}. By {until} ({} later), {on} {what} had to be {}, but that didn't happen.",
             record.at,
             whose(&record.who, field),
             self.within,
             self.then.words()
         );
-        Finding::fail(says, vec![record.mark])
+        Finding::fail(reason, vec![record.mark])
     }
 }
 

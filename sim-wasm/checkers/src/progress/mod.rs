@@ -15,7 +15,7 @@ mod waiting;
 use crate::check::{Check, Family};
 
 /// The family.
-pub const FAMILY: Family = Family { name: "Progress", says: "", checks: CHECKS };
+pub const FAMILY: Family = Family { name: "Progress", description: "", checks: CHECKS };
 
 /// The checks of this family.
 pub const CHECKS: &[Check] = &[

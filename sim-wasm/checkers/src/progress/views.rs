@@ -11,7 +11,7 @@ use trace::{EventId, EventKind, Phase, Setting, Settings, Takes, Time, Value};
 pub(crate) const FIELD: Setting = Setting {
     name: "field",
     takes: Takes::Word { default: "" },
-    says: "The field of each view to judge. Use dots for nested fields: `log.length`, `log.0.term`. If it is empty, the check \
+    description: "The field of each view to judge. Use dots for nested fields: `log.length`, `log.0.term`. If it is empty, the check \
            judges the whole view.",
 };
 
@@ -19,14 +19,14 @@ pub(crate) const FIELD: Setting = Setting {
 pub(crate) const NODES: Setting = Setting {
     name: "nodes",
     takes: Takes::Words,
-    says: "The nodes to judge. If the list is empty, the check judges all nodes.",
+    description: "The nodes to judge. If the list is empty, the check judges all nodes.",
 };
 
 /// How lists are compared.
 pub(crate) const UNORDERED: Setting = Setting {
     name: "unordered",
     takes: Takes::Flag { default: false },
-    says: "Whether two lists are equal if they have the same elements in a different order.",
+    description: "Whether two lists are equal if they have the same elements in a different order.",
 };
 
 /// The field of a node as it was recorded once.

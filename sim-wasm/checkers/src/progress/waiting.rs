@@ -18,17 +18,17 @@ const GAP: Setting = count("gap", 1_000, (1, 1_000_000_000), "The longest allowe
 const EACH_CLIENT: Setting = Setting {
     name: "each_client",
     takes: Takes::Flag { default: false },
-    says: "Whether every client needs a successful response, or one for any client is enough.",
+    description: "Whether every client needs a successful response, or one for any client is enough.",
 };
 const SINCE: Setting = Setting {
     name: "since",
     takes: Takes::Choice { default: "heal", of: &["heal", "start"] },
-    says: "From when on waits count: from the end of all faults (phase `heal`), or from the start of the run.",
+    description: "From when on waits count: from the end of all faults (phase `heal`), or from the start of the run.",
 };
 const REFUSALS: Setting = Setting {
     name: "refusals",
     takes: Takes::Flag { default: false },
-    says: "Whether the response that an operation failed (such as a `cas` from the wrong value) also ends a wait.",
+    description: "Whether the response that an operation failed (such as a `cas` from the wrong value) also ends a wait.",
 };
 
 const NEVER_HEALED: &str = "the run never reached the phase `heal`, which marks the end of all faults";
@@ -37,7 +37,7 @@ pub(super) const PROGRESS: Check = Check {
     name: "progress",
     needs: Needs::Trace,
     settings: &[WITHIN, EACH_CLIENT],
-    says: "The cluster recovers after all faults have ended (phase `heal`): at least one operation succeeds within the time \
+    description: "The cluster recovers after all faults have ended (phase `heal`): at least one operation succeeds within the time \
            limit. The client may have called it before. With `each_client`, every client that calls something in that time \
            has such an operation.\n\n\
            The verdict is unknown if the run has no phase `heal`, if no client calls anything in that time, or if the run ends too early.\n\n\
@@ -51,7 +51,7 @@ pub(super) const BOUNDED_WAIT: Check = Check {
     name: "bounded_wait",
     needs: Needs::Trace,
     settings: &[GAP, SINCE, EACH_CLIENT, REFUSALS],
-    says: "Clients never wait longer than `gap` for a successful response.\n\n\
+    description: "Clients never wait longer than `gap` for a successful response.\n\n\
            A wait begins with the first call after a success, or with the success itself if other calls are still open. It \
            ends with the next success. A call that fails or times out doesn't end it. If no call is open any more, the wait \
            lasted until the last call ended. With `each_client`, the check measures the waits of each client on its own. That \
@@ -151,13 +151,13 @@ fn unserved(
     (heal, call): (Mark, Moved),
 ) -> Finding {
     let whose = client.map_or_else(String::new, |id| format!(" of {}", name(evidence, id)));
-    let says = format!(
+    let reason = format!(
         "No operation{whose} succeeded between {from} (the end of all faults) and {until}. The first open call was {}.",
         told(evidence, call)
     );
     let mut marks = vec![heal, mark(evidence, call)];
     marks.sort_unstable();
-    Finding::fail(says, marks)
+    Finding::fail(reason, marks)
 }
 
 /// A wait under way: since when, and by which step it began.
@@ -243,12 +243,12 @@ fn waited(
         Step::Call => format!("The wait began with {}", told(evidence, wait.by)),
         _ => format!("The wait began with the last response, at {}, while other calls were open", wait.by.at),
     };
-    let says = format!(
+    let reason = format!(
         "{who} waited {} for a successful response, from {} to {until} (expected at most {gap}). {began}.",
         until.since(wait.since),
         wait.since
     );
-    Finding::fail(says, vec![mark(evidence, wait.by)])
+    Finding::fail(reason, vec![mark(evidence, wait.by)])
 }
 
 fn name(evidence: &Evidence, process: ProcessId) -> &str {

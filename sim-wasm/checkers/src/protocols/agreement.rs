@@ -16,7 +16,7 @@ pub(super) const CHECK: Check = Check {
         word("proposed", "proposed", "The field with a value that a node proposes."),
         word("instance", "instance", "The field that names the instance of consensus, if there are several."),
     ],
-    says: "The nodes reach **consensus**:\n\n\
+    description: "The nodes reach **consensus**:\n\n\
            - *Agreement*: no two nodes decide different values in the same instance.\n\
            - *Integrity*: a node never changes its decision, not even after a restart.\n\
            - *Validity*: a node proposed the decided value before, or in the same record. The check judges this only in \
@@ -79,7 +79,7 @@ fn two(first: &Record, second: &Record, (decided, instance): (&str, &str)) -> Fi
     } else {
         "All nodes must decide the same value."
     };
-    let says = format!(
+    let reason = format!(
         "{} decided {} at {}, but {} decided {} at {}{}. {why}",
         first.who,
         value(first),
@@ -89,15 +89,15 @@ fn two(first: &Record, second: &Record, (decided, instance): (&str, &str)) -> Fi
         second.at,
         in_instance(second, instance)
     );
-    Finding::fail(says, marks([first, second]))
+    Finding::fail(reason, marks([first, second]))
 }
 
 fn from_nowhere(record: &Record, value: &Value, instance: &str) -> Finding {
-    let says = format!(
+    let reason = format!(
         "At {}, {} decided {value}{}, but no node had proposed {value}. A decision must be one of the proposed values.",
         record.at,
         record.who,
         in_instance(record, instance)
     );
-    Finding::fail(says, marks([record]))
+    Finding::fail(reason, marks([record]))
 }

@@ -21,10 +21,10 @@ pub(super) const CHECK: Check = Check {
         Setting {
             name: "participants",
             takes: Takes::Words,
-            says: "The nodes whose yes a commit needs. If the list is empty, a commit only needs that no node votes no.",
+            description: "The nodes whose yes a commit needs. If the list is empty, a commit only needs that no node votes no.",
         },
     ],
-    says: "Every transaction is **atomic**: it commits on all nodes or on none.\n\n\
+    description: "Every transaction is **atomic**: it commits on all nodes or on none.\n\n\
            - No two nodes make different decisions.\n\
            - A node never changes its decision, not even after a restart.\n\
            - No node decides to commit if any node votes no.\n\
@@ -59,10 +59,10 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         let key = about(record, word("transaction"));
         let transaction = transactions.entry(key).or_insert_with(|| Transaction::of(record, settings));
         let wrong = transaction.takes(record, vote, decision);
-        if let Some((says, witness)) =
+        if let Some((reason, witness)) =
             wrong.or_else(|| transaction.too_early(record, decision, &participants))
         {
-            return Ok(Finding::fail(says, marks(witness)));
+            return Ok(Finding::fail(reason, marks(witness)));
         }
     }
     let count = |commit| {
@@ -106,11 +106,11 @@ impl<'a> Transaction<'a> {
             }
         }
         let (committed, refused) = self.committed.zip(self.refused)?;
-        let says = format!(
+        let reason = format!(
             "{} decided to commit {} at {}, but {} voted no at {}. A single no must abort the transaction.",
             committed.who, self.name, committed.at, refused.who, refused.at
         );
-        Some((says, vec![committed, refused]))
+        Some((reason, vec![committed, refused]))
     }
 
     fn torn(&self, (commits, first): (bool, &'a Record), second: &'a Record) -> Wrong<'a> {
@@ -120,7 +120,7 @@ impl<'a> Transaction<'a> {
         } else {
             "All nodes must make the same decision."
         };
-        let says = format!(
+        let reason = format!(
             "{} decided to {} {} at {}, but {} decided to {} it at {}. {why}",
             first.who,
             to(commits),
@@ -130,7 +130,7 @@ impl<'a> Transaction<'a> {
             to(!commits),
             second.at
         );
-        (says, vec![first, second])
+        (reason, vec![first, second])
     }
 
     /// Whether a commit was decided before all that must agree had agreed.
@@ -142,10 +142,10 @@ impl<'a> Transaction<'a> {
     ) -> Option<Wrong<'a>> {
         let lacking = participants.iter().find(|name| !self.agreed.contains(*name));
         let lacking = lacking.filter(|_| decision == Some(true))?;
-        let says = format!(
+        let reason = format!(
             "{} decided to commit {} at {}, but {lacking} had not voted yes. A commit needs a yes from every participant.",
             record.who, self.name, record.at
         );
-        Some((says, vec![record]))
+        Some((reason, vec![record]))
     }
 }

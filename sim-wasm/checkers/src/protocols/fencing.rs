@@ -25,7 +25,7 @@ pub(super) const CHECK: Check = Check {
         ),
         word("resource", "resource", "The field that names the resource, if there are several."),
     ],
-    says: "**Fencing tokens** protect a resource from a lock holder whose lock has expired. After the resource has accepted a \
+    description: "**Fencing tokens** protect a resource from a lock holder whose lock has expired. After the resource has accepted a \
            token, it never accepts a lower one. No two holders use the same token. A token is a whole number, or a list that \
            begins with one. Records without a token are ignored.\n\n\
            The verdict is unknown if the resource never accepted a request.\n\n\
@@ -52,8 +52,8 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         accepted += 1;
         let key = about(record, word("resource"));
         let highest = resources.entry(key).or_insert_with(|| (token.clone(), record));
-        if let Some(says) = wrong(highest, (&token, record), settings) {
-            return Ok(Finding::fail(says, marks([highest.1, record])));
+        if let Some(reason) = wrong(highest, (&token, record), settings) {
+            return Ok(Finding::fail(reason, marks([highest.1, record])));
         }
         if token > highest.0 {
             *highest = (token, record);

@@ -14,8 +14,8 @@ const KEYS_MAX: usize = 12;
 const ALONE: Value = Value::Null;
 
 /// The setting for the name of a field, or for a word in it.
-pub(super) const fn word(name: &'static str, default: &'static str, says: &'static str) -> Setting {
-    Setting { name, takes: Takes::Word { default }, says }
+pub(super) const fn word(name: &'static str, default: &'static str, description: &'static str) -> Setting {
+    Setting { name, takes: Takes::Word { default }, description }
 }
 
 /// The records of nodes that live; a dead node's memory is `null`.
@@ -26,9 +26,9 @@ pub(super) fn living(evidence: &Evidence) -> Result<Vec<&Record>, Malformed> {
             Value::Map(_) => living.push(record),
             Value::Null => {}
             other => {
-                let says =
+                let message =
                     format!("the record of {} must be a map, or null after a crash, not {other}", record.who);
-                return Err(Malformed::at(record.mark, says));
+                return Err(Malformed::at(record.mark, message));
             }
         }
     }
@@ -47,11 +47,11 @@ pub(super) fn must_be_shown(living: &[&Record], settings: &Settings, setting: &s
     let field = settings.word(setting);
     let keys = keys(first);
     let shown = listed(&keys, "nothing");
-    let says = format!(
+    let message = format!(
         "no record has the field `{field}`; that of {} has {shown}. If the field has another name, set `{setting}`",
         first.who
     );
-    Err(Malformed::at(first.mark, says))
+    Err(Malformed::at(first.mark, message))
 }
 
 /// The fields of a record.
@@ -110,8 +110,8 @@ pub(super) fn wrong(record: &Record, name: &str, shape: &str) -> Malformed {
 
 /// A field that must be there together with another.
 pub(super) fn missing(record: &Record, name: &str, because: &str) -> Malformed {
-    let says = format!("{} {because}, but its record has no `{name}`: {}", record.who, record.what);
-    Malformed::at(record.mark, says)
+    let message = format!("{} {because}, but its record has no `{name}`: {}", record.who, record.what);
+    Malformed::at(record.mark, message)
 }
 
 /// One of two words.

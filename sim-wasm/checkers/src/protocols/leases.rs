@@ -20,7 +20,7 @@ pub(super) const CHECK: Check = Check {
         word("released", "released", "The value of that field when a holder releases its lease."),
         word("lock", "lock", "The field that names the lease, if there are several."),
     ],
-    says: "No two nodes hold the same **lease** at the same true time, whatever their own clocks show. A record with `until` \
+    description: "No two nodes hold the same **lease** at the same true time, whatever their own clocks show. A record with `until` \
            claims the lease for its node, from the time of the record until just before that time. The claim ends early if \
            the node claims the lease again, releases it or crashes.\n\n\
            The verdict is unknown if no node claimed a lease.\n\n\
@@ -84,7 +84,7 @@ fn overlap(
     (second, second_end): (&Record, Time),
     lock: &str,
 ) -> Finding {
-    let says = format!(
+    let reason = format!(
         "{} and {} both held the lease{lock} from {} to {}. {} had claimed it from {} to {first_end}, and {} claimed it from {} \
          to {second_end}.",
         first.who,
@@ -96,5 +96,5 @@ fn overlap(
         second.who,
         second.at
     );
-    Finding::fail(says, marks([first, second]))
+    Finding::fail(reason, marks([first, second]))
 }

@@ -17,11 +17,11 @@ pub(super) const CHECK: Check = Check {
         Setting {
             name: "judge",
             takes: Takes::Choice { default: "view", of: &["view", "end"] },
-            says: "What to compare: \"view\" for all member lists of the same view, \"end\" for the last list of each node that is \
+            description: "What to compare: \"view\" for all member lists of the same view, \"end\" for the last list of each node that is \
                    alive at the end of the run.",
         },
     ],
-    says: "Nodes agree on the **membership** of their group. With judge=\"view\", all nodes in the same view see the same members \
+    description: "Nodes agree on the **membership** of their group. With judge=\"view\", all nodes in the same view see the same members \
            at all times, but nodes may be in different views. With judge=\"end\", all nodes that are alive at the end of the run \
            see the same members then. The order of the members doesn't matter.\n\n\
            The verdict is unknown if no two nodes were in the same view, or if fewer than two nodes are alive at the end.\n\n\
@@ -55,7 +55,7 @@ fn by_view(living: &[&Record], name: &str, view: &str) -> Result<Finding, Malfor
         let (Some(version), Some(members)) = (field(record, view), members(record, name)?) else { continue };
         let (first, by) = views.entry(plain(version)).or_insert_with(|| (members.clone(), record));
         if *first != members {
-            let says = format!(
+            let reason = format!(
                 "View {} has two different member lists: {} on {} at {}, and {} on {} at {}. {} When the members change, the \
                  view needs a new number.",
                 plain(version),
@@ -67,7 +67,7 @@ fn by_view(living: &[&Record], name: &str, view: &str) -> Result<Finding, Malfor
                 record.at,
                 difference(first, &members)
             );
-            return Ok(Finding::fail(says, marks([*by, *record])));
+            return Ok(Finding::fail(reason, marks([*by, *record])));
         }
         if by.who != record.who {
             shared.insert(plain(version));
@@ -100,7 +100,7 @@ fn at_the_end(evidence: &Evidence, name: &str) -> Result<Finding, Malformed> {
     }
     for (members, record) in others {
         if members != first {
-            let says = format!(
+            let reason = format!(
                 "At the end, {} saw the members {} (since {}), but {} saw {} (since {}). {}",
                 by.who,
                 told(first),
@@ -110,7 +110,7 @@ fn at_the_end(evidence: &Evidence, name: &str) -> Result<Finding, Malformed> {
                 record.at,
                 difference(first, members)
             );
-            return Ok(Finding::fail(says, marks([*by, *record])));
+            return Ok(Finding::fail(reason, marks([*by, *record])));
         }
     }
     Ok(Finding::pass().with("nodes", number(shown.len())))

@@ -19,7 +19,7 @@ mod raft;
 use crate::check::{Check, Family};
 
 /// The family.
-pub const FAMILY: Family = Family { name: "Inside protocols", says: "", checks: CHECKS };
+pub const FAMILY: Family = Family { name: "Inside protocols", description: "", checks: CHECKS };
 
 /// The checks of this family.
 pub const CHECKS: &[Check] = &{

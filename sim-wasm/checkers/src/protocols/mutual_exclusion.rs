@@ -22,7 +22,7 @@ pub(super) const CHECK: Check = Check {
         word("lock", "lock", "The field that names the lock, if there are several."),
         count("holders_max", 1, (1, HOLDERS_MOST), "How many processes may hold a lock at the same time."),
     ],
-    says: "**Mutual exclusion**: at most `holders_max` processes hold a lock at the same time. A record says that its process \
+    description: "**Mutual exclusion**: at most `holders_max` processes hold a lock at the same time. A record says that its process \
            acquired or released the lock. A process that crashes releases its locks. It changes nothing if a process acquires a \
            lock that it already holds, or releases one that it doesn't hold.\n\n\
            The verdict is unknown if no process acquired a lock.\n\n\
@@ -71,12 +71,12 @@ fn too_many(record: &Record, holders: &BTreeMap<&str, &Record>, most: usize, loc
     let earlier = holders.values().filter(|holder| holder.who != record.who);
     let since: Vec<String> = earlier.map(|holder| format!("{} (since {})", holder.who, holder.at)).collect();
     let since: Vec<&str> = since.iter().map(String::as_str).collect();
-    let says = format!(
+    let reason = format!(
         "{} acquired the lock{lock} at {}, while {} still held it (expected at most {}).",
         record.who,
         record.at,
         listed(&since, "nobody"),
         counted(most, "holder")
     );
-    Finding::fail(says, marks(holders.values().copied()))
+    Finding::fail(reason, marks(holders.values().copied()))
 }

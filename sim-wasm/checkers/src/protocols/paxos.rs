@@ -33,7 +33,7 @@ pub(super) const CHECK: Check = Check {
         Setting {
             name: "members",
             takes: Takes::Words,
-            says: "The acceptors. If the list is empty, these are all nodes that have a record.",
+            description: "The acceptors. If the list is empty, these are all nodes that have a record.",
         },
         count(
             "quorum",
@@ -42,7 +42,7 @@ pub(super) const CHECK: Check = Check {
             "How many acceptors form a quorum. 0 stands for a majority of the members.",
         ),
     ],
-    says: "At most one value is **chosen** in each instance of Paxos. A value is chosen as soon as a quorum of acceptors has \
+    description: "At most one value is **chosen** in each instance of Paxos. A value is chosen as soon as a quorum of acceptors has \
            accepted it in the same ballot. A value that a node shows as chosen counts too. A ballot is a whole number, or a \
            list that begins with one, such as `[3, \"n1\"]`. If only learners have records, use `agreement` instead.\n\n\
            The verdict is unknown if no value was chosen.\n\n\
@@ -136,7 +136,7 @@ fn shown<'a>(record: &'a Record, name: &str) -> Option<Choice<'a>> {
 fn two(first: &Choice<'_>, second: &Choice<'_>, slot: &str) -> Finding {
     let by = |choice: &Choice<'_>| choice.shown_by.iter().map(|record| record.at).max().unwrap_or_default();
     let slot = if slot.is_empty() { String::new() } else { format!(" in slot{slot}") };
-    let says = format!(
+    let reason = format!(
         "Two different values were chosen{slot}: at {}, {}, and at {}, {}. Before it proposes a value, a proposer must ask a \
          majority which values they accepted.",
         by(first),
@@ -144,5 +144,5 @@ fn two(first: &Choice<'_>, second: &Choice<'_>, slot: &str) -> Finding {
         by(second),
         second.how
     );
-    Finding::fail(says, marks(first.shown_by.iter().chain(&second.shown_by).copied()))
+    Finding::fail(reason, marks(first.shown_by.iter().chain(&second.shown_by).copied()))
 }

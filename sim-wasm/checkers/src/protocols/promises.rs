@@ -20,7 +20,7 @@ pub(super) const CHECK: Check = Check {
         ),
         word("slot", "slot", "The field that names the instance of Paxos, if there are several."),
     ],
-    says: "An acceptor of Paxos keeps its promises, also after a restart:\n\n\
+    description: "An acceptor of Paxos keeps its promises, also after a restart:\n\n\
            - Its promised ballot never decreases.\n\
            - The ballot in which it last accepted a value never decreases.\n\
            - It never accepts a value in a ballot below its promised one.\n\n\
@@ -129,9 +129,9 @@ fn broken(
     let (before, now) = (before.as_ref()?, now?);
     let restart =
         if before.life == now.life { "" } else { " The node forgot it in a restart, so save it to disk." };
-    let says = format!(
+    let reason = format!(
         "At {}, {} {has} ballot {}, although it {had} ballot {} at {}. {why}{restart}",
         now.record.at, now.record.who, now.ballot, before.ballot, before.record.at
     );
-    Some(Finding::fail(says, marks([before.record, now.record])))
+    Some(Finding::fail(reason, marks([before.record, now.record])))
 }

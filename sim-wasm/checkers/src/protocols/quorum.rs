@@ -23,10 +23,10 @@ pub(super) const CHECK: Check = Check {
         Setting {
             name: "writes_meet",
             takes: Takes::Flag { default: true },
-            says: "Whether any two write quorums must overlap too.",
+            description: "Whether any two write quorums must overlap too.",
         },
     ],
-    says: "**Quorums overlap**: any read quorum and any write quorum have a common node, and so do any two write quorums. The \
+    description: "**Quorums overlap**: any read quorum and any write quorum have a common node, and so do any two write quorums. The \
            check compares all quorums that clients used in the same epoch (`nodes`). It also checks the quorum sizes, if \
            records have them: R + W > N and 2 W > N.\n\n\
            The verdict is unknown if there are no sizes and no two quorums that must overlap.\n\n\
@@ -104,8 +104,8 @@ fn apart(first: Quorum<'_>, second: Quorum<'_>) -> Finding {
     } else {
         "So no node can tell which write came first."
     };
-    let says = format!("{}, and {}. These quorums have no common node. {why}", told(first), told(second));
-    Finding::fail(says, marks([first.2, second.2]))
+    let reason = format!("{}, and {}. These quorums have no common node. {why}", told(first), told(second));
+    Finding::fail(reason, marks([first.2, second.2]))
 }
 
 /// Whether the sizes of a record are too small.
@@ -124,17 +124,17 @@ fn small(
     *sizes += 1;
     let who = &record.who;
     if let Some(read) = read.filter(|read| read.saturating_add(write) <= all) {
-        let says = format!(
+        let reason = format!(
             "{who} reads from {read} and writes to {write} of {all} replicas. R + W must be greater than N, or a read can miss \
              the last write."
         );
-        return Ok(Some(Finding::fail(says, marks([record]))));
+        return Ok(Some(Finding::fail(reason, marks([record]))));
     }
     if writes_meet && write.saturating_mul(2) <= all {
-        let says = format!(
+        let reason = format!(
             "{who} writes to {write} of {all} replicas. 2 W must be greater than N, or two writes can reach different replicas."
         );
-        return Ok(Some(Finding::fail(says, marks([record]))));
+        return Ok(Some(Finding::fail(reason, marks([record]))));
     }
     Ok(None)
 }

@@ -68,11 +68,11 @@ impl<'g, 'm, 'a> Chain<'g, 'm, 'a> {
         let words = Words(self.graph.model);
         let told: Vec<&Clause> =
             self.clauses.iter().filter(|clause| clause.at != INITIAL && !clause.deeds.is_empty()).collect();
-        let mut says = String::new();
+        let mut description = String::new();
         for (index, clause) in told.iter().enumerate() {
             let alone = words.deeds_alone(clause.at, &clause.deeds);
             let whole = words.deeds(clause.at, &clause.deeds);
-            says.push_str(&match (index, clause.link) {
+            description.push_str(&match (index, clause.link) {
                 (0, _) => whole,
                 (_, Link::Session) => format!(", then {alone}"),
                 (_, Link::Read(_)) => format!("; {whole}"),
@@ -80,6 +80,6 @@ impl<'g, 'm, 'a> Chain<'g, 'm, 'a> {
             });
         }
         let marks = told.iter().map(|clause| self.graph.model.mark(clause.at)).collect();
-        (says, marks)
+        (description, marks)
     }
 }

@@ -75,14 +75,14 @@ fn overwritten(
         Lost::Own => (format!("{old} is an earlier write of its own"), Some(read.from)),
         Lost::Read(first) => (format!("It had read {old} before that, so {mine} replaced it"), Some(first)),
     };
-    let says = format!(
+    let reason = format!(
         "{} (expected its own write {mine} or a newer value). {wrote}. {because}.",
         words.returned(reader, &old)
     );
     let mut witness: Vec<_> = early.into_iter().chain([written, reader]).map(|one| model.mark(one)).collect();
     witness.sort_unstable();
     witness.dedup();
-    Failure { says, witness, anomalies: Vec::new() }.named("read-your-writes")
+    Failure { reason, witness, anomalies: Vec::new() }.named("read-your-writes")
 }
 
 /// What a session has read stays known to it.

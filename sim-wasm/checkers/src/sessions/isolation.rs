@@ -159,11 +159,11 @@ fn changed(
     use super::words::Deed::Read;
     let words = Words(model);
     let read = words.deeds(reader, &[Read { key, from: first }, Read { key, from: then }]);
-    let says = format!("{read}. All reads of a transaction must see the same state.");
+    let reason = format!("{read}. All reads of a transaction must see the same state.");
     let mut witness: Vec<_> =
         [first, then, reader].into_iter().filter(|one| *one != INITIAL).map(|one| model.mark(one)).collect();
     witness.sort_unstable();
-    Failure { says, witness, anomalies: Vec::new() }.named("non-repeatable-read")
+    Failure { reason, witness, anomalies: Vec::new() }.named("non-repeatable-read")
 }
 
 /// Judges by whether there is a circle; `name` is its name in the literature by what it rests on.

@@ -10,11 +10,11 @@ use trace::{Setting, Settings, Takes, Value};
 
 /// What may be set about every check of this family.
 pub(super) const SETTINGS: &[Setting] = &[
-    Setting { name: "initial", takes: Takes::Anything, says: "The initial value of every key." },
+    Setting { name: "initial", takes: Takes::Anything, description: "The initial value of every key." },
     Setting {
         name: "budget",
         takes: Takes::Count { default: 200_000_000, least: 1, most: 1_000_000_000_000 },
-        says: "The most steps that the search may take.",
+        description: "The most steps that the search may take.",
     },
 ];
 
@@ -67,8 +67,8 @@ fn verdict(model: &Model, judge: impl FnOnce() -> Result<Judged, Spent>) -> Verd
 impl Failure {
     /// The same with its name in the literature.
     pub(super) fn named(mut self, name: &str) -> Self {
-        let (says, witness) = (self.says.clone(), self.witness.clone());
-        self.anomalies.push(Anomaly { name: name.to_owned(), says, witness });
+        let (reason, witness) = (self.reason.clone(), self.witness.clone());
+        self.anomalies.push(Anomaly { name: name.to_owned(), reason, witness });
         self
     }
 }

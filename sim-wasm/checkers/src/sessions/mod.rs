@@ -10,6 +10,7 @@
 
 mod chain;
 mod clocks;
+mod descriptions;
 mod graph;
 mod guarantees;
 mod isolation;
@@ -17,7 +18,6 @@ mod judge;
 mod model;
 mod pram;
 mod reads;
-mod says;
 mod steps;
 mod story;
 mod words;
@@ -31,7 +31,7 @@ use trace::Settings;
 /// The family.
 pub const FAMILY: Family = Family {
     name: "Sessions and causality",
-    says: "These checks judge what a client may rely on from one operation to the next. The functions are `read` {key} -> \
+    description: "These checks judge what a client may rely on from one operation to the next. The functions are `read` {key} -> \
            {value}, `write` {key, value}, and `txn` with a list of steps [\"r\", key, null] and [\"w\", key, value]. A `read` or \
            `write` is a transaction with one step. `key` may be missing if there is only one register.\n\n\
            Each process is a session. The checks use the order of the operations within each session, but no times. An operation \
@@ -49,30 +49,30 @@ pub const FAMILY: Family = Family {
 
 /// The checks of this family.
 pub const CHECKS: &[Check] = &[
-    of("read_committed", says::READ_COMMITTED, |evidence, settings| {
+    of("read_committed", descriptions::READ_COMMITTED, |evidence, settings| {
         judge(evidence, settings, isolation::read_committed)
     }),
-    of("read_atomic", says::READ_ATOMIC, |evidence, settings| {
+    of("read_atomic", descriptions::READ_ATOMIC, |evidence, settings| {
         judge(evidence, settings, isolation::read_atomic)
     }),
-    of("causal", says::CAUSAL, |evidence, settings| judge(evidence, settings, isolation::causal)),
-    of("pram", says::PRAM, |evidence, settings| judge(evidence, settings, pram::pram)),
-    of("read_your_writes", says::READ_YOUR_WRITES, |evidence, settings| {
+    of("causal", descriptions::CAUSAL, |evidence, settings| judge(evidence, settings, isolation::causal)),
+    of("pram", descriptions::PRAM, |evidence, settings| judge(evidence, settings, pram::pram)),
+    of("read_your_writes", descriptions::READ_YOUR_WRITES, |evidence, settings| {
         judge(evidence, settings, guarantees::read_your_writes)
     }),
-    of("monotonic_reads", says::MONOTONIC_READS, |evidence, settings| {
+    of("monotonic_reads", descriptions::MONOTONIC_READS, |evidence, settings| {
         judge(evidence, settings, guarantees::monotonic_reads)
     }),
-    of("monotonic_writes", says::MONOTONIC_WRITES, |evidence, settings| {
+    of("monotonic_writes", descriptions::MONOTONIC_WRITES, |evidence, settings| {
         judge(evidence, settings, guarantees::monotonic_writes)
     }),
-    of("writes_follow_reads", says::WRITES_FOLLOW_READS, |evidence, settings| {
+    of("writes_follow_reads", descriptions::WRITES_FOLLOW_READS, |evidence, settings| {
         judge(evidence, settings, guarantees::writes_follow_reads)
     }),
 ];
 
 type Run = fn(&Evidence, &Settings) -> Result<Finding, Malformed>;
 
-const fn of(name: &'static str, says: &'static str, run: Run) -> Check {
-    Check { name, needs: Needs::History, settings: SETTINGS, says, is_number: false, run }
+const fn of(name: &'static str, description: &'static str, run: Run) -> Check {
+    Check { name, needs: Needs::History, settings: SETTINGS, description, is_number: false, run }
 }

@@ -92,8 +92,8 @@ fn parts<'a>(operation: &Operation, step: &'a Value) -> Result<(&'a str, &'a Val
 
 fn no_step(operation: &Operation, step: &Value) -> Malformed {
     let place = operation.returned.unwrap_or(operation.called);
-    let says = format!("a step of `txn` must be [\"r\", key, null] or [\"w\", key, value], not {step}");
-    Malformed::at(place, says)
+    let message = format!("a step of `txn` must be [\"r\", key, null] or [\"w\", key, value], not {step}");
+    Malformed::at(place, message)
 }
 
 fn list<'a>(operation: &Operation, value: &'a Value) -> Result<&'a [Value], Malformed> {
@@ -106,7 +106,7 @@ fn list<'a>(operation: &Operation, value: &'a Value) -> Result<&'a [Value], Malf
     }
 }
 
-fn wrong(operation: &Operation, says: String) -> Malformed {
+fn wrong(operation: &Operation, message: String) -> Malformed {
     let place = operation.returned.unwrap_or(operation.called);
-    Malformed::at(place, format!("the response to `txn` {says}"))
+    Malformed::at(place, format!("the response to `txn` {message}"))
 }

@@ -13,14 +13,14 @@ pub(super) type Because = fn(&Words, &Inference) -> String;
 pub(super) fn told(graph: &Graph, start: Transaction, circle: &[Leg], because: Because) -> Failure {
     let mut story = Story { graph, words: Words(graph.model), because, witness: Vec::new() };
     let needed = needed(graph, circle);
-    let says = match needed.as_slice() {
+    let reason = match needed.as_slice() {
         [] => story.round(start, circle),
         [only] => story.overlooked(*only, circle),
         _ => story.disordered(&needed, circle),
     };
     story.witness.sort_unstable();
     story.witness.dedup();
-    Failure { says, witness: story.witness, anomalies: Vec::new() }
+    Failure { reason, witness: story.witness, anomalies: Vec::new() }
 }
 
 /// The inferences that a path rests on, each after those that it rests on itself.
@@ -120,16 +120,16 @@ impl Story<'_, '_, '_> {
 
     /// Several reads demand orders of the writes that do not go together.
     fn disordered(&mut self, needed: &[usize], circle: &[Leg]) -> String {
-        let mut says = vec![
+        let mut lines = vec![
             "These reads contradict each other, because no order of the writes explains them.".to_owned(),
         ];
-        says.extend(needed.iter().map(|index| self.fact(*index)));
+        lines.extend(needed.iter().map(|index| self.fact(*index)));
         let joints = self.joints(circle);
         if !joints.is_empty() {
-            says.push(format!("Also, {}.", joints.join("; ")));
+            lines.push(format!("Also, {}.", joints.join("; ")));
         }
-        says.push("Together, this is a cycle.".to_owned());
-        says.join("\n")
+        lines.push("Together, this is a cycle.".to_owned());
+        lines.join("\n")
     }
 
     /// What one inference shows.

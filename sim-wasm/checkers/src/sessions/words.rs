@@ -53,10 +53,10 @@ impl Words<'_, '_> {
 
     /// The same without who it was.
     pub fn deeds_alone(&self, transaction: Transaction, deeds: &[Deed]) -> String {
-        let mut says = String::new();
+        let mut description = String::new();
         for (index, deed) in deeds.iter().enumerate() {
             let before = index.checked_sub(1).and_then(|before| deeds.get(before));
-            says.push_str(&match (before, deed) {
+            description.push_str(&match (before, deed) {
                 (None, Deed::Wrote { key }) => format!("wrote {}", self.write(transaction, *key)),
                 (None, Deed::Read { key, from }) => format!("read {}", self.write(*from, *key)),
                 (Some(Deed::Wrote { .. }), Deed::Wrote { key }) => {
@@ -70,7 +70,7 @@ impl Words<'_, '_> {
                 (Some(_), Deed::Read { key, from }) => format!(" and read {}", self.write(*from, *key)),
             });
         }
-        says + &self.place(self.0.operation(transaction), deeds.len())
+        description + &self.place(self.0.operation(transaction), deeds.len())
     }
 
     /// Whether a transaction read one thing before another.
@@ -103,7 +103,7 @@ impl Words<'_, '_> {
         let (reader, what) = (&history.operations[odd.operation], self.value(odd.key, odd.value));
         let read = read_by(history, reader, &what);
         let by = |writer: usize| history.describe(&history.operations[writer]);
-        let (says, writer) = match odd.why {
+        let (reason, writer) = match odd.why {
             Why::Ambiguous => return None,
             Why::OutOfThinAir => (format!("{read}, but no client ever wrote it."), None),
             Why::OfAFailedWrite { writer } => {
@@ -111,10 +111,10 @@ impl Words<'_, '_> {
             }
             Why::OfAnIntermediateWrite { writer, last } => {
                 let (by, last) = (by(writer), self.value(odd.key, last));
-                let says = format!(
+                let reason = format!(
                     "{read}, but {by} replaced it with {last} before it committed. Others must only see the last value."
                 );
-                (says, Some(writer))
+                (reason, Some(writer))
             }
             Why::OfItsOwnFuture { writer } if writer == odd.operation => {
                 (format!("{read} before the same transaction wrote it."), None)
@@ -138,7 +138,7 @@ impl Words<'_, '_> {
             Why::NotItsOwnWrite { .. } => "internal",
             Why::OutOfThinAir | Why::OfItsOwnFuture { .. } | Why::Ambiguous => "thin-air-read",
         };
-        Some(Failure { says, witness, anomalies: Vec::new() }.named(name))
+        Some(Failure { reason, witness, anomalies: Vec::new() }.named(name))
     }
 
     /// A read that could be of several writes.

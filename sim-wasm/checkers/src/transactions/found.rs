@@ -10,7 +10,7 @@ use trace::Value;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Case {
     /// What happened, in full sentences, with `T1`, `T2`, ... for the transactions.
-    pub says: String,
+    pub reason: String,
     /// The transactions, in the order of their numbers in `says`.
     pub transactions: Vec<u32>,
 }
@@ -31,12 +31,12 @@ impl Found {
     }
 
     /// One more case; it is told only when it is kept.
-    pub fn add(&mut self, name: &str, transactions: &[u32], says: impl FnOnce() -> String) {
+    pub fn add(&mut self, name: &str, transactions: &[u32], describe: impl FnOnce() -> String) {
         let cases_max = self.cases_max;
         let (count, cases) = self.by_name.entry(name.to_owned()).or_default();
         *count += 1;
         if cases.len() < cases_max {
-            cases.push(Case { says: says(), transactions: transactions.to_vec() });
+            cases.push(Case { reason: describe(), transactions: transactions.to_vec() });
         }
     }
 

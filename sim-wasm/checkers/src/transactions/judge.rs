@@ -18,7 +18,7 @@ pub const SETTINGS: [Setting; 4] = [MODELS, ANOMALIES, BUDGET, CYCLES_MAX];
 pub const MODELS: Setting = Setting {
     name: "models",
     takes: Takes::Words,
-    says: "The consistency models that must hold, such as `serializable` or Adya's `PL-3`. Without models and anomalies, the \
+    description: "The consistency models that must hold, such as `serializable` or Adya's `PL-3`. Without models and anomalies, the \
            check uses `strict-serializable`.",
 };
 
@@ -26,7 +26,7 @@ pub const MODELS: Setting = Setting {
 pub const ANOMALIES: Setting = Setting {
     name: "anomalies",
     takes: Takes::Words,
-    says: "Anomalies that must not happen, such as `G1a`, or groups of them, such as `G1`. You can use them instead of models, or \
+    description: "Anomalies that must not happen, such as `G1a`, or groups of them, such as `G1`. You can use them instead of models, or \
            in addition.",
 };
 
@@ -133,9 +133,9 @@ pub fn judge(
     mut found: Found,
     dependencies: &dyn Dependencies,
 ) -> Finding {
-    for (by, says) in &all.misfits {
+    for (by, reason) in &all.misfits {
         found.add(MALFORMED_REPLY, &[*by], || {
-            format!("The response to T1 doesn't match its request: {says}.")
+            format!("The response to T1 doesn't match its request: {reason}.")
         });
     }
     let required_time = request.time();
@@ -229,26 +229,26 @@ impl Judging<'_> {
         hops.rotate_left(first);
         let transactions: Vec<u32> = hops.iter().map(|hop| hop.from).collect();
         let is_skew = is_write_skew(&hops);
-        let says = self.cycle_told(&hops, is_skew);
-        self.found.add(&cycle.name, &transactions, || says.clone());
+        let reason = self.cycle_told(&hops, is_skew);
+        self.found.add(&cycle.name, &transactions, || reason.clone());
         if is_skew && self.request.anomalies.contains("write-skew") {
-            self.found.add("write-skew", &transactions, || says);
+            self.found.add("write-skew", &transactions, || reason);
         }
     }
 
     fn cycle_told(&self, hops: &[Hop], is_skew: bool) -> String {
         let name = |at: usize| format!("T{}", at % hops.len() + 1);
-        let mut says = String::new();
+        let mut text = String::new();
         for (at, hop) in hops.iter().enumerate() {
             let (from, to) = (name(at), name(at + 1));
             let why = self.why(hop, (&from, &to));
-            says += &format!("{why}, so {from} came before {to}.\n");
+            text += &format!("{why}, so {from} came before {to}.\n");
         }
-        says += "This is a cycle, so no order of these transactions explains what they read.";
+        text += "This is a cycle, so no order of these transactions explains what they read.";
         if is_skew {
-            says += " It is a write skew: each transaction read a value that the other one changed.";
+            text += " It is a write skew: each transaction read a value that the other one changed.";
         }
-        says
+        text
     }
 
     fn why(&self, hop: &Hop, (from, to): (&str, &str)) -> String {
@@ -326,27 +326,27 @@ impl Judging<'_> {
         let mut anomalies = Vec::new();
         for name in by_severity(faults) {
             for case in self.found.cases(&name).1 {
-                let says = format!("{}\n{}", self.all.introduced(&case.transactions), case.says);
+                let reason = format!("{}\n{}", self.all.introduced(&case.transactions), case.reason);
                 anomalies.push(Anomaly {
                     name: name.clone(),
-                    says,
+                    reason,
                     witness: self.all.marks(&case.transactions),
                 });
             }
         }
         let first = anomalies.first().cloned().unwrap_or(Anomaly {
             name: String::new(),
-            says: String::new(),
+            reason: String::new(),
             witness: Vec::new(),
         });
-        let says = format!(
+        let reason = format!(
             "The history has {}, which {}.\n{}\n{}",
             meaning(&first.name),
             self.request.broken(),
-            first.says,
+            first.reason,
             ruled_out(not)
         );
-        Failure { says, witness: first.witness, anomalies }
+        Failure { reason, witness: first.witness, anomalies }
     }
 }
 

@@ -16,7 +16,7 @@ pub const CHECK: Check = Check {
     name: "list_append",
     needs: Needs::History,
     settings: &judge::SETTINGS,
-    says: "Transactions that append to lists and read them are as isolated as `models` demands. The function is `txn` {txn}, a \
+    description: "Transactions that append to lists and read them are as isolated as `models` demands. The function is `txn` {txn}, a \
            list of [\"append\", key, element] and [\"r\", key, null]. The response has the same list with the lists that were \
            read. Clients append each element to a key only once.\n\n\
            A read shows in which order the elements were appended, and which appends the transaction missed. So the check \

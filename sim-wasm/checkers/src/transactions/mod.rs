@@ -17,7 +17,7 @@ mod versions;
 use crate::check::{Check, Family};
 
 /// The family.
-pub const FAMILY: Family = Family { name: "Transactions", says: "", checks: CHECKS };
+pub const FAMILY: Family = Family { name: "Transactions", description: "", checks: CHECKS };
 
 /// The checks of this family.
 pub const CHECKS: &[Check] = &[LIST_APPEND, RW_REGISTER];

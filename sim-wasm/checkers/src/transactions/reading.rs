@@ -165,7 +165,7 @@ impl<'a> Transactions<'a> {
         if operation.f != "txn" {
             return Err(operation.unknown_function(&["txn"]));
         }
-        let wrong = |says: String| Malformed::at(operation.called, says);
+        let wrong = |message: String| Malformed::at(operation.called, message);
         let request = steps(operation.required("txn")?).map_err(wrong)?;
         let first = self.micros.len();
         let by =
@@ -173,8 +173,8 @@ impl<'a> Transactions<'a> {
         let (fate, given) = match validated_response(operation, request, self.writes) {
             Ok(Some(given)) => (Fate::Committed, Some(given)),
             Ok(None) => (fate(operation), None),
-            Err(says) => {
-                self.misfits.push((by, says));
+            Err(message) => {
+                self.misfits.push((by, message));
                 // It said that it committed, but what it read cannot be known: only its writes count.
                 (Fate::Open, None)
             }

@@ -5,7 +5,7 @@ use super::graph::{Adjacent, Graph, Relation};
 use super::judge::{self, Dependencies, Request};
 use super::reading::{Action, Fate, INITIAL, Transactions, Writes};
 use super::told_versions::{chain, given, ordered};
-use super::versions::{Circle, Said, Source, Touch, VersionId, Versions};
+use super::versions::{Circle, Source, Touch, VersionConstraint, VersionId, Versions};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, Malformed};
@@ -17,7 +17,7 @@ pub const CHECK: Check = Check {
     name: "rw_register",
     needs: Needs::History,
     settings: &SETTINGS,
-    says: "Transactions that write registers and read them are as isolated as `models` demands. The function is `txn` {txn}, a \
+    description: "Transactions that write registers and read them are as isolated as `models` demands. The function is `txn` {txn}, a \
            list of [\"w\", key, value] and [\"r\", key, null]. The response has the same list with the values that were read. \
            Clients write each value to a key only once, and every key starts with null.\n\n\
            A read shows which write it saw (wr), but not which value that write replaced. The relations ww and rw need the order \
@@ -33,12 +33,12 @@ pub const CHECK: Check = Check {
     run,
 };
 
-const fn flag(name: &'static str, says: &'static str) -> Setting {
-    Setting { name, takes: Takes::Flag { default: false }, says }
+const fn flag(name: &'static str, description: &'static str) -> Setting {
+    Setting { name, takes: Takes::Flag { default: false }, description }
 }
 
-const fn anything(name: &'static str, says: &'static str) -> Setting {
-    Setting { name, takes: Takes::Anything, says }
+const fn anything(name: &'static str, description: &'static str) -> Setting {
+    Setting { name, takes: Takes::Anything, description }
 }
 
 const SETTINGS: [Setting; 10] = [
@@ -81,7 +81,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let ordered = ordered(&all, &versions, settings.value("transaction_order"))?;
     let is_given = |key: u32| given.contains_key(&key);
     let chains = given.iter().flat_map(|(key, writes)| chain(*key, versions.initial(*key), writes)).collect();
-    let sources: [(Source, Vec<Said>); 5] = [
+    let sources: [(Source, Vec<VersionConstraint>); 5] = [
         (Source::Given, chains),
         (Source::Ordered, ordered),
         (
@@ -99,11 +99,11 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     ];
     let is_exact = !given.is_empty() || *settings.value("transaction_order") != Value::Null;
     let mut circles = Vec::new();
-    for (source, mut said) in sources {
+    for (source, mut constraints) in sources {
         // Where the store says what the order is, nothing need be concluded.
-        said.retain(|(key, ..)| source == Source::Given || !is_given(*key));
-        if !said.is_empty() {
-            circles.extend(versions.learn(source, &said));
+        constraints.retain(|(key, ..)| source == Source::Given || !is_given(*key));
+        if !constraints.is_empty() {
+            circles.extend(versions.learn(source, &constraints));
         }
     }
     let mut graph = Graph::new(u32::try_from(all.all.len()).unwrap_or(u32::MAX));

@@ -1,14 +1,14 @@
 //! Orders of versions that an author tells: the settings `versions` and `transaction_order`.
 
 use super::reading::{Fate, Transactions};
-use super::versions::{Said, Touch, VersionId, Versions};
+use super::versions::{Touch, VersionConstraint, VersionId, Versions};
 use crate::verdict::Malformed;
 use std::collections::BTreeMap;
 use trace::Value;
 
 /// Each version of a key and the next.
 #[must_use]
-pub fn chain(key: u32, initial: VersionId, writes: &[VersionId]) -> Vec<Said> {
+pub fn chain(key: u32, initial: VersionId, writes: &[VersionId]) -> Vec<VersionConstraint> {
     let all: Vec<VersionId> = [initial].into_iter().chain(writes.iter().copied()).collect();
     all.windows(2).map(|pair| (key, pair[0], pair[1])).collect()
 }
@@ -68,7 +68,7 @@ pub fn ordered(
     all: &Transactions<'_>,
     versions: &Versions<'_>,
     order: &Value,
-) -> Result<Vec<Said>, Malformed> {
+) -> Result<Vec<VersionConstraint>, Malformed> {
     let pairs = match order {
         Value::Null => return Ok(Vec::new()),
         Value::Map(pairs) => pairs,
@@ -88,13 +88,13 @@ pub fn ordered(
         };
         places.insert(by, place);
     }
-    let mut said = Vec::new();
+    let mut constraints = Vec::new();
     for (key, touches) in (0_u32..).zip(&versions.touches) {
         let placed = |touch: &Touch| Some((*places.get(&touch.by)?, touch.write?));
         let mut writes: Vec<(i64, VersionId)> = touches.iter().filter_map(placed).collect();
         writes.sort_unstable();
         let writes: Vec<VersionId> = writes.into_iter().map(|(_, write)| write).collect();
-        said.extend(chain(key, versions.initial(key), &writes));
+        constraints.extend(chain(key, versions.initial(key), &writes));
     }
-    Ok(said)
+    Ok(constraints)
 }

@@ -12,7 +12,7 @@ use trace::Value;
 pub type VersionId = u32;
 
 /// Of this key, the one version came before the other.
-pub type Said = (u32, VersionId, VersionId);
+pub type VersionConstraint = (u32, VersionId, VersionId);
 
 /// Where one version's place before another comes from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -176,17 +176,17 @@ impl<'a> Versions<'a> {
     }
 
     /// Takes in what a source says, key by key, unless a key's versions would go round in a circle then: such are given back.
-    pub fn learn(&mut self, source: Source, said: &[Said]) -> Vec<Circle> {
+    pub fn learn(&mut self, source: Source, constraints: &[VersionConstraint]) -> Vec<Circle> {
         let key_of = self.keys();
         let initial = (0_u32..).zip(&key_of).filter(|(version, _)| !self.is_initial(*version));
         let star = initial.map(|(version, key)| (self.initial(*key), version));
         let known = self.before.iter().map(|before| (before.from, before.to));
-        let new = said.iter().map(|(_, from, to)| (*from, *to));
+        let new = constraints.iter().map(|(_, from, to)| (*from, *to));
         let edges: Vec<(u32, u32)> = star.chain(known).chain(new).filter(|(from, to)| from != to).collect();
         let size = u32::try_from(self.writers.len()).unwrap_or(u32::MAX);
         let circles = Adjacent::of(size, edges.iter().copied()).components();
         let bad: BTreeSet<u32> = circles.iter().map(|versions| key_of[versions[0] as usize]).collect();
-        let good = said.iter().filter(|(key, from, to)| from != to && !bad.contains(key));
+        let good = constraints.iter().filter(|(key, from, to)| from != to && !bad.contains(key));
         self.before.extend(good.map(|&(_, from, to)| Before { from, to, source }));
         let circle = |versions: Vec<u32>| Circle { key: key_of[versions[0] as usize], source, versions };
         circles.into_iter().map(circle).collect()
@@ -201,9 +201,9 @@ impl<'a> Versions<'a> {
 
     /// What follows if writes follow reads within a transaction.
     #[must_use]
-    pub fn writes_follow_reads(&self) -> Vec<Said> {
-        let said = |key: u32, touch: &Touch| Some((key, touch.read?, touch.write?));
-        self.all_touches().filter_map(|(key, touch)| said(key, touch)).collect()
+    pub fn writes_follow_reads(&self) -> Vec<VersionConstraint> {
+        let constraint = |key: u32, touch: &Touch| Some((key, touch.read?, touch.write?));
+        self.all_touches().filter_map(|(key, touch)| constraint(key, touch)).collect()
     }
 
     fn all_touches(&self) -> impl Iterator<Item = (u32, &Touch)> {
@@ -212,8 +212,8 @@ impl<'a> Versions<'a> {
 
     /// What follows if every process meets the versions of a key in their order.
     #[must_use]
-    pub fn sequential(&self) -> Vec<Said> {
-        let mut said = Vec::new();
+    pub fn sequential(&self) -> Vec<VersionConstraint> {
+        let mut constraints = Vec::new();
         let mut last: BTreeMap<(u32, u32), VersionId> = BTreeMap::new();
         for (key, touch) in self.all_touches().filter(|(_, touch)| self.all.fate(touch.by) == Fate::Committed)
         {
@@ -222,17 +222,17 @@ impl<'a> Versions<'a> {
                 continue;
             };
             if let Some(before) = last.insert(place, end) {
-                said.push((key, before, first));
+                constraints.push((key, before, first));
             }
         }
-        said
+        constraints
     }
 
     /// What follows if every transaction that returned is seen by all that are called later. Only what is next is linked:
     /// at each moment, those that returned and were not followed by another that did.
     #[must_use]
-    pub fn linearizable(&self) -> Vec<Said> {
-        let mut said = Vec::new();
+    pub fn linearizable(&self) -> Vec<VersionConstraint> {
+        let mut constraints = Vec::new();
         for (key, touches) in (0_u32..).zip(&self.touches) {
             let mut events: Vec<(u32, bool, &Touch)> = Vec::new();
             for touch in touches {
@@ -254,11 +254,11 @@ impl<'a> Versions<'a> {
                     done.retain(|(returned, _)| *returned >= called);
                     done.push((mark, end));
                 } else {
-                    said.extend(done.iter().map(|(_, before)| (key, *before, first)));
+                    constraints.extend(done.iter().map(|(_, before)| (key, *before, first)));
                 }
             }
         }
-        said
+        constraints
     }
 
     /// The versions that come next after one and that a transaction installed.
@@ -329,13 +329,16 @@ mod tests {
             spans.sort_unstable();
             let history = writes(&spans);
             let all = Transactions::read(&history, Writes::Set).unwrap();
-            let said = Versions::of(&all).linearizable();
+            let constraints = Versions::of(&all).linearizable();
             let is_before = |one: usize, other: usize| spans[one].1 < spans[other].0;
-            assert!(said.iter().all(|&(_, one, other)| is_before(one as usize, other as usize)), "{spans:?}");
+            assert!(
+                constraints.iter().all(|&(_, one, other)| is_before(one as usize, other as usize)),
+                "{spans:?}"
+            );
             for (one, other) in
                 (0..spans.len()).flat_map(|one| (0..spans.len()).map(move |other| (one, other)))
             {
-                let is_linked = said.contains(&(0, one as u32, other as u32));
+                let is_linked = constraints.contains(&(0, one as u32, other as u32));
                 let is_between =
                     (0..spans.len()).any(|middle| is_before(one, middle) && is_before(middle, other));
                 assert_eq!(is_linked, is_before(one, other) && !is_between, "{spans:?}: {one} and {other}");

@@ -13,7 +13,7 @@ pub fn judged(name: &str, run: &Evidence, options: &str) -> Told {
     match finding.unwrap_or_else(|why| panic!("{name} {options:?}: {why:?}: {run:#?}")).verdict {
         Verdict::Pass => Some(true),
         Verdict::Fail(failure) => {
-            assert!(failure.says.ends_with('.'), "{}", failure.says);
+            assert!(failure.reason.ends_with('.'), "{}", failure.reason);
             Some(false)
         }
         Verdict::Unknown { .. } => None,

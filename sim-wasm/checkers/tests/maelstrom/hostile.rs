@@ -113,12 +113,12 @@ const SENSELESS: &[(&str, &str, &str)] = &[
 
 #[test]
 fn what_makes_no_sense_is_refused_with_what_would() {
-    for (name, text, says) in SENSELESS {
+    for (name, text, message) in SENSELESS {
         let evidence = netsplit::read(text).unwrap();
         let refused = check(name).unwrap().judge(&evidence, &[]).expect_err(text);
         let Refused::Evidence(malformed) = refused else { panic!("{text}: {refused:?}") };
-        let told = format!("{}: {}", malformed.mark.map_or(0, |mark| mark.0), malformed.says);
-        assert!(told.starts_with(says), "{text}: {told}");
+        let told = format!("{}: {}", malformed.mark.map_or(0, |mark| mark.0), malformed.message);
+        assert!(told.starts_with(message), "{text}: {told}");
     }
 }
 

@@ -186,11 +186,15 @@ const TABLE: &[Row] = &[
 
 #[test]
 fn what_is_no_evidence_is_told_with_its_place() {
-    for (name, set, text, line, says) in TABLE {
+    for (name, set, text, line, message) in TABLE {
         let evidence = netsplit::read(text).unwrap();
         match check(name).unwrap().judge(&evidence, &options(set)) {
             Err(Refused::Evidence(wrong)) => {
-                assert_eq!((wrong.mark, wrong.says.as_str()), (Some(Mark(*line)), *says), "{name}: {text}");
+                assert_eq!(
+                    (wrong.mark, wrong.message.as_str()),
+                    (Some(Mark(*line)), *message),
+                    "{name}: {text}"
+                );
             }
             other => panic!("{name}: {text}: {other:?}"),
         }

@@ -256,7 +256,7 @@ fn crash_points(words: &[&str], world: &mut World) -> bool {
             world.watch(moment, number(nth), false, false, then);
         }
         ["when", "says", text, nth] => {
-            let moment = Moment::Said { process: Some(process), text: (*text).to_owned() };
+            let moment = Moment::Logged { process: Some(process), text: (*text).to_owned() };
             world.watch(moment, number(nth), false, false, then);
         }
         ["when", "done", op, nth] => {

@@ -24,8 +24,8 @@ fn begins_again(trace: &Trace, who: ProcessId) -> bool {
         .is_some()
 }
 
-fn says(process: ProcessId) -> EventKind {
-    EventKind::Say { process, text: "I am not here".to_owned() }
+fn log_event(process: ProcessId) -> EventKind {
+    EventKind::Log { process, text: "I am not here".to_owned() }
 }
 
 /// Whether anybody ended without a fault.
@@ -75,7 +75,7 @@ pub fn forged(trace: &Trace) -> Option<Trace> {
 
 pub fn interleaved(trace: &Trace) -> Option<Trace> {
     let tells = |event: &trace::Event| match event.kind {
-        EventKind::Say { process, .. } => {
+        EventKind::Log { process, .. } => {
             let start = start_of(trace, process)?;
             let cause = event.cause?.index();
             let at_once = matches!(
@@ -191,17 +191,17 @@ pub fn bytes_unconnected(trace: &Trace) -> Option<Trace> {
 // ---- programs and lives --------------------------------------------------------------------------
 
 pub fn complains(trace: &Trace, what: &str) -> Option<Trace> {
-    let at = find(trace, |kind| matches!(kind, EventKind::Say { .. }))?;
-    let EventKind::Say { process, .. } = trace.events[at].kind else { return None };
+    let at = find(trace, |kind| matches!(kind, EventKind::Log { .. }))?;
+    let EventKind::Log { process, .. } = trace.events[at].kind else { return None };
     let drifts = has_fault(trace, |kind| matches!(kind, FaultKind::ClockDrift { .. }));
-    let says = format!("{BROKEN}{what}");
-    (!drifts).then(|| replaced(trace, at, EventKind::Trouble { process, says, line: None }))
+    let message = format!("{BROKEN}{what}");
+    (!drifts).then(|| replaced(trace, at, EventKind::Trouble { process, message, line: None }))
 }
 
 pub fn by_ended(trace: &Trace) -> Option<Trace> {
     let at = find(trace, |kind| matches!(kind, EventKind::Exit { .. }))?;
     let EventKind::Exit { process } = trace.events[at].kind else { return None };
-    Some(inserted(trace, at + 1, start_of(trace, process), says(process)))
+    Some(inserted(trace, at + 1, start_of(trace, process), log_event(process)))
 }
 
 fn leave(trace: &Trace) -> Option<(usize, ProcessId)> {
@@ -212,7 +212,7 @@ fn leave(trace: &Trace) -> Option<(usize, ProcessId)> {
 
 pub fn by_gone(trace: &Trace) -> Option<Trace> {
     let (at, process) = leave(trace)?;
-    Some(inserted(trace, at + 1, start_of(trace, process), says(process)))
+    Some(inserted(trace, at + 1, start_of(trace, process), log_event(process)))
 }
 
 pub fn leave_twice(trace: &Trace) -> Option<Trace> {

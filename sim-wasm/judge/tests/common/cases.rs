@@ -72,7 +72,7 @@ pub struct Case {
     pub name: String,
     pub program: String,
     /// A part of what must be said.
-    pub says: String,
+    pub expected: String,
     /// Whether a line must be named.
     pub at_a_line: bool,
 }
@@ -98,11 +98,11 @@ fn judged(program: &str) -> Judged {
 pub fn cases(text: &str) -> Vec<Case> {
     let case = |part: &str| {
         let (name, rest) = part.split_once('\n').expect("a name");
-        let (says, program) = rest.split_once('\n').expect("what must be said");
-        let (mark, says) = says.split_once(' ').expect("a mark and words");
+        let (expected, program) = rest.split_once('\n').expect("what must be said");
+        let (mark, expected) = expected.split_once(' ').expect("a mark and words");
         assert!(mark == "#>" || mark == "#-", "{name}: what does {mark:?} mean?");
         let program = format!("{IMPORTS}\n{program}");
-        Case { name: name.to_owned(), program, says: says.to_owned(), at_a_line: mark == "#>" }
+        Case { name: name.to_owned(), program, expected: expected.to_owned(), at_a_line: mark == "#>" }
     };
     let cases: Vec<Case> = text.split("\n#### ").skip(1).map(case).collect();
     assert!(cases.len() > 5, "a file of few cases is read wrongly");
@@ -133,17 +133,17 @@ fn check(case: &Case, judged: &Judged) {
         !judged.passed || judged.diagnostics.iter().all(|told| told.severity == Severity::Note),
         "{name}"
     );
-    let Some(told) = judged.diagnostics.iter().find(|told| told.says.contains(&case.says)) else {
-        panic!("{name}: nothing says {:?} but\n{}", case.says, listed(&judged.diagnostics));
+    let Some(told) = judged.diagnostics.iter().find(|told| told.message.contains(&case.expected)) else {
+        panic!("{name}: nothing says {:?} but\n{}", case.expected, listed(&judged.diagnostics));
     };
-    assert!(told.says.chars().count() < 1_000, "{name}: says too much");
+    assert!(told.message.chars().count() < 1_000, "{name}: says too much");
     match told.frames.last() {
         Some(frame) => {
             let line = case.program.lines().nth(frame.line as usize - 1).unwrap_or_default();
             let shown = frame.code.trim_end_matches('…');
             assert!(line.trim().starts_with(shown), "{name}: line {} is not {shown:?}", frame.line);
         }
-        None => assert!(!case.at_a_line, "{name}: no line is named for {:?}", told.says),
+        None => assert!(!case.at_a_line, "{name}: no line is named for {:?}", told.message),
     }
 }
 

@@ -82,7 +82,7 @@ pub fn told(program: &str, scenario: &str) -> (String, String) {
     let told =
         first_error(&report.diagnostics).unwrap_or_else(|| panic!("nothing is told: {:?}", report.checks));
     let line = told.line().and_then(|line| program.lines().nth(line as usize - 1)).unwrap_or_default();
-    (told.says.clone(), line.trim().to_owned())
+    (told.message.clone(), line.trim().to_owned())
 }
 
 /// Answers what it has read in capitals, once the caller has ended.

@@ -28,7 +28,7 @@ pub fn first_error(diagnostics: &[Diagnostic]) -> Option<&Diagnostic> {
 /// Diagnostics, a line each, to be read when a test fails.
 pub fn listed(diagnostics: &[Diagnostic]) -> String {
     let line = |told: &Diagnostic| {
-        format!("  {:?} at line {:?}: {} ({:?})\n", told.severity, told.line(), told.says, told.advice)
+        format!("  {:?} at line {:?}: {} ({:?})\n", told.severity, told.line(), told.message, told.advice)
     };
     diagnostics.iter().map(line).collect()
 }

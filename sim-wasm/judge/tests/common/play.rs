@@ -43,15 +43,15 @@ impl Director for Play {
 
 /// What came of a play: what the nodes said, and what went wrong.
 pub struct Played {
-    pub said: Vec<String>,
+    pub log_lines: Vec<String>,
     pub diagnostics: Vec<Diagnostic>,
 }
 
 impl Played {
     /// The lines said, when nothing went wrong.
-    pub fn said(&self) -> Vec<&str> {
+    pub fn log_lines(&self) -> Vec<&str> {
         assert!(self.diagnostics.is_empty(), "{:#?}", self.diagnostics);
-        self.said.iter().map(String::as_str).collect()
+        self.log_lines.iter().map(String::as_str).collect()
     }
 }
 
@@ -63,11 +63,11 @@ pub fn play_under(rules: &Rules, program: &str, acts: &[Act]) -> Played {
     let mut engine = Engine::new(world, play);
     engine.run();
     let record = engine.world.into_recorder();
-    let said = record.trace.events.into_iter().filter_map(|event| match event.kind {
-        EventKind::Say { text, .. } => Some(text),
+    let log_lines = record.trace.events.into_iter().filter_map(|event| match event.kind {
+        EventKind::Log { text, .. } => Some(text),
         _ => None,
     });
-    Played { said: said.collect(), diagnostics: record.diagnostics }
+    Played { log_lines: log_lines.collect(), diagnostics: record.diagnostics }
 }
 
 pub fn play(program: &str, acts: &[Act]) -> Played {

@@ -90,10 +90,14 @@ fn an_exception_that_nobody_awaits_is_told_with_its_line() {
     ];
     for end in ends {
         let (wrong, line) = told(&format!("{broken}{end}"));
-        assert_eq!((wrong.says.as_str(), line.as_str()), ("KeyError: nope", "return {}[\"nope\"]"), "{end}");
+        assert_eq!(
+            (wrong.message.as_str(), line.as_str()),
+            ("KeyError: nope", "return {}[\"nope\"]"),
+            "{end}"
+        );
     }
     let (wrong, line) = told(&format!("{broken}await w"));
-    assert_eq!((wrong.says.as_str(), line.as_str()), ("KeyError: nope", "return {}[\"nope\"]"));
+    assert_eq!((wrong.message.as_str(), line.as_str()), ("KeyError: nope", "return {}[\"nope\"]"));
 }
 
 #[test]
@@ -109,11 +113,11 @@ fn a_scenario_without_end_is_told_with_the_line_that_it_waits_at() {
     ];
     for (body, at, words) in cases {
         let (wrong, line) = told(body);
-        assert!(wrong.says.contains(words) && line == at, "{wrong:?}");
+        assert!(wrong.message.contains(words) && line == at, "{wrong:?}");
     }
     let (wrong, _) = told("while True:\n    await sleep(100000)");
     assert!(
-        wrong.says.ends_with("while the scenario was waiting in line 11: `await sleep(100000)`"),
+        wrong.message.ends_with("while the scenario was waiting in line 11: `await sleep(100000)`"),
         "{wrong:?}"
     );
 }

@@ -152,7 +152,7 @@ check("works", count == 5, "and variables")
 #[test]
 fn a_name_that_is_not_there_is_told_with_its_line() {
     let (wrong, line) = told("", "who()");
-    assert_eq!((wrong.says.as_str(), line.as_str()), ("NameError: name 'who' is not defined", "who()"));
+    assert_eq!((wrong.message.as_str(), line.as_str()), ("NameError: name 'who' is not defined", "who()"));
     let cases = [
         ("from lib.probe import asks\n", "lib/probe.py has no `asks`", Some(1)),
         ("x = 1\nfrom lib.none import x\n", "there is no module tracks/lib/none.py", Some(2)),
@@ -160,7 +160,7 @@ fn a_name_that_is_not_there_is_told_with_its_line() {
     ];
     for (text, words, line) in cases {
         let wrong = judge::list(&exam(text)).expect_err("it cannot be loaded");
-        assert!(wrong[0].says.contains(words) && wrong[0].line() == line, "{wrong:?}");
+        assert!(wrong[0].message.contains(words) && wrong[0].line() == line, "{wrong:?}");
     }
 }
 
@@ -176,17 +176,17 @@ fn a_function_of_a_module_that_fails_names_both_lines() {
     ];
     for call in calls {
         let (wrong, line) = told("from lib.probe import first, later", call);
-        assert_eq!(wrong.says, format!("IndexError: list index out of range{place}"), "{call}");
+        assert_eq!(wrong.message, format!("IndexError: list index out of range{place}"), "{call}");
         assert_eq!(line, call);
     }
-    for (text, says) in [
+    for (text, expected) in [
         ("x = 1\ny = x.z\n", ", in lib/probe.py line 2: `y = x.z`"),
         ("x = 1\ny = (\n", ", in lib/probe.py line 3"),
     ] {
         let library = vec![("probe".to_owned(), text.to_owned())];
         let exam = Exam { library, ..exam("import json\nfrom lib.probe import x\n") };
         let wrong = judge::list(&exam).expect_err("it cannot be loaded");
-        assert!(wrong[0].says.ends_with(says) && wrong[0].line() == Some(2), "{wrong:?}");
+        assert!(wrong[0].message.ends_with(expected) && wrong[0].line() == Some(2), "{wrong:?}");
     }
 }
 
@@ -232,12 +232,12 @@ async def missing():
     let program = "from sim import node, reply\n@node.on(\"echo\")\ndef echo(msg):\n    reply(msg, {\"type\": \"echo_ok\", \"echo\": 1})\n";
     let report = judge::run(&exam, program, "play", 1).expect("the scenario loads");
     assert!(report.passed(), "{:#?}\n{:#?}", report.checks, report.diagnostics);
-    let told: Vec<_> = report.diagnostics.iter().map(|told| (told.blame, told.says.as_str())).collect();
-    let says = "IndexError: list index out of range, in lib/worker.py line 9: `return [][0]`";
-    assert_eq!(told, [(Blame::Scenario, says)]);
+    let told: Vec<_> = report.diagnostics.iter().map(|told| (told.blame, told.message.as_str())).collect();
+    let expected = "IndexError: list index out of range, in lib/worker.py line 9: `return [][0]`";
+    assert_eq!(told, [(Blame::Scenario, expected)]);
     let report = judge::run(&exam, program, "missing", 1).expect("the scenario loads");
     assert!(
-        report.diagnostics[0].says.contains("there is no program tracks/lib/none.py"),
+        report.diagnostics[0].message.contains("there is no program tracks/lib/none.py"),
         "{:?}",
         report.diagnostics
     );

@@ -66,8 +66,8 @@ check.availability("works", w, at_least=0.2)
 #[test]
 fn a_failure_is_told_with_the_events_that_show_it() {
     let report = judged(&format!("{FORGETFUL}check.linearizable(\"safe\", [a, b], model=\"register\")\n"));
-    let Outcome::Fail { witness, says } = safe(&report) else { panic!("{:?}", safe(&report)) };
-    assert!(says.contains('5'), "{says}");
+    let Outcome::Fail { witness, reason } = safe(&report) else { panic!("{:?}", safe(&report)) };
+    assert!(reason.contains('5'), "{reason}");
     assert!(!witness.is_empty());
     for event in witness {
         let kind = &report.trace.events[event.index()].kind;
@@ -130,8 +130,8 @@ ops = [await client().call("reg", {"type": "read"})]
 check.linearizable("safe", ops, model="register")
 "#,
     );
-    let Outcome::Fail { witness, says } = safe(&report) else { panic!("{:?}", safe(&report)) };
-    assert!(says.contains("`read` has no field `value`") && witness.len() == 1, "{says}");
+    let Outcome::Fail { witness, reason } = safe(&report) else { panic!("{:?}", safe(&report)) };
+    assert!(reason.contains("`read` has no field `value`") && witness.len() == 1, "{reason}");
 }
 
 #[test]
@@ -149,8 +149,8 @@ check.always("safe", field="even", is_=True)
         )
     };
     let report = judged(&body("watch()"));
-    let Outcome::Fail { witness, says } = safe(&report) else { panic!("{:?}", report.diagnostics) };
-    assert!(says.contains("n1") && !witness.is_empty(), "{says}");
+    let Outcome::Fail { witness, reason } = safe(&report) else { panic!("{:?}", report.diagnostics) };
+    assert!(reason.contains("n1") && !witness.is_empty(), "{reason}");
     let old = judged(&body("watch(fields=[\"even\"])").replace("is_=True", "**{\"is\": True}"));
     assert_eq!(safe(&old), safe(&report), "the option as it was written before, and fewer fields");
     let blind = judged(&body(""));
@@ -175,7 +175,7 @@ check.one_leader_a_term("safe", facts)
     let report = judged(
         "cluster(nodes=1)\nc = client()\nawait c.call(\"n1\", {\"type\": \"read\"})\ncheck(\"safe\", False, \"no\")",
     );
-    assert_eq!(*safe(&report), Outcome::Fail { witness: Vec::new(), says: "no".to_owned() });
+    assert_eq!(*safe(&report), Outcome::Fail { witness: Vec::new(), reason: "no".to_owned() });
 }
 
 /// A node that keeps a list: it appends to it, cuts it off, and changes an item in place.
@@ -229,13 +229,16 @@ fn a_long_list_is_watched_as_it_grows_shrinks_and_changes() {
     let append_only = "check.leader_append_only(\"safe\")";
     assert!(judged_of_a_list(many, append_only).is_pass());
     let cut = judged_of_a_list(&format!("{many}await ask(\"cut\", length=2990)"), append_only);
-    assert!(matches!(&cut, Outcome::Fail { says, .. } if says.contains("index 2991")), "{cut:?}");
+    assert!(matches!(&cut, Outcome::Fail { reason, .. } if reason.contains("index 2991")), "{cut:?}");
     // An old item that changes in place is found when the check is asked, a new one at once.
     for index in [5, 2999] {
         let changed = format!("{many}await ask(\"change\", index={index})");
         let changed = judged_of_a_list(&changed, append_only);
-        let says = format!("index {}", index + 1);
-        assert!(matches!(&changed, Outcome::Fail { says: told, .. } if told.contains(&says)), "{changed:?}");
+        let expected = format!("index {}", index + 1);
+        assert!(
+            matches!(&changed, Outcome::Fail { reason: told, .. } if told.contains(&expected)),
+            "{changed:?}"
+        );
     }
     let grows = judged_of_a_list(many, "check.sometimes(\"safe\", field=\"log.2999.at\", is_=2999)");
     assert!(grows.is_pass(), "{grows:?}");
@@ -254,7 +257,7 @@ check.one_leader_a_term("safe", facts)
 "#,
     );
     assert!(
-        matches!(safe(&report), Outcome::Fail { says, .. } if says.contains("n2")),
+        matches!(safe(&report), Outcome::Fail { reason, .. } if reason.contains("n2")),
         "{:?}",
         safe(&report)
     );

@@ -222,7 +222,7 @@ fn one_mistake_in_it_fails_with_a_reason() {
         assert!(program.contains(right), "{workload}: {right}");
         let (outcome, told) = outcome(workload, check, &program.replace(right, wrong));
         assert!(
-            matches!(&outcome, Outcome::Fail { says, .. } if says.ends_with('.')),
+            matches!(&outcome, Outcome::Fail { reason, .. } if reason.ends_with('.')),
             "{workload}: {outcome:?}\n{told}"
         );
     }

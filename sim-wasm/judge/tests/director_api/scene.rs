@@ -122,7 +122,7 @@ fn complaint(name: &str) -> trace::Diagnostic {
         blame: Blame::Scenario,
         process: None,
         event: None,
-        says: format!("there is no {name}; there is v2"),
+        message: format!("there is no {name}; there is v2"),
         advice: None,
         frames: Vec::new(),
         count: 1,

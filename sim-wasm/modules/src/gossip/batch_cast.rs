@@ -23,7 +23,7 @@ use trace::ProcessId;
 /// The module.
 pub const MODULE: Module = Module {
     name: "batch-cast",
-    says: "The tree of `tree-cast` with batching. It collects new values for each neighbour and sends them every \
+    description: "The tree of `tree-cast` with batching. It collects new values for each neighbour and sends them every \
            100 ms, at most 100 in one message. It sends values again until they are acknowledged.",
     role: Role::Node,
     settings: &[],

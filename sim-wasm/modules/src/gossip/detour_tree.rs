@@ -44,7 +44,7 @@ use trace::{ProcessId, Value};
 /// The module.
 pub const MODULE: Module = Module {
     name: "detour-tree",
-    says: "The tree of `tree-cast` with failure handling. If a neighbour does not acknowledge a value within 150 \
+    description: "The tree of `tree-cast` with failure handling. If a neighbour does not acknowledge a value within 150 \
            ms, it treats the neighbour as crashed and sends to the nodes behind it instead. It checks every second \
            whether the neighbour is back.",
     role: Role::Node,

@@ -39,7 +39,7 @@ use trace::{Digest, Value};
 /// The module.
 pub const MODULE: Module = Module {
     name: "digest-sync",
-    says: "Anti-entropy with digests. Every 500 ms it compares 64 digests with one random node. Where digests \
+    description: "Anti-entropy with digests. Every 500 ms it compares 64 digests with one random node. Where digests \
            differ, the two nodes compare IDs, and then send each other only the missing texts.",
     role: Role::Node,
     settings: &[],

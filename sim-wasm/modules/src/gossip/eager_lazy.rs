@@ -43,7 +43,7 @@ use trace::{ProcessId, Value};
 /// The module.
 pub const MODULE: Module = Module {
     name: "eager-lazy",
-    says: "Plumtree. It sends values along a spanning tree, which it learns from the first flood, and only IDs over all \
+    description: "Plumtree. It sends values along a spanning tree, which it learns from the first flood, and only IDs over all \
            other links. If a node learns of an ID but misses the value for 200 ms, it requests the value and adds \
            that link to the tree.",
     role: Role::Node,

@@ -19,7 +19,7 @@ use crate::{Module, Role};
 /// The module.
 pub const MODULE: Module = Module {
     name: "flood",
-    says: "Flooding. It sends every new value once to each neighbour except the one that it came from. There are no \
+    description: "Flooding. It sends every new value once to each neighbour except the one that it came from. There are no \
            acknowledgements.",
     role: Role::Node,
     settings: &[],

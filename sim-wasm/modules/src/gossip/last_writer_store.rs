@@ -29,7 +29,7 @@ use trace::Value;
 /// The module.
 pub const MODULE: Module = Module {
     name: "last-writer-store",
-    says: "Last-writer-wins store. Each value has a timestamp and the name of its node. Every 200 ms it exchanges \
+    description: "Last-writer-wins store. Each value has a timestamp and the name of its node. Every 200 ms it exchanges \
            its table with a random peer, and the value with the greater timestamp wins. One of two concurrent puts \
            is lost.",
     role: Role::Node,

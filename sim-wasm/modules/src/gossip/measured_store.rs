@@ -41,7 +41,7 @@ use trace::Value;
 /// The module.
 pub const MODULE: Module = Module {
     name: "measured-store",
-    says: "The `last-writer-store`, with the longest pause between exchanges that still spreads a put to all nodes \
+    description: "The `last-writer-store`, with the longest pause between exchanges that still spreads a put to all nodes \
            within 2 s. It records when each value arrives, and reports the time to reach all nodes, the messages \
            per put and the share of stale gets.",
     role: Role::Node,

@@ -33,7 +33,7 @@ use trace::{ProcessId, Value};
 /// The module.
 pub const MODULE: Module = Module {
     name: "member-list",
-    says: "SWIM. It pings one node every 500 ms, and its pings and responses carry news about which nodes are \
+    description: "SWIM. It pings one node every 500 ms, and its pings and responses carry news about which nodes are \
            alive, suspected or dead. A suspected node is declared dead after 15 rounds. A node can refute a \
            suspicion, or rejoin after a restart, with a higher incarnation number.",
     role: Role::Node,
@@ -152,7 +152,7 @@ impl Beliefs for Members {
                 self.known.insert(desk.me(), (claim, desk.now_ms()));
                 desk.sync(STARTS, 0);
             }
-            Err(error) => desk.say(format!("it cannot begin a life that it may forget: {error:?}")),
+            Err(error) => desk.log(format!("it cannot begin a life that it may forget: {error:?}")),
         }
         false
     }

@@ -18,7 +18,7 @@ use trace::{ProcessId, Value};
 /// The module.
 pub const MODULE: Module = Module {
     name: "probe-node",
-    says: "Failure detector. Every second it pings one node from a shuffled list. If the node does not respond \
+    description: "Failure detector. Every second it pings one node from a shuffled list. If the node does not respond \
            within 200 ms, it asks three other nodes to ping it. If they get no response either, it suspects the \
            node until the node responds again.",
     role: Role::Node,

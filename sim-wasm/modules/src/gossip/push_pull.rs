@@ -26,7 +26,7 @@ use crate::{Module, Role};
 /// The module.
 pub const MODULE: Module = Module {
     name: "push-pull",
-    says: "Push-pull gossip. Every 200 ms it sends all its values to one random node. That node keeps the new ones \
+    description: "Push-pull gossip. Every 200 ms it sends all its values to one random node. That node keeps the new ones \
            and responds with the values that the sender lacks.",
     role: Role::Node,
     settings: &[],

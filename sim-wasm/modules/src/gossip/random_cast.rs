@@ -28,7 +28,7 @@ use trace::Value;
 /// The module.
 pub const MODULE: Module = Module {
     name: "random-cast",
-    says: "Random gossip. It sends every new value to ln(100 n) / (1 - loss) random nodes, so that 99 of 100 \
+    description: "Random gossip. It sends every new value to ln(100 n) / (1 - loss) random nodes, so that 99 of 100 \
            broadcasts reach all n nodes.",
     role: Role::Node,
     settings: &[],

@@ -24,7 +24,7 @@ use trace::{ProcessId, Value};
 /// The module.
 pub const MODULE: Module = Module {
     name: "stubborn-flood",
-    says: "Flooding with retries. It sends every new value to each neighbour except the one that it came from, and \
+    description: "Flooding with retries. It sends every new value to each neighbour except the one that it came from, and \
            again every 500 ms until that neighbour has acknowledged it.",
     role: Role::Node,
     settings: &[],

@@ -19,7 +19,7 @@ use crate::{Module, Role};
 /// The module.
 pub const MODULE: Module = Module {
     name: "stubborn-tree",
-    says: "The tree of `tree-cast` with retries. It sends every new value again every 500 ms until each neighbour \
+    description: "The tree of `tree-cast` with retries. It sends every new value again every 500 ms until each neighbour \
            has acknowledged it.",
     role: Role::Node,
     settings: &[],

@@ -21,7 +21,7 @@ use crate::{Module, Role};
 /// The module.
 pub const MODULE: Module = Module {
     name: "tree-cast",
-    says: "Broadcast over a tree in which each node has up to four children. Every node computes the tree from the \
+    description: "Broadcast over a tree in which each node has up to four children. Every node computes the tree from the \
            sorted names of all nodes. A broadcast takes n - 1 messages. There are no acknowledgements.",
     role: Role::Node,
     settings: &[],

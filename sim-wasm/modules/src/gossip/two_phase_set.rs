@@ -27,7 +27,7 @@ use trace::Value;
 /// The module.
 pub const MODULE: Module = Module {
     name: "two-phase-set",
-    says: "Two-phase set (2P-set). It keeps all elements that were ever added and all that were ever removed, and \
+    description: "Two-phase set (2P-set). It keeps all elements that were ever added and all that were ever removed, and \
            merges both sets with those of a random peer every 200 ms. A removed element can never be added again.",
     role: Role::Node,
     settings: &[],

@@ -39,7 +39,7 @@ use trace::Value;
 /// The module.
 pub const MODULE: Module = Module {
     name: "version-store",
-    says: "Multi-value store. For each key it keeps all versions that no other version replaces. Clients send a \
+    description: "Multi-value store. For each key it keeps all versions that no other version replaces. Clients send a \
            version vector with each put. Every 200 ms it exchanges its table with a random peer. It also answers \
            the requests `plan` and `audit` about lost writes of `last-writer-store`.",
     role: Role::Node,

@@ -133,11 +133,11 @@ impl<'b> Desk<'_, 'b> {
 
     /// Refuses a request with one of Maelstrom's codes and a sentence. An error is not refused, for two that do not
     /// understand each other would never stop.
-    pub fn refuse(&mut self, message: &Message<'_>, code: i64, says: impl Into<String>) {
+    pub fn refuse(&mut self, message: &Message<'_>, code: i64, text: impl Into<String>) {
         if message.kind == "error" {
             return;
         }
-        self.reply(message, "error", [("code", Value::Int(code)), ("text", Value::Text(says.into()))]);
+        self.reply(message, "error", [("code", Value::Int(code)), ("text", Value::Text(text.into()))]);
     }
 
     // ---- the disk -------------------------------------------------------------------------------
@@ -195,8 +195,8 @@ impl<'b> Desk<'_, 'b> {
     // ---- what can be seen -----------------------------------------------------------------------
 
     /// Shows a line on the timeline.
-    pub fn say(&mut self, line: impl Into<String>) {
-        self.context.effects.push(Effect::Say(line.into()));
+    pub fn log(&mut self, line: impl Into<String>) {
+        self.context.effects.push(Effect::Log(line.into()));
     }
 
     /// Shows a number.

@@ -21,7 +21,7 @@ use trace::Value;
 /// The module.
 pub const MODULE: Module = Module {
     name: "backoff-client",
-    says: "Exponential backoff with full jitter. `price {}` → `price_ok {}`, after the service `queue-server` has \
+    description: "Exponential backoff with full jitter. `price {}` → `price_ok {}`, after the service `queue-server` has \
            responded. After each failed attempt it waits for a random time between 0 and a limit. The limit starts \
            at 100 ms and doubles up to 2,000 ms.",
     role: Role::Node,

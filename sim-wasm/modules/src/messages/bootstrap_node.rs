@@ -23,7 +23,7 @@ use trace::Value;
 /// The module.
 pub const MODULE: Module = Module {
     name: "bootstrap-node",
-    says: "Learns its own name and the names of all nodes from `init {node_id, node_ids}`. `who {}` → `who_ok \
+    description: "Learns its own name and the names of all nodes from `init {node_id, node_ids}`. `who {}` → `who_ok \
            {node_id, peers, majority}`. Before the first `init` after a start, it responds with error 11 \
            (temporarily unavailable).",
     role: Role::Node,
@@ -56,7 +56,7 @@ impl Init {
         Value::Int(i64::try_from(self.node_ids.len() / 2 + 1).unwrap_or(i64::MAX))
     }
 
-    fn says(&self) -> [(&'static str, Value); 3] {
+    fn fields(&self) -> [(&'static str, Value); 3] {
         let peers = self.node_ids.iter().filter(|name| **name != self.node_id).map(Value::text);
         [("node_id", Value::text(&self.node_id)), ("peers", list(peers)), ("majority", self.majority())]
     }
@@ -77,13 +77,13 @@ impl Program for BootstrapNode {
                 }
                 None => desk.refuse(message, 12, "an init has a node_id, and it is one of its node_ids"),
             },
-            ("who", Some(init)) => desk.reply(message, "who_ok", init.says()),
+            ("who", Some(init)) => desk.reply(message, "who_ok", init.fields()),
             ("who", None) => desk.refuse(message, 11, "no init has come yet"),
             (other, _) => desk.refuse(message, 10, format!("this node knows no {other}")),
         }
     }
 
     fn variables(&self) -> Fields {
-        self.told.as_ref().map_or_else(Fields::new, |init| init.says().into())
+        self.told.as_ref().map_or_else(Fields::new, |init| init.fields().into())
     }
 }

@@ -13,7 +13,7 @@ use trace::Value;
 /// The module.
 pub const MODULE: Module = Module {
     name: "echo",
-    says: "Responds to each `echo {echo}` with `echo_ok {echo}`, which has the same value. Every 250 ms it also \
+    description: "Responds to each `echo {echo}` with `echo_ok {echo}`, which has the same value. Every 250 ms it also \
            sends an `echo` to all other nodes.",
     role: Role::Node,
     settings: &[],
@@ -42,8 +42,8 @@ impl Program for Echo {
         let me = desk.name(desk.me());
         for peer in desk.peers() {
             self.greetings += 1;
-            let says = Value::Text(format!("{me} greets {}", desk.name(peer)));
-            desk.send(peer, "echo", [("msg_id", Value::Int(self.greetings)), ("echo", says)]);
+            let text = Value::Text(format!("{me} greets {}", desk.name(peer)));
+            desk.send(peer, "echo", [("msg_id", Value::Int(self.greetings)), ("echo", text)]);
         }
         desk.after(GREET, GREETS_EVERY_MS);
     }

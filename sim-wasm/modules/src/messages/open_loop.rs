@@ -28,7 +28,7 @@ use trace::{ProcessId, Value};
 /// The module.
 pub const MODULE: Module = Module {
     name: "open-loop",
-    says: "Sends requests at a constant rate, without waiting for responses. `drive {to, rate, seconds, timeout}` → \
+    description: "Sends requests at a constant rate, without waiting for responses. `drive {to, rate, seconds, timeout}` → \
            `drive_ok {}` starts it. `report {}` → `report_ok {report}`, with `{per_second, p50, p99}`. It also \
            responds to `ask {number}` with `ask_ok {number}`, and keeps the last 100 messages that it sent and \
            received.",
@@ -153,8 +153,8 @@ impl OpenLoop {
         self.put(message.from, kind, addressed(message, field), desk);
     }
 
-    fn refuse(&mut self, message: &Message<'_>, code: i64, says: &str, desk: &mut Desk<'_, '_>) {
-        let error = vec![("code", Value::Int(code)), ("text", Value::text(says))];
+    fn refuse(&mut self, message: &Message<'_>, code: i64, text: &str, desk: &mut Desk<'_, '_>) {
+        let error = vec![("code", Value::Int(code)), ("text", Value::text(text))];
         self.reply(message, "error", error, desk);
     }
 

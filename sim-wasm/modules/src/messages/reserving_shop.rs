@@ -26,7 +26,7 @@ use trace::Value;
 /// The module.
 pub const MODULE: Module = Module {
     name: "reserving-shop",
-    says: "A shop that reserves an item before it asks the `auditor`. `fill {stock}` sets the stock. `take {item}` \
+    description: "A shop that reserves an item before it asks the `auditor`. `fill {stock}` sets the stock. `take {item}` \
            → `take_ok {item}`, if the auditor approves. Otherwise it puts the item back and returns error 14 \
            (refused), or error 11 (temporarily unavailable) if the auditor does not respond within 500 ms.",
     role: Role::Node,
@@ -106,9 +106,9 @@ impl ReservingShop {
         }
     }
 
-    fn give_back(&mut self, claim: Claim, code: i64, says: &str, desk: &mut Desk<'_, '_>) {
+    fn give_back(&mut self, claim: Claim, code: i64, text: &str, desk: &mut Desk<'_, '_>) {
         *self.stock.entry(claim.item).or_default() += 1;
-        claim.buyer.refuse(code, says, desk);
+        claim.buyer.refuse(code, text, desk);
     }
 
     fn shelf(&self) -> Value {

@@ -23,7 +23,7 @@ use trace::{ProcessId, Value};
 /// The module.
 pub const MODULE: Module = Module {
     name: "retry-budget",
-    says: "One layer of a chain of services. It forwards `work {id}` to the next node, and the last node forwards \
+    description: "One layer of a chain of services. It forwards `work {id}` to the next node, and the last node forwards \
            it to the service `server`. It makes at most three attempts per request. Each retry costs one token of a \
            retry budget, and ten requests earn one token.",
     role: Role::Node,

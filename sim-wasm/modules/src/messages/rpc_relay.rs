@@ -23,7 +23,7 @@ use trace::Value;
 /// The module.
 pub const MODULE: Module = Module {
     name: "rpc-relay",
-    says: "Forwards requests. `relay {to, ask, timeout}` sends `ask` to the node `to` → `relay_ok {answer}`, or \
+    description: "Forwards requests. `relay {to, ask, timeout}` sends `ask` to the node `to` → `relay_ok {answer}`, or \
            error 0 (timeout) after `timeout` ms. It responds to `price {article, after}` after `after` ms.",
     role: Role::Node,
     settings: &[],

@@ -23,7 +23,7 @@ use trace::{ProcessId, Value};
 /// The module.
 pub const MODULE: Module = Module {
     name: "scatter-gather",
-    says: "Sends a request to several nodes at once. `compare {shops, article, need, deadline}` → `compare_ok \
+    description: "Sends a request to several nodes at once. `compare {shops, article, need, deadline}` → `compare_ok \
            {answers}`, as soon as `need` different shops have responded, or after `deadline` ms. It also responds \
            to `price {article}`.",
     role: Role::Node,

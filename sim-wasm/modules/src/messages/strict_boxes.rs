@@ -26,7 +26,7 @@ use trace::Value;
 /// The module.
 pub const MODULE: Module = Module {
     name: "strict-boxes",
-    says: "Validates raw lines. It carries out `add`, `move` and `read` requests for its boxes, and returns error \
+    description: "Validates raw lines. It carries out `add`, `move` and `read` requests for its boxes, and returns error \
            10 (not supported) or 12 (malformed) for other requests. It ignores lines that nobody expects a response \
            to. Every 100 ms it sends an `add` to all other nodes.",
     role: Role::Node,
@@ -140,13 +140,13 @@ impl Program for StrictBoxes {
         } else {
             Err((MALFORMED, "this is for somebody else"))
         };
-        let says = done.unwrap_or_else(|(code, why)| {
+        let fields = done.unwrap_or_else(|(code, why)| {
             vec![("type", Value::text("error")), ("code", Value::Int(code)), ("text", Value::text(why))]
         });
         // The wire may have damaged the name: then there is nobody to tell.
         if let Some(sender) = desk.who(&letter.src) {
             let in_reply_to = ("in_reply_to", Value::Int(letter.msg_id));
-            desk.send_body(sender, Value::map(says.into_iter().chain([in_reply_to])));
+            desk.send_body(sender, Value::map(fields.into_iter().chain([in_reply_to])));
         }
     }
 

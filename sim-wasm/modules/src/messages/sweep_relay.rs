@@ -23,7 +23,7 @@ use trace::Value;
 /// The module.
 pub const MODULE: Module = Module {
     name: "sweep-relay",
-    says: "Forwards requests. `relay {to, ask}` sends `ask` to the node `to` → `relay_ok {answer}`. Every 500 ms it \
+    description: "Forwards requests. `relay {to, ask}` sends `ask` to the node `to` → `relay_ok {answer}`. Every 500 ms it \
            ends the calls that are older than 2,000 ms, with error 0 (timeout). It also responds to `price \
            {article}`.",
     role: Role::Node,

@@ -32,7 +32,7 @@ use trace::Value;
 /// The module.
 pub const MODULE: Module = Module {
     name: "windowed-counter",
-    says: "Counts every request exactly once, even if it arrives several times: `add {client, life, seq, \
+    description: "Counts every request exactly once, even if it arrives several times: `add {client, life, seq, \
            done_below, delta}` → `add_ok {total}`, `read {}` → `read_ok {total, runs}`. For each client it keeps \
            only the responses from number `done_below` on.",
     role: Role::Node,

@@ -24,14 +24,14 @@ use seq_kv::SeqKv;
 pub const MODULES: &[Module] = &[
     Module {
         name: "lin-kv",
-        says: "A linearizable key-value store: every request sees the latest write.",
+        description: "A linearizable key-value store: every request sees the latest write.",
         role: Role::Service,
         settings: &[],
         make: |_| Box::new(Served::<LinKv>::default()),
     },
     Module {
         name: "seq-kv",
-        says: "A sequentially consistent key-value store: all clients see the same writes in the same order, \
+        description: "A sequentially consistent key-value store: all clients see the same writes in the same order, \
                but some clients see them later.",
         role: Role::Service,
         settings: &[],
@@ -39,7 +39,7 @@ pub const MODULES: &[Module] = &[
     },
     Module {
         name: "lww-kv",
-        says: "An eventually consistent key-value store with two replicas. The last write to a key wins, so \
+        description: "An eventually consistent key-value store with two replicas. The last write to a key wins, so \
                one of two concurrent writes is lost.",
         role: Role::Service,
         settings: &[],
@@ -47,7 +47,7 @@ pub const MODULES: &[Module] = &[
     },
     Module {
         name: "lin-tso",
-        says: "A linearizable timestamp oracle: each request returns the next whole number, starting at 0.",
+        description: "A linearizable timestamp oracle: each request returns the next whole number, starting at 0.",
         role: Role::Service,
         settings: &[],
         make: |_| Box::new(Served::<LinTso>::default()),

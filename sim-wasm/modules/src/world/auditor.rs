@@ -14,7 +14,7 @@ use trace::{ProcessId, Settings, Value, count};
 /// The module.
 pub const MODULE: Module = Module {
     name: "auditor",
-    says: "Approves or refuses purchases after a delay: `audit {item, buyer}` → `audit_ok {item, buyer, approved}`. \
+    description: "Approves or refuses purchases after a delay: `audit {item, buyer}` → `audit_ok {item, buyer, approved}`. \
            After `approve_all {}` it approves everything.",
     role: Role::Service,
     settings: &[

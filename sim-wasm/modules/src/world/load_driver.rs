@@ -15,7 +15,7 @@ use trace::{ProcessId, Value};
 /// The module.
 pub const MODULE: Module = Module {
     name: "load-driver",
-    says: "Sends requests at a constant rate, without waiting for responses. `drive {dest, rate, ms, body, \
+    description: "Sends requests at a constant rate, without waiting for responses. `drive {dest, rate, ms, body, \
            timeout}` sends `body` with an `id` to `dest`, `rate` times per second. At the end it returns `drive_ok \
            {sent, answered, errors, p50, p99}`. The latencies are in ms, and a request without a response counts as \
            `timeout`.",

@@ -14,7 +14,7 @@ use trace::{ProcessId, Value, count};
 /// The module.
 pub const MODULE: Module = Module {
     name: "queue-server",
-    says: "Processes requests one at a time, in the order in which they arrive, and needs the same time for each: \
+    description: "Processes requests one at a time, in the order in which they arrive, and needs the same time for each: \
            `work {id?}` → `work_ok {id?, served}`. It also processes requests whose client has stopped waiting.",
     role: Role::Service,
     settings: &[count("work_ms", 10, (1, 60_000), "time to process one request, in ms")],

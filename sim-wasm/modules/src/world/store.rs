@@ -21,7 +21,7 @@ use trace::{Setting, Takes, Value};
 /// The module.
 pub const MODULE: Module = Module {
     name: "store",
-    says: "A store in which every value has a version. `get {key}` → `get_ok {key, value, version}`. `put {key, \
+    description: "A store in which every value has a version. `get {key}` → `get_ok {key, value, version}`. `put {key, \
            value, version}` → `put_ok {key, version}`, if `version` is the current version. Errors: 10 (not \
            supported), 11 (busy), 12 (malformed), 20 (no such key), 22 (different version). `fill {cells}` adds \
            entries of the form `{key: [value, version]}`. `busy {busy}` turns error 11 for all gets and puts on or \
@@ -30,7 +30,7 @@ pub const MODULE: Module = Module {
     settings: &[Setting {
         name: "cells",
         takes: Takes::Anything,
-        says: "the first entries, as `{key: [value, version]}`",
+        description: "the first entries, as `{key: [value, version]}`",
     }],
     make: |settings| {
         let mut store = Store::default();
@@ -98,8 +98,8 @@ impl Store {
                 self.put(key, value, seen).map(|fields| ("put_ok", fields))
             }
             ("get" | "put", ..) => {
-                let says = "a get has a key; a put has a key, a value and a version, which is a whole number";
-                Err((12, says.to_owned()))
+                let text = "a get has a key; a put has a key, a value and a version, which is a whole number";
+                Err((12, text.to_owned()))
             }
             (other, ..) => Err((10, format!("no such type: {other}"))),
         }
@@ -124,7 +124,7 @@ impl Program for Store {
             _ if message.in_reply_to().is_some() => {}
             _ => match self.serve(message) {
                 Ok((kind, fields)) => desk.reply(message, kind, fields),
-                Err((code, says)) => desk.refuse(message, code, says),
+                Err((code, text)) => desk.refuse(message, code, text),
             },
         }
     }

@@ -65,7 +65,7 @@ pub const STORM: &[Name] = &[
 pub const DIRECTOR_PAGE: Page = Page {
     file: "director.md",
     title: "What a scenario may use",
-    says: "A scenario imports what it uses: `from sim import scenario, cluster, net`. Functions that several \
+    description: "A scenario imports what it uses: `from sim import scenario, cluster, net`. Functions that several \
            scenarios share are in `lib`: `from lib.evidence import happened`. Each file has its own names. Times \
            are milliseconds of simulated time, with fractions. A probability is two whole numbers: `1, 4` for \
            one in four. `await` marks the functions that you must await. If a call is wrong, the run ends, and \

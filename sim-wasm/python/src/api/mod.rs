@@ -29,7 +29,7 @@ pub struct Entry {
     /// stands above a function.
     pub call: &'static str,
     /// What it does: shapes, units, what it gives back, what it raises.
-    pub says: &'static str,
+    pub description: &'static str,
 }
 
 /// Entries that belong together.
@@ -38,7 +38,7 @@ pub struct Section {
     /// Its heading.
     pub title: &'static str,
     /// What is true of all of them; may be empty.
-    pub says: &'static str,
+    pub description: &'static str,
     /// In the order of the page.
     pub entries: &'static [Entry],
 }
@@ -51,7 +51,7 @@ pub struct Page {
     /// Its heading.
     pub title: &'static str,
     /// What stands above the sections.
-    pub says: &'static str,
+    pub description: &'static str,
     /// In their order.
     pub sections: &'static [Section],
     /// A whole program, which the tests run.
@@ -109,8 +109,8 @@ const fn name(name: &'static str, inside: &'static str) -> Name {
     Name { name, inside }
 }
 
-const fn entry(name: &'static str, call: &'static str, says: &'static str) -> Entry {
-    Entry { name, call, says }
+const fn entry(name: &'static str, call: &'static str, description: &'static str) -> Entry {
+    Entry { name, call, description }
 }
 
 /// The inside of an offered name.

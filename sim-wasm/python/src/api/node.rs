@@ -38,7 +38,7 @@ pub const NODE: &[Name] = &[
 pub const NODE_PAGE: Page = Page {
     file: "node.md",
     title: "What a node's program may use",
-    says: "Import what you use by name: `from sim import node, send, reply`. In most tasks the given code has done that for \
+    description: "Import what you use by name: `from sim import node, send, reply`. In most tasks the given code has done that for \
            you. Times are milliseconds of simulated time. Results are whole numbers; arguments can have fractions. Calls \
            shown with `await` wait, so they need an `async def`; the node runs other handlers meanwhile. Bytes are Python's \
            `bytes`, and text is accepted as its UTF-8. A wrong argument raises `TypeError` or `ValueError` with a message \

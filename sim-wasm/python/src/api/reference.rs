@@ -13,7 +13,7 @@ pub fn reference() -> Vec<(&'static str, String)> {
 }
 
 fn rendered(page: &Page) -> String {
-    let mut text = format!("# {}\n\n{}\n\n```python\n{}```\n", page.title, page.says, page.example);
+    let mut text = format!("# {}\n\n{}\n\n```python\n{}```\n", page.title, page.description, page.example);
     for part in page.sections {
         section(part, &mut text);
     }
@@ -23,8 +23,8 @@ fn rendered(page: &Page) -> String {
 fn section(section: &Section, text: &mut String) {
     // Writing to a String cannot fail.
     let _ = write!(text, "\n## {}\n", section.title);
-    if !section.says.is_empty() {
-        let _ = write!(text, "\n{}\n", section.says);
+    if !section.description.is_empty() {
+        let _ = write!(text, "\n{}\n", section.description);
     }
     for entry in section.entries {
         describe(entry, text);
@@ -32,7 +32,7 @@ fn section(section: &Section, text: &mut String) {
 }
 
 fn describe(entry: &Entry, text: &mut String) {
-    let _ = write!(text, "\n### `{}`\n\n{}\n", entry.code(), entry.says);
+    let _ = write!(text, "\n### `{}`\n\n{}\n", entry.code(), entry.description);
 }
 
 #[cfg(test)]
@@ -63,7 +63,7 @@ mod tests {
     #[test]
     fn every_entry_says_what_it_does_in_a_sentence() {
         for entry in NODE_PAGE.entries() {
-            assert!(entry.says.ends_with('.'), "{}: {}", entry.name, entry.says);
+            assert!(entry.description.ends_with('.'), "{}: {}", entry.name, entry.description);
             let brackets = entry.call.matches('(').count() == entry.call.matches(')').count();
             assert!(brackets, "{}{}", entry.name, entry.call);
         }

@@ -192,9 +192,9 @@ impl DirectorHost<'_> {
             return Ok(HostResponse::none());
         }
         if !is_own && !self.stage.roles.middles.contains(&(from, to)) {
-            let says =
+            let message =
                 "is no actor: in its name only somebody in the middle of its link forwards (net.through)";
-            return Err(given.wrong(format!("{} {says}", given.text("src")?)));
+            return Err(given.wrong(format!("{} {message}", given.text("src")?)));
         }
         self.world.send(from, to, payload);
         Ok(HostResponse::none())

@@ -151,7 +151,7 @@ impl DirectorHost<'_> {
     fn played(&mut self, given: &Given<'_>, part: Part) -> Result<Box<dyn Process>, Wrong> {
         match part {
             Part::Plays(program) => Ok(program),
-            Part::Refused(why) if why.blame == Blame::Scenario => Err(given.wrong(why.says)),
+            Part::Refused(why) if why.blame == Blame::Scenario => Err(given.wrong(why.message)),
             Part::Refused(why) => {
                 self.world.diagnose(*why);
                 self.stage.broken = true;
@@ -238,7 +238,7 @@ impl DirectorHost<'_> {
         node: ObjectRef<'_>,
         others: ObjectRef<'_>,
     ) -> Result<(), Wrong> {
-        let find = |name| self.who(Some(name)).map_err(|(_, says)| given.wrong(says));
+        let find = |name| self.who(Some(name)).map_err(|(_, message)| given.wrong(message));
         let node = find(node)?;
         let others = others.items().filter(|_| others.as_str().is_none()).ok_or_else(|| {
             given.wants("neighbours", "a dict of lists of names, such as {\"n1\": [\"n2\"]}")

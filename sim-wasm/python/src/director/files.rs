@@ -49,7 +49,7 @@ impl Files {
             frame.column_end -= columns_of_marks(line, frame.column_end);
             frame.function = frame.function.as_deref().map(unmarked);
         }
-        diagnostic.says = unmarked(&diagnostic.says);
+        diagnostic.message = unmarked(&diagnostic.message);
         diagnostic.advice = diagnostic.advice.as_deref().map(unmarked);
         let place_of = |name: &str| fed.iter().position(|known| known == name).and_then(|at| self.0.get(at));
         let innermost =
@@ -58,7 +58,7 @@ impl Files {
             && let Some(module) = &file.module
         {
             let code = shortened(file.script.line(frame.start.line));
-            diagnostic.says = in_module(&diagnostic.says, module, frame.start.line, &code);
+            diagnostic.message = in_module(&diagnostic.message, module, frame.start.line, &code);
             if diagnostic.frames.is_empty() {
                 diagnostic.frames.extend(import_of(module, &main.script));
             }
@@ -68,9 +68,9 @@ impl Files {
 }
 
 /// What happened, with its line in a module of `lib`: the frames of a diagnostic are lines of `scenarios.py`.
-fn in_module(says: &str, module: &str, line: u32, code: &str) -> String {
+fn in_module(message: &str, module: &str, line: u32, code: &str) -> String {
     let code = if code.is_empty() { String::new() } else { format!(": `{code}`") };
-    format!("{says}, in lib/{module}.py line {line}{code}")
+    format!("{message}, in lib/{module}.py line {line}{code}")
 }
 
 /// The line on which a source imports a module of `lib`.
@@ -168,19 +168,19 @@ pub fn of_module(mut wrong: Diagnostic, module: Option<&str>) -> Diagnostic {
     if let Some(module) = module
         && let Some(frame) = wrong.frames.pop()
     {
-        wrong.says = in_module(&wrong.says, module, frame.line, &frame.code);
+        wrong.message = in_module(&wrong.message, module, frame.line, &frame.code);
         wrong.frames.clear();
     }
     wrong
 }
 
-fn complaint(says: String, advice: &str) -> Diagnostic {
+fn complaint(message: String, advice: &str) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,
         blame: Blame::Scenario,
         process: None,
         event: None,
-        says,
+        message,
         advice: Some(advice.to_owned()),
         frames: Vec::new(),
         count: 1,

@@ -179,7 +179,7 @@ impl<'a> Given<'a> {
 
     fn with_signature(&self, what: &str) -> String {
         const CALL_CHARS_MAX: usize = 200;
-        let Entry { name, says, .. } = self.form.entry;
+        let Entry { name, description: says, .. } = self.form.entry;
         let code = self.form.entry.code();
         // Of the longest ones the example tells more.
         let code = if code.len() > CALL_CHARS_MAX { format!("{name}(...)") } else { code };
@@ -352,8 +352,11 @@ fn latency(value: ObjectRef<'_>) -> Option<Latency> {
 mod tests {
     use super::*;
 
-    const ENTRY: Entry =
-        Entry { name: "net.flap", call: "(*groups, on, off=(1, 2))", says: "For example `net.flap(1)`." };
+    const ENTRY: Entry = Entry {
+        name: "net.flap",
+        call: "(*groups, on, off=(1, 2))",
+        description: "For example `net.flap(1)`.",
+    };
 
     #[test]
     fn signatures_are_read_as_they_are_written() {
@@ -366,9 +369,9 @@ mod tests {
 
     #[test]
     fn a_wrong_call_quotes_the_signature_and_an_example() {
-        let (_, says) = Given::read(&Form::new(&ENTRY, false), &CallArgs::new()).unwrap_err();
+        let (_, message) = Given::read(&Form::new(&ENTRY, false), &CallArgs::new()).unwrap_err();
         assert_eq!(
-            says,
+            message,
             "net.flap: `on` is missing. It is net.flap(*groups, on, off=(1, 2)), for example net.flap(1)"
         );
     }

@@ -38,7 +38,7 @@ impl Host for DirectorHost<'_> {
         {
             self.stage.awaits(id);
         }
-        response.unwrap_or_else(|(kind, says)| HostResponse::Raise(kind, says))
+        response.unwrap_or_else(|(kind, message)| HostResponse::Raise(kind, message))
     }
 
     fn wall_clock(&self) -> u64 {
@@ -54,7 +54,7 @@ impl Host for DirectorHost<'_> {
             },
             process: None,
             event: None,
-            says: unmarked(&line),
+            message: unmarked(&line),
             advice: None,
             frames: Vec::new(),
             count: 1,
@@ -211,7 +211,7 @@ impl DirectorHost<'_> {
     /// The process that an argument names.
     pub(super) fn named(&self, given: &Given<'_>, argument: &str) -> Result<ProcessId, Wrong> {
         given.text(argument)?;
-        self.who(given.get(argument)).map_err(|(_, says)| given.wrong(says))
+        self.who(given.get(argument)).map_err(|(_, message)| given.wrong(message))
     }
 
     /// The process that an argument names, if there is one.
@@ -246,8 +246,9 @@ impl DirectorHost<'_> {
         match given.items(argument, "a list of names")? {
             None => Ok(self.world.directory().nodes.clone()),
             Some(names) => {
-                let found =
-                    names.into_iter().map(|name| self.who(Some(name)).map_err(|(_, says)| given.wrong(says)));
+                let found = names
+                    .into_iter()
+                    .map(|name| self.who(Some(name)).map_err(|(_, message)| given.wrong(message)));
                 found.collect()
             }
         }

@@ -41,7 +41,7 @@ impl DirectorHost<'_> {
         let (evidence, unplaced) = self.evidence(check, &options, given)?;
         let finding = match check.judge(&evidence, &options) {
             Ok(finding) => finding,
-            Err(Refused::Settings(says)) => return Err(given.wrong(says)),
+            Err(Refused::Settings(message)) => return Err(given.wrong(message)),
             Err(Refused::Evidence(why)) => self.malformed(given, check, why)?,
         };
         self.note_finding(name, &finding, &unplaced);
@@ -55,8 +55,8 @@ impl DirectorHost<'_> {
         let (evidence, _) = self.evidence(check, &options, given)?;
         match check.judge(&evidence, &options) {
             Ok(finding) => Ok(HostResponse::Value(to_python(&finding.as_value()))),
-            Err(Refused::Settings(says)) => Err(given.wrong(says)),
-            Err(Refused::Evidence(why)) => Err(given.wrong(why.says)),
+            Err(Refused::Settings(message)) => Err(given.wrong(message)),
+            Err(Refused::Evidence(why)) => Err(given.wrong(why.message)),
         }
     }
 
@@ -85,9 +85,9 @@ impl DirectorHost<'_> {
         let verdict = if holds {
             Verdict::Holds
         } else {
-            let says = unmarked(&word(args.arg(2), "what a check says")?);
+            let message = unmarked(&word(args.arg(2), "what a check says")?);
             let witness = witness_of(args.arg(3)).unwrap_or_default();
-            Verdict::Failed { witness, says }
+            Verdict::Failed { witness, reason: message }
         };
         self.note_verdict(&name, verdict);
         Ok(HostResponse::none())
@@ -105,10 +105,10 @@ impl DirectorHost<'_> {
         if stays {
             return;
         }
-        if let Verdict::Failed { witness, says } = &mut verdict {
+        if let Verdict::Failed { witness, reason: message } = &mut verdict {
             witness.sort_unstable();
             witness.dedup();
-            self.world.violation(name, says);
+            self.world.violation(name, message);
         }
         self.stage.verdicts.insert(name.to_owned(), verdict);
     }
@@ -125,7 +125,7 @@ impl DirectorHost<'_> {
                     .filter(|mark| !unplaced.contains(mark))
                     .map(|mark| EventId(mark.0))
                     .collect(),
-                says: failure.says.clone(),
+                reason: failure.reason.clone(),
             },
         };
         self.note_verdict(name, verdict);
@@ -133,16 +133,16 @@ impl DirectorHost<'_> {
 
     /// An answer of no sense is the program's fault, a request of no sense the scenario's.
     fn malformed(&self, given: &Given<'_>, check: &Check, why: Malformed) -> Result<Finding, Wrong> {
-        let Malformed { mark, says } = why;
+        let Malformed { mark, message } = why;
         let event = mark.and_then(|mark| self.world.recorder().log.iter().nth(mark.0 as usize));
         let is_response = check.needs != Needs::Records
             && event.is_some_and(|event| matches!(event.kind, EventKind::Return { .. }));
         let is_view = check.needs == Needs::Records && given.get("of").is_none();
         match mark {
             Some(mark) if is_response || is_view => {
-                Ok(Finding::fail(format!("{}.", capital(&says)), vec![mark]))
+                Ok(Finding::fail(format!("{}.", capital(&message)), vec![mark]))
             }
-            _ => Err(given.wrong(says)),
+            _ => Err(given.wrong(message)),
         }
     }
 
@@ -290,8 +290,8 @@ fn witness_of(object: Option<ObjectRef<'_>>) -> Option<Vec<EventId>> {
     Some(events.iter().filter_map(|event| u32::try_from(event.as_int()?).ok()).map(EventId).collect())
 }
 
-fn capital(says: &str) -> String {
-    let mut letters = says.chars();
+fn capital(message: &str) -> String {
+    let mut letters = message.chars();
     letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }
 
@@ -303,8 +303,8 @@ pub fn told_checks() -> String {
     for family in FAMILIES {
         // Writing to a String cannot fail.
         let _ = write!(text, "\n## {}\n", family.name);
-        if !family.says.is_empty() {
-            let _ = write!(text, "\n{}\n", family.says.trim_end());
+        if !family.description.is_empty() {
+            let _ = write!(text, "\n{}\n", family.description.trim_end());
         }
         family.checks.iter().for_each(|check| told_check(check, &mut text));
     }
@@ -318,13 +318,13 @@ fn told_check(check: &Check, text: &mut String) {
         Needs::Records => "views or facts",
         Needs::Trace => "the whole run",
     };
-    let _ = write!(text, "\n### `check.{}`\n\n{}\n\nLooks at {by}.{number}\n", check.name, check.says);
+    let _ = write!(text, "\n### `check.{}`\n\n{}\n\nLooks at {by}.{number}\n", check.name, check.description);
     if !check.settings.is_empty() {
         text.push_str("\n| option | default | meaning |\n| --- | --- | --- |\n");
     }
     for setting in check.settings {
         let default = setting.takes.default();
-        let _ = writeln!(text, "| `{}` | `{default}` | {} |", as_argument(setting.name), setting.says);
+        let _ = writeln!(text, "| `{}` | `{default}` | {} |", as_argument(setting.name), setting.description);
     }
 }
 

@@ -324,13 +324,18 @@ pub fn told_workloads() -> String {
     let mut text = String::from("\n## The workloads\n");
     for workload in workloads::WORKLOADS {
         // Writing to a String cannot fail.
-        let _ = write!(text, "\n### `workload.{}`\n\n{}\n", workload.name.replace('-', "_"), workload.says);
+        let _ = write!(
+            text,
+            "\n### `workload.{}`\n\n{}\n",
+            workload.name.replace('-', "_"),
+            workload.description
+        );
         if !workload.settings.is_empty() {
             text.push_str("\n| option | unless said | what it is |\n| --- | --- | --- |\n");
         }
         for setting in workload.settings {
             let default: Value = setting.takes.default();
-            let _ = writeln!(text, "| `{}` | `{default}` | {} |", setting.name, setting.says);
+            let _ = writeln!(text, "| `{}` | `{default}` | {} |", setting.name, setting.description);
         }
     }
     text

@@ -67,7 +67,7 @@ impl DirectorHost<'_> {
                 let named = true_or_text(given, kind)?.map(|_| self.named(given, kind)).transpose()?;
                 Moment::Started { process: process.or(named) }
             }
-            _ => Moment::Said { process, text: given.text("said")?.to_owned() },
+            _ => Moment::Logged { process, text: given.text("said")?.to_owned() },
         })
     }
 }

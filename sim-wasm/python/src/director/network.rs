@@ -95,8 +95,9 @@ impl DirectorHost<'_> {
         for group in groups {
             let names = group.items().filter(|_| group.as_str().is_none());
             let names = names.ok_or_else(|| given.wrong("a group is a list of names"))?;
-            let group =
-                names.into_iter().map(|name| self.who(Some(name)).map_err(|(_, says)| given.wrong(says)));
+            let group = names
+                .into_iter()
+                .map(|name| self.who(Some(name)).map_err(|(_, message)| given.wrong(message)));
             named.push(group.collect::<Result<Vec<_>, _>>()?);
         }
         let mut all: Vec<ProcessId> = named.iter().flatten().copied().collect();
@@ -137,7 +138,7 @@ impl DirectorHost<'_> {
         for pair in given.items("links", wanted)?.unwrap_or_default() {
             let ends = pair.items().filter(|ends| ends.len() == 2 && pair.as_str().is_none());
             let ends = ends.ok_or_else(|| given.wants("links", wanted))?;
-            let find = |name| self.who(Some(name)).map_err(|(_, says)| given.wrong(says));
+            let find = |name| self.who(Some(name)).map_err(|(_, message)| given.wrong(message));
             kept.insert((find(ends[0])?, find(ends[1])?));
         }
         let links = only(&self.world.directory().nodes, &kept);

@@ -286,7 +286,11 @@ mod tests {
     #[test]
     fn every_entry_that_is_called_ends_with_an_example() {
         for entry in DIRECTOR_PAGE.entries().filter(|entry| !entry.call.is_empty()) {
-            assert!(entry.says.contains("For example `") && entry.says.ends_with("`."), "{}", entry.name);
+            assert!(
+                entry.description.contains("For example `") && entry.description.ends_with("`."),
+                "{}",
+                entry.name
+            );
         }
     }
 }

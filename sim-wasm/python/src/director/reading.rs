@@ -60,9 +60,9 @@ impl DirectorHost<'_> {
     /// Exceptions in steps and refused sends so far.
     pub(super) fn troubles(&self) -> Done {
         let found = self.events().filter_map(|(event, Event { at, kind, .. })| match kind {
-            EventKind::Trouble { process, says, line } => Some(dict([
+            EventKind::Trouble { process, message, line } => Some(dict([
                 ("process", self.name_of(*process)),
-                ("says", MontyObject::string(says.as_str())),
+                ("says", MontyObject::string(message.as_str())),
                 ("line", line.map_or_else(MontyObject::none, |line| MontyObject::int(i64::from(line)))),
                 ("at", in_ms(*at)),
                 ("events", MontyObject::list([number(event)])),

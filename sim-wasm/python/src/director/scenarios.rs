@@ -94,7 +94,7 @@ impl Nobody {
             blame: trace::Blame::Scenario,
             process: None,
             event: None,
-            says: "the top level of a file starts nothing: do it in a scenario".to_owned(),
+            message: "the top level of a file starts nothing: do it in a scenario".to_owned(),
             advice: None,
             frames: Vec::new(),
             count: 1,

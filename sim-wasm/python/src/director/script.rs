@@ -101,9 +101,9 @@ impl ScriptDirector {
         if !host.stage.declared.iter().any(|declared| declared.name == self.name) {
             let known: Vec<&str> =
                 host.stage.declared.iter().map(|declared| declared.name.as_str()).collect();
-            let says =
+            let message =
                 format!("there is no scenario {:?} in the file; there is {}", self.name, known.join(", "));
-            return Err(MontyException::new(ExcType::ValueError, Some(says)));
+            return Err(MontyException::new(ExcType::ValueError, Some(message)));
         }
         self.session.feed(&format!("await _sim_main(\"{}\")", self.name), &mut host)
     }
@@ -257,17 +257,17 @@ pub(super) fn told(exception: &MontyException, script: &Script, file: &str) -> D
     let mut diagnostic = explain::diagnostic(exception, &[(script, file)], Severity::Fatal);
     let message = exception.message().unwrap_or_default();
     if let Some(missing) = missing_power(message) {
-        (diagnostic.says, diagnostic.advice) = missing;
+        (diagnostic.message, diagnostic.advice) = missing;
         return diagnostic;
     }
     let known = [("module 'asyncio'", NO_ASYNCIO), ("interpreted as an integer", NO_FRACTION)];
     if let Some((_, advice)) = known.iter().find(|(part, _)| message.contains(part)) {
         diagnostic.advice = Some((*advice).to_owned());
     }
-    let says = match exception.exc_type() {
+    let summary = match exception.exc_type() {
         ExcType::TimeoutError if message.contains("time limit exceeded") => {
             let seconds = COMPUTES_MAX.as_secs();
-            diagnostic.says = format!("the scenario does not come to an end: it computed for {seconds} s");
+            diagnostic.message = format!("the scenario does not come to an end: it computed for {seconds} s");
             diagnostic.advice = Some(TOO_LONG.to_owned());
             return diagnostic;
         }
@@ -277,7 +277,7 @@ pub(super) fn told(exception: &MontyException, script: &Script, file: &str) -> D
         ExcType::MemoryError => "the scenario ran out of memory".to_owned(),
         _ => return diagnostic,
     };
-    diagnostic.says = says;
+    diagnostic.message = summary;
     diagnostic.advice =
         Some("Look for a loop that never ends, or for something that grows without end.".to_owned());
     diagnostic
@@ -302,13 +302,13 @@ const LET_TIME_PASS: &str = "Wait between two requests, `await sleep(1)`, or giv
                              `cluster(clients=constant(1))`.";
 
 /// A scenario that waits without end.
-fn stopped(says: &str) -> Diagnostic {
+fn stopped(message: &str) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,
         blame: Blame::Scenario,
         process: None,
         event: None,
-        says: says.to_owned(),
+        message: message.to_owned(),
         advice: Some("Look for a `sleep` in a loop that never ends.".to_owned()),
         frames: Vec::new(),
         count: 1,

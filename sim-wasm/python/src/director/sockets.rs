@@ -144,7 +144,7 @@ impl DirectorHost<'_> {
     /// A waiting call's patience has come to its end.
     pub(super) fn stream_waited(&mut self, call: u32) {
         let Some(waiting) = self.stage.sockets.waiting.get(&call).cloned() else { return };
-        let says = match waiting.for_what {
+        let message = match waiting.for_what {
             ForWhat::Open => {
                 // Nobody will take what opens later.
                 let _ = self.world.with_streams(|streams| streams.reset(waiting.socket));
@@ -153,7 +153,7 @@ impl DirectorHost<'_> {
             ForWhat::Bytes { .. } => "no bytes came in time",
             ForWhat::Room => "no room came in time",
         };
-        self.settle_stream(call, HostResponse::Raise(ExcType::TimeoutError, says.to_owned()));
+        self.settle_stream(call, HostResponse::Raise(ExcType::TimeoutError, message.to_owned()));
     }
 
     /// Something happened to a connection of a client.
@@ -199,8 +199,8 @@ impl DirectorHost<'_> {
     /// Whoever waits for this connection waits in vain.
     fn broke(&mut self, socket: Socket, why: StreamError) {
         while let Some((call, _)) = self.waiter(socket, |_| true) {
-            let (kind, says) = broken(why);
-            self.settle_stream(call, HostResponse::Raise(kind, says));
+            let (kind, message) = broken(why);
+            self.settle_stream(call, HostResponse::Raise(kind, message));
         }
     }
 
@@ -211,8 +211,8 @@ impl DirectorHost<'_> {
             Ok(Read::End) => Some(HostResponse::Value(MontyObject::bytes(Vec::new()))),
             Ok(Read::Nothing) => None,
             Err(error) => {
-                let (kind, says) = broken(error);
-                Some(HostResponse::Raise(kind, says))
+                let (kind, message) = broken(error);
+                Some(HostResponse::Raise(kind, message))
             }
         }
     }

@@ -22,7 +22,7 @@ pub enum Verdict {
         /// The events that show it.
         witness: Vec<EventId>,
         /// Why.
-        says: String,
+        reason: String,
     },
     /// Nobody can say: a search was given up, or there was nothing to judge.
     Unknown {

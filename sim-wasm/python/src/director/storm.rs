@@ -159,8 +159,8 @@ impl DirectorHost<'_> {
         }
         let names_program = args.kwargs().any(|(key, _)| key.as_str() == Some("program"));
         if name == "fault.restart" && (names_program || args.args().count() > 1) {
-            let says = "a storm starts a node again with the program that it had: fault.restart(name)";
-            return Err((ExcType::RuntimeError, says.to_owned()));
+            let message = "a storm starts a node again with the program that it had: fault.restart(name)";
+            return Err((ExcType::RuntimeError, message.to_owned()));
         }
         let harms = !MILD.contains(&name) && !WAITS.contains(&name) && !ends_trouble(name, args);
         if harms && self.stage.weather.actions.len() < ACTIONS_MAX {
@@ -192,11 +192,11 @@ pub fn blown_out(exception: &MontyException, script: &Script, file: &str) -> Dia
     let message = exception.message().unwrap_or_default();
     let mut diagnostic = told(exception, script, file);
     // It is a program like any other: what stops it is told as of a step.
-    if let Some((says, advice)) = explain::end(exception) {
-        (diagnostic.says, diagnostic.advice) = (says.replace("a handler", "`storm`"), Some(advice));
+    if let Some((summary, advice)) = explain::end(exception) {
+        (diagnostic.message, diagnostic.advice) = (summary.replace("a handler", "`storm`"), Some(advice));
     }
     if exception.exc_type() == ExcType::NameError && message.contains("'storm'") {
-        diagnostic.says = "this program has no storm".to_owned();
+        diagnostic.message = "this program has no storm".to_owned();
         diagnostic.advice =
             Some("Write `async def storm():`, and do in it what breaks the nodes.".to_owned());
     }

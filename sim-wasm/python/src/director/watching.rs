@@ -22,7 +22,7 @@ impl DirectorHost<'_> {
     /// `watch("n1", fields=["term"])`: views are written down from here on.
     pub(super) fn watch_views(&mut self, given: &Given<'_>) -> Done {
         let named =
-            given.rest.iter().map(|name| self.who(Some(*name)).map_err(|(_, says)| given.wrong(says)));
+            given.rest.iter().map(|name| self.who(Some(*name)).map_err(|(_, message)| given.wrong(message)));
         let named = named.collect::<Result<Vec<_>, _>>()?;
         let wanted = "a list of the fields that checks read, such as [\"role\", \"term\"]";
         let fields = given.items("fields", wanted)?.unwrap_or_default();

@@ -113,12 +113,12 @@ impl<'a> Given<'a> {
         self.entry.arguments()?.position(|known| known == name)
     }
 
-    fn type_error(&self, says: String) -> Wrong {
-        (ExcType::TypeError, format!("{}{says}", self.entry.name))
+    fn type_error(&self, message: String) -> Wrong {
+        (ExcType::TypeError, format!("{}{message}", self.entry.name))
     }
 
-    fn value_error(&self, says: String) -> Wrong {
-        (ExcType::ValueError, format!("{}{says}", self.entry.name))
+    fn value_error(&self, message: String) -> Wrong {
+        (ExcType::ValueError, format!("{}{message}", self.entry.name))
     }
 
     /// An argument, if it was given; `None` too for Python's `None`.

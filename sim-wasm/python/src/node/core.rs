@@ -88,7 +88,7 @@ impl Core {
         }
         match input {
             Input::Start => {}
-            Input::Message(delivery) => self.message(delivery, context),
+            Input::Message(delivery) => self.on_message(delivery, context),
             Input::Intercepted { delivery, to } => self.third_party("intercept", delivery, to, context),
             Input::Overheard { delivery, to } => self.third_party("overhear", delivery, to, context),
             Input::Timer { token } => self.timer(token, context),
@@ -98,7 +98,7 @@ impl Core {
         self.pump(context)
     }
 
-    fn message(&mut self, delivery: Delivery<'_>, context: &mut Context<'_>) {
+    fn on_message(&mut self, delivery: Delivery<'_>, context: &mut Context<'_>) {
         if self.life.reads_text {
             let line = context.directory.line(delivery.from, context.me, delivery.payload);
             return self.plan(Job { kind: "raw", key: Value::Null, argument: Value::Text(line) }, context);
@@ -138,8 +138,8 @@ impl Core {
             }
             Some(Purpose::Expire { msg_id, after_ms }) => {
                 if let Some((call, _)) = self.life.calls.remove(&msg_id) {
-                    let says = format!("no answer within {after_ms} ms");
-                    self.life.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, says)));
+                    let message = format!("no answer within {after_ms} ms");
+                    self.life.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, message)));
                 }
             }
             Some(Purpose::GiveUp { mailbox, call }) => self.give_up(mailbox, call),
@@ -161,8 +161,8 @@ impl Core {
         let response = if ok {
             HostResponse::none()
         } else {
-            let says = format!("disk.sync({file:?}) failed, and the unsynced data is lost");
-            HostResponse::Raise(ExcType::OSError, says)
+            let message = format!("disk.sync({file:?}) failed, and the unsynced data is lost");
+            HostResponse::Raise(ExcType::OSError, message)
         };
         self.life.ready.push_back((call, response));
     }
@@ -189,19 +189,19 @@ impl Core {
         if let Some(takers) = self.life.takers.get_mut(&mailbox) {
             takers.retain(|(waiting, _)| *waiting != call);
         }
-        let says = "nothing was put into the mailbox in time".to_owned();
-        self.life.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, says)));
+        let message = "nothing was put into the mailbox in time".to_owned();
+        self.life.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, message)));
     }
 
     fn plan(&mut self, job: Job, context: &mut Context<'_>) {
         if self.life.backlog.len() < BACKLOG_MAX {
             self.life.backlog.push_back(job);
         } else {
-            let says = format!(
+            let message = format!(
                 "{} handlers are waiting and {BACKLOG_MAX} messages are queued, so a message was dropped",
                 self.workers
             );
-            context.effects.push(Effect::Say(says));
+            context.effects.push(Effect::Log(message));
         }
     }
 
@@ -314,7 +314,7 @@ fn envelope(from: ProcessId, to: ProcessId, body: &Value, context: &Context<'_>)
 /// What whoever waits at a connection is answered when something happens to it; `None` when it is not
 /// what he waits for.
 fn tells(notice: Notice, want: Want, end: i64) -> Option<HostResponse> {
-    let raise = |(kind, says): Wrong| Some(HostResponse::Raise(kind, says));
+    let raise = |(kind, message): Wrong| Some(HostResponse::Raise(kind, message));
     match (notice, want) {
         (Notice::Opened, Want::Opened) => Some(HostResponse::Value(MontyObject::int(end))),
         (Notice::Refused, Want::Opened) => raise(refused()),

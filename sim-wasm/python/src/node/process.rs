@@ -153,11 +153,11 @@ impl ScriptProcess {
         });
         let watched = if watched == Watched::Nothing { Watched::Job(jobs) } else { watched };
         let mut diagnostic = self.diagnostic(exception, &files, Severity::Fatal);
-        let Some((says, advice)) = explain::end(exception) else {
+        let Some((message, advice)) = explain::end(exception) else {
             diagnostic.severity = Severity::Error;
             return Effect::Crash(Box::new(diagnostic));
         };
-        (diagnostic.says, diagnostic.advice) = (says, Some(advice));
+        (diagnostic.message, diagnostic.advice) = (message, Some(advice));
         if let Some(journal) = self.journal.as_ref().filter(|_| diagnostic.frames.is_empty()) {
             let outcomes = (&outcomes.0, &outcomes.1);
             let past = Past { program: &self.program, rules: &self.rules, journal, outcomes };
@@ -280,7 +280,7 @@ fn plain(failure: &Failed) -> Diagnostic {
         blame: Blame::Program,
         process: None,
         event: None,
-        says: explain::named(kind, text),
+        message: explain::named(kind, text),
         advice: None,
         frames: Vec::new(),
         count: 1,

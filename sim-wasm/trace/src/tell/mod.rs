@@ -73,17 +73,17 @@ impl Teller<'_> {
             EventKind::FaultStart { kind, .. } => self.fault_begins(kind),
             EventKind::FaultEnd { fault } => self.fault_ends(*fault),
             EventKind::Phase(phase) => phase_words(*phase).to_owned(),
-            EventKind::Say { process, text } => format!("{} logs: {text}", self.name(*process)),
+            EventKind::Log { process, text } => format!("{} logs: {text}", self.name(*process)),
             EventKind::Metric { process, name, value } => {
                 format!("{} reports {name} = {value}", self.name(*process))
             }
-            EventKind::Trouble { process, says, line: Some(line) } => {
-                format!("error on {} at line {line}: {says}", self.name(*process))
+            EventKind::Trouble { process, message, line: Some(line) } => {
+                format!("error on {} at line {line}: {message}", self.name(*process))
             }
-            EventKind::Trouble { process, says, line: None } => {
-                format!("error on {}: {says}", self.name(*process))
+            EventKind::Trouble { process, message, line: None } => {
+                format!("error on {}: {message}", self.name(*process))
             }
-            EventKind::Violation { check, says } => format!("check {check} failed: {says}"),
+            EventKind::Violation { check, reason } => format!("check {check} failed: {reason}"),
         }
     }
 

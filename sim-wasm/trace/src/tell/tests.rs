@@ -73,7 +73,7 @@ fn what_has_no_counterpart_is_told_all_the_same_and_long_texts_are_cut() {
         EventKind::Deliver { message: MessageId(7), copy: 0, altered: None },
         EventKind::Return { op: OpId(7), outcome: OpOutcome::Unknown { code: 13 } },
         EventKind::FaultEnd { fault: FaultId(7) },
-        EventKind::Say { process: N1, text },
+        EventKind::Log { process: N1, text },
     ]);
     let unknown = "error response from a node to a client, code 13 (crash): a node may or may not have carried out the request";
     assert_eq!(words[..2], ["delivered: message 7", unknown]);
@@ -234,8 +234,8 @@ fn faults_of_a_machine_last_until_they_end() {
         ),
         (FaultKind::Byzantine { process: N1 }, "Byzantine process n1 (it may send false messages)"),
     ];
-    for (kind, says) in last {
-        assert_eq!(fault(kind), [format!("fault starts: {says}"), format!("fault ends: {says}")]);
+    for (kind, expected) in last {
+        assert_eq!(fault(kind), [format!("fault starts: {expected}"), format!("fault ends: {expected}")]);
     }
 }
 
@@ -256,7 +256,7 @@ fn what_is_done_in_an_instant_does_not_sound_as_if_its_end_took_it_back() {
         (disk(DiskFault::Misdirected), "the next disk write on n1 will go to the wrong place"),
         (disk(DiskFault::Erased), "the disk of n1 is erased"),
     ];
-    for (kind, says) in done {
-        assert_eq!(fault(kind), [format!("fault: {says}"), format!("fault applied: {says}")]);
+    for (kind, expected) in done {
+        assert_eq!(fault(kind), [format!("fault: {expected}"), format!("fault applied: {expected}")]);
     }
 }

@@ -148,8 +148,8 @@ impl Load {
             Some(wrong) => {
                 let node = self.operation(request).node;
                 let node = world.directory().name(node);
-                let says = format!("{node} responded to \"{request_type}\" with {reply}, but {wrong}");
-                self.operation_mut(request).malformed = Some(says);
+                let message = format!("{node} responded to \"{request_type}\" with {reply}, but {wrong}");
+                self.operation_mut(request).malformed = Some(message);
                 self.end(client, request, OpOutcome::Unknown { code: MALFORMED_REPLY }, world);
             }
         }

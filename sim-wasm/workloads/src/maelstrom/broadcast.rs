@@ -10,12 +10,12 @@ use trace::{Setting, Takes};
 
 pub const INFO: Info = Info {
     name: "broadcast",
-    says: "Every client first sends the topology to its node. Then half of the operations broadcast the \
+    description: "Every client first sends the topology to its node. Then half of the operations broadcast the \
            numbers 0, 1, 2, ..., and half read the values of a node. At the end every client reads once more.",
     settings: &[Setting {
         name: "topology",
         takes: Takes::Choice { default: "grid", of: &TOPOLOGIES },
-        says: "which nodes are neighbours; tree means tree2",
+        description: "which nodes are neighbours; tree means tree2",
     }],
     rpcs: RPCS,
     build: |settings| {
@@ -28,19 +28,19 @@ pub const INFO: Info = Info {
 const RPCS: &[Rpc] = &[
     Rpc {
         name: "topology",
-        says: "Sends the neighbours of each node. A node with several clients receives it several times.",
+        description: "Sends the neighbours of each node. A node with several clients receives it several times.",
         request: &[field("topology", Holds::Map, "for each node's name, a list of its neighbours' names")],
         reply: &[],
     },
     Rpc {
         name: "broadcast",
-        says: "Asks the node to spread a value to all nodes.",
+        description: "Asks the node to spread a value to all nodes.",
         request: &[field("message", Holds::Any, "the value, a number that no other broadcast uses")],
         reply: &[],
     },
     Rpc {
         name: "read",
-        says: "Requests all values that the node has.",
+        description: "Requests all values that the node has.",
         request: &[],
         reply: &[field("messages", Holds::List, "the values, in any order")],
     },

@@ -8,7 +8,7 @@ use trace::Value;
 
 pub const G_COUNTER: Info = Info {
     name: "g-counter",
-    says: "Clients add a number from 0 to 4 to a counter, and read it twice as often. Maelstrom has the same \
+    description: "Clients add a number from 0 to 4 to a counter, and read it twice as often. Maelstrom has the same \
            ratio. At the end every client reads once more.",
     settings: &[],
     rpcs: RPCS,
@@ -17,7 +17,7 @@ pub const G_COUNTER: Info = Info {
 
 pub const PN_COUNTER: Info = Info {
     name: "pn-counter",
-    says: "Half of the operations add a number from -5 to 4 to a counter, and half read it. At the end every \
+    description: "Half of the operations add a number from -5 to 4 to a counter, and half read it. At the end every \
            client reads once more.",
     settings: &[],
     rpcs: RPCS,
@@ -27,13 +27,13 @@ pub const PN_COUNTER: Info = Info {
 const RPCS: &[Rpc] = &[
     Rpc {
         name: "add",
-        says: "Adds to the counter.",
+        description: "Adds to the counter.",
         request: &[field("delta", Holds::Int, "the number to add; only pn-counter uses negative numbers")],
         reply: &[],
     },
     Rpc {
         name: "read",
-        says: "Requests the value of the counter.",
+        description: "Requests the value of the counter.",
         request: &[],
         reply: &[field("value", Holds::Int, "the sum of all additions that the node knows")],
     },

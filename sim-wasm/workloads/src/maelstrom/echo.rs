@@ -8,7 +8,7 @@ use trace::Value;
 
 pub const INFO: Info = Info {
     name: "echo",
-    says: "Clients send strings from \"Please echo 0\" to \"Please echo 127\" and expect the same string \
+    description: "Clients send strings from \"Please echo 0\" to \"Please echo 127\" and expect the same string \
            back.",
     settings: &[],
     rpcs: RPCS,
@@ -17,7 +17,7 @@ pub const INFO: Info = Info {
 
 const RPCS: &[Rpc] = &[Rpc {
     name: "echo",
-    says: "Requests the same value back.",
+    description: "Requests the same value back.",
     request: &[field("echo", Holds::Any, "the value to send back, a string")],
     reply: &[field("echo", Holds::Any, "the same value")],
 }];

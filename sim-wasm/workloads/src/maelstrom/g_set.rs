@@ -8,7 +8,7 @@ use trace::Value;
 
 pub const INFO: Info = Info {
     name: "g-set",
-    says: "Half of the operations add the numbers 0, 1, 2, ... to a set, and half read it. At the end every \
+    description: "Half of the operations add the numbers 0, 1, 2, ... to a set, and half read it. At the end every \
            client reads once more.",
     settings: &[],
     rpcs: RPCS,
@@ -18,13 +18,13 @@ pub const INFO: Info = Info {
 const RPCS: &[Rpc] = &[
     Rpc {
         name: "add",
-        says: "Adds an element.",
+        description: "Adds an element.",
         request: &[field("element", Holds::Any, "the element, a number that no other add uses")],
         reply: &[],
     },
     Rpc {
         name: "read",
-        says: "Requests all elements.",
+        description: "Requests all elements.",
         request: &[],
         reply: &[field("value", Holds::List, "the elements, in any order")],
     },

@@ -14,7 +14,7 @@ use trace::{OpOutcome, Time, Value};
 
 pub const INFO: Info = Info {
     name: "kafka",
-    says: "Half of the operations send numbers to keys, and half poll the keys that are assigned to the \
+    description: "Half of the operations send numbers to keys, and half poll the keys that are assigned to the \
            client. After a poll that returned messages, the client commits their offsets. One of 64 \
            operations requests committed offsets and thereby assigns keys. Each client is replaced about \
            every 30 s and forgets its keys. At the end each client polls all keys from offset 0 until it has \
@@ -59,7 +59,7 @@ pub const INFO: Info = Info {
 const RPCS: &[Rpc] = &[
     Rpc {
         name: "send",
-        says: "Appends a message to the log of a key.",
+        description: "Appends a message to the log of a key.",
         request: &[
             field("key", Holds::Text, "the key"),
             field("msg", Holds::Any, "the message, a number that no other message of this key uses"),
@@ -68,20 +68,20 @@ const RPCS: &[Rpc] = &[
     },
     Rpc {
         name: "poll",
-        says: "Requests messages of some keys, starting at the given offsets. The node decides how many it \
+        description: "Requests messages of some keys, starting at the given offsets. The node decides how many it \
                returns.",
         request: &[field("offsets", Holds::Map, "for each key, the first offset to return")],
         reply: &[field("msgs", Holds::Map, "for each key, a list of [offset, message], in order")],
     },
     Rpc {
         name: "commit_offsets",
-        says: "Commits offsets: the messages up to them are processed.",
+        description: "Commits offsets: the messages up to them are processed.",
         request: &[field("offsets", Holds::Map, "for each key, the last processed offset")],
         reply: &[],
     },
     Rpc {
         name: "list_committed_offsets",
-        says: "Requests the committed offsets. The client continues from there.",
+        description: "Requests the committed offsets. The client continues from there.",
         request: &[field("keys", Holds::List, "the keys")],
         reply: &[field(
             "offsets",

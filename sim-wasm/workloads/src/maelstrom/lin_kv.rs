@@ -10,7 +10,7 @@ use trace::{Time, Value};
 
 pub const INFO: Info = Info {
     name: "lin-kv",
-    says: "Clients work in groups, with two clients per node in each group, and each group uses one key. The \
+    description: "Clients work in groups, with two clients per node in each group, and each group uses one key. The \
            first half of a group reads. The other half sends one write for every two compare-and-set \
            operations. Clients that are not in a full group read half of the time. A group changes to a new \
            key after many clients have used the old one, including clients that replaced others.",
@@ -44,13 +44,13 @@ pub const INFO: Info = Info {
 const RPCS: &[Rpc] = &[
     Rpc {
         name: "read",
-        says: "Requests the value of a key. Error 20 (key does not exist) if there is none.",
+        description: "Requests the value of a key. Error 20 (key does not exist) if there is none.",
         request: &[field("key", Holds::Any, "the key, a number")],
         reply: &[field("value", Holds::Any, "the value")],
     },
     Rpc {
         name: "write",
-        says: "Sets the value of a key.",
+        description: "Sets the value of a key.",
         request: &[
             field("key", Holds::Any, "the key, a number"),
             field("value", Holds::Any, "the new value"),
@@ -59,7 +59,7 @@ const RPCS: &[Rpc] = &[
     },
     Rpc {
         name: "cas",
-        says: "Sets the value of a key if the current value is `from`. Otherwise error 20 (key does not \
+        description: "Sets the value of a key if the current value is `from`. Otherwise error 20 (key does not \
                exist) or 22 (precondition failed).",
         request: &[
             field("key", Holds::Any, "the key, a number"),

@@ -10,12 +10,12 @@ use trace::{Setting, settings::count};
 
 pub const LIST_APPEND: Info = Info {
     name: "txn-list-append",
-    says: "Transactions of 1 to 4 operations. Each operation reads the list of a key or appends a number to \
+    description: "Transactions of 1 to 4 operations. Each operation reads the list of a key or appends a number to \
            it.",
     settings: SETTINGS,
     rpcs: &[Rpc {
         name: "txn",
-        says: "Executes all operations as one transaction. An operation is [\"r\", key, null] or \
+        description: "Executes all operations as one transaction. An operation is [\"r\", key, null] or \
                [\"append\", key, number]. In the response, the null of each read is replaced with the list \
                of the key, if it has one.",
         request: &[field("txn", Holds::List, "the operations, in order")],
@@ -26,12 +26,12 @@ pub const LIST_APPEND: Info = Info {
 
 pub const RW_REGISTER: Info = Info {
     name: "txn-rw-register",
-    says: "Transactions of 1 to 4 operations. Each operation reads a key or writes a number that the key \
+    description: "Transactions of 1 to 4 operations. Each operation reads a key or writes a number that the key \
            never had before.",
     settings: SETTINGS,
     rpcs: &[Rpc {
         name: "txn",
-        says: "Executes all operations as one transaction. An operation is [\"r\", key, null] or [\"w\", \
+        description: "Executes all operations as one transaction. An operation is [\"r\", key, null] or [\"w\", \
                key, number]. In the response, the null of each read is replaced with the value of the key, \
                if it has one.",
         request: &[field("txn", Holds::List, "the operations, in order")],

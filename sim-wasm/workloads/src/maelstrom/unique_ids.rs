@@ -8,7 +8,7 @@ use trace::Value;
 
 pub const INFO: Info = Info {
     name: "unique-ids",
-    says: "Clients request IDs. Each ID must be unique in the whole cluster.",
+    description: "Clients request IDs. Each ID must be unique in the whole cluster.",
     settings: &[],
     rpcs: RPCS,
     build: |_| Box::new(UniqueIds),
@@ -16,7 +16,7 @@ pub const INFO: Info = Info {
 
 const RPCS: &[Rpc] = &[Rpc {
     name: "generate",
-    says: "Requests a new ID.",
+    description: "Requests a new ID.",
     request: &[],
     reply: &[field("id", Holds::Any, "the ID, of any type")],
 }];

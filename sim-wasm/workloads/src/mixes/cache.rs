@@ -11,7 +11,7 @@ use trace::settings::count;
 
 pub const INFO: Info = Info {
     name: "cache",
-    says: "Clients get keys and put the numbers 1, 2, 3, ... as values. Some keys are much more popular than \
+    description: "Clients get keys and put the numbers 1, 2, 3, ... as values. Some keys are much more popular than \
            others (Zipf's law). The popular keys can change over time, and a scan can get many keys that are \
            used only once.",
     settings: &[
@@ -53,7 +53,7 @@ pub const INFO: Info = Info {
 const RPCS: &[Rpc] = &[
     Rpc {
         name: "get",
-        says: "Requests the value of a key.",
+        description: "Requests the value of a key.",
         request: &[field(
             "key",
             Holds::Text,
@@ -66,7 +66,7 @@ const RPCS: &[Rpc] = &[
     },
     Rpc {
         name: "put",
-        says: "Sets the value of a key.",
+        description: "Sets the value of a key.",
         request: &[
             field("key", Holds::Text, "the key"),
             field("value", Holds::Any, "the value, a number that no other put uses"),

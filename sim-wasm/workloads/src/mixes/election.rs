@@ -8,7 +8,7 @@ use trace::Value;
 
 pub const INFO: Info = Info {
     name: "election",
-    says: "Clients ask their nodes which node is the leader. At the end every client asks once more.",
+    description: "Clients ask their nodes which node is the leader. At the end every client asks once more.",
     settings: &[],
     rpcs: RPCS,
     build: |_| Box::new(Election),
@@ -16,7 +16,7 @@ pub const INFO: Info = Info {
 
 const RPCS: &[Rpc] = &[Rpc {
     name: "leader",
-    says: "Requests the leader that the node knows.",
+    description: "Requests the leader that the node knows.",
     request: &[],
     reply: &[
         field("leader", Holds::Any, "the leader's name, or null if the node knows no leader"),

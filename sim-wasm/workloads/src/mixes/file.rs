@@ -9,7 +9,7 @@ use trace::settings::count;
 
 pub const INFO: Info = Info {
     name: "file",
-    says: "Clients create files in some folders, append records to them and read them. Each record contains \
+    description: "Clients create files in some folders, append records to them and read them. Each record contains \
            its own number, so that lost, duplicated and torn records can be detected. At the end the clients \
            together read every file.",
     settings: &[
@@ -40,13 +40,13 @@ pub const INFO: Info = Info {
 const RPCS: &[Rpc] = &[
     Rpc {
         name: "create",
-        says: "Creates an empty file. Error 21 (key already exists) if the file exists.",
+        description: "Creates an empty file. Error 21 (key already exists) if the file exists.",
         request: &[field("path", Holds::Text, "/folder-0/file-0 and so on")],
         reply: &[],
     },
     Rpc {
         name: "append",
-        says: "Appends a whole record at a position that the node chooses. Error 20 (key does not exist) if \
+        description: "Appends a whole record at a position that the node chooses. Error 20 (key does not exist) if \
                there is no such file.",
         request: &[
             field("path", Holds::Text, "the file"),
@@ -56,7 +56,7 @@ const RPCS: &[Rpc] = &[
     },
     Rpc {
         name: "read",
-        says: "Requests the text of a file, starting at an offset. Error 20 (key does not exist) if there is \
+        description: "Requests the text of a file, starting at an offset. Error 20 (key does not exist) if there is \
                no such file.",
         request: &[
             field("path", Holds::Text, "the file"),

@@ -11,7 +11,7 @@ use trace::{OpOutcome, Time, Value};
 
 pub const INFO: Info = Info {
     name: "job",
-    says: "Clients submit jobs of random length, and ask for the state of each job until it is done or \
+    description: "Clients submit jobs of random length, and ask for the state of each job until it is done or \
            failed, or until they stop waiting. Most jobs are short, and a few are long.",
     settings: &[
         count("work_ms", 50, (0, 600_000), "mean length of a job; the lengths are distributed exponentially"),
@@ -44,7 +44,7 @@ pub const INFO: Info = Info {
 const RPCS: &[Rpc] = &[
     Rpc {
         name: "submit",
-        says: "Submits a job. A job that is submitted again is still one job.",
+        description: "Submits a job. A job that is submitted again is still one job.",
         request: &[
             field("job", Holds::Text, "the ID: job-0 and so on"),
             field("tenant", Holds::Text, "the tenant: tenant-0 and so on"),
@@ -54,7 +54,7 @@ const RPCS: &[Rpc] = &[
     },
     Rpc {
         name: "status",
-        says: "Requests the state of a job. Error 20 (key does not exist) if there is no such job.",
+        description: "Requests the state of a job. Error 20 (key does not exist) if there is no such job.",
         request: &[field("job", Holds::Text, "its name")],
         reply: &[
             field("state", Holds::Text, "waiting, running, done or failed; the last two are final"),

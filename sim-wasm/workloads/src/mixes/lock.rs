@@ -9,7 +9,7 @@ use trace::{OpOutcome, Time, Value};
 
 pub const INFO: Info = Info {
     name: "lock",
-    says: "Clients acquire a lock, hold it for a while and release it. Some clients sleep longer than their \
+    description: "Clients acquire a lock, hold it for a while and release it. Some clients sleep longer than their \
            lease and release the lock too late.",
     settings: &[
         count("locks", 1, (1, 100_000), "number of locks"),
@@ -41,7 +41,7 @@ pub const INFO: Info = Info {
 const RPCS: &[Rpc] = &[
     Rpc {
         name: "acquire",
-        says: "Acquires a lock. Error 22 (precondition failed) if another client holds it.",
+        description: "Acquires a lock. Error 22 (precondition failed) if another client holds it.",
         request: &[
             field("lock", Holds::Text, "its name"),
             field("owner", Holds::Text, "the owner: the name of the client and its session"),
@@ -59,7 +59,7 @@ const RPCS: &[Rpc] = &[
     },
     Rpc {
         name: "release",
-        says: "Releases a lock. Error 22 (precondition failed) if this owner no longer holds it with this \
+        description: "Releases a lock. Error 22 (precondition failed) if this owner no longer holds it with this \
                token.",
         request: &[
             field("lock", Holds::Text, "its name"),

@@ -10,7 +10,7 @@ use trace::settings::count;
 
 pub const INFO: Info = Info {
     name: "proxy",
-    says: "Users get pages and post orders. Some pages are much more popular than others (Zipf's law). Every \
+    description: "Users get pages and post orders. Some pages are much more popular than others (Zipf's law). Every \
            request has its own ID. Every post has an idempotency key, and some posts repeat an earlier key, \
            as a retry does.",
     settings: &[
@@ -40,7 +40,7 @@ pub const INFO: Info = Info {
 
 const RPCS: &[Rpc] = &[Rpc {
     name: "request",
-    says: "An HTTP request, as a browser sends it. A response with any status below 600 counts as successful.",
+    description: "An HTTP request, as a browser sends it. A response with any status below 600 counts as successful.",
     request: &[
         field("method", Holds::Text, "GET or POST"),
         field("path", Holds::Text, "/pages/0 (the most popular page) and so on; /orders for a POST"),

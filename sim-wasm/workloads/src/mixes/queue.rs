@@ -10,7 +10,7 @@ use trace::{OpOutcome, Time, Value};
 
 pub const INFO: Info = Info {
     name: "queue",
-    says: "Clients put the numbers 0, 1, 2, ... into a queue and take them out. If a value comes with a \
+    description: "Clients put the numbers 0, 1, 2, ... into a queue and take them out. If a value comes with a \
            receipt, the client works on it and then acknowledges it. Some values take longer. At the end \
            every client takes values until the queue is empty.",
     settings: &[
@@ -43,13 +43,13 @@ pub const INFO: Info = Info {
 const RPCS: &[Rpc] = &[
     Rpc {
         name: "enqueue",
-        says: "Puts a value into the queue.",
+        description: "Puts a value into the queue.",
         request: &[field("value", Holds::Any, "the value, a number that no other value uses")],
         reply: &[],
     },
     Rpc {
         name: "dequeue",
-        says: "Takes the next value out of the queue, or leases it until it is acknowledged.",
+        description: "Takes the next value out of the queue, or leases it until it is acknowledged.",
         request: &[field("wait_ms", Holds::Int, "how long to wait if the queue is empty, in milliseconds")],
         reply: &[
             field("value", Holds::Any, "the value, or null if there was none in time"),
@@ -58,7 +58,7 @@ const RPCS: &[Rpc] = &[
     },
     Rpc {
         name: "ack",
-        says: "Acknowledges a value, so that no other client receives it. Error 20 (key does not exist) if \
+        description: "Acknowledges a value, so that no other client receives it. Error 20 (key does not exist) if \
                the receipt is no longer valid.",
         request: &[field("receipt", Holds::Any, "the receipt that came with the value")],
         reply: &[],

@@ -10,7 +10,7 @@ use trace::settings::count;
 
 pub const INFO: Info = Info {
     name: "search",
-    says: "Clients add, replace and delete documents, and search for documents that contain certain words. A \
+    description: "Clients add, replace and delete documents, and search for documents that contain certain words. A \
            few words, such as w0, occur in nearly all documents, and most words are rare (Zipf's law).",
     settings: &[
         count("documents", 200, (1, 100_000), "number of document IDs"),
@@ -37,7 +37,7 @@ pub const INFO: Info = Info {
 const RPCS: &[Rpc] = &[
     Rpc {
         name: "index",
-        says: "Adds a document, or replaces the one with the same ID.",
+        description: "Adds a document, or replaces the one with the same ID.",
         request: &[
             field("id", Holds::Text, "d0 and so on"),
             field("text", Holds::Text, "words with single spaces between them"),
@@ -46,13 +46,13 @@ const RPCS: &[Rpc] = &[
     },
     Rpc {
         name: "delete",
-        says: "Deletes a document. This succeeds even if there is no such document.",
+        description: "Deletes a document. This succeeds even if there is no such document.",
         request: &[field("id", Holds::Text, "its name")],
         reply: &[optional("version", Holds::Int, "the deleted version, if the node keeps versions")],
     },
     Rpc {
         name: "query",
-        says: "Searches for documents that contain all the words.",
+        description: "Searches for documents that contain all the words.",
         request: &[
             field("words", Holds::List, "one to three different words"),
             field("size", Holds::Int, "largest number of hits"),

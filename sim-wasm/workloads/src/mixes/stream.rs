@@ -12,7 +12,7 @@ use trace::{OpOutcome, Time, Value};
 
 pub const INFO: Info = Info {
     name: "stream",
-    says: "Clients publish the numbers 0, 1, 2, ... as events, each with a key and the time at which it \
+    description: "Clients publish the numbers 0, 1, 2, ... as events, each with a key and the time at which it \
            happened, and read the stream from where they stopped last. Some keys are much more popular than \
            others, and some events arrive late. At the end every client reads the stream to its end.",
     settings: &[
@@ -52,7 +52,7 @@ pub const INFO: Info = Info {
 const RPCS: &[Rpc] = &[
     Rpc {
         name: "publish",
-        says: "Adds an event to the stream.",
+        description: "Adds an event to the stream.",
         request: &[
             field("key", Holds::Text, "k0 (the most popular key) and so on"),
             field("event", Holds::Any, "the event, a number that no other event uses"),
@@ -62,7 +62,7 @@ const RPCS: &[Rpc] = &[
     },
     Rpc {
         name: "fetch",
-        says: "Requests events, starting at an offset.",
+        description: "Requests events, starting at an offset.",
         request: &[
             field("from", Holds::Int, "the first offset to return; 0 at the start"),
             field("most", Holds::Int, "largest number of events"),

@@ -23,7 +23,7 @@ pub enum Habit {
     /// Answers with this error.
     Fails(i64),
     /// Answers the set-up as promised, and all else so.
-    Says(&'static str),
+    RespondsWith(&'static str),
 }
 
 #[derive(Debug, Clone)]
@@ -87,7 +87,7 @@ impl Process for Stub {
         self.request_count += 1;
         let is_set_up = request.get("type").and_then(Value::as_text) == Some("topology");
         match self.habit {
-            Habit::Says(text) if !is_set_up => {
+            Habit::RespondsWith(text) if !is_set_up => {
                 reply(from, request, Value::from_json(text).unwrap(), context);
             }
             Habit::IsSilent => {}
@@ -99,7 +99,7 @@ impl Process for Stub {
             Habit::DelaysFirst(first, after) if self.request_count <= first => {
                 self.respond_after(from, request, after, context);
             }
-            Habit::Responds | Habit::DelaysFirst(..) | Habit::Says(_) => {
+            Habit::Responds | Habit::DelaysFirst(..) | Habit::RespondsWith(_) => {
                 reply(from, request, self.as_promised(request), context);
             }
         }

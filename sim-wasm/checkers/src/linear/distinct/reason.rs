@@ -81,7 +81,7 @@ pub enum Reason {
 
 impl Reason {
     /// The reason in a sentence; `name` tells how a value is shown.
-    pub fn says(&self, name: impl Fn(u32) -> String) -> String {
+    pub fn describe(&self, name: impl Fn(u32) -> String) -> String {
         match self {
             Self::NeverInserted { value } => {
                 format!("A client found {}, but no client ever added it.", name(*value))
@@ -229,8 +229,8 @@ mod tests {
                 "A client found nothing, although one of v1, v2 and v3 was there at every moment.",
             ),
         ];
-        for (reason, says) in told {
-            assert_eq!(reason.says(|value| format!("v{value}")), says);
+        for (reason, expected) in told {
+            assert_eq!(reason.describe(|value| format!("v{value}")), expected);
         }
     }
 }

@@ -37,35 +37,35 @@ pub(super) const SETTINGS: &[Setting] = &[
                 "log",
             ],
         },
-        says: "The object that the clients use. The table of models lists its functions.",
+        description: "The object that the clients use. The table of models lists its functions.",
     },
     Setting {
         name: "initial",
         takes: Takes::Anything,
-        says: "The initial value of a register, a key or a counter. Without it, a register holds null, a key holds the value of \
+        description: "The initial value of a register, a key or a counter. Without it, a register holds null, a key holds the value of \
                `absent`, and a counter starts at 0.",
     },
     Setting {
         name: "absent",
         takes: Takes::Anything,
-        says: "The value that `get` of the model `kv` returns for a missing key: null, or \"\" for stores that don't distinguish \
+        description: "The value that `get` of the model `kv` returns for a missing key: null, or \"\" for stores that don't distinguish \
                the two.",
     },
     Setting {
         name: "appends",
         takes: Takes::Choice { default: "text", of: &["text", "list"] },
-        says: "What `append` of the model `kv` does with a text: \"text\" adds it to the end of a text, \"list\" adds it to a \
+        description: "What `append` of the model `kv` does with a text: \"text\" adds it to the end of a text, \"list\" adds it to a \
                list as a new item. Other values are always added as an item.",
     },
     Setting {
         name: "permits",
         takes: Takes::Count { default: 1, least: 1, most: 1_000_000 },
-        says: "How many permits a semaphore has.",
+        description: "How many permits a semaphore has.",
     },
     Setting {
         name: "budget",
         takes: Takes::Count { default: 2_000_000, least: 1, most: 1_000_000_000 },
-        says: "The most steps that the search may take. One step tries one operation.",
+        description: "The most steps that the search may take. One step tries one operation.",
     },
 ];
 

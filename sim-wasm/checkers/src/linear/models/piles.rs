@@ -90,9 +90,9 @@ impl Pile {
     fn put(&mut self, operation: &Operation) -> Result<Call, Malformed> {
         let given = operation.required("value")?;
         if *given == Value::Null {
-            let says =
+            let message =
                 format!("the `{}` request must not have null as `value`, which means \"empty\"", operation.f);
-            return Err(Malformed::at(operation.called, says));
+            return Err(Malformed::at(operation.called, message));
         }
         self.sorts(given).map_err(|expected| wrong_argument(operation, &expected, given))?;
         Ok(Call::Put(self.values.number(given)))

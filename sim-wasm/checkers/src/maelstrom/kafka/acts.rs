@@ -169,12 +169,12 @@ impl<'a> Acts<'a> {
         };
         let given = items(given, response_location(operation), "`txn` in the response")?;
         if requested.len() != given.len() {
-            let says = format!(
+            let reason = format!(
                 "the response to `txn` has {} steps, but its request has {}",
                 given.len(),
                 requested.len()
             );
-            return Err(Malformed::at(response_location(operation), says));
+            return Err(Malformed::at(response_location(operation), reason));
         }
         requested.iter().zip(given).try_for_each(|(step, given)| self.step(act, step, Some(given)))
     }
@@ -199,9 +199,9 @@ impl<'a> Acts<'a> {
                 None => Ok(()),
             },
             _ => {
-                let says =
+                let reason =
                     format!("a step of `txn` must be [\"send\", key, message] or [\"poll\"], not {step}");
-                Err(Malformed::at(mark, says))
+                Err(Malformed::at(mark, reason))
             }
         }
     }
@@ -228,8 +228,8 @@ impl<'a> Acts<'a> {
             let polled = act.polled.entry(key).or_default();
             for entry in entries {
                 let [offset, message] = items(entry, mark, "a polled message")? else {
-                    let says = format!("a polled message must be [offset, message], not {entry}");
-                    return Err(Malformed::at(mark, says));
+                    let reason = format!("a polled message must be [offset, message], not {entry}");
+                    return Err(Malformed::at(mark, reason));
                 };
                 polled.push((whole(offset, mark, "an offset")?, self.messages.number(message)));
             }

@@ -87,25 +87,28 @@ impl Cases {
         let anomalies: Vec<Anomaly> = self
             .failing()
             .filter_map(|(name, count, told)| {
-                let (says, marks) = told.first()?;
+                let (reason, marks) = told.first()?;
                 let mut witness = marks.clone();
                 witness.sort_unstable();
                 witness.dedup();
-                let says =
-                    if count == 1 { says.clone() } else { format!("{says} There are {count} such cases.") };
-                Some(Anomaly { name: name.to_owned(), says, witness })
+                let reason = if count == 1 {
+                    reason.clone()
+                } else {
+                    format!("{reason} There are {count} such cases.")
+                };
+                Some(Anomaly { name: name.to_owned(), reason, witness })
             })
             .collect();
         let first = anomalies.first()?;
-        let mut says: Vec<String> =
-            anomalies.iter().take(KINDS_MAX).map(|anomaly| anomaly.says.clone()).collect();
+        let mut reasons: Vec<String> =
+            anomalies.iter().take(KINDS_MAX).map(|anomaly| anomaly.reason.clone()).collect();
         let others: Vec<&str> =
             anomalies.iter().skip(KINDS_MAX).map(|anomaly| anomaly.name.as_str()).collect();
         if !others.is_empty() {
-            says.push(format!("Also found: {}.", others.join(", ")));
+            reasons.push(format!("Also found: {}.", others.join(", ")));
         }
         let witness = first.witness.clone();
-        Some(Finding::of(Verdict::Fail(Failure { says: says.join("\n"), witness, anomalies })))
+        Some(Finding::of(Verdict::Fail(Failure { reason: reasons.join("\n"), witness, anomalies })))
     }
 
     /// The finding with what was found in its results.
@@ -114,7 +117,7 @@ impl Cases {
         let bad = self.failing().map(|(name, ..)| Value::text(name)).collect();
         finding = finding.with("error_types", Value::List(all)).with("bad_error_types", Value::List(bad));
         for (_, name, count, told) in self.kinds() {
-            let errors = told.iter().map(|(says, _)| Value::text(says.as_str())).collect();
+            let errors = told.iter().map(|(reason, _)| Value::text(reason.as_str())).collect();
             let found = Value::map([("count", int(count)), ("errors", Value::List(errors))]);
             finding = finding.with(name, found);
         }

@@ -187,14 +187,14 @@ impl Acts<'_> {
         (commit, offset): (&Act<'_>, i64),
     ) -> Told {
         let given = listed.map_or_else(|| "no offset".to_owned(), |listed| format!("offset {listed}"));
-        let says = format!(
+        let reason = format!(
             "{} contains {given} for key {}, but {} had already committed offset {offset}. The commit is lost, so \
              clients will process the same messages again.",
             self.describe(list),
             self.key(key),
             self.describe(commit)
         );
-        (says, commit.operation.marks().chain(list.operation.marks()).collect())
+        (reason, commit.operation.marks().chain(list.operation.marks()).collect())
     }
 
     fn commit_ahead(&self, key: Key, (list, listed): (&Act<'_>, i64), most: Option<i64>) -> Told {
@@ -202,12 +202,12 @@ impl Acts<'_> {
             || "no client had committed any offset".to_owned(),
             |most| format!("clients had only committed up to offset {most}"),
         );
-        let says = format!(
+        let reason = format!(
             "{} contains offset {listed} for key {}, but {explanation} by then. A client that continues from there skips \
              messages that nobody has processed.",
             self.describe(list),
             self.key(key)
         );
-        (says, list.operation.marks().collect())
+        (reason, list.operation.marks().collect())
     }
 }

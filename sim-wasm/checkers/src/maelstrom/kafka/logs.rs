@@ -68,12 +68,12 @@ impl Logs {
             }
             if let Some(first) = senders.sent.replace(index) {
                 let (message, key) = (acts.message(sent.message), acts.key(sent.key));
-                let says = format!(
+                let reason = format!(
                     "{} sends message {message} to key {key} again, after {}; all messages of a key must differ",
                     acts.describe(act),
                     acts.describe(&acts.all[first])
                 );
-                return Err(Malformed::at(act.operation.called, says));
+                return Err(Malformed::at(act.operation.called, reason));
             }
             if let Some(offset) = sent.offset {
                 let place = Place { offset, message: sent.message, act: index };

@@ -97,19 +97,19 @@ impl Acts<'_> {
         } else {
             format!("{poll} already returned the later offset {past}")
         };
-        let says =
+        let reason =
             format!("{}, but no poll ever returned it. {passed}, so the message is lost.", self.stored(sent));
-        (says, sent.0.operation.marks().chain([response_location(reader.operation)]).collect())
+        (reason, sent.0.operation.marks().chain([response_location(reader.operation)]).collect())
     }
 
     fn unseen(&self, sent: (&Act<'_>, &Sent, i64), look: &Act<'_>) -> Told {
         let from = look.start_offsets.as_ref().and_then(|requested| requested.get(&sent.1.key));
         let requested = from.map_or_else(String::new, |from| format!(", which started at offset {from}"));
-        let look_says = self.history.describe_as(look.operation, "final poll");
-        let says = format!(
-            "{}, but no poll ever returned it. It was missing even from {look_says}{requested}.",
+        let final_poll = self.history.describe_as(look.operation, "final poll");
+        let reason = format!(
+            "{}, but no poll ever returned it. It was missing even from {final_poll}{requested}.",
             self.stored(sent)
         );
-        (says, sent.0.operation.marks().chain(look.operation.marks()).collect())
+        (reason, sent.0.operation.marks().chain(look.operation.marks()).collect())
     }
 }

@@ -26,7 +26,7 @@ pub(super) const KAFKA: Check = Check {
     name: "kafka",
     needs: Needs::History,
     settings: &[],
-    says: "Each key has a log of messages, and each message has one offset in it.\n\n\
+    description: "Each key has a log of messages, and each message has one offset in it.\n\n\
            Functions:\n\n\
            - `send` {key, msg} -> {offset}. All messages of a key must differ, but a client may repeat a send that failed.\n\
            - `poll` {offsets} -> {msgs}. `offsets` says by key where to start and may be missing. `msgs` has a list of \

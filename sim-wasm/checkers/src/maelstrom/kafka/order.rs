@@ -72,11 +72,11 @@ fn within_poll(acts: &Acts<'_>, logs: &Logs, act: &Act<'_>, cases: &mut Cases) {
             } else if let Some(place) = skipped(logs, *key, before, after) {
                 cases.note(Kind::InternalPollSkip, || {
                     let (poll, name) = (acts.describe(act), acts.key(*key));
-                    let says = format!(
+                    let reason = format!(
                         "{poll} contains offsets {before} and {after} of key {name}, but skips {}.",
                         acts.place(place)
                     );
-                    (says, acts.also(place, marks()))
+                    (reason, acts.also(place, marks()))
                 });
             }
         }
@@ -108,11 +108,11 @@ fn within_sends(acts: &Acts<'_>, logs: &Logs, act: &Act<'_>, cases: &mut Cases) 
             } else {
                 "A later message must get a higher offset"
             };
-            let says = format!(
+            let reason = format!(
                 "{txn} stored message {first} at offset {before} of key {key}, and then message {second} at offset \
                  {after}. {why}."
             );
-            (says, act.operation.marks().collect())
+            (reason, act.operation.marks().collect())
         });
     }
 }
@@ -163,13 +163,13 @@ impl Begin {
         };
         if is_back {
             cases.note(Kind::NonmonotonicPoll, || {
-                let says =
-                    format!("{}. A poll must not go back in the log.", self.says(acts, act, key, first));
-                (says, self.marks(acts, act))
+                let reason =
+                    format!("{}. A poll must not go back in the log.", self.describe(acts, act, key, first));
+                (reason, self.marks(acts, act))
             });
         } else if let Some(place) = skipped {
             cases.note(Kind::PollSkip, || {
-                let begins = self.says(acts, act, key, first);
+                let begins = self.describe(acts, act, key, first);
                 (
                     format!("{begins}. It skips {}.", acts.place(place)),
                     acts.also(place, self.marks(acts, act)),
@@ -178,7 +178,7 @@ impl Begin {
         }
     }
 
-    fn says(&self, acts: &Acts<'_>, act: &Act<'_>, key: Key, first: i64) -> String {
+    fn describe(&self, acts: &Acts<'_>, act: &Act<'_>, key: Key, first: i64) -> String {
         let (poll, key) = (acts.describe(act), acts.key(key));
         match self {
             Self::Requested(from) => {
@@ -247,13 +247,13 @@ impl Acts<'_> {
         let seen = if sent.offset.is_some() { "" } else { ", as a poll shows" };
         let same_key = |other: &&Sent| other.key == sent.key;
         let earlier = first.sends.iter().rev().find(same_key).map_or(sent.message, |earlier| earlier.message);
-        let says = format!(
+        let reason = format!(
             "{} stored message {} at offset {before} of key {key}. {} stored message {message} at offset {after}{seen}. A \
              client's later message must get a higher offset.",
             self.describe(first),
             self.message(earlier),
             self.describe(second)
         );
-        (says, first.operation.marks().chain(second.operation.marks()).collect())
+        (reason, first.operation.marks().chain(second.operation.marks()).collect())
     }
 }

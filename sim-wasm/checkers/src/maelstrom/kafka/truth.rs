@@ -52,11 +52,11 @@ fn precommitted(acts: &Acts<'_>, act: &Act<'_>, cases: &mut Cases) {
     for sent in act.sends.iter().filter(|sent| polled.contains(&(sent.key, sent.message))) {
         cases.note(Kind::PrecommittedRead, || {
             let (txn, message, key) = (acts.describe(act), acts.message(sent.message), acts.key(sent.key));
-            let says = format!(
+            let reason = format!(
                 "{txn} polled message {message} of key {key}, which the same transaction sends. A poll must only return \
                  messages of committed transactions."
             );
-            (says, act.operation.marks().collect())
+            (reason, act.operation.marks().collect())
         });
     }
 }
@@ -76,7 +76,7 @@ impl Acts<'_> {
     }
 
     fn inconsistent(&self, key: Key, first: &Place, second: &Place) -> Told {
-        let says = format!(
+        let reason = format!(
             "Offset {} of key {} holds two messages. {} message {} there, and {} message {}.",
             first.offset,
             self.key(key),
@@ -85,11 +85,11 @@ impl Acts<'_> {
             self.source(key, second),
             self.message(second.message)
         );
-        (says, self.marks([first, second]))
+        (reason, self.marks([first, second]))
     }
 
     fn duplicate(&self, key: Key, first: &Place, second: &Place) -> Told {
-        let says = format!(
+        let reason = format!(
             "Message {} of key {} was sent once, but it is in the log twice. {} it at offset {}, and {} it at offset {}.",
             self.message(first.message),
             self.key(key),
@@ -98,7 +98,7 @@ impl Acts<'_> {
             self.source(key, second),
             second.offset
         );
-        (says, self.marks([first, second]))
+        (reason, self.marks([first, second]))
     }
 
     /// Why a message should not have been polled, if so.
@@ -119,13 +119,13 @@ impl Acts<'_> {
                 Some((Kind::UnsentRead, (format!("{} no client ever sent it.", polled()), vec![at])))
             }
             (None, Some(failed)) => {
-                let says = format!("{} {} had failed.", polled(), self.describe(failed));
-                Some((Kind::AbortedRead, (says, failed.operation.marks().chain([at]).collect())))
+                let reason = format!("{} {} had failed.", polled(), self.describe(failed));
+                Some((Kind::AbortedRead, (reason, failed.operation.marks().chain([at]).collect())))
             }
             (Some(sent), _) if self.history.is_timed && at < sent.operation.called => {
                 let (who, later) = (self.who(sent), self.history.only_later(sent.operation.called_at));
-                let says = format!("{} {who} sent it {later}.", polled());
-                Some((Kind::UnsentRead, (says, vec![at, sent.operation.called])))
+                let reason = format!("{} {who} sent it {later}.", polled());
+                Some((Kind::UnsentRead, (reason, vec![at, sent.operation.called])))
             }
             _ => None,
         }

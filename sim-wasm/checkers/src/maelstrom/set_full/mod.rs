@@ -17,7 +17,7 @@ pub(super) const BROADCAST: Check = Check {
     name: "broadcast",
     needs: Needs::History,
     settings: &[],
-    says: "Every message that was broadcast stays in the `messages` that `read` returns. The rules and the results are those \
+    description: "Every message that was broadcast stays in the `messages` that `read` returns. The rules and the results are those \
            of `g_set`: `broadcast` of a `message` is its `add` of an element. Calls of `topology` are ignored.\n\n\
            Source: Maelstrom's workload `broadcast`.",
     is_number: false,
@@ -29,7 +29,7 @@ pub(super) const G_SET: Check = Check {
     name: "g_set",
     needs: Needs::History,
     settings: &[],
-    says: "Every element that a client added stays in the set. `add` takes an `element`, and `read` returns the elements as \
+    description: "Every element that a client added stays in the set. `add` takes an `element`, and `read` returns the elements as \
            the list `value`.\n\n\
            An element is *known* as soon as its `add` is acknowledged or a read returns it. For each element, the reads \
            that returned after its first `add` was called decide what became of it:\n\n\

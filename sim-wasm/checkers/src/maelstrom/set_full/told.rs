@@ -48,17 +48,16 @@ pub(super) fn finding(sets: &Sets<'_>, seen: &Seen<'_>) -> Finding {
 
 fn verdict(sets: &Sets<'_>, seen: &Seen<'_>, stable: &Fates<'_>, lost: &Fates<'_>) -> Finding {
     let is_timed = sets.history.is_timed;
-    let lost_says = lost.first().filter(|_| is_timed).map(|first| sets.lost(first, lost));
+    let loss = lost.first().filter(|_| is_timed).map(|first| sets.lost(first, lost));
     let repeated = sets.repeated.first().map(|first| sets.repeats(first));
     let unexpected = seen.unexpected.first().map(|first| sets.unexpected(first, seen.unexpected.len()));
-    let failures: Vec<(String, Vec<Mark>)> =
-        [lost_says, repeated, unexpected].into_iter().flatten().collect();
+    let failures: Vec<(String, Vec<Mark>)> = [loss, repeated, unexpected].into_iter().flatten().collect();
     if !failures.is_empty() {
-        let says: Vec<&str> = failures.iter().map(|(says, _)| says.as_str()).collect();
+        let reason: Vec<&str> = failures.iter().map(|(reason, _)| reason.as_str()).collect();
         let mut marks: Vec<Mark> = failures.iter().flat_map(|(_, marks)| marks.iter().copied()).collect();
         marks.sort_unstable();
         marks.dedup();
-        return Finding::fail(says.join("\n"), marks);
+        return Finding::fail(reason.join("\n"), marks);
     }
     if !is_timed {
         return Finding::unknown(
@@ -126,8 +125,9 @@ impl Sets<'_> {
         let before = [fate.known, fate.present].into_iter().flatten().map(response_location);
         let marks = before.chain(fate.absent.into_iter().flat_map(Operation::marks));
         let what = capital(what);
-        let says = format!("{what} {element} is lost: {known}, but {absent} doesn't contain it.{last}{all}");
-        (says, marks.collect())
+        let reason =
+            format!("{what} {element} is lost: {known}, but {absent} doesn't contain it.{last}{all}");
+        (reason, marks.collect())
     }
 
     /// How an element was known.
@@ -141,12 +141,12 @@ impl Sets<'_> {
 
     fn repeats(&self, (number, read, count): &(u32, &Operation, usize)) -> (String, Vec<Mark>) {
         let (what, element) = (self.names.element, self.values.value(*number));
-        let says = format!(
+        let reason = format!(
             "{} contains duplicates: {what} {element} is in it {} (expected once).",
             self.history.describe(read),
             times(*count)
         );
-        (says, vec![response_location(read)])
+        (reason, vec![response_location(read)])
     }
 
     fn unexpected(
@@ -169,7 +169,7 @@ impl Sets<'_> {
         };
         let marks = other.into_iter().flat_map(Operation::marks).chain([response_location(read)]);
         let element = self.values.value(*number);
-        let says = format!("{} contains {what} {element}, but {because}.{others}", history.describe(read));
-        (says, marks.collect())
+        let reason = format!("{} contains {what} {element}, but {because}.{others}", history.describe(read));
+        (reason, marks.collect())
     }
 }

@@ -15,7 +15,7 @@ pub(super) const CHECK: Check = Check {
     name: "commit_never_goes_back",
     needs: Needs::Records,
     settings: SETTINGS,
-    says: "The commit index of a node never decreases. After a restart it may start again from a lower index, because Raft keeps \
+    description: "The commit index of a node never decreases. After a restart it may start again from a lower index, because Raft keeps \
            it only in memory. With `durable`, it must not.\n\n\
            The verdict is unknown if no entry was committed.\n\n\
            Results: `highest` is the highest commit index.\n\n\
@@ -32,13 +32,13 @@ fn judge(views: &Views<'_>) -> Finding {
         highest = highest.max(Some(commit));
         let Some((before, was)) = last.insert(view.who(), (view, commit)) else { continue };
         if commit < was && (views.is_durable || before.life == view.life) {
-            let says = format!(
+            let reason = format!(
                 "The commit index of {} went back from {was} (at {}) to {commit} (at {}). It must never decrease.",
                 view.who(),
                 before.record.at,
                 view.record.at
             );
-            return Finding::fail(says, marks([before.record, view.record]));
+            return Finding::fail(reason, marks([before.record, view.record]));
         }
     }
     match highest.filter(|highest| views.is_any(*highest)) {

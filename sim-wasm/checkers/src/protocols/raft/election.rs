@@ -22,7 +22,7 @@ pub(super) const CHECK: Check = Check {
     name: "one_leader_a_term",
     needs: Needs::Records,
     settings: SETTINGS,
-    says: "**Election safety**: each term has at most one leader. There may be two leaders at the same time if their terms \
+    description: "**Election safety**: each term has at most one leader. There may be two leaders at the same time if their terms \
            differ, because the old leader may not know of the new one yet.\n\n\
            The verdict is unknown if no node became leader.\n\n\
            Results: `terms` is the number of terms with a leader.\n\n\
@@ -37,7 +37,7 @@ fn judge(views: &Views<'_>) -> Finding {
         let Some(term) = view.led() else { continue };
         let first = *leaders.entry(term).or_insert(view);
         if first.who() != view.who() {
-            let says = format!(
+            let reason = format!(
                 "{} was leader of term {term} at {}, and {} was leader of the same term at {}. Each term must have at most one \
                  leader.",
                 first.who(),
@@ -45,7 +45,7 @@ fn judge(views: &Views<'_>) -> Finding {
                 view.who(),
                 view.record.at
             );
-            return Finding::fail(says, marks([first.record, view.record]));
+            return Finding::fail(reason, marks([first.record, view.record]));
         }
     }
     if leaders.is_empty() {

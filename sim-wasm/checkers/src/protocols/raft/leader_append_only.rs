@@ -21,7 +21,7 @@ pub(super) const CHECK: Check = Check {
     name: "leader_append_only",
     needs: Needs::Records,
     settings: SETTINGS,
-    says: "**Leader append-only**: while a node is leader of a term, it never overwrites or deletes an entry of its log. It only \
+    description: "**Leader append-only**: while a node is leader of a term, it never overwrites or deletes an entry of its log. It only \
            appends new entries.\n\n\
            The verdict is unknown if no node became leader, or if no log of a leader changed.\n\n\
            Results: `appended` is how often the log of a leader grew.\n\n\
@@ -37,7 +37,7 @@ fn judge(views: &Views<'_>) -> Finding {
         let (Some(term), Some(log)) = (view.led(), view.log) else { continue };
         let Some((before, had)) = last.insert((view.who(), term), (view, log)) else { continue };
         if let Some(lost) = views.logs.parting(had, log) {
-            let says = format!(
+            let reason = format!(
                 "At {}, {} was leader of term {term} and had {} at index {} of its log. At {}, it was still leader, but its log \
                  {}. A leader must only append to its log.",
                 before.record.at,
@@ -47,7 +47,7 @@ fn judge(views: &Views<'_>) -> Finding {
                 view.record.at,
                 views.logs.instead(log, lost)
             );
-            return Finding::fail(says, marks([before.record, view.record]));
+            return Finding::fail(reason, marks([before.record, view.record]));
         }
         appended += usize::from(had != log);
     }

@@ -21,7 +21,7 @@ pub(super) const CHECK: Check = Check {
     name: "leader_completeness",
     needs: Needs::Records,
     settings: SETTINGS,
-    says: "**Leader completeness**: the log of every leader contains all entries that were committed in earlier terms. An entry \
+    description: "**Leader completeness**: the log of every leader contains all entries that were committed in earlier terms. An entry \
            was committed in the lowest term in which a node showed a commit index that covers it. A commit index after the \
            end of a log covers the whole log.\n\n\
            The verdict is unknown if no node became leader after an entry was committed.\n\n\
@@ -46,8 +46,8 @@ fn judge(views: &Views<'_>) -> Finding {
             views.logs.get(*entry).filter(|prefix| lacks(*entry, prefix)).map(|prefix| (prefix, *knower))
         });
         if let Some((prefix, knower)) = lacking.min_by_key(|(prefix, _)| prefix.length) {
-            let says = without(views, (leader, *term, *log), knower, prefix);
-            return Finding::fail(says, marks([knower.record, leader.record]));
+            let reason = without(views, (leader, *term, *log), knower, prefix);
+            return Finding::fail(reason, marks([knower.record, leader.record]));
         }
     }
     let last_term = leaders.iter().map(|(_, term, _)| *term).max();

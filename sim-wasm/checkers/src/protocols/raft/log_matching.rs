@@ -15,7 +15,7 @@ pub(super) const CHECK: Check = Check {
     name: "log_matching",
     needs: Needs::Records,
     settings: SETTINGS,
-    says: "**Log matching**: if two logs have an entry with the same index and term, all entries up to that index are equal. The \
+    description: "**Log matching**: if two logs have an entry with the same index and term, all entries up to that index are equal. The \
            check compares all logs of all nodes with each other, also those from different times.\n\n\
            The verdict is unknown if no log had an entry.\n\n\
            Results: `entries` is the number of different pairs of index and term.\n\n\

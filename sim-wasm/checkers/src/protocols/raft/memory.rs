@@ -14,7 +14,7 @@ pub(super) const CHECK: Check = Check {
     name: "term_never_goes_back",
     needs: Needs::Records,
     settings: SETTINGS,
-    says: "The term of a node never decreases, not even after a restart.\n\n\
+    description: "The term of a node never decreases, not even after a restart.\n\n\
            The verdict is unknown if no term ever changed.\n\n\
            Results: `changes` is how often a term increased.\n\n\
            Source: Ongaro and Ousterhout, USENIX ATC 2014, section 5.1; `currentTerm` in figure 2.",

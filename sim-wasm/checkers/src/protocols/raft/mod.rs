@@ -59,7 +59,7 @@ const SETTINGS: &[Setting] = &[
     Setting {
         name: "durable",
         takes: Takes::Flag { default: false },
-        says: "Whether nodes save the commit index to disk. Then it must not decrease after a restart either.",
+        description: "Whether nodes save the commit index to disk. Then it must not decrease after a restart either.",
     },
 ];
 
@@ -107,7 +107,7 @@ pub const CHECK: Check = Check {
     name: "raft",
     needs: Needs::Records,
     settings: SETTINGS,
-    says: "All safety properties of **Raft** hold. This check runs the eight checks below at once. Nodes must show `role` and \
+    description: "All safety properties of **Raft** hold. This check runs the eight checks below at once. Nodes must show `role` and \
            `term`. If they don't show the fields of a property, the check leaves it out. The message explains the violation \
            that happened first. All violations are listed as anomalies:\n\n\
            | check | anomaly |\n\
@@ -136,17 +136,17 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         match finding.map(|finding| finding.verdict) {
             None | Some(Verdict::Unknown { .. }) => unjudged.push(Value::text(property.check)),
             Some(Verdict::Pass) => judged.push(Value::text(property.check)),
-            Some(Verdict::Fail(Failure { says, witness, .. })) => {
+            Some(Verdict::Fail(Failure { reason, witness, .. })) => {
                 judged.push(Value::text(property.check));
-                anomalies.push(Anomaly { name: property.anomaly.to_owned(), says, witness });
+                anomalies.push(Anomaly { name: property.anomaly.to_owned(), reason, witness });
             }
         }
     }
     // What was complete first is nearest to the cause.
     anomalies.sort_by_key(|anomaly| anomaly.witness.last().copied());
     let verdict = match anomalies.first() {
-        Some(Anomaly { says, witness, .. }) => {
-            Verdict::Fail(Failure { says: says.clone(), witness: witness.clone(), anomalies })
+        Some(Anomaly { reason, witness, .. }) => {
+            Verdict::Fail(Failure { reason: reason.clone(), witness: witness.clone(), anomalies })
         }
         None if views.all.iter().any(|view| view.leads) => Verdict::Pass,
         None => Verdict::Unknown { why: election::NOBODY_LED.to_owned() },

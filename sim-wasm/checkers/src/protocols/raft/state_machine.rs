@@ -19,7 +19,7 @@ pub(super) const CHECK: Check = Check {
     name: "state_machine_safety",
     needs: Needs::Records,
     settings: SETTINGS,
-    says: "**State machine safety**: no two nodes commit or apply different entries at the same index, and no node does so at \
+    description: "**State machine safety**: no two nodes commit or apply different entries at the same index, and no node does so at \
            different times. A node has committed or applied its log up to `commit` or `applied`, whichever is higher. One of \
            the two fields is enough.\n\n\
            The verdict is unknown if no entry was committed.\n\n\

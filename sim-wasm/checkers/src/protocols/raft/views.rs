@@ -207,8 +207,8 @@ impl<'a> Reader<'a, '_> {
         path.truncate(same);
         for (index, entry) in (self.views.index(path.len() + 1)..).zip(new) {
             let term = term_of(entry, self.settings.word("entry_term")).ok_or_else(|| {
-                let says = no_term(entry, self.settings.word("entry_term"), index);
-                Malformed::at(record.mark, format!("the log of {} {says}", record.who))
+                let message = no_term(entry, self.settings.word("entry_term"), index);
+                Malformed::at(record.mark, format!("the log of {} {message}", record.who))
             })?;
             let before = path.last().copied().unwrap_or(Log::EMPTY);
             path.push(self.views.logs.append(before, (term, entry), record));

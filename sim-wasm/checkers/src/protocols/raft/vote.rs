@@ -14,7 +14,7 @@ pub(super) const CHECK: Check = Check {
     name: "one_vote_a_term",
     needs: Needs::Records,
     settings: SETTINGS,
-    says: "A node votes for at most one candidate per term, also after a restart. A vote belongs to the term in the same record. \
+    description: "A node votes for at most one candidate per term, also after a restart. A vote belongs to the term in the same record. \
            If the field becomes null, the node must still not vote for another candidate in that term.\n\n\
            The verdict is unknown if no node voted.\n\n\
            Results: `votes` is the number of votes.\n\n\

@@ -53,7 +53,7 @@ pub struct Complaint {
     pub rule: Rule,
     /// The entry at which it shows.
     pub at: usize,
-    pub says: String,
+    pub message: String,
 }
 
 /// What is wrong with the first entry of a log that breaks a rule. What follows it is not looked at.
@@ -106,13 +106,13 @@ const fn socket(connection: ConnectionId, side: Side) -> Socket {
 }
 
 impl Twin {
-    fn complain(&mut self, rule: Rule, says: impl Into<String>) {
-        self.complaints.push(Complaint { rule, at: self.at, says: says.into() });
+    fn complain(&mut self, rule: Rule, message: impl Into<String>) {
+        self.complaints.push(Complaint { rule, at: self.at, message: message.into() });
     }
 
-    fn check(&mut self, holds: bool, rule: Rule, says: &str) {
+    fn check(&mut self, holds: bool, rule: Rule, message: &str) {
         if !holds {
-            self.complain(rule, says);
+            self.complain(rule, message);
         }
     }
 

@@ -46,7 +46,7 @@ pub fn judge(claim: &str, trace: &Trace) -> Verdict {
     let holes: Vec<&str> = sentence
         .split(' ')
         .zip(claim.split(' '))
-        .filter_map(|(word, said)| (word == "*").then_some(said))
+        .filter_map(|(word, actual)| (word == "*").then_some(actual))
         .collect();
     match (sentence, &holes[..]) {
         ("every question is answered", _) => requests::all_get_responses(trace),
@@ -64,7 +64,7 @@ pub fn judge(claim: &str, trace: &Trace) -> Verdict {
         ("everybody speaks for himself", _) => words::own_names(trace),
         ("no secret gets out", _) => words::no_secret_gets_out(trace),
         ("no two leases overlap", _) => words::no_leases_overlap(trace),
-        ("* reads what * says", [reader, writer]) => words::reads_what_is_said(trace, reader, writer),
+        ("* reads what * says", [reader, writer]) => words::reads_match_writes(trace, reader, writer),
         ("* reads what * says within * ms", [reader, writer, most]) => {
             words::reads_in_time(trace, reader, writer, most)
         }
@@ -76,9 +76,10 @@ pub fn judge(claim: &str, trace: &Trace) -> Verdict {
 /// The sentence that a claim is.
 pub fn sentence(claim: &str) -> Option<&'static str> {
     let is = |sentence: &&&str| {
-        let (words, said): (Vec<&str>, Vec<&str>) =
+        let (words, actual): (Vec<&str>, Vec<&str>) =
             (sentence.split(' ').collect(), claim.split(' ').collect());
-        words.len() == said.len() && words.iter().zip(&said).all(|(word, said)| *word == "*" || word == said)
+        words.len() == actual.len()
+            && words.iter().zip(&actual).all(|(word, actual)| *word == "*" || word == actual)
     };
     SENTENCES.iter().find(is).copied()
 }
@@ -104,7 +105,7 @@ fn shown(values: &[Value]) -> String {
 /// What is said in a run: when, by whom, what.
 fn sayings(trace: &Trace) -> impl Iterator<Item = (Time, ProcessId, &str)> {
     trace.events.iter().filter_map(|event| match &event.kind {
-        EventKind::Say { process, text } => Some((event.at, *process, text.as_str())),
+        EventKind::Log { process, text } => Some((event.at, *process, text.as_str())),
         _ => None,
     })
 }

@@ -72,22 +72,22 @@ pub fn nothing_twice(trace: &Trace) -> Verdict {
 }
 
 /// What clients said, in order.
-fn said(trace: &Trace) -> Vec<Value> {
-    let said = |kind: &EventKind| match kind {
+fn written_values(trace: &Trace) -> Vec<Value> {
+    let client_value = |kind: &EventKind| match kind {
         EventKind::Send { from, payload, .. } if name(trace, *from).starts_with('c') => match &**payload {
             Payload::Body(body) => body.get("value").cloned(),
             Payload::Text(_) => None,
         },
         _ => None,
     };
-    trace.events.iter().filter_map(|event| said(&event.kind)).collect()
+    trace.events.iter().filter_map(|event| client_value(&event.kind)).collect()
 }
 
 pub fn nothing_made_up(trace: &Trace) -> Verdict {
-    let said = said(trace);
+    let written = written_values(trace);
     let all = reads(trace, "holds");
     let invented = all.iter().flat_map(|(read, values)| values.iter().map(move |value| (read, value)));
-    let mut invented = invented.filter(|(_, value)| !said.contains(value));
+    let mut invented = invented.filter(|(_, value)| !written.contains(value));
     let reason = invented
         .next()
         .map(|(read, value)| format!("{} holds {value}, which nobody said", name(trace, read.node)));
@@ -95,13 +95,13 @@ pub fn nothing_made_up(trace: &Trace) -> Verdict {
 }
 
 pub fn in_order(trace: &Trace) -> Verdict {
-    let said = said(trace);
+    let written = written_values(trace);
     let all = reads(trace, "holds");
-    let place = |value: &Value| said.iter().position(|said| said == value);
+    let place = |value: &Value| written.iter().position(|written| written == value);
     let is_mixed = |values: &[Value]| values.windows(2).any(|pair| place(&pair[1]) < place(&pair[0]));
     let mixed = all.iter().find(|(_, values)| is_mixed(values));
     let reason = mixed.map(|(read, values)| {
-        format!("{} holds {}, said as {}", name(trace, read.node), shown(values), shown(&said))
+        format!("{} holds {}, said as {}", name(trace, read.node), shown(values), shown(&written))
     });
     verdict(all.iter().filter(|(_, values)| values.len() > 1).count(), reason)
 }

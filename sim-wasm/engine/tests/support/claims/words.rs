@@ -120,23 +120,23 @@ pub fn no_leases_overlap(trace: &Trace) -> Verdict {
 }
 
 /// What one talker was asked to say is what the other reads, piece by piece.
-pub fn reads_what_is_said(trace: &Trace, reader: &str, writer: &str) -> Verdict {
+pub fn reads_match_writes(trace: &Trace, reader: &str, writer: &str) -> Verdict {
     let texts = |all: Vec<(Time, String)>| all.into_iter().map(|(_, text)| text).collect::<Vec<_>>();
-    let (said, read) = (texts(requested_writes(trace, writer)), texts(read(trace, reader)));
-    let reason = format!("{writer} said {said:?}, {reader} reads {read:?}");
-    verdict(said.len(), (said != read).then_some(reason))
+    let (written, read) = (texts(requested_writes(trace, writer)), texts(read(trace, reader)));
+    let reason = format!("{writer} said {written:?}, {reader} reads {read:?}");
+    verdict(written.len(), (written != read).then_some(reason))
 }
 
 /// The same, and soon.
 pub fn reads_in_time(trace: &Trace, reader: &str, writer: &str, most: &str) -> Verdict {
     let most = Time::from_ms(most.parse().expect("a number of milliseconds"));
-    let (said, read) = (requested_writes(trace, writer), read(trace, reader));
-    let late = said.iter().enumerate().find_map(|(place, (sent_at, text))| match read.get(place) {
+    let (written, read) = (requested_writes(trace, writer), read(trace, reader));
+    let late = written.iter().enumerate().find_map(|(place, (sent_at, text))| match read.get(place) {
         Some((at, other)) if other == text && at.since(*sent_at) <= most => None,
         Some((at, other)) if other == text => Some(format!("{text} takes {}", at.since(*sent_at))),
         _ => Some(format!("{text} is never read")),
     });
-    verdict(said.len(), late)
+    verdict(written.len(), late)
 }
 
 /// What clients ask a talker to say, and when.

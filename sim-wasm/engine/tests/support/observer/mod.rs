@@ -142,17 +142,17 @@ impl<'a> Observer<'a> {
                     self.on_sync_start(*process, file, event);
                 }
             }
-            EventKind::Trouble { process, says, .. } => {
+            EventKind::Trouble { process, message, .. } => {
                 self.does(*process, event);
-                let kept = !says.starts_with(BROKEN) || self.is_excused(*process, says, event);
+                let kept = !message.starts_with(BROKEN) || self.is_excused(*process, message, event);
                 self.require(kept, Rule::BrokenWord);
             }
-            EventKind::Say { process, .. } | EventKind::Metric { process, .. } => self.does(*process, event),
+            EventKind::Log { process, .. } | EventKind::Metric { process, .. } => self.does(*process, event),
         }
     }
 
     /// A timer that was set before its clock's rate changed keeps its time, and may so come early.
-    fn is_excused(&self, process: ProcessId, says: &str, event: &Event) -> bool {
+    fn is_excused(&self, process: ProcessId, message: &str, event: &Event) -> bool {
         let fired = event.cause.map_or(self.at, EventId::index);
         let set = self.trace.events[fired].cause.map_or(fired, EventId::index);
         let mut drifts = Vec::new();
@@ -164,7 +164,7 @@ impl<'a> Observer<'a> {
             EventKind::FaultEnd { fault } => drifts.contains(fault) && at > set,
             _ => false,
         });
-        says.ends_with("early") && changed
+        message.ends_with("early") && changed
     }
 
     fn invoked(&mut self, op: OpId) {
@@ -212,10 +212,10 @@ impl<'a> Observer<'a> {
         self.require_nothing_vanished();
         self.require_flows();
         let counted = self.wire.counts();
-        let said = self.terms.statistics;
-        let agrees = (said.sent, said.delivered, said.dropped) == counted
-            && said.events == self.trace.events.len() as u64
-            && said.operations == self.operations.len() as u64;
+        let statistics = self.terms.statistics;
+        let agrees = (statistics.sent, statistics.delivered, statistics.dropped) == counted
+            && statistics.events == self.trace.events.len() as u64
+            && statistics.operations == self.operations.len() as u64;
         self.require(agrees, Rule::Miscounted);
     }
 }

@@ -1,7 +1,7 @@
 //! A small server that keeps everything in memory: it answers, keeps values, tells its peers, reads its
 //! clock and does work, each as a message asks. On another's link it changes what it takes.
 
-use super::{IncomingRequest, peers, say, tell};
+use super::{IncomingRequest, log, peers, tell};
 use engine::{Context, Delivery, Effect, Input, Process};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -31,11 +31,15 @@ impl Clerk {
             "work" => return self.work(request, context),
             _ => {}
         }
-        request.respond(self.said(&request, context), context);
+        request.respond(self.response_fields(&request, context), context);
     }
 
     /// What an answer says.
-    fn said(&self, request: &IncomingRequest, context: &Context<'_>) -> Vec<(&'static str, Value)> {
+    fn response_fields(
+        &self,
+        request: &IncomingRequest,
+        context: &Context<'_>,
+    ) -> Vec<(&'static str, Value)> {
         let clock = context.clock.0 as i64 - EPOCH;
         let uncertainty = context.uncertainty.0 as i64;
         match request.kind.as_str() {
@@ -97,7 +101,7 @@ impl Process for Clerk {
             }
             Input::Overheard { delivery, .. } => {
                 if let Some(told) = IncomingRequest::read(delivery.from, delivery.payload) {
-                    say(format!("overhears {}", told.value), context);
+                    log(format!("overhears {}", told.value), context);
                 }
             }
             Input::Intercepted { delivery, to } => Self::falsify(delivery, to, context),

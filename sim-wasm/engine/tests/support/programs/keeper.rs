@@ -1,7 +1,7 @@
 //! A small server that keeps its values in files: `log`, and for some a `copy`. Each value is written
 //! with a mark behind it. It believes in its disk: no checksum, no look at how a sync ended.
 
-use super::{IncomingRequest, peers, say, tell};
+use super::{IncomingRequest, log, peers, tell};
 use engine::{Context, DiskError, Input, Process};
 use std::collections::BTreeMap;
 use trace::{Payload, ProcessId, Value};
@@ -26,7 +26,7 @@ impl Keeper {
     fn message(&mut self, from: ProcessId, payload: &Payload, context: &mut Context<'_>) {
         let Some(request) = IncomingRequest::read(from, payload) else { return };
         if let Err(error) = self.serve(request, context) {
-            say(error.to_string(), context);
+            log(error.to_string(), context);
         }
     }
 
@@ -59,11 +59,11 @@ impl Keeper {
                 self.sync("copy", context);
             }
             "read" => {
-                let mut said = vec![("holds", self.values("log", context)?)];
+                let mut fields = vec![("holds", self.values("log", context)?)];
                 if context.disk.disk().exists("copy") {
-                    said.push(("copy", self.values("copy", context)?));
+                    fields.push(("copy", self.values("copy", context)?));
                 }
-                request.respond(said, context);
+                request.respond(fields, context);
             }
             _ => request.respond(Vec::new(), context),
         }

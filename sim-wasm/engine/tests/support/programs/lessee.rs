@@ -1,7 +1,7 @@
 //! Takes a lease from the first member of the cluster, which grants one at a time. Both count its length
 //! by their own clocks.
 
-use super::{IncomingRequest, say, tell};
+use super::{IncomingRequest, log, tell};
 use engine::{Context, Effect, Input, Process};
 use trace::{Time, Value};
 
@@ -27,7 +27,7 @@ impl Lessee {
                 context.effects.push(Effect::SetTimer { token: GRANTED, after: LEASE });
             }
             "grant" => {
-                say("holds the lease", context);
+                log("holds the lease", context);
                 context.effects.push(Effect::SetTimer { token: HELD, after: LEASE });
             }
             _ => {}
@@ -43,7 +43,7 @@ impl Process for Lessee {
                     self.message(&request, context);
                 }
             }
-            Input::Timer { token: HELD } => say("gives the lease up", context),
+            Input::Timer { token: HELD } => log("gives the lease up", context),
             Input::Timer { token: GRANTED } => self.granted = false,
             _ => {}
         }

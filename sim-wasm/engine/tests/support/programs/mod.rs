@@ -42,10 +42,10 @@ impl IncomingRequest {
     }
 
     /// Answers it, if it asks for an answer.
-    pub fn respond(&self, said: Vec<(&str, Value)>, context: &mut Context<'_>) {
+    pub fn respond(&self, fields: Vec<(&str, Value)>, context: &mut Context<'_>) {
         let Some(id) = &self.id else { return };
         let kind = ("type", Value::text(format!("{}_ok", self.kind)));
-        let whole = [kind].into_iter().chain(said).chain([("in_reply_to", id.clone())]);
+        let whole = [kind].into_iter().chain(fields).chain([("in_reply_to", id.clone())]);
         send(self.from, Value::map(whole), context);
     }
 }
@@ -65,6 +65,6 @@ pub fn peers(context: &Context<'_>) -> Vec<ProcessId> {
 }
 
 /// Shows a line.
-pub fn say(text: impl Into<String>, context: &mut Context<'_>) {
-    context.effects.push(Effect::Say(text.into()));
+pub fn log(text: impl Into<String>, context: &mut Context<'_>) {
+    context.effects.push(Effect::Log(text.into()));
 }

@@ -2,7 +2,7 @@
 //! message, a write for all that it was given, and the end of the other's words for the end of all. What
 //! ends with a question mark is sent back after a while.
 
-use super::{IncomingRequest, peers, say};
+use super::{IncomingRequest, log, peers};
 use engine::{Context, Effect, Input, Notice, Process, Read, Side, Socket, StreamRules};
 use std::collections::BTreeMap;
 use trace::{Time, Value};
@@ -38,7 +38,7 @@ impl Talker {
         let (me, peer) = (context.me, peers(context)[0]);
         let line = *self.line.get_or_insert_with(|| context.streams.connect(me, peer, rules));
         if let Err(error) = context.streams.write(line, value.as_text().unwrap_or_default().as_bytes()) {
-            say(error.to_string(), context);
+            log(error.to_string(), context);
         }
     }
 
@@ -47,7 +47,7 @@ impl Talker {
             match context.streams.read(socket, READ_MAX) {
                 Ok(Read::Bytes(bytes)) => self.heard(socket, bytes, context),
                 Ok(Read::End) => {
-                    say("takes the end for the end of all", context);
+                    log("takes the end for the end of all", context);
                     let _ = context.streams.reset(socket);
                     break;
                 }
@@ -57,7 +57,7 @@ impl Talker {
     }
 
     fn heard(&mut self, socket: Socket, bytes: Vec<u8>, context: &mut Context<'_>) {
-        say(format!("reads {}", String::from_utf8_lossy(&bytes)), context);
+        log(format!("reads {}", String::from_utf8_lossy(&bytes)), context);
         if socket.side == Side::Answerer && bytes.ends_with(b"?") {
             self.heard += 1;
             self.pending_echoes.insert(self.heard, (socket, bytes));
@@ -75,7 +75,7 @@ impl Process for Talker {
                 }
             }
             Input::Stream { socket, notice: Notice::Readable } => self.read(socket, context),
-            Input::Stream { notice: Notice::Reset, .. } => say("has lost its connection", context),
+            Input::Stream { notice: Notice::Reset, .. } => log("has lost its connection", context),
             Input::Timer { token } => {
                 if let Some((socket, bytes)) = self.pending_echoes.remove(&token) {
                     let _ = context.streams.write(socket, &bytes);

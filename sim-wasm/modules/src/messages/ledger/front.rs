@@ -68,8 +68,8 @@ impl Front {
         let attempts_max = if hasty { ATTEMPTS_MAX_HASTY } else { ATTEMPTS_MAX };
         let (Some(purchase), Some(ledger)) = (self.open.get_mut(&number), self.ledger) else { return };
         if purchase.attempts == attempts_max {
-            let says = Value::text("nobody knows whether this was charged");
-            self.end(number, "error", [("code", Value::Int(UNKNOWN)), ("text", says)], desk);
+            let text = Value::text("nobody knows whether this was charged");
+            self.end(number, "error", [("code", Value::Int(UNKNOWN)), ("text", text)], desk);
             return;
         }
         purchase.attempts += 1;

@@ -37,7 +37,7 @@ use trace::Settings;
 /// The sound one.
 pub const MODULE: Module = Module {
     name: "ledger",
-    says: "Charges customers exactly once. The last node keeps the ledger, and all other nodes are front ends. At a \
+    description: "Charges customers exactly once. The last node keeps the ledger, and all other nodes are front ends. At a \
            front end: `buy {amount}` → `buy_ok {receipt}`. At the ledger: `charge {key, amount}` → `charge_ok \
            {receipt}`, `statement {}` → `statement_ok {charges}`. Nobody is charged twice, and a charge with a \
            receipt is never lost.",
@@ -65,8 +65,8 @@ pub const FORGETS_KEYS: Module = twin("ledger-forgets-keys", |_| node(Some(Flaw:
 pub const ACKS_BEFORE_SYNC: Module = twin("ledger-acks-before-sync", |_| node(Some(Flaw::AcksBeforeSync)));
 
 const fn twin(name: &'static str, make: fn(&Settings) -> Box<dyn Process>) -> Module {
-    let says = "A `ledger` with one bug, which its name describes. The bug has no effect as long as there are no faults.";
-    Module { name, says, make, ..MODULE }
+    let description = "A `ledger` with one bug, which its name describes. The bug has no effect as long as there are no faults.";
+    Module { name, description, make, ..MODULE }
 }
 
 fn node(flaw: Option<Flaw>) -> Box<dyn Process> {

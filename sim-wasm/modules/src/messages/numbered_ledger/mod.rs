@@ -33,7 +33,7 @@ use trace::Value;
 /// The module.
 pub const MODULE: Module = Module {
     name: "numbered-ledger",
-    says: "Charges customers exactly once, by the number that each customer gives to a purchase. The last node \
+    description: "Charges customers exactly once, by the number that each customer gives to a purchase. The last node \
            keeps the ledger, and all other nodes are front ends. `buy {customer, seq, amount}` at a front end, or \
            `charge` with the same fields at the ledger → `buy_ok {receipt}`. `statement {}` → `statement_ok \
            {charges}`.",

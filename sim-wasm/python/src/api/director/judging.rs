@@ -5,7 +5,7 @@ use crate::api::{Section, entry};
 /// Clients that load a cluster.
 pub const LOAD: Section = Section {
     title: "Load",
-    says: "`w` is what `workload.NAME(...)` returns. `NAME` is one of the workloads below, with `_` instead of \
+    description: "`w` is what `workload.NAME(...)` returns. `NAME` is one of the workloads below, with `_` instead of \
            `-`.",
     entries: &[
         entry(
@@ -57,7 +57,7 @@ pub const LOAD: Section = Section {
 /// Checks, and the reading of the trace.
 pub const JUDGING: Section = Section {
     title: "Checks and the trace",
-    says: "",
+    description: "",
     entries: &[
         entry(
             "check",

@@ -5,7 +5,7 @@ use crate::api::{Section, entry};
 /// Clocks.
 pub const CLOCKS: Section = Section {
     title: "Clocks",
-    says: "`now()` and the timers of a process use its monotonic clock, which can run too fast or too slow. \
+    description: "`now()` and the timers of a process use its monotonic clock, which can run too fast or too slow. \
            `clock()` is its wall clock, which can also be wrong and jump.",
     entries: &[
         entry(
@@ -59,7 +59,7 @@ pub const CLOCKS: Section = Section {
 /// Disks.
 pub const DISKS: Section = Section {
     title: "Disks",
-    says: "",
+    description: "",
     entries: &[
         entry(
             "disks.rules",

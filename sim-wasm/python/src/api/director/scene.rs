@@ -5,7 +5,7 @@ use crate::api::{Section, entry};
 /// A scenario, its cluster and its time.
 pub const SCENARIO: Section = Section {
     title: "A scenario, its cluster and its time",
-    says: "An `async def` with `@scenario` above it. The same program, scenario and seed always give the \
+    description: "An `async def` with `@scenario` above it. The same program, scenario and seed always give the \
            same run.",
     entries: &[
         entry(
@@ -106,7 +106,7 @@ pub const SCENARIO: Section = Section {
 /// Callers and their connections.
 pub const CLIENTS: Section = Section {
     title: "Clients and their connections",
-    says: "Clients are played by the scenario. `c` is what `client()` returns, and `conn` what `c.connect` \
+    description: "Clients are played by the scenario. `c` is what `client()` returns, and `conn` what `c.connect` \
            returns. The latency between clients and nodes is 0 unless you set it with `cluster` or \
            `net.client_latency`.",
     entries: &[
@@ -189,7 +189,7 @@ pub const CLIENTS: Section = Section {
 /// Services that a scenario plays.
 pub const ACTORS: Section = Section {
     title: "Actors",
-    says: "Actors are services that the scenario plays.",
+    description: "Actors are services that the scenario plays.",
     entries: &[
         entry(
             "actor",

@@ -5,7 +5,7 @@ use crate::api::{Section, entry};
 /// The network.
 pub const NETWORK: Section = Section {
     title: "The network",
-    says: "`net.loss(1, 4)` loses one message in four. These faults act between nodes, and with `everywhere=True` \
+    description: "`net.loss(1, 4)` loses one message in four. These faults act between nodes, and with `everywhere=True` \
            on all links. A new value replaces the old one. A message is lost if its link is cut when it should \
            arrive. `heal` ends all faults, but the own rules of links stay.",
     entries: &[
@@ -129,7 +129,7 @@ pub const NETWORK: Section = Section {
 /// Processes.
 pub const LIVES: Section = Section {
     title: "Processes",
-    says: "These faults act on nodes and services, never on clients. `heal` restarts crashed processes, continues \
+    description: "These faults act on nodes and services, never on clients. `heal` restarts crashed processes, continues \
            paused ones, and cancels planned crashes. Nodes that have left don't come back, and lying nodes keep \
            lying.",
     entries: &[
@@ -213,7 +213,7 @@ pub const LIVES: Section = Section {
 /// The submission, where it is a storm.
 pub const STORMS: Section = Section {
     title: "A learner's storm",
-    says: "In a task with `submission = \"storm\"`, the learner writes the faults: `async def storm()`, with \
+    description: "In a task with `submission = \"storm\"`, the learner writes the faults: `async def storm()`, with \
            `net`, `fault`, `clock`, `disks`, `moment`, `sleep`, `now`, `gather`, `random` and the latencies. All \
            nodes run modules.",
     entries: &[

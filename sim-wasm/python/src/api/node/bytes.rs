@@ -4,7 +4,7 @@ use crate::api::{Section, entry};
 
 pub const SIGNATURES: Section = Section {
     title: "Signatures",
-    says: "Ideal signatures for protocols with Byzantine nodes: no node can forge the signature of another. They are valid \
+    description: "Ideal signatures for protocols with Byzantine nodes: no node can forge the signature of another. They are valid \
            within one run. For keys that can be shared or stolen, use `crypto`.",
     entries: &[
         entry(
@@ -22,7 +22,7 @@ pub const SIGNATURES: Section = Section {
 
 pub const BYTES: Section = Section {
     title: "Bytes",
-    says: "",
+    description: "",
     entries: &[
         entry(
             "pack",
@@ -45,7 +45,7 @@ pub const BYTES: Section = Section {
 
 pub const CRYPTO: Section = Section {
     title: "Cryptography",
-    says: "Real algorithms. Data and messages can be text or bytes. Keys, nonces and other random values are bytes. The result \
+    description: "Real algorithms. Data and messages can be text or bytes. Keys, nonces and other random values are bytes. The result \
            is bytes: use `crypto.hex(...)` to send it in a message. A key of the wrong length raises `ValueError`.",
     entries: &[
         entry("crypto.sha256", "(data)", "The SHA-256 hash: 32 bytes."),

@@ -4,7 +4,7 @@ use crate::api::{Section, entry};
 
 pub const NODE: Section = Section {
     title: "The node",
-    says: "",
+    description: "",
     entries: &[
         entry("node.id", "", "This node's name, for example `\"n1\"`."),
         entry(
@@ -28,7 +28,7 @@ pub const NODE: Section = Section {
 
 pub const STEPS: Section = Section {
     title: "Handlers",
-    says: "A handler is a function, `def` or `async def`, with one of these decorators. Its return value is ignored. \
+    description: "A handler is a function, `def` or `async def`, with one of these decorators. Its return value is ignored. \
            64 handlers of a node can wait at the same time (a scenario can change this); further messages queue.",
     entries: &[
         entry(
@@ -76,7 +76,7 @@ pub const STEPS: Section = Section {
 
 pub const MESSAGES: Section = Section {
     title: "Messages",
-    says: "A body is a dict that JSON can hold: text as keys, no sets, no bytes. Messages can be lost, delayed, \
+    description: "A body is a dict that JSON can hold: text as keys, no sets, no bytes. Messages can be lost, delayed, \
            duplicated and reordered.",
     entries: &[
         entry(
@@ -104,7 +104,7 @@ pub const MESSAGES: Section = Section {
 
 pub const TIME: Section = Section {
     title: "Time",
-    says: "Timers end when the process crashes.",
+    description: "Timers end when the process crashes.",
     entries: &[
         entry("sleep", "await (ms)", "Waits, from 0 ms to a day."),
         entry(
@@ -138,7 +138,7 @@ pub const TIME: Section = Section {
 
 pub const MAILBOXES: Section = Section {
     title: "Mailboxes",
-    says: "A queue with which one handler of a node can wait for another.",
+    description: "A queue with which one handler of a node can wait for another.",
     entries: &[
         entry("mailbox", "()", "Creates an empty mailbox."),
         entry("mailbox.put", "(value)", "Adds a value at the end. Never waits."),
@@ -152,7 +152,7 @@ pub const MAILBOXES: Section = Section {
 
 pub const SHOWN: Section = Section {
     title: "Output",
-    says: "`print` works too, and the page shows every variable at the top level of a program.",
+    description: "`print` works too, and the page shows every variable at the top level of a program.",
     entries: &[
         entry("log", "(*values)", "Shows a line on the timeline, with spaces between the values."),
         entry("metric", "(name, value)", "Records a number under a name."),
@@ -161,7 +161,7 @@ pub const SHOWN: Section = Section {
 
 pub const PYTHON: Section = Section {
     title: "Python's own modules",
-    says: "You can `import` `random`, `hashlib`, `base64`, `json`, `math`, `bisect`, `collections`, `itertools` and \
+    description: "You can `import` `random`, `hashlib`, `base64`, `json`, `math`, `bisect`, `collections`, `itertools` and \
            others. Of `asyncio` there is only `gather`, without keyword arguments; it raises as soon as one of its calls \
            raises. `random` has its own seed in each incarnation of a node, and the same run draws the same numbers. `hash` \
            of text, bytes and tuples of them differs between incarnations, as in real Python. If nodes must agree on a \

@@ -4,7 +4,7 @@ use crate::api::{Section, entry};
 
 pub const DISK: Section = Section {
     title: "The disk",
-    says: "Files survive a crash. Creating, renaming and deleting a file is durable at once; its content is durable after a \
+    description: "Files survive a crash. Creating, renaming and deleting a file is durable at once; its content is durable after a \
            sync. Unsynced content can be lost, or be there in part, or as zeros or random bytes. Positions and lengths count \
            bytes from 0. A missing file raises `FileNotFoundError`; a full disk or a bad sector raises `OSError` and \
            changes nothing. You write text, which is stored as UTF-8, or bytes. Text that you read has `\u{fffd}` where the \
@@ -51,7 +51,7 @@ pub const DISK: Section = Section {
 
 pub const CONNECTIONS: Section = Section {
     title: "Connections",
-    says: "A connection carries bytes in order, as TCP does. Like TCP, it doesn't keep the borders between writes. `connect` \
+    description: "A connection carries bytes in order, as TCP does. Like TCP, it doesn't keep the borders between writes. `connect` \
            returns a connection, and an accept handler gets one; here it is called `conn`. It breaks when the process at either \
            end crashes. `ConnectionError` says what happened; `ConnectionRefusedError` and `ConnectionResetError` are other \
            names for it.",

@@ -75,9 +75,9 @@ impl NodeHost<'_> {
         match self.opened(line) {
             Ok((to, body)) => self.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(body)) }),
             Err((severity, why)) => {
-                let says = format!("a line was not sent: {why}");
+                let message = format!("a line was not sent: {why}");
                 let advice = Some(format!("The line was: {}", line.chars().take(200).collect::<String>()));
-                self.trouble(severity, says, advice);
+                self.trouble(severity, message, advice);
             }
         }
         Ok(HostResponse::none())

@@ -75,7 +75,7 @@ impl Host for NodeHost<'_> {
             Some(entry) => self.offered(entry, id, args),
             None => self.inside(id, name, args),
         };
-        result.unwrap_or_else(|(kind, says)| HostResponse::Raise(kind, says))
+        result.unwrap_or_else(|(kind, message)| HostResponse::Raise(kind, message))
     }
 
     fn wall_clock(&self) -> u64 {
@@ -84,7 +84,7 @@ impl Host for NodeHost<'_> {
 
     fn print(&mut self, line: String) {
         if self.may_do(1).is_ok() {
-            self.effects.push(Effect::Say(line));
+            self.effects.push(Effect::Log(line));
         } else {
             self.life.flooded = true;
         }
@@ -251,7 +251,7 @@ impl NodeHost<'_> {
     fn witnessed(&mut self, act: impl FnOnce(&mut Self) -> NodeHostResult) -> NodeHostResult {
         if let Some((again, effects)) = self.outcomes().again() {
             // They count as they did, and go nowhere.
-            self.effects.extend((0..effects).map(|_| Effect::Say(String::new())));
+            self.effects.extend((0..effects).map(|_| Effect::Log(String::new())));
             return again;
         }
         let before = self.effects.len();

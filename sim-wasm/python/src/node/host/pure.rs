@@ -46,8 +46,8 @@ impl NodeHost<'_> {
             None => given.whole("number", "number", 0..=i64::MAX, None)?.unsigned_abs(),
         };
         crypto::pack(number, width as usize).map(bytes).map_err(|_| {
-            let says = format!("pack: {number} does not fit into {width} bytes");
-            (ExcType::ValueError, says)
+            let message = format!("pack: {number} does not fit into {width} bytes");
+            (ExcType::ValueError, message)
         })
     }
 
@@ -55,8 +55,8 @@ impl NodeHost<'_> {
     pub(super) fn unpack(&mut self, given: &Given<'_>) -> NodeHostResult {
         let data = given.bytes("data", "what is unpacked")?;
         let number = crypto::unpack(data).map_err(|_| {
-            let says = format!("unpack: a packed number has 1 to 8 bytes, not {}", data.len());
-            (ExcType::ValueError, says)
+            let message = format!("unpack: a packed number has 1 to 8 bytes, not {}", data.len());
+            (ExcType::ValueError, message)
         })?;
         let half = |half: u64| MontyObject::int(i64::from(half as u32));
         Ok(HostResponse::Value(MontyObject::tuple([half(number >> 32), half(number)])))

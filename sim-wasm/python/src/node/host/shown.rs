@@ -31,7 +31,7 @@ impl NodeHost<'_> {
             line.push_str(if line.is_empty() { "" } else { " " });
             line.push_str(&values::text(part, room));
         }
-        self.effects.push(Effect::Say(line));
+        self.effects.push(Effect::Log(line));
         Ok(HostResponse::none())
     }
 
@@ -51,9 +51,9 @@ impl NodeHost<'_> {
     pub(super) fn returned(&mut self, args: &CallArgs) -> HostResponse {
         if !std::mem::replace(&mut self.life.return_told, true) {
             let key = args.arg(1).map(words).unwrap_or_default();
-            let says = format!("the handler for {key} returned a value, which is ignored");
+            let message = format!("the handler for {key} returned a value, which is ignored");
             let advice = Some("To send a response, call `reply(msg, {...})`.".to_owned());
-            self.trouble(Severity::Note, says, advice);
+            self.trouble(Severity::Note, message, advice);
         }
         HostResponse::none()
     }
@@ -63,9 +63,9 @@ impl NodeHost<'_> {
         let name = args.arg(0).map(|name| values::text(name, NAME_CHARS_MAX)).unwrap_or_default();
         let place = place(args, 1).filter(|place| self.life.unawaited.insert(place.clone()));
         let Some(place) = place else { return HostResponse::none() };
-        let says = format!("`{name}` was called without `await`, so your code doesn't wait for it");
+        let message = format!("`{name}` was called without `await`, so your code doesn't wait for it");
         let advice = Some(format!("Write `await {name}(...)`, in an `async def`."));
-        self.trouble(Severity::Note, says, advice);
+        self.trouble(Severity::Note, message, advice);
         if let Some(Effect::Trouble(note)) = self.effects.last_mut() {
             note.frames.push(place.frame());
         }
@@ -104,13 +104,13 @@ impl NodeHost<'_> {
         Ok(if self.life.ticks < TICKS_MAX { HostResponse::none() } else { HostResponse::Stop })
     }
 
-    pub(super) fn trouble(&mut self, severity: Severity, says: String, advice: Option<String>) {
+    pub(super) fn trouble(&mut self, severity: Severity, message: String, advice: Option<String>) {
         self.effects.push(Effect::Trouble(Box::new(Diagnostic {
             severity,
             blame: Blame::Program,
             process: None,
             event: None,
-            says,
+            message,
             advice,
             frames: Vec::new(),
             count: 1,

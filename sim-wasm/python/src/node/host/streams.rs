@@ -23,13 +23,13 @@ impl NodeHost<'_> {
         self.room(1)?;
         self.life.connects += 1;
         if self.life.connects > CONNECTS_MAX {
-            let says = format!("this node has asked for more than {CONNECTS_MAX} connections");
-            return Err((ExcType::RuntimeError, says));
+            let message = format!("this node has asked for more than {CONNECTS_MAX} connections");
+            return Err((ExcType::RuntimeError, message));
         }
         let response = self.witnessed(|host| {
             if host.streams.open(host.me) >= OPEN_MAX {
-                let says = format!("this node has {OPEN_MAX} connections open: end or reset some of them");
-                return Err((ExcType::OSError, says));
+                let message = format!("this node has {OPEN_MAX} connections open: end or reset some of them");
+                return Err((ExcType::OSError, message));
             }
             let socket = host.streams.connect(host.me, to, StreamRules::default());
             Ok(HostResponse::Value(MontyObject::int(number(socket))))
@@ -145,6 +145,6 @@ pub fn refused() -> Wrong {
 
 /// What is said of a connection that was asked for when nobody has answered.
 pub fn unanswered() -> Wrong {
-    let says = "no response for a long time: the node is unreachable or down";
-    (CONNECTION_ERROR, says.to_owned())
+    let message = "no response for a long time: the node is unreachable or down";
+    (CONNECTION_ERROR, message.to_owned())
 }
