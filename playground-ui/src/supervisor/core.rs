@@ -90,7 +90,7 @@ pub enum End {
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Desk {
+struct WorkerSlot {
     generation: Generation,
     ready: bool,
 }
@@ -115,8 +115,8 @@ enum Code {
 pub struct Core {
     build: String,
     code: Code,
-    active: Option<Desk>,
-    spare: Option<Desk>,
+    active: Option<WorkerSlot>,
+    spare: Option<WorkerSlot>,
     generations: u32,
     stillborn: u32,
     queue: VecDeque<JobId>,
@@ -175,7 +175,7 @@ impl Core {
         if self.active.is_none() {
             self.active = self.spare.take().or_else(|| Some(self.spawn()));
         }
-        let Some(Desk { generation, ready: true }) = self.active else { return };
+        let Some(WorkerSlot { generation, ready: true }) = self.active else { return };
         if self.work.is_none()
             && let Some(job) = self.queue.pop_front()
         {
@@ -187,11 +187,11 @@ impl Core {
         }
     }
 
-    fn spawn(&mut self) -> Desk {
+    fn spawn(&mut self) -> WorkerSlot {
         self.generations += 1;
         let generation = Generation(self.generations);
         self.effects.push(Effect::Spawn(generation));
-        Desk { generation, ready: false }
+        WorkerSlot { generation, ready: false }
     }
 
     fn tell(&mut self, job: JobId, news: News) {
@@ -199,7 +199,7 @@ impl Core {
     }
 
     fn is_active(&self, generation: Generation) -> bool {
-        self.active.is_some_and(|desk| desk.generation == generation)
+        self.active.is_some_and(|worker| worker.generation == generation)
     }
 
     fn cancel(&mut self, job: JobId) {
@@ -236,8 +236,8 @@ impl Core {
             return self.give_up(End::Outdated);
         }
         self.stillborn = 0;
-        for desk in self.active.iter_mut().chain(&mut self.spare) {
-            desk.ready |= desk.generation == generation;
+        for worker in self.active.iter_mut().chain(&mut self.spare) {
+            worker.ready |= worker.generation == generation;
         }
     }
 
@@ -254,11 +254,11 @@ impl Core {
         let was_ready = [self.active, self.spare]
             .iter()
             .flatten()
-            .any(|desk| desk.generation == generation && desk.ready);
+            .any(|worker| worker.generation == generation && worker.ready);
         if self.is_active(generation) {
             self.end_work(cause_of_death(message));
             self.replace();
-        } else if self.spare.is_some_and(|desk| desk.generation == generation) {
+        } else if self.spare.is_some_and(|worker| worker.generation == generation) {
             self.spare = None;
             self.effects.push(Effect::Kill(generation));
         } else {
@@ -290,16 +290,16 @@ impl Core {
     }
 
     fn replace(&mut self) {
-        if let Some(desk) = self.active.take() {
-            self.effects.push(Effect::Kill(desk.generation));
+        if let Some(worker) = self.active.take() {
+            self.effects.push(Effect::Kill(worker.generation));
         }
     }
 
     fn give_up(&mut self, end: End) {
         self.end_work(end.clone());
         self.replace();
-        if let Some(desk) = self.spare.take() {
-            self.effects.push(Effect::Kill(desk.generation));
+        if let Some(worker) = self.spare.take() {
+            self.effects.push(Effect::Kill(worker.generation));
         }
         self.code = Code::Unusable(end);
     }

@@ -4,19 +4,19 @@
 //! `core` decides, `desk` does: only the second knows a browser.
 
 mod core;
-mod desk;
+mod worker;
 
 pub use self::core::{End, JobId, News};
-pub use desk::in_words;
+pub use worker::in_words;
 
 use self::core::{Core, Effect, Generation, Input};
 use crate::fetch;
-use desk::{Bench, Desk};
 use gloo::timers::callback::Interval;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use trace::wire::Request;
+use worker::{Bench, WorkerHandle};
 use yew::Callback;
 
 /// How often time is told while something is worked on.
@@ -31,7 +31,7 @@ pub struct Supervisor {
 struct Shared {
     core: Core,
     bench: Option<Rc<Bench>>,
-    desks: BTreeMap<u32, Desk>,
+    desks: BTreeMap<u32, WorkerHandle>,
     jobs: BTreeMap<u32, Job>,
     last_job_id: u32,
     loading: bool,
@@ -119,17 +119,18 @@ impl Supervisor {
         match effect {
             Effect::Spawn(generation) => self.spawn(generation),
             Effect::Kill(generation) => {
-                let desk = self.shared.borrow_mut().desks.remove(&generation.0);
-                if let Some(desk) = desk {
-                    desk.terminate();
+                let worker = self.shared.borrow_mut().desks.remove(&generation.0);
+                if let Some(worker) = worker {
+                    worker.terminate();
                     // It may be this very desk's callback that is running: it is let go of afterwards.
-                    wasm_bindgen_futures::spawn_local(async move { drop(desk) });
+                    wasm_bindgen_futures::spawn_local(async move { drop(worker) });
                 }
             }
             Effect::Post(generation, job) => {
                 let shared = self.shared.borrow();
-                if let (Some(desk), Some(job)) = (shared.desks.get(&generation.0), shared.jobs.get(&job.0)) {
-                    desk.post(&job.request);
+                if let (Some(worker), Some(job)) = (shared.desks.get(&generation.0), shared.jobs.get(&job.0))
+                {
+                    worker.post(&job.request);
                 }
             }
             Effect::Tell(job, news) => self.tell(job, news),
@@ -152,9 +153,9 @@ impl Supervisor {
         let bench = self.shared.borrow().bench.clone();
         let this = self.clone();
         let report = Callback::from(move |input| this.happened(input));
-        match bench.as_ref().map(|bench| Desk::open(bench, generation, report)) {
-            Some(Ok(desk)) => {
-                self.shared.borrow_mut().desks.insert(generation.0, desk);
+        match bench.as_ref().map(|bench| WorkerHandle::open(bench, generation, report)) {
+            Some(Ok(worker)) => {
+                self.shared.borrow_mut().desks.insert(generation.0, worker);
             }
             Some(Err(why)) => self.happened_later(Input::Died(generation, why)),
             None => {}

@@ -15,7 +15,7 @@
 
 use super::links::{Links, Plan};
 use super::values::Values;
-use crate::kit::{Desk, Fields, Message, Program, Runs, list};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::ProcessId;
@@ -54,18 +54,18 @@ impl BatchCast {
         Self { links: Links::new(Plan::Tree), values: Values::default(), outboxes: BTreeMap::new() }
     }
 
-    fn gossip(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn gossip(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let batch = message.list("messages");
-        desk.reply(message, "gossip_ok", [("messages", list(batch.iter().cloned()))]);
+        context.reply(message, "gossip_ok", [("messages", list(batch.iter().cloned()))]);
         for value in batch {
             let news = self.values.keep(value);
-            self.pass_on(news, message.from, desk);
+            self.pass_on(news, message.from, context);
         }
     }
 
-    fn pass_on(&mut self, news: Option<usize>, teller: ProcessId, desk: &Desk<'_, '_>) {
+    fn pass_on(&mut self, news: Option<usize>, teller: ProcessId, context: &NodeContext<'_, '_>) {
         let Some(place) = news else { return };
-        for neighbour in self.links.all_but(teller, desk) {
+        for neighbour in self.links.all_but(teller, context) {
             self.outboxes.entry(neighbour).or_default().insert(place, None);
         }
     }
@@ -77,14 +77,14 @@ impl BatchCast {
         }
     }
 
-    fn flush(&mut self, desk: &mut Desk<'_, '_>) {
-        let now_ms = desk.now_ms();
+    fn flush(&mut self, context: &mut NodeContext<'_, '_>) {
+        let now_ms = context.now_ms();
         for (neighbour, outbox) in &mut self.outboxes {
             let due: Vec<usize> =
                 outbox.iter().filter(|(_, sent)| is_due(**sent, now_ms)).map(|(place, _)| *place).collect();
             for batch in due.chunks(BATCH_MAX) {
                 let values = batch.iter().map(|place| self.values.at(*place).clone());
-                desk.send(*neighbour, "gossip", [("messages", list(values))]);
+                context.send(*neighbour, "gossip", [("messages", list(values))]);
             }
             outbox.extend(due.into_iter().map(|place| (place, Some(now_ms))));
         }
@@ -101,29 +101,29 @@ impl Program for BatchCast {
         Self::new()
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        desk.after(FLUSH, FLUSH_MS);
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        context.after(FLUSH, FLUSH_MS);
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            "gossip" => self.gossip(message, desk),
+            "gossip" => self.gossip(message, context),
             "gossip_ok" => self.confirmed(message),
             kind => {
                 if kind == "topology" {
-                    self.links.topology(message, desk);
-                    let neighbours = self.links.all(desk);
+                    self.links.topology(message, context);
+                    let neighbours = self.links.all(context);
                     self.outboxes.retain(|neighbour, _| neighbours.contains(neighbour));
                 }
-                let news = self.values.serve(message, desk);
-                self.pass_on(news, message.from, desk);
+                let news = self.values.serve(message, context);
+                self.pass_on(news, message.from, context);
             }
         }
     }
 
-    fn timer(&mut self, _token: u64, desk: &mut Desk<'_, '_>) {
-        self.flush(desk);
-        desk.after(FLUSH, FLUSH_MS);
+    fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
+        self.flush(context);
+        context.after(FLUSH, FLUSH_MS);
     }
 
     fn variables(&self) -> Fields {

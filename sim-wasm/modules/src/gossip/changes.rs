@@ -1,7 +1,7 @@
 //! What the replicated stores have in common: changes that count once they are durable, and rounds in which a node
 //! meets one random peer.
 
-use crate::kit::{Desk, Fields, Message};
+use crate::kit::{Fields, Message, NodeContext};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
@@ -13,26 +13,31 @@ const ROUND: u64 = 0;
 const FILE: &str = "changes";
 
 /// Begins the rounds at a moment of the node's own, so that nodes which start together do not act together.
-pub(super) fn begin_rounds(desk: &mut Desk<'_, '_>) {
-    let phase_ms = desk.draw(ROUND_MS as usize);
-    desk.after(ROUND, phase_ms as u64);
+pub(super) fn begin_rounds(context: &mut NodeContext<'_, '_>) {
+    let phase_ms = context.draw(ROUND_MS as usize);
+    context.after(ROUND, phase_ms as u64);
 }
 
 /// A timer came: if it is the round's, shows one peer, whichever it is, all that is here, in a message of this type.
-pub(super) fn next_round(token: u64, kind: &str, state: impl FnOnce() -> Fields, desk: &mut Desk<'_, '_>) {
+pub(super) fn next_round(
+    token: u64,
+    kind: &str,
+    state: impl FnOnce() -> Fields,
+    context: &mut NodeContext<'_, '_>,
+) {
     if token != ROUND {
         return;
     }
-    desk.after(ROUND, ROUND_MS.into());
-    let peers = desk.peers();
-    if let Some(peer) = desk.sample(peers, 1).first() {
-        desk.send(*peer, kind, state());
+    context.after(ROUND, ROUND_MS.into());
+    let peers = context.peers();
+    if let Some(peer) = context.sample(peers, 1).first() {
+        context.send(*peer, kind, state());
     }
 }
 
 /// All changes that this node had written down, the oldest first. A disk that cannot be read has none.
-pub(super) fn written_down(desk: &mut Desk<'_, '_>) -> Vec<Value> {
-    let lines = desk.read_lines(FILE).unwrap_or_default();
+pub(super) fn written_down(context: &mut NodeContext<'_, '_>) -> Vec<Value> {
+    let lines = context.read_lines(FILE).unwrap_or_default();
     lines.iter().filter_map(|line| Value::from_json(line).ok()).collect()
 }
 
@@ -50,9 +55,9 @@ pub(super) struct Change {
 
 impl Change {
     /// Tells whoever asked for it that it is durable.
-    pub(super) fn confirm(self, desk: &mut Desk<'_, '_>) {
+    pub(super) fn confirm(self, context: &mut NodeContext<'_, '_>) {
         let response = [("type", Value::Text(self.response_type))].into_iter();
-        desk.send_body(self.from, Value::map(response.chain(self.msg_id.map(|id| ("in_reply_to", id)))));
+        context.send_body(self.from, Value::map(response.chain(self.msg_id.map(|id| ("in_reply_to", id)))));
     }
 }
 
@@ -65,12 +70,12 @@ pub(super) struct Pending {
 
 impl Pending {
     /// Writes down what a client asked for, or refuses it when there is no room.
-    pub(super) fn write(&mut self, what: Value, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        if desk.append_line(FILE, &what.to_json()).is_err() {
-            return desk.refuse(message, 11, "the disk is full");
+    pub(super) fn write(&mut self, what: Value, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        if context.append_line(FILE, &what.to_json()).is_err() {
+            return context.refuse(message, 11, "the disk is full");
         }
         self.newest += 1;
-        desk.sync(FILE, self.newest);
+        context.sync(FILE, self.newest);
         let (response_type, msg_id) = (format!("{}_ok", message.kind), message.get("msg_id").cloned());
         self.waiting.insert(self.newest, Change { what, from: message.from, response_type, msg_id });
     }

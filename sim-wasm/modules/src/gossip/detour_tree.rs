@@ -36,7 +36,7 @@
 
 use super::links::{Links, Plan, beside};
 use super::values::Values;
-use crate::kit::{Desk, Fields, Message, Program, Runs, list};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
 use crate::{Module, Role};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{ProcessId, Value};
@@ -90,17 +90,17 @@ impl DetourTree {
         kind: &str,
         mut fields: Fields,
         request: DetourRequest,
-        desk: &mut Desk<'_, '_>,
+        context: &mut NodeContext<'_, '_>,
     ) {
         self.last_number += 1;
         let (DetourRequest::Tell { to, .. } | DetourRequest::Probe { to, .. }) = request;
         fields.push(("msg_id", Value::Int(self.last_number.cast_signed())));
-        desk.send(to, kind, fields);
-        desk.after(self.last_number, CONFIRM_MS);
+        context.send(to, kind, fields);
+        context.after(self.last_number, CONFIRM_MS);
         self.open.insert(self.last_number, request);
     }
 
-    fn on_response(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(number) = message.in_reply_to().map(i64::cast_unsigned) else { return };
         let Some(DetourRequest::Tell { to, .. } | DetourRequest::Probe { to, .. }) = self.open.get(&number)
         else {
@@ -109,43 +109,55 @@ impl DetourTree {
         if *to != message.from {
             return;
         }
-        desk.cancel(number);
+        context.cancel(number);
         if let Some(DetourRequest::Probe { to, .. }) = self.open.remove(&number) {
-            self.is_there(to, message.list("messages"), desk);
+            self.is_there(to, message.list("messages"), context);
         }
     }
 
     // ---- values ---------------------------------------------------------------------------------
 
-    fn gossip(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn gossip(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(value) = message.get("message") else { return };
-        desk.reply(message, "gossip_ok", [("message", value.clone())]);
+        context.reply(message, "gossip_ok", [("message", value.clone())]);
         let names = message.list("around").iter().filter_map(Value::as_text);
-        let around: Vec<ProcessId> = names.filter_map(|name| desk.who(name)).collect();
-        self.learn(value, message.from, &around, desk);
-        around.into_iter().for_each(|node| self.watch(node, desk));
+        let around: Vec<ProcessId> = names.filter_map(|name| context.who(name)).collect();
+        self.learn(value, message.from, &around, context);
+        around.into_iter().for_each(|node| self.watch(node, context));
     }
 
     /// Keeps a value and passes it on, the first time that it comes as news.
-    fn learn(&mut self, value: &Value, teller: ProcessId, around: &[ProcessId], desk: &mut Desk<'_, '_>) {
+    fn learn(
+        &mut self,
+        value: &Value,
+        teller: ProcessId,
+        around: &[ProcessId],
+        context: &mut NodeContext<'_, '_>,
+    ) {
         let place = self.values.keep(value).or_else(|| self.values.place(value));
         let place = place.expect("a value that is not new is known");
         if self.passed_on.insert(place) {
-            let onward = Links::new(Plan::Tree).all_but(teller, desk);
+            let onward = Links::new(Plan::Tree).all_but(teller, context);
             for node in onward.into_iter().filter(|node| !around.contains(node)) {
-                self.tell(node, place, Vec::new(), desk);
+                self.tell(node, place, Vec::new(), context);
             }
         }
     }
 
     /// Sees to it that a value comes to a node, or to those behind it.
-    fn tell(&mut self, to: ProcessId, place: usize, around: Vec<ProcessId>, desk: &mut Desk<'_, '_>) {
+    fn tell(
+        &mut self,
+        to: ProcessId,
+        place: usize,
+        around: Vec<ProcessId>,
+        context: &mut NodeContext<'_, '_>,
+    ) {
         if self.dead.contains(&to) {
-            return self.go_around(to, place, around, desk);
+            return self.go_around(to, place, around, context);
         }
-        let names = list(around.iter().map(|node| Value::text(desk.name(*node))));
+        let names = list(around.iter().map(|node| Value::text(context.name(*node))));
         let fields = vec![("message", self.values.at(place).clone()), ("around", names)];
-        self.send_request("gossip", fields, DetourRequest::Tell { to, place, around }, desk);
+        self.send_request("gossip", fields, DetourRequest::Tell { to, place, around }, context);
     }
 
     /// Tells the neighbours of a dead node in its place, but for the one on this side. With each dead node in a row
@@ -155,12 +167,12 @@ impl DetourTree {
         dead: ProcessId,
         place: usize,
         mut around: Vec<ProcessId>,
-        desk: &mut Desk<'_, '_>,
+        context: &mut NodeContext<'_, '_>,
     ) {
         around.push(dead);
-        for node in beside(dead, desk) {
+        for node in beside(dead, context) {
             if !around.contains(&node) {
-                self.tell(node, place, around.clone(), desk);
+                self.tell(node, place, around.clone(), context);
             }
         }
     }
@@ -168,26 +180,31 @@ impl DetourTree {
     // ---- who is there ---------------------------------------------------------------------------
 
     /// Asks a node whether it is there, unless it is being asked already.
-    fn watch(&mut self, node: ProcessId, desk: &mut Desk<'_, '_>) {
-        if node != desk.me() && self.watched.insert(node) {
-            self.send_request("probe", Vec::new(), DetourRequest::Probe { to: node, is_first: true }, desk);
+    fn watch(&mut self, node: ProcessId, context: &mut NodeContext<'_, '_>) {
+        if node != context.me() && self.watched.insert(node) {
+            self.send_request(
+                "probe",
+                Vec::new(),
+                DetourRequest::Probe { to: node, is_first: true },
+                context,
+            );
         }
     }
 
     /// A node was silent to a probe. At the first time its neighbours are asked, too: they are this one's to tell now.
-    fn is_silent(&mut self, node: ProcessId, is_first: bool, desk: &mut Desk<'_, '_>) {
-        desk.after(node.0.into(), PROBE_MS - CONFIRM_MS);
+    fn is_silent(&mut self, node: ProcessId, is_first: bool, context: &mut NodeContext<'_, '_>) {
+        context.after(node.0.into(), PROBE_MS - CONFIRM_MS);
         if is_first {
             self.dead.insert(node);
-            beside(node, desk).into_iter().for_each(|other| self.watch(other, desk));
+            beside(node, context).into_iter().for_each(|other| self.watch(other, context));
         }
     }
 
     /// A node has answered a probe. If it was held dead, it is brought what it has missed, and told by itself from now on.
-    fn is_there(&mut self, node: ProcessId, has: &[Value], desk: &mut Desk<'_, '_>) {
+    fn is_there(&mut self, node: ProcessId, has: &[Value], context: &mut NodeContext<'_, '_>) {
         self.watched.remove(&node);
         if self.dead.remove(&node) {
-            desk.send(node, "missed", [("messages", self.values.without(has))]);
+            context.send(node, "missed", [("messages", self.values.without(has))]);
         }
     }
 }
@@ -197,42 +214,42 @@ impl Program for DetourTree {
         Self::default()
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
         // So that no answer to a question of an earlier life is taken for one to a question of this.
-        self.last_number = u64::from(desk.life()) << 32;
+        self.last_number = u64::from(context.life()) << 32;
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (message.kind, message.get("message")) {
             ("broadcast", Some(value)) => {
-                desk.reply(message, "broadcast_ok", []);
-                self.learn(value, message.from, &[], desk);
+                context.reply(message, "broadcast_ok", []);
+                self.learn(value, message.from, &[], context);
             }
-            ("gossip", _) => self.gossip(message, desk),
-            ("gossip_ok" | "probe_ok", _) => self.on_response(message, desk),
-            ("probe", _) => desk.reply(message, "probe_ok", [("messages", self.values.all())]),
+            ("gossip", _) => self.gossip(message, context),
+            ("gossip_ok" | "probe_ok", _) => self.on_response(message, context),
+            ("probe", _) => context.reply(message, "probe_ok", [("messages", self.values.all())]),
             // If one of these still comes as news, somebody counts on its being passed on.
             ("missed", _) => message.list("messages").iter().for_each(|value| {
                 self.values.keep(value);
             }),
             _ => {
-                self.values.serve(message, desk);
+                self.values.serve(message, context);
             }
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         match self.open.remove(&token) {
             Some(DetourRequest::Tell { to, place, around }) => {
                 self.dead.insert(to);
-                self.go_around(to, place, around, desk);
-                self.watch(to, desk);
+                self.go_around(to, place, around, context);
+                self.watch(to, context);
             }
-            Some(DetourRequest::Probe { to, is_first }) => self.is_silent(to, is_first, desk),
+            Some(DetourRequest::Probe { to, is_first }) => self.is_silent(to, is_first, context),
             None => {
                 if let Ok(number) = u32::try_from(token) {
                     let probe = DetourRequest::Probe { to: ProcessId(number), is_first: false };
-                    self.send_request("probe", Vec::new(), probe, desk);
+                    self.send_request("probe", Vec::new(), probe, context);
                 }
             }
         }

@@ -31,7 +31,7 @@
 //! | client | `read {}` | `read_ok {messages}` |
 
 use super::values::Values;
-use crate::kit::{Desk, Fields, Message, Program, Runs, list};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
 use crate::{Module, Role};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Digest, Value};
@@ -130,7 +130,7 @@ impl DigestSync {
     }
 
     /// Names what is here in the buckets that differ. Where none does there is nothing to say.
-    fn compare(&self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn compare(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let theirs = message.list("digest");
         let differs = |bucket: &usize| {
             theirs
@@ -141,18 +141,18 @@ impl DigestSync {
             (0..BUCKETS).filter(differs).map(|bucket| Value::Int(bucket as i64)).collect();
         if !buckets.is_empty() {
             let ids = ids(self.ids_in(&buckets));
-            desk.reply(message, "ids", [("buckets", Value::List(buckets)), ("ids", ids)]);
+            context.reply(message, "ids", [("buckets", Value::List(buckets)), ("ids", ids)]);
         }
     }
 
     /// Asks for what is lacking here, and offers what is lacking there.
-    fn fetch(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn fetch(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let theirs = read_ids(message.list("ids"));
         let mut offer = self.ids_in(message.list("buckets"));
         offer.retain(|id| !theirs.contains(id));
-        let want = self.lacking(theirs.into_iter(), desk.now_ms());
+        let want = self.lacking(theirs.into_iter(), context.now_ms());
         if !want.is_empty() || !offer.is_empty() {
-            desk.reply(message, "trade", [("want", ids(want)), ("offer", ids(offer))]);
+            context.reply(message, "trade", [("want", ids(want)), ("offer", ids(offer))]);
         }
     }
 
@@ -170,16 +170,16 @@ impl DigestSync {
     }
 
     /// Sends what is wanted, and asks for what is offered.
-    fn trade(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn trade(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let wanted = read_ids(message.list("want"));
         let places: Vec<usize> = wanted.iter().filter_map(|id| self.places.get(id)).copied().collect();
         for batch in places.chunks(BATCH_MAX) {
             let texts = batch.iter().map(|place| self.values.at(*place).clone());
-            desk.send(message.from, "values", [("values", list(texts))]);
+            context.send(message.from, "values", [("values", list(texts))]);
         }
-        let want = self.lacking(read_ids(message.list("offer")).into_iter(), desk.now_ms());
+        let want = self.lacking(read_ids(message.list("offer")).into_iter(), context.now_ms());
         if !want.is_empty() {
-            desk.send(message.from, "trade", [("want", ids(want)), ("offer", list([]))]);
+            context.send(message.from, "trade", [("want", ids(want)), ("offer", list([]))]);
         }
     }
 }
@@ -199,33 +199,33 @@ impl Program for DigestSync {
         Self::default()
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        desk.within(EXCHANGE, EXCHANGE_MS);
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        context.within(EXCHANGE, EXCHANGE_MS);
     }
 
-    fn timer(&mut self, _token: u64, desk: &mut Desk<'_, '_>) {
-        desk.after(EXCHANGE, EXCHANGE_MS);
-        let peers = desk.peers();
-        for peer in desk.sample(peers, 1) {
-            desk.send(peer, "digest", [("digest", self.digest())]);
+    fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
+        context.after(EXCHANGE, EXCHANGE_MS);
+        let peers = context.peers();
+        for peer in context.sample(peers, 1) {
+            context.send(peer, "digest", [("digest", self.digest())]);
         }
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            "digest" => self.compare(message, desk),
-            "ids" => self.fetch(message, desk),
-            "trade" => self.trade(message, desk),
+            "digest" => self.compare(message, context),
+            "ids" => self.fetch(message, context),
+            "trade" => self.trade(message, context),
             "values" => message.list("values").iter().for_each(|text| self.keep(text)),
             "load" => {
                 message.list("messages").iter().for_each(|text| self.keep(text));
-                desk.reply(message, "load_ok", []);
+                context.reply(message, "load_ok", []);
             }
             "broadcast" if message.text("message").is_none() => {
-                desk.refuse(message, 12, "a broadcast has a message, which is a text");
+                context.refuse(message, 12, "a broadcast has a message, which is a text");
             }
             _ => {
-                let news = self.values.serve(message, desk);
+                let news = self.values.serve(message, context);
                 self.enter(news);
             }
         }

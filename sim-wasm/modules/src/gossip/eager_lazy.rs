@@ -35,7 +35,7 @@
 
 use super::links::{Links, Plan};
 use super::values::Values;
-use crate::kit::{Desk, Fields, Message, Program, Runs, list};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
 use crate::{Module, Role};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use trace::{ProcessId, Value};
@@ -107,13 +107,13 @@ impl EagerLazy {
     // ---- gossip and tree construction -----------------------------------------------------------
 
     /// An id that no other value has, not even one of a former life of this node.
-    fn new_id(&mut self, desk: &Desk<'_, '_>) -> String {
+    fn new_id(&mut self, context: &NodeContext<'_, '_>) -> String {
         self.given += 1;
-        format!("{}-{}-{}", desk.name(desk.me()), desk.life(), self.given)
+        format!("{}-{}-{}", context.name(context.me()), context.life(), self.given)
     }
 
     /// A neighbour sends a value: the first copy makes its link one of the tree, a second one takes its link out.
-    fn gossip(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn gossip(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (Some(id), Some(value)) = (message.text("id"), message.get("message")) else { return };
         let known_from = self.held.get(id).map(|held| held.teller);
         match known_from {
@@ -122,46 +122,46 @@ impl EagerLazy {
                 // Somebody may have broadcast the same value under another id.
                 let place = self.values.keep(value).or_else(|| self.values.place(value));
                 let place = place.expect("a value that is not new is known");
-                self.learn(id.to_owned(), Held { place, teller: message.from }, desk);
+                self.learn(id.to_owned(), Held { place, teller: message.from }, context);
             }
             Some(teller) if teller == message.from => {}
             Some(_) => {
                 self.lazy.insert(message.from);
-                desk.send(message.from, "prune", []);
+                context.send(message.from, "prune", []);
             }
         }
     }
 
     /// Passes a new value on: the eager links get it, the lazy ones its id.
-    fn learn(&mut self, id: String, held: Held, desk: &mut Desk<'_, '_>) {
+    fn learn(&mut self, id: String, held: Held, context: &mut NodeContext<'_, '_>) {
         if let Some(announced) = self.announced.remove(&id) {
             self.timers.remove(&announced.token);
-            desk.cancel(announced.token);
+            context.cancel(announced.token);
         }
-        for neighbour in self.links.all_but(held.teller, desk) {
+        for neighbour in self.links.all_but(held.teller, context) {
             if self.lazy.contains(&neighbour) {
-                desk.send(neighbour, "have", [("id", Value::text(&id))]);
+                context.send(neighbour, "have", [("id", Value::text(&id))]);
             } else {
-                self.bring(&id, held.place, neighbour, desk);
+                self.bring(&id, held.place, neighbour, context);
             }
         }
         self.held.insert(id, held);
     }
 
-    fn bring(&self, id: &str, place: usize, to: ProcessId, desk: &mut Desk<'_, '_>) {
+    fn bring(&self, id: &str, place: usize, to: ProcessId, context: &mut NodeContext<'_, '_>) {
         let value = self.values.at(place).clone();
-        desk.send(to, "gossip", [("id", Value::text(id)), ("message", value)]);
+        context.send(to, "gossip", [("id", Value::text(id)), ("message", value)]);
     }
 
     // ---- tree repair ----------------------------------------------------------------------------
 
     /// A neighbour has a value, which most likely is on its way here: it is not asked for at once.
-    fn have(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn have(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(id) = message.text("id").filter(|id| !self.held.contains_key(*id)) else { return };
         if !self.announced.contains_key(id) {
             self.last_token += 1;
             self.timers.insert(self.last_token, id.to_owned());
-            desk.after(self.last_token, PATIENCE_MS);
+            context.after(self.last_token, PATIENCE_MS);
         }
         let begun = || Announced { token: self.last_token, by: VecDeque::new() };
         let announced = self.announced.entry(id.to_owned()).or_insert_with(begun);
@@ -171,7 +171,7 @@ impl EagerLazy {
     }
 
     /// A value is still missing: the next who announced it is asked. When all were, the next announcement begins anew.
-    fn fetch(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn fetch(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         let Some(id) = self.timers.get(&token) else { return };
         let next_announcer = self.announced.get_mut(id).and_then(|announced| announced.by.pop_front());
         let Some(neighbour) = next_announcer else {
@@ -180,16 +180,16 @@ impl EagerLazy {
             return;
         };
         self.lazy.remove(&neighbour);
-        desk.send(neighbour, "graft", [("id", Value::text(id))]);
-        desk.after(token, GRAFT_MS);
+        context.send(neighbour, "graft", [("id", Value::text(id))]);
+        context.after(token, GRAFT_MS);
     }
 
     /// A neighbour has waited in vain: its place in the tree is here now.
-    fn graft(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn graft(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         self.lazy.remove(&message.from);
         // A former life of this node may have announced it.
         let Some((id, held)) = message.text("id").and_then(|id| self.held.get_key_value(id)) else { return };
-        self.bring(id, held.place, message.from, desk);
+        self.bring(id, held.place, message.from, context);
     }
 }
 
@@ -198,28 +198,28 @@ impl Program for EagerLazy {
         Self::over(self.links.fresh())
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            "gossip" => self.gossip(message, desk),
+            "gossip" => self.gossip(message, context),
             "prune" => {
                 self.lazy.insert(message.from);
             }
-            "have" => self.have(message, desk),
-            "graft" => self.graft(message, desk),
+            "have" => self.have(message, context),
+            "graft" => self.graft(message, context),
             kind => {
                 if kind == "topology" {
-                    self.links.topology(message, desk);
+                    self.links.topology(message, context);
                 }
-                if let Some(place) = self.values.serve(message, desk) {
-                    let id = self.new_id(desk);
-                    self.learn(id, Held { place, teller: message.from }, desk);
+                if let Some(place) = self.values.serve(message, context) {
+                    let id = self.new_id(context);
+                    self.learn(id, Held { place, teller: message.from }, context);
                 }
             }
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
-        self.fetch(token, desk);
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        self.fetch(token, context);
     }
 
     fn variables(&self) -> Fields {

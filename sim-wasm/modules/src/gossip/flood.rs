@@ -13,7 +13,7 @@
 
 use super::links::{Links, Plan};
 use super::values::Values;
-use crate::kit::{Desk, Fields, Message, Program, Runs};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs};
 use crate::{Module, Role};
 
 /// The module.
@@ -45,17 +45,17 @@ impl Program for Flood {
         Self::over(self.links.fresh())
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if message.kind == "topology" {
-            self.links.topology(message, desk);
+            self.links.topology(message, context);
         }
         let news = match (message.kind, message.get("message")) {
             ("gossip", Some(value)) => self.values.keep(value),
-            _ => self.values.serve(message, desk),
+            _ => self.values.serve(message, context),
         };
         let Some(place) = news else { return };
-        for neighbour in self.links.all_but(message.from, desk) {
-            desk.send(neighbour, "gossip", [("message", self.values.at(place).clone())]);
+        for neighbour in self.links.all_but(message.from, context) {
+            context.send(neighbour, "gossip", [("message", self.values.at(place).clone())]);
         }
     }
 

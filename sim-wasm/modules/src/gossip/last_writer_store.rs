@@ -21,7 +21,7 @@
 //! hears is Lamport's (1978).
 
 use super::changes::{Pending, begin_rounds, next_round, written_down};
-use crate::kit::{Desk, Fields, Message, Program, Runs};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -70,15 +70,15 @@ impl LastWriterStore {
     }
 
     /// Takes up what this node had written down.
-    pub fn recover(&mut self, desk: &mut Desk<'_, '_>) -> Vec<News> {
-        written_down(desk).iter().flat_map(|change| self.merge(change)).collect()
+    pub fn recover(&mut self, context: &mut NodeContext<'_, '_>) -> Vec<News> {
+        written_down(context).iter().flat_map(|change| self.merge(change)).collect()
     }
 
     /// A sync has ended: the change that it made durable meets what is here, and is confirmed.
-    pub fn settle(&mut self, token: u64, ok: bool, desk: &mut Desk<'_, '_>) -> Vec<News> {
+    pub fn settle(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) -> Vec<News> {
         let Some(change) = self.pending.settle(token, ok) else { return Vec::new() };
         let news = self.merge(&change.what);
-        change.confirm(desk);
+        change.confirm(context);
         news
     }
 
@@ -100,18 +100,18 @@ impl LastWriterStore {
     }
 
     /// Stamps a change and writes it down. It meets what is here once it is durable: until then a newer entry may come.
-    fn change(&mut self, message: &Message<'_>, value: Value, desk: &mut Desk<'_, '_>) {
-        let Some(key) = message.text("key") else { return desk.refuse(message, 12, "a key is text") };
-        let clock_ms = i64::try_from(desk.clock_ms()).unwrap_or(i64::MAX);
+    fn change(&mut self, message: &Message<'_>, value: Value, context: &mut NodeContext<'_, '_>) {
+        let Some(key) = message.text("key") else { return context.refuse(message, 12, "a key is text") };
+        let clock_ms = i64::try_from(context.clock_ms()).unwrap_or(i64::MAX);
         self.newest_ms = clock_ms.max(self.newest_ms.saturating_add(1));
-        let entry = vec![Value::Int(self.newest_ms), Value::text(desk.name(desk.me())), value];
-        self.pending.write(Value::map([(key, Value::List(entry))]), message, desk);
+        let entry = vec![Value::Int(self.newest_ms), Value::text(context.name(context.me())), value];
+        self.pending.write(Value::map([(key, Value::List(entry))]), message, context);
     }
 
     /// Answers a get.
-    pub fn get(&self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    pub fn get(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let held = message.text("key").and_then(|key| self.table.get(key));
-        desk.reply(message, "get_ok", [("value", held.map_or(Value::Null, |(_, value)| value.clone()))]);
+        context.reply(message, "get_ok", [("value", held.map_or(Value::Null, |(_, value)| value.clone()))]);
     }
 }
 
@@ -127,18 +127,18 @@ impl Program for LastWriterStore {
         Self::default()
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        self.recover(desk);
-        begin_rounds(desk);
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        self.recover(context);
+        begin_rounds(context);
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (message.kind, message.get("table")) {
-            ("put", _) => self.change(message, message.get("value").cloned().unwrap_or(Value::Null), desk),
-            ("remove", _) => self.change(message, Value::Null, desk),
-            ("get", _) => self.get(message, desk),
+            ("put", _) => self.change(message, message.get("value").cloned().unwrap_or(Value::Null), context),
+            ("remove", _) => self.change(message, Value::Null, context),
+            ("get", _) => self.get(message, context),
             ("exchange", Some(table)) => {
-                desk.reply(message, "exchange_ok", self.state());
+                context.reply(message, "exchange_ok", self.state());
                 self.merge(table);
             }
             ("exchange_ok", Some(table)) => {
@@ -148,12 +148,12 @@ impl Program for LastWriterStore {
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
-        next_round(token, "exchange", || self.state(), desk);
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        next_round(token, "exchange", || self.state(), context);
     }
 
-    fn synced(&mut self, token: u64, ok: bool, desk: &mut Desk<'_, '_>) {
-        self.settle(token, ok, desk);
+    fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
+        self.settle(token, ok, context);
     }
 
     fn variables(&self) -> Fields {

@@ -5,7 +5,7 @@
 //! Until a client has told anything, a node goes by what the scenario has laid down: whom it may reach, and who is
 //! there.
 
-use crate::kit::{Desk, Message};
+use crate::kit::{Message, NodeContext};
 use std::collections::BTreeSet;
 use trace::{ProcessId, Value};
 
@@ -41,49 +41,49 @@ impl Links {
     }
 
     /// A client tells the topology. One that leaves this node out tells it nothing.
-    pub fn topology(&mut self, message: &Message<'_>, desk: &Desk<'_, '_>) {
+    pub fn topology(&mut self, message: &Message<'_>, context: &NodeContext<'_, '_>) {
         let Some(Value::Map(pairs)) = message.get("topology") else { return };
-        let me = desk.name(desk.me());
+        let me = context.name(context.me());
         let Some((_, near)) = pairs.iter().find(|(name, _)| name == me) else { return };
         self.told = Some(match (self.plan, near) {
-            (Plan::Tree, _) => tree(desk, me, pairs.iter().map(|(name, _)| name.as_str())),
-            (Plan::AsTold, Value::List(names)) => known(desk, names.iter().filter_map(Value::as_text)),
+            (Plan::Tree, _) => tree(context, me, pairs.iter().map(|(name, _)| name.as_str())),
+            (Plan::AsTold, Value::List(names)) => known(context, names.iter().filter_map(Value::as_text)),
             (Plan::AsTold, _) => return,
         });
     }
 
     /// All neighbours.
-    pub fn all(&self, desk: &Desk<'_, '_>) -> Vec<ProcessId> {
+    pub fn all(&self, context: &NodeContext<'_, '_>) -> Vec<ProcessId> {
         self.told.clone().unwrap_or_else(|| match self.plan {
-            Plan::AsTold => desk.neighbours(),
-            Plan::Tree => beside(desk.me(), desk),
+            Plan::AsTold => context.neighbours(),
+            Plan::Tree => beside(context.me(), context),
         })
     }
 
     /// All neighbours but whoever told it. A client is no neighbour, so then it is all of them.
-    pub fn all_but(&self, teller: ProcessId, desk: &Desk<'_, '_>) -> Vec<ProcessId> {
-        self.all(desk).into_iter().filter(|neighbour| *neighbour != teller).collect()
+    pub fn all_but(&self, teller: ProcessId, context: &NodeContext<'_, '_>) -> Vec<ProcessId> {
+        self.all(context).into_iter().filter(|neighbour| *neighbour != teller).collect()
     }
 }
 
 /// Those next to a node in the tree of all nodes that there are, without this node itself.
-pub(super) fn beside(node: ProcessId, desk: &Desk<'_, '_>) -> Vec<ProcessId> {
-    tree(desk, desk.name(node), desk.nodes().into_iter().map(|node| desk.name(node)))
+pub(super) fn beside(node: ProcessId, context: &NodeContext<'_, '_>) -> Vec<ProcessId> {
+    tree(context, context.name(node), context.nodes().into_iter().map(|node| context.name(node)))
 }
 
 /// The others among these names, each once.
-fn known<'a>(desk: &Desk<'_, '_>, names: impl Iterator<Item = &'a str>) -> Vec<ProcessId> {
+fn known<'a>(context: &NodeContext<'_, '_>, names: impl Iterator<Item = &'a str>) -> Vec<ProcessId> {
     let others: BTreeSet<_> =
-        names.filter_map(|name| desk.who(name)).filter(|node| *node != desk.me()).collect();
+        names.filter_map(|name| context.who(name)).filter(|node| *node != context.me()).collect();
     others.into_iter().collect()
 }
 
 /// The others next to a name in the tree of all these names. The children of place i are the places `CHILDREN` x i + 1
 /// and those after it, so its parent is at (i - 1) / `CHILDREN`.
-fn tree<'a>(desk: &Desk<'_, '_>, of: &str, names: impl Iterator<Item = &'a str>) -> Vec<ProcessId> {
+fn tree<'a>(context: &NodeContext<'_, '_>, of: &str, names: impl Iterator<Item = &'a str>) -> Vec<ProcessId> {
     let order: Vec<&str> = names.collect::<BTreeSet<_>>().into_iter().collect();
     let Some(here) = order.iter().position(|name| *name == of) else { return Vec::new() };
     let parent = here.checked_sub(1).map(|before| order[before / CHILDREN]);
     let children = order.iter().skip(CHILDREN * here + 1).take(CHILDREN).copied();
-    known(desk, parent.into_iter().chain(children))
+    known(context, parent.into_iter().chain(children))
 }

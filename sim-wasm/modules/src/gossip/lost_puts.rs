@@ -10,7 +10,7 @@
 //! | `plan {}` | `plan_ok {plan}`: n3 is cut off, and both sides replace the same price |
 //! | `audit {history}` | `audit_ok {lost}`, of `{changes: [{read, value, ok}], last: {key: [value]}}` |
 
-use crate::kit::{Desk, Message, list};
+use crate::kit::{Message, NodeContext, list};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
 
@@ -25,14 +25,14 @@ const PLAN: &str = r#"{
 }"#;
 
 /// Answers what is asked about losses.
-pub(super) fn handle_request(message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+pub(super) fn handle_request(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
     match (message.kind, message.get("history")) {
         ("plan", _) => {
             let plan = Value::from_json(PLAN).expect("it is JSON");
-            desk.reply(message, "plan_ok", [("plan", plan)]);
+            context.reply(message, "plan_ok", [("plan", plan)]);
         }
-        ("audit", Some(history)) => desk.reply(message, "audit_ok", [("lost", lost(history))]),
-        ("audit", None) => desk.refuse(message, 12, "an audit is made of a history"),
+        ("audit", Some(history)) => context.reply(message, "audit_ok", [("lost", lost(history))]),
+        ("audit", None) => context.refuse(message, 12, "an audit is made of a history"),
         _ => {}
     }
 }

@@ -2,7 +2,7 @@
 
 use super::last_writer_store::Stamp;
 use super::measured_store::REACH_MS;
-use crate::kit::{Desk, Message};
+use crate::kit::{Message, NodeContext};
 use trace::Value;
 
 /// A line of a note: that a node had an entry of this key and stamp at this moment.
@@ -23,13 +23,13 @@ struct Notes {
 }
 
 /// Answers a request for a report.
-pub(super) fn handle_request(message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+pub(super) fn handle_request(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
     let (Some(Value::Map(notes)), Some(at)) = (message.get("notes"), message.get("at").and_then(moment))
     else {
-        return desk.refuse(message, 12, "a report is made of notes, and of the time now");
+        return context.refuse(message, 12, "a report is made of notes, and of the time now");
     };
     let all: Vec<Notes> = notes.iter().map(|(node, noted)| read(node, noted)).collect();
-    desk.reply(message, "report_ok", figures(&all, at));
+    context.reply(message, "report_ok", figures(&all, at));
 }
 
 fn figures(all: &[Notes], at: i64) -> Vec<(&'static str, Value)> {

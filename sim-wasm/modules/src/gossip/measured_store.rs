@@ -34,7 +34,7 @@
 use super::last_writer_store::{LastWriterStore, News, Stamp};
 use super::measured_report;
 use super::shares::{FRACTION_BITS, WHOLE, ln, ln_ln, share};
-use crate::kit::{Desk, Fields, Message, Program, Runs, list};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
 use crate::{Module, Role};
 use trace::Value;
 
@@ -77,26 +77,26 @@ fn period_ms(n: u64, loss: u64) -> u64 {
 }
 
 impl MeasuredStore {
-    fn begin(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn begin(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(loss) = message.get("loss").and_then(share) else {
-            return desk.refuse(message, 12, "a begin has a loss from 0 to 1");
+            return context.refuse(message, 12, "a begin has a loss from 0 to 1");
         };
-        self.period_ms = period_ms(desk.nodes().len() as u64, loss);
+        self.period_ms = period_ms(context.nodes().len() as u64, loss);
         let period = Value::Int(self.period_ms.cast_signed());
-        desk.reply(message, "begin_ok", [("period", period)]);
-        desk.within(ROUND, self.period_ms);
+        context.reply(message, "begin_ok", [("period", period)]);
+        context.within(ROUND, self.period_ms);
     }
 
     /// Notes what has come.
-    fn hear(&mut self, news: Vec<News>, desk: &Desk<'_, '_>) {
-        self.heard.extend(news.into_iter().map(|(key, stamp)| note(&key, &stamp, desk)));
+    fn hear(&mut self, news: Vec<News>, context: &NodeContext<'_, '_>) {
+        self.heard.extend(news.into_iter().map(|(key, stamp)| note(&key, &stamp, context)));
     }
 
-    fn get(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn get(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if let Some(key) = message.text("key") {
-            self.gets.push(note(key, &self.store.stamp(key), desk));
+            self.gets.push(note(key, &self.store.stamp(key), context));
         }
-        self.store.get(message, desk);
+        self.store.get(message, context);
     }
 
     fn notes(&self) -> Value {
@@ -110,8 +110,8 @@ impl MeasuredStore {
     }
 }
 
-fn note(key: &str, stamp: &Stamp, desk: &Desk<'_, '_>) -> Value {
-    let at = desk.clock_ms().cast_signed();
+fn note(key: &str, stamp: &Stamp, context: &NodeContext<'_, '_>) -> Value {
+    let at = context.clock_ms().cast_signed();
     list([Value::Int(at), Value::text(key), Value::Int(stamp.0), Value::text(&stamp.1)])
 }
 
@@ -120,43 +120,43 @@ impl Program for MeasuredStore {
         Self::default()
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        let news = self.store.recover(desk);
-        self.hear(news, desk);
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        let news = self.store.recover(context);
+        self.hear(news, context);
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (message.kind, message.get("table")) {
-            ("begin", _) => self.begin(message, desk),
-            ("get", _) => self.get(message, desk),
+            ("begin", _) => self.begin(message, context),
+            ("get", _) => self.get(message, context),
             ("exchange", Some(table)) => {
                 self.responses_sent += 1;
-                desk.reply(message, "exchange_ok", self.store.state());
+                context.reply(message, "exchange_ok", self.store.state());
                 let news = self.store.merge(table);
-                self.hear(news, desk);
+                self.hear(news, context);
             }
             ("exchange_ok", Some(table)) => {
                 let news = self.store.merge(table);
-                self.hear(news, desk);
+                self.hear(news, context);
             }
-            ("notes", _) => desk.reply(message, "notes_ok", [("notes", self.notes())]),
-            ("report", _) => measured_report::handle_request(message, desk),
-            _ => self.store.message(message, desk),
+            ("notes", _) => context.reply(message, "notes_ok", [("notes", self.notes())]),
+            ("report", _) => measured_report::handle_request(message, context),
+            _ => self.store.message(message, context),
         }
     }
 
-    fn timer(&mut self, _token: u64, desk: &mut Desk<'_, '_>) {
-        desk.after(ROUND, self.period_ms);
-        let peers = desk.peers();
-        for peer in desk.sample(peers, 1) {
+    fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
+        context.after(ROUND, self.period_ms);
+        let peers = context.peers();
+        for peer in context.sample(peers, 1) {
             self.exchanges += 1;
-            desk.send(peer, "exchange", self.store.state());
+            context.send(peer, "exchange", self.store.state());
         }
     }
 
-    fn synced(&mut self, token: u64, ok: bool, desk: &mut Desk<'_, '_>) {
-        let news = self.store.settle(token, ok, desk);
-        self.hear(news, desk);
+    fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
+        let news = self.store.settle(token, ok, context);
+        self.hear(news, context);
     }
 
     fn variables(&self) -> Fields {

@@ -25,7 +25,7 @@
 //! Its view is `{"members": {name: [state, life]}}`. An update is `{name, state, life}`, in a list `updates`.
 
 use super::probing::{Beliefs, Probing};
-use crate::kit::{Desk, Fields, Message, Runs, list};
+use crate::kit::{Fields, Message, NodeContext, Runs, list};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
@@ -107,28 +107,28 @@ impl Members {
     }
 
     /// Takes this for true from now on, and begins to tell it.
-    fn believe(&mut self, node: ProcessId, claim: Claim, desk: &Desk<'_, '_>) {
-        self.known.insert(node, (claim, desk.now_ms()));
+    fn believe(&mut self, node: ProcessId, claim: Claim, context: &NodeContext<'_, '_>) {
+        self.known.insert(node, (claim, context.now_ms()));
         self.rumours.insert(node, 0);
     }
 
     /// Believes what is greater than what it knows. If that is about itself, it answers.
-    fn learn(&mut self, update: &Value, desk: &Desk<'_, '_>) {
-        let node = update.get("name").and_then(Value::as_text).and_then(|name| desk.who(name));
+    fn learn(&mut self, update: &Value, context: &NodeContext<'_, '_>) {
+        let node = update.get("name").and_then(Value::as_text).and_then(|name| context.who(name));
         let (Some(node), Some(claim)) = (node, Claim::read(update)) else { return };
         if claim <= self.claim(node) {
             // To tell again what is old would keep it going for ever.
             return;
         }
-        let is_about_me = node == desk.me();
+        let is_about_me = node == context.me();
         let refutation = Claim { life: claim.life.saturating_add(1), state: State::Alive };
-        self.believe(node, if is_about_me { refutation } else { claim }, desk);
+        self.believe(node, if is_about_me { refutation } else { claim }, context);
     }
 
-    fn update(&self, node: ProcessId, desk: &Desk<'_, '_>) -> Value {
+    fn update(&self, node: ProcessId, context: &NodeContext<'_, '_>) -> Value {
         let Claim { life, state } = self.claim(node);
         Value::map([
-            ("name", Value::text(desk.name(node))),
+            ("name", Value::text(context.name(node))),
             ("state", state.name()),
             ("life", Value::Int(life)),
         ])
@@ -143,41 +143,41 @@ impl Beliefs for Members {
     }
 
     /// Counts its starts before it takes part.
-    fn start(&mut self, desk: &mut Desk<'_, '_>) -> bool {
-        let starts = desk.read_lines(STARTS).map(|lines| lines.len());
-        match starts.and_then(|starts| desk.append_line(STARTS, "started").map(|()| starts)) {
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) -> bool {
+        let starts = context.read_lines(STARTS).map(|lines| lines.len());
+        match starts.and_then(|starts| context.append_line(STARTS, "started").map(|()| starts)) {
             Ok(starts) => {
                 let starts = i64::try_from(starts).expect("a disk is too small for so many lines");
                 let claim = Claim { life: starts.saturating_mul(LIVES_PER_START), state: State::Alive };
-                self.known.insert(desk.me(), (claim, desk.now_ms()));
-                desk.sync(STARTS, 0);
+                self.known.insert(context.me(), (claim, context.now_ms()));
+                context.sync(STARTS, 0);
             }
-            Err(error) => desk.log(format!("it cannot begin a life that it may forget: {error:?}")),
+            Err(error) => context.log(format!("it cannot begin a life that it may forget: {error:?}")),
         }
         false
     }
 
     /// What a failed sync covered is lost, so the start has to be counted again.
-    fn synced(&mut self, ok: bool, desk: &mut Desk<'_, '_>) -> bool {
+    fn synced(&mut self, ok: bool, context: &mut NodeContext<'_, '_>) -> bool {
         if !ok {
-            return self.start(desk);
+            return self.start(context);
         }
-        if self.claim(desk.me()) > Claim::FIRST {
-            self.rumours.insert(desk.me(), 0);
+        if self.claim(context.me()) > Claim::FIRST {
+            self.rumours.insert(context.me(), 0);
         }
         true
     }
 
     /// Whoever has been suspect for long enough is dead.
-    fn turn(&mut self, desk: &Desk<'_, '_>) {
-        let now_ms = desk.now_ms();
+    fn turn(&mut self, context: &NodeContext<'_, '_>) {
+        let now_ms = context.now_ms();
         let is_over = |(claim, since_ms): &(Claim, u64)| {
             claim.state == State::Suspect && now_ms - since_ms >= SUSPICION_MS
         };
         let over: Vec<_> =
             self.known.iter().filter(|(_, known)| is_over(known)).map(|(node, _)| *node).collect();
         for node in over {
-            self.believe(node, Claim { state: State::Dead, ..self.claim(node) }, desk);
+            self.believe(node, Claim { state: State::Dead, ..self.claim(node) }, context);
         }
     }
 
@@ -189,7 +189,7 @@ impl Beliefs for Members {
         self.claim(node).state == State::Alive
     }
 
-    fn tell(&mut self, desk: &Desk<'_, '_>) -> Fields {
+    fn tell(&mut self, context: &NodeContext<'_, '_>) -> Fields {
         let mut told: Vec<(u32, ProcessId)> =
             self.rumours.iter().map(|(node, times)| (*times, *node)).collect();
         told.sort_unstable();
@@ -201,12 +201,12 @@ impl Beliefs for Members {
                 self.rumours.insert(*node, times + 1);
             }
         }
-        vec![("updates", list(told.into_iter().map(|(_, node)| self.update(node, desk))))]
+        vec![("updates", list(told.into_iter().map(|(_, node)| self.update(node, context))))]
     }
 
-    fn hear(&mut self, message: &Message<'_>, desk: &Desk<'_, '_>) {
+    fn hear(&mut self, message: &Message<'_>, context: &NodeContext<'_, '_>) {
         for update in message.list("updates") {
-            self.learn(update, desk);
+            self.learn(update, context);
         }
     }
 
@@ -214,19 +214,19 @@ impl Beliefs for Members {
     fn word_of(&mut self, _node: ProcessId) {}
 
     /// Suspects who is taken for alive, in the life in which it is known: the accused has the last word.
-    fn silence_of(&mut self, node: ProcessId, desk: &Desk<'_, '_>) {
+    fn silence_of(&mut self, node: ProcessId, context: &NodeContext<'_, '_>) {
         let claim = self.claim(node);
         if claim.state == State::Alive {
-            self.believe(node, Claim { state: State::Suspect, ..claim }, desk);
+            self.believe(node, Claim { state: State::Suspect, ..claim }, context);
         }
     }
 
-    fn view(&self, desk: &Desk<'_, '_>) -> Value {
+    fn view(&self, context: &NodeContext<'_, '_>) -> Value {
         let member = |node: ProcessId| {
             let Claim { life, state } = self.claim(node);
-            (desk.name(node), list([state.name(), Value::Int(life)]))
+            (context.name(node), list([state.name(), Value::Int(life)]))
         };
-        Value::map([("members", Value::map(desk.nodes().into_iter().map(member)))])
+        Value::map([("members", Value::map(context.nodes().into_iter().map(member)))])
     }
 
     fn variables(&self) -> Fields {

@@ -10,7 +10,7 @@
 //! Its view is `{"suspects": [names]}`.
 
 use super::probing::{Beliefs, Probing};
-use crate::kit::{Desk, Fields, Runs, list};
+use crate::kit::{Fields, NodeContext, Runs, list};
 use crate::{Module, Role};
 use std::collections::BTreeSet;
 use trace::{ProcessId, Value};
@@ -40,12 +40,12 @@ impl Beliefs for Suspects {
         self.0.remove(&node);
     }
 
-    fn silence_of(&mut self, node: ProcessId, _desk: &Desk<'_, '_>) {
+    fn silence_of(&mut self, node: ProcessId, _context: &NodeContext<'_, '_>) {
         self.0.insert(node);
     }
 
-    fn view(&self, desk: &Desk<'_, '_>) -> Value {
-        let names = self.0.iter().map(|node| Value::text(desk.name(*node)));
+    fn view(&self, context: &NodeContext<'_, '_>) -> Value {
+        let names = self.0.iter().map(|node| Value::text(context.name(*node)));
         Value::map([("suspects", list(names))])
     }
 

@@ -20,7 +20,7 @@
 //! `ping` is answered with `ping_ok`, `ping_req {target}` with `ping_req_ok {target}` if the target has answered
 //! within the turn, and else not at all. News may ride on `ping` and `ping_ok`.
 
-use crate::kit::{Desk, Fields, Message, Program};
+use crate::kit::{Fields, Message, NodeContext, Program};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
@@ -41,17 +41,17 @@ pub(super) trait Beliefs: Clone + Send + 'static {
     fn fresh(&self) -> Self;
 
     /// A life begins; tells whether turns can begin, and others be answered, at once.
-    fn start(&mut self, _desk: &mut Desk<'_, '_>) -> bool {
+    fn start(&mut self, _context: &mut NodeContext<'_, '_>) -> bool {
         true
     }
 
     /// A sync has ended; tells whether turns can begin now.
-    fn synced(&mut self, _ok: bool, _desk: &mut Desk<'_, '_>) -> bool {
+    fn synced(&mut self, _ok: bool, _context: &mut NodeContext<'_, '_>) -> bool {
         false
     }
 
     /// A turn begins.
-    fn turn(&mut self, _desk: &Desk<'_, '_>) {}
+    fn turn(&mut self, _context: &NodeContext<'_, '_>) {}
 
     /// Whether it is of use to probe this one.
     fn should_probe(&self, _node: ProcessId) -> bool {
@@ -64,21 +64,21 @@ pub(super) trait Beliefs: Clone + Send + 'static {
     }
 
     /// What rides along on a `ping` or `ping_ok`.
-    fn tell(&mut self, _desk: &Desk<'_, '_>) -> Fields {
+    fn tell(&mut self, _context: &NodeContext<'_, '_>) -> Fields {
         Vec::new()
     }
 
     /// Takes what rode along.
-    fn hear(&mut self, _message: &Message<'_>, _desk: &Desk<'_, '_>) {}
+    fn hear(&mut self, _message: &Message<'_>, _context: &NodeContext<'_, '_>) {}
 
     /// In its turn, there was word from this one.
     fn word_of(&mut self, node: ProcessId);
 
     /// In its turn, there was none.
-    fn silence_of(&mut self, node: ProcessId, desk: &Desk<'_, '_>);
+    fn silence_of(&mut self, node: ProcessId, context: &NodeContext<'_, '_>);
 
     /// What checks may look at.
-    fn view(&self, desk: &Desk<'_, '_>) -> Value;
+    fn view(&self, context: &NodeContext<'_, '_>) -> Value;
 
     /// What the inspector shows.
     fn variables(&self) -> Fields;
@@ -123,11 +123,11 @@ impl<B: Beliefs> Probing<B> {
         Self { beliefs, is_up: false, to_come: Vec::new(), target: None, last_id: 0, open: BTreeMap::new() }
     }
 
-    fn begin(&mut self, desk: &mut Desk<'_, '_>) {
+    fn begin(&mut self, context: &mut NodeContext<'_, '_>) {
         self.is_up = true;
         // So that no answer to a question of an earlier life is taken for one to a question of this.
-        self.last_id = i64::from(desk.life()) << 32;
-        desk.within(TURN, B::TURN_MS);
+        self.last_id = i64::from(context.life()) << 32;
+        context.within(TURN, B::TURN_MS);
     }
 
     fn register(&mut self, request: PendingProbe) -> (&'static str, Value) {
@@ -136,77 +136,77 @@ impl<B: Beliefs> Probing<B> {
         ("msg_id", Value::Int(self.last_id))
     }
 
-    fn ping(&mut self, request: PendingProbe, desk: &mut Desk<'_, '_>) {
+    fn ping(&mut self, request: PendingProbe, context: &mut NodeContext<'_, '_>) {
         let to = request.to;
         let mut fields = vec![self.register(request)];
-        fields.extend(self.beliefs.tell(desk));
-        desk.send(to, "ping", fields);
+        fields.extend(self.beliefs.tell(context));
+        context.send(to, "ping", fields);
     }
 
-    fn turn(&mut self, desk: &mut Desk<'_, '_>) {
+    fn turn(&mut self, context: &mut NodeContext<'_, '_>) {
         if let Some(target) = self.target.take() {
-            self.beliefs.silence_of(target, desk);
+            self.beliefs.silence_of(target, context);
         }
-        let now_ms = desk.now_ms();
+        let now_ms = context.now_ms();
         self.open.retain(|_, request| request.until_ms > now_ms);
-        desk.after(TURN, B::TURN_MS);
-        self.beliefs.turn(desk);
-        self.target = self.next_target(desk);
+        context.after(TURN, B::TURN_MS);
+        self.beliefs.turn(context);
+        self.target = self.next_target(context);
         if let Some(to) = self.target {
-            self.ping(PendingProbe { to, until_ms: now_ms + B::TURN_MS, for_another: None }, desk);
-            desk.after(INDIRECT_PROBE_TIMER, DIRECT_MS);
+            self.ping(PendingProbe { to, until_ms: now_ms + B::TURN_MS, for_another: None }, context);
+            context.after(INDIRECT_PROBE_TIMER, DIRECT_MS);
         }
     }
 
     /// Each of the others once, in random order, before anybody comes again; nobody when none is worth asking.
-    fn next_target(&mut self, desk: &mut Desk<'_, '_>) -> Option<ProcessId> {
+    fn next_target(&mut self, context: &mut NodeContext<'_, '_>) -> Option<ProcessId> {
         for _ in 0..2 {
             while let Some(node) = self.to_come.pop() {
                 if self.beliefs.should_probe(node) {
                     return Some(node);
                 }
             }
-            let peers = desk.peers();
-            self.to_come = desk.sample(peers, usize::MAX);
+            let peers = context.peers();
+            self.to_come = context.sample(peers, usize::MAX);
         }
         None
     }
 
-    fn probe_indirectly(&mut self, desk: &mut Desk<'_, '_>) {
+    fn probe_indirectly(&mut self, context: &mut NodeContext<'_, '_>) {
         let Some(target) = self.target else { return };
-        let mut helpers = desk.peers();
+        let mut helpers = context.peers();
         helpers.retain(|node| *node != target && self.beliefs.may_help(*node));
-        let until_ms = desk.now_ms() + (B::TURN_MS - DIRECT_MS);
-        for to in desk.sample(helpers, HELPERS) {
+        let until_ms = context.now_ms() + (B::TURN_MS - DIRECT_MS);
+        for to in context.sample(helpers, HELPERS) {
             let number = self.register(PendingProbe { to, until_ms, for_another: None });
-            desk.send(to, "ping_req", [number, ("target", Value::text(desk.name(target)))]);
+            context.send(to, "ping_req", [number, ("target", Value::text(context.name(target)))]);
         }
     }
 
-    fn ping_for(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        let Some(to) = message.text("target").and_then(|name| desk.who(name)) else { return };
+    fn ping_for(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(to) = message.text("target").and_then(|name| context.who(name)) else { return };
         let in_reply_to = message.get("msg_id").cloned();
         let for_another = Some(Client { from: message.from, in_reply_to });
-        let until_ms = desk.now_ms() + (B::TURN_MS - DIRECT_MS);
-        self.ping(PendingProbe { to, until_ms, for_another }, desk);
+        let until_ms = context.now_ms() + (B::TURN_MS - DIRECT_MS);
+        self.ping(PendingProbe { to, until_ms, for_another }, context);
     }
 
     /// An answer has come: to this node's own question, or to one that it put for another.
-    fn on_response(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(number) = message.in_reply_to() else { return };
         let is_wanted = |request: &PendingProbe| request.to == message.from;
         if !self.open.get(&number).is_some_and(is_wanted) {
             return;
         }
         let Some(request) = self.open.remove(&number) else { return };
-        if request.until_ms < desk.now_ms() {
+        if request.until_ms < context.now_ms() {
             return;
         }
         match request.for_another {
             Some(client) => {
                 let in_reply_to = client.in_reply_to.map(|id| ("in_reply_to", id));
-                let target = ("target", Value::text(desk.name(request.to)));
-                desk.send(client.from, "ping_req_ok", in_reply_to.into_iter().chain([target]));
+                let target = ("target", Value::text(context.name(request.to)));
+                context.send(client.from, "ping_req_ok", in_reply_to.into_iter().chain([target]));
             }
             None => {
                 if let Some(target) = self.target.take() {
@@ -222,49 +222,49 @@ impl<B: Beliefs> Program for Probing<B> {
         Self::with(self.beliefs.fresh())
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        if self.beliefs.start(desk) {
-            self.begin(desk);
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        if self.beliefs.start(context) {
+            self.begin(context);
         }
     }
 
-    fn synced(&mut self, _token: u64, ok: bool, desk: &mut Desk<'_, '_>) {
-        if self.beliefs.synced(ok, desk) {
-            self.begin(desk);
+    fn synced(&mut self, _token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
+        if self.beliefs.synced(ok, context) {
+            self.begin(context);
         }
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if !self.is_up {
             return;
         }
         match message.kind {
             "ping" => {
                 // What it tells comes first, so that who is accused can answer at once.
-                self.beliefs.hear(message, desk);
-                let news = self.beliefs.tell(desk);
-                desk.reply(message, "ping_ok", news);
+                self.beliefs.hear(message, context);
+                let news = self.beliefs.tell(context);
+                context.reply(message, "ping_ok", news);
             }
             "ping_ok" => {
-                self.beliefs.hear(message, desk);
-                self.on_response(message, desk);
+                self.beliefs.hear(message, context);
+                self.on_response(message, context);
             }
-            "ping_req" => self.ping_for(message, desk),
-            "ping_req_ok" => self.on_response(message, desk),
+            "ping_req" => self.ping_for(message, context),
+            "ping_req_ok" => self.on_response(message, context),
             _ => {}
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         if token == TURN {
-            self.turn(desk);
+            self.turn(context);
         } else {
-            self.probe_indirectly(desk);
+            self.probe_indirectly(context);
         }
     }
 
-    fn view(&self, desk: &Desk<'_, '_>) -> Option<Value> {
-        Some(self.beliefs.view(desk))
+    fn view(&self, context: &NodeContext<'_, '_>) -> Option<Value> {
+        Some(self.beliefs.view(context))
     }
 
     fn variables(&self) -> Fields {

@@ -20,7 +20,7 @@
 //! The first round begins at a random moment, so that nodes which start together do not tick together for ever.
 
 use super::values::Values;
-use crate::kit::{Desk, Fields, Message, Program, Runs};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs};
 use crate::{Module, Role};
 
 /// The module.
@@ -56,29 +56,29 @@ impl Program for PushPull {
         Self::default()
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        desk.within(ROUND, ROUND_MS);
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        context.within(ROUND, ROUND_MS);
     }
 
-    fn timer(&mut self, _token: u64, desk: &mut Desk<'_, '_>) {
-        desk.after(ROUND, ROUND_MS);
-        let peers = desk.peers();
+    fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
+        context.after(ROUND, ROUND_MS);
+        let peers = context.peers();
         // Whoever is drawn may be dead. The next one will not be.
-        for peer in desk.sample(peers, 1) {
-            desk.send(peer, "offer", [("messages", self.values.all())]);
+        for peer in context.sample(peers, 1) {
+            context.send(peer, "offer", [("messages", self.values.all())]);
         }
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             "offer" => {
                 let rest = self.values.without(message.list("messages"));
-                desk.reply(message, "rest", [("messages", rest)]);
+                context.reply(message, "rest", [("messages", rest)]);
                 self.keep_all(message);
             }
             "rest" => self.keep_all(message),
             _ => {
-                self.values.serve(message, desk);
+                self.values.serve(message, context);
             }
         }
     }

@@ -21,7 +21,7 @@
 
 use super::shares::{FRACTION_BITS, WHOLE, ln, share};
 use super::values::Values;
-use crate::kit::{Desk, Fields, Message, Program, Runs};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs};
 use crate::{Module, Role};
 use trace::Value;
 
@@ -55,33 +55,33 @@ fn friends(n: u64, loss: u64) -> u64 {
 }
 
 impl RandomCast {
-    fn pass_on(&self, place: usize, desk: &mut Desk<'_, '_>) {
-        let peers = desk.peers();
+    fn pass_on(&self, place: usize, context: &mut NodeContext<'_, '_>) {
+        let peers = context.peers();
         let count = friends(peers.len() as u64 + 1, self.expected_loss);
-        for friend in desk.sample(peers, usize::try_from(count).unwrap_or(usize::MAX)) {
-            desk.send(friend, "gossip", [("message", self.values.at(place).clone())]);
+        for friend in context.sample(peers, usize::try_from(count).unwrap_or(usize::MAX)) {
+            context.send(friend, "gossip", [("message", self.values.at(place).clone())]);
         }
     }
 
-    fn expect(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn expect(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.get("loss").and_then(share) {
             Some(loss) => {
                 self.expected_loss = loss;
-                desk.reply(message, "expect_ok", []);
+                context.reply(message, "expect_ok", []);
             }
-            None => desk.refuse(message, 12, "an expect has a loss from 0 to 1"),
+            None => context.refuse(message, 12, "an expect has a loss from 0 to 1"),
         }
     }
 }
 
 /// Answers how many friends another cluster takes.
-fn plan(message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+fn plan(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
     let n = message.int("n").and_then(|n| u64::try_from(n).ok()).filter(|n| *n > 0);
     let (Some(n), Some(loss)) = (n, message.get("loss").and_then(share)) else {
-        return desk.refuse(message, 12, "a plan has a number of nodes, n, and a loss from 0 to 1");
+        return context.refuse(message, 12, "a plan has a number of nodes, n, and a loss from 0 to 1");
     };
     let count = i64::try_from(friends(n, loss)).unwrap_or(i64::MAX);
-    desk.reply(message, "plan_ok", [("friends", Value::Int(count))]);
+    context.reply(message, "plan_ok", [("friends", Value::Int(count))]);
 }
 
 impl Program for RandomCast {
@@ -89,15 +89,15 @@ impl Program for RandomCast {
         Self::default()
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let news = match (message.kind, message.get("message")) {
             ("gossip", Some(value)) => self.values.keep(value),
-            ("expect", _) => return self.expect(message, desk),
-            ("plan", _) => return plan(message, desk),
-            _ => self.values.serve(message, desk),
+            ("expect", _) => return self.expect(message, context),
+            ("plan", _) => return plan(message, context),
+            _ => self.values.serve(message, context),
         };
         if let Some(place) = news {
-            self.pass_on(place, desk);
+            self.pass_on(place, context);
         }
     }
 

@@ -16,7 +16,7 @@
 
 use super::links::{Links, Plan};
 use super::values::Values;
-use crate::kit::{Desk, Fields, Message, Program, Runs, list};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
 use crate::{Module, Role};
 use std::collections::BTreeSet;
 use trace::{ProcessId, Value};
@@ -73,28 +73,28 @@ impl StubbornFlood {
         Self { links, values: Values::default(), open: BTreeSet::new() }
     }
 
-    fn topology(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        self.links.topology(message, desk);
-        let neighbours = self.links.all(desk);
+    fn topology(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        self.links.topology(message, context);
+        let neighbours = self.links.all(context);
         // Whoever is no neighbour any more may never confirm.
         let (stay, go) =
             self.open.iter().partition::<BTreeSet<_>, _>(|errand| neighbours.contains(&errand.to));
         self.open = stay;
-        go.into_iter().for_each(|errand| desk.cancel(errand.token()));
+        go.into_iter().for_each(|errand| context.cancel(errand.token()));
     }
 
-    fn bring(&mut self, errand: Errand, desk: &mut Desk<'_, '_>) {
+    fn bring(&mut self, errand: Errand, context: &mut NodeContext<'_, '_>) {
         self.open.insert(errand);
-        desk.send(errand.to, "gossip", [("message", self.values.at(errand.place as usize).clone())]);
-        desk.after(errand.token(), RESEND_MS);
+        context.send(errand.to, "gossip", [("message", self.values.at(errand.place as usize).clone())]);
+        context.after(errand.token(), RESEND_MS);
     }
 
     /// That neighbour has that value. What others have, and what else it has, this does not say.
-    fn confirmed(&mut self, from: ProcessId, value: &Value, desk: &mut Desk<'_, '_>) {
+    fn confirmed(&mut self, from: ProcessId, value: &Value, context: &mut NodeContext<'_, '_>) {
         let Some(place) = self.values.place(value) else { return };
         let errand = Errand::new(from, place);
         if self.open.remove(&errand) {
-            desk.cancel(errand.token());
+            context.cancel(errand.token());
         }
     }
 }
@@ -104,27 +104,27 @@ impl Program for StubbornFlood {
         Self::over(self.links.fresh())
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if message.kind == "topology" {
-            self.topology(message, desk);
+            self.topology(message, context);
         }
         let news = match (message.kind, message.get("message")) {
             ("gossip", Some(value)) => {
                 // A known one too: the last confirmation may be lost.
-                desk.reply(message, "gossip_ok", [("message", value.clone())]);
+                context.reply(message, "gossip_ok", [("message", value.clone())]);
                 self.values.keep(value)
             }
-            ("gossip_ok", Some(value)) => return self.confirmed(message.from, value, desk),
-            _ => self.values.serve(message, desk),
+            ("gossip_ok", Some(value)) => return self.confirmed(message.from, value, context),
+            _ => self.values.serve(message, context),
         };
         let Some(place) = news else { return };
-        for neighbour in self.links.all_but(message.from, desk) {
-            self.bring(Errand::new(neighbour, place), desk);
+        for neighbour in self.links.all_but(message.from, context) {
+            self.bring(Errand::new(neighbour, place), context);
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
-        self.bring(Errand::of(token), desk);
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        self.bring(Errand::of(token), context);
     }
 
     fn variables(&self) -> Fields {

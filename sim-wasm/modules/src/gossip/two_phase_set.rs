@@ -19,7 +19,7 @@
 //! Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free Replicated Data Types" (2011): the 2P-Set.
 
 use super::changes::{Pending, begin_rounds, next_round, written_down};
-use crate::kit::{Desk, Fields, Message, Program, Runs, list};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
 use crate::{Module, Role};
 use std::collections::BTreeSet;
 use trace::Value;
@@ -52,14 +52,14 @@ impl TwoPhaseSet {
     }
 
     /// Writes a change down; it counts, and is confirmed, once it is durable.
-    fn change(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn change(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(element) = message.int("element") else {
-            return desk.refuse(message, 12, "an element is a whole number");
+            return context.refuse(message, 12, "an element is a whole number");
         };
         let (one, none) = (list([Value::Int(element)]), list([]));
         let (added, removed) = if message.kind == "add" { (one, none) } else { (none, one) };
         let change = Value::map([("added", added), ("removed", removed)]);
-        self.pending.write(change, message, desk);
+        self.pending.write(change, message, context);
     }
 }
 
@@ -81,21 +81,21 @@ impl Program for TwoPhaseSet {
         Self::default()
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        for change in written_down(desk) {
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        for change in written_down(context) {
             self.merge(&change);
         }
-        begin_rounds(desk);
+        begin_rounds(context);
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            "add" | "remove" => self.change(message, desk),
+            "add" | "remove" => self.change(message, context),
             "read" => {
-                desk.reply(message, "read_ok", [("value", listed(self.added.difference(&self.removed)))])
+                context.reply(message, "read_ok", [("value", listed(self.added.difference(&self.removed)))])
             }
             "exchange" => {
-                desk.reply(message, "exchange_ok", self.state());
+                context.reply(message, "exchange_ok", self.state());
                 self.merge(message.body);
             }
             "exchange_ok" => self.merge(message.body),
@@ -103,15 +103,15 @@ impl Program for TwoPhaseSet {
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
-        next_round(token, "exchange", || self.state(), desk);
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        next_round(token, "exchange", || self.state(), context);
     }
 
-    fn synced(&mut self, token: u64, ok: bool, desk: &mut Desk<'_, '_>) {
+    fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
         // What others have seen must not go away in a crash: only now may it be seen.
         if let Some(change) = self.pending.settle(token, ok) {
             self.merge(&change.what);
-            change.confirm(desk);
+            change.confirm(context);
         }
     }
 

@@ -10,7 +10,7 @@
 //!
 //! Anything else that asks for an answer is refused with code 10, a broadcast without a value with code 12.
 
-use crate::kit::{Desk, Message, list};
+use crate::kit::{Message, NodeContext, list};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -58,27 +58,27 @@ impl Values {
     }
 
     /// Answers a client; the place of a value that was broadcast, if it is new.
-    pub fn serve(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) -> Option<usize> {
+    pub fn serve(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<usize> {
         match (message.kind, message.get("message")) {
             ("broadcast", Some(value)) => {
-                desk.reply(message, "broadcast_ok", []);
+                context.reply(message, "broadcast_ok", []);
                 return self.keep(value);
             }
-            ("broadcast", None) => desk.refuse(message, 12, "a broadcast has a message"),
-            ("read", _) => desk.reply(message, "read_ok", [("messages", self.all())]),
-            ("topology", _) => desk.reply(message, "topology_ok", []),
-            ("figures", _) => show(message, desk),
+            ("broadcast", None) => context.refuse(message, 12, "a broadcast has a message"),
+            ("read", _) => context.reply(message, "read_ok", [("messages", self.all())]),
+            ("topology", _) => context.reply(message, "topology_ok", []),
+            ("figures", _) => show(message, context),
             _ if message.in_reply_to().is_some() || message.get("msg_id").is_none() => {}
-            (other, _) => desk.refuse(message, 10, format!("it spreads values, and knows no {other}")),
+            (other, _) => context.refuse(message, 10, format!("it spreads values, and knows no {other}")),
         }
         None
     }
 }
 
 /// Shows the numbers that a referee tells.
-fn show(message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+fn show(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
     let Some(Value::Map(figures)) = message.get("figures") else { return };
     for (name, value) in figures {
-        desk.metric(name, value.clone());
+        context.metric(name, value.clone());
     }
 }

@@ -31,7 +31,7 @@
 
 use super::changes::{Pending, begin_rounds, next_round, written_down};
 use super::lost_puts;
-use crate::kit::{Desk, Fields, Message, Program, Runs, list};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -135,23 +135,23 @@ impl VersionStore {
     }
 
     /// Writes a put down; it counts, and is confirmed, once it is durable.
-    fn put(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn put(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (Some(key), Some(value)) = (message.text("key"), message.get("value")) else {
-            return desk.refuse(message, 12, "a put has a key, which is text, and a value");
+            return context.refuse(message, 12, "a put has a key, which is text, and a value");
         };
         self.number += 1;
         let version = Version {
             value: value.clone(),
-            node: desk.name(desk.me()).to_owned(),
+            node: context.name(context.me()).to_owned(),
             number: self.number,
             seen: message.get("seen").map(read_seen).unwrap_or_default(),
-            ms: desk.clock_ms().cast_signed(),
+            ms: context.clock_ms().cast_signed(),
         };
-        self.pending.write(Value::map([(key, list([version.shown()]))]), message, desk);
+        self.pending.write(Value::map([(key, list([version.shown()]))]), message, context);
     }
 
     /// Tells all values that are kept, and what whoever has read them has seen.
-    fn get(&self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn get(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let versions = message.text("key").and_then(|key| self.table.get(key)).map_or(&[][..], Vec::as_slice);
         let mut seen = Seen::new();
         for version in versions {
@@ -162,7 +162,7 @@ impl VersionStore {
             }
         }
         let values = list(versions.iter().map(|version| version.value.clone()));
-        desk.reply(message, "get_ok", [("values", values), ("seen", shown_seen(&seen))]);
+        context.reply(message, "get_ok", [("values", values), ("seen", shown_seen(&seen))]);
     }
 }
 
@@ -171,36 +171,36 @@ impl Program for VersionStore {
         Self::default()
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        for change in written_down(desk) {
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        for change in written_down(context) {
             // Each line is a put of this node.
             self.number += 1;
             self.merge(&change);
         }
-        begin_rounds(desk);
+        begin_rounds(context);
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (message.kind, message.get("table")) {
-            ("put", _) => self.put(message, desk),
-            ("get", _) => self.get(message, desk),
+            ("put", _) => self.put(message, context),
+            ("get", _) => self.get(message, context),
             ("swap", Some(table)) => {
-                desk.reply(message, "swap_ok", self.state());
+                context.reply(message, "swap_ok", self.state());
                 self.merge(table);
             }
             ("swap_ok", Some(table)) => self.merge(table),
-            _ => lost_puts::handle_request(message, desk),
+            _ => lost_puts::handle_request(message, context),
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
-        next_round(token, "swap", || self.state(), desk);
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        next_round(token, "swap", || self.state(), context);
     }
 
-    fn synced(&mut self, token: u64, ok: bool, desk: &mut Desk<'_, '_>) {
+    fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
         if let Some(change) = self.pending.settle(token, ok) {
             self.merge(&change.what);
-            change.confirm(desk);
+            change.confirm(context);
         }
     }
 

@@ -6,7 +6,7 @@
 //! count, so that an answer to a former life finds nothing, too (Birrell and Nelson, Implementing Remote Procedure
 //! Calls, 1984, on simple calls).
 
-use super::{Desk, Message};
+use super::{Message, NodeContext};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
@@ -29,15 +29,22 @@ impl<T> Default for Calls<T> {
 
 impl<T> Calls<T> {
     /// Asks: sends a copy of this body with a number of its own, which is returned.
-    pub fn send(&mut self, to: ProcessId, request: &Value, purpose: T, desk: &mut Desk<'_, '_>) -> i64 {
+    pub fn send(
+        &mut self,
+        to: ProcessId,
+        request: &Value,
+        purpose: T,
+        context: &mut NodeContext<'_, '_>,
+    ) -> i64 {
         self.sent_count += 1;
-        let msg_id = i64::from(desk.life()) * IDS_PER_INCARNATION + self.sent_count;
+        let msg_id = i64::from(context.life()) * IDS_PER_INCARNATION + self.sent_count;
         self.open.insert(msg_id, (to, purpose));
         let pairs = match request {
             Value::Map(pairs) => pairs.clone(),
             _ => Vec::new(),
         };
-        desk.send_body(to, Value::map(pairs.into_iter().chain([("msg_id".to_owned(), Value::Int(msg_id))])));
+        context
+            .send_body(to, Value::map(pairs.into_iter().chain([("msg_id".to_owned(), Value::Int(msg_id))])));
         msg_id
     }
 
@@ -48,17 +55,17 @@ impl<T> Calls<T> {
         to: ProcessId,
         request: &Value,
         purpose: T,
-        desk: &mut Desk<'_, '_>,
+        context: &mut NodeContext<'_, '_>,
     ) {
-        let msg_id = self.send(to, request, purpose, desk);
-        desk.after(msg_id.unsigned_abs(), timeout_ms);
+        let msg_id = self.send(to, request, purpose, context);
+        context.after(msg_id.unsigned_abs(), timeout_ms);
     }
 
     /// Ends the call that this answers, and says what it was for; `None` when nobody waits for it.
-    pub fn settle(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) -> Option<T> {
+    pub fn settle(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<T> {
         let msg_id = message.in_reply_to()?;
         self.open.get(&msg_id).filter(|(to, _)| *to == message.from)?;
-        desk.cancel(msg_id.unsigned_abs());
+        context.cancel(msg_id.unsigned_abs());
         self.give_up(msg_id)
     }
 
@@ -73,11 +80,11 @@ impl<T> Calls<T> {
     }
 
     /// Ends all calls that were asked for such a thing, without an answer.
-    pub fn give_up_all(&mut self, is_over: impl Fn(&T) -> bool, desk: &mut Desk<'_, '_>) {
+    pub fn give_up_all(&mut self, is_over: impl Fn(&T) -> bool, context: &mut NodeContext<'_, '_>) {
         self.open.retain(|msg_id, (_, purpose)| {
             let ends = is_over(purpose);
             if ends {
-                desk.cancel(msg_id.unsigned_abs());
+                context.cancel(msg_id.unsigned_abs());
             }
             !ends
         });

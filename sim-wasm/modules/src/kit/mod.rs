@@ -1,13 +1,13 @@
 //! What modules are written with: a program takes messages and timers that have been read for it, and acts through a
-//! [`Desk`], so that a module's file holds its protocol and nothing else.
+//! [`NodeContext`], so that a module's file holds its protocol and nothing else.
 
 mod calls;
-mod desk;
+mod context;
 mod message;
 mod reply_to;
 
 pub use calls::Calls;
-pub use desk::Desk;
+pub use context::NodeContext;
 pub use message::{Message, list};
 pub use reply_to::ReplyTo;
 
@@ -24,10 +24,10 @@ pub trait Program: Clone + Send + 'static {
     fn fresh(&self) -> Self;
 
     /// It begins to run.
-    fn start(&mut self, _desk: &mut Desk<'_, '_>) {}
+    fn start(&mut self, _context: &mut NodeContext<'_, '_>) {}
 
     /// A message with a body that has a type arrived.
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>);
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>);
 
     /// Whether it reads whole lines as they stand on the wire, damaged ones, too: all that arrives goes to
     /// [`Program::line`] then, and nothing to [`Program::message`].
@@ -36,16 +36,16 @@ pub trait Program: Clone + Send + 'static {
     }
 
     /// A line arrived, which need not be JSON.
-    fn line(&mut self, _line: &str, _desk: &mut Desk<'_, '_>) {}
+    fn line(&mut self, _line: &str, _context: &mut NodeContext<'_, '_>) {}
 
     /// A timer of its own has come, or work is done.
-    fn timer(&mut self, _token: u64, _desk: &mut Desk<'_, '_>) {}
+    fn timer(&mut self, _token: u64, _context: &mut NodeContext<'_, '_>) {}
 
     /// A sync of its own has ended; `ok` when what it covered is durable.
-    fn synced(&mut self, _token: u64, _ok: bool, _desk: &mut Desk<'_, '_>) {}
+    fn synced(&mut self, _token: u64, _ok: bool, _context: &mut NodeContext<'_, '_>) {}
 
     /// What checks may look at, named as in the tasks whose messages it speaks.
-    fn view(&self, _desk: &Desk<'_, '_>) -> Option<Value> {
+    fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         None
     }
 
@@ -61,21 +61,21 @@ pub struct Runs<P>(pub P);
 
 impl<P: Program> Process for Runs<P> {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
-        let mut desk = Desk { context };
+        let mut context = NodeContext { context };
         match input {
-            Input::Start => self.0.start(&mut desk),
+            Input::Start => self.0.start(&mut context),
             Input::Message(delivery) if self.0.reads_lines() => {
-                let line = line_of(delivery, &desk);
-                self.0.line(&line, &mut desk);
+                let line = line_of(delivery, &context);
+                self.0.line(&line, &mut context);
             }
             Input::Message(delivery) => {
                 let Payload::Body(body) = &**delivery.payload else { return };
                 if let Some(message) = Message::read(delivery.from, body) {
-                    self.0.message(&message, &mut desk);
+                    self.0.message(&message, &mut context);
                 }
             }
-            Input::Timer { token } => self.0.timer(token, &mut desk),
-            Input::Synced { token, ok } => self.0.synced(token, ok, &mut desk),
+            Input::Timer { token } => self.0.timer(token, &mut context),
+            Input::Synced { token, ok } => self.0.synced(token, ok, &mut context),
             Input::Intercepted { .. } | Input::Overheard { .. } | Input::Stream { .. } => {}
         }
     }
@@ -98,17 +98,18 @@ impl<P: Program> Process for Runs<P> {
     }
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {
-        self.0.view(&Desk { context })
+        self.0.view(&NodeContext { context })
     }
 }
 
 /// What arrived, as the line that was on the wire.
-fn line_of(delivery: Delivery<'_>, desk: &Desk<'_, '_>) -> String {
+fn line_of(delivery: Delivery<'_>, context: &NodeContext<'_, '_>) -> String {
     match &**delivery.payload {
         Payload::Text(line) => line.clone(),
         Payload::Body(body) => {
-            let name = |process| Value::text(desk.name(process));
-            let envelope = [("src", name(delivery.from)), ("dest", name(desk.me())), ("body", body.clone())];
+            let name = |process| Value::text(context.name(process));
+            let envelope =
+                [("src", name(delivery.from)), ("dest", name(context.me())), ("body", body.clone())];
             Value::map(envelope).to_json()
         }
     }

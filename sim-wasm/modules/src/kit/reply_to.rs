@@ -1,6 +1,6 @@
 //! Somebody who is owed an answer, for programs that cannot give it at once.
 
-use super::{Desk, Message};
+use super::{Message, NodeContext};
 use trace::{ProcessId, Value};
 
 /// Who asked, and under which number.
@@ -22,23 +22,23 @@ impl ReplyTo {
         self,
         kind: &str,
         fields: impl IntoIterator<Item = (&'static str, Value)>,
-        desk: &mut Desk<'_, '_>,
+        context: &mut NodeContext<'_, '_>,
     ) {
         let in_reply_to = self.msg_id.map(|id| ("in_reply_to", id));
-        desk.send(self.who, kind, in_reply_to.into_iter().chain(fields));
+        context.send(self.who, kind, in_reply_to.into_iter().chain(fields));
     }
 
     /// Refuses, with one of Maelstrom's codes and a sentence.
-    pub fn refuse(self, code: i64, text: impl Into<String>, desk: &mut Desk<'_, '_>) {
-        self.tell("error", [("code", Value::Int(code)), ("text", Value::Text(text.into()))], desk);
+    pub fn refuse(self, code: i64, text: impl Into<String>, context: &mut NodeContext<'_, '_>) {
+        self.tell("error", [("code", Value::Int(code)), ("text", Value::Text(text.into()))], context);
     }
 
     /// Answers with what somebody else has said; only the numbers of the envelope are those of this question.
-    pub fn pass_on(self, response: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    pub fn pass_on(self, response: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Value::Map(pairs) = response.body else { return };
         let is_payload = |(field, _): &&(String, Value)| field != "msg_id" && field != "in_reply_to";
         let payload = pairs.iter().filter(is_payload).cloned();
         let in_reply_to = self.msg_id.map(|id| ("in_reply_to".to_owned(), id));
-        desk.send_body(self.who, Value::map(payload.chain(in_reply_to)));
+        context.send_body(self.who, Value::map(payload.chain(in_reply_to)));
     }
 }

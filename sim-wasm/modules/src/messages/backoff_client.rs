@@ -13,7 +13,7 @@
 //!
 //! `price {}` is answered with `price_ok {}` when the service `queue-server` has answered a `work {}`, or with its `error`.
 
-use crate::kit::{Calls, Desk, Fields, Message, Program, ReplyTo, Runs};
+use crate::kit::{Calls, Fields, Message, NodeContext, Program, ReplyTo, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -55,25 +55,25 @@ struct BackoffRequest {
 }
 
 impl BackoffClient {
-    fn send_attempt(&mut self, number: u64, desk: &mut Desk<'_, '_>) {
-        let Some(server) = desk.who("queue-server") else { return };
+    fn send_attempt(&mut self, number: u64, context: &mut NodeContext<'_, '_>) {
+        let Some(server) = context.who("queue-server") else { return };
         let work = Value::map([("type", Value::text("work"))]);
-        self.tries.send_with_timeout(TRY_MS, server, &work, number, desk);
+        self.tries.send_with_timeout(TRY_MS, server, &work, number, context);
     }
 
-    fn wait(&mut self, number: u64, desk: &mut Desk<'_, '_>) {
+    fn wait(&mut self, number: u64, context: &mut NodeContext<'_, '_>) {
         let Some(request) = self.requests.get_mut(&number) else { return };
         request.in_vain = request.in_vain.saturating_add(1);
-        let wait_ms = desk.draw_ms(limit_ms(request.in_vain));
-        desk.after(number, wait_ms);
+        let wait_ms = context.draw_ms(limit_ms(request.in_vain));
+        context.after(number, wait_ms);
     }
 
-    fn on_response(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        let Some(number) = self.tries.settle(message, desk) else { return };
+    fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(number) = self.tries.settle(message, context) else { return };
         let Some(request) = self.requests.remove(&number) else { return };
         match message.kind {
-            "work_ok" => request.reply_to.tell("price_ok", [], desk),
-            _ => request.reply_to.pass_on(message, desk),
+            "work_ok" => request.reply_to.tell("price_ok", [], context),
+            _ => request.reply_to.pass_on(message, context),
         }
     }
 }
@@ -83,23 +83,23 @@ impl Program for BackoffClient {
         Self::default()
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            _ if message.in_reply_to().is_some() => self.on_response(message, desk),
+            _ if message.in_reply_to().is_some() => self.on_response(message, context),
             "price" => {
                 self.begun += 1;
                 self.requests
                     .insert(self.begun, BackoffRequest { reply_to: ReplyTo::of(message), in_vain: 0 });
-                self.send_attempt(self.begun, desk);
+                self.send_attempt(self.begun, context);
             }
-            other => desk.refuse(message, 10, format!("it asks for prices, and knows no {other}")),
+            other => context.refuse(message, 10, format!("it asks for prices, and knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         match self.tries.expire(token) {
-            Some(number) => self.wait(number, desk),
-            None => self.send_attempt(token, desk),
+            Some(number) => self.wait(number, context),
+            None => self.send_attempt(token, context),
         }
     }
 

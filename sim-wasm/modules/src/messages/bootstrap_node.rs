@@ -16,7 +16,7 @@
 //!
 //! `init` and its error codes are Maelstrom's. A majority is the smallest number that is more than half.
 
-use crate::kit::{Desk, Fields, Message, Program, Runs, list};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
 use crate::{Module, Role};
 use trace::Value;
 
@@ -67,19 +67,19 @@ impl Program for BootstrapNode {
         Self { told: None }
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (message.kind, &self.told) {
             _ if message.in_reply_to().is_some() => {}
             ("init", _) => match Init::read(message) {
                 Some(init) => {
                     self.told = Some(init);
-                    desk.reply(message, "init_ok", []);
+                    context.reply(message, "init_ok", []);
                 }
-                None => desk.refuse(message, 12, "an init has a node_id, and it is one of its node_ids"),
+                None => context.refuse(message, 12, "an init has a node_id, and it is one of its node_ids"),
             },
-            ("who", Some(init)) => desk.reply(message, "who_ok", init.fields()),
-            ("who", None) => desk.refuse(message, 11, "no init has come yet"),
-            (other, _) => desk.refuse(message, 10, format!("this node knows no {other}")),
+            ("who", Some(init)) => context.reply(message, "who_ok", init.fields()),
+            ("who", None) => context.refuse(message, 11, "no init has come yet"),
+            (other, _) => context.refuse(message, 10, format!("this node knows no {other}")),
         }
     }
 

@@ -6,7 +6,7 @@
 //! answers Maelstrom's `echo`, and `init` for whoever sends one. An `echo_ok` is somebody else's answer: to
 //! echo it as well would keep two such nodes busy with each other for good.
 
-use crate::kit::{Desk, Message, Program, Runs};
+use crate::kit::{Message, NodeContext, Program, Runs};
 use crate::{Module, Role};
 use trace::Value;
 
@@ -34,27 +34,27 @@ impl Program for Echo {
         Self { greetings: 0 }
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        desk.after(GREET, GREETS_EVERY_MS);
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        context.after(GREET, GREETS_EVERY_MS);
     }
 
-    fn timer(&mut self, _token: u64, desk: &mut Desk<'_, '_>) {
-        let me = desk.name(desk.me());
-        for peer in desk.peers() {
+    fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
+        let me = context.name(context.me());
+        for peer in context.peers() {
             self.greetings += 1;
-            let text = Value::Text(format!("{me} greets {}", desk.name(peer)));
-            desk.send(peer, "echo", [("msg_id", Value::Int(self.greetings)), ("echo", text)]);
+            let text = Value::Text(format!("{me} greets {}", context.name(peer)));
+            context.send(peer, "echo", [("msg_id", Value::Int(self.greetings)), ("echo", text)]);
         }
-        desk.after(GREET, GREETS_EVERY_MS);
+        context.after(GREET, GREETS_EVERY_MS);
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             "echo" => {
                 let value = message.get("echo").cloned().unwrap_or(Value::Null);
-                desk.reply(message, "echo_ok", [("echo", value)]);
+                context.reply(message, "echo_ok", [("echo", value)]);
             }
-            "init" => desk.reply(message, "init_ok", []),
+            "init" => context.reply(message, "init_ok", []),
             _ => {}
         }
     }

@@ -20,7 +20,7 @@
 //!
 //! Its view is `{"ring": [{time, direction, src, dest, type}]}`, the oldest first; the time is in ms of this life.
 
-use crate::kit::{Calls, Desk, Fields, Message, Program, Runs};
+use crate::kit::{Calls, Fields, Message, NodeContext, Program, Runs};
 use crate::{Module, Role};
 use std::collections::{BTreeMap, VecDeque};
 use trace::{ProcessId, Value};
@@ -79,16 +79,16 @@ struct Drive {
 }
 
 impl Drive {
-    fn read(message: &Message<'_>, desk: &Desk<'_, '_>) -> Option<Self> {
+    fn read(message: &Message<'_>, context: &NodeContext<'_, '_>) -> Option<Self> {
         let number = |field| message.int(field).and_then(|number| u64::try_from(number).ok());
         let (rate, seconds) = (number("rate")?, number("seconds")?);
         let count = rate.checked_mul(seconds)?;
         (1..=CALLS_MAX).contains(&count).then_some(Self {
-            to: desk.who(message.text("to")?)?,
+            to: context.who(message.text("to")?)?,
             rate,
             seconds,
             timeout_ms: number("timeout")?,
-            begun_ms: desk.now_ms(),
+            begun_ms: context.now_ms(),
             begun: 0,
             response_count: 0,
             took_ms: Vec::new(),
@@ -129,77 +129,82 @@ impl OpenLoop {
         direction: &str,
         (from, to): (ProcessId, ProcessId),
         kind: &str,
-        desk: &Desk<'_, '_>,
+        context: &NodeContext<'_, '_>,
     ) {
         if self.ring.len() == RING_MAX {
             self.ring.pop_front();
         }
         self.ring.push_back(Value::map([
-            ("time", Value::Int(i64::try_from(desk.now_ms()).unwrap_or(i64::MAX))),
+            ("time", Value::Int(i64::try_from(context.now_ms()).unwrap_or(i64::MAX))),
             ("direction", Value::text(direction)),
-            ("src", Value::text(desk.name(from))),
-            ("dest", Value::text(desk.name(to))),
+            ("src", Value::text(context.name(from))),
+            ("dest", Value::text(context.name(to))),
             ("type", Value::text(kind)),
         ]));
     }
 
     /// Everything that leaves leaves here, but for calls.
-    fn put(&mut self, to: ProcessId, kind: &str, fields: Fields, desk: &mut Desk<'_, '_>) {
-        self.record("out", (desk.me(), to), kind, desk);
-        desk.send(to, kind, fields);
+    fn put(&mut self, to: ProcessId, kind: &str, fields: Fields, context: &mut NodeContext<'_, '_>) {
+        self.record("out", (context.me(), to), kind, context);
+        context.send(to, kind, fields);
     }
 
-    fn reply(&mut self, message: &Message<'_>, kind: &str, field: Fields, desk: &mut Desk<'_, '_>) {
-        self.put(message.from, kind, addressed(message, field), desk);
+    fn reply(&mut self, message: &Message<'_>, kind: &str, field: Fields, context: &mut NodeContext<'_, '_>) {
+        self.put(message.from, kind, addressed(message, field), context);
     }
 
-    fn refuse(&mut self, message: &Message<'_>, code: i64, text: &str, desk: &mut Desk<'_, '_>) {
+    fn refuse(&mut self, message: &Message<'_>, code: i64, text: &str, context: &mut NodeContext<'_, '_>) {
         let error = vec![("code", Value::Int(code)), ("text", Value::text(text))];
-        self.reply(message, "error", error, desk);
+        self.reply(message, "error", error, context);
     }
 
     // ---- calls ----------------------------------------------------------------------------------
 
-    fn begin_work(&mut self, work: Work, ms: u64, desk: &mut Desk<'_, '_>) {
+    fn begin_work(&mut self, work: Work, ms: u64, context: &mut NodeContext<'_, '_>) {
         self.works += 1;
         self.work.insert(self.works, work);
-        desk.work(self.works, ms);
+        context.work(self.works, ms);
     }
 
-    fn begin_drive(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        let Some(drive) = Drive::read(message, desk) else {
-            self.refuse(message, 12, "a drive has a node to call, a rate, seconds and a timeout in ms", desk);
+    fn begin_drive(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(drive) = Drive::read(message, context) else {
+            self.refuse(
+                message,
+                12,
+                "a drive has a node to call, a rate, seconds and a timeout in ms",
+                context,
+            );
             return;
         };
-        self.calls.give_up_all(|_| true, desk);
+        self.calls.give_up_all(|_| true, context);
         self.drive = Some(drive);
-        self.reply(message, "drive_ok", Vec::new(), desk);
-        self.begin_calls(desk);
+        self.reply(message, "drive_ok", Vec::new(), context);
+        self.begin_calls(context);
     }
 
     /// Begins what is due: more than one call when the node stood still.
-    fn begin_calls(&mut self, desk: &mut Desk<'_, '_>) {
-        let now_ms = desk.now_ms();
+    fn begin_calls(&mut self, context: &mut NodeContext<'_, '_>) {
+        let now_ms = context.now_ms();
         while let Some(drive) = &mut self.drive
             && let Some(next_ms) = drive.next_ms()
         {
             if next_ms > now_ms {
-                desk.after(NEXT, next_ms - now_ms);
+                context.after(NEXT, next_ms - now_ms);
                 return;
             }
             let work = Work::Prepare { number: drive.begun, begun_ms: drive.begun_ms };
             drive.begun += 1;
-            self.begin_work(work, PREPARE_MS, desk);
+            self.begin_work(work, PREPARE_MS, context);
         }
     }
 
-    fn call(&mut self, number: u64, begun_ms: u64, desk: &mut Desk<'_, '_>) {
+    fn call(&mut self, number: u64, begun_ms: u64, context: &mut NodeContext<'_, '_>) {
         let Some(drive) = self.drive.as_ref().filter(|drive| drive.begun_ms == begun_ms) else { return };
         let (to, timeout_ms) = (drive.to, drive.timeout_ms);
         let request =
             [("type", Value::text("ask")), ("number", Value::Int(i64::try_from(number).unwrap_or(i64::MAX)))];
-        self.record("out", (desk.me(), to), "ask", desk);
-        self.calls.send_with_timeout(timeout_ms, to, &Value::map(request), desk.now_ms(), desk);
+        self.record("out", (context.me(), to), "ask", context);
+        self.calls.send_with_timeout(timeout_ms, to, &Value::map(request), context.now_ms(), context);
     }
 
     fn end_call(&mut self, took_ms: u64, has_response: bool) {
@@ -220,45 +225,45 @@ impl Program for OpenLoop {
         Self::default()
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        self.record("in", (message.from, desk.me()), message.kind, desk);
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        self.record("in", (message.from, context.me()), message.kind, context);
         match message.kind {
             _ if message.in_reply_to().is_some() => {
-                if let Some(sent_ms) = self.calls.settle(message, desk) {
-                    self.end_call(desk.now_ms() - sent_ms, true);
+                if let Some(sent_ms) = self.calls.settle(message, context) {
+                    self.end_call(context.now_ms() - sent_ms, true);
                 }
             }
             "ask" => {
                 let number = message.get("number").cloned().unwrap_or(Value::Null);
                 let response = addressed(message, vec![("number", number)]);
-                self.begin_work(Work::Respond(message.from, response), RESPOND_MS, desk);
+                self.begin_work(Work::Respond(message.from, response), RESPOND_MS, context);
             }
-            "drive" => self.begin_drive(message, desk),
+            "drive" => self.begin_drive(message, context),
             "report" => match self.drive.as_ref().map(Drive::report) {
-                Some(report) => self.reply(message, "report_ok", vec![("report", report)], desk),
-                None => self.refuse(message, 20, "nothing has been driven", desk),
+                Some(report) => self.reply(message, "report_ok", vec![("report", report)], context),
+                None => self.refuse(message, 20, "nothing has been driven", context),
             },
             // Two that refuse each other's refusals would never stop.
             "error" => {}
-            _ => self.refuse(message, 10, "it drives, reports and is asked", desk),
+            _ => self.refuse(message, 10, "it drives, reports and is asked", context),
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         if token == NEXT {
-            self.begin_calls(desk);
+            self.begin_calls(context);
         } else if let Some(sent_ms) = self.calls.expire(token) {
-            self.end_call(desk.now_ms() - sent_ms, false);
+            self.end_call(context.now_ms() - sent_ms, false);
         } else {
             match self.work.remove(&token) {
-                Some(Work::Respond(to, fields)) => self.put(to, "ask_ok", fields, desk),
-                Some(Work::Prepare { number, begun_ms }) => self.call(number, begun_ms, desk),
+                Some(Work::Respond(to, fields)) => self.put(to, "ask_ok", fields, context),
+                Some(Work::Prepare { number, begun_ms }) => self.call(number, begun_ms, context),
                 None => {}
             }
         }
     }
 
-    fn view(&self, _desk: &Desk<'_, '_>) -> Option<Value> {
+    fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         Some(Value::map([("ring", Value::List(self.ring.iter().cloned().collect()))]))
     }
 

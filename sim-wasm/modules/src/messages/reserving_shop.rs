@@ -18,7 +18,7 @@
 //! It asks the service or actor `auditor` with `audit {item, buyer}`, which answers `audit_ok {approved}`. Its view is
 //! `{"stock": {item: pieces}}`.
 
-use crate::kit::{Calls, Desk, Fields, Message, Program, ReplyTo, Runs};
+use crate::kit::{Calls, Fields, Message, NodeContext, Program, ReplyTo, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -60,55 +60,55 @@ impl ReservingShop {
         Self { stock: BTreeMap::new(), claims: Calls::default() }
     }
 
-    fn fill(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn fill(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let pieces = |(item, pieces): &(String, Value)| Some((item.clone(), pieces.as_int()?));
         let stock: Option<Vec<_>> = match message.get("stock") {
             Some(Value::Map(pairs)) => pairs.iter().map(pieces).collect(),
             _ => None,
         };
         let Some(stock) = stock else {
-            desk.refuse(message, 12, r#"a stock has a number for each item: {"lamp": 5}"#);
+            context.refuse(message, 12, r#"a stock has a number for each item: {"lamp": 5}"#);
             return;
         };
         self.stock.extend(stock);
-        desk.reply(message, "fill_ok", []);
+        context.reply(message, "fill_ok", []);
     }
 
-    fn take(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn take(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(item) = message.text("item") else {
-            desk.refuse(message, 12, r#"a take has an item: {"item": "lamp"}"#);
+            context.refuse(message, 12, r#"a take has an item: {"item": "lamp"}"#);
             return;
         };
         let Some(left) = self.stock.get_mut(item).filter(|left| **left > 0) else {
-            desk.refuse(message, NONE_LEFT, format!("no {item} left"));
+            context.refuse(message, NONE_LEFT, format!("no {item} left"));
             return;
         };
-        let Some(auditor) = desk.who("auditor") else {
-            desk.refuse(message, UNAVAILABLE, "there is no auditor");
+        let Some(auditor) = context.who("auditor") else {
+            context.refuse(message, UNAVAILABLE, "there is no auditor");
             return;
         };
         *left -= 1;
         let audit = Value::map([
             ("type", Value::text("audit")),
             ("item", Value::text(item)),
-            ("buyer", Value::text(desk.name(message.from))),
+            ("buyer", Value::text(context.name(message.from))),
         ]);
         let claim = Claim { item: item.to_owned(), buyer: ReplyTo::of(message) };
-        self.claims.send_with_timeout(VERDICT_MS_MAX, auditor, &audit, claim, desk);
+        self.claims.send_with_timeout(VERDICT_MS_MAX, auditor, &audit, claim, context);
     }
 
-    fn verdict(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        let Some(claim) = self.claims.settle(message, desk) else { return };
+    fn verdict(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(claim) = self.claims.settle(message, context) else { return };
         if message.get("approved") == Some(&Value::Bool(true)) {
-            claim.buyer.tell("take_ok", [("item", Value::Text(claim.item))], desk);
+            claim.buyer.tell("take_ok", [("item", Value::Text(claim.item))], context);
         } else {
-            self.give_back(claim, REFUSED, "the auditor refused", desk);
+            self.give_back(claim, REFUSED, "the auditor refused", context);
         }
     }
 
-    fn give_back(&mut self, claim: Claim, code: i64, text: &str, desk: &mut Desk<'_, '_>) {
+    fn give_back(&mut self, claim: Claim, code: i64, text: &str, context: &mut NodeContext<'_, '_>) {
         *self.stock.entry(claim.item).or_default() += 1;
-        claim.buyer.refuse(code, text, desk);
+        claim.buyer.refuse(code, text, context);
     }
 
     fn shelf(&self) -> Value {
@@ -121,23 +121,23 @@ impl Program for ReservingShop {
         Self::empty()
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            _ if message.in_reply_to().is_some() => self.verdict(message, desk),
-            "take" => self.take(message, desk),
-            "fill" => self.fill(message, desk),
-            "ping" => desk.reply(message, "pong", []),
-            other => desk.refuse(message, 10, format!("a shop knows no {other}")),
+            _ if message.in_reply_to().is_some() => self.verdict(message, context),
+            "take" => self.take(message, context),
+            "fill" => self.fill(message, context),
+            "ping" => context.reply(message, "pong", []),
+            other => context.refuse(message, 10, format!("a shop knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         if let Some(claim) = self.claims.expire(token) {
-            self.give_back(claim, UNAVAILABLE, "the auditor did not answer", desk);
+            self.give_back(claim, UNAVAILABLE, "the auditor did not answer", context);
         }
     }
 
-    fn view(&self, _desk: &Desk<'_, '_>) -> Option<Value> {
+    fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         Some(Value::map([("stock", self.shelf())]))
     }
 

@@ -19,7 +19,7 @@
 //!
 //! Its view is `{"open": how many attempts may still be answered}`. A crash forgets its errands.
 
-use crate::kit::{Calls, Desk, Fields, Message, Program, ReplyTo, Runs};
+use crate::kit::{Calls, Fields, Message, NodeContext, Program, ReplyTo, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
@@ -59,64 +59,64 @@ struct Errand {
 }
 
 impl Errand {
-    fn read(message: &Message<'_>, desk: &Desk<'_, '_>) -> Option<Self> {
+    fn read(message: &Message<'_>, context: &NodeContext<'_, '_>) -> Option<Self> {
         let body = message.get("ask").filter(|body| matches!(body, Value::Map(_)))?;
         let deadline_ms = u64::try_from(message.int("deadline")?).ok()?;
         Some(Self {
             reply_to: ReplyTo::of(message),
-            store: desk.who("store")?,
+            store: context.who("store")?,
             body: body.clone(),
-            end_ms: desk.now_ms().saturating_add(deadline_ms),
+            end_ms: context.now_ms().saturating_add(deadline_ms),
         })
     }
 }
 
 impl Retrier {
-    fn begin(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        let Some(errand) = Errand::read(message, desk) else {
-            desk.refuse(message, MALFORMED, "an errand asks something of a store, with a deadline in ms");
+    fn begin(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(errand) = Errand::read(message, context) else {
+            context.refuse(message, MALFORMED, "an errand asks something of a store, with a deadline in ms");
             return;
         };
         self.begun += 1;
         self.errands.insert(self.begun, errand);
-        self.attempt(self.begun, desk);
+        self.attempt(self.begun, context);
     }
 
     /// The next attempt, or the end.
-    fn attempt(&mut self, number: u64, desk: &mut Desk<'_, '_>) {
+    fn attempt(&mut self, number: u64, context: &mut NodeContext<'_, '_>) {
         let Some(errand) = self.errands.get(&number) else { return };
-        let rest_ms = errand.end_ms.saturating_sub(desk.now_ms());
+        let rest_ms = errand.end_ms.saturating_sub(context.now_ms());
         if rest_ms == 0 {
-            self.give_up(number, desk);
+            self.give_up(number, context);
             return;
         }
-        self.attempts.send_with_timeout(rest_ms, errand.store, &errand.body, number, desk);
-        desk.after(number, ATTEMPT_MS.min(rest_ms));
+        self.attempts.send_with_timeout(rest_ms, errand.store, &errand.body, number, context);
+        context.after(number, ATTEMPT_MS.min(rest_ms));
     }
 
-    fn on_response(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        let Some(number) = self.attempts.settle(message, desk) else { return };
+    fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(number) = self.attempts.settle(message, context) else { return };
         let is_no = message.kind == "error";
         if is_no && message.int("code") == Some(BUSY) {
             return;
         }
         if is_no && self.attempts.purposes().any(|about| *about == number) {
-            self.give_up(number, desk);
-        } else if let Some(reply_to) = self.end(number, desk) {
-            reply_to.pass_on(message, desk);
+            self.give_up(number, context);
+        } else if let Some(reply_to) = self.end(number, context) {
+            reply_to.pass_on(message, context);
         }
     }
 
-    fn give_up(&mut self, number: u64, desk: &mut Desk<'_, '_>) {
-        if let Some(reply_to) = self.end(number, desk) {
-            reply_to.refuse(UNKNOWN, "nobody knows whether this was done", desk);
+    fn give_up(&mut self, number: u64, context: &mut NodeContext<'_, '_>) {
+        if let Some(reply_to) = self.end(number, context) {
+            reply_to.refuse(UNKNOWN, "nobody knows whether this was done", context);
         }
     }
 
-    fn end(&mut self, number: u64, desk: &mut Desk<'_, '_>) -> Option<ReplyTo> {
+    fn end(&mut self, number: u64, context: &mut NodeContext<'_, '_>) -> Option<ReplyTo> {
         let errand = self.errands.remove(&number)?;
-        self.attempts.give_up_all(|about| *about == number, desk);
-        desk.cancel(number);
+        self.attempts.give_up_all(|about| *about == number, context);
+        context.cancel(number);
         Some(errand.reply_to)
     }
 }
@@ -126,22 +126,22 @@ impl Program for Retrier {
         Self::default()
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            _ if message.in_reply_to().is_some() => self.on_response(message, desk),
-            "errand" => self.begin(message, desk),
-            other => desk.refuse(message, 10, format!("it runs errands, and knows no {other}")),
+            _ if message.in_reply_to().is_some() => self.on_response(message, context),
+            "errand" => self.begin(message, context),
+            other => context.refuse(message, 10, format!("it runs errands, and knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         match self.attempts.expire(token) {
-            Some(number) => self.give_up(number, desk),
-            None => self.attempt(token, desk),
+            Some(number) => self.give_up(number, context),
+            None => self.attempt(token, context),
         }
     }
 
-    fn view(&self, _desk: &Desk<'_, '_>) -> Option<Value> {
+    fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         Some(Value::map([("open", self.attempts.count())]))
     }
 

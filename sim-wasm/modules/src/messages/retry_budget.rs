@@ -16,7 +16,7 @@
 //! the answer is passed up. A layer makes three tries at most, with no pause between. It waits 100 ms for each when it is
 //! the lowest; the others wait for three tries of the layer below and 50 ms more. Silence is told as error 0.
 
-use crate::kit::{Calls, Desk, Fields, Message, Program, ReplyTo, Runs};
+use crate::kit::{Calls, Fields, Message, NodeContext, Program, ReplyTo, Runs};
 use crate::{Module, Role};
 use trace::{ProcessId, Value};
 
@@ -77,34 +77,34 @@ impl Layer {
     }
 
     /// One more try, which somebody has paid for.
-    fn send_attempt(&mut self, request: Request, desk: &mut Desk<'_, '_>) {
-        let Some((below, wait_ms)) = below(desk) else {
-            request.reply_to.refuse(0, "there is nobody below", desk);
+    fn send_attempt(&mut self, request: Request, context: &mut NodeContext<'_, '_>) {
+        let Some((below, wait_ms)) = below(context) else {
+            request.reply_to.refuse(0, "there is nobody below", context);
             return;
         };
         let work = Value::map([("type", Value::text("work")), ("id", request.id.clone())]);
         let request = Request { tries: request.tries + 1, ..request };
-        self.tries.send_with_timeout(wait_ms, below, &work, request, desk);
+        self.tries.send_with_timeout(wait_ms, below, &work, request, context);
     }
 
     fn may_retry(&mut self, request: &Request) -> bool {
         request.tries < TRIES_MAX && self.purse.spend()
     }
 
-    fn on_response(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        let Some(request) = self.tries.settle(message, desk) else { return };
+    fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(request) = self.tries.settle(message, context) else { return };
         if message.kind == "error" && self.may_retry(&request) {
-            self.send_attempt(request, desk);
+            self.send_attempt(request, context);
         } else {
-            request.reply_to.pass_on(message, desk);
+            request.reply_to.pass_on(message, context);
         }
     }
 }
 
 /// Who is asked, and how long it takes at most.
-fn below(desk: &Desk<'_, '_>) -> Option<(ProcessId, u64)> {
-    let mut after = desk.nodes().into_iter().skip_while(|node| *node != desk.me()).skip(1);
-    let Some(next) = after.next() else { return Some((desk.who("server")?, LOWEST_MS)) };
+fn below(context: &NodeContext<'_, '_>) -> Option<(ProcessId, u64)> {
+    let mut after = context.nodes().into_iter().skip_while(|node| *node != context.me()).skip(1);
+    let Some(next) = after.next() else { return Some((context.who("server")?, LOWEST_MS)) };
     let layers_below = 1 + after.count();
     let longer = |ms: u64, _| ms.saturating_mul(u64::from(TRIES_MAX)).saturating_add(SPARE_MS);
     Some((next, (0..layers_below).fold(LOWEST_MS, longer)))
@@ -115,24 +115,24 @@ impl Program for Layer {
         Self::new()
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            _ if message.in_reply_to().is_some() => self.on_response(message, desk),
+            _ if message.in_reply_to().is_some() => self.on_response(message, context),
             "work" => {
                 self.purse.earn();
                 let id = message.get("id").cloned().unwrap_or(Value::Null);
-                self.send_attempt(Request { reply_to: ReplyTo::of(message), id, tries: 0 }, desk);
+                self.send_attempt(Request { reply_to: ReplyTo::of(message), id, tries: 0 }, context);
             }
-            other => desk.refuse(message, 10, format!("it passes on work, and knows no {other}")),
+            other => context.refuse(message, 10, format!("it passes on work, and knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         let Some(request) = self.tries.expire(token) else { return };
         if self.may_retry(&request) {
-            self.send_attempt(request, desk);
+            self.send_attempt(request, context);
         } else {
-            request.reply_to.refuse(0, "there was no answer in time", desk);
+            request.reply_to.refuse(0, "there was no answer in time", context);
         }
     }
 

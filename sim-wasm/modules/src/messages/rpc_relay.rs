@@ -15,7 +15,7 @@
 //! Its view is `{"open": calls}`.
 
 use super::relaying;
-use crate::kit::{Calls, Desk, Fields, Message, Program, ReplyTo, Runs};
+use crate::kit::{Calls, Fields, Message, NodeContext, Program, ReplyTo, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -52,35 +52,35 @@ impl RpcRelay {
         Self { calls: Calls::default(), looked_up: BTreeMap::new(), lookups: 0 }
     }
 
-    fn relay(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn relay(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(timeout_ms) = message.int("timeout").and_then(|ms| u64::try_from(ms).ok()) else {
-            desk.refuse(message, 12, r#"a relay has a timeout in ms: {"timeout": 500}"#);
+            context.refuse(message, 12, r#"a relay has a timeout in ms: {"timeout": 500}"#);
             return;
         };
-        if let Some((to, request)) = relaying::wish(message, desk) {
-            self.calls.send_with_timeout(timeout_ms, to, request, ReplyTo::of(message), desk);
+        if let Some((to, request)) = relaying::wish(message, context) {
+            self.calls.send_with_timeout(timeout_ms, to, request, ReplyTo::of(message), context);
         }
     }
 
-    fn price(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn price(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let after_ms = message.int("after").and_then(|ms| u64::try_from(ms).ok());
         let (Some(article), Some(after_ms)) = (message.int("article"), after_ms) else {
-            desk.refuse(message, 12, r#"a price is looked up for some ms: {"article": 7, "after": 0}"#);
+            context.refuse(message, 12, r#"a price is looked up for some ms: {"article": 7, "after": 0}"#);
             return;
         };
         self.lookups += 1;
         let token = LOOKS_UP | self.lookups;
         self.looked_up.insert(token, (ReplyTo::of(message), article));
-        desk.after(token, after_ms);
+        context.after(token, after_ms);
     }
 
-    fn found(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn found(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         let Some((reply_to, article)) = self.looked_up.remove(&token) else { return };
         if article < ARTICLES {
-            let price = relaying::price(article, ARTICLES, desk);
-            reply_to.tell("price_ok", [("price", price)], desk);
+            let price = relaying::price(article, ARTICLES, context);
+            reply_to.tell("price_ok", [("price", price)], context);
         } else {
-            reply_to.refuse(NOT_FOUND, format!("no article {article}"), desk);
+            reply_to.refuse(NOT_FOUND, format!("no article {article}"), context);
         }
     }
 }
@@ -90,28 +90,28 @@ impl Program for RpcRelay {
         Self::idle()
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => {
-                if let Some(customer) = self.calls.settle(message, desk) {
-                    relaying::tell(customer, message, desk);
+                if let Some(customer) = self.calls.settle(message, context) {
+                    relaying::tell(customer, message, context);
                 }
             }
-            "relay" => self.relay(message, desk),
-            "price" => self.price(message, desk),
-            other => desk.refuse(message, 10, format!("a relay knows no {other}")),
+            "relay" => self.relay(message, context),
+            "price" => self.price(message, context),
+            other => context.refuse(message, 10, format!("a relay knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         if token & LOOKS_UP != 0 {
-            self.found(token, desk);
+            self.found(token, context);
         } else if let Some(customer) = self.calls.expire(token) {
-            relaying::tell_unknown(customer, desk);
+            relaying::tell_unknown(customer, context);
         }
     }
 
-    fn view(&self, _desk: &Desk<'_, '_>) -> Option<Value> {
+    fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         Some(Value::map([("open", self.calls.count())]))
     }
 

@@ -15,7 +15,7 @@
 //! Its view is `{"open": questions}`.
 
 use super::relaying;
-use crate::kit::{Calls, Desk, Fields, Message, Program, ReplyTo, Runs, list};
+use crate::kit::{Calls, Fields, Message, NodeContext, Program, ReplyTo, Runs, list};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
@@ -66,8 +66,8 @@ struct Wish {
 }
 
 impl Wish {
-    fn read(message: &Message<'_>, desk: &Desk<'_, '_>) -> Option<Self> {
-        let shops = message.list("shops").iter().map(|shop| desk.who(shop.as_text()?));
+    fn read(message: &Message<'_>, context: &NodeContext<'_, '_>) -> Option<Self> {
+        let shops = message.list("shops").iter().map(|shop| context.who(shop.as_text()?));
         let article = Value::Int(message.int("article")?);
         Some(Self {
             shops: shops.collect::<Option<_>>()?,
@@ -83,9 +83,9 @@ impl ScatterGather {
         Self { calls: Calls::default(), rounds: BTreeMap::new(), begun: 0 }
     }
 
-    fn compare(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        let Some(wish) = Wish::read(message, desk) else {
-            desk.refuse(
+    fn compare(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(wish) = Wish::read(message, context) else {
+            context.refuse(
                 message,
                 12,
                 "a comparison has shops that exist, an article, a need and a deadline in ms",
@@ -94,33 +94,34 @@ impl ScatterGather {
         };
         self.begun += 1;
         let number = self.begun;
-        let send =
-            |(slot, shop): (usize, &ProcessId)| self.calls.send(*shop, &wish.request, (number, slot), desk);
+        let send = |(slot, shop): (usize, &ProcessId)| {
+            self.calls.send(*shop, &wish.request, (number, slot), context)
+        };
         let msg_ids = wish.shops.iter().enumerate().map(send).collect();
         let slots = vec![None; wish.shops.len()];
         let round = Round { customer: ReplyTo::of(message), need: wish.need, msg_ids, slots };
         self.rounds.insert(number, round);
-        desk.after(number, wish.deadline_ms);
+        context.after(number, wish.deadline_ms);
     }
 
-    fn on_response(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        let Some((number, slot)) = self.calls.settle(message, desk) else { return };
+    fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some((number, slot)) = self.calls.settle(message, context) else { return };
         let Some(round) = self.rounds.get_mut(&number) else { return };
         round.slots[slot] = Some(message.body.clone());
         if round.has_enough() {
-            self.end(number, desk);
+            self.end(number, context);
         }
     }
 
     /// A round is over: its customer is told, and its questions are forgotten.
-    fn end(&mut self, number: u64, desk: &mut Desk<'_, '_>) {
+    fn end(&mut self, number: u64, context: &mut NodeContext<'_, '_>) {
         let Some(round) = self.rounds.remove(&number) else { return };
-        desk.cancel(number);
+        context.cancel(number);
         for msg_id in round.msg_ids {
             self.calls.give_up(msg_id);
         }
         let responses = list(round.slots.into_iter().map(|slot| slot.unwrap_or(Value::Null)));
-        round.customer.tell("compare_ok", [("answers", responses)], desk);
+        round.customer.tell("compare_ok", [("answers", responses)], context);
     }
 }
 
@@ -129,20 +130,20 @@ impl Program for ScatterGather {
         Self::idle()
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            _ if message.in_reply_to().is_some() => self.on_response(message, desk),
-            "compare" => self.compare(message, desk),
-            "price" => relaying::tell_price(message, APART, desk),
-            other => desk.refuse(message, 10, format!("it compares prices, and knows no {other}")),
+            _ if message.in_reply_to().is_some() => self.on_response(message, context),
+            "compare" => self.compare(message, context),
+            "price" => relaying::tell_price(message, APART, context),
+            other => context.refuse(message, 10, format!("it compares prices, and knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
-        self.end(token, desk);
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        self.end(token, context);
     }
 
-    fn view(&self, _desk: &Desk<'_, '_>) -> Option<Value> {
+    fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         Some(Value::map([("open", self.calls.count())]))
     }
 

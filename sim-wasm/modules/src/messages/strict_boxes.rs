@@ -18,7 +18,7 @@
 //! Every 100 ms it sends each peer an `add` of its own, so that answers come to it, too. A number beyond 64 bits cannot
 //! be read here, and a sum that would grow so large is refused with 12.
 
-use crate::kit::{Desk, Fields, Message, Program, Runs};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -128,13 +128,13 @@ impl Program for StrictBoxes {
         true
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        desk.after(RESTOCK, RESTOCKS_EVERY_MS);
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        context.after(RESTOCK, RESTOCKS_EVERY_MS);
     }
 
-    fn line(&mut self, line: &str, desk: &mut Desk<'_, '_>) {
+    fn line(&mut self, line: &str, context: &mut NodeContext<'_, '_>) {
         let Some(letter) = Letter::read(line) else { return };
-        let is_for_me = letter.dest.as_text() == Some(desk.name(desk.me()));
+        let is_for_me = letter.dest.as_text() == Some(context.name(context.me()));
         let done = if is_for_me {
             Request::read(&letter.body).and_then(|request| self.apply(&request))
         } else {
@@ -144,23 +144,23 @@ impl Program for StrictBoxes {
             vec![("type", Value::text("error")), ("code", Value::Int(code)), ("text", Value::text(why))]
         });
         // The wire may have damaged the name: then there is nobody to tell.
-        if let Some(sender) = desk.who(&letter.src) {
+        if let Some(sender) = context.who(&letter.src) {
             let in_reply_to = ("in_reply_to", Value::Int(letter.msg_id));
-            desk.send_body(sender, Value::map(fields.into_iter().chain([in_reply_to])));
+            context.send_body(sender, Value::map(fields.into_iter().chain([in_reply_to])));
         }
     }
 
     /// All that arrives comes to [`Program::line`].
-    fn message(&mut self, _message: &Message<'_>, _desk: &mut Desk<'_, '_>) {}
+    fn message(&mut self, _message: &Message<'_>, _context: &mut NodeContext<'_, '_>) {}
 
-    fn timer(&mut self, _token: u64, desk: &mut Desk<'_, '_>) {
-        let to = Value::Text(format!("from {}", desk.name(desk.me())));
-        for peer in desk.peers() {
+    fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
+        let to = Value::Text(format!("from {}", context.name(context.me())));
+        for peer in context.peers() {
             self.sent += 1;
             let add = [("msg_id", Value::Int(self.sent)), ("box", to.clone()), ("delta", Value::Int(1))];
-            desk.send(peer, "add", add);
+            context.send(peer, "add", add);
         }
-        desk.after(RESTOCK, RESTOCKS_EVERY_MS);
+        context.after(RESTOCK, RESTOCKS_EVERY_MS);
     }
 
     fn variables(&self) -> Fields {

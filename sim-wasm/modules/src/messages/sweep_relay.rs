@@ -16,7 +16,7 @@
 //! Its view is `{"open": calls}`.
 
 use super::relaying;
-use crate::kit::{Calls, Desk, Fields, Message, Program, ReplyTo, Runs};
+use crate::kit::{Calls, Fields, Message, NodeContext, Program, ReplyTo, Runs};
 use crate::{Module, Role};
 use trace::Value;
 
@@ -53,10 +53,10 @@ struct Open {
 }
 
 impl SweepRelay {
-    fn relay(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        if let Some((to, request)) = relaying::wish(message, desk) {
-            let open = Open { sent_ms: desk.now_ms(), customer: ReplyTo::of(message) };
-            self.calls.send(to, request, open, desk);
+    fn relay(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        if let Some((to, request)) = relaying::wish(message, context) {
+            let open = Open { sent_ms: context.now_ms(), customer: ReplyTo::of(message) };
+            self.calls.send(to, request, open, context);
         }
     }
 
@@ -75,31 +75,31 @@ impl Program for SweepRelay {
         Self { calls: Calls::default() }
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        desk.after(SWEEP, SWEEPS_EVERY_MS);
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        context.after(SWEEP, SWEEPS_EVERY_MS);
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => {
-                if let Some(open) = self.calls.settle(message, desk) {
-                    relaying::tell(open.customer, message, desk);
+                if let Some(open) = self.calls.settle(message, context) {
+                    relaying::tell(open.customer, message, context);
                 }
             }
-            "relay" => self.relay(message, desk),
-            "price" => relaying::tell_price(message, APART, desk),
-            other => desk.refuse(message, 10, format!("a relay knows no {other}")),
+            "relay" => self.relay(message, context),
+            "price" => relaying::tell_price(message, APART, context),
+            other => context.refuse(message, 10, format!("a relay knows no {other}")),
         }
     }
 
-    fn timer(&mut self, _token: u64, desk: &mut Desk<'_, '_>) {
-        while let Some(customer) = self.give_up_oldest(desk.now_ms()) {
-            relaying::tell_unknown(customer, desk);
+    fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
+        while let Some(customer) = self.give_up_oldest(context.now_ms()) {
+            relaying::tell_unknown(customer, context);
         }
-        desk.after(SWEEP, SWEEPS_EVERY_MS);
+        context.after(SWEEP, SWEEPS_EVERY_MS);
     }
 
-    fn view(&self, _desk: &Desk<'_, '_>) -> Option<Value> {
+    fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         Some(Value::map([("open", self.calls.count())]))
     }
 

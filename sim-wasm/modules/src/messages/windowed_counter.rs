@@ -23,7 +23,7 @@
 //!
 //! Its view is the most that it keeps of one client: `{"answers_for_one_client", "other_values_for_one_client"}`.
 
-use crate::kit::{Desk, Fields, Message, Program, ReplyTo, Runs, list};
+use crate::kit::{Fields, Message, NodeContext, Program, ReplyTo, Runs, list};
 use crate::{Module, Role};
 use engine::DiskError;
 use std::collections::BTreeMap;
@@ -131,9 +131,9 @@ struct Counter {
 
 impl Counter {
     /// Does what was written down: what the disk has after a crash is safe.
-    fn recover(&mut self, desk: &mut Desk<'_, '_>) -> Result<(), DiskError> {
-        desk.cut_torn_line(JOURNAL)?;
-        for line in desk.read_lines(JOURNAL)? {
+    fn recover(&mut self, context: &mut NodeContext<'_, '_>) -> Result<(), DiskError> {
+        context.cut_torn_line(JOURNAL)?;
+        for line in context.read_lines(JOURNAL)? {
             // Noise that a crash has left is no request.
             let Some(add) = Value::from_json(&line).ok().as_ref().and_then(Add::read) else { continue };
             if let Copy::New = self.windows.entry(add.client.clone()).or_default().hear(&add) {
@@ -151,27 +151,27 @@ impl Counter {
         self.total
     }
 
-    fn add(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn add(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(add) = Add::read(message.body) else {
-            desk.refuse(message, 12, "an add has a client, a life, a seq, a done_below and a delta");
+            context.refuse(message, 12, "an add has a client, a life, a seq, a done_below and a delta");
             return;
         };
         let total = match self.windows.entry(add.client.clone()).or_default().hear(&add) {
             Copy::Over => return,
             Copy::Run(total) => total,
             // Where there is no room for the line, nothing is done; who asks again may have more luck.
-            Copy::New if desk.append_line(JOURNAL, &add.to_line()).is_err() => return,
+            Copy::New if context.append_line(JOURNAL, &add.to_line()).is_err() => return,
             Copy::New => self.run(&add),
         };
         // The line of an earlier copy may not be safe yet either.
         self.syncs += 1;
         self.waiting.insert(self.syncs, (ReplyTo::of(message), total));
-        desk.sync(JOURNAL, self.syncs);
+        context.sync(JOURNAL, self.syncs);
     }
 
-    fn read(&self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn read(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let fields = [("total", Value::Int(self.total)), ("runs", Value::List(self.runs.clone()))];
-        desk.reply(message, "read_ok", fields);
+        context.reply(message, "read_ok", fields);
     }
 
     fn responses_max(&self) -> Value {
@@ -185,26 +185,26 @@ impl Program for Counter {
         Self::default()
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        self.is_up = self.recover(desk).is_ok();
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        self.is_up = self.recover(context).is_ok();
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() || !self.is_up => {}
-            "add" => self.add(message, desk),
-            "read" => self.read(message, desk),
-            other => desk.refuse(message, 10, format!("it adds up, and knows no {other}")),
+            "add" => self.add(message, context),
+            "read" => self.read(message, context),
+            other => context.refuse(message, 10, format!("it adds up, and knows no {other}")),
         }
     }
 
-    fn synced(&mut self, token: u64, ok: bool, desk: &mut Desk<'_, '_>) {
+    fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
         self.is_up &= ok;
         let Some((reply_to, total)) = self.waiting.remove(&token).filter(|_| self.is_up) else { return };
-        reply_to.tell("add_ok", [("total", Value::Int(total))], desk);
+        reply_to.tell("add_ok", [("total", Value::Int(total))], context);
     }
 
-    fn view(&self, _desk: &Desk<'_, '_>) -> Option<Value> {
+    fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         let others = if self.windows.is_empty() { 0 } else { OTHERS };
         Some(Value::map([
             ("answers_for_one_client", self.responses_max()),

@@ -6,7 +6,7 @@
 //! in a row exactly one is a no, at a place that is drawn anew each time, so that a run cannot be lucky.
 //! `approve_all {}` ends the noes, and is answered with `approve_all_ok`.
 
-use crate::kit::{Desk, Fields, Message, Program, Runs};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Settings, Value, count};
@@ -60,28 +60,28 @@ impl Auditor {
         }
     }
 
-    fn approves(&mut self, desk: &mut Desk<'_, '_>) -> bool {
+    fn approves(&mut self, context: &mut NodeContext<'_, '_>) -> bool {
         if self.refuses_one_in == 0 {
             return true;
         }
         if self.left == 0 {
             self.left = self.refuses_one_in;
-            self.no_at = desk.draw(self.refuses_one_in) + 1;
+            self.no_at = context.draw(self.refuses_one_in) + 1;
         }
         self.left -= 1;
         self.left + 1 != self.no_at
     }
 
-    fn audit(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn audit(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (Some(item), Some(buyer)) = (message.text("item"), message.text("buyer")) else {
-            desk.refuse(
+            context.refuse(
                 message,
                 12,
                 r#"an audit names an item and a buyer: {"item": "lamp", "buyer": "c1"}"#,
             );
             return;
         };
-        let approved = self.approves(desk);
+        let approved = self.approves(context);
         let fields =
             [("item", Value::text(item)), ("buyer", Value::text(buyer)), ("approved", Value::Bool(approved))];
         let in_reply_to = message.get("msg_id").map(|id| ("in_reply_to", id.clone()));
@@ -90,7 +90,7 @@ impl Auditor {
             self.timers,
             Owed { to: message.from, fields: in_reply_to.into_iter().chain(fields).collect() },
         );
-        desk.after(self.timers, self.after_ms);
+        context.after(self.timers, self.after_ms);
     }
 }
 
@@ -99,21 +99,21 @@ impl Program for Auditor {
         Self { left: 0, no_at: 0, owed: BTreeMap::new(), timers: 0, ..self.clone() }
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            "audit" => self.audit(message, desk),
+            "audit" => self.audit(message, context),
             "approve_all" => {
                 self.refuses_one_in = 0;
-                desk.reply(message, "approve_all_ok", []);
+                context.reply(message, "approve_all_ok", []);
             }
             _ if message.in_reply_to().is_some() => {}
-            other => desk.refuse(message, 10, format!("it audits, and knows no {other}")),
+            other => context.refuse(message, 10, format!("it audits, and knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         if let Some(Owed { to, fields }) = self.owed.remove(&token) {
-            desk.send(to, "audit_ok", fields);
+            context.send(to, "audit_ok", fields);
         }
     }
 }

@@ -7,7 +7,7 @@
 //! of its own, 1, 2, 3, ...; it is answered with `drive_ok {sent, answered, errors, p50, p99}` when the last has been
 //! answered or given up. Latencies are in whole ms; what was not answered within `timeout` counts as `timeout`.
 
-use crate::kit::{Desk, Message, Program, Runs};
+use crate::kit::{Message, NodeContext, Program, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
@@ -56,7 +56,7 @@ struct Order {
 }
 
 impl Order {
-    fn read(message: &Message<'_>, desk: &Desk<'_, '_>) -> Option<Self> {
+    fn read(message: &Message<'_>, context: &NodeContext<'_, '_>) -> Option<Self> {
         let (rate, ms) = (message.int("rate")?, message.int("ms")?);
         let Value::Map(body) = message.get("body")? else { return None };
         let count = rate.checked_mul(ms)? / 1_000;
@@ -65,9 +65,9 @@ impl Order {
         fits.then_some(Self {
             from: message.from,
             msg_id: message.get("msg_id").cloned(),
-            dest: desk.who(message.text("dest")?)?,
+            dest: context.who(message.text("dest")?)?,
             body: body.clone(),
-            began_ms: desk.now_ms(),
+            began_ms: context.now_ms(),
             rate,
             count,
             timeout,
@@ -80,20 +80,20 @@ impl Order {
     }
 
     /// Sends what is due: the n-th request n / rate after the beginning, so that no lateness adds up.
-    fn send_due(&mut self, desk: &mut Desk<'_, '_>) {
-        let passed = i64::try_from(desk.now_ms() - self.began_ms).unwrap_or(i64::MAX);
+    fn send_due(&mut self, context: &mut NodeContext<'_, '_>) {
+        let passed = i64::try_from(context.now_ms() - self.began_ms).unwrap_or(i64::MAX);
         while self.sent < self.count && self.due_ms(self.sent) <= passed {
             self.sent += 1;
-            self.open.insert(self.sent, desk.now_ms());
+            self.open.insert(self.sent, context.now_ms());
             let ours =
                 [("id".to_owned(), Value::Int(self.sent)), ("msg_id".to_owned(), Value::Int(self.sent))];
-            desk.send_body(self.dest, Value::map(self.body.iter().cloned().chain(ours)));
+            context.send_body(self.dest, Value::map(self.body.iter().cloned().chain(ours)));
         }
         if self.sent < self.count {
             let wait = self.due_ms(self.sent) - passed;
-            desk.after(NEXT, u64::try_from(wait).expect("what is due was sent"));
+            context.after(NEXT, u64::try_from(wait).expect("what is due was sent"));
         } else {
-            desk.after(END, self.timeout);
+            context.after(END, self.timeout);
         }
     }
 
@@ -113,7 +113,7 @@ impl Order {
         self.errors += i64::from(is_error);
     }
 
-    fn report(mut self, desk: &mut Desk<'_, '_>) {
+    fn report(mut self, context: &mut NodeContext<'_, '_>) {
         self.latencies.extend(self.open.values().map(|_| self.timeout));
         self.latencies.sort_unstable();
         let at = |percent: usize| {
@@ -129,7 +129,7 @@ impl Order {
             ("p50", at(50)),
             ("p99", at(99)),
         ];
-        desk.send(self.from, "drive_ok", in_reply_to.into_iter().chain(told));
+        context.send(self.from, "drive_ok", in_reply_to.into_iter().chain(told));
     }
 }
 
@@ -138,41 +138,41 @@ impl Program for LoadDriver {
         Self::default()
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if let Some(number) = message.in_reply_to() {
-            let now_ms = desk.now_ms();
+            let now_ms = context.now_ms();
             if let Some(order) = &mut self.order {
                 order.on_response(number, message.kind == "error", now_ms);
             }
             return;
         }
         match (message.kind, &self.order) {
-            ("drive", None) => match Order::read(message, desk) {
+            ("drive", None) => match Order::read(message, context) {
                 Some(mut order) => {
-                    order.send_due(desk);
+                    order.send_due(context);
                     self.order = Some(order);
                 }
-                None => desk.refuse(
+                None => context.refuse(
                     message,
                     12,
                     r#"a drive has a dest, a rate a second, ms, a body and a timeout in ms, with 1 to 1,000,000 requests in all"#,
                 ),
             },
-            ("drive", Some(_)) => desk.refuse(message, 11, "it drives already"),
-            (other, _) => desk.refuse(message, 10, format!("it drives, and knows no {other}")),
+            ("drive", Some(_)) => context.refuse(message, 11, "it drives already"),
+            (other, _) => context.refuse(message, 10, format!("it drives, and knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         match token {
             NEXT => {
                 if let Some(order) = &mut self.order {
-                    order.send_due(desk);
+                    order.send_due(context);
                 }
             }
             END => {
                 if let Some(order) = self.order.take() {
-                    order.report(desk);
+                    order.report(context);
                 }
             }
             _ => {}

@@ -6,7 +6,7 @@
 //! `work {id?}` is answered with `work_ok {id?, served}` when its turn has come and the work is done; `served` counts what
 //! it has finished in all its lives. A crash empties the queue; a pause holds it up.
 
-use crate::kit::{Desk, Fields, Message, Program, Runs};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value, count};
@@ -42,25 +42,25 @@ impl Program for QueueServer {
         Self { open: BTreeMap::new(), ..self.clone() }
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             "work" => {
                 let in_reply_to = message.get("msg_id").map(|id| ("in_reply_to", id.clone()));
                 let id = message.get("id").map(|id| ("id", id.clone()));
                 self.begun += 1;
                 self.open.insert(self.begun, (message.from, in_reply_to.into_iter().chain(id).collect()));
-                desk.work(self.begun, self.work_ms);
+                context.work(self.begun, self.work_ms);
             }
             _ if message.in_reply_to().is_some() => {}
-            other => desk.refuse(message, 10, format!("it does work, and knows no {other}")),
+            other => context.refuse(message, 10, format!("it does work, and knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         if let Some((to, mut fields)) = self.open.remove(&token) {
             self.served += 1;
             fields.push(("served", Value::Int(self.served)));
-            desk.send(to, "work_ok", fields);
+            context.send(to, "work_ok", fields);
         }
     }
 

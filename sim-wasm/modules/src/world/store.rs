@@ -13,7 +13,7 @@
 //! Errors are definite, and say that this request did nothing: 10 for a type it does not know, 11 busy, 12 malformed,
 //! 20 no such key, 22 another version. What it holds survives its crashes.
 
-use crate::kit::{Desk, Fields, Message, Program, Runs};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
 use trace::{Setting, Takes, Value};
@@ -111,20 +111,20 @@ impl Program for Store {
         self.clone()
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             "fill" => {
                 self.fill(message.get("cells").unwrap_or(&Value::Null));
-                desk.reply(message, "fill_ok", []);
+                context.reply(message, "fill_ok", []);
             }
             "busy" => {
                 self.is_busy = message.get("busy") == Some(&Value::Bool(true));
-                desk.reply(message, "busy_ok", []);
+                context.reply(message, "busy_ok", []);
             }
             _ if message.in_reply_to().is_some() => {}
             _ => match self.serve(message) {
-                Ok((kind, fields)) => desk.reply(message, kind, fields),
-                Err((code, text)) => desk.refuse(message, code, text),
+                Ok((kind, fields)) => context.reply(message, kind, fields),
+                Err((code, text)) => context.refuse(message, code, text),
             },
         }
     }

@@ -1,7 +1,7 @@
 //! A front: whoever buys is answered once the ledger has answered, however many attempts that takes.
 
 use super::Flaw;
-use crate::kit::{Desk, Fields, Message, ReplyTo, list};
+use crate::kit::{Fields, Message, NodeContext, ReplyTo, list};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
@@ -48,35 +48,35 @@ impl Front {
         }
     }
 
-    pub(super) fn start(&mut self, desk: &Desk<'_, '_>) {
-        self.ledger = desk.nodes().last().copied();
+    pub(super) fn start(&mut self, context: &NodeContext<'_, '_>) {
+        self.ledger = context.nodes().last().copied();
     }
 
-    pub(super) fn buy(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    pub(super) fn buy(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(amount) = message.int("amount") else {
-            desk.refuse(message, 12, r#"a purchase has an amount, a whole number: {"amount": 30}"#);
+            context.refuse(message, 12, r#"a purchase has an amount, a whole number: {"amount": 30}"#);
             return;
         };
         self.purchases += 1;
         self.open.insert(self.purchases, Purchase { customer: ReplyTo::of(message), amount, attempts: 0 });
-        self.attempt(self.purchases, desk);
+        self.attempt(self.purchases, context);
     }
 
     /// Asks the ledger, or says that nobody knows when it has asked often enough.
-    pub(super) fn attempt(&mut self, number: u64, desk: &mut Desk<'_, '_>) {
+    pub(super) fn attempt(&mut self, number: u64, context: &mut NodeContext<'_, '_>) {
         let hasty = self.flaw == Some(Flaw::GivesUp);
         let attempts_max = if hasty { ATTEMPTS_MAX_HASTY } else { ATTEMPTS_MAX };
         let (Some(purchase), Some(ledger)) = (self.open.get_mut(&number), self.ledger) else { return };
         if purchase.attempts == attempts_max {
             let text = Value::text("nobody knows whether this was charged");
-            self.end(number, "error", [("code", Value::Int(UNKNOWN)), ("text", text)], desk);
+            self.end(number, "error", [("code", Value::Int(UNKNOWN)), ("text", text)], context);
             return;
         }
         purchase.attempts += 1;
         self.last_msg_id += 1;
         self.purchase_ids.insert(self.last_msg_id, number);
         // As old as the purchase, and as new: no other front has this name, no other life this number.
-        let mut key = format!("{}-{}-{number}", desk.name(desk.me()), desk.life());
+        let mut key = format!("{}-{}-{number}", context.name(context.me()), context.life());
         if self.flaw == Some(Flaw::NewKeyPerTry) {
             key = format!("{key}-{}", purchase.attempts);
         }
@@ -85,12 +85,12 @@ impl Front {
             ("key", Value::Text(key)),
             ("amount", Value::Int(purchase.amount)),
         ];
-        desk.send(ledger, "charge", charge);
-        desk.after(number, ATTEMPT_MS);
+        context.send(ledger, "charge", charge);
+        context.after(number, ATTEMPT_MS);
     }
 
     /// The ledger has answered, perhaps an attempt of long ago.
-    pub(super) fn on_response(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    pub(super) fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if Some(message.from) != self.ledger {
             return;
         }
@@ -101,10 +101,12 @@ impl Front {
         };
         let Some(number) = number.copied() else { return };
         match (message.kind, message.get("receipt")) {
-            ("charge_ok", Some(receipt)) => self.end(number, "buy_ok", [("receipt", receipt.clone())], desk),
+            ("charge_ok", Some(receipt)) => {
+                self.end(number, "buy_ok", [("receipt", receipt.clone())], context)
+            }
             ("error", _) => {
                 let code = message.get("code").cloned().unwrap_or(Value::Null);
-                self.end(number, "error", [("code", code)], desk);
+                self.end(number, "error", [("code", code)], context);
             }
             _ => {}
         }
@@ -115,12 +117,12 @@ impl Front {
         number: u64,
         kind: &str,
         fields: impl IntoIterator<Item = (&'static str, Value)>,
-        desk: &mut Desk<'_, '_>,
+        context: &mut NodeContext<'_, '_>,
     ) {
         let Some(purchase) = self.open.remove(&number) else { return };
         self.purchase_ids.retain(|_, about| *about != number);
-        desk.cancel(number);
-        purchase.customer.tell(kind, fields, desk);
+        context.cancel(number);
+        purchase.customer.tell(kind, fields, context);
     }
 
     pub(super) fn variables(&self) -> Fields {

@@ -6,7 +6,7 @@
 //! and fronts ask again.
 
 use super::{Flaw, KEEPERS};
-use crate::kit::{Desk, Fields, Message, ReplyTo, list};
+use crate::kit::{Fields, Message, NodeContext, ReplyTo, list};
 use engine::DiskError;
 use std::collections::BTreeMap;
 use trace::Value;
@@ -77,15 +77,15 @@ impl Keeper {
     }
 
     /// What a crash has left on the disk is safe.
-    pub(super) fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        if self.read_journal(desk).is_ok() {
+    pub(super) fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        if self.read_journal(context).is_ok() {
             self.journal = Journal::Open;
         }
     }
 
-    fn read_journal(&mut self, desk: &mut Desk<'_, '_>) -> Result<(), DiskError> {
-        desk.cut_torn_line(JOURNAL)?;
-        for line in desk.read_lines(JOURNAL)? {
+    fn read_journal(&mut self, context: &mut NodeContext<'_, '_>) -> Result<(), DiskError> {
+        context.cut_torn_line(JOURNAL)?;
+        for line in context.read_lines(JOURNAL)? {
             let Some((key, charge)) = read_line(&line) else { continue };
             self.receipts = self.receipts.max(charge.receipt);
             if self.flaw != Some(Flaw::ForgetsKeys) {
@@ -107,42 +107,52 @@ impl Keeper {
 
     // ---- a charge ---------------------------------------------------------------------------------------
 
-    pub(super) fn charge(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    pub(super) fn charge(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (Some(key), Some(amount)) = (message.text("key"), message.int("amount")) else {
-            desk.refuse(message, 12, r#"a charge has a key and an amount: {"key": "n1-83", "amount": 30}"#);
+            context.refuse(
+                message,
+                12,
+                r#"a charge has a key and an amount: {"key": "n1-83", "amount": 30}"#,
+            );
             return;
         };
         if self.journal == Journal::Closed {
-            self.start(desk);
+            self.start(context);
         }
         if self.journal != Journal::Open {
             return;
         }
         if let Some(charge) = self.charged.get(key) {
             match charge.amount == amount {
-                true => confirm(ReplyTo::of(message), charge.receipt, desk),
-                false => refuse(message, desk),
+                true => confirm(ReplyTo::of(message), charge.receipt, context),
+                false => refuse(message, context),
             }
         } else if let Some(under_way) = self.under_way.get_mut(key) {
             match under_way.amount == amount {
                 true => under_way.copies.push(ReplyTo::of(message)),
-                false => refuse(message, desk),
+                false => refuse(message, context),
             }
         } else {
-            self.request_approval(key, amount, ReplyTo::of(message), desk);
+            self.request_approval(key, amount, ReplyTo::of(message), context);
         }
     }
 
-    fn request_approval(&mut self, key: &str, amount: i64, reply_to: ReplyTo, desk: &mut Desk<'_, '_>) {
+    fn request_approval(
+        &mut self,
+        key: &str,
+        amount: i64,
+        reply_to: ReplyTo,
+        context: &mut NodeContext<'_, '_>,
+    ) {
         self.begun += 1;
         let token = KEEPERS | self.begun;
         self.keys.insert(token, key.to_owned());
         self.under_way.insert(key.to_owned(), UnderWay { amount, receipt: 0, copies: vec![reply_to] });
-        desk.after(token, BANK_MS);
+        context.after(token, BANK_MS);
     }
 
     /// The bank has nothing against it: it is written down.
-    pub(super) fn approved(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    pub(super) fn approved(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         let Some(key) = self.keys.get(&token).cloned() else { return };
         let Some(under_way) = self.under_way.get_mut(&key) else { return };
         under_way.receipt = self.receipts + 1;
@@ -151,7 +161,7 @@ impl Keeper {
             ("amount", Value::Int(under_way.amount)),
             ("receipt", Value::Int(under_way.receipt)),
         ];
-        if desk.append_line(JOURNAL, &Value::map(line).to_json()).is_err() {
+        if context.append_line(JOURNAL, &Value::map(line).to_json()).is_err() {
             // There is no room. Nothing was done, and whoever asks again may have more luck.
             self.keys.remove(&token);
             self.under_way.remove(&key);
@@ -159,45 +169,45 @@ impl Keeper {
         }
         self.receipts += 1;
         if self.flaw == Some(Flaw::AcksBeforeSync) {
-            self.done(token, desk);
+            self.done(token, context);
         }
-        desk.sync(JOURNAL, token);
+        context.sync(JOURNAL, token);
     }
 
-    pub(super) fn synced(&mut self, token: u64, ok: bool, desk: &mut Desk<'_, '_>) {
+    pub(super) fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
         if !ok {
             *self = Self { begun: self.begun, receipts: self.receipts, ..Self::with(self.flaw) };
-            if self.read_journal(desk).is_ok() {
+            if self.read_journal(context).is_ok() {
                 self.journal = Journal::Doubtful;
-                desk.sync(JOURNAL, REOPENED);
+                context.sync(JOURNAL, REOPENED);
             }
         } else if token == REOPENED {
             self.journal = Journal::Open;
         } else {
-            self.done(token, desk);
+            self.done(token, context);
         }
     }
 
     /// A charge is made: all who wait for it are told.
-    fn done(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn done(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         let Some(key) = self.keys.remove(&token) else { return };
         let Some(UnderWay { amount, receipt, copies }) = self.under_way.remove(&key) else { return };
         self.remember(key, Charge { amount, receipt });
         for reply_to in copies {
-            confirm(reply_to, receipt, desk);
+            confirm(reply_to, receipt, context);
         }
     }
 
     // ---- what can be seen -------------------------------------------------------------------------------
 
-    pub(super) fn statement(message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        let Ok(lines) = desk.read_lines(JOURNAL) else {
-            desk.refuse(message, 11, "the journal cannot be read now");
+    pub(super) fn statement(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Ok(lines) = context.read_lines(JOURNAL) else {
+            context.refuse(message, 11, "the journal cannot be read now");
             return;
         };
         let charges = lines.iter().filter(|line| read_line(line).is_some());
         let charges = list(charges.filter_map(|line| Value::from_json(line).ok()));
-        desk.reply(message, "statement_ok", [("charges", charges)]);
+        context.reply(message, "statement_ok", [("charges", charges)]);
     }
 
     pub(super) fn variables(&self) -> Fields {
@@ -215,10 +225,10 @@ fn read_line(line: &str) -> Option<(String, Charge)> {
     Some((line.get("key")?.as_text()?.to_owned(), charge))
 }
 
-fn confirm(reply_to: ReplyTo, receipt: i64, desk: &mut Desk<'_, '_>) {
-    reply_to.tell("charge_ok", [("receipt", Value::Int(receipt))], desk);
+fn confirm(reply_to: ReplyTo, receipt: i64, context: &mut NodeContext<'_, '_>) {
+    reply_to.tell("charge_ok", [("receipt", Value::Int(receipt))], context);
 }
 
-fn refuse(message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-    desk.refuse(message, CLASH, "this key is that of another amount");
+fn refuse(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    context.refuse(message, CLASH, "this key is that of another amount");
 }

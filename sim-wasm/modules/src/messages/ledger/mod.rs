@@ -27,7 +27,7 @@
 mod front;
 mod keeper;
 
-use crate::kit::{Desk, Fields, Message, Program, Runs};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs};
 use crate::{Module, Role};
 use engine::Process;
 use front::Front;
@@ -113,31 +113,31 @@ impl Program for Ledger {
         Self::with(self.flaw)
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        self.front.start(desk);
-        self.keeper.start(desk);
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        self.front.start(context);
+        self.keeper.start(context);
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            _ if message.in_reply_to().is_some() => self.front.on_response(message, desk),
-            "buy" => self.front.buy(message, desk),
-            "charge" => self.keeper.charge(message, desk),
-            "statement" => Keeper::statement(message, desk),
-            other => desk.refuse(message, 10, format!("a ledger knows no {other}")),
+            _ if message.in_reply_to().is_some() => self.front.on_response(message, context),
+            "buy" => self.front.buy(message, context),
+            "charge" => self.keeper.charge(message, context),
+            "statement" => Keeper::statement(message, context),
+            other => context.refuse(message, 10, format!("a ledger knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         if token & KEEPERS == 0 {
-            self.front.attempt(token, desk);
+            self.front.attempt(token, context);
         } else {
-            self.keeper.approved(token, desk);
+            self.keeper.approved(token, context);
         }
     }
 
-    fn synced(&mut self, token: u64, ok: bool, desk: &mut Desk<'_, '_>) {
-        self.keeper.synced(token, ok, desk);
+    fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
+        self.keeper.synced(token, ok, context);
     }
 
     fn variables(&self) -> Fields {

@@ -1,7 +1,7 @@
 //! The keeper of the ledger: one outcome a purchase, in one line of the journal, told to nobody before that line is safe.
 
 use super::{Name, Purchase, UNKNOWN};
-use crate::kit::{Desk, Fields, Message, ReplyTo};
+use crate::kit::{Fields, Message, NodeContext, ReplyTo};
 use engine::DiskError;
 use std::collections::BTreeMap;
 use trace::Value;
@@ -40,13 +40,13 @@ struct UnderWay {
 
 impl Keeper {
     /// What a crash has left on the disk is safe.
-    pub(super) fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        self.is_up = self.read_journal(desk).is_ok();
+    pub(super) fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        self.is_up = self.read_journal(context).is_ok();
     }
 
-    fn read_journal(&mut self, desk: &mut Desk<'_, '_>) -> Result<(), DiskError> {
-        desk.cut_torn_line(JOURNAL)?;
-        for line in desk.read_lines(JOURNAL)? {
+    fn read_journal(&mut self, context: &mut NodeContext<'_, '_>) -> Result<(), DiskError> {
+        context.cut_torn_line(JOURNAL)?;
+        for line in context.read_lines(JOURNAL)? {
             let Some((name, outcome)) = read_line(&line) else { continue };
             self.receipts = self.receipts.max(outcome.unwrap_or_default());
             self.remember(name, outcome);
@@ -63,70 +63,75 @@ impl Keeper {
 
     // ---- a charge -------------------------------------------------------------------------------
 
-    pub(super) fn charge(&mut self, purchase: Purchase, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    pub(super) fn charge(
+        &mut self,
+        purchase: Purchase,
+        message: &Message<'_>,
+        context: &mut NodeContext<'_, '_>,
+    ) {
         if !self.is_up {
             return;
         }
         let (customer, seq) = &purchase.name;
         match self.latest.get(customer) {
-            Some((last, outcome)) if seq == last => tell(ReplyTo::of(message), *outcome, desk),
+            Some((last, outcome)) if seq == last => tell(ReplyTo::of(message), *outcome, context),
             // The customer has bought since, so nobody waits; but a front may still be asking.
-            Some((last, _)) if seq < last => desk.refuse(message, UNKNOWN, "this purchase is over"),
+            Some((last, _)) if seq < last => context.refuse(message, UNKNOWN, "this purchase is over"),
             _ => match self.under_way.get_mut(&purchase.name) {
                 Some(under_way) => under_way.askers.push(ReplyTo::of(message)),
-                None => self.request_approval(purchase, ReplyTo::of(message), desk),
+                None => self.request_approval(purchase, ReplyTo::of(message), context),
             },
         }
     }
 
-    fn request_approval(&mut self, purchase: Purchase, reply_to: ReplyTo, desk: &mut Desk<'_, '_>) {
+    fn request_approval(&mut self, purchase: Purchase, reply_to: ReplyTo, context: &mut NodeContext<'_, '_>) {
         self.begun += 1;
         self.names.insert(self.begun, purchase.name.clone());
         let under_way = UnderWay { amount: purchase.amount, outcome: None, askers: vec![reply_to] };
         self.under_way.insert(purchase.name, under_way);
-        desk.after(self.begun, BANK_MS);
+        context.after(self.begun, BANK_MS);
     }
 
     /// The bank has looked at it: yes or no, it is written down.
-    pub(super) fn approved(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    pub(super) fn approved(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         let Some(name) = self.names.get(&token) else { return };
         let Some(under_way) = self.under_way.get_mut(name) else { return };
-        let is_approved = desk.draw(REFUSES_ONE_IN) > 0;
+        let is_approved = context.draw(REFUSES_ONE_IN) > 0;
         under_way.outcome = is_approved.then_some(self.receipts + 1);
         let purchase = Purchase { name: name.clone(), amount: under_way.amount };
         let receipt = under_way.outcome.map_or(Value::Null, Value::Int);
         let line = Value::map(purchase.fields().into_iter().chain([("receipt", receipt)]));
-        if desk.append_line(JOURNAL, &line.to_json()).is_err() {
+        if context.append_line(JOURNAL, &line.to_json()).is_err() {
             // There is no room. Nothing was decided, and whoever asks again may have more luck.
             self.under_way.remove(&purchase.name);
             self.names.remove(&token);
             return;
         }
         self.receipts += i64::from(is_approved);
-        desk.sync(JOURNAL, token);
+        context.sync(JOURNAL, token);
     }
 
     /// An outcome is safe: all who wait for it are told.
-    pub(super) fn synced(&mut self, token: u64, ok: bool, desk: &mut Desk<'_, '_>) {
+    pub(super) fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
         self.is_up &= ok;
         let Some(name) = self.names.remove(&token).filter(|_| self.is_up) else { return };
         let Some(UnderWay { outcome, askers, .. }) = self.under_way.remove(&name) else { return };
         self.remember(name, outcome);
         for reply_to in askers {
-            tell(reply_to, outcome, desk);
+            tell(reply_to, outcome, context);
         }
     }
 
     // ---- what can be seen -----------------------------------------------------------------------
 
-    pub(super) fn statement(&self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
-        let Some(lines) = desk.read_lines(JOURNAL).ok().filter(|_| self.is_up) else {
-            desk.refuse(message, 11, "the journal cannot be read now");
+    pub(super) fn statement(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(lines) = context.read_lines(JOURNAL).ok().filter(|_| self.is_up) else {
+            context.refuse(message, 11, "the journal cannot be read now");
             return;
         };
         let is_charge = |line: &&String| matches!(read_line(line), Some((_, Some(_))));
         let charges = lines.iter().filter(is_charge).filter_map(|line| Value::from_json(line).ok());
-        desk.reply(message, "statement_ok", [("charges", Value::List(charges.collect()))]);
+        context.reply(message, "statement_ok", [("charges", Value::List(charges.collect()))]);
     }
 
     pub(super) fn variables(&self) -> Fields {
@@ -143,9 +148,9 @@ fn read_line(line: &str) -> Option<(Name, Outcome)> {
     Some((name, line.get("receipt")?.as_int()))
 }
 
-fn tell(reply_to: ReplyTo, outcome: Outcome, desk: &mut Desk<'_, '_>) {
+fn tell(reply_to: ReplyTo, outcome: Outcome, context: &mut NodeContext<'_, '_>) {
     match outcome {
-        Some(receipt) => reply_to.tell("buy_ok", [("receipt", Value::Int(receipt))], desk),
-        None => reply_to.refuse(REFUSED, "the bank refuses", desk),
+        Some(receipt) => reply_to.tell("buy_ok", [("receipt", Value::Int(receipt))], context),
+        None => reply_to.refuse(REFUSED, "the bank refuses", context),
     }
 }

@@ -24,7 +24,7 @@
 mod front;
 mod keeper;
 
-use crate::kit::{Desk, Fields, Message, Program, Runs};
+use crate::kit::{Fields, Message, NodeContext, Program, Runs};
 use crate::{Module, Role};
 use front::Front;
 use keeper::Keeper;
@@ -83,30 +83,30 @@ impl Program for Node {
         Self::default()
     }
 
-    fn start(&mut self, desk: &mut Desk<'_, '_>) {
-        self.keeper.start(desk);
+    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+        self.keeper.start(context);
     }
 
-    fn message(&mut self, message: &Message<'_>, desk: &mut Desk<'_, '_>) {
+    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (message.kind, Purchase::read(message.body)) {
-            _ if message.in_reply_to().is_some() => self.front.on_response(message, desk),
-            ("buy", Some(purchase)) => self.front.buy(purchase, message, desk),
-            ("charge", Some(purchase)) => self.keeper.charge(purchase, message, desk),
-            ("statement", _) => self.keeper.statement(message, desk),
-            ("buy" | "charge", None) => desk.refuse(message, 12, "it has a customer, a seq and an amount"),
-            (other, _) => desk.refuse(message, 10, format!("a ledger knows no {other}")),
+            _ if message.in_reply_to().is_some() => self.front.on_response(message, context),
+            ("buy", Some(purchase)) => self.front.buy(purchase, message, context),
+            ("charge", Some(purchase)) => self.keeper.charge(purchase, message, context),
+            ("statement", _) => self.keeper.statement(message, context),
+            ("buy" | "charge", None) => context.refuse(message, 12, "it has a customer, a seq and an amount"),
+            (other, _) => context.refuse(message, 10, format!("a ledger knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, desk: &mut Desk<'_, '_>) {
+    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         // Fronts have no timers but those of their calls.
-        if !self.front.silent(token, desk) {
-            self.keeper.approved(token, desk);
+        if !self.front.silent(token, context) {
+            self.keeper.approved(token, context);
         }
     }
 
-    fn synced(&mut self, token: u64, ok: bool, desk: &mut Desk<'_, '_>) {
-        self.keeper.synced(token, ok, desk);
+    fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
+        self.keeper.synced(token, ok, context);
     }
 
     fn variables(&self) -> Fields {

@@ -60,13 +60,13 @@ impl Bench {
 }
 
 /// A running worker.
-pub struct Desk {
+pub struct WorkerHandle {
     worker: Worker,
     _hear: Closure<dyn Fn(MessageEvent)>,
     _fail: Closure<dyn Fn(ErrorEvent)>,
 }
 
-impl Desk {
+impl WorkerHandle {
     /// Starts a worker; `report` hears of it until it is terminated.
     pub fn open(bench: &Bench, generation: Generation, report: Callback<Input>) -> Result<Self, String> {
         let worker = Worker::new(&bench.script).map_err(|error| in_words(&error))?;

@@ -7,11 +7,11 @@ use trace::{Payload, ProcessId, Time, Value};
 
 /// A program's surroundings, for the length of one step.
 #[derive(Debug)]
-pub struct Desk<'a, 'b> {
+pub struct NodeContext<'a, 'b> {
     pub(super) context: &'a mut Context<'b>,
 }
 
-impl<'b> Desk<'_, 'b> {
+impl<'b> NodeContext<'_, 'b> {
     // ---- who there is ---------------------------------------------------------------------------
 
     /// Who it is.
