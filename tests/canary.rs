@@ -231,9 +231,10 @@ fn a_mistake_that_fails_another_check_on_an_earlier_seed_is_refused_with_that_ch
 #[test]
 fn a_mistake_that_looks_like_three_others_is_refused_with_their_names() {
     let course = Course::sound("alike");
-    for (slug, wrong) in [("alike-1", "0"), ("alike-2", "0 * 1"), ("alike-3", "0 * 2"), ("alike-4", "0 * 3")]
+    for (slug, wrong_value) in
+        [("alike-1", "0"), ("alike-2", "0 * 1"), ("alike-3", "0 * 2"), ("alike-4", "0 * 3")]
     {
-        course.write_mistake(slug, "doubled", wrong);
+        course.write_mistake(slug, "doubled", wrong_value);
     }
     course.bless();
     let problems = course.problems(1);

@@ -182,7 +182,7 @@ impl Reader {
         let library = self.library(&format!("{path}/scenarios.py"), scenarios.as_deref().unwrap_or_default());
         let mistakes = self.mistakes(&path);
         let file = file?;
-        let (given, solution) = self.given(track, &path, &file);
+        let (given, solution) = self.read_given_and_solution(track, &path, &file);
         let task = Task {
             id: format!("{track}/{slug}"),
             card: TaskCard {
@@ -229,7 +229,12 @@ impl Reader {
 
     /// The code that a task gives, without the functions that the learner writes, and the solution: those functions, and
     /// what stands in `solution.py`.
-    fn given(&mut self, track: &str, path: &str, file: &TaskFile) -> (Vec<GivenFile>, String) {
+    fn read_given_and_solution(
+        &mut self,
+        track: &str,
+        path: &str,
+        file: &TaskFile,
+    ) -> (Vec<GivenFile>, String) {
         let shared = file.given.iter().map(|name| format!("{}/{track}/{GIVEN_FOLDER}/{name}", self.course));
         let mut paths: Vec<String> = shared.collect();
         let own = format!("{path}/{GIVEN_FOLDER}");

@@ -61,7 +61,7 @@ pub fn task(folder: &str, task: &Task) -> Vec<AuthorError> {
     errors.extend(slug(folder, task));
     errors.extend(steps(folder, task));
     errors.extend(lesson(&format!("{folder}/lesson.md"), &task.lesson));
-    errors.extend(mistakes(folder, task));
+    errors.extend(check_mistakes(folder, task));
     errors.extend(copies(folder, task));
     errors.extend(placeholders(folder, task));
     errors
@@ -202,7 +202,7 @@ fn lesson(path: &str, lesson: &str) -> Vec<AuthorError> {
     found.errors
 }
 
-fn mistakes(folder: &str, task: &Task) -> Vec<AuthorError> {
+fn check_mistakes(folder: &str, task: &Task) -> Vec<AuthorError> {
     let mut errors = Vec::new();
     if task.mistakes.len() < MISTAKES_MIN {
         let message = format!("{} mistakes are fewer than {MISTAKES_MIN}", task.mistakes.len());
@@ -221,9 +221,11 @@ fn mistakes(folder: &str, task: &Task) -> Vec<AuthorError> {
 fn copies(folder: &str, task: &Task) -> Vec<AuthorError> {
     let mut programs = vec![(format!("{folder}/solution.py"), source::code(&task.solution))];
     programs.push((format!("{folder}/starter.py"), source::code(&task.starter)));
-    let wrong =
-        task.mistakes.iter().map(|wrong| (mistake_path(folder, &wrong.slug), source::code(&wrong.program)));
-    programs.extend(wrong);
+    let mistakes = task
+        .mistakes
+        .iter()
+        .map(|mistake| (mistake_path(folder, &mistake.slug), source::code(&mistake.program)));
+    programs.extend(mistakes);
     let mut errors = Vec::new();
     for (index, (path, code)) in programs.iter().enumerate() {
         if let Some((twin, _)) = programs[..index].iter().find(|(_, known)| known == code) {
@@ -243,10 +245,11 @@ fn placeholders(folder: &str, task: &Task) -> Vec<AuthorError> {
     let files = [("lesson.md", &task.lesson), ("starter.py", &task.starter), ("solution.py", &task.solution)];
     let files = files.into_iter().chain([("scenarios.py", &task.scenarios)]);
     let files = files.map(|(name, text)| (name.to_owned(), text));
-    let wrong = task.mistakes.iter().map(|wrong| (format!("mistakes/{}.py", wrong.slug), &wrong.program));
+    let mistake =
+        task.mistakes.iter().map(|mistake| (format!("mistakes/{}.py", mistake.slug), &mistake.program));
     let mut places: Vec<String> = toml
         .chain(files)
-        .chain(wrong)
+        .chain(mistake)
         .filter(|(_, text)| text.contains(PLACEHOLDER))
         .map(|(name, _)| name)
         .collect();

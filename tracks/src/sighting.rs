@@ -160,8 +160,8 @@ mod tests {
     fn a_line_is_read_as_it_was_written() {
         let seen = sighting("lossy", "answered", "no");
         assert_eq!(Sighting::try_from(String::from(seen.clone())), Ok(seen));
-        for wrong in ["", "lossy x answered a b", "lossy 1 answered a", "lossy 1 answered a b c"] {
-            assert!(Sighting::try_from(wrong.to_owned()).is_err(), "{wrong}");
+        for invalid in ["", "lossy x answered a b", "lossy 1 answered a", "lossy 1 answered a b c"] {
+            assert!(Sighting::try_from(invalid.to_owned()).is_err(), "{invalid}");
         }
     }
 

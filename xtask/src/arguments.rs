@@ -89,7 +89,7 @@ pub enum Command {
 
 /// The options and words of any command. [`COMMANDS`] says which command takes which.
 #[derive(Default)]
-struct Given {
+struct ParsedOptions {
     words: Vec<String>,
     root: Option<PathBuf>,
     json_file: Option<PathBuf>,
@@ -139,13 +139,13 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Command, S
     let Some((_, options, words)) = COMMANDS.iter().find(|(known, ..)| *known == name) else {
         return Err(format!("There is no command {name:?}."));
     };
-    let Some(given) = read(&name, options, arguments).map_err(|error| format!("{name}: {error}"))? else {
+    let Some(parsed) = read(&name, options, arguments).map_err(|error| format!("{name}: {error}"))? else {
         return Ok(Command::Help);
     };
-    if !words.contains(&given.words.len()) {
-        return Err(format!("{name} takes {}, not {}.", amount(words), given.words.len()));
+    if !words.contains(&parsed.words.len()) {
+        return Err(format!("{name} takes {}, not {}.", amount(words), parsed.words.len()));
     }
-    Ok(command(&name, given))
+    Ok(command(&name, parsed))
 }
 
 /// How many words a command takes: `1 argument`, `0 to 1 arguments`.
@@ -162,24 +162,24 @@ fn read(
     name: &str,
     options: &[&str],
     arguments: impl Iterator<Item = OsString>,
-) -> Result<Option<Given>, lexopt::Error> {
-    let mut given = Given::default();
+) -> Result<Option<ParsedOptions>, lexopt::Error> {
+    let mut parsed = ParsedOptions::default();
     let mut parser = Parser::from_args(arguments);
     while let Some(argument) = parser.next()? {
         match argument {
-            Value(word) => given.words.push(word.string()?),
+            Value(word) => parsed.words.push(word.string()?),
             Short('h') | Long("help") => return Ok(None),
             Long(option) if options.contains(&option) => {
                 let option = option.to_owned();
-                given.set(name, &option, &mut parser)?;
+                parsed.set(name, &option, &mut parser)?;
             }
             other => return Err(other.unexpected()),
         }
     }
-    Ok(Some(given))
+    Ok(Some(parsed))
 }
 
-impl Given {
+impl ParsedOptions {
     fn set(&mut self, command: &str, option: &str, parser: &mut Parser) -> Result<(), lexopt::Error> {
         match option {
             "changed" => self.changed = true,
@@ -208,9 +208,9 @@ fn positive(text: &str) -> Result<u32, String> {
     text.parse().ok().filter(|number| *number > 0).ok_or_else(|| "write a number from 1 on".to_owned())
 }
 
-fn command(name: &str, given: Given) -> Command {
-    let root = given.root.unwrap_or_else(|| PathBuf::from("tracks"));
-    let mut words = given.words.into_iter();
+fn command(name: &str, parsed: ParsedOptions) -> Command {
+    let root = parsed.root.unwrap_or_else(|| PathBuf::from("tracks"));
+    let mut words = parsed.words.into_iter();
     let mut word = || words.next().unwrap_or_default();
     match name {
         "verify" => Command::Verify(VerifyOptions {
@@ -218,34 +218,34 @@ fn command(name: &str, given: Given) -> Command {
             only: Some(word())
                 .filter(|word| !word.is_empty())
                 .map(|word| word.trim_end_matches('/').to_owned()),
-            sample: given.sample,
-            shard: given.shard.unwrap_or_default(),
-            seeds: given.seeds,
-            changed: given.changed,
-            solutions: given.solutions,
-            bless: given.bless,
-            json: given.json_file,
-            table: given.table,
+            sample: parsed.sample,
+            shard: parsed.shard.unwrap_or_default(),
+            seeds: parsed.seeds,
+            changed: parsed.changed,
+            solutions: parsed.solutions,
+            bless: parsed.bless,
+            json: parsed.json_file,
+            table: parsed.table,
         }),
         "run" => Command::Run(RunOptions {
             root,
             task: word(),
             program: word().into(),
-            seed: given.seed.unwrap_or(1),
-            scenario: given.scenario,
-            trace: given.trace,
-            record: given.record,
-            storm: given.storm,
+            seed: parsed.seed.unwrap_or(1),
+            scenario: parsed.scenario,
+            trace: parsed.trace,
+            record: parsed.record,
+            storm: parsed.storm,
         }),
         "mutate" => Command::Mutate(MutateOptions { root, only: word().trim_end_matches('/').to_owned() }),
         "new" => Command::New { root, id: word() },
         "pack" => Command::Pack { root, into: word().into() },
-        "digests" => Command::Digests { root, count: given.count.unwrap_or(100), json: given.json },
+        "digests" => Command::Digests { root, count: parsed.count.unwrap_or(100), json: parsed.json },
         "tidy" => {
             let folder = word();
             Command::Tidy { root: if folder.is_empty() { ".".into() } else { folder.into() } }
         }
-        _ => Command::Bench { json: given.json_file },
+        _ => Command::Bench { json: parsed.json_file },
     }
 }
 

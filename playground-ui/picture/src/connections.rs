@@ -151,7 +151,7 @@ impl Builder<'_> {
         if flew && !self.pending_connects.contains_key(&connection) {
             return self.piece(id, connection, to, FlightKind::Reset);
         }
-        self.finish_connect(id, connection, Fate::GivenUp);
+        self.finish_connect(id, connection, Fate::TimedOut);
         self.picture.moments.push(id);
     }
 

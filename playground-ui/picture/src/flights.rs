@@ -34,7 +34,7 @@ pub fn draw(pen: &mut Pen<'_>) {
     }
     if visible.len() <= NAMED_MAX {
         for flight in &plain {
-            let lost = matches!(flight.fate, Fate::Dropped(_) | Fate::Refused | Fate::GivenUp);
+            let lost = matches!(flight.fate, Fate::Dropped(_) | Fate::Refused | Fate::TimedOut);
             name(pen, flight, if lost { LabelKind::Lost } else { LabelKind::Message });
         }
     }
@@ -70,7 +70,7 @@ fn ends(pen: &Pen<'_>, flight: &Flight) -> ((f64, f64), (f64, f64)) {
         }
         Fate::Dropped(DropReason::Cut | DropReason::Dead | DropReason::Damaged)
         | Fate::Refused
-        | Fate::GivenUp => {
+        | Fate::TimedOut => {
             let short = if to.1 > from.1 { -9.0 } else { 9.0 };
             to = (to.0.max(from.0 + 4.0), to.1 + short);
         }
@@ -100,7 +100,7 @@ enum Tip {
 fn look(pen: &Pen<'_>, flight: &Flight) -> (StrokeKind, Tip) {
     match (flight.kind, flight.fate) {
         (_, Fate::Flying) => (StrokeKind::Flying, Tip::None),
-        (_, Fate::Dropped(_) | Fate::GivenUp) => (StrokeKind::Lost, Tip::Cross(StrokeKind::Cross)),
+        (_, Fate::Dropped(_) | Fate::TimedOut) => (StrokeKind::Lost, Tip::Cross(StrokeKind::Cross)),
         (_, Fate::Refused) | (FlightKind::Reset, _) => (StrokeKind::Piece, Tip::Cross(StrokeKind::Break)),
         (FlightKind::Connect | FlightKind::Bytes, _) => (StrokeKind::Piece, Tip::Head(StrokeKind::PieceHead)),
         (FlightKind::End, _) => (StrokeKind::Piece, Tip::Bar(StrokeKind::PieceHead)),

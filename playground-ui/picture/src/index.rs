@@ -105,7 +105,7 @@ pub enum Fate {
     /// It arrived, and the answer was no.
     Refused,
     /// Nobody answered, until its sender gave up.
-    GivenUp,
+    TimedOut,
     /// The run ended before it arrived.
     Flying,
 }

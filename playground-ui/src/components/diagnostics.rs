@@ -58,10 +58,10 @@ fn DiagnosticRow(props: &RowProps) -> Html {
 /// The line to blame, as a link into the editor; a line of given code is named.
 fn place(props: &RowProps, line: Option<u32>) -> Html {
     let given = props.diagnostic.frames.last().filter(|frame| frame.file.is_some());
-    html! { <>{ for given.map(given_place) }{ own_place(props, line) }</> }
+    html! { <>{ for given.map(given_location) }{ own_place(props, line) }</> }
 }
 
-fn given_place(frame: &Frame) -> Html {
+fn given_location(frame: &Frame) -> Html {
     let file = frame.file.as_deref().unwrap_or_default();
     html! {
         <p class="diagnostic-place" data-test="given-line">

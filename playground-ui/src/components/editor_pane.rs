@@ -27,7 +27,7 @@ pub struct EditorPaneProps {
 pub fn EditorPane(props: &EditorPaneProps) -> Html {
     let Bench { state, run, .. } = &props.bench;
     let dark = use_context::<Theme>().is_some_and(|theme| theme.dark);
-    let given_link = use_memo((), |()| EditorLink::default());
+    let given_editor = use_memo((), |()| EditorLink::default());
     let marks: Vec<Mark> = state.runs.program_diagnostics().into_iter().filter_map(Mark::of).collect();
     let on_event = {
         let (dispatch, run) = (state.dispatcher(), run.clone());
@@ -50,7 +50,7 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
             if let Some(file) = given {
                 <div key={file.name.clone()} class="editor-file">
                     <Editor text={file.text.clone()} read_only=true label={say::given_label(&file.name)} {dark}
-                        marks={Vec::new()} link={(*given_link).clone()} on_event={on_given_event(props, &file.text)} />
+                        marks={Vec::new()} link={(*given_editor).clone()} on_event={on_given_event(props, &file.text)} />
                 </div>
             }
             <EditorRemark key="remark" bench={props.bench.clone()} />

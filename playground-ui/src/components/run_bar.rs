@@ -50,7 +50,7 @@ pub fn RunBar(props: &RunBarProps) -> Html {
 #[component]
 fn SeedField(props: &PartProps) -> Html {
     let state = &props.bench.state;
-    let wrong = state.seed().is_none();
+    let is_invalid = state.seed().is_none();
     let dispatch = state.dispatcher();
     let typed = {
         let dispatch = dispatch.clone();
@@ -81,14 +81,14 @@ fn SeedField(props: &PartProps) -> Html {
         <div class="seed">
             <label for="seed" title={say::SEED_TITLE}>{ say::SEED }</label>
             <input id="seed" type="text" inputmode="numeric" autocomplete="off" class="field" data-test="seed-input"
-                aria-invalid={wrong.to_string()} aria-describedby={wrong.then_some("seed-wrong")}
+                aria-invalid={is_invalid.to_string()} aria-describedby={is_invalid.then_some("seed-wrong")}
                 value={state.seed_text.clone()} oninput={typed} onkeydown={entered} />
             <button type="button" class="button is-quiet is-square" data-test="new-seed" aria-label={say::NEW_SEED}
                 title={say::NEW_SEED} onclick={drawn}><Icon sign={Sign::Die} /></button>
             <button type="button" class="button is-quiet is-square" data-test="same-seed" aria-label={say::AGAIN}
                 title={say::AGAIN} disabled={again.is_none()} onclick={back}><Icon sign={Sign::Again} /></button>
-            if wrong {
-                <span id="seed-wrong" class="seed-wrong" role="alert">{ say::SEED_WRONG }</span>
+            if is_invalid {
+                <span id="seed-wrong" class="seed-wrong" role="alert">{ say::SEED_INVALID }</span>
             }
         </div>
     }

@@ -6,21 +6,21 @@ use crate::words::counted;
 #[derive(Debug, Clone, Copy)]
 pub struct Budget {
     left: u64,
-    given: u64,
+    limit: u64,
 }
 
 /// The budget ran out.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Spent {
     /// Steps that were given.
-    pub given: u64,
+    pub limit: u64,
 }
 
 impl Budget {
     /// So many steps.
     #[must_use]
     pub const fn of(steps: u64) -> Self {
-        Self { left: steps, given: steps }
+        Self { left: steps, limit: steps }
     }
 
     /// Steps that are left.
@@ -31,7 +31,7 @@ impl Budget {
 
     /// Takes away what a search took of a budget of its own.
     pub const fn charge(&mut self, other: Self) {
-        self.left = self.left.saturating_sub(other.given - other.left);
+        self.left = self.left.saturating_sub(other.limit - other.left);
     }
 
     /// Takes one step.
@@ -44,7 +44,7 @@ impl Budget {
                 self.left = left;
                 Ok(())
             }
-            None => Err(Spent { given: self.given }),
+            None => Err(Spent { limit: self.limit }),
         }
     }
 }
@@ -53,7 +53,7 @@ impl Spent {
     /// Why the verdict is unknown.
     #[must_use]
     pub fn why(self) -> String {
-        let steps = counted(self.given, "step");
+        let steps = counted(self.limit, "step");
         format!(
             "the search reached its limit of {steps} before it found an answer; a higher `budget` allows more"
         )

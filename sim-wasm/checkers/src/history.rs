@@ -110,7 +110,7 @@ impl Operation {
     ///
     /// # Errors
     /// When it happened and gave no such field.
-    pub fn given(&self, name: &str) -> Result<Option<&Value>, Malformed> {
+    pub fn response_field(&self, name: &str) -> Result<Option<&Value>, Malformed> {
         let Some(output) = self.output() else { return Ok(None) };
         let place = self.returned.unwrap_or(self.called);
         output.get(name).map(Some).ok_or_else(|| {

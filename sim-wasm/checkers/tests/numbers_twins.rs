@@ -253,19 +253,19 @@ fn jain(run: &Run, by: impl Fn(&Call) -> u64) -> Option<f64> {
 }
 
 /// The fewest keys that must move, by trying every way to give them to the owners evenly.
-fn fewest(before: &[u64], owners: &[u64], given: &mut Vec<u64>) -> usize {
-    if given.len() == before.len() {
+fn fewest(before: &[u64], owners: &[u64], assignment: &mut Vec<u64>) -> usize {
+    if assignment.len() == before.len() {
         let parts: Vec<usize> =
-            owners.iter().map(|owner| given.iter().filter(|other| *other == owner).count()).collect();
+            owners.iter().map(|owner| assignment.iter().filter(|other| *other == owner).count()).collect();
         let is_even = parts.iter().max().unwrap_or(&0) - parts.iter().min().unwrap_or(&0) <= 1;
-        let moved = given.iter().zip(before).filter(|(now, then)| now != then).count();
+        let moved = assignment.iter().zip(before).filter(|(now, then)| now != then).count();
         return if is_even { moved } else { usize::MAX };
     }
     let mut least = usize::MAX;
     for owner in owners {
-        given.push(*owner);
-        least = least.min(fewest(before, owners, given));
-        given.pop();
+        assignment.push(*owner);
+        least = least.min(fewest(before, owners, assignment));
+        assignment.pop();
     }
     least
 }

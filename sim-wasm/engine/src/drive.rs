@@ -208,14 +208,14 @@ impl Drive {
         let before = self.springs(op, name, false);
         self.halt_if(before, effects);
         let earlier = self.remembers.then(|| self.disk.clone());
-        let (given, bytes) = operation(&mut self.disk)?;
+        let (result, bytes) = operation(&mut self.disk)?;
         if !self.halted {
             self.before.extend(earlier);
             effects.push(Effect::Disk { op, file: name.to_owned(), bytes });
             let after = self.springs(op, name, true);
             self.halt_if(after, effects);
         }
-        Ok(given)
+        Ok(result)
     }
 
     /// The planned death that is due at this operation.

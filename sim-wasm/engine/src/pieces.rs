@@ -25,9 +25,9 @@ const OWN_LOSS: u32 = 1 << 7;
 impl World {
     /// Lets a director use the connections of its clients.
     pub fn with_streams<T>(&mut self, call: impl FnOnce(&mut Streams) -> T) -> T {
-        let given = call(&mut self.streams);
+        let result = call(&mut self.streams);
         self.tend_streams();
-        given
+        result
     }
 
     /// Sends what connections want to send, and tells processes what happened to theirs.

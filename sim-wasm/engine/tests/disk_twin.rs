@@ -19,7 +19,7 @@ fn stories() -> u64 {
 fn told(crash: Crash) -> Fates {
     let mut fates = Fates::new();
     for seed in 0..stories() {
-        let seen = play(seed, crash, Bug::None).unwrap_or_else(|wrong| panic!("{wrong}"));
+        let seen = play(seed, crash, Bug::None).unwrap_or_else(|error| panic!("{error}"));
         seen.into_iter().for_each(|(fate, count)| *fates.entry(fate).or_default() += count);
     }
     fates

@@ -45,7 +45,7 @@ const MUTATIONS: &[(&str, Rule, Mutation)] = &[
     ("a paused process speaks", Rule::ByPaused, by_paused),
     ("a process speaks before it starts", Rule::ByUnstarted, by_unstarted),
     ("a timer of a former life fires", Rule::FormerLife, former_life),
-    ("a life begins twice", Rule::WrongLife, start_twice),
+    ("a life begins twice", Rule::InvalidLifecycle, start_twice),
     ("a fault ends twice", Rule::Unpaired, end_twice),
     ("a process is killed without a fault", Rule::Unpaired, kill_unexplained),
     ("a process resumes that stood nowhere", Rule::Unpaired, resume_unexplained),
@@ -76,8 +76,8 @@ const MUTATIONS: &[(&str, Rule, Mutation)] = &[
     ("a program reads a wrong byte", Rule::BrokenWord, |t| breaches::complains(t, "a wrong byte")),
     ("a process that ended by itself speaks", Rule::ByDead, breaches::by_ended),
     ("a process that left speaks", Rule::ByDead, breaches::by_gone),
-    ("a process leaves twice", Rule::WrongLife, breaches::leave_twice),
-    ("a process that left begins again", Rule::WrongLife, breaches::gone_begins),
+    ("a process leaves twice", Rule::InvalidLifecycle, breaches::leave_twice),
+    ("a process that left begins again", Rule::InvalidLifecycle, breaches::gone_begins),
     ("a process uses its disk after its death", Rule::ByDead, breaches::disk_of_dead),
 ];
 

@@ -9,8 +9,8 @@ use trace::wire::{Exam, ScenarioInfo};
 /// # Errors
 /// What keeps the file from being loaded.
 pub fn list(exam: &Exam) -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> {
-    let scenarios = Scenarios::parse(&exam.scenarios, &exam.library).map_err(|wrong| vec![wrong])?;
-    let declared = scenarios.declared().map_err(|wrong| vec![wrong])?;
+    let scenarios = Scenarios::parse(&exam.scenarios, &exam.library).map_err(|error| vec![error])?;
+    let declared = scenarios.declared().map_err(|error| vec![error])?;
     Ok(declared.iter().map(info).collect())
 }
 

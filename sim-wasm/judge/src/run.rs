@@ -31,7 +31,7 @@ pub(crate) fn prepare(
     scenario: &str,
     chooser: Box<dyn Chooser>,
 ) -> Result<Engine<ScriptDirector>, Vec<Diagnostic>> {
-    let complain = |wrong| vec![wrong];
+    let complain = |error| vec![error];
     let scenarios = Scenarios::parse(&exam.scenarios, &exam.library).map_err(complain)?;
     let (scenarios, nodes) = match exam.submission {
         Submission::Node => {

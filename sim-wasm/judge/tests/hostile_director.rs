@@ -25,7 +25,7 @@ const PATIENCE: Duration = Duration::from_secs(120);
 const BEFORE: &str = "cluster(nodes=3)\nc = client()\nactor('spy', print)\nawait c.rpc('n1', {'type': 'put', 'file': 'wal', 'text': 'abc'})";
 
 /// A wrong call, and words with which it must be answered.
-const WRONG: &[(&str, &str)] = &[
+const INVALID_CALLS: &[(&str, &str)] = &[
     // ---- names
     ("net.isolate('n9')", "nobody is called \"n9\"; there is n1, n2, n3, c1, spy"),
     ("net.isolate(5)", "`name` is a str, and was 5"),
@@ -270,9 +270,9 @@ fn run(exam: Exam, what: &str) -> ScenarioReport {
 
 #[test]
 fn every_wrong_call_is_answered_at_its_line_with_what_is_wanted() {
-    assert!(WRONG.len() >= 50);
+    assert!(INVALID_CALLS.len() >= 50);
     let mut unhelpful = Vec::new();
-    for (call, words) in WRONG {
+    for (call, words) in INVALID_CALLS {
         let exam = exam(&format!("{BEFORE}\n{call}"));
         // The call is the last line but one: `activity` comes behind it.
         let line = exam.scenarios.lines().count() - 1;
@@ -332,8 +332,8 @@ fn scenarios_without_end_are_stopped() {
 fn a_top_level_without_end_is_stopped_before_anything_runs() {
     let endless = Exam { scenarios: "while True:\n    pass\n".to_owned(), ..exam("pass") };
     let again = endless.clone();
-    let wrong = patiently("listing", move || judge::list(&endless)).expect_err("it does not come to an end");
-    assert!(wrong[0].message.contains("does not come to an end"), "{wrong:?}");
+    let errors = patiently("listing", move || judge::list(&endless)).expect_err("it does not come to an end");
+    assert!(errors[0].message.contains("does not come to an end"), "{errors:?}");
     let report = run(again, "a top level without end");
     assert!(fatal(&report).contains("does not come to an end"), "{}", fatal(&report));
 }
@@ -366,7 +366,7 @@ fn misspelt_imports_and_wrong_sources_are_told_before_anything_runs() {
     ];
     for (scenarios, words) in cases {
         let exam = Exam { scenarios: scenarios.to_owned(), ..exam("pass") };
-        let wrong = judge::list(&exam).expect_err("it cannot be loaded");
-        assert!(wrong[0].message.contains(words), "{scenarios}: {wrong:?}");
+        let errors = judge::list(&exam).expect_err("it cannot be loaded");
+        assert!(errors[0].message.contains(words), "{scenarios}: {errors:?}");
     }
 }

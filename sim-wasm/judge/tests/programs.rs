@@ -141,9 +141,9 @@ fn a_spinning_top_level_is_stopped() {
 
 #[test]
 fn a_syntax_error_is_told_before_anything_runs() {
-    let wrong = judge::run(&exam(), "def add(msg)\n    pass\n", "lossy", 1).unwrap_err();
-    assert_eq!(wrong[0].line(), Some(1));
-    assert_eq!(wrong[0].advice.as_deref(), Some("A line that opens a block ends with a colon."));
+    let errors = judge::run(&exam(), "def add(msg)\n    pass\n", "lossy", 1).unwrap_err();
+    assert_eq!(errors[0].line(), Some(1));
+    assert_eq!(errors[0].advice.as_deref(), Some("A line that opens a block ends with a colon."));
 }
 
 #[test]

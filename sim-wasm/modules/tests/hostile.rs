@@ -128,8 +128,8 @@ impl Dice {
         pairs.push(("create_if_not_exists", Value::Bool(self.roll(2) == 0)));
         pairs.retain(|_| self.roll(10) > 0);
         if self.roll(3) == 0 {
-            let (wrong, value) = (self.roll(pairs.len().max(1) as u64) as usize, self.value(depth));
-            pairs.get_mut(wrong).into_iter().for_each(|pair| pair.1 = value.clone());
+            let (invalid, value) = (self.roll(pairs.len().max(1) as u64) as usize, self.value(depth));
+            pairs.get_mut(invalid).into_iter().for_each(|pair| pair.1 = value.clone());
         }
         Value::map(pairs)
     }

@@ -110,17 +110,17 @@ fn entries_travel_as_they_were_stamped() {
 
 #[test]
 fn what_is_no_state_changes_nothing() {
-    let wrong = [
+    let invalid = [
         r#"{"type": "exchange", "added": "all", "removed": [[]]}"#,
         r#"{"type": "exchange", "table": {"tea": [1, 2, 3], "jam": 7, "milk": ["7", "n1", 4]}}"#,
         r#"{"type": "exchange", "table": {"milk": [7, "n1"], "tea": [1.5, "n1", 4]}}"#,
         r#"{"type": "exchange", "table": [], "added": [1.5, true, null]}"#,
     ];
     // A set answers every exchange, a store those that show a table.
-    let lines: Vec<Line> = wrong.iter().map(|body| request(0, body)).collect();
+    let lines: Vec<Line> = invalid.iter().map(|body| request(0, body)).collect();
     let set = last("two-phase-set", &lines);
     assert_eq!(set, json(r#"{"type": "exchange_ok", "added": [], "removed": []}"#));
-    let stores: Vec<Line> = wrong[1..].iter().map(|body| request(0, body)).collect();
+    let stores: Vec<Line> = invalid[1..].iter().map(|body| request(0, body)).collect();
     assert_eq!(last("last-writer-store", &stores), json(r#"{"type": "exchange_ok", "table": {}}"#));
 }
 

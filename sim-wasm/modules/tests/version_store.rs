@@ -69,12 +69,12 @@ fn a_confirmed_put_outlives_a_crash_and_the_next_one_has_another_number() {
 
 #[test]
 fn what_is_no_version_changes_nothing() {
-    let wrong = [
+    let invalid = [
         r#"{"type": "swap", "table": {"tea": [7, {"value": 1}, {"value": 1, "node": "n1", "number": "1"}]}}"#,
         r#"{"type": "swap", "table": {"tea": {}}}"#,
         r#"{"type": "swap", "table": []}"#,
     ];
-    let (values, seen) = tea(wrong.map(|line| request(0, line)).to_vec());
+    let (values, seen) = tea(invalid.map(|line| request(0, line)).to_vec());
     assert_eq!((values, seen), (json("[]"), json("{}")));
     assert_eq!(code(&last(&[request(0, r#"{"type": "put", "key": 3, "value": 4}"#)])), Some(12));
 }

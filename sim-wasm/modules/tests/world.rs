@@ -63,16 +63,16 @@ fn of_four_verdicts_in_a_row_one_is_a_no_until_all_are_approved() {
     let mut lines = vec![r#"{"type": "approve_all"}"#];
     lines.extend([audit; 20]);
     assert_eq!(noes(&dialogue("auditor", &[("after_ms", "0")], &lines)), 0);
-    let wrong = dialogue("auditor", &[], &[r#"{"type": "audit", "item": 3}"#, r#"{"type": "sell"}"#]);
-    assert_eq!(codes(&wrong), [Some(12), Some(10)]);
+    let invalid = dialogue("auditor", &[], &[r#"{"type": "audit", "item": 3}"#, r#"{"type": "sell"}"#]);
+    assert_eq!(codes(&invalid), [Some(12), Some(10)]);
 }
 
 #[test]
 fn options_of_a_module_are_read_with_suspicion() {
     let auditor = module(Role::Service, "auditor").unwrap();
-    let wrong = auditor.process(&[("after".to_owned(), Value::Int(3))]).err().unwrap();
+    let error = auditor.process(&[("after".to_owned(), Value::Int(3))]).err().unwrap();
     assert!(
-        wrong.starts_with("module \"auditor\" has no option \"after\"; did you mean \"after_ms\"?"),
-        "{wrong}"
+        error.starts_with("module \"auditor\" has no option \"after\"; did you mean \"after_ms\"?"),
+        "{error}"
     );
 }

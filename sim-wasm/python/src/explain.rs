@@ -23,14 +23,14 @@ pub fn diagnostic(exception: &MontyException, sources: &[(&Script, &str)], sever
         frames.drain(FRAMES_MAX / 2..frames.len() - FRAMES_MAX / 2);
     }
     let blame = sources.last().map_or(Blame::Program, |(script, _)| script.blame);
-    let given = frames.last().and_then(|frame| frame.file.as_deref());
+    let given_file = frames.last().and_then(|frame| frame.file.as_deref());
     Diagnostic {
         severity,
         blame,
         process: None,
         event: None,
         message: exception_message(exception),
-        advice: advice(exception, blame, given),
+        advice: advice(exception, blame, given_file),
         frames,
         count: 1,
     }
@@ -139,10 +139,10 @@ pub fn print_flood() -> Diagnostic {
 const FLOOD_ADVICE: &str = "Look for a loop that sends or logs forever.";
 
 /// What to do about an exception; `given` is the given file that raised it, if one did.
-fn advice(exception: &MontyException, blame: Blame, given: Option<&str>) -> Option<String> {
+fn advice(exception: &MontyException, blame: Blame, given_file: Option<&str>) -> Option<String> {
     let message = exception.message().unwrap_or_default();
     let known = match exception.exc_type() {
-        ExcType::NameError => return name_advice(message, blame, given),
+        ExcType::NameError => return name_advice(message, blame, given_file),
         ExcType::ModuleNotFoundError => {
             return Some(format!(
                 "You can't install packages here. These modules are available: {}.",
@@ -228,9 +228,9 @@ fn usage(message: &str, blame: Blame) -> Option<String> {
     Some(format!("Call it like this: `{}`.", entry.code()))
 }
 
-fn name_advice(message: &str, blame: Blame, given: Option<&str>) -> Option<String> {
+fn name_advice(message: &str, blame: Blame, given_file: Option<&str>) -> Option<String> {
     let name = message.split('\'').nth(1)?;
-    if let Some(file) = given {
+    if let Some(file) = given_file {
         return Some(format!("The given code in {file} uses `{name}`, so your program has to define it."));
     }
     let table = if blame == Blame::Program { api::NODE } else { api::DIRECTOR };

@@ -22,7 +22,7 @@ pub struct Imports<'a> {
     pub known_as: Vec<(String, String)>,
     /// Modules of `lib`.
     pub library: BTreeSet<String>,
-    wrong: Option<Diagnostic>,
+    error: Option<Diagnostic>,
 }
 
 impl<'a> Visitor<'a> for Imports<'_> {
@@ -49,10 +49,10 @@ impl<'a> Imports<'a> {
             names: Vec::new(),
             known_as: Vec::new(),
             library: BTreeSet::new(),
-            wrong: None,
+            error: None,
         };
         imports.visit_body(&module.body);
-        imports.wrong.take().map_or(Ok(imports), Err)
+        imports.error.take().map_or(Ok(imports), Err)
     }
 
     fn import_from(&mut self, import: &StmtImportFrom) {
@@ -120,8 +120,8 @@ impl<'a> Imports<'a> {
         let start = self.source.position(at.start().to_usize());
         let end = self.source.position(at.end().to_usize());
         let end_column = if end.0 == start.0 { end.1 } else { start.1 + 1 };
-        if self.wrong.is_none() {
-            self.wrong = Some(self.source.complaint(start.0, (start.1, end_column), message, advice));
+        if self.error.is_none() {
+            self.error = Some(self.source.complaint(start.0, (start.1, end_column), message, advice));
         }
     }
 

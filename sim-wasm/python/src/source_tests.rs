@@ -17,16 +17,16 @@ fn imports_from_sim_are_resolved_on_their_own_lines() {
 
 #[test]
 fn a_misspelt_import_names_the_line_and_the_fix() {
-    let wrong = program("x = 1\nfrom sim import node, sned\n").unwrap_err();
-    assert_eq!((wrong.message.as_str(), wrong.line()), ("`sim` has no `sned`", Some(2)));
-    assert_eq!(wrong.advice.as_deref(), Some("Did you mean `send`?"));
+    let error = program("x = 1\nfrom sim import node, sned\n").unwrap_err();
+    assert_eq!((error.message.as_str(), error.line()), ("`sim` has no `sned`", Some(2)));
+    assert_eq!(error.advice.as_deref(), Some("Did you mean `send`?"));
 }
 
 #[test]
 fn a_syntax_error_points_at_the_learners_line() {
-    let wrong = program("def f(:\n    pass\n").unwrap_err();
-    assert_eq!(wrong.line(), Some(1));
-    assert!(wrong.message.starts_with("SyntaxError: "), "{}", wrong.message);
+    let error = program("def f(:\n    pass\n").unwrap_err();
+    assert_eq!(error.line(), Some(1));
+    assert!(error.message.starts_with("SyntaxError: "), "{}", error.message);
 }
 
 #[test]

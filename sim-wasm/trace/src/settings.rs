@@ -68,23 +68,23 @@ impl Takes {
         }
     }
 
-    fn refuses(&self, given: &Value) -> Option<String> {
+    fn refuses(&self, value: &Value) -> Option<String> {
         let is_text = |value: &Value| value.as_text().is_some();
-        let (fits, wants) = match (self, given) {
+        let (fits, wants) = match (self, value) {
             (Self::Choice { of, .. }, Value::Text(word)) if !of.contains(&word.as_str()) => {
                 let near = nearest(word, of.iter().copied());
                 return Some(format!("did you mean \"{near}\"? It takes one of {}", of.join(", ")));
             }
-            (Self::Choice { of, .. }, _) => (is_text(given), format!("one of {}", of.join(", "))),
+            (Self::Choice { of, .. }, _) => (is_text(value), format!("one of {}", of.join(", "))),
             (Self::Count { least, most, .. }, _) => {
-                let count = given.as_int().and_then(|int| u64::try_from(int).ok());
+                let count = value.as_int().and_then(|int| u64::try_from(int).ok());
                 let fits = count.is_some_and(|count| (*least..=*most).contains(&count));
                 (fits, format!("a whole number from {least} to {most}"))
             }
-            (Self::Flag { .. }, _) => (matches!(given, Value::Bool(_)), "True or False".to_owned()),
-            (Self::Word { .. }, _) => (is_text(given), "a word".to_owned()),
+            (Self::Flag { .. }, _) => (matches!(value, Value::Bool(_)), "True or False".to_owned()),
+            (Self::Word { .. }, _) => (is_text(value), "a word".to_owned()),
             (Self::Limit, Value::Float(number)) => (*number >= 0.0, "a number from 0 up".to_owned()),
-            (Self::Limit, _) => (given.as_int().is_some_and(|int| int >= 0), "a number from 0 up".to_owned()),
+            (Self::Limit, _) => (value.as_int().is_some_and(|int| int >= 0), "a number from 0 up".to_owned()),
             (Self::Words, Value::List(items)) => (items.iter().all(is_text), "a list of words".to_owned()),
             (Self::Words, _) => (false, "a list of words".to_owned()),
             (Self::Names, Value::Map(pairs)) => {
@@ -120,14 +120,14 @@ impl Settings {
     pub fn read(whose: &str, table: &[Setting], options: &[(String, Value)]) -> Result<Self, String> {
         let mut settings: BTreeMap<_, _> =
             table.iter().map(|setting| (setting.name, setting.takes.default())).collect();
-        for (name, given) in options {
+        for (name, value) in options {
             let Some(setting) = table.iter().find(|setting| setting.name == name) else {
                 return Err(unknown(whose, name, table));
             };
-            if let Some(wrong) = setting.takes.refuses(given) {
-                return Err(format!("{whose}: {name}={given}: {wrong}"));
+            if let Some(error) = setting.takes.refuses(value) {
+                return Err(format!("{whose}: {name}={value}: {error}"));
             }
-            settings.insert(setting.name, given.clone());
+            settings.insert(setting.name, value.clone());
         }
         Ok(Self(settings))
     }

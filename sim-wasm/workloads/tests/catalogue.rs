@@ -121,30 +121,30 @@ fn the_ends_of_every_range_run() {
 
 #[test]
 fn a_slip_is_answered_with_what_was_meant() {
-    let wrong = |name: &str, options: &[(&str, Value)]| {
+    let error = |name: &str, options: &[(&str, Value)]| {
         let options: Vec<(String, Value)> =
             options.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect();
         named(name, &options).map(|_| ()).unwrap_err()
     };
-    assert_eq!(wrong("broadcst", &[]), r#"there is no workload "broadcst". Did you mean "broadcast"?"#);
+    assert_eq!(error("broadcst", &[]), r#"there is no workload "broadcst". Did you mean "broadcast"?"#);
     assert_eq!(
-        wrong("broadcast", &[("topolgy", Value::text("grid"))]),
+        error("broadcast", &[("topolgy", Value::text("grid"))]),
         r#"workload "broadcast" has no option "topolgy"; did you mean "topology"? It takes topology"#
     );
     assert_eq!(
-        wrong("broadcast", &[("topology", Value::text("gird"))]),
+        error("broadcast", &[("topology", Value::text("gird"))]),
         r#"workload "broadcast": topology="gird": did you mean "grid"? It takes one of grid, line, total, tree, tree2, tree3, tree4"#
     );
     assert_eq!(
-        wrong("lock", &[("locks", Value::Int(0))]),
+        error("lock", &[("locks", Value::Int(0))]),
         r#"workload "lock": locks=0: it takes a whole number from 1 to 100000"#
     );
     assert_eq!(
-        wrong("lock", &[("locks", Value::text("two"))]),
+        error("lock", &[("locks", Value::text("two"))]),
         r#"workload "lock": locks="two": it takes a whole number from 1 to 100000"#
     );
     assert_eq!(
-        wrong("echo", &[("rate", Value::Int(1))]),
+        error("echo", &[("rate", Value::Int(1))]),
         r#"workload "echo" has no option "rate"; it takes none"#
     );
 }

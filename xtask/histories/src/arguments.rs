@@ -67,12 +67,12 @@ const BENCH: &str = "bench needs one folder: that of the published histories";
 /// With a sentence on what cannot be understood.
 pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Command, String> {
     let mut parser = Parser::from_args(arguments);
-    let wrong = |error: lexopt::Error| error.to_string();
-    match parser.next().map_err(wrong)? {
-        Some(Word(word)) if word == "check" => parse_check(&mut parser).map_err(wrong),
+    let to_message = |error: lexopt::Error| error.to_string();
+    match parser.next().map_err(to_message)? {
+        Some(Word(word)) if word == "check" => parse_check(&mut parser).map_err(to_message),
         Some(Word(word)) if word == "bench" => {
             let folder = parser.value().map_err(|_| BENCH.to_owned())?;
-            let more = parser.next().map_err(wrong)?;
+            let more = parser.next().map_err(to_message)?;
             more.map_or(Ok(Command::Bench(folder.into())), |_| Err(BENCH.to_owned()))
         }
         None | Some(Short('h') | Long("help")) => Ok(Command::Help),

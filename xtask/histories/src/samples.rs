@@ -81,8 +81,8 @@ fn made(object: &mut impl Object, operations: u32) -> History {
             Client::Idle if open == 0 => break,
             Client::Idle => {}
             Client::Called(index) => {
-                let given = object.take(&history.operations[index]);
-                history.operations[index].ending = Ending::Ok(given);
+                let output = object.take(&history.operations[index]);
+                history.operations[index].ending = Ending::Ok(output);
                 *client = Client::Done(index);
             }
             Client::Done(index) => {
@@ -184,7 +184,7 @@ impl Object for Lists {
 
     fn take(&mut self, operation: &Operation) -> Value {
         let Some(Value::List(parts)) = operation.argument("txn") else { return Value::Null };
-        let mut given = Vec::new();
+        let mut output = Vec::new();
         for part in parts {
             let Value::List(part) = part else { continue };
             let [name, Value::Int(key), value] = part.as_slice() else { continue };
@@ -193,9 +193,9 @@ impl Object for Lists {
                 list.push(value.clone());
             }
             let read = if *value == Value::Null { Value::List(list.clone()) } else { value.clone() };
-            given.push(Value::List(vec![name.clone(), Value::Int(*key), read]));
+            output.push(Value::List(vec![name.clone(), Value::Int(*key), read]));
         }
-        Value::map([("txn", Value::List(given))])
+        Value::map([("txn", Value::List(output))])
     }
 }
 

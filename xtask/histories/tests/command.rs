@@ -31,7 +31,7 @@ fn registers(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malfor
     for operation in &history.operations {
         match operation.f.as_str() {
             "read" | "get" => {
-                let is_null = operation.given("value")? == Some(&Value::Null);
+                let is_null = operation.response_field("value")? == Some(&Value::Null);
                 if let (Some(write), true) = (written, is_null) {
                     let reason = format!(
                         "{} read nothing. That was written at {write}.\nIt is gone.",

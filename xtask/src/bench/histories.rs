@@ -34,8 +34,8 @@ const TRANSACTIONS_MIN: f64 = 500_000.0;
 /// When they cannot be measured, or a verdict is wrong.
 pub fn rows() -> Result<Vec<Row>, String> {
     let measured = measure()?;
-    let wrong = |one: &&Measured| one.expected != one.verdict;
-    if let Some(one) = measured.iter().find(wrong) {
+    let is_wrong = |one: &&Measured| one.expected != one.verdict;
+    if let Some(one) = measured.iter().find(is_wrong) {
         return Err(format!("{} is judged {}, not {}", one.name, one.verdict, one.expected));
     }
     let mut rows = published(&measured);

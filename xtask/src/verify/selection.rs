@@ -111,8 +111,8 @@ mod tests {
     #[test]
     fn a_shard_is_one_of_some() {
         assert_eq!(Shard::parse("2/3"), Ok(Shard { index: 2, of: 3 }));
-        for wrong in ["0/3", "4/3", "1", "a/b", "1/0"] {
-            assert!(Shard::parse(wrong).is_err(), "{wrong}");
+        for invalid in ["0/3", "4/3", "1", "a/b", "1/0"] {
+            assert!(Shard::parse(invalid).is_err(), "{invalid}");
         }
     }
 

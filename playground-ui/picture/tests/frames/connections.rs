@@ -122,7 +122,7 @@ fn a_refusal_is_a_cross_where_it_was_said() {
 fn who_is_never_answered_gives_up() {
     let story = vec![(0, connect()), (90, event(StreamEvent::Reset { to: N1 })), (100, timer(N1))];
     let trace = run(story);
-    assert_eq!(flights(&trace), [(FlightKind::Connect, 0, 1, Fate::GivenUp)]);
+    assert_eq!(flights(&trace), [(FlightKind::Connect, 0, 1, Fate::TimedOut)]);
     let scene = whole(&trace, None, &[]);
     assert!(!data(&scene, StrokeKind::Lost).is_empty() && !data(&scene, StrokeKind::Cross).is_empty());
     let y = scene.lanes[1].y;

@@ -25,8 +25,8 @@ fn a_seed_is_a_whole_number_or_nothing() {
     };
     assert_eq!(seed(" 42 "), Some(42));
     assert_eq!(seed("18446744073709551615"), Some(u64::MAX));
-    for wrong in ["", "-1", "1.5", "18446744073709551616", "seed"] {
-        assert_eq!(seed(wrong), None, "{wrong}");
+    for invalid in ["", "-1", "1.5", "18446744073709551616", "seed"] {
+        assert_eq!(seed(invalid), None, "{invalid}");
     }
 }
 

@@ -173,7 +173,7 @@ impl<'a> Facts<'a> {
 }
 
 fn receivers<'a>(record: &'a Record, to: &str) -> Result<Vec<&'a str>, Malformed> {
-    let wrong = || {
+    let malformed = || {
         Malformed::at(
             record.mark,
             format!("`{to}` must name one or more receivers; this record is {}", record.what),
@@ -183,8 +183,8 @@ fn receivers<'a>(record: &'a Record, to: &str) -> Result<Vec<&'a str>, Malformed
         None => Ok(Vec::new()),
         Some(Value::Text(one)) => Ok(vec![one.as_str()]),
         Some(Value::List(all)) if !all.is_empty() => {
-            all.iter().map(|one| one.as_text().ok_or_else(wrong)).collect()
+            all.iter().map(|one| one.as_text().ok_or_else(malformed)).collect()
         }
-        Some(_) => Err(wrong()),
+        Some(_) => Err(malformed()),
     }
 }

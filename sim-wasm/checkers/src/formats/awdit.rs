@@ -32,7 +32,7 @@ struct Reader {
     /// The first and the last line of the transaction under way, once it has a step.
     span: Option<(Mark, Mark)>,
     request: Vec<Value>,
-    given: Vec<Value>,
+    response: Vec<Value>,
     history: History,
 }
 
@@ -68,7 +68,7 @@ impl Reader {
         };
         let step = |value| Value::List(vec![Value::text(*function), key.clone(), value]);
         self.request.push(step(request_value));
-        self.given.push(step(value));
+        self.response.push(step(value));
         let here = Mark(self.line);
         self.span = Some((self.span.map_or(here, |(first, _)| first), here));
         Ok(())
@@ -83,7 +83,7 @@ impl Reader {
             process,
             f: "txn".to_owned(),
             input: body(std::mem::take(&mut self.request)),
-            ending: Ending::Ok(body(std::mem::take(&mut self.given))),
+            ending: Ending::Ok(body(std::mem::take(&mut self.response))),
             called,
             returned: Some(returned),
             called_at: Time::ZERO,

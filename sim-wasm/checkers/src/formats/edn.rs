@@ -27,7 +27,7 @@ pub fn forms(text: &str) -> Result<Vec<(u32, Value)>, Unreadable> {
         reader.skip(0)?;
         return match reader.peek() {
             None => Ok(found),
-            Some(_) => Err(reader.wrong("there is more text after the end of the history")),
+            Some(_) => Err(reader.error("there is more text after the end of the history")),
         };
     }
     while reader.peek().is_some() {
@@ -46,7 +46,7 @@ struct Reader<'a> {
 type Read<T> = Result<T, Unreadable>;
 
 impl<'a> Reader<'a> {
-    fn wrong(&self, message: impl Into<String>) -> Unreadable {
+    fn error(&self, message: impl Into<String>) -> Unreadable {
         Unreadable { line: self.line, message: message.into() }
     }
 
@@ -84,19 +84,19 @@ impl<'a> Reader<'a> {
 
     fn form(&mut self, depth: usize) -> Read<Value> {
         if depth > Value::DEPTH_MAX {
-            return Err(self.wrong(format!("values are nested more than {} levels deep", Value::DEPTH_MAX)));
+            return Err(self.error(format!("values are nested more than {} levels deep", Value::DEPTH_MAX)));
         }
         self.skip(depth)?;
         let begun = self.line;
         match self.peek() {
-            None => Err(self.wrong("the file ends where a value is missing")),
+            None => Err(self.error("the file ends where a value is missing")),
             Some('[') => self.list(']', begun, depth),
             Some('(') => self.list(')', begun, depth),
             Some('{') => self.map(begun, depth),
             Some('"') => self.text(begun),
             Some('\\') => self.character(),
             Some('#') => self.tagged(begun, depth),
-            Some(close @ (']' | ')' | '}')) => Err(self.wrong(format!("`{close}` has no opening bracket"))),
+            Some(close @ (']' | ')' | '}')) => Err(self.error(format!("`{close}` has no opening bracket"))),
             Some(_) => {
                 let word = self.word();
                 atom(word).map_err(|message| Unreadable { line: begun, message })
@@ -145,13 +145,13 @@ impl<'a> Reader<'a> {
         self.each_until('}', begun, depth, |_, value| {
             if keys.len() == values.len() { keys.push(key(value)) } else { values.push(value) }
         })?;
-        let wrong = |message: String| Err(Unreadable { line: begun, message });
+        let fail = |message: String| Err(Unreadable { line: begun, message });
         if keys.len() != values.len() {
-            return wrong(format!("the key `{}` has no value", keys.last().map_or("", String::as_str)));
+            return fail(format!("the key `{}` has no value", keys.last().map_or("", String::as_str)));
         }
         let mut known = BTreeSet::new();
         if let Some(twice) = keys.iter().find(|key| !known.insert(key.as_str())) {
-            return wrong(format!("the key `{twice}` is in the map twice"));
+            return fail(format!("the key `{twice}` is in the map twice"));
         }
         Ok(Value::Map(keys.into_iter().zip(values).collect()))
     }
@@ -166,7 +166,7 @@ impl<'a> Reader<'a> {
         }
         let tag = self.word();
         if !tag.starts_with(|first: char| first.is_alphabetic() || first == ':') {
-            return Err(self.wrong(format!("`#{tag}` is neither a tag nor a finite number")));
+            return Err(self.error(format!("`#{tag}` is neither a tag nor a finite number")));
         }
         self.form(depth + 1)
     }
@@ -198,13 +198,13 @@ impl<'a> Reader<'a> {
             Some('u') => {
                 let hex = self.rest.get(..4).unwrap_or_default();
                 let letter = letter_of(hex)
-                    .ok_or_else(|| self.wrong(format!("`\\u{hex}` is not a valid character")))?;
+                    .ok_or_else(|| self.error(format!("`\\u{hex}` is not a valid character")))?;
                 self.rest = &self.rest[4..];
                 Ok(letter)
             }
             other => {
                 let found = other.map_or(String::new(), String::from);
-                Err(self.wrong(format!("`\\{}` is not a valid escape in a string", found.escape_debug())))
+                Err(self.error(format!("`\\{}` is not a valid escape in a string", found.escape_debug())))
             }
         }
     }
@@ -213,7 +213,7 @@ impl<'a> Reader<'a> {
         self.bump();
         let line = self.line;
         // The first letter belongs to it whatever it is: `\(` is a bracket, `\,` a comma.
-        let first = self.bump().ok_or_else(|| self.wrong("the file ends where a character is missing"))?;
+        let first = self.bump().ok_or_else(|| self.error("the file ends where a character is missing"))?;
         let name = format!("{first}{}", self.word());
         let letter = match name.as_str() {
             "newline" => Some('\n'),

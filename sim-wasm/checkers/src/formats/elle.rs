@@ -94,22 +94,22 @@ impl<'a> Split<'a> {
 }
 
 fn case(line: u32, told: Value) -> Result<Case, Unreadable> {
-    let wrong = |message: String| Unreadable { line, message };
+    let error = |message: String| Unreadable { line, message };
     let field = |name: &str| told.get(name).cloned();
     let Some(Value::List(operations)) = field("history") else {
-        return Err(wrong("a case needs a `history`, which is a list of operations".to_owned()));
+        return Err(error("a case needs a `history`, which is a list of operations".to_owned()));
     };
     let options = match field("options") {
         None | Some(Value::Null) => Vec::new(),
         Some(Value::Map(options)) => {
             options.into_iter().filter_map(|(name, value)| option(&name, value)).collect()
         }
-        Some(other) => return Err(wrong(format!("`options` must be a map, not {other}"))),
+        Some(other) => return Err(error(format!("`options` must be a map, not {other}"))),
     };
     // All stand on one line, so that their indices tell them apart.
     let operations: Vec<(u32, Value)> = operations.into_iter().map(|operation| (line, operation)).collect();
     let places = if operations.len() == 1 { vec![Mark(0)] } else { marks(&operations) };
-    let (operations, marks) = instants(apart(operations).map_err(wrong)?, places);
+    let (operations, marks) = instants(apart(operations).map_err(error)?, places);
     let history = jepsen::history(operations, &marks)?;
     let name = told.get("test").and_then(Value::as_text).unwrap_or_default().to_owned();
     let evidence = Evidence { history, ..Evidence::default() };
@@ -231,13 +231,13 @@ mod tests {
         let history = &case.evidence.history;
         let one = |operation: &Operation| {
             let end = operation.returned.map_or(String::new(), |mark| mark.0.to_string());
-            let given = match operation.output() {
+            let response = match operation.output() {
                 Some(output) => output.to_json(),
                 None if operation.is_failed() => "failed".to_owned(),
                 None => "open".to_owned(),
             };
             let request = operation.input.to_json().replace("\"type\": \"txn\", ", "");
-            format!("{} {request} {given} {}-{end}", history.process(operation), operation.called.0)
+            format!("{} {request} {response} {}-{end}", history.process(operation), operation.called.0)
         };
         history.operations.iter().map(one).collect()
     }

@@ -54,9 +54,9 @@ mod tests {
     }
 
     /// A call and its end, of one process.
-    fn one(f: &str, request: &str, given: &str) -> String {
+    fn one(f: &str, request: &str, response: &str) -> String {
         let call = format!("{{:process 0 :type :invoke :f {f} :value {request}}}");
-        let mut told = all(&format!("{call}\n{{:process 0 :type :ok :f {f} :value {given}}}"));
+        let mut told = all(&format!("{call}\n{{:process 0 :type :ok :f {f} :value {response}}}"));
         assert_eq!(told.len(), 1);
         told.remove(0)
     }
@@ -98,8 +98,8 @@ mod tests {
             ),
             (":assign", "[1 2]", "[1 2]", r#"{"type": "assign", "value": [1, 2]} ok {"value": [1, 2]}"#),
         ];
-        for (f, request, given, wanted) in table {
-            assert_eq!(one(f, request, given), format!("c0 {wanted} 1-2"));
+        for (f, request, response, wanted) in table {
+            assert_eq!(one(f, request, response), format!("c0 {wanted} 1-2"));
         }
     }
 

@@ -319,7 +319,7 @@ mod tests {
         let [write, read, last] = history.operations.as_slice() else { panic!("three operations") };
         assert_eq!((write.called, write.returned, write.is_open()), (Mark(2), None, true));
         assert_eq!((read.called, read.returned, read.called_at), (Mark(3), Some(Mark(4)), Time(2_500)));
-        assert_eq!(read.given("value").unwrap(), Some(&Value::Int(3)));
+        assert_eq!(read.response_field("value").unwrap(), Some(&Value::Int(3)));
         assert_eq!((history.process(last), last.is_final), ("c1/2", true));
         assert_eq!((write.node.as_deref(), last.node.as_deref()), (None, Some("n2")));
         assert_eq!(evidence.records[0].mark, Mark(12));

@@ -96,14 +96,14 @@ enum Told {
     Ends { finding: Finding, ordered: usize },
 }
 
-fn given_up(why: String) -> Told {
+fn unknown_result(why: String) -> Told {
     Told::Ends { finding: Finding::unknown(why), ordered: 0 }
 }
 
 impl Judged<'_> {
     fn part(&mut self, index: usize, budget: &mut Budget, states: &mut usize) -> Told {
         let Some(container) = self.container(index) else {
-            return self.searched(index, budget, states).unwrap_or_else(given_up);
+            return self.searched(index, budget, states).unwrap_or_else(unknown_result);
         };
         if self.parts.parts[index].pieces.len() <= SEARCHED_FIRST {
             let mut tries = Budget::of(FIRST_TRIES.min(budget.left()));
@@ -116,7 +116,7 @@ impl Judged<'_> {
         match self.special(index, &container) {
             Special::Explained => Told::Explained,
             Special::Contradicted(reason, shown) => self.contradicted(&reason, shown),
-            Special::General => self.searched(index, budget, states).unwrap_or_else(given_up),
+            Special::General => self.searched(index, budget, states).unwrap_or_else(unknown_result),
         }
     }
 
@@ -130,7 +130,7 @@ impl Judged<'_> {
                 let ordered = self.parts.parts[index].closed_in(&longest);
                 Ok(Told::Ends { finding: explain::stuck(self, index, &longest, &next), ordered })
             }
-            Outcome::GivenUp(why) => Err(why),
+            Outcome::LimitReached(why) => Err(why),
         }
     }
 

@@ -36,7 +36,7 @@ pub(super) enum Outcome {
         next: Vec<u32>,
     },
     /// There is no answer; why not.
-    GivenUp(String),
+    LimitReached(String),
 }
 
 /// Searches for an order of operations that make these `calls`, of which the first `closed` happened.
@@ -66,7 +66,7 @@ pub(super) fn search(
     let outcome = match search.run(budget) {
         Ok(true) => Outcome::Explained(search.path.iter().map(|taken| taken.operation).collect()),
         Ok(false) => search.stuck(),
-        Err(why) => Outcome::GivenUp(why),
+        Err(why) => Outcome::LimitReached(why),
     };
     Found { outcome, states: search.memo.len() }
 }

@@ -73,9 +73,9 @@ fn judge(evidence: &Evidence, settings: &Settings, goes_down: bool) -> Result<Fi
         Ok(ranges) => ranges,
         Err(spent) => return Ok(Finding::unknown(spent.why()).with("final_reads", Value::List(final_reads))),
     };
-    let wrong: Vec<&(&Operation, i64)> =
+    let invalid_reads: Vec<&(&Operation, i64)> =
         counted.reads.iter().filter(|(_, value)| !holds(&ranges, i128::from(*value))).collect();
-    let finding = match wrong.first() {
+    let finding = match invalid_reads.first() {
         Some((read, value)) => Finding::fail(
             counted.describe_invalid_read(&evidence.history, read, *value, &ranges),
             read.marks().collect(),
@@ -88,7 +88,7 @@ fn judge(evidence: &Evidence, settings: &Settings, goes_down: bool) -> Result<Fi
         }
         None => Finding::pass(),
     };
-    let errors = wrong.iter().map(|(read, value)| {
+    let errors = invalid_reads.iter().map(|(read, value)| {
         Value::map([("process", Value::text(evidence.history.process(read))), ("value", Value::Int(*value))])
     });
     let acceptable =
@@ -117,7 +117,7 @@ impl<'a> Counted<'a> {
             match operation.f.as_str() {
                 "add" => counted.add(operation, goes_down)?,
                 "read" => {
-                    let Some(value) = operation.given("value")? else { continue };
+                    let Some(value) = operation.response_field("value")? else { continue };
                     let value = whole(value, response_location(operation), "the counter's `value`")?;
                     if operation.is_final {
                         counted.reads.push((operation, value));

@@ -28,39 +28,41 @@ pub(super) const ECHO: Check = Check {
 
 fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, Malformed> {
     let mut response_count = 0_usize;
-    let mut wrong: Vec<Wrong<'_>> = Vec::new();
+    let mut mismatches: Vec<EchoMismatch<'_>> = Vec::new();
     for operation in &evidence.history.operations {
         if operation.f != "echo" {
             return Err(operation.unknown_function(&["echo"]));
         }
         let sent = operation.required("echo")?;
-        let Some(given) = operation.given("echo")? else { continue };
+        let Some(received) = operation.response_field("echo")? else { continue };
         response_count += 1;
-        if sent != given {
-            wrong.push(Wrong { operation, sent, given });
+        if sent != received {
+            mismatches.push(EchoMismatch { operation, sent, received });
         }
     }
-    let finding = match wrong.first() {
-        Some(first) => {
-            Finding::fail(first.describe(&evidence.history, wrong.len()), first.operation.marks().collect())
-        }
+    let finding = match mismatches.first() {
+        Some(first) => Finding::fail(
+            first.describe(&evidence.history, mismatches.len()),
+            first.operation.marks().collect(),
+        ),
         None if response_count == 0 => {
             Finding::unknown("no `echo` call succeeded, so there is nothing to judge")
         }
         None => Finding::pass(),
     };
-    let errors = wrong.iter().take(ERRORS_MAX).map(|wrong| wrong.value(&evidence.history)).collect();
-    Ok(finding.with("errors", Value::List(errors)).with("error_count", int(wrong.len())))
+    let errors =
+        mismatches.iter().take(ERRORS_MAX).map(|mismatch| mismatch.value(&evidence.history)).collect();
+    Ok(finding.with("errors", Value::List(errors)).with("error_count", int(mismatches.len())))
 }
 
 /// An answer that is not what was sent.
-struct Wrong<'a> {
+struct EchoMismatch<'a> {
     operation: &'a Operation,
     sent: &'a Value,
-    given: &'a Value,
+    received: &'a Value,
 }
 
-impl Wrong<'_> {
+impl EchoMismatch<'_> {
     fn describe(&self, history: &History, count: usize) -> String {
         let call = history.describe(self.operation);
         let others = match count {
@@ -68,14 +70,14 @@ impl Wrong<'_> {
             2 => " 1 other response is wrong too.".to_owned(),
             _ => format!(" {} other responses are wrong too.", count - 1),
         };
-        format!("{call} returned {} (expected {}, the value that it sent).{others}", self.given, self.sent)
+        format!("{call} returned {} (expected {}, the value that it sent).{others}", self.received, self.sent)
     }
 
     fn value(&self, history: &History) -> Value {
         Value::map([
             ("process", Value::text(history.process(self.operation))),
             ("sent", self.sent.clone()),
-            ("given", self.given.clone()),
+            ("given", self.received.clone()),
         ])
     }
 }

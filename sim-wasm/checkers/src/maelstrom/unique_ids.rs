@@ -32,21 +32,21 @@ pub(super) const UNIQUE_IDS: Check = Check {
 
 fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, Malformed> {
     let mut ids = Interner::default();
-    let mut given: Vec<Vec<&Operation>> = Vec::new();
+    let mut calls_by_id: Vec<Vec<&Operation>> = Vec::new();
     for operation in &evidence.history.operations {
         if operation.f != "generate" {
             return Err(operation.unknown_function(&["generate"]));
         }
-        let Some(id) = operation.given("id")? else { continue };
+        let Some(id) = operation.response_field("id")? else { continue };
         let number = ids.number(id) as usize;
-        if number == given.len() {
-            given.push(Vec::new());
+        if number == calls_by_id.len() {
+            calls_by_id.push(Vec::new());
         }
-        given[number].push(operation);
+        calls_by_id[number].push(operation);
     }
-    let acknowledged: usize = given.iter().map(Vec::len).sum();
+    let acknowledged: usize = calls_by_id.iter().map(Vec::len).sum();
     let mut repeated: Vec<(&Value, &[&Operation])> = (0..)
-        .zip(&given)
+        .zip(&calls_by_id)
         .filter(|(_, to)| to.len() > 1)
         .map(|(number, to)| (ids.value(number), to.as_slice()))
         .collect();

@@ -106,7 +106,7 @@ fn registers<'a>(
         }
         let written = match operation.f.as_str() {
             "read" => {
-                let read = operation.given(value)?.map(|read| (operation, values.number(read)));
+                let read = operation.response_field(value)?.map(|read| (operation, values.number(read)));
                 registers[number].reads.extend(read);
                 continue;
             }
@@ -174,8 +174,8 @@ impl<'a> Register<'a> {
 impl Aged<'_> {
     fn told(&self, history: &History, field: &str, reads: usize) -> String {
         let Self { read, overwritten_by, .. } = self;
-        let given = read.output().and_then(|output| output.get(field)).unwrap_or(&Value::Null);
-        let response = format!("{} returned {given}", history.describe(read));
+        let value = read.output().and_then(|output| output.get(field)).unwrap_or(&Value::Null);
+        let response = format!("{} returned {value}", history.describe(read));
         let all = format!("{} succeeded in total.", counted(reads, "read"));
         match overwritten_by {
             Some(by) => {

@@ -72,9 +72,9 @@ impl Claim {
             (has && settings.flag(wanted.name)).then_some(wanted.name)
         };
         let (grows, same) = (flag(GROWS), flag(SAME));
-        let given: Vec<&str> = [grows, same].into_iter().flatten().collect();
+        let enabled_flags: Vec<&str> = [grows, same].into_iter().flatten().collect();
         let others: Vec<&str> = flags.iter().map(|flag| flag.name).collect();
-        match Condition::of(settings, "", (&given, &others))? {
+        match Condition::of(settings, "", (&enabled_flags, &others))? {
             Some(condition) => Ok(Self::Each(condition)),
             None => Ok(if grows.is_some() { Self::Grows } else { Self::Same }),
         }
@@ -95,7 +95,7 @@ impl Condition {
     fn of(
         settings: &Settings,
         prefix: &str,
-        (given, others): (&[&str], &[&str]),
+        (enabled_flags, others): (&[&str], &[&str]),
     ) -> Result<Option<Self>, Malformed> {
         let set = |setting: Setting| {
             let value = settings.value(&format!("{prefix}{}", setting.name));
@@ -107,7 +107,7 @@ impl Condition {
         let named =
             [is.as_ref().map(|_| IS.name), one_of.as_ref().map(|_| ONE_OF.name), is_between.then_some(bound)];
         let mut names: Vec<String> = named.iter().flatten().map(|name| format!("{prefix}{name}")).collect();
-        names.extend(given.iter().map(|name| (*name).to_owned()));
+        names.extend(enabled_flags.iter().map(|name| (*name).to_owned()));
         match names.as_slice() {
             [] => return Err(none_is_set(prefix, others)),
             [_] => {}

@@ -68,7 +68,7 @@ enum Step {
     Call,
     Ok,
     Refused,
-    GivenUp,
+    Unknown,
 }
 
 #[derive(Clone, Copy)]
@@ -91,7 +91,7 @@ fn steps(evidence: &Evidence) -> Vec<Moved> {
             }
             EventKind::Return { op, outcome: OpOutcome::Ok(_) } => (*op, Step::Ok),
             EventKind::Return { op, outcome: OpOutcome::Refused { .. } } => (*op, Step::Refused),
-            EventKind::Return { op, outcome: OpOutcome::Unknown { .. } } => (*op, Step::GivenUp),
+            EventKind::Return { op, outcome: OpOutcome::Unknown { .. } } => (*op, Step::Unknown),
             _ => continue,
         };
         let Some(client) = whose.get(&op).copied() else { continue };
@@ -208,7 +208,7 @@ fn waits(steps: &[Moved], place: Option<(Time, usize)>, refusals: bool, end: Tim
             }
             Step::Ok => open.remove(&step.op).is_some(),
             Step::Refused => open.remove(&step.op).is_some() && refusals,
-            Step::GivenUp => {
+            Step::Unknown => {
                 open.remove(&step.op);
                 false
             }

@@ -58,9 +58,9 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         let decision = choice(record, word("decision"), (word("commit"), word("abort")))?;
         let key = about(record, word("transaction"));
         let transaction = transactions.entry(key).or_insert_with(|| Transaction::of(record, settings));
-        let wrong = transaction.takes(record, vote, decision);
+        let violation = transaction.takes(record, vote, decision);
         if let Some((reason, witness)) =
-            wrong.or_else(|| transaction.too_early(record, decision, &participants))
+            violation.or_else(|| transaction.too_early(record, decision, &participants))
         {
             return Ok(Finding::fail(reason, marks(witness)));
         }
@@ -77,7 +77,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
 }
 
 /// What is wrong, and the records that show it.
-type Wrong<'a> = (String, Vec<&'a Record>);
+type AtomicityViolation<'a> = (String, Vec<&'a Record>);
 
 impl<'a> Transaction<'a> {
     fn of(record: &Record, settings: &Settings) -> Self {
@@ -88,7 +88,12 @@ impl<'a> Transaction<'a> {
         Self { name, ..Self::default() }
     }
 
-    fn takes(&mut self, record: &'a Record, vote: Option<bool>, decision: Option<bool>) -> Option<Wrong<'a>> {
+    fn takes(
+        &mut self,
+        record: &'a Record,
+        vote: Option<bool>,
+        decision: Option<bool>,
+    ) -> Option<AtomicityViolation<'a>> {
         match vote {
             Some(true) => {
                 self.agreed.insert(&record.who);
@@ -113,7 +118,7 @@ impl<'a> Transaction<'a> {
         Some((reason, vec![committed, refused]))
     }
 
-    fn torn(&self, (commits, first): (bool, &'a Record), second: &'a Record) -> Wrong<'a> {
+    fn torn(&self, (commits, first): (bool, &'a Record), second: &'a Record) -> AtomicityViolation<'a> {
         let to = |commits| if commits { "commit" } else { "abort" };
         let why = if first.who == second.who {
             "A decision must never change, not even after a restart."
@@ -139,7 +144,7 @@ impl<'a> Transaction<'a> {
         record: &'a Record,
         decision: Option<bool>,
         participants: &[&str],
-    ) -> Option<Wrong<'a>> {
+    ) -> Option<AtomicityViolation<'a>> {
         let lacking = participants.iter().find(|name| !self.agreed.contains(*name));
         let lacking = lacking.filter(|_| decision == Some(true))?;
         let reason = format!(

@@ -52,7 +52,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         accepted += 1;
         let key = about(record, word("resource"));
         let highest = resources.entry(key).or_insert_with(|| (token.clone(), record));
-        if let Some(reason) = wrong(highest, (&token, record), settings) {
+        if let Some(reason) = check_token(highest, (&token, record), settings) {
             return Ok(Finding::fail(reason, marks([highest.1, record])));
         }
         if token > highest.0 {
@@ -66,7 +66,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
 }
 
 /// What is wrong with accepting a token now.
-fn wrong(
+fn check_token(
     (highest, by): &Highest<'_>,
     (token, record): (&Ballot, &Record),
     settings: &Settings,

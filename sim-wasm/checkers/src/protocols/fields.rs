@@ -99,11 +99,11 @@ pub(super) fn read<'a, T>(
     of: impl Fn(&'a Value) -> Option<T>,
 ) -> Result<Option<T>, Malformed> {
     let Some(value) = field(record, name) else { return Ok(None) };
-    of(value).map(Some).ok_or_else(|| wrong(record, name, shape))
+    of(value).map(Some).ok_or_else(|| type_error(record, name, shape))
 }
 
 /// A field has the wrong shape.
-pub(super) fn wrong(record: &Record, name: &str, shape: &str) -> Malformed {
+pub(super) fn type_error(record: &Record, name: &str, shape: &str) -> Malformed {
     let found = record.get(name).unwrap_or(&ALONE);
     Malformed::at(record.mark, format!("`{name}` of {} must be {shape}, not {found}", record.who))
 }

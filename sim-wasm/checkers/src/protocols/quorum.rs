@@ -51,8 +51,8 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let mut epochs: BTreeMap<String, Quorums<'_>> = BTreeMap::new();
     let (mut compared, mut sizes) = (0, 0);
     for record in living(evidence)? {
-        if let Some(wrong) = small(record, (word("r"), word("w"), word("n")), writes_meet, &mut sizes)? {
-            return Ok(wrong);
+        if let Some(failure) = small(record, (word("r"), word("w"), word("n")), writes_meet, &mut sizes)? {
+            return Ok(failure);
         }
         let Some(nodes) = list(record, word("nodes"))? else { continue };
         let is_read = choice(record, word("kind"), (word("read"), word("write")))?;

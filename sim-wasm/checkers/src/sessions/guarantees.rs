@@ -29,7 +29,7 @@ pub(super) fn read_your_writes(model: &Model, budget: &mut Budget) -> Result<Jud
                 let Some(written) = own.get(&read.key) else { continue };
                 restricted += 1;
                 if let Some(why) = lost(model, *written, *read, first_read[&read.from]) {
-                    return Ok(Judged::Wrong(overwritten(model, (*written, *reader), *read, why)));
+                    return Ok(Judged::Fail(overwritten(model, (*written, *reader), *read, why)));
                 }
             }
             own.extend(model.one(*reader).writes.keys().map(|key| (*key, *reader)));
@@ -162,7 +162,7 @@ pub(super) fn writes_follow_reads(model: &Model, budget: &mut Budget) -> Result<
         let circle = graph.circle();
         let failure =
             circle.map(|(start, circle)| told(&graph, start, &circle, backwards)).unwrap_or_default();
-        return Ok(Judged::Wrong(failure.named("writes-follow-reads")));
+        return Ok(Judged::Fail(failure.named("writes-follow-reads")));
     };
     let read_by = ReadBy::of(model);
     each_session(model, budget, Reads::All, out_of_context, |graph, session, budget| {
@@ -297,7 +297,7 @@ fn each_session(
             budget.step()?;
         }
         if let Some((start, circle)) = graph.circle() {
-            return Ok(Judged::Wrong(told(&graph, start, &circle, because)));
+            return Ok(Judged::Fail(told(&graph, start, &circle, because)));
         }
     }
     Ok(Judged::Right { reads: restricted })

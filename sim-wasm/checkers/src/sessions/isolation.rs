@@ -51,7 +51,7 @@ fn had_read(words: &Words, found: &Inference) -> String {
 /// A reader knows of the transactions that it reads from, and of its session's earlier ones.
 pub(super) fn read_atomic(model: &Model, budget: &mut Budget) -> Result<Judged, Spent> {
     if let Some(failure) = not_repeatable(model) {
-        return Ok(Judged::Wrong(failure));
+        return Ok(Judged::Fail(failure));
     }
     let mut graph = Graph::of(model, Reads::All);
     for session in &model.sessions {
@@ -97,7 +97,7 @@ fn saw_a_part(words: &Words, found: &Inference) -> String {
 /// knew who wrote it.
 pub(super) fn causal(model: &Model, budget: &mut Budget) -> Result<Judged, Spent> {
     if let Some(failure) = not_repeatable(model) {
-        return Ok(Judged::Wrong(failure));
+        return Ok(Judged::Fail(failure));
     }
     let mut graph = Graph::of(model, Reads::All);
     if let Some(clocks) = Clocks::of(model, budget)? {
@@ -174,7 +174,7 @@ fn judged(graph: &Graph, because: Because, name: fn(&[Inference]) -> Option<&'st
     let found: Vec<Inference> =
         needed(graph, &circle).into_iter().map(|index| graph.inferred[index]).collect();
     let failure = told(graph, start, &circle, because);
-    Judged::Wrong(match name(&found) {
+    Judged::Fail(match name(&found) {
         Some(name) => failure.named(name),
         None => failure,
     })

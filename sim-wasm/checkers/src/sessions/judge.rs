@@ -23,7 +23,7 @@ pub(super) enum Judged {
     /// Nothing wrong in so many reads that the check restricts.
     Right { reads: usize },
     /// Something.
-    Wrong(Failure),
+    Fail(Failure),
 }
 
 /// Judges a history by its model.
@@ -45,7 +45,7 @@ pub(super) fn judge(
 
 fn verdict(model: &Model, judge: impl FnOnce() -> Result<Judged, Spent>) -> Verdict {
     let words = Words(model);
-    if let Some(failure) = model.odd.iter().find_map(|odd| words.wrong(odd)) {
+    if let Some(failure) = model.odd.iter().find_map(|odd| words.read_failure(odd)) {
         return Verdict::Fail(failure);
     }
     if let Some(odd) = model.odd.iter().find(|odd| odd.why == Why::Ambiguous) {
@@ -56,7 +56,7 @@ fn verdict(model: &Model, judge: impl FnOnce() -> Result<Judged, Spent>) -> Verd
     }
     match judge() {
         Err(spent) => Verdict::Unknown { why: spent.why() },
-        Ok(Judged::Wrong(failure)) => Verdict::Fail(failure),
+        Ok(Judged::Fail(failure)) => Verdict::Fail(failure),
         Ok(Judged::Right { reads: 0 }) => Verdict::Unknown {
             why: "no read could have violated this guarantee, so there is nothing to judge".to_owned(),
         },

@@ -20,7 +20,7 @@ use crate::budget::{Budget, Spent};
 /// Judges one session after another.
 pub(super) fn pram(model: &Model, budget: &mut Budget) -> Result<Judged, Spent> {
     if let Some(failure) = not_repeatable(model) {
-        return Ok(Judged::Wrong(failure));
+        return Ok(Judged::Fail(failure));
     }
     for (session, its) in (0..).zip(&model.sessions) {
         if its.iter().all(|one| model.one(*one).reads.is_empty()) {
@@ -39,7 +39,7 @@ pub(super) fn pram(model: &Model, budget: &mut Budget) -> Result<Judged, Spent> 
                 let newer = words.write(found.earlier, found.key);
                 format!("{newer} had already reached {}", words.who(found.reader))
             });
-            return Ok(Judged::Wrong(failure.named("PRAM")));
+            return Ok(Judged::Fail(failure.named("PRAM")));
         }
     }
     Ok(Judged::Right { reads: model.reads })

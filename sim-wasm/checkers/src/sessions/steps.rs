@@ -28,7 +28,7 @@ pub(super) struct Names {
 pub(super) fn steps(operation: &Operation, names: &mut Names) -> Result<Vec<Step>, Malformed> {
     match operation.f.as_str() {
         "read" => {
-            let value = operation.given("value")?.map(|value| names.values.number(value));
+            let value = operation.response_field("value")?.map(|value| names.values.number(value));
             Ok(vec![Step::Read { key: key(operation, names), value }])
         }
         "write" => {
@@ -47,34 +47,41 @@ fn key(operation: &Operation, names: &mut Names) -> u32 {
 
 fn transaction(operation: &Operation, names: &mut Names) -> Result<Vec<Step>, Malformed> {
     let request = list(operation, operation.required("txn")?)?;
-    let given = operation.given("txn")?.map(|given| list(operation, given)).transpose()?;
-    if let Some(given) = given
-        && given.len() != request.len()
+    let response = operation.response_field("txn")?.map(|response| list(operation, response)).transpose()?;
+    if let Some(response) = response
+        && response.len() != request.len()
     {
-        let (given, request) = (given.len(), request.len());
-        return Err(wrong(operation, format!("has {given} steps, but its request has {request}")));
+        let (response, request) = (response.len(), request.len());
+        return Err(malformed_response(
+            operation,
+            format!("has {response} steps, but its request has {request}"),
+        ));
     }
-    let pair = |(index, request)| step(operation, request, given.and_then(|given| given.get(index)), names);
+    let pair =
+        |(index, request)| step(operation, request, response.and_then(|response| response.get(index)), names);
     request.iter().enumerate().map(pair).collect()
 }
 
 fn step(
     operation: &Operation,
     request: &Value,
-    given: Option<&Value>,
+    response: Option<&Value>,
     names: &mut Names,
 ) -> Result<Step, Malformed> {
     let (function, key, written) = parts(operation, request)?;
-    let given = given.map(|given| parts(operation, given)).transpose()?;
-    let differs = given.is_some_and(|(its, of, value)| {
+    let response = response.map(|response| parts(operation, response)).transpose()?;
+    let differs = response.is_some_and(|(its, of, value)| {
         (its, of) != (function, key) || (function == "w" && value != written)
     });
     if differs {
-        return Err(wrong(operation, format!("has another step where its request has {request}")));
+        return Err(malformed_response(
+            operation,
+            format!("has another step where its request has {request}"),
+        ));
     }
     let key = names.keys.number(key);
     match function {
-        "r" => Ok(Step::Read { key, value: given.map(|(_, _, value)| names.values.number(value)) }),
+        "r" => Ok(Step::Read { key, value: response.map(|(_, _, value)| names.values.number(value)) }),
         "w" => Ok(Step::Write { key, value: names.values.number(written) }),
         _ => Err(no_step(operation, request)),
     }
@@ -106,7 +113,7 @@ fn list<'a>(operation: &Operation, value: &'a Value) -> Result<&'a [Value], Malf
     }
 }
 
-fn wrong(operation: &Operation, message: String) -> Malformed {
+fn malformed_response(operation: &Operation, message: String) -> Malformed {
     let place = operation.returned.unwrap_or(operation.called);
     Malformed::at(place, format!("the response to `txn` {message}"))
 }

@@ -98,7 +98,7 @@ impl Words<'_, '_> {
     }
 
     /// A read that no order of the writes explains; nothing when several writes could be meant.
-    pub fn wrong(&self, odd: &Odd) -> Option<Failure> {
+    pub fn read_failure(&self, odd: &Odd) -> Option<Failure> {
         let history = self.0.history;
         let (reader, what) = (&history.operations[odd.operation], self.value(odd.key, odd.value));
         let read = read_by(history, reader, &what);

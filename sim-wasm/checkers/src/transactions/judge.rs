@@ -307,7 +307,7 @@ impl Judging<'_> {
             );
         }
         if told.contains(TIMEOUT) {
-            let spent = crate::budget::Spent { given: self.request.budget };
+            let spent = crate::budget::Spent { limit: self.request.budget };
             return Some(format!("no cycle that violates {required} was found, but {}", spent.why()));
         }
         if self.request.proscribed.is_empty() {

@@ -165,13 +165,13 @@ impl<'a> Transactions<'a> {
         if operation.f != "txn" {
             return Err(operation.unknown_function(&["txn"]));
         }
-        let wrong = |message: String| Malformed::at(operation.called, message);
-        let request = steps(operation.required("txn")?).map_err(wrong)?;
+        let malformed = |message: String| Malformed::at(operation.called, message);
+        let request = steps(operation.required("txn")?).map_err(malformed)?;
         let first = self.micros.len();
-        let by =
-            u32::try_from(self.all.len()).map_err(|_| wrong("there are too many transactions".to_owned()))?;
-        let (fate, given) = match validated_response(operation, request, self.writes) {
-            Ok(Some(given)) => (Fate::Committed, Some(given)),
+        let by = u32::try_from(self.all.len())
+            .map_err(|_| malformed("there are too many transactions".to_owned()))?;
+        let (fate, response) = match validated_response(operation, request, self.writes) {
+            Ok(Some(response)) => (Fate::Committed, Some(response)),
             Ok(None) => (fate(operation), None),
             Err(message) => {
                 self.misfits.push((by, message));
@@ -180,7 +180,7 @@ impl<'a> Transactions<'a> {
             }
         };
         for (index, step) in request.iter().enumerate() {
-            let reply = given.and_then(|given| given.get(index)).and_then(third);
+            let reply = response.and_then(|response| response.get(index)).and_then(third);
             self.step(step, reply, by, first, operation.called)?;
         }
         self.all.push(Transaction { fate, micros: first..self.micros.len() });
@@ -344,16 +344,16 @@ fn validated_response<'a>(
     writes: Writes,
 ) -> Result<Option<&'a [Value]>, String> {
     let Some(output) = operation.output() else { return Ok(None) };
-    let Some(given) = output.get("txn") else { return Err(format!("it has no `txn`: {output}")) };
-    let given = steps(given).map_err(|_| format!("its `txn` is not a list: {given}"))?;
-    if given.len() != request.len() {
+    let Some(response) = output.get("txn") else { return Err(format!("it has no `txn`: {output}")) };
+    let response = steps(response).map_err(|_| format!("its `txn` is not a list: {response}"))?;
+    if response.len() != request.len() {
         return Err(format!(
             "the request has {}, but the response has {}",
             counted(request.len(), "step"),
-            given.len()
+            response.len()
         ));
     }
-    for (step, reply) in request.iter().zip(given) {
+    for (step, reply) in request.iter().zip(response) {
         let (requested, returned) = (word_and_key(step), word_and_key(reply));
         let fits = match third(reply) {
             written if requested.is_none_or(|(word, _)| word != "r") => written == third(step),
@@ -365,5 +365,5 @@ fn validated_response<'a>(
             return Err(format!("the request has {step}, but the response has {reply}"));
         }
     }
-    Ok(Some(given))
+    Ok(Some(response))
 }

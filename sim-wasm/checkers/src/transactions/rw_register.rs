@@ -4,7 +4,7 @@ use super::found::Found;
 use super::graph::{Adjacent, Graph, Relation};
 use super::judge::{self, Dependencies, Request};
 use super::reading::{Action, Fate, INITIAL, Transactions, Writes};
-use super::told_versions::{chain, given, ordered};
+use super::told_versions::{chain, ordered, parse_version_orders};
 use super::versions::{Circle, Source, Touch, VersionConstraint, VersionId, Versions};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
@@ -77,12 +77,13 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let all = Transactions::read(&evidence.history, Writes::Set)?;
     let mut found = Found::new(request.cases_max);
     let mut versions = Versions::of(&all);
-    let given = given(&all, settings.value("versions"))?;
+    let declared = parse_version_orders(&all, settings.value("versions"))?;
     let ordered = ordered(&all, &versions, settings.value("transaction_order"))?;
-    let is_given = |key: u32| given.contains_key(&key);
-    let chains = given.iter().flat_map(|(key, writes)| chain(*key, versions.initial(*key), writes)).collect();
+    let is_declared = |key: u32| declared.contains_key(&key);
+    let chains =
+        declared.iter().flat_map(|(key, writes)| chain(*key, versions.initial(*key), writes)).collect();
     let sources: [(Source, Vec<VersionConstraint>); 5] = [
-        (Source::Given, chains),
+        (Source::Declared, chains),
         (Source::Ordered, ordered),
         (
             Source::WritesFollowReads,
@@ -97,11 +98,11 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
             if settings.flag("linearizable_keys") { versions.linearizable() } else { Vec::new() },
         ),
     ];
-    let is_exact = !given.is_empty() || *settings.value("transaction_order") != Value::Null;
+    let is_exact = !declared.is_empty() || *settings.value("transaction_order") != Value::Null;
     let mut circles = Vec::new();
     for (source, mut constraints) in sources {
         // Where the store says what the order is, nothing need be concluded.
-        constraints.retain(|(key, ..)| source == Source::Given || !is_given(*key));
+        constraints.retain(|(key, ..)| source == Source::Declared || !is_declared(*key));
         if !constraints.is_empty() {
             circles.extend(versions.learn(source, &constraints));
         }
@@ -110,7 +111,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let registers = Registers { all: &all, versions, is_exact, is_closed: !settings.flag("outside_writes") };
     circles.iter().for_each(|circle| registers.circle(circle, &mut found));
     registers.look(&mut found);
-    registers.link(&mut graph, &is_given);
+    registers.link(&mut graph, &is_declared);
     Ok(judge::judge(&all, &request, graph, found, &registers))
 }
 
@@ -228,7 +229,7 @@ impl Registers<'_> {
         }
     }
 
-    fn link(&self, graph: &mut Graph, is_given: &dyn Fn(u32) -> bool) {
+    fn link(&self, graph: &mut Graph, is_declared: &dyn Fn(u32) -> bool) {
         let versions = &self.versions;
         let size = u32::try_from(versions.writers.len()).unwrap_or(u32::MAX);
         let next = Adjacent::of(size, versions.before.iter().map(|before| (before.from, before.to)));
@@ -243,7 +244,7 @@ impl Registers<'_> {
                 }
             };
             let initial = versions.initial(key);
-            if is_given(key) {
+            if is_declared(key) {
                 link(graph, initial);
             } else {
                 let fan = graph.fan(

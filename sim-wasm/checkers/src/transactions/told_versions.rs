@@ -17,7 +17,10 @@ pub fn chain(key: u32, initial: VersionId, writes: &[VersionId]) -> Vec<VersionC
 ///
 /// # Errors
 /// When it is no such order, or leaves out what committed.
-pub fn given(all: &Transactions<'_>, versions: &Value) -> Result<BTreeMap<u32, Vec<VersionId>>, Malformed> {
+pub fn parse_version_orders(
+    all: &Transactions<'_>,
+    versions: &Value,
+) -> Result<BTreeMap<u32, Vec<VersionId>>, Malformed> {
     let pairs = match versions {
         Value::Null => return Ok(BTreeMap::new()),
         Value::Map(pairs) => pairs,
@@ -28,7 +31,7 @@ pub fn given(all: &Transactions<'_>, versions: &Value) -> Result<BTreeMap<u32, V
         }
     };
     let keys = 0..u32::try_from(all.keys.len()).unwrap_or(u32::MAX);
-    let mut given = BTreeMap::new();
+    let mut orders = BTreeMap::new();
     for (name, order) in pairs {
         let Value::List(order) = order else {
             return Err(Malformed::whole(format!(
@@ -55,9 +58,9 @@ pub fn given(all: &Transactions<'_>, versions: &Value) -> Result<BTreeMap<u32, V
                 all.value_of(write)
             )));
         }
-        given.insert(key, writes);
+        orders.insert(key, writes);
     }
-    Ok(given)
+    Ok(orders)
 }
 
 /// What the order of transactions that was set says of versions.

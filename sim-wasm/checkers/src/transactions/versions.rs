@@ -18,7 +18,7 @@ pub type VersionConstraint = (u32, VersionId, VersionId);
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Source {
     /// The store's own order: the setting `versions`.
-    Given,
+    Declared,
     /// The setting `transaction_order`.
     Ordered,
     /// A transaction read one and then wrote the other: `wfr_keys`.
@@ -34,7 +34,7 @@ impl Source {
     #[must_use]
     pub const fn words(self) -> &'static str {
         match self {
-            Self::Given => "the store's order of versions",
+            Self::Declared => "the store's order of versions",
             Self::Ordered => "the given order of transactions",
             Self::WritesFollowReads => "what the writers had read before",
             Self::Sequential => "the order in which a process saw them",

@@ -250,7 +250,7 @@ pub fn after(
         .map_or_else(|| start(model), |(_, state)| state.clone());
     let client = who.split('/').next().unwrap_or(who);
     let (next, possible) = act(model, &state, &operation.f, &operation.input, client)?;
-    if !operation.output().is_none_or(|given| agrees(given, &possible, model == "set")) {
+    if !operation.output().is_none_or(|actual| agrees(actual, &possible, model == "set")) {
         return None;
     }
     let others = objects.iter().filter(|(known, _)| *known != key).cloned();

@@ -63,8 +63,8 @@ fn done(state: Value) -> Option<(Value, Value)> {
     Some((state, Value::Map(Vec::new())))
 }
 
-fn gave(state: Value, given: Value) -> Option<(Value, Value)> {
-    Some((state, Value::map([("value", given)])))
+fn gave(state: Value, result: Value) -> Option<(Value, Value)> {
+    Some((state, Value::map([("value", result)])))
 }
 
 fn items(state: &Value) -> Vec<Value> {
@@ -96,7 +96,7 @@ fn act_on_register(state: &Value, f: &str, argument: impl Fn(&str) -> Value) -> 
 
 fn act_on_set(mut items: Vec<Value>, f: &str, element: &Value) -> (Value, Value) {
     let found = items.contains(element);
-    let given = match f {
+    let result = match f {
         "read" => Value::List(items.clone()),
         "add" => Value::Bool(!found),
         _ => Value::Bool(found),
@@ -106,7 +106,7 @@ fn act_on_set(mut items: Vec<Value>, f: &str, element: &Value) -> (Value, Value)
         "remove" => items.retain(|item| item != element),
         _ => {}
     }
-    (Value::List(items), Value::map([("value", given)]))
+    (Value::List(items), Value::map([("value", result)]))
 }
 
 fn act_on_pile(mut items: Vec<Value>, f: &str, value: Value) -> Option<(Value, Value)> {
@@ -132,13 +132,13 @@ fn act_on_log(items: Vec<Value>, f: &str, argument: impl Fn(&str) -> Value) -> O
 }
 
 /// Whether what was given is what may have been given: each field, and lists of a set in any order.
-pub fn agrees(given: &Value, possible: &Value, in_any_order: bool) -> bool {
-    let Value::Map(pairs) = given else { return true };
-    pairs.iter().all(|(name, given)| match (given, possible.get(name)) {
-        (Value::List(given), Some(Value::List(possible))) if in_any_order => {
-            given.len() == possible.len() && possible.iter().all(|item| given.contains(item))
+pub fn agrees(actual: &Value, possible: &Value, in_any_order: bool) -> bool {
+    let Value::Map(pairs) = actual else { return true };
+    pairs.iter().all(|(name, actual)| match (actual, possible.get(name)) {
+        (Value::List(actual), Some(Value::List(possible))) if in_any_order => {
+            actual.len() == possible.len() && possible.iter().all(|item| actual.contains(item))
         }
-        (given, possible) => possible == Some(given),
+        (actual, possible) => possible == Some(actual),
     })
 }
 

@@ -9,7 +9,7 @@ use trace::{Time, Value};
 struct Counter {
     sum: i64,
     goes_down: bool,
-    is_wrong: bool,
+    is_faulty: bool,
 }
 
 impl Model for Counter {
@@ -24,7 +24,7 @@ impl Model for Counter {
 
     fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Ending {
         if operation.f == "read" {
-            let off = if self.is_wrong && dice.falls(1, 3) { dice.below(9) as i64 - 4 } else { 0 };
+            let off = if self.is_faulty && dice.falls(1, 3) { dice.below(9) as i64 - 4 } else { 0 };
             return match dice.below(8) {
                 0 => Ending::Open,
                 1 => failed(),
@@ -64,17 +64,19 @@ fn sums(history: &History) -> BTreeSet<i64> {
 fn is_judged_as_by_its_twin(name: &str, goes_down: bool) {
     let (mut dice, mut tally) = (Dice::of(4), Tally::default());
     for _ in 0..RUNS {
-        let mut counter = Counter { sum: 0, goes_down, is_wrong: dice.falls(1, 2) };
+        let mut counter = Counter { sum: 0, goes_down, is_faulty: dice.falls(1, 2) };
         let calls = (dice.below(12), dice.below(4));
         let history = history(&mut dice, &mut counter, 3, calls);
         let sums = sums(&history);
         let finals = history.operations.iter().filter(|operation| operation.is_final);
         let finals: Vec<i64> = finals
-            .filter_map(|read| read.output().map(|given| given.get("value").and_then(Value::as_int).unwrap()))
+            .filter_map(|read| {
+                read.output().map(|response| response.get("value").and_then(Value::as_int).unwrap())
+            })
             .collect();
         let is_added = history.operations.iter().any(|operation| operation.f == "add");
-        let wrong = finals.iter().filter(|value| !sums.contains(value)).count();
-        let expected = match (wrong, finals.is_empty(), is_added) {
+        let error_count = finals.iter().filter(|value| !sums.contains(value)).count();
+        let expected = match (error_count, finals.is_empty(), is_added) {
             (1.., ..) => "fail",
             (_, true, _) | (_, _, false) => "unknown",
             _ => "pass",
@@ -89,7 +91,7 @@ fn is_judged_as_by_its_twin(name: &str, goes_down: bool) {
         }
         assert_eq!(unfolded, sums, "{}", told(&history));
         let Value::List(errors) = result(&finding, "errors") else { panic!("a list") };
-        assert_eq!(errors.len(), wrong, "{}", told(&history));
+        assert_eq!(errors.len(), error_count, "{}", told(&history));
         tally.take(expected);
     }
     assert!(tally.is_frequent_both_ways(), "{tally:?}");

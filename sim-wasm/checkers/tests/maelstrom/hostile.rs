@@ -190,8 +190,8 @@ fn spoil(dice: &mut Dice, evidence: &mut Evidence) {
         8 => history.is_timed = !history.is_timed,
         9 => replace(dice, &mut history.operations[one].input, odd),
         _ => {
-            if let Ending::Ok(given) = &mut history.operations[one].ending {
-                replace(dice, given, odd);
+            if let Ending::Ok(response) = &mut history.operations[one].ending {
+                replace(dice, response, odd);
             }
         }
     }

@@ -17,7 +17,7 @@ pub struct Logs {
     positions: BTreeMap<(u32, String), i64>,
     next_message: i64,
     /// Of a hundred answers, how many are wrong.
-    wrong: u64,
+    error_percent: u64,
     /// Whether clients mostly commit, and whatever comes to their minds.
     commits: bool,
 }
@@ -66,7 +66,7 @@ impl Model for Logs {
                 Ending::Open
             }
             1 => {
-                if self.is_wrong(dice) {
+                if self.should_misbehave(dice) {
                     self.happens(dice, operation);
                 }
                 failed()
@@ -82,12 +82,12 @@ fn some_keys(dice: &mut Dice) -> Value {
 
 impl Logs {
     /// Of a hundred answers so many are wrong; whether clients mostly commit.
-    pub fn that_err(wrong: u64, commits: bool) -> Self {
-        Self { wrong, commits, ..Self::default() }
+    pub fn that_err(error_percent: u64, commits: bool) -> Self {
+        Self { error_percent, commits, ..Self::default() }
     }
 
-    fn is_wrong(&self, dice: &mut Dice) -> bool {
-        dice.falls(self.wrong, 100)
+    fn should_misbehave(&self, dice: &mut Dice) -> bool {
+        dice.falls(self.error_percent, 100)
     }
 
     fn poll(&mut self, dice: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value) {
@@ -134,14 +134,14 @@ impl Logs {
                     _ => None,
                 });
                 let below = own.min().unwrap_or(i64::MAX);
-                let below = if self.is_wrong(dice) { i64::MAX } else { below };
+                let below = if self.should_misbehave(dice) { i64::MAX } else { below };
                 let steps = steps.iter().map(|step| self.step(dice, operation.process, step, below));
                 map([("txn", Value::List(steps.collect()))])
             }
             "commit_offsets" => {
                 let Some(Value::Map(requested)) = operation.argument("offsets") else { panic!("offsets") };
                 for (key, offset) in requested {
-                    if !self.is_wrong(dice) {
+                    if !self.should_misbehave(dice) {
                         self.committed.insert(key.clone(), offset.as_int().unwrap());
                     }
                 }
@@ -153,7 +153,7 @@ impl Logs {
                 self.forget(operation.process, Some(&keys));
                 let mut listed: Vec<(String, i64)> = Vec::new();
                 for key in keys {
-                    let off = if self.is_wrong(dice) { dice.below(6) as i64 - 2 } else { 0 };
+                    let off = if self.should_misbehave(dice) { dice.below(6) as i64 - 2 } else { 0 };
                     if let Some(offset) = self.committed.get(&key) {
                         listed.push((key, offset + off));
                     } else if dice.falls(1, 4) {
@@ -190,11 +190,11 @@ impl Logs {
     }
 
     fn append(&mut self, dice: &mut Dice, key: &str, message: i64) -> i64 {
-        let (is_wrong, is_forgotten) = (self.is_wrong(dice), self.is_wrong(dice));
+        let (is_faulty, is_forgotten) = (self.should_misbehave(dice), self.should_misbehave(dice));
         let log = self.logs.entry(key.to_owned()).or_default();
         let next = log.iter().map(|(offset, _)| offset + 1).max().unwrap_or(0);
         let gap = i64::from(dice.falls(1, 6)) * 1_000_000_000_000;
-        let offset = if is_wrong { dice.below(4) as i64 } else { next + gap };
+        let offset = if is_faulty { dice.below(4) as i64 } else { next + gap };
         if !is_forgotten {
             log.push((offset, message));
             log.sort_unstable();
@@ -203,7 +203,7 @@ impl Logs {
     }
 
     fn polled(&mut self, dice: &mut Dice, process: u32, requested: Option<&Value>, below: i64) -> Value {
-        let mut given = Vec::new();
+        let mut response = Vec::new();
         for key in KEYS {
             let position = self.positions.get(&(process, key.to_owned())).copied().unwrap_or(0);
             let from = match requested {
@@ -218,7 +218,7 @@ impl Logs {
             if dice.falls(1, 3) {
                 entries.truncate(dice.below(3) as usize);
             }
-            if self.is_wrong(dice) && !entries.is_empty() {
+            if self.should_misbehave(dice) && !entries.is_empty() {
                 self.spoil(dice, &mut entries);
             }
             if let Some((last, _)) = entries.iter().max() {
@@ -229,10 +229,10 @@ impl Logs {
                 .map(|(offset, message)| Value::List(vec![Value::Int(*offset), Value::Int(*message)]));
             let entries: Vec<Value> = entries.collect();
             if !entries.is_empty() || dice.falls(1, 2) {
-                given.push((key.to_owned(), Value::List(entries)));
+                response.push((key.to_owned(), Value::List(entries)));
             }
         }
-        Value::Map(given)
+        Value::Map(response)
     }
 
     fn spoil(&self, dice: &mut Dice, entries: &mut Vec<(i64, i64)>) {

@@ -40,25 +40,26 @@ impl<'a> Twin<'a> {
     fn of(history: &'a History) -> Self {
         let mut twin = Self { history, sends: Vec::new(), polls: Vec::new() };
         for operation in &history.operations {
-            let given = operation.output();
+            let response = operation.output();
             match operation.f.as_str() {
                 "send" => {
-                    let offset = given.map(|given| given.get("offset").unwrap().as_int().unwrap());
+                    let offset = response.map(|response| response.get("offset").unwrap().as_int().unwrap());
                     let key = text(operation.argument("key").unwrap());
                     let message = operation.argument("msg").unwrap().as_int().unwrap();
                     twin.sends.push((operation, key, message, offset));
                 }
-                "poll" => twin.poll(operation, given.and_then(|given| given.get("msgs"))),
+                "poll" => twin.poll(operation, response.and_then(|response| response.get("msgs"))),
                 "txn" => {
                     let requested = list(operation.argument("txn").unwrap());
                     for (index, step) in requested.iter().enumerate() {
-                        let given = given.map(|given| &list(given.get("txn").unwrap())[index]);
+                        let response = response.map(|response| &list(response.get("txn").unwrap())[index]);
                         match list(step) {
                             [_, key, message] => {
-                                let offset = given.map(|given| list(&list(given)[2])[0].as_int().unwrap());
+                                let offset =
+                                    response.map(|response| list(&list(response)[2])[0].as_int().unwrap());
                                 twin.sends.push((operation, text(key), message.as_int().unwrap(), offset));
                             }
-                            _ => twin.poll(operation, given.map(|given| &list(given)[1])),
+                            _ => twin.poll(operation, response.map(|response| &list(response)[1])),
                         }
                     }
                 }
@@ -68,8 +69,8 @@ impl<'a> Twin<'a> {
         twin
     }
 
-    fn poll(&mut self, operation: &'a Operation, given: Option<&Value>) {
-        for (key, entries) in pairs(given) {
+    fn poll(&mut self, operation: &'a Operation, response: Option<&Value>) {
+        for (key, entries) in pairs(response) {
             for entry in list(&entries) {
                 let [offset, message] = list(entry) else { panic!("an entry") };
                 self.polls.push((
@@ -262,8 +263,8 @@ impl<'a> Twin<'a> {
         if list_of.f != "list_committed_offsets" || !list_of.is_ok() || !is_requested() {
             return;
         }
-        let given = list_of.output().unwrap().get("offsets").and_then(|given| given.get(key));
-        let listed = given.and_then(Value::as_int);
+        let response = list_of.output().unwrap().get("offsets").and_then(|response| response.get(key));
+        let listed = response.and_then(Value::as_int);
         let commits: Vec<(&Operation, i64)> = self
             .history
             .operations
@@ -294,8 +295,8 @@ impl<'a> Twin<'a> {
                     .filter(|_| poll.f == "poll")
                     .and_then(|requested| requested.get(key));
                 let requested = requested.and_then(Value::as_int).map(|from| from - 1);
-                let given = self.polled_by(poll, key).iter().map(|(offset, _)| *offset).max();
-                let Some(reached) = requested.max(given) else { continue };
+                let response = self.polled_by(poll, key).iter().map(|(offset, _)| *offset).max();
+                let Some(reached) = requested.max(response) else { continue };
                 let sent = self.sends.iter().filter_map(|(who, whose, _, at)| Some((*who, whose, (*at)?)));
                 let polled = self.polls.iter().map(|(who, whose, at, _)| (*who, whose, *at));
                 let beyond = sent.chain(polled).filter(|(_, whose, at)| *whose == key && *at > reached);

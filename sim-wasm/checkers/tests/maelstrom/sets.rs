@@ -11,7 +11,7 @@ struct Replicas {
     names: [&'static str; 3],
     next: i64,
     has: [Vec<i64>; 2],
-    is_wrong: bool,
+    is_faulty: bool,
 }
 
 impl Model for Replicas {
@@ -43,8 +43,8 @@ impl Model for Replicas {
         let happens = |dice: &mut Dice, chance| dice.falls(chance, 20);
         let (ending, adds) = match dice.below(6) {
             0 => (Ending::Open, happens(dice, 10)),
-            1 => (failed(), self.is_wrong && happens(dice, 3)),
-            _ => (Ending::Ok(Value::Null), !(self.is_wrong && happens(dice, 2))),
+            1 => (failed(), self.is_faulty && happens(dice, 3)),
+            _ => (Ending::Ok(Value::Null), !(self.is_faulty && happens(dice, 2))),
         };
         if adds {
             self.has[replica].push(element);
@@ -58,7 +58,7 @@ impl Replicas {
         let mut elements = self.has[replica].clone();
         elements.sort_unstable();
         elements.dedup();
-        if self.is_wrong && dice.falls(1, 6) && !elements.is_empty() {
+        if self.is_faulty && dice.falls(1, 6) && !elements.is_empty() {
             match dice.below(4) {
                 0 => elements.push(elements[0]),
                 1 => elements.push(1 + dice.below(9) as i64),
@@ -209,8 +209,8 @@ fn quantiles(latencies: &[u64]) -> Value {
 fn is_judged_as_by_its_twin(name: &str, names: [&'static str; 3], seed: u64) {
     let (mut dice, mut tally) = (Dice::of(seed), Tally::default());
     for _ in 0..RUNS {
-        let is_wrong = dice.falls(1, 2);
-        let mut replicas = Replicas { names, is_wrong, ..Replicas::default() };
+        let is_faulty = dice.falls(1, 2);
+        let mut replicas = Replicas { names, is_faulty, ..Replicas::default() };
         let (clients, calls) = (1 + dice.below(4), (dice.below(16), dice.below(4)));
         let history = history(&mut dice, &mut replicas, clients, calls);
         let expected = expected(&history, names);

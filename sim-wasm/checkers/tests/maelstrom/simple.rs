@@ -37,7 +37,7 @@ fn an_echo_is_judged_as_its_twin_does() {
         let calls = dice.below(8);
         let history = history(&mut dice, &mut Echo, 2, (calls, 0));
         let responses = history.operations.iter().filter_map(|operation| match &operation.ending {
-            Ending::Ok(given) => Some(operation.input.get("echo") == given.get("echo")),
+            Ending::Ok(response) => Some(operation.input.get("echo") == response.get("echo")),
             _ => None,
         });
         let right: Vec<bool> = responses.collect();
@@ -48,8 +48,8 @@ fn an_echo_is_judged_as_its_twin_does() {
         };
         let finding = found(check("echo").unwrap(), &history);
         assert_eq!(verdict(&finding), expected, "{}", told(&history));
-        let wrong = right.iter().filter(|right| !**right).count();
-        assert_eq!(result(&finding, "error_count"), &Value::Int(wrong as i64), "{}", told(&history));
+        let error_count = right.iter().filter(|right| !**right).count();
+        assert_eq!(result(&finding, "error_count"), &Value::Int(error_count as i64), "{}", told(&history));
         tally.take(expected);
     }
     assert!(tally.is_frequent_both_ways(), "{tally:?}");
@@ -85,16 +85,16 @@ fn ids_are_judged_as_their_twin_does() {
         let mut ids = Ids { next: 0, repeats: dice.falls(2, 3) };
         let calls = dice.below(14);
         let history = history(&mut dice, &mut ids, 3, (calls, 0));
-        let given = |operation: &Operation| operation.output().and_then(|output| output.get("id")).cloned();
-        let given: Vec<Value> = history.operations.iter().filter_map(given).collect();
-        let often = |id: &Value| given.iter().filter(|other| *other == id).count();
+        let id_of = |operation: &Operation| operation.output().and_then(|output| output.get("id")).cloned();
+        let returned_ids: Vec<Value> = history.operations.iter().filter_map(id_of).collect();
+        let often = |id: &Value| returned_ids.iter().filter(|other| *other == id).count();
         let mut repeated: Vec<&Value> = Vec::new();
-        for id in &given {
+        for id in &returned_ids {
             if often(id) > 1 && !repeated.contains(&id) {
                 repeated.push(id);
             }
         }
-        let expected = match (given.len(), repeated.len()) {
+        let expected = match (returned_ids.len(), repeated.len()) {
             (0, _) => "unknown",
             (_, 0) => "pass",
             _ => "fail",
@@ -103,7 +103,7 @@ fn ids_are_judged_as_their_twin_does() {
         assert_eq!(verdict(&finding), expected, "{}", told(&history));
         let counts = [
             ("attempted_count", history.operations.len()),
-            ("acknowledged_count", given.len()),
+            ("acknowledged_count", returned_ids.len()),
             ("duplicated_count", repeated.len()),
         ];
         for (field, count) in counts {

@@ -189,9 +189,9 @@ fn what_is_no_evidence_is_told_with_its_place() {
     for (name, set, text, line, message) in TABLE {
         let evidence = netsplit::read(text).unwrap();
         match check(name).unwrap().judge(&evidence, &options(set)) {
-            Err(Refused::Evidence(wrong)) => {
+            Err(Refused::Evidence(error)) => {
                 assert_eq!(
-                    (wrong.mark, wrong.message.as_str()),
+                    (error.mark, error.message.as_str()),
                     (Some(Mark(*line)), *message),
                     "{name}: {text}"
                 );

@@ -35,8 +35,8 @@ fn acceptors(dice: &mut Dice) -> Vec<Record> {
         }
         let slot = dice.below(slots as u64) as usize;
         let (promised, accepted) = &mut known[n][slot];
-        let is_wrong = dice.falls(chaos, 10);
-        if is_wrong {
+        let is_faulty = dice.falls(chaos, 10);
+        if is_faulty {
             *promised = between(dice, 1, MOST);
             *accepted = between(dice, 0, MOST);
         } else {

@@ -57,14 +57,14 @@ impl Cluster {
         Self { nodes: [Node::default(); 3], leader, log, other, fork, committed, chaos }
     }
 
-    fn is_wrong(&self, dice: &mut Dice) -> bool {
+    fn should_misbehave(&self, dice: &mut Dice) -> bool {
         dice.falls(self.chaos, 20)
     }
 
     fn view(&mut self, dice: &mut Dice, n: usize) -> Value {
         let mut node = self.nodes[n];
         node.term = (node.term + usize::from(dice.falls(1, 4))).clamp(1, MOST);
-        let leads = (self.leader[node.term] == n && dice.falls(7, 8)) || self.is_wrong(dice);
+        let leads = (self.leader[node.term] == n && dice.falls(7, 8)) || self.should_misbehave(dice);
         let vote = *node.votes[node.term].get_or_insert(somebody(dice));
         let (log, length) = if leads {
             let length = (self.committed + dice.below(3) as usize).max(node.led[node.term]).min(MOST);
@@ -84,16 +84,17 @@ impl Cluster {
 
     /// With what is wrong.
     fn shown(&self, dice: &mut Dice, node: Node, (leads, vote, mut log): (bool, &str, Vec<Value>)) -> Value {
-        let mut wrong = |value: usize| {
-            let value = if self.is_wrong(dice) { dice.below(MOST as u64 + 1) as usize } else { value };
+        let mut corrupt = |value: usize| {
+            let value =
+                if self.should_misbehave(dice) { dice.below(MOST as u64 + 1) as usize } else { value };
             Value::Int(value as i64)
         };
-        let (term, commit, applied) = (wrong(node.term), wrong(node.commit), wrong(node.commit / 2));
-        let vote = if self.is_wrong(dice) { somebody(dice) } else { vote };
-        if self.is_wrong(dice) {
+        let (term, commit, applied) = (corrupt(node.term), corrupt(node.commit), corrupt(node.commit / 2));
+        let vote = if self.should_misbehave(dice) { somebody(dice) } else { vote };
+        if self.should_misbehave(dice) {
             log.truncate(dice.below(MOST as u64) as usize);
         }
-        if !log.is_empty() && self.is_wrong(dice) {
+        if !log.is_empty() && self.should_misbehave(dice) {
             let index = dice.below(log.len() as u64) as usize;
             log[index] = entry(dice.falls(1, 2), between(dice, 1, 3), between(dice, 0, 1));
         }
@@ -307,16 +308,16 @@ fn commit_never_goes_back_agrees_with_its_twin() {
 #[test]
 fn raft_agrees_with_all_twins_and_names_what_they_name() {
     let twin = |records: &[Record]| {
-        let mut wrong: Vec<&str> =
+        let mut expected: Vec<&str> =
             ALL.iter().filter(|(_, twin)| twin(records) == Some(false)).map(|twin| twin.0).collect();
         let evidence = Evidence { records: records.to_vec(), ..Evidence::default() };
         let finding = check("raft").unwrap().judge(&evidence, &[]).unwrap();
         let anomalies = finding.failure().map(|failure| failure.anomalies.clone()).unwrap_or_default();
         let mut named: Vec<&str> = anomalies.iter().map(|anomaly| anomaly.name.as_str()).collect();
         named.sort_unstable();
-        wrong.sort_unstable();
-        assert_eq!(named, wrong, "{}", told(records));
-        judged(records.iter().any(leads), wrong.is_empty())
+        expected.sort_unstable();
+        assert_eq!(named, expected, "{}", told(records));
+        judged(records.iter().any(leads), expected.is_empty())
     };
     agree("raft", &[], cluster, twin);
 }

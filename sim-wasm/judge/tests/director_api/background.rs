@@ -89,15 +89,15 @@ fn an_exception_that_nobody_awaits_is_told_with_its_line() {
         "while True:\n    await sleep(1000000)",
     ];
     for end in ends {
-        let (wrong, line) = told(&format!("{broken}{end}"));
+        let (error, line) = told(&format!("{broken}{end}"));
         assert_eq!(
-            (wrong.message.as_str(), line.as_str()),
+            (error.message.as_str(), line.as_str()),
             ("KeyError: nope", "return {}[\"nope\"]"),
             "{end}"
         );
     }
-    let (wrong, line) = told(&format!("{broken}await w"));
-    assert_eq!((wrong.message.as_str(), line.as_str()), ("KeyError: nope", "return {}[\"nope\"]"));
+    let (error, line) = told(&format!("{broken}await w"));
+    assert_eq!((error.message.as_str(), line.as_str()), ("KeyError: nope", "return {}[\"nope\"]"));
 }
 
 #[test]
@@ -112,18 +112,18 @@ fn a_scenario_without_end_is_told_with_the_line_that_it_waits_at() {
         ),
     ];
     for (body, at, words) in cases {
-        let (wrong, line) = told(body);
-        assert!(wrong.message.contains(words) && line == at, "{wrong:?}");
+        let (error, line) = told(body);
+        assert!(error.message.contains(words) && line == at, "{error:?}");
     }
-    let (wrong, _) = told("while True:\n    await sleep(100000)");
+    let (error, _) = told("while True:\n    await sleep(100000)");
     assert!(
-        wrong.message.ends_with("while the scenario was waiting in line 11: `await sleep(100000)`"),
-        "{wrong:?}"
+        error.message.ends_with("while the scenario was waiting in line 11: `await sleep(100000)`"),
+        "{error:?}"
     );
 }
 
 #[test]
 fn whoever_looks_for_asyncio_is_told_of_start() {
-    let (wrong, _) = told("import asyncio\nasyncio.create_task(sleep(1))");
-    assert!(wrong.advice.as_deref().unwrap_or_default().contains("`start(...)`"), "{wrong:?}");
+    let (error, _) = told("import asyncio\nasyncio.create_task(sleep(1))");
+    assert!(error.advice.as_deref().unwrap_or_default().contains("`start(...)`"), "{error:?}");
 }

@@ -151,16 +151,16 @@ check("works", count == 5, "and variables")
 
 #[test]
 fn a_name_that_is_not_there_is_told_with_its_line() {
-    let (wrong, line) = told("", "who()");
-    assert_eq!((wrong.message.as_str(), line.as_str()), ("NameError: name 'who' is not defined", "who()"));
+    let (error, line) = told("", "who()");
+    assert_eq!((error.message.as_str(), line.as_str()), ("NameError: name 'who' is not defined", "who()"));
     let cases = [
         ("from lib.probe import asks\n", "lib/probe.py has no `asks`", Some(1)),
         ("x = 1\nfrom lib.none import x\n", "there is no module tracks/lib/none.py", Some(2)),
         ("from lib.probe import *\n", "`import *` doesn't work", Some(1)),
     ];
     for (text, words, line) in cases {
-        let wrong = judge::list(&exam(text)).expect_err("it cannot be loaded");
-        assert!(wrong[0].message.contains(words) && wrong[0].line() == line, "{wrong:?}");
+        let errors = judge::list(&exam(text)).expect_err("it cannot be loaded");
+        assert!(errors[0].message.contains(words) && errors[0].line() == line, "{errors:?}");
     }
 }
 
@@ -175,8 +175,8 @@ fn a_function_of_a_module_that_fails_names_both_lines() {
         "await start(later([]))",
     ];
     for call in calls {
-        let (wrong, line) = told("from lib.probe import first, later", call);
-        assert_eq!(wrong.message, format!("IndexError: list index out of range{place}"), "{call}");
+        let (error, line) = told("from lib.probe import first, later", call);
+        assert_eq!(error.message, format!("IndexError: list index out of range{place}"), "{call}");
         assert_eq!(line, call);
     }
     for (text, expected) in [
@@ -185,8 +185,8 @@ fn a_function_of_a_module_that_fails_names_both_lines() {
     ] {
         let library = vec![("probe".to_owned(), text.to_owned())];
         let exam = Exam { library, ..exam("import json\nfrom lib.probe import x\n") };
-        let wrong = judge::list(&exam).expect_err("it cannot be loaded");
-        assert!(wrong[0].message.ends_with(expected) && wrong[0].line() == Some(2), "{wrong:?}");
+        let errors = judge::list(&exam).expect_err("it cannot be loaded");
+        assert!(errors[0].message.ends_with(expected) && errors[0].line() == Some(2), "{errors:?}");
     }
 }
 

@@ -218,9 +218,9 @@ fn a_program_that_is_right_passes_the_check_of_its_workload() {
 
 #[test]
 fn one_mistake_in_it_fails_with_a_reason() {
-    for (workload, check, program, (right, wrong)) in CASES {
+    for (workload, check, program, (right, replacement)) in CASES {
         assert!(program.contains(right), "{workload}: {right}");
-        let (outcome, told) = outcome(workload, check, &program.replace(right, wrong));
+        let (outcome, told) = outcome(workload, check, &program.replace(right, replacement));
         assert!(
             matches!(&outcome, Outcome::Fail { reason, .. } if reason.ends_with('.')),
             "{workload}: {outcome:?}\n{told}"

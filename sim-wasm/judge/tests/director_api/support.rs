@@ -32,8 +32,8 @@ pub fn exam(body: &str) -> Exam {
 /// Plays a scenario that must work.
 pub fn play(body: &str) -> ScenarioReport {
     let report = judge::run(&exam(body), NODE, "play", 1).expect("the scenario loads");
-    let wrong: Vec<_> = report.diagnostics.iter().filter(|told| told.severity == Severity::Fatal).collect();
-    assert!(report.passed() && wrong.is_empty(), "{body}\n{:#?}\n{wrong:#?}", report.checks);
+    let errors: Vec<_> = report.diagnostics.iter().filter(|told| told.severity == Severity::Fatal).collect();
+    assert!(report.passed() && errors.is_empty(), "{body}\n{:#?}\n{errors:#?}", report.checks);
     report
 }
 

@@ -85,7 +85,7 @@ struct EagerLazy {
     /// The id that each timer looks for.
     timers: BTreeMap<u64, String>,
     /// How many ids this life has given.
-    given: u64,
+    id_count: u64,
     last_token: u64,
 }
 
@@ -99,7 +99,7 @@ impl EagerLazy {
             held: BTreeMap::new(),
             announced: BTreeMap::new(),
             timers: BTreeMap::new(),
-            given: 0,
+            id_count: 0,
             last_token: 0,
         }
     }
@@ -108,8 +108,8 @@ impl EagerLazy {
 
     /// An id that no other value has, not even one of a former life of this node.
     fn new_id(&mut self, context: &NodeContext<'_, '_>) -> String {
-        self.given += 1;
-        format!("{}-{}-{}", context.name(context.me()), context.life(), self.given)
+        self.id_count += 1;
+        format!("{}-{}-{}", context.name(context.me()), context.life(), self.id_count)
     }
 
     /// A neighbour sends a value: the first copy makes its link one of the tree, a second one takes its link out.

@@ -13,8 +13,8 @@ pub(super) const FRACTION_BITS: u32 = 32;
 const LN_2: u128 = 2_977_044_472;
 
 /// A share of messages, as a client writes it: 0.25. Whole millionths are exact enough.
-pub(super) fn share(given: &Value) -> Option<u64> {
-    match given {
+pub(super) fn share(value: &Value) -> Option<u64> {
+    match value {
         Value::Int(0) => Some(0),
         Value::Int(1) => Some(WHOLE),
         // Multiplying and rounding give the same on every machine; it is logarithms that do not.

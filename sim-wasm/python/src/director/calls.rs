@@ -1,6 +1,6 @@
 //! What clients ask, what they are answered, and what reaches actors.
 
-use super::given::{Given, Wrong};
+use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done, in_ms, number, word};
 use super::messages;
 use super::stage::Waits;
@@ -55,15 +55,15 @@ impl DirectorHost<'_> {
     // ---- asking ------------------------------------------------------------------------------
 
     /// The client or actor on whose behalf a call is.
-    pub(super) fn owner(&self, given: &Given<'_>) -> Result<ProcessId, Wrong> {
-        self.who(given.owner)
+    pub(super) fn owner(&self, arguments: &Arguments<'_>) -> Result<ProcessId, PyError> {
+        self.who(arguments.owner)
     }
 
-    pub(super) fn invoke(&mut self, given: &Given<'_>) -> Done {
-        let (client, node) = (self.owner(given)?, self.named(given, "node")?);
-        let timeout = given.ms("timeout")?.unwrap_or(TIMEOUT);
-        let Value::Map(mut pairs) = given.value("body")? else {
-            return Err(given.wants("body", "a dict"));
+    pub(super) fn invoke(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (client, node) = (self.owner(arguments)?, self.named(arguments, "node")?);
+        let timeout = arguments.ms("timeout")?.unwrap_or(TIMEOUT);
+        let Value::Map(mut pairs) = arguments.value("body")? else {
+            return Err(arguments.wants("body", "a dict"));
         };
         let now = self.world.now();
         let calls = &mut self.stage.calls;
@@ -87,7 +87,7 @@ impl DirectorHost<'_> {
             number(event),
             at,
             self.name_of(node),
-            given.get("body").map_or_else(MontyObject::none, |body| body.to_owned()),
+            arguments.get("body").map_or_else(MontyObject::none, |body| body.to_owned()),
             in_ms(timeout),
         ])))
     }
@@ -162,29 +162,29 @@ impl DirectorHost<'_> {
 
     // ---- messages without an answer ----------------------------------------------------------
 
-    pub(super) fn client_sends(&mut self, given: &Given<'_>) -> Done {
-        let (from, to) = (self.owner(given)?, self.named(given, "node")?);
+    pub(super) fn client_sends(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (from, to) = (self.owner(arguments)?, self.named(arguments, "node")?);
         // Text as a body is sent as it is.
-        let payload = match given.get("body").and_then(|body| body.as_str()) {
+        let payload = match arguments.get("body").and_then(|body| body.as_str()) {
             Some(text) => Payload::Text(text.to_owned()),
-            None => Payload::Body(given.value("body")?),
+            None => Payload::Body(arguments.value("body")?),
         };
         self.world.send(from, to, Arc::new(payload));
         Ok(HostResponse::none())
     }
 
-    pub(super) fn client_sends_text(&mut self, given: &Given<'_>) -> Done {
-        let (from, to) = (self.owner(given)?, self.named(given, "node")?);
-        self.world.send(from, to, Arc::new(Payload::Text(given.text("text")?.to_owned())));
+    pub(super) fn client_sends_text(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (from, to) = (self.owner(arguments)?, self.named(arguments, "node")?);
+        self.world.send(from, to, Arc::new(Payload::Text(arguments.text("text")?.to_owned())));
         Ok(HostResponse::none())
     }
 
     /// An actor or a client speaks, or somebody in the middle forwards.
-    pub(super) fn actor_sends(&mut self, given: &Given<'_>) -> Done {
-        let (from, to) = (self.named(given, "src")?, self.named(given, "dest")?);
-        let payload = match given.get("body").and_then(|body| body.as_str()) {
+    pub(super) fn actor_sends(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (from, to) = (self.named(arguments, "src")?, self.named(arguments, "dest")?);
+        let payload = match arguments.get("body").and_then(|body| body.as_str()) {
             Some(text) => Payload::Text(text.to_owned()),
-            None => Payload::Body(given.value("body")?),
+            None => Payload::Body(arguments.value("body")?),
         };
         let payload = Arc::new(payload);
         let is_own = self.stage.roles.is_actor(from) || self.world.kind(from) == Some(ProcessKind::Client);
@@ -194,28 +194,28 @@ impl DirectorHost<'_> {
         if !is_own && !self.stage.roles.middles.contains(&(from, to)) {
             let message =
                 "is no actor: in its name only somebody in the middle of its link forwards (net.through)";
-            return Err(given.wrong(format!("{} {message}", given.text("src")?)));
+            return Err(arguments.value_error(format!("{} {message}", arguments.text("src")?)));
         }
         self.world.send(from, to, payload);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn received(&self, given: &Given<'_>) -> Done {
-        let who = self.owner(given)?;
+    pub(super) fn received(&self, arguments: &Arguments<'_>) -> Done {
+        let who = self.owner(arguments)?;
         let all = self.stage.calls.received.get(&who).cloned().unwrap_or_default();
         Ok(HostResponse::Value(MontyObject::list(all)))
     }
 
     // ---- who speaks --------------------------------------------------------------------------
 
-    pub(super) fn join_client(&mut self, given: &Given<'_>) -> Done {
-        let name = match given.maybe_text("name")? {
+    pub(super) fn join_client(&mut self, arguments: &Arguments<'_>) -> Done {
+        let name = match arguments.maybe_text("name")? {
             Some(name) => name.to_owned(),
             None => self.stage.roles.next_client(self.world),
         };
         match self.world.join(&name, ProcessKind::Client, None) {
             Some(_) => Ok(HostResponse::Value(MontyObject::string(name))),
-            None => Err(given.wrong(self.why_not_joined(&name))),
+            None => Err(arguments.value_error(self.why_not_joined(&name))),
         }
     }
 

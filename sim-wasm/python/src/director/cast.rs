@@ -1,6 +1,6 @@
 //! Who takes part: nodes and what they run, services, actors, clients' names.
 
-use super::given::{Given, Wrong};
+use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done};
 use crate::node::Rules;
 use crate::session::HostResponse;
@@ -72,17 +72,17 @@ fn next_name(prefix: &str, count: &mut u32, world: &World) -> String {
 }
 
 impl DirectorHost<'_> {
-    pub(super) fn cluster(&mut self, given: &Given<'_>) -> Done {
-        let nodes = match given.get("nodes") {
+    pub(super) fn cluster(&mut self, arguments: &Arguments<'_>) -> Done {
+        let nodes = match arguments.get("nodes") {
             None => 3,
             Some(nodes) => nodes.as_int().filter(|nodes| (1..=100).contains(nodes)).ok_or_else(|| {
-                given.wants("nodes", "a whole number: cluster(nodes=...) makes 1 to 100 nodes")
+                arguments.wants("nodes", "a whole number: cluster(nodes=...) makes 1 to 100 nodes")
             })?,
         };
-        let (latency, clients) = (given.latency("latency")?, given.latency("clients")?);
-        self.stage.roles.rules = Some(rules(given)?);
-        self.stage.roles.cores = given.count("cores", 1, 1_000)?.unwrap_or(1);
-        let (everybodys, programs) = (given.maybe_text("program")?, programs(given)?);
+        let (latency, clients) = (arguments.latency("latency")?, arguments.latency("clients")?);
+        self.stage.roles.rules = Some(rules(arguments)?);
+        self.stage.roles.cores = arguments.count("cores", 1, 1_000)?.unwrap_or(1);
+        let (everybodys, programs) = (arguments.maybe_text("program")?, programs(arguments)?);
         let mut joined = Vec::new();
         if let Some(latency) = latency {
             self.world.set_latency(latency);
@@ -94,51 +94,54 @@ impl DirectorHost<'_> {
             let name = next_name("n", &mut self.stage.roles.nodes, self.world);
             let program =
                 programs.iter().find(|(node, _)| *node == name).map(|(_, program)| program.as_str());
-            joined.push(self.add_node(given, &name, program.or(everybodys))?);
+            joined.push(self.add_node(arguments, &name, program.or(everybodys))?);
         }
         if let Some((name, _)) = programs.iter().find(|(name, _)| self.world.directory().id(name).is_none()) {
-            return Err(given.wrong(format!("`programs` names {name:?}, and there is no such node")));
+            return Err(
+                arguments.value_error(format!("`programs` names {name:?}, and there is no such node"))
+            );
         }
-        self.set_neighbours(given, &joined)?;
+        self.set_neighbours(arguments, &joined)?;
         Ok(HostResponse::Value(MontyObject::list(joined.into_iter().map(|node| self.name_of(node)))))
     }
 
-    pub(super) fn join(&mut self, given: &Given<'_>) -> Done {
-        let name = match given.maybe_text("name")? {
+    pub(super) fn join(&mut self, arguments: &Arguments<'_>) -> Done {
+        let name = match arguments.maybe_text("name")? {
             Some(name) => name.to_owned(),
             None => next_name("n", &mut self.stage.roles.nodes, self.world),
         };
-        let node = self.add_node(given, &name, given.maybe_text("program")?)?;
+        let node = self.add_node(arguments, &name, arguments.maybe_text("program")?)?;
         Ok(HostResponse::Value(self.name_of(node)))
     }
 
     /// A node under the rules of the last cluster.
     pub(super) fn add_node(
         &mut self,
-        given: &Given<'_>,
+        arguments: &Arguments<'_>,
         name: &str,
         program: Option<&str>,
-    ) -> Result<ProcessId, Wrong> {
+    ) -> Result<ProcessId, PyError> {
         let rules = self.stage.roles.rules.clone();
-        let rules = rules
-            .ok_or_else(|| given.wrong("there is no cluster yet to join: begin with cluster(nodes=3)"))?;
-        self.add_node_under(given, name, &rules, program)
+        let rules = rules.ok_or_else(|| {
+            arguments.value_error("there is no cluster yet to join: begin with cluster(nodes=3)")
+        })?;
+        self.add_node_under(arguments, name, &rules, program)
     }
 
     fn add_node_under(
         &mut self,
-        given: &Given<'_>,
+        arguments: &Arguments<'_>,
         name: &str,
         rules: &Rules,
         program: Option<&str>,
-    ) -> Result<ProcessId, Wrong> {
+    ) -> Result<ProcessId, PyError> {
         if name.is_empty() || self.world.directory().id(name).is_some() {
-            return Err(given.wrong(self.why_not_joined(name)));
+            return Err(arguments.value_error(self.why_not_joined(name)));
         }
         let part = self.cast.node(name, rules, program);
-        let process = self.played(given, part)?;
+        let process = self.played(arguments, part)?;
         let joined = self.world.join(name, ProcessKind::Node, Some(process));
-        let node = joined.ok_or_else(|| given.wrong(self.why_not_joined(name)))?;
+        let node = joined.ok_or_else(|| arguments.value_error(self.why_not_joined(name)))?;
         self.stage.roles.rules_of.insert(node, (rules.clone(), program.map(str::to_owned)));
         if self.stage.roles.cores > 1 {
             self.world.set_cores(node, self.stage.roles.cores as usize);
@@ -148,10 +151,10 @@ impl DirectorHost<'_> {
 
     /// The program of a part. One that a scenario should not have asked for is told at its line; one that
     /// cannot run ends the scenario.
-    fn played(&mut self, given: &Given<'_>, part: Part) -> Result<Box<dyn Process>, Wrong> {
+    fn played(&mut self, arguments: &Arguments<'_>, part: Part) -> Result<Box<dyn Process>, PyError> {
         match part {
             Part::Plays(program) => Ok(program),
-            Part::Refused(why) if why.blame == Blame::Scenario => Err(given.wrong(why.message)),
+            Part::Refused(why) if why.blame == Blame::Scenario => Err(arguments.value_error(why.message)),
             Part::Refused(why) => {
                 self.world.diagnose(*why);
                 self.stage.broken = true;
@@ -160,51 +163,56 @@ impl DirectorHost<'_> {
         }
     }
 
-    pub(super) fn service(&mut self, given: &Given<'_>) -> Done {
-        let module = given.text("module")?;
-        let name = given.maybe_text("name")?.unwrap_or(module);
-        let options = given.options(from_python)?;
+    pub(super) fn service(&mut self, arguments: &Arguments<'_>) -> Done {
+        let module = arguments.text("module")?;
+        let name = arguments.maybe_text("name")?.unwrap_or(module);
+        let options = arguments.options(from_python)?;
         let part = self.cast.service(module, &options);
-        let program = self.played(given, part)?;
+        let program = self.played(arguments, part)?;
         let joined = self.world.join(name, ProcessKind::Service, Some(program));
-        joined.ok_or_else(|| given.wrong(self.why_not_joined(name)))?;
+        joined.ok_or_else(|| arguments.value_error(self.why_not_joined(name)))?;
         Ok(HostResponse::Value(MontyObject::string(name)))
     }
 
     // ---- coming and going ----------------------------------------------------------------------
 
     /// Another program for a dead node's next life.
-    pub(super) fn install(&mut self, given: &Given<'_>, node: ProcessId, program: &str) -> Result<(), Wrong> {
+    pub(super) fn install(
+        &mut self,
+        arguments: &Arguments<'_>,
+        node: ProcessId,
+        program: &str,
+    ) -> Result<(), PyError> {
         let Some((rules, named)) = self.stage.roles.rules_of.get_mut(&node) else {
-            return Err(given.wrong("only nodes can be given another program"));
+            return Err(arguments.value_error("only nodes can be given another program"));
         };
         let rules = rules.clone();
         *named = Some(program.to_owned());
         let name = self.world.directory().name(node).to_owned();
         let part = self.cast.node(&name, &rules, Some(program));
-        let program = self.played(given, part)?;
+        let program = self.played(arguments, part)?;
         self.world.install(node, program);
         Ok(())
     }
 
-    pub(super) fn leave(&mut self, given: &Given<'_>) -> Done {
-        let node = self.target(given)?;
+    pub(super) fn leave(&mut self, arguments: &Arguments<'_>) -> Done {
+        let node = self.target(arguments)?;
         self.world.leave(node);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn replace(&mut self, given: &Given<'_>) -> Done {
-        let node = self.target(given)?;
-        let old = given.text("name")?;
-        let new = given.maybe_text("as_")?.unwrap_or(old).to_owned();
+    pub(super) fn replace(&mut self, arguments: &Arguments<'_>) -> Done {
+        let node = self.target(arguments)?;
+        let old = arguments.text("name")?;
+        let new = arguments.maybe_text("as_")?.unwrap_or(old).to_owned();
         let Some((rules, program)) = self.stage.roles.rules_of.get(&node).cloned() else {
-            return Err(given.wrong(format!("{old} is no node: only nodes are replaced")));
+            return Err(arguments.value_error(format!("{old} is no node: only nodes are replaced")));
         };
         if new != old && self.world.directory().id(&new).is_some() {
-            return Err(given.wrong(self.why_not_joined(&new)));
+            return Err(arguments.value_error(self.why_not_joined(&new)));
         }
         self.world.leave(node);
-        let joined = self.add_node_under(given, &new, &rules, program.as_deref())?;
+        let joined = self.add_node_under(arguments, &new, &rules, program.as_deref())?;
         self.inherit_neighbours(node, joined);
         self.world.watch_instead(node, joined);
         if new == old {
@@ -215,16 +223,16 @@ impl DirectorHost<'_> {
 
     // ---- neighbours ----------------------------------------------------------------------------
 
-    fn set_neighbours(&mut self, given: &Given<'_>, joined: &[ProcessId]) -> Result<(), Wrong> {
-        let Some(wanted) = given.get("neighbours") else { return Ok(()) };
+    fn set_neighbours(&mut self, arguments: &Arguments<'_>, joined: &[ProcessId]) -> Result<(), PyError> {
+        let Some(wanted) = arguments.get("neighbours") else { return Ok(()) };
         if let Some(pairs) = wanted.pairs() {
             return pairs
                 .into_iter()
-                .try_for_each(|(node, others)| self.one_neighbourhood(given, node, others));
+                .try_for_each(|(node, others)| self.one_neighbourhood(arguments, node, others));
         }
         let shape = wanted.as_str().and_then(Topology::named).ok_or_else(|| {
             let shapes = TOPOLOGIES.join(", ");
-            given.wants("neighbours", format!("one of {shapes}, or a dict such as {{\"n1\": [\"n2\"]}}"))
+            arguments.wants("neighbours", format!("one of {shapes}, or a dict such as {{\"n1\": [\"n2\"]}}"))
         })?;
         for (node, others) in joined.iter().zip(shape.neighbours(joined.len())) {
             self.world.set_neighbours(*node, others.into_iter().map(|other| joined[other]).collect());
@@ -234,14 +242,14 @@ impl DirectorHost<'_> {
 
     fn one_neighbourhood(
         &mut self,
-        given: &Given<'_>,
+        arguments: &Arguments<'_>,
         node: ObjectRef<'_>,
         others: ObjectRef<'_>,
-    ) -> Result<(), Wrong> {
-        let find = |name| self.who(Some(name)).map_err(|(_, message)| given.wrong(message));
+    ) -> Result<(), PyError> {
+        let find = |name| self.who(Some(name)).map_err(|(_, message)| arguments.value_error(message));
         let node = find(node)?;
         let others = others.items().filter(|_| others.as_str().is_none()).ok_or_else(|| {
-            given.wants("neighbours", "a dict of lists of names, such as {\"n1\": [\"n2\"]}")
+            arguments.wants("neighbours", "a dict of lists of names, such as {\"n1\": [\"n2\"]}")
         })?;
         let others = others.into_iter().map(find).collect::<Result<Vec<_>, _>>()?;
         self.world.set_neighbours(node, others);
@@ -263,23 +271,24 @@ impl DirectorHost<'_> {
 const WORKERS_MAX: u32 = 512;
 
 /// What a cluster lays down for its nodes.
-fn rules(given: &Given<'_>) -> Result<Rules, Wrong> {
+fn rules(arguments: &Arguments<'_>) -> Result<Rules, PyError> {
     let wanted = "a list of names of the node API, such as [\"rpc\", \"node.peers\"]";
-    let names = given.items("without", wanted)?.unwrap_or_default();
+    let names = arguments.items("without", wanted)?.unwrap_or_default();
     let withheld = names.into_iter().map(|name| name.as_str().map(str::to_owned));
-    let withheld = withheld.collect::<Option<_>>().ok_or_else(|| given.wants("without", wanted))?;
-    let crashes = given.flag("crash_on_error", false)?;
-    let workers = given.count("workers", 1, WORKERS_MAX)?.unwrap_or(64);
+    let withheld = withheld.collect::<Option<_>>().ok_or_else(|| arguments.wants("without", wanted))?;
+    let crashes = arguments.flag("crash_on_error", false)?;
+    let workers = arguments.count("workers", 1, WORKERS_MAX)?.unwrap_or(64);
     Ok(Rules { withheld, crashes, workers: workers as usize })
 }
 
 /// The nodes that run another program, each with its name.
-fn programs(given: &Given<'_>) -> Result<Vec<(String, String)>, Wrong> {
-    let Some(wanted) = given.get("programs") else { return Ok(Vec::new()) };
-    let wrong = || given.wants("programs", "a dict of nodes and programs, such as {\"n3\": \"reference\"}");
-    let pairs = wanted.pairs().ok_or_else(wrong)?;
+fn programs(arguments: &Arguments<'_>) -> Result<Vec<(String, String)>, PyError> {
+    let Some(wanted) = arguments.get("programs") else { return Ok(Vec::new()) };
+    let error =
+        || arguments.wants("programs", "a dict of nodes and programs, such as {\"n3\": \"reference\"}");
+    let pairs = wanted.pairs().ok_or_else(error)?;
     let pair = |(node, program): (ObjectRef<'_>, ObjectRef<'_>)| {
         Some((node.as_str()?.to_owned(), program.as_str()?.to_owned()))
     };
-    pairs.into_iter().map(|one| pair(one).ok_or_else(wrong)).collect()
+    pairs.into_iter().map(|one| pair(one).ok_or_else(error)).collect()
 }

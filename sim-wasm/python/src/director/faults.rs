@@ -1,6 +1,6 @@
 //! What a scenario may do to processes: kill, stop, slow, corrupt, rob, and plan their deaths.
 
-use super::given::{Given, Wrong};
+use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done};
 use super::reading::{dict, files_of};
 use crate::session::HostResponse;
@@ -41,61 +41,62 @@ pub(super) fn disk_ops() -> String {
 }
 
 impl DirectorHost<'_> {
-    pub(super) fn on(&mut self, given: &Given<'_>, act: fn(&mut World, ProcessId)) -> Done {
-        let who = self.target(given)?;
+    pub(super) fn on(&mut self, arguments: &Arguments<'_>, act: fn(&mut World, ProcessId)) -> Done {
+        let who = self.target(arguments)?;
         act(self.world, who);
         Ok(HostResponse::none())
     }
 
     // ---- dying ---------------------------------------------------------------------------------
 
-    pub(super) fn kill(&mut self, given: &Given<'_>) -> Done {
-        let (who, death) = (self.target(given)?, death(given)?);
+    pub(super) fn kill(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (who, death) = (self.target(arguments)?, death(arguments)?);
         self.world.kill_with(who, death);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn power_cut(&mut self, given: &Given<'_>) -> Done {
-        for process in self.several(given, "names")? {
+    pub(super) fn power_cut(&mut self, arguments: &Arguments<'_>) -> Done {
+        for process in self.several(arguments, "names")? {
             if self.world.kind(process) == Some(trace::ProcessKind::Client) {
                 let name = self.world.directory().name(process);
-                return Err(given.wrong(format!("{name} is a client: this acts on nodes and services")));
+                return Err(
+                    arguments.value_error(format!("{name} is a client: this acts on nodes and services"))
+                );
             }
             self.world.kill_with(process, Death { erases: false, silent: true });
         }
         Ok(HostResponse::none())
     }
 
-    pub(super) fn restart(&mut self, given: &Given<'_>) -> Done {
-        let who = self.target(given)?;
-        if let Some(program) = given.maybe_text("program")? {
+    pub(super) fn restart(&mut self, arguments: &Arguments<'_>) -> Done {
+        let who = self.target(arguments)?;
+        if let Some(program) = arguments.maybe_text("program")? {
             if !self.is_dead(who) {
-                let name = given.text("name")?;
-                return Err(
-                    given.wrong(format!("{name} runs: kill it before it starts with another program"))
-                );
+                let name = arguments.text("name")?;
+                return Err(arguments
+                    .value_error(format!("{name} runs: kill it before it starts with another program")));
             }
-            self.install(given, who, program)?;
+            self.install(arguments, who, program)?;
         }
         self.world.restart(who);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn crash(&mut self, given: &Given<'_>) -> Done {
-        let (who, death) = (self.machine(given)?, death(given)?);
-        let (after, word) = match (given.maybe_text("after")?, given.maybe_text("before")?) {
+    pub(super) fn crash(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (who, death) = (self.machine(arguments)?, death(arguments)?);
+        let (after, word) = match (arguments.maybe_text("after")?, arguments.maybe_text("before")?) {
             (Some(word), None) => (true, word),
             (None, Some(word)) => (false, word),
-            _ => return Err(given.wrong("name what it dies of, in `after` or in `before`")),
+            _ => return Err(arguments.value_error("name what it dies of, in `after` or in `before`")),
         };
         let trigger = Trigger::named(word).filter(|trigger| after || *trigger != Trigger::Synced);
-        let trigger = trigger.ok_or_else(|| given.wrong(unknown_trigger(word, after)))?;
-        let nth = given.count("nth", 1, u32::MAX)?.unwrap_or(1);
-        let file = given.maybe_text("file")?.map(str::to_owned);
-        let kind = given.maybe_text("type")?.map(str::to_owned);
-        let to = self.maybe_named(given, "to")?;
-        if let Some(name) = superfluous(given, &trigger) {
-            return Err(given.wrong(format!("`{name}` says nothing about {word:?}")));
+        let trigger = trigger.ok_or_else(|| arguments.value_error(unknown_trigger(word, after)))?;
+        let nth = arguments.count("nth", 1, u32::MAX)?.unwrap_or(1);
+        let file = arguments.maybe_text("file")?.map(str::to_owned);
+        let kind = arguments.maybe_text("type")?.map(str::to_owned);
+        let to = self.maybe_named(arguments, "to")?;
+        if let Some(name) = superfluous(arguments, &trigger) {
+            return Err(arguments.value_error(format!("`{name}` says nothing about {word:?}")));
         }
         let moment = match trigger {
             Trigger::Disk(op) => {
@@ -112,45 +113,45 @@ impl DirectorHost<'_> {
 
     // ---- computing -----------------------------------------------------------------------------
 
-    pub(super) fn slow(&mut self, given: &Given<'_>) -> Done {
-        let who = self.machine(given)?;
-        let percent = given.count("percent", 1, 1_000)?;
+    pub(super) fn slow(&mut self, arguments: &Arguments<'_>) -> Done {
+        let who = self.machine(arguments)?;
+        let percent = arguments.count("percent", 1, 1_000)?;
         self.world.set_speed(who, percent.unwrap_or(100));
         Ok(HostResponse::none())
     }
 
-    pub(super) fn cores(&mut self, given: &Given<'_>) -> Done {
-        let who = self.machine(given)?;
-        let cores = given.count("n", 1, 1_000)?;
+    pub(super) fn cores(&mut self, arguments: &Arguments<'_>) -> Done {
+        let who = self.machine(arguments)?;
+        let cores = arguments.count("n", 1, 1_000)?;
         self.world.set_cores(who, cores.unwrap_or(1) as usize);
         Ok(HostResponse::none())
     }
 
     // ---- lying and robbing ---------------------------------------------------------------------
 
-    pub(super) fn lies(&mut self, given: &Given<'_>) -> Done {
-        let who = self.machine(given)?;
+    pub(super) fn lies(&mut self, arguments: &Arguments<'_>) -> Done {
+        let who = self.machine(arguments)?;
         let lies = Lies {
-            silent: given.chance("silent")?,
-            equivocate: given.chance("equivocate")?,
-            replay: given.chance("replay")?,
-            forge: given.chance("forge")?,
+            silent: arguments.chance("silent")?,
+            equivocate: arguments.chance("equivocate")?,
+            replay: arguments.chance("replay")?,
+            forge: arguments.chance("forge")?,
         };
         if lies == Lies::default() {
-            return Err(given.wrong("say how it lies: silent, equivocate, replay or forge"));
+            return Err(arguments.value_error("say how it lies: silent, equivocate, replay or forge"));
         }
         self.world.set_lies(who, Some(lies));
         Ok(HostResponse::none())
     }
 
-    pub(super) fn honest(&mut self, given: &Given<'_>) -> Done {
-        let who = self.machine(given)?;
+    pub(super) fn honest(&mut self, arguments: &Arguments<'_>) -> Done {
+        let who = self.machine(arguments)?;
         self.world.set_lies(who, None);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn steal(&mut self, given: &Given<'_>) -> Done {
-        let who = self.machine(given)?;
+    pub(super) fn steal(&mut self, arguments: &Arguments<'_>) -> Done {
+        let who = self.machine(arguments)?;
         let disk = self.world.disk(who).map_or_else(MontyObject::none, |disk| {
             files_of(disk.list().map(|name| (name, disk.content(name))))
         });
@@ -161,9 +162,9 @@ impl DirectorHost<'_> {
 }
 
 /// How a process is to die.
-fn death(given: &Given<'_>) -> Result<Death, Wrong> {
-    let erases = given.word("disk", &[("keep", false), ("erase", true)])?.unwrap_or(false);
-    Ok(Death { erases, silent: given.flag("silent", false)? })
+fn death(arguments: &Arguments<'_>) -> Result<Death, PyError> {
+    let erases = arguments.word("disk", &[("keep", false), ("erase", true)])?.unwrap_or(false);
+    Ok(Death { erases, silent: arguments.flag("silent", false)? })
 }
 
 fn unknown_trigger(word: &str, after: bool) -> String {
@@ -173,11 +174,11 @@ fn unknown_trigger(word: &str, after: bool) -> String {
 }
 
 /// What was said and does not narrow this trigger.
-fn superfluous(given: &Given<'_>, trigger: &Trigger) -> Option<&'static str> {
+fn superfluous(arguments: &Arguments<'_>, trigger: &Trigger) -> Option<&'static str> {
     let narrowed: &[&str] = match trigger {
         Trigger::Disk(_) | Trigger::Synced => &["file"],
         Trigger::Send => &["type", "to"],
         Trigger::Receive => &["type"],
     };
-    ["type", "to", "file"].into_iter().find(|name| given.get(name).is_some() && !narrowed.contains(name))
+    ["type", "to", "file"].into_iter().find(|name| arguments.get(name).is_some() && !narrowed.contains(name))
 }

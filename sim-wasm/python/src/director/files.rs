@@ -95,12 +95,12 @@ struct Reading<'a> {
 
 impl Reading<'_> {
     fn add(&mut self, module: Option<&str>, text: &str) -> Result<(), Diagnostic> {
-        let script = Script::scenarios(text).map_err(|wrong| of_module(wrong, module))?;
+        let script = Script::scenarios(text).map_err(|error| of_module(error, module))?;
         for name in &script.library {
-            self.import(name).map_err(|mut wrong| {
+            self.import(name).map_err(|mut error| {
                 // Of a chain of imports the scenario's own line is shown.
-                wrong.frames = import_of(name, &script).into_iter().collect();
-                wrong
+                error.frames = import_of(name, &script).into_iter().collect();
+                error
             })?;
         }
         self.files.push(File { module: module.map(str::to_owned), script });
@@ -132,7 +132,7 @@ fn apart(files: &mut [File]) -> Result<(), Diagnostic> {
     let parsed = files.iter().map(|file| {
         SourceText::of(&file.script.text, Blame::Scenario)
             .parse()
-            .map_err(|wrong| of_module(wrong, file.module.as_deref()))
+            .map_err(|error| of_module(error, file.module.as_deref()))
     });
     let parsed = parsed.collect::<Result<Vec<_>, _>>()?;
     let mut classes = BTreeSet::new();
@@ -155,23 +155,23 @@ fn missing_name(missing: &Missing, file: &File, names: Option<&Names>) -> Diagno
     let Missing { module, name, at } = missing;
     let known: Vec<&str> = names.map(|names| names.all().collect()).unwrap_or_default();
     let advice = format!("It has {}.", known.join(", "));
-    let mut wrong = complaint(format!("lib/{module}.py has no `{name}`"), &advice);
+    let mut error = complaint(format!("lib/{module}.py has no `{name}`"), &advice);
     let line = file.script.text[..*at].matches('\n').count() + 1;
     let line = u32::try_from(line).unwrap_or(u32::MAX);
     let code = shortened(file.script.line(line));
-    wrong.frames = vec![Frame { file: None, line, column: 1, column_end: 1, function: None, code }];
-    of_module(wrong, file.module.as_deref())
+    error.frames = vec![Frame { file: None, line, column: 1, column_end: 1, function: None, code }];
+    of_module(error, file.module.as_deref())
 }
 
 /// A complaint about a file, which may be a module of `lib`.
-pub fn of_module(mut wrong: Diagnostic, module: Option<&str>) -> Diagnostic {
+pub fn of_module(mut error: Diagnostic, module: Option<&str>) -> Diagnostic {
     if let Some(module) = module
-        && let Some(frame) = wrong.frames.pop()
+        && let Some(frame) = error.frames.pop()
     {
-        wrong.message = in_module(&wrong.message, module, frame.line, &frame.code);
-        wrong.frames.clear();
+        error.message = in_module(&error.message, module, frame.line, &frame.code);
+        error.frames.clear();
     }
-    wrong
+    error
 }
 
 fn complaint(message: String, advice: &str) -> Diagnostic {

@@ -1,7 +1,7 @@
 //! What a scenario may ask for: the host behind `../prelude/director.py`. Calls come in here and go to
 //! their powers; what has happened in the run comes in here and makes waiting calls ready.
 
-use super::given::{Given, Wrong};
+use super::arguments::{Arguments, PyError};
 use super::names::unmarked;
 use super::powers::power;
 use super::stage::{Stage, Waits};
@@ -27,7 +27,7 @@ impl<'a> DirectorHost<'a> {
     }
 }
 
-pub(super) type Done = Result<HostResponse, Wrong>;
+pub(super) type Done = Result<HostResponse, PyError>;
 
 impl Host for DirectorHost<'_> {
     fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> HostResponse {
@@ -103,7 +103,7 @@ impl DirectorHost<'_> {
                 Ok(HostResponse::none())
             }
             _ => match power(name) {
-                Some(power) => (power.act)(self, id, &Given::read(&power.form, args)?),
+                Some(power) => (power.act)(self, id, &Arguments::read(&power.form, args)?),
                 None => Err((ExcType::RuntimeError, format!("the playground has no {name}"))),
             },
         }
@@ -167,14 +167,14 @@ impl DirectorHost<'_> {
         token
     }
 
-    pub(super) fn sleep(&mut self, call: u32, given: &Given<'_>) -> Done {
-        let after = given.ms("ms")?.unwrap_or_default();
+    pub(super) fn sleep(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
+        let after = arguments.ms("ms")?.unwrap_or_default();
         self.wake_after(after, Waits::Sleep { call });
         Ok(HostResponse::Wait)
     }
 
-    pub(super) fn begin_heal(&mut self, given: &Given<'_>) -> Done {
-        let settle = given.ms("settle")?.unwrap_or(Time::from_ms(2_000));
+    pub(super) fn begin_heal(&mut self, arguments: &Arguments<'_>) -> Done {
+        let settle = arguments.ms("settle")?.unwrap_or(Time::from_ms(2_000));
         self.world.heal();
         self.stage.cuts.clear();
         self.world.set_phase(Phase::Heal);
@@ -189,7 +189,7 @@ impl DirectorHost<'_> {
     // ---- names -------------------------------------------------------------------------------
 
     /// The process that an object names.
-    pub(super) fn who(&self, name: Option<ObjectRef<'_>>) -> Result<ProcessId, Wrong> {
+    pub(super) fn who(&self, name: Option<ObjectRef<'_>>) -> Result<ProcessId, PyError> {
         let name = word(name, "a name")?;
         let directory = self.world.directory();
         directory.id(&name).ok_or_else(|| {
@@ -209,46 +209,56 @@ impl DirectorHost<'_> {
     }
 
     /// The process that an argument names.
-    pub(super) fn named(&self, given: &Given<'_>, argument: &str) -> Result<ProcessId, Wrong> {
-        given.text(argument)?;
-        self.who(given.get(argument)).map_err(|(_, message)| given.wrong(message))
+    pub(super) fn named(&self, arguments: &Arguments<'_>, argument: &str) -> Result<ProcessId, PyError> {
+        arguments.text(argument)?;
+        self.who(arguments.get(argument)).map_err(|(_, message)| arguments.value_error(message))
     }
 
     /// The process that an argument names, if there is one.
-    pub(super) fn maybe_named(&self, given: &Given<'_>, argument: &str) -> Result<Option<ProcessId>, Wrong> {
-        given.get(argument).map(|_| self.named(given, argument)).transpose()
+    pub(super) fn maybe_named(
+        &self,
+        arguments: &Arguments<'_>,
+        argument: &str,
+    ) -> Result<Option<ProcessId>, PyError> {
+        arguments.get(argument).map(|_| self.named(arguments, argument)).transpose()
     }
 
     /// The node or service that the argument `name` names: clients are the scenario's own.
-    pub(super) fn target(&self, given: &Given<'_>) -> Result<ProcessId, Wrong> {
-        let process = self.named(given, "name")?;
+    pub(super) fn target(&self, arguments: &Arguments<'_>) -> Result<ProcessId, PyError> {
+        let process = self.named(arguments, "name")?;
         match self.world.kind(process) {
-            Some(ProcessKind::Client) => {
-                Err(given
-                    .wrong(format!("{} is a client: this acts on nodes and services", given.text("name")?)))
-            }
+            Some(ProcessKind::Client) => Err(arguments.value_error(format!(
+                "{} is a client: this acts on nodes and services",
+                arguments.text("name")?
+            ))),
             _ => Ok(process),
         }
     }
 
     /// As [`Self::target`], for what acts on a machine: it must have one.
-    pub(super) fn machine(&self, given: &Given<'_>) -> Result<ProcessId, Wrong> {
-        let process = self.target(given)?;
+    pub(super) fn machine(&self, arguments: &Arguments<'_>) -> Result<ProcessId, PyError> {
+        let process = self.target(arguments)?;
         if self.stage.roles.is_actor(process) {
-            return Err(given
-                .wrong(format!("{} is an actor of the scenario: it has no machine", given.text("name")?)));
+            return Err(arguments.value_error(format!(
+                "{} is an actor of the scenario: it has no machine",
+                arguments.text("name")?
+            )));
         }
         Ok(process)
     }
 
     /// The processes that a list of names stands for; all nodes when there is none.
-    pub(super) fn several(&self, given: &Given<'_>, argument: &str) -> Result<Vec<ProcessId>, Wrong> {
-        match given.items(argument, "a list of names")? {
+    pub(super) fn several(
+        &self,
+        arguments: &Arguments<'_>,
+        argument: &str,
+    ) -> Result<Vec<ProcessId>, PyError> {
+        match arguments.items(argument, "a list of names")? {
             None => Ok(self.world.directory().nodes.clone()),
             Some(names) => {
                 let found = names
                     .into_iter()
-                    .map(|name| self.who(Some(name)).map_err(|(_, message)| given.wrong(message)));
+                    .map(|name| self.who(Some(name)).map_err(|(_, message)| arguments.value_error(message)));
                 found.collect()
             }
         }
@@ -288,7 +298,7 @@ pub(super) fn number(event: EventId) -> MontyObject {
     MontyObject::int(i64::from(event.0))
 }
 
-pub(super) fn word(object: Option<ObjectRef<'_>>, what: &str) -> Result<String, Wrong> {
+pub(super) fn word(object: Option<ObjectRef<'_>>, what: &str) -> Result<String, PyError> {
     object.and_then(|object| object.as_str().map(str::to_owned)).ok_or_else(|| {
         let got = object.map_or("nothing".to_owned(), crate::values::words);
         (ExcType::TypeError, format!("{what} is a str, not {got}"))

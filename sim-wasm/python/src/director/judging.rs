@@ -1,6 +1,6 @@
 //! Checks that a scenario asks by name: what they are given, and what is noted of what they find.
 
-use super::given::{Given, Wrong};
+use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done, word};
 use super::names::unmarked;
 use super::stage::Verdict;
@@ -27,53 +27,54 @@ const FIGURES_MAX: usize = 16;
 
 impl DirectorHost<'_> {
     /// `check.NAME(name, of, **options)`.
-    pub(super) fn judge(&mut self, given: &Given<'_>) -> Done {
-        let check = kind(given);
-        let name = given.text("name")?;
-        let options = options(check, given)?;
+    pub(super) fn judge(&mut self, arguments: &Arguments<'_>) -> Done {
+        let check = kind(arguments);
+        let name = arguments.text("name")?;
+        let options = options(check, arguments)?;
         let is_bounded = |(name, _): &(String, Value)| name == "at_most" || name == "at_least";
         if check.is_number && !options.iter().any(is_bounded) {
-            return Err(given.wrong(format!(
+            return Err(arguments.value_error(format!(
                 "a check of a number says at_most= or at_least=; measure.{} only measures",
                 check.name
             )));
         }
-        let (evidence, unplaced) = self.evidence(check, &options, given)?;
+        let (evidence, unplaced) = self.evidence(check, &options, arguments)?;
         let finding = match check.judge(&evidence, &options) {
             Ok(finding) => finding,
-            Err(Refused::Settings(message)) => return Err(given.wrong(message)),
-            Err(Refused::Evidence(why)) => self.malformed(given, check, why)?,
+            Err(Refused::Settings(message)) => return Err(arguments.value_error(message)),
+            Err(Refused::Evidence(why)) => self.malformed(arguments, check, why)?,
         };
         self.note_finding(name, &finding, &unplaced);
         Ok(HostResponse::Value(to_python(&finding.as_value())))
     }
 
     /// `measure.NAME(of, **options)`: what a check finds, and nothing noted.
-    pub(super) fn measure(&mut self, given: &Given<'_>) -> Done {
-        let check = kind(given);
-        let options = options(check, given)?;
-        let (evidence, _) = self.evidence(check, &options, given)?;
+    pub(super) fn measure(&mut self, arguments: &Arguments<'_>) -> Done {
+        let check = kind(arguments);
+        let options = options(check, arguments)?;
+        let (evidence, _) = self.evidence(check, &options, arguments)?;
         match check.judge(&evidence, &options) {
             Ok(finding) => Ok(HostResponse::Value(to_python(&finding.as_value()))),
-            Err(Refused::Settings(message)) => Err(given.wrong(message)),
-            Err(Refused::Evidence(why)) => Err(given.wrong(why.message)),
+            Err(Refused::Settings(message)) => Err(arguments.value_error(message)),
+            Err(Refused::Evidence(why)) => Err(arguments.value_error(why.message)),
         }
     }
 
     /// Keeps a number for whoever compares runs.
-    pub(super) fn figure(&mut self, given: &Given<'_>) -> Done {
+    pub(super) fn figure(&mut self, arguments: &Arguments<'_>) -> Done {
         let finite = |name| {
-            let number = given.get(name).and_then(|value| value.as_float()).filter(|value| value.is_finite());
-            number.ok_or_else(|| given.wants(name, "a number"))
+            let number =
+                arguments.get(name).and_then(|value| value.as_float()).filter(|value| value.is_finite());
+            number.ok_or_else(|| arguments.wants(name, "a number"))
         };
         let figure = Figure {
-            name: given.text("name")?.to_owned(),
+            name: arguments.text("name")?.to_owned(),
             value: finite("value")?,
-            unit: given.maybe_text("unit")?.unwrap_or_default().to_owned(),
-            at_most: given.get("at_most").map(|_| finite("at_most")).transpose()?,
+            unit: arguments.maybe_text("unit")?.unwrap_or_default().to_owned(),
+            at_most: arguments.get("at_most").map(|_| finite("at_most")).transpose()?,
         };
         if self.stage.figures.len() >= FIGURES_MAX {
-            return Err(given.wrong(format!("a run has {FIGURES_MAX} figures at the most")));
+            return Err(arguments.value_error(format!("a run has {FIGURES_MAX} figures at the most")));
         }
         self.stage.figures.push(figure);
         Ok(HostResponse::none())
@@ -132,17 +133,22 @@ impl DirectorHost<'_> {
     }
 
     /// An answer of no sense is the program's fault, a request of no sense the scenario's.
-    fn malformed(&self, given: &Given<'_>, check: &Check, why: Malformed) -> Result<Finding, Wrong> {
+    fn malformed(
+        &self,
+        arguments: &Arguments<'_>,
+        check: &Check,
+        why: Malformed,
+    ) -> Result<Finding, PyError> {
         let Malformed { mark, message } = why;
         let event = mark.and_then(|mark| self.world.recorder().log.iter().nth(mark.0 as usize));
         let is_response = check.needs != Needs::Records
             && event.is_some_and(|event| matches!(event.kind, EventKind::Return { .. }));
-        let is_view = check.needs == Needs::Records && given.get("of").is_none();
+        let is_view = check.needs == Needs::Records && arguments.get("of").is_none();
         match mark {
             Some(mark) if is_response || is_view => {
                 Ok(Finding::fail(format!("{}.", capital(&message)), vec![mark]))
             }
-            _ => Err(given.wrong(message)),
+            _ => Err(arguments.value_error(message)),
         }
     }
 
@@ -153,33 +159,35 @@ impl DirectorHost<'_> {
         &mut self,
         check: &Check,
         options: &[(String, Value)],
-        given: &Given<'_>,
-    ) -> Result<(Evidence, BTreeSet<Mark>), Wrong> {
-        let object = given.get("of");
+        arguments: &Arguments<'_>,
+    ) -> Result<(Evidence, BTreeSet<Mark>), PyError> {
+        let object = arguments.get("of");
         let of = match &object {
             None => Of::Everything,
             Some(object) if object.as_int().is_some() => Of::Load(object),
             Some(object) => Of::Some(object.items().ok_or_else(|| {
-                given.wants("of", "a workload, a list of operations, or a list of facts (dicts)")
+                arguments.wants("of", "a workload, a list of operations, or a list of facts (dicts)")
             })?),
         };
         let trace = self.trace_so_far();
         let mut unplaced = BTreeSet::new();
         let evidence = match (check.needs, &of) {
             (Needs::History, _) => {
-                Evidence { history: self.history(&of, &trace, given)?, ..Evidence::default() }
+                Evidence { history: self.history(&of, &trace, arguments)?, ..Evidence::default() }
             }
             (Needs::Trace, _) => {
-                Evidence { history: self.history(&of, &trace, given)?, trace, ..Evidence::default() }
+                Evidence { history: self.history(&of, &trace, arguments)?, trace, ..Evidence::default() }
             }
             (Needs::Records, Of::Everything) => {
-                Evidence { records: self.watched(check, options, given)?, trace, ..Evidence::default() }
+                Evidence { records: self.watched(check, options, arguments)?, trace, ..Evidence::default() }
             }
             (Needs::Records, Of::Load(_)) => {
-                return Err(given.wants("of", "a list of facts (dicts), or nothing for the views watched"));
+                return Err(
+                    arguments.wants("of", "a list of facts (dicts), or nothing for the views watched")
+                );
             }
             (Needs::Records, Of::Some(items)) => {
-                let facts = items.iter().map(|item| fact(*item, &trace, given));
+                let facts = items.iter().map(|item| fact(*item, &trace, arguments));
                 let facts = facts.collect::<Result<Vec<_>, _>>()?;
                 let marks = |is_placed: bool| {
                     let marks = facts.iter().filter(move |(_, placed)| *placed == is_placed);
@@ -198,11 +206,11 @@ impl DirectorHost<'_> {
         Trace { processes: recorder.processes.clone(), events: recorder.log.iter().cloned().collect() }
     }
 
-    fn history(&mut self, of: &Of<'_>, trace: &Trace, given: &Given<'_>) -> Result<History, Wrong> {
+    fn history(&mut self, of: &Of<'_>, trace: &Trace, arguments: &Arguments<'_>) -> Result<History, PyError> {
         let (wanted, last) = match of {
             Of::Everything => return Ok(History::of_trace(trace, |_| true)),
-            Of::Load(number) => self.load_operations(number, given)?,
-            Of::Some(items) => (chosen(items, trace, given)?, BTreeSet::new()),
+            Of::Load(number) => self.load_operations(number, arguments)?,
+            Of::Some(items) => (chosen(items, trace, arguments)?, BTreeSet::new()),
         };
         let mut history = History::of_trace(trace, |op| wanted.contains(&op));
         for operation in &mut history.operations {
@@ -221,25 +229,29 @@ fn as_argument(setting: &str) -> String {
 }
 
 /// What is set about a check, by the names of its settings.
-fn options(check: &Check, given: &Given<'_>) -> Result<Vec<(String, Value)>, Wrong> {
-    let options = given.options(seen)?.into_iter().map(|(name, value)| {
+fn options(check: &Check, arguments: &Arguments<'_>) -> Result<Vec<(String, Value)>, PyError> {
+    let options = arguments.options(seen)?.into_iter().map(|(name, value)| {
         let meant = check.settings.iter().find(|setting| as_argument(setting.name) == name);
         (meant.map_or(name, |setting| setting.name.to_owned()), value)
     });
     Ok(options.collect())
 }
 
-fn kind(given: &Given<'_>) -> &'static Check {
-    let name = given.owner.and_then(|name| name.as_str()).unwrap_or_default();
+fn kind(arguments: &Arguments<'_>) -> &'static Check {
+    let name = arguments.owner.and_then(|name| name.as_str()).unwrap_or_default();
     checkers::check(name).expect("the methods are made from the table of checks")
 }
 
 /// The operations behind a list of what `call` gave, of `ops()`, or of events' numbers.
-fn chosen(items: &[ObjectRef<'_>], trace: &Trace, given: &Given<'_>) -> Result<BTreeSet<OpId>, Wrong> {
+fn chosen(
+    items: &[ObjectRef<'_>],
+    trace: &Trace,
+    arguments: &Arguments<'_>,
+) -> Result<BTreeSet<OpId>, PyError> {
     let mut wanted = BTreeSet::new();
     for item in items {
         let events = item.items().or_else(|| field(*item, "events").and_then(|events| events.items()));
-        let events = events.ok_or_else(|| given.wants("of", "a list of operations"))?;
+        let events = events.ok_or_else(|| arguments.wants("of", "a list of operations"))?;
         let number = |event: &ObjectRef<'_>| usize::try_from(event.as_int()?).ok();
         for event in events.iter().filter_map(number).filter_map(|index| trace.events.get(index)) {
             if let EventKind::Invoke { op, .. } = event.kind {
@@ -256,10 +268,10 @@ fn field<'a>(item: ObjectRef<'a>, name: &str) -> Option<ObjectRef<'a>> {
 
 /// A fact is a dict: `who` (or `node`, `client`, `process`), `at` in ms, `event` or `events`, and whatever the check
 /// reads. One that names no event is placed behind all that had happened by then, and the second value tells of it.
-fn fact(item: ObjectRef<'_>, trace: &Trace, given: &Given<'_>) -> Result<(Record, bool), Wrong> {
-    let what = seen(item).map_err(|why| given.wrong(format!("a fact cannot be {why}")))?;
+fn fact(item: ObjectRef<'_>, trace: &Trace, arguments: &Arguments<'_>) -> Result<(Record, bool), PyError> {
+    let what = seen(item).map_err(|why| arguments.value_error(format!("a fact cannot be {why}")))?;
     let Value::Map(_) = what else {
-        return Err(given.wants("of", "a list of facts: dicts such as {\"who\": \"n1\", \"at\": now()}"));
+        return Err(arguments.wants("of", "a list of facts: dicts such as {\"who\": \"n1\", \"at\": now()}"));
     };
     let text = |name: &&str| what.get(name).and_then(Value::as_text);
     let who = ["who", "node", "client", "process"].iter().find_map(text).unwrap_or_default().to_owned();

@@ -1,6 +1,6 @@
 //! Workloads of a scenario: beginning them, handing them what is theirs, reading what they noted.
 
-use super::given::{Given, Wrong};
+use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done, in_ms, number};
 use super::reading::dict;
 use crate::session::HostResponse;
@@ -60,27 +60,27 @@ const UNTIL: Time = Time::from_ms(10_000);
 impl DirectorHost<'_> {
     // ---- beginning -----------------------------------------------------------------------------
 
-    pub(super) fn begin_load(&mut self, given: &Given<'_>) -> Done {
-        let name = given.owner.and_then(|name| name.as_str()).unwrap_or_default();
-        let options = given.options(from_python)?;
-        let mut workload = named(name, &options).map_err(|why| given.wrong(why))?;
+    pub(super) fn begin_load(&mut self, arguments: &Arguments<'_>) -> Done {
+        let name = arguments.owner.and_then(|name| name.as_str()).unwrap_or_default();
+        let options = arguments.options(from_python)?;
+        let mut workload = named(name, &options).map_err(|why| arguments.value_error(why))?;
         workload.number_after(self.stage.loads.numbered(name));
-        let plan = plan(given)?;
-        let nodes = self.several(given, "nodes")?;
+        let plan = plan(arguments)?;
+        let nodes = self.several(arguments, "nodes")?;
         if nodes.is_empty() {
-            return Err(given.wrong("there is no node to ask: begin with cluster(nodes=3)"));
+            return Err(arguments.value_error("there is no node to ask: begin with cluster(nodes=3)"));
         }
         let few = u32::try_from(nodes.len()).unwrap_or(CLIENTS_MAX);
-        let count = given.count("clients", 1, CLIENTS_MAX)?.unwrap_or(few);
+        let count = arguments.count("clients", 1, CLIENTS_MAX)?.unwrap_or(few);
         let number = self.stage.loads.held.len();
         if number >= LOADS_MAX {
-            return Err(given.wrong(format!("a run has {LOADS_MAX} workloads at the most")));
+            return Err(arguments.value_error(format!("a run has {LOADS_MAX} workloads at the most")));
         }
         let mut clients = Vec::new();
         for _ in 0..count {
             let client = self.stage.roles.next_client(self.world);
             let joined = self.world.join(&client, ProcessKind::Client, None);
-            clients.push(joined.ok_or_else(|| given.wrong(self.why_not_joined(&client)))?);
+            clients.push(joined.ok_or_else(|| arguments.value_error(self.why_not_joined(&client)))?);
         }
         let ends_itself = plan.ending != Ending::ByHand;
         let index = u16::try_from(number).expect("there are fewer than 65,536");
@@ -133,18 +133,18 @@ impl DirectorHost<'_> {
     /// Lets something be done with the load that a call is about.
     fn with_load<T>(
         &mut self,
-        given: &Given<'_>,
+        arguments: &Arguments<'_>,
         act: impl FnOnce(&mut Held, &mut World) -> T,
-    ) -> Result<T, Wrong> {
-        let number = given.owner.and_then(|number| number.as_int());
+    ) -> Result<T, PyError> {
+        let number = arguments.owner.and_then(|number| number.as_int());
         let number = number.and_then(|number| usize::try_from(number).ok());
         let held = number.and_then(|number| self.stage.loads.held.get_mut(number));
-        let held = held.ok_or_else(|| given.wrong("this is no workload: w = workload.echo()"))?;
+        let held = held.ok_or_else(|| arguments.value_error("this is no workload: w = workload.echo()"))?;
         Ok(act(held, self.world))
     }
 
-    pub(super) fn run_load(&mut self, call: u32, given: &Given<'_>) -> Done {
-        self.with_load(given, |held, _| {
+    pub(super) fn run_load(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
+        self.with_load(arguments, |held, _| {
             let wanted = if held.ends_itself { Stage::Done } else { Stage::Drained };
             held.waiting.push((call, wanted));
         })?;
@@ -152,8 +152,8 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Wait)
     }
 
-    pub(super) fn finish_load(&mut self, call: u32, given: &Given<'_>) -> Done {
-        let may = self.with_load(given, |held, world| {
+    pub(super) fn finish_load(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
+        let may = self.with_load(arguments, |held, world| {
             let may = held.load.stage() >= Stage::Drained;
             if may {
                 held.load.finish(world);
@@ -162,20 +162,20 @@ impl DirectorHost<'_> {
             may
         })?;
         if !may {
-            return Err(given.wrong("operations are under way: await w.run() first"));
+            return Err(arguments.value_error("operations are under way: await w.run() first"));
         }
         self.settle_loads();
         Ok(HostResponse::Wait)
     }
 
-    pub(super) fn stop_load(&mut self, given: &Given<'_>) -> Done {
-        self.with_load(given, |held, world| held.load.stop(world))?;
+    pub(super) fn stop_load(&mut self, arguments: &Arguments<'_>) -> Done {
+        self.with_load(arguments, |held, world| held.load.stop(world))?;
         self.settle_loads();
         Ok(HostResponse::none())
     }
 
-    pub(super) fn load_ops(&mut self, given: &Given<'_>) -> Done {
-        let operations = self.with_load(given, |held, _| held.load.operations().to_vec())?;
+    pub(super) fn load_ops(&mut self, arguments: &Arguments<'_>) -> Done {
+        let operations = self.with_load(arguments, |held, _| held.load.operations().to_vec())?;
         let told = operations.iter().map(|operation| self.told_operation(operation));
         Ok(HostResponse::Value(MontyObject::list(told)))
     }
@@ -184,12 +184,12 @@ impl DirectorHost<'_> {
     pub(super) fn load_operations(
         &mut self,
         number: &ObjectRef<'_>,
-        given: &Given<'_>,
-    ) -> Result<(BTreeSet<OpId>, BTreeSet<EventId>), Wrong> {
+        arguments: &Arguments<'_>,
+    ) -> Result<(BTreeSet<OpId>, BTreeSet<EventId>), PyError> {
         let number = number.as_int().and_then(|number| usize::try_from(number).ok());
         let held = number.and_then(|number| self.stage.loads.held.get(number));
-        let held =
-            held.ok_or_else(|| given.wants("of", "a workload, a list of operations, or a list of facts"))?;
+        let held = held
+            .ok_or_else(|| arguments.wants("of", "a workload, a list of operations, or a list of facts"))?;
         let operations = held.load.operations();
         let last = operations.iter().filter(|operation| operation.kind == Kind::Final);
         Ok((
@@ -198,13 +198,13 @@ impl DirectorHost<'_> {
         ))
     }
 
-    pub(super) fn load_clients(&mut self, given: &Given<'_>) -> Done {
-        let clients: Vec<ProcessId> = self.with_load(given, |held, _| held.load.clients().collect())?;
+    pub(super) fn load_clients(&mut self, arguments: &Arguments<'_>) -> Done {
+        let clients: Vec<ProcessId> = self.with_load(arguments, |held, _| held.load.clients().collect())?;
         Ok(HostResponse::Value(MontyObject::list(clients.into_iter().map(|client| self.name_of(client)))))
     }
 
-    pub(super) fn load_counts(&mut self, given: &Given<'_>) -> Done {
-        let counts = self.with_load(given, |held, _| held.load.counts())?;
+    pub(super) fn load_counts(&mut self, arguments: &Arguments<'_>) -> Done {
+        let counts = self.with_load(arguments, |held, _| held.load.counts())?;
         let count = |number: u64| MontyObject::int(number as i64);
         Ok(HostResponse::Value(dict([
             ("arrived", count(counts.arrived)),
@@ -258,23 +258,23 @@ impl DirectorHost<'_> {
 
 // ---- the plan ----------------------------------------------------------------------------------
 
-fn plan(given: &Given<'_>) -> Result<Plan, Wrong> {
-    let until = given.ms("until")?.unwrap_or(UNTIL);
-    let ending = match given.flag("maelstrom", false)? {
+fn plan(arguments: &Arguments<'_>) -> Result<Plan, PyError> {
+    let until = arguments.ms("until")?.unwrap_or(UNTIL);
+    let ending = match arguments.flag("maelstrom", false)? {
         true => Plan::maelstrom(Rate::per_second(1), until).ending,
         false => Ending::ByHand,
     };
     Ok(Plan {
-        pace: pace(given)?,
+        pace: pace(arguments)?,
         time_limit: until,
-        most: given.count("ops_max", 1, 1_000_000)?.map(u64::from),
-        timeout: given.ms("timeout")?,
-        deadline: given.ms("deadline")?,
+        most: arguments.count("ops_max", 1, 1_000_000)?.map(u64::from),
+        timeout: arguments.ms("timeout")?,
+        deadline: arguments.ms("deadline")?,
         retries: Retries {
-            most: given.count("retries", 0, 1_000)?.unwrap_or_default(),
-            pause: given.ms("pause")?.unwrap_or_default(),
-            doubles: given.flag("doubles", false)?,
-            elsewhere: given.flag("elsewhere", false)?,
+            most: arguments.count("retries", 0, 1_000)?.unwrap_or_default(),
+            pause: arguments.ms("pause")?.unwrap_or_default(),
+            doubles: arguments.flag("doubles", false)?,
+            elsewhere: arguments.flag("elsewhere", false)?,
         },
         ending,
     })
@@ -283,23 +283,27 @@ fn plan(given: &Given<'_>) -> Result<Plan, Wrong> {
 /// Operations a second at the most.
 const RATE_MAX: u32 = 100_000;
 
-fn pace(given: &Given<'_>) -> Result<Pace, Wrong> {
+fn pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
     let rate = |name: &str| {
-        given.count(name, 0, RATE_MAX).map(|rate| rate.map(|a_second| Rate::per_second(u64::from(a_second))))
+        arguments
+            .count(name, 0, RATE_MAX)
+            .map(|rate| rate.map(|a_second| Rate::per_second(u64::from(a_second))))
     };
     let Some(mean) = rate("rate")? else {
         let open = ["arrivals", "burst", "to_rate", "over", "busy"];
-        if let Some(name) = open.into_iter().find(|name| given.get(name).is_some()) {
-            return Err(given.wrong(format!("`{name}` goes with a `rate`")));
+        if let Some(name) = open.into_iter().find(|name| arguments.get(name).is_some()) {
+            return Err(arguments.value_error(format!("`{name}` goes with a `rate`")));
         }
-        let think = given.latency("think")?.unwrap_or(Latency::Constant(Time::ZERO));
+        let think = arguments.latency("think")?.unwrap_or(Latency::Constant(Time::ZERO));
         return Ok(Pace::Closed { think });
     };
-    if given.get("think").is_some() {
-        return Err(given.wrong("`rate` or `think`, not both: at a rate operations arrive by themselves"));
+    if arguments.get("think").is_some() {
+        return Err(
+            arguments.value_error("`rate` or `think`, not both: at a rate operations arrive by themselves")
+        );
     }
-    let size = u64::from(given.count("burst", 1, 10_000)?.unwrap_or(1));
-    let ramp = match (rate("to_rate")?, given.ms("over")?) {
+    let size = u64::from(arguments.count("burst", 1, 10_000)?.unwrap_or(1));
+    let ramp = match (rate("to_rate")?, arguments.ms("over")?) {
         (Some(to), Some(over)) => Some(Arrivals::Ramp { to, over }),
         _ => None,
     };
@@ -310,11 +314,11 @@ fn pace(given: &Given<'_>) -> Result<Pace, Wrong> {
         ("bursts", Some(Arrivals::Bursts { size })),
         ("ramp", ramp),
     ];
-    let arrivals = given.word("arrivals", &patterns)?.unwrap_or(Some(Arrivals::Staggered));
-    let arrivals = arrivals.ok_or_else(|| given.wrong("a ramp needs `to_rate` and `over`"))?;
+    let arrivals = arguments.word("arrivals", &patterns)?.unwrap_or(Some(Arrivals::Staggered));
+    let arrivals = arrivals.ok_or_else(|| arguments.value_error("a ramp needs `to_rate` and `over`"))?;
     let busy =
         [("wait", Busy::Wait), ("queue", Busy::Queue), ("skip", Busy::Skip), ("overlap", Busy::Overlap)];
-    let busy = given.word("busy", &busy)?;
+    let busy = arguments.word("busy", &busy)?;
     Ok(Pace::Open { rate: mean, arrivals, busy: busy.unwrap_or(Busy::Wait), turns: Turns::Rotating })
 }
 

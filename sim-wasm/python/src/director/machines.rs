@@ -1,6 +1,6 @@
 //! What a scenario may do to clocks and disks, and see of them.
 
-use super::given::{Given, Wrong};
+use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done, in_ms};
 use super::reading::{dict, files_of};
 use crate::session::HostResponse;
@@ -11,40 +11,45 @@ use trace::{ProcessId, ProcessKind, Time};
 impl DirectorHost<'_> {
     // ---- clocks --------------------------------------------------------------------------------
 
-    pub(super) fn date(&mut self, given: &Given<'_>) -> Done {
-        let text = given.text("text")?;
-        let date = read_date(text)
-            .ok_or_else(|| given.wants("text", "a date of 1970 to 2999 as YYYY-MM-DD HH:MM or HH:MM:SS"))?;
+    pub(super) fn date(&mut self, arguments: &Arguments<'_>) -> Done {
+        let text = arguments.text("text")?;
+        let date = read_date(text).ok_or_else(|| {
+            arguments.wants("text", "a date of 1970 to 2999 as YYYY-MM-DD HH:MM or HH:MM:SS")
+        })?;
         if self.world.now() > Time::ZERO {
-            return Err(given.wrong("it sets when the run begins: call it before any time passes"));
+            return Err(arguments.value_error("it sets when the run begins: call it before any time passes"));
         }
         self.world.set_epoch(date);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn shift_clock(&mut self, given: &Given<'_>, shift: fn(&mut World, ProcessId, i64)) -> Done {
-        let (who, by) = (self.machine(given)?, given.shift("ms")?);
+    pub(super) fn shift_clock(
+        &mut self,
+        arguments: &Arguments<'_>,
+        shift: fn(&mut World, ProcessId, i64),
+    ) -> Done {
+        let (who, by) = (self.machine(arguments)?, arguments.shift("ms")?);
         shift(self.world, who, by);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn smear(&mut self, given: &Given<'_>) -> Done {
-        let (who, by, over) = (self.machine(given)?, given.shift("ms")?, given.some_ms("over")?);
+    pub(super) fn smear(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (who, by, over) = (self.machine(arguments)?, arguments.shift("ms")?, arguments.some_ms("over")?);
         self.world.smear_clock(who, by, over);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn drift(&mut self, given: &Given<'_>) -> Done {
-        let who = self.machine(given)?;
+    pub(super) fn drift(&mut self, arguments: &Arguments<'_>) -> Done {
+        let who = self.machine(arguments)?;
         // A clock that stands still or goes back would never let a timer fire.
-        let ppm = given.whole("ppm", -900_000, 9_000_000)?.and_then(|ppm| i32::try_from(ppm).ok());
+        let ppm = arguments.whole("ppm", -900_000, 9_000_000)?.and_then(|ppm| i32::try_from(ppm).ok());
         self.world.set_drift(who, ppm.unwrap_or_default());
         Ok(HostResponse::none())
     }
 
-    pub(super) fn uncertainty(&mut self, given: &Given<'_>) -> Done {
-        let who = self.machine(given)?;
-        let uncertainty = given.ms("ms")?.unwrap_or_default();
+    pub(super) fn uncertainty(&mut self, arguments: &Arguments<'_>) -> Done {
+        let who = self.machine(arguments)?;
+        let uncertainty = arguments.ms("ms")?.unwrap_or_default();
         self.world.set_uncertainty(who, uncertainty);
         Ok(HostResponse::none())
     }
@@ -53,17 +58,17 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Value(in_ms(self.world.epoch() + self.world.now())))
     }
 
-    pub(super) fn read_clock(&self, given: &Given<'_>) -> Done {
-        let who = self.machine(given)?;
+    pub(super) fn read_clock(&self, arguments: &Arguments<'_>) -> Done {
+        let who = self.machine(arguments)?;
         Ok(HostResponse::Value(in_ms(self.world.wall_clock(who).unwrap_or_default())))
     }
 
     // ---- disks ---------------------------------------------------------------------------------
 
-    pub(super) fn disk_rules(&mut self, given: &Given<'_>) -> Done {
-        let news = News::read(given)?;
-        let named = given.get("names").is_some();
-        let mut whose = self.several(given, "names")?;
+    pub(super) fn disk_rules(&mut self, arguments: &Arguments<'_>) -> Done {
+        let news = News::read(arguments)?;
+        let named = arguments.get("names").is_some();
+        let mut whose = self.several(arguments, "names")?;
         if !named {
             let mut rules = self.world.disk_rules();
             news.apply(&mut rules);
@@ -76,70 +81,71 @@ impl DirectorHost<'_> {
         Ok(HostResponse::none())
     }
 
-    pub(super) fn disk_full(&mut self, given: &Given<'_>) -> Done {
-        let (who, full) = (self.machine(given)?, given.flag("yes", true)?);
+    pub(super) fn disk_full(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (who, full) = (self.machine(arguments)?, arguments.flag("yes", true)?);
         self.world.set_disk_full(who, full);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn unreadable(&mut self, given: &Given<'_>) -> Done {
-        let (who, file) = (self.machine(given)?, given.text("file")?);
-        let unreadable = given.flag("yes", true)?;
+    pub(super) fn unreadable(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (who, file) = (self.machine(arguments)?, arguments.text("file")?);
+        let unreadable = arguments.flag("yes", true)?;
         if self.world.set_unreadable(who, file, unreadable) {
             Ok(HostResponse::none())
         } else {
-            Err(self.no_file(given, who))
+            Err(self.no_file(arguments, who))
         }
     }
 
-    pub(super) fn rot(&mut self, given: &Given<'_>) -> Done {
-        let (who, file) = (self.machine(given)?, given.text("file")?);
-        let at = given.count("at", 0, u32::MAX)?.unwrap_or_default();
-        let bit = given.count("bit", 0, 7)?.unwrap_or_default();
+    pub(super) fn rot(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (who, file) = (self.machine(arguments)?, arguments.text("file")?);
+        let at = arguments.count("at", 0, u32::MAX)?.unwrap_or_default();
+        let bit = arguments.count("bit", 0, 7)?.unwrap_or_default();
         let Some(length) = self.disk(who).and_then(|disk| disk.size(file).ok()) else {
-            return Err(self.no_file(given, who));
+            return Err(self.no_file(arguments, who));
         };
         if self.world.rot(who, file, at as usize, u8::try_from(bit).unwrap_or_default()) {
             return Ok(HostResponse::none());
         }
-        Err(given.wrong(format!("{file:?} has {length} bytes, counted from 0: there is no byte {at}")))
+        Err(arguments
+            .value_error(format!("{file:?} has {length} bytes, counted from 0: there is no byte {at}")))
     }
 
-    pub(super) fn fail_sync(&mut self, given: &Given<'_>) -> Done {
-        let (who, file) = (self.machine(given)?, given.text("file")?);
+    pub(super) fn fail_sync(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (who, file) = (self.machine(arguments)?, arguments.text("file")?);
         self.world.fail_next_sync(who, file);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn misdirect(&mut self, given: &Given<'_>) -> Done {
-        let who = self.machine(given)?;
-        let sectors = given.whole("sectors", -1_000_000, 1_000_000)?.filter(|sectors| *sectors != 0);
-        let sectors = sectors.ok_or_else(|| given.wants("sectors", "a whole number that is not 0"))?;
+    pub(super) fn misdirect(&mut self, arguments: &Arguments<'_>) -> Done {
+        let who = self.machine(arguments)?;
+        let sectors = arguments.whole("sectors", -1_000_000, 1_000_000)?.filter(|sectors| *sectors != 0);
+        let sectors = sectors.ok_or_else(|| arguments.wants("sectors", "a whole number that is not 0"))?;
         self.world.misdirect_next_write(who, sectors);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn erase(&mut self, given: &Given<'_>) -> Done {
-        let who = self.machine(given)?;
+    pub(super) fn erase(&mut self, arguments: &Arguments<'_>) -> Done {
+        let who = self.machine(arguments)?;
         self.world.erase_disk(who);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn files(&self, given: &Given<'_>) -> Done {
-        let who = self.machine(given)?;
+    pub(super) fn files(&self, arguments: &Arguments<'_>) -> Done {
+        let who = self.machine(arguments)?;
         let files = self.disk(who).map(|disk| files_of(disk.list().map(|name| (name, disk.content(name)))));
         Ok(HostResponse::Value(files.unwrap_or_else(MontyObject::none)))
     }
 
-    pub(super) fn durable(&self, given: &Given<'_>) -> Done {
-        let who = self.machine(given)?;
+    pub(super) fn durable(&self, arguments: &Arguments<'_>) -> Done {
+        let who = self.machine(arguments)?;
         let files =
             self.disk(who).map(|disk| files_of(disk.durable_files().map(|(name, data)| (name, Some(data)))));
         Ok(HostResponse::Value(files.unwrap_or_else(MontyObject::none)))
     }
 
-    pub(super) fn counters(&self, given: &Given<'_>) -> Done {
-        let (who, file) = (self.machine(given)?, given.maybe_text("file")?);
+    pub(super) fn counters(&self, arguments: &Arguments<'_>) -> Done {
+        let (who, file) = (self.machine(arguments)?, arguments.maybe_text("file")?);
         let counted =
             self.disk(who).map(|disk| file.map_or_else(|| disk.totals(), |file| disk.counters(file)));
         let Counters { reads, writes, syncs, bytes_read, bytes_written } = counted.unwrap_or_default();
@@ -157,7 +163,7 @@ impl DirectorHost<'_> {
         self.world.disk(process)
     }
 
-    fn no_file(&self, given: &Given<'_>, process: ProcessId) -> Wrong {
+    fn no_file(&self, arguments: &Arguments<'_>, process: ProcessId) -> PyError {
         let known: Vec<&str> =
             self.disk(process).map(|disk| disk.list().take(12).collect()).unwrap_or_default();
         let known = if known.is_empty() {
@@ -166,7 +172,10 @@ impl DirectorHost<'_> {
             format!("there is {}", known.join(", "))
         };
         let name = self.world.directory().name(process);
-        given.wrong(format!("{name} has no file {:?}; {known}", given.text("file").unwrap_or_default()))
+        arguments.value_error(format!(
+            "{name} has no file {:?}; {known}",
+            arguments.text("file").unwrap_or_default()
+        ))
     }
 }
 
@@ -182,19 +191,20 @@ struct News {
 }
 
 impl News {
-    fn read(given: &Given<'_>) -> Result<Self, Wrong> {
+    fn read(arguments: &Arguments<'_>) -> Result<Self, PyError> {
         let most = u32::try_from(DiskRules::CAPACITY_MAX).unwrap_or(u32::MAX);
-        let bytes =
-            |name: &str, least| given.count(name, least, most).map(|count| count.map(|bytes| bytes as usize));
+        let bytes = |name: &str, least| {
+            arguments.count(name, least, most).map(|count| count.map(|bytes| bytes as usize))
+        };
         let crashes = [("lost", Crash::Lost), ("kept", Crash::Kept), ("torn", Crash::Torn)];
         Ok(Self {
             capacity: bytes("capacity", 0)?,
             sector: bytes("sector", 1)?,
             page: bytes("page", 1)?,
-            read_time: given.ms("read_ms")?,
-            write_time: given.ms("write_ms")?,
-            sync_time: given.ms("sync_ms")?,
-            crash: given.word("crash", &crashes)?,
+            read_time: arguments.ms("read_ms")?,
+            write_time: arguments.ms("write_ms")?,
+            sync_time: arguments.ms("sync_ms")?,
+            crash: arguments.word("crash", &crashes)?,
         })
     }
 
@@ -266,10 +276,10 @@ mod tests {
         assert_eq!(seconds("2000-02-29 00:00:01"), Some(951_782_401));
         assert_eq!(seconds("2026-03-01 12:00"), Some(1_772_366_400));
         assert_eq!(seconds("2016-12-31"), Some(1_483_142_400));
-        for wrong in
+        for invalid in
             ["", "2026-13-01 00:00", "2025-02-29 00:00", "2026-03-01 24:00", "tomorrow", "1969-12-31 00:00"]
         {
-            assert_eq!(seconds(wrong), None, "{wrong}");
+            assert_eq!(seconds(invalid), None, "{invalid}");
         }
     }
 }

@@ -3,11 +3,11 @@
 //! Read `powers` for the table of what a scenario may call, `given` for how arguments are read, `host` for
 //! what comes in and goes out, `script` for how it is suspended and resumed.
 
+mod arguments;
 mod calls;
 mod cast;
 mod faults;
 mod files;
-mod given;
 mod host;
 mod judging;
 mod loads;

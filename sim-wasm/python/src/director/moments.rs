@@ -1,7 +1,7 @@
 //! Waiting for a moment of the run rather than for a time.
 
+use super::arguments::{Arguments, PyError};
 use super::faults::{disk_op, disk_ops};
-use super::given::{Given, Wrong};
 use super::host::{DirectorHost, Done};
 use super::stage::Waits;
 use crate::session::HostResponse;
@@ -22,20 +22,20 @@ const KINDS: [(&str, &[&str]); 6] = [
 const NARROWED_BY: [&str; 6] = ["type", "src", "dest", "receivers", "node", "file"];
 
 impl DirectorHost<'_> {
-    pub(super) fn moment(&mut self, call: u32, given: &Given<'_>) -> Done {
-        let named: Vec<_> = KINDS.iter().filter(|(kind, _)| given.get(kind).is_some()).collect();
+    pub(super) fn moment(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
+        let named: Vec<_> = KINDS.iter().filter(|(kind, _)| arguments.get(kind).is_some()).collect();
         let [(kind, narrowed)] = named.as_slice() else {
-            return Err(given.wrong("name one of sent, delivered, disk, synced, started, said"));
+            return Err(arguments.value_error("name one of sent, delivered, disk, synced, started, said"));
         };
         if let Some(name) =
-            NARROWED_BY.iter().find(|name| given.get(name).is_some() && !narrowed.contains(name))
+            NARROWED_BY.iter().find(|name| arguments.get(name).is_some() && !narrowed.contains(name))
         {
-            return Err(given.wrong(format!("`{name}` says nothing about what is {kind}")));
+            return Err(arguments.value_error(format!("`{name}` says nothing about what is {kind}")));
         }
-        let moment = self.read_moment(given, kind)?;
-        let nth = given.count("nth", 1, u32::MAX)?.unwrap_or(1);
-        let receivers = given.flag("receivers", false)?;
-        let timeout = given.ms("timeout")?;
+        let moment = self.read_moment(arguments, kind)?;
+        let nth = arguments.count("nth", 1, u32::MAX)?.unwrap_or(1);
+        let receivers = arguments.flag("receivers", false)?;
+        let timeout = arguments.ms("timeout")?;
         let token = self.stage.token(Waits::Moment { call, until: None });
         self.world.watch(moment, nth, receivers, false, Then::Cue(token));
         if let Some(timeout) = timeout {
@@ -45,45 +45,46 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Wait)
     }
 
-    fn read_moment(&self, given: &Given<'_>, kind: &str) -> Result<Moment, Wrong> {
-        let process = self.maybe_named(given, "node")?;
-        let file = given.maybe_text("file")?.map(str::to_owned);
+    fn read_moment(&self, arguments: &Arguments<'_>, kind: &str) -> Result<Moment, PyError> {
+        let process = self.maybe_named(arguments, "node")?;
+        let file = arguments.maybe_text("file")?.map(str::to_owned);
         Ok(match kind {
             "sent" | "delivered" => {
-                let (from, to) = (self.maybe_named(given, "src")?, self.maybe_named(given, "dest")?);
-                let named = true_or_text(given, kind)?;
-                let kind_of = given.maybe_text("type")?.or(named).map(str::to_owned);
+                let (from, to) = (self.maybe_named(arguments, "src")?, self.maybe_named(arguments, "dest")?);
+                let named = true_or_text(arguments, kind)?;
+                let kind_of = arguments.maybe_text("type")?.or(named).map(str::to_owned);
                 if kind == "sent" {
                     Moment::Sent { from, to, kind: kind_of }
                 } else {
                     Moment::Delivered { from, to, kind: kind_of }
                 }
             }
-            "disk" => Moment::Disk { process, op: operation(given)?, file },
+            "disk" => Moment::Disk { process, op: operation(arguments)?, file },
             "synced" => {
-                Moment::Synced { process, file: file.or(true_or_text(given, kind)?.map(str::to_owned)) }
+                Moment::Synced { process, file: file.or(true_or_text(arguments, kind)?.map(str::to_owned)) }
             }
             "started" => {
-                let named = true_or_text(given, kind)?.map(|_| self.named(given, kind)).transpose()?;
+                let named =
+                    true_or_text(arguments, kind)?.map(|_| self.named(arguments, kind)).transpose()?;
                 Moment::Started { process: process.or(named) }
             }
-            _ => Moment::Logged { process, text: given.text("said")?.to_owned() },
+            _ => Moment::Logged { process, text: arguments.text("said")?.to_owned() },
         })
     }
 }
 
 /// What narrows a kind by its own argument; `None` for True.
-fn true_or_text<'a>(given: &Given<'a>, kind: &str) -> Result<Option<&'a str>, Wrong> {
-    let value = given.get(kind);
+fn true_or_text<'a>(arguments: &Arguments<'a>, kind: &str) -> Result<Option<&'a str>, PyError> {
+    let value = arguments.get(kind);
     match (value.and_then(|value| value.as_str()), value.and_then(|value| value.as_bool())) {
         (Some(text), _) => Ok(Some(text)),
         (None, Some(true)) => Ok(None),
-        _ => Err(given.wants(kind, "True or a str")),
+        _ => Err(arguments.wants(kind, "True or a str")),
     }
 }
 
-fn operation(given: &Given<'_>) -> Result<Option<DiskOp>, Wrong> {
-    let word = true_or_text(given, "disk")?;
-    let wrong = || given.wants("disk", format!("True or one of {}", disk_ops()));
-    word.map(|word| disk_op(word).ok_or_else(wrong)).transpose()
+fn operation(arguments: &Arguments<'_>) -> Result<Option<DiskOp>, PyError> {
+    let word = true_or_text(arguments, "disk")?;
+    let error = || arguments.wants("disk", format!("True or one of {}", disk_ops()));
+    word.map(|word| disk_op(word).ok_or_else(error)).transpose()
 }

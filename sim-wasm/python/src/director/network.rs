@@ -1,6 +1,6 @@
 //! What a scenario may do to the network.
 
-use super::given::{Given, Wrong};
+use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done};
 use crate::session::HostResponse;
 use engine::{Bandwidth, Chance, Latency, LinkRules, Links, Scope, Shape, World, apart, only};
@@ -13,91 +13,98 @@ type ByChance = fn(&mut World, Option<(Chance, Scope)>);
 impl DirectorHost<'_> {
     // ---- chance --------------------------------------------------------------------------------
 
-    pub(super) fn by_chance(&mut self, given: &Given<'_>, set: ByChance) -> Done {
-        set(self.world, chance_and_scope(given)?);
+    pub(super) fn by_chance(&mut self, arguments: &Arguments<'_>, set: ByChance) -> Done {
+        set(self.world, chance_and_scope(arguments)?);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn corrupt(&mut self, given: &Given<'_>) -> Done {
-        let detected = given.flag("detected", true)?;
-        self.by_chance(given, if detected { World::set_corruption } else { World::set_falsification })
+    pub(super) fn corrupt(&mut self, arguments: &Arguments<'_>) -> Done {
+        let detected = arguments.flag("detected", true)?;
+        self.by_chance(arguments, if detected { World::set_corruption } else { World::set_falsification })
     }
 
-    pub(super) fn reorder(&mut self, given: &Given<'_>) -> Done {
-        let by = given.ms("by_ms")?.unwrap_or_default();
-        self.world.set_reordering(chance_and_scope(given)?, by);
+    pub(super) fn reorder(&mut self, arguments: &Arguments<'_>) -> Done {
+        let by = arguments.ms("by_ms")?.unwrap_or_default();
+        self.world.set_reordering(chance_and_scope(arguments)?, by);
         Ok(HostResponse::none())
     }
 
     // ---- links ---------------------------------------------------------------------------------
 
-    pub(super) fn latency(&mut self, given: &Given<'_>, set: fn(&mut World, Latency)) -> Done {
-        let latency = given.latency("latency")?.ok_or_else(|| given.wants("latency", "a latency"))?;
+    pub(super) fn latency(&mut self, arguments: &Arguments<'_>, set: fn(&mut World, Latency)) -> Done {
+        let latency = arguments.latency("latency")?.ok_or_else(|| arguments.wants("latency", "a latency"))?;
         set(self.world, latency);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn link(&mut self, given: &Given<'_>) -> Done {
-        let (from, to) = (self.named(given, "a")?, self.named(given, "b")?);
-        let news = News::read(given)?;
+    pub(super) fn link(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (from, to) = (self.named(arguments, "a")?, self.named(arguments, "b")?);
+        let news = News::read(arguments)?;
         self.world.set_link(from, to, |rules| news.apply(rules));
         Ok(HostResponse::none())
     }
 
-    pub(super) fn uplink(&mut self, given: &Given<'_>) -> Done {
-        let who = self.named(given, "name")?;
-        self.world.set_uplink(who, given.bandwidth("bytes_per_ms", "per_second")?);
+    pub(super) fn uplink(&mut self, arguments: &Arguments<'_>) -> Done {
+        let who = self.named(arguments, "name")?;
+        self.world.set_uplink(who, arguments.bandwidth("bytes_per_ms", "per_second")?);
         Ok(HostResponse::none())
     }
 
     // ---- cuts ----------------------------------------------------------------------------------
 
-    pub(super) fn partition(&mut self, given: &Given<'_>) -> Done {
-        let links = self.parted(given)?;
+    pub(super) fn partition(&mut self, arguments: &Arguments<'_>) -> Done {
+        let links = self.parted(arguments)?;
         Ok(self.cut(links))
     }
 
-    pub(super) fn flap(&mut self, given: &Given<'_>) -> Done {
-        let (on, off) = (given.some_ms("on")?, given.some_ms("off")?);
-        let links = self.parted(given)?;
+    pub(super) fn flap(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (on, off) = (arguments.some_ms("on")?, arguments.some_ms("off")?);
+        let links = self.parted(arguments)?;
         let fault = self.world.cut_flapping(links, on, off);
         Ok(self.kept(vec![fault]))
     }
 
     /// The links between groups, or those that a shape cuts.
-    fn parted(&mut self, given: &Given<'_>) -> Result<Links, Wrong> {
-        let links = match given.rest.as_slice() {
+    fn parted(&mut self, arguments: &Arguments<'_>) -> Result<Links, PyError> {
+        let links = match arguments.rest.as_slice() {
             [] => {
-                return Err(given
-                    .wrong(format!("it needs who is to be apart: lists of names, or one of {}", shapes())));
+                return Err(arguments.value_error(format!(
+                    "it needs who is to be apart: lists of names, or one of {}",
+                    shapes()
+                )));
             }
             [shape] if shape.as_str().is_some() => {
                 let word = shape.as_str().unwrap_or_default();
                 let found = Shape::ALL.iter().find(|(name, ..)| *name == word);
-                let (_, shape, _) = found
-                    .ok_or_else(|| given.wrong(format!("{word:?} is no shape; there is {}", shapes())))?;
+                let (_, shape, _) = found.ok_or_else(|| {
+                    arguments.value_error(format!("{word:?} is no shape; there is {}", shapes()))
+                })?;
                 self.world.partition_links(*shape)
             }
-            groups => apart(&self.groups(given, groups)?),
+            groups => apart(&self.groups(arguments, groups)?),
         };
         if links.is_empty() {
             let nodes = self.world.directory().nodes.len();
-            return Err(given.wrong(format!("this cuts no link: the cluster has {nodes} nodes")));
+            return Err(arguments.value_error(format!("this cuts no link: the cluster has {nodes} nodes")));
         }
         Ok(links)
     }
 
-    fn groups(&self, given: &Given<'_>, groups: &[ObjectRef<'_>]) -> Result<Vec<Vec<ProcessId>>, Wrong> {
+    fn groups(
+        &self,
+        arguments: &Arguments<'_>,
+        groups: &[ObjectRef<'_>],
+    ) -> Result<Vec<Vec<ProcessId>>, PyError> {
         if groups.len() == 1 {
-            return Err(given.wrong("one group is apart from nobody: name two"));
+            return Err(arguments.value_error("one group is apart from nobody: name two"));
         }
         let mut named = Vec::new();
         for group in groups {
             let names = group.items().filter(|_| group.as_str().is_none());
-            let names = names.ok_or_else(|| given.wrong("a group is a list of names"))?;
+            let names = names.ok_or_else(|| arguments.value_error("a group is a list of names"))?;
             let group = names
                 .into_iter()
-                .map(|name| self.who(Some(name)).map_err(|(_, message)| given.wrong(message)));
+                .map(|name| self.who(Some(name)).map_err(|(_, message)| arguments.value_error(message)));
             named.push(group.collect::<Result<Vec<_>, _>>()?);
         }
         let mut all: Vec<ProcessId> = named.iter().flatten().copied().collect();
@@ -105,14 +112,14 @@ impl DirectorHost<'_> {
         match all.windows(2).find(|pair| pair[0] == pair[1]) {
             Some(twice) => {
                 let name = self.world.directory().name(twice[0]);
-                Err(given.wrong(format!("{name} is named twice: a process is in one group")))
+                Err(arguments.value_error(format!("{name} is named twice: a process is in one group")))
             }
             None => Ok(named),
         }
     }
 
-    pub(super) fn isolate(&mut self, given: &Given<'_>) -> Done {
-        let alone = self.named(given, "name")?;
+    pub(super) fn isolate(&mut self, arguments: &Arguments<'_>) -> Done {
+        let alone = self.named(arguments, "name")?;
         let everybody =
             (0..self.world.directory().names().len()).filter_map(|index| u32::try_from(index).ok());
         let reached = everybody
@@ -122,23 +129,23 @@ impl DirectorHost<'_> {
         Ok(self.cut(links))
     }
 
-    pub(super) fn cut_both_ways(&mut self, given: &Given<'_>) -> Done {
-        let (a, b) = (self.named(given, "a")?, self.named(given, "b")?);
+    pub(super) fn cut_both_ways(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (a, b) = (self.named(arguments, "a")?, self.named(arguments, "b")?);
         Ok(self.cut(Links::from([(a, b), (b, a)])))
     }
 
-    pub(super) fn cut_one_way(&mut self, given: &Given<'_>) -> Done {
-        let (source, dest) = (self.named(given, "source")?, self.named(given, "dest")?);
+    pub(super) fn cut_one_way(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (source, dest) = (self.named(arguments, "source")?, self.named(arguments, "dest")?);
         Ok(self.cut(Links::from([(source, dest)])))
     }
 
-    pub(super) fn leave_only(&mut self, given: &Given<'_>) -> Done {
+    pub(super) fn leave_only(&mut self, arguments: &Arguments<'_>) -> Done {
         let wanted = "a list of pairs of names";
         let mut kept = Links::new();
-        for pair in given.items("links", wanted)?.unwrap_or_default() {
+        for pair in arguments.items("links", wanted)?.unwrap_or_default() {
             let ends = pair.items().filter(|ends| ends.len() == 2 && pair.as_str().is_none());
-            let ends = ends.ok_or_else(|| given.wants("links", wanted))?;
-            let find = |name| self.who(Some(name)).map_err(|(_, message)| given.wrong(message));
+            let ends = ends.ok_or_else(|| arguments.wants("links", wanted))?;
+            let find = |name| self.who(Some(name)).map_err(|(_, message)| arguments.value_error(message));
             kept.insert((find(ends[0])?, find(ends[1])?));
         }
         let links = only(&self.world.directory().nodes, &kept);
@@ -157,18 +164,19 @@ impl DirectorHost<'_> {
         HostResponse::Value(MontyObject::int(self.stage.next_cut))
     }
 
-    pub(super) fn mend(&mut self, given: &Given<'_>) -> Done {
-        let cut = given.get("cut").and_then(|cut| cut.as_int());
+    pub(super) fn mend(&mut self, arguments: &Arguments<'_>) -> Done {
+        let cut = arguments.get("cut").and_then(|cut| cut.as_int());
         match cut.and_then(|cut| self.stage.cuts.remove(&cut)) {
             Some(faults) => {
                 faults.into_iter().for_each(|fault| self.world.mend(fault));
                 Ok(HostResponse::none())
             }
             None if cut.is_some_and(|cut| (1..=self.stage.next_cut).contains(&cut)) => {
-                Err(given.wrong("this cut is mended already"))
+                Err(arguments.value_error("this cut is mended already"))
             }
             None => {
-                Err(given.wants("cut", "what net.cut, isolate, partition, only, flap, tap or through gave"))
+                Err(arguments
+                    .wants("cut", "what net.cut, isolate, partition, only, flap, tap or through gave"))
             }
         }
     }
@@ -183,30 +191,31 @@ impl DirectorHost<'_> {
 
     fn third_party(
         &mut self,
-        given: &Given<'_>,
+        arguments: &Arguments<'_>,
         place: fn(&mut World, ProcessId, ProcessId, ProcessId) -> FaultId,
-    ) -> Result<(Vec<(ProcessId, ProcessId)>, HostResponse), Wrong> {
-        let (a, b, by) = (self.named(given, "a")?, self.named(given, "b")?, self.named(given, "by")?);
+    ) -> Result<(Vec<(ProcessId, ProcessId)>, HostResponse), PyError> {
+        let (a, b, by) =
+            (self.named(arguments, "a")?, self.named(arguments, "b")?, self.named(arguments, "by")?);
         if by == a || by == b || a == b {
-            return Err(given.wrong("three are needed: two ends of a link and somebody else"));
+            return Err(arguments.value_error("three are needed: two ends of a link and somebody else"));
         }
-        let links = if given.flag("one_way", false)? { vec![(a, b)] } else { vec![(a, b), (b, a)] };
+        let links = if arguments.flag("one_way", false)? { vec![(a, b)] } else { vec![(a, b), (b, a)] };
         let faults = links.iter().map(|(from, to)| place(self.world, *from, *to, by)).collect();
         Ok((links, self.kept(faults)))
     }
 
-    pub(super) fn tap(&mut self, given: &Given<'_>) -> Done {
-        self.third_party(given, World::tap).map(|(_, cut)| cut)
+    pub(super) fn tap(&mut self, arguments: &Arguments<'_>) -> Done {
+        self.third_party(arguments, World::tap).map(|(_, cut)| cut)
     }
 
-    pub(super) fn through(&mut self, given: &Given<'_>) -> Done {
-        let (links, cut) = self.third_party(given, World::intercept_link)?;
+    pub(super) fn through(&mut self, arguments: &Arguments<'_>) -> Done {
+        let (links, cut) = self.third_party(arguments, World::intercept_link)?;
         self.stage.roles.middles.extend(links);
         Ok(cut)
     }
 
-    pub(super) fn authenticated(&mut self, given: &Given<'_>) -> Done {
-        self.world.set_authenticated(given.flag("yes", true)?);
+    pub(super) fn authenticated(&mut self, arguments: &Arguments<'_>) -> Done {
+        self.world.set_authenticated(arguments.flag("yes", true)?);
         Ok(HostResponse::none())
     }
 }
@@ -216,9 +225,9 @@ fn shapes() -> String {
 }
 
 /// `(chance, of, everywhere)`; a chance of 0 ends the fault.
-fn chance_and_scope(given: &Given<'_>) -> Result<Option<(Chance, Scope)>, Wrong> {
-    let scope = if given.flag("everywhere", false)? { Scope::All } else { Scope::Nodes };
-    Ok(given.chance_of()?.map(|chance| (chance, scope)))
+fn chance_and_scope(arguments: &Arguments<'_>) -> Result<Option<(Chance, Scope)>, PyError> {
+    let scope = if arguments.flag("everywhere", false)? { Scope::All } else { Scope::Nodes };
+    Ok(arguments.chance_of()?.map(|chance| (chance, scope)))
 }
 
 /// What is to change about a link; `None` stays as it is.
@@ -238,28 +247,28 @@ struct News {
 const BUFFER_MAX: u32 = 16 * 1024 * 1024;
 
 impl News {
-    fn read(given: &Given<'_>) -> Result<Self, Wrong> {
-        let flag = |name: &str| given.get(name).map(|_| given.flag(name, false)).transpose();
+    fn read(arguments: &Arguments<'_>) -> Result<Self, PyError> {
+        let flag = |name: &str| arguments.get(name).map(|_| arguments.flag(name, false)).transpose();
         let names = ["latency", "loss", "bandwidth", "per_second", "queue_bytes", "ordered", "reliable"];
         if !names
             .iter()
             .chain(&["send_buffer", "receive_buffer", "chunk"])
-            .any(|name| given.get(name).is_some())
+            .any(|name| arguments.get(name).is_some())
         {
-            return Err(
-                given.wrong("nothing is said about the link: give it a latency, or name what is to change")
-            );
+            return Err(arguments.value_error(
+                "nothing is said about the link: give it a latency, or name what is to change",
+            ));
         }
         Ok(Self {
-            latency: given.latency("latency")?,
-            loss: given.chance("loss")?,
-            bandwidth: given.bandwidth("bandwidth", "per_second")?,
-            queue_bytes: given.count("queue_bytes", 0, u32::MAX)?.map(u64::from),
+            latency: arguments.latency("latency")?,
+            loss: arguments.chance("loss")?,
+            bandwidth: arguments.bandwidth("bandwidth", "per_second")?,
+            queue_bytes: arguments.count("queue_bytes", 0, u32::MAX)?.map(u64::from),
             ordered: flag("ordered")?,
             reliable: flag("reliable")?,
-            send_buffer: given.count("send_buffer", 1, BUFFER_MAX)?,
-            receive_buffer: given.count("receive_buffer", 1, BUFFER_MAX)?,
-            chunk: chunk(given)?,
+            send_buffer: arguments.count("send_buffer", 1, BUFFER_MAX)?,
+            receive_buffer: arguments.count("receive_buffer", 1, BUFFER_MAX)?,
+            chunk: chunk(arguments)?,
         })
     }
 
@@ -282,15 +291,15 @@ impl News {
     }
 }
 
-fn chunk(given: &Given<'_>) -> Result<Option<(u32, u32)>, Wrong> {
-    let wrong = || given.wants("chunk", "the least and the most bytes of a piece, such as (1, 100)");
-    let Some(pair) = given.get("chunk") else { return Ok(None) };
+fn chunk(arguments: &Arguments<'_>) -> Result<Option<(u32, u32)>, PyError> {
+    let error = || arguments.wants("chunk", "the least and the most bytes of a piece, such as (1, 100)");
+    let Some(pair) = arguments.get("chunk") else { return Ok(None) };
     let parts: Option<Vec<u32>> =
         pair.items().unwrap_or_default().iter().map(|part| u32::try_from(part.as_int()?).ok()).collect();
     match parts.as_deref() {
         Some([least, most]) if (1..=*most).contains(least) && *most <= BUFFER_MAX => {
             Ok(Some((*least, *most)))
         }
-        _ => Err(wrong()),
+        _ => Err(error()),
     }
 }

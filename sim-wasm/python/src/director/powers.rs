@@ -1,7 +1,7 @@
 //! The table of what a scenario may call: each name with what it does. The names are those of the
 //! reference page, whose signatures the arguments are read by.
 
-use super::given::{Form, Given};
+use super::arguments::{Arguments, Form};
 use super::host::{DirectorHost, Done, in_ms};
 use crate::api::DIRECTOR_PAGE;
 use crate::session::HostResponse;
@@ -13,7 +13,7 @@ use std::sync::LazyLock;
 use workloads::WORKLOADS;
 
 /// What a call does; the number is that of whoever waits for its answer.
-type Act = fn(&mut DirectorHost<'_>, u32, &Given<'_>) -> Done;
+type Act = fn(&mut DirectorHost<'_>, u32, &Arguments<'_>) -> Done;
 
 /// Something that a scenario may call.
 pub struct Power {
@@ -40,107 +40,107 @@ const WORKLOAD_CLASS: &str = "_SimWorkload";
 const JUDGES: [&str; 2] = ["check", "measure"];
 
 const POWERS: &[(&str, Act)] = &[
-    ("c.call", |host, _, given| host.invoke(given)),
-    ("sleep", |host, call, given| host.sleep(call, given)),
+    ("c.call", |host, _, arguments| host.invoke(arguments)),
+    ("sleep", |host, call, arguments| host.sleep(call, arguments)),
     ("now", |host, _, _| Ok(HostResponse::Value(in_ms(host.world.now())))),
-    ("moment", |host, call, given| host.moment(call, given)),
-    ("heal", |host, _, given| host.begin_heal(given)),
-    ("view", |host, _, given| host.view(given)),
+    ("moment", |host, call, arguments| host.moment(call, arguments)),
+    ("heal", |host, _, arguments| host.begin_heal(arguments)),
+    ("view", |host, _, arguments| host.view(arguments)),
     // ---- who is there --------------------------------------------------------------------------
-    ("cluster", |host, _, given| host.cluster(given)),
-    ("join", |host, _, given| host.join(given)),
-    ("service", |host, _, given| host.service(given)),
-    ("client", |host, _, given| host.join_client(given)),
-    ("c.send", |host, _, given| host.client_sends(given)),
-    ("c.send_text", |host, _, given| host.client_sends_text(given)),
-    ("c.received", |host, _, given| host.received(given)),
-    ("c.connect", |host, call, given| host.connect(call, given)),
-    ("conn.read", |host, call, given| host.read_bytes(call, given)),
-    ("conn.write", |host, _, given| host.write_bytes(given)),
-    ("conn.writable", |host, call, given| host.writable(call, given)),
-    ("conn.end", |host, _, given| host.end_stream(given)),
-    ("conn.reset", |host, _, given| host.reset_stream(given)),
-    ("streams.open", |host, _, given| host.open_streams(given)),
-    ("actor_send", |host, _, given| host.actor_sends(given)),
+    ("cluster", |host, _, arguments| host.cluster(arguments)),
+    ("join", |host, _, arguments| host.join(arguments)),
+    ("service", |host, _, arguments| host.service(arguments)),
+    ("client", |host, _, arguments| host.join_client(arguments)),
+    ("c.send", |host, _, arguments| host.client_sends(arguments)),
+    ("c.send_text", |host, _, arguments| host.client_sends_text(arguments)),
+    ("c.received", |host, _, arguments| host.received(arguments)),
+    ("c.connect", |host, call, arguments| host.connect(call, arguments)),
+    ("conn.read", |host, call, arguments| host.read_bytes(call, arguments)),
+    ("conn.write", |host, _, arguments| host.write_bytes(arguments)),
+    ("conn.writable", |host, call, arguments| host.writable(call, arguments)),
+    ("conn.end", |host, _, arguments| host.end_stream(arguments)),
+    ("conn.reset", |host, _, arguments| host.reset_stream(arguments)),
+    ("streams.open", |host, _, arguments| host.open_streams(arguments)),
+    ("actor_send", |host, _, arguments| host.actor_sends(arguments)),
     // ---- the network ---------------------------------------------------------------------------
-    ("net.loss", |host, _, given| host.by_chance(given, World::set_loss)),
-    ("net.duplicate", |host, _, given| host.by_chance(given, World::set_duplication)),
-    ("net.corrupt", |host, _, given| host.corrupt(given)),
-    ("net.reorder", |host, _, given| host.reorder(given)),
-    ("net.latency", |host, _, given| host.latency(given, World::set_latency)),
-    ("net.client_latency", |host, _, given| host.latency(given, World::set_client_latency)),
-    ("net.link", |host, _, given| host.link(given)),
-    ("net.uplink", |host, _, given| host.uplink(given)),
-    ("net.partition", |host, _, given| host.partition(given)),
-    ("net.isolate", |host, _, given| host.isolate(given)),
-    ("net.cut", |host, _, given| host.cut_both_ways(given)),
-    ("net.cut_one_way", |host, _, given| host.cut_one_way(given)),
-    ("net.only", |host, _, given| host.leave_only(given)),
-    ("net.flap", |host, _, given| host.flap(given)),
-    ("net.mend", |host, _, given| host.mend(given)),
+    ("net.loss", |host, _, arguments| host.by_chance(arguments, World::set_loss)),
+    ("net.duplicate", |host, _, arguments| host.by_chance(arguments, World::set_duplication)),
+    ("net.corrupt", |host, _, arguments| host.corrupt(arguments)),
+    ("net.reorder", |host, _, arguments| host.reorder(arguments)),
+    ("net.latency", |host, _, arguments| host.latency(arguments, World::set_latency)),
+    ("net.client_latency", |host, _, arguments| host.latency(arguments, World::set_client_latency)),
+    ("net.link", |host, _, arguments| host.link(arguments)),
+    ("net.uplink", |host, _, arguments| host.uplink(arguments)),
+    ("net.partition", |host, _, arguments| host.partition(arguments)),
+    ("net.isolate", |host, _, arguments| host.isolate(arguments)),
+    ("net.cut", |host, _, arguments| host.cut_both_ways(arguments)),
+    ("net.cut_one_way", |host, _, arguments| host.cut_one_way(arguments)),
+    ("net.only", |host, _, arguments| host.leave_only(arguments)),
+    ("net.flap", |host, _, arguments| host.flap(arguments)),
+    ("net.mend", |host, _, arguments| host.mend(arguments)),
     ("net.heal", |host, _, _| host.mend_all()),
-    ("net.tap", |host, _, given| host.tap(given)),
-    ("net.through", |host, _, given| host.through(given)),
-    ("net.authenticated", |host, _, given| host.authenticated(given)),
+    ("net.tap", |host, _, arguments| host.tap(arguments)),
+    ("net.through", |host, _, arguments| host.through(arguments)),
+    ("net.authenticated", |host, _, arguments| host.authenticated(arguments)),
     // ---- processes -----------------------------------------------------------------------------
-    ("fault.kill", |host, _, given| host.kill(given)),
-    ("fault.power_cut", |host, _, given| host.power_cut(given)),
-    ("fault.restart", |host, _, given| host.restart(given)),
-    ("fault.pause", |host, _, given| host.on(given, World::pause)),
-    ("fault.resume", |host, _, given| host.on(given, World::resume)),
-    ("fault.slow", |host, _, given| host.slow(given)),
-    ("fault.cores", |host, _, given| host.cores(given)),
-    ("fault.crash", |host, _, given| host.crash(given)),
-    ("fault.leave", |host, _, given| host.leave(given)),
-    ("fault.replace", |host, _, given| host.replace(given)),
-    ("fault.lies", |host, _, given| host.lies(given)),
-    ("fault.honest", |host, _, given| host.honest(given)),
-    ("fault.steal", |host, _, given| host.steal(given)),
+    ("fault.kill", |host, _, arguments| host.kill(arguments)),
+    ("fault.power_cut", |host, _, arguments| host.power_cut(arguments)),
+    ("fault.restart", |host, _, arguments| host.restart(arguments)),
+    ("fault.pause", |host, _, arguments| host.on(arguments, World::pause)),
+    ("fault.resume", |host, _, arguments| host.on(arguments, World::resume)),
+    ("fault.slow", |host, _, arguments| host.slow(arguments)),
+    ("fault.cores", |host, _, arguments| host.cores(arguments)),
+    ("fault.crash", |host, _, arguments| host.crash(arguments)),
+    ("fault.leave", |host, _, arguments| host.leave(arguments)),
+    ("fault.replace", |host, _, arguments| host.replace(arguments)),
+    ("fault.lies", |host, _, arguments| host.lies(arguments)),
+    ("fault.honest", |host, _, arguments| host.honest(arguments)),
+    ("fault.steal", |host, _, arguments| host.steal(arguments)),
     // ---- machines ------------------------------------------------------------------------------
-    ("clock.date", |host, _, given| host.date(given)),
-    ("clock.skew", |host, _, given| host.shift_clock(given, World::skew_clock)),
-    ("clock.drift", |host, _, given| host.drift(given)),
-    ("clock.jump", |host, _, given| host.shift_clock(given, World::jump_clock)),
-    ("clock.smear", |host, _, given| host.smear(given)),
-    ("clock.uncertainty", |host, _, given| host.uncertainty(given)),
+    ("clock.date", |host, _, arguments| host.date(arguments)),
+    ("clock.skew", |host, _, arguments| host.shift_clock(arguments, World::skew_clock)),
+    ("clock.drift", |host, _, arguments| host.drift(arguments)),
+    ("clock.jump", |host, _, arguments| host.shift_clock(arguments, World::jump_clock)),
+    ("clock.smear", |host, _, arguments| host.smear(arguments)),
+    ("clock.uncertainty", |host, _, arguments| host.uncertainty(arguments)),
     ("clock.true_time", |host, _, _| host.true_time()),
-    ("clock.read", |host, _, given| host.read_clock(given)),
-    ("disks.rules", |host, _, given| host.disk_rules(given)),
-    ("disks.full", |host, _, given| host.disk_full(given)),
-    ("disks.unreadable", |host, _, given| host.unreadable(given)),
-    ("disks.rot", |host, _, given| host.rot(given)),
-    ("disks.fail_sync", |host, _, given| host.fail_sync(given)),
-    ("disks.misdirect", |host, _, given| host.misdirect(given)),
-    ("disks.erase", |host, _, given| host.erase(given)),
-    ("disks.files", |host, _, given| host.files(given)),
-    ("disks.durable", |host, _, given| host.durable(given)),
-    ("disks.counters", |host, _, given| host.counters(given)),
+    ("clock.read", |host, _, arguments| host.read_clock(arguments)),
+    ("disks.rules", |host, _, arguments| host.disk_rules(arguments)),
+    ("disks.full", |host, _, arguments| host.disk_full(arguments)),
+    ("disks.unreadable", |host, _, arguments| host.unreadable(arguments)),
+    ("disks.rot", |host, _, arguments| host.rot(arguments)),
+    ("disks.fail_sync", |host, _, arguments| host.fail_sync(arguments)),
+    ("disks.misdirect", |host, _, arguments| host.misdirect(arguments)),
+    ("disks.erase", |host, _, arguments| host.erase(arguments)),
+    ("disks.files", |host, _, arguments| host.files(arguments)),
+    ("disks.durable", |host, _, arguments| host.durable(arguments)),
+    ("disks.counters", |host, _, arguments| host.counters(arguments)),
     // ---- a learner's storm --------------------------------------------------------------------
-    ("storm.run", |host, call, given| host.run_storm(call, given)),
+    ("storm.run", |host, call, arguments| host.run_storm(call, arguments)),
     ("storm.actions", |host, _, _| host.storm_actions()),
     ("trace.faults", |host, _, _| host.faults()),
     // ---- load ----------------------------------------------------------------------------------
-    ("workload.NAME", |host, _, given| host.begin_load(given)),
-    ("w.run", |host, call, given| host.run_load(call, given)),
-    ("w.finish", |host, call, given| host.finish_load(call, given)),
-    ("w.stop", |host, _, given| host.stop_load(given)),
-    ("w.ops", |host, _, given| host.load_ops(given)),
-    ("w.counts", |host, _, given| host.load_counts(given)),
-    ("w.clients", |host, _, given| host.load_clients(given)),
+    ("workload.NAME", |host, _, arguments| host.begin_load(arguments)),
+    ("w.run", |host, call, arguments| host.run_load(call, arguments)),
+    ("w.finish", |host, call, arguments| host.finish_load(call, arguments)),
+    ("w.stop", |host, _, arguments| host.stop_load(arguments)),
+    ("w.ops", |host, _, arguments| host.load_ops(arguments)),
+    ("w.counts", |host, _, arguments| host.load_counts(arguments)),
+    ("w.clients", |host, _, arguments| host.load_clients(arguments)),
     // ---- judging -------------------------------------------------------------------------------
-    ("figure", |host, _, given| host.figure(given)),
-    ("watch", |host, _, given| host.watch_views(given)),
-    ("check.NAME", |host, _, given| host.judge(given)),
-    ("measure.NAME", |host, _, given| host.measure(given)),
+    ("figure", |host, _, arguments| host.figure(arguments)),
+    ("watch", |host, _, arguments| host.watch_views(arguments)),
+    ("check.NAME", |host, _, arguments| host.judge(arguments)),
+    ("measure.NAME", |host, _, arguments| host.measure(arguments)),
     // ---- reading the trace ---------------------------------------------------------------------
-    ("trace.messages", |host, _, given| host.messages(given)),
+    ("trace.messages", |host, _, arguments| host.messages(arguments)),
     ("trace.troubles", |host, _, _| host.troubles()),
-    ("trace.starts", |host, _, given| host.starts(given)),
-    ("trace.deaths", |host, _, given| host.deaths(given)),
-    ("trace.disk_ops", |host, _, given| host.disk_ops(given)),
+    ("trace.starts", |host, _, arguments| host.starts(arguments)),
+    ("trace.deaths", |host, _, arguments| host.deaths(arguments)),
+    ("trace.disk_ops", |host, _, arguments| host.disk_ops(arguments)),
     ("trace.connections", |host, _, _| host.connections()),
     ("trace.stats", |host, _, _| host.stats()),
-    ("trace.cause", |host, _, given| host.causes(given)),
+    ("trace.cause", |host, _, arguments| host.causes(arguments)),
 ];
 
 /// The power behind a function of the host's: `_sim_net_loss` is `net.loss`.
@@ -264,8 +264,8 @@ mod tests {
         }
         for entry in DIRECTOR_PAGE.entries() {
             // What a client, a connection and a load can do is reached through what gives them.
-            let is_given = ["c", "conn", "w"].contains(&first(entry));
-            assert!(is_given || DIRECTOR.iter().any(|name| name.name == first(entry)), "{}", entry.name);
+            let is_returned = ["c", "conn", "w"].contains(&first(entry));
+            assert!(is_returned || DIRECTOR.iter().any(|name| name.name == first(entry)), "{}", entry.name);
         }
     }
 

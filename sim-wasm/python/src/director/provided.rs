@@ -20,7 +20,7 @@ impl ProvidedNodes {
     /// # Errors
     /// What is wrong with the text, for its author.
     pub fn new(module: &str, text: &str) -> Result<Self, Diagnostic> {
-        let program = Program::new(&[], &[], text).map_err(|wrong| blamed(wrong, module))?;
+        let program = Program::new(&[], &[], text).map_err(|error| blamed(error, module))?;
         Ok(Self { nodes: ScriptNodes::new(program), module: module.to_owned() })
     }
 
@@ -35,8 +35,8 @@ impl ProvidedNodes {
 }
 
 /// A complaint about a program of `lib`, as one about the scenario that chose it.
-fn blamed(wrong: Diagnostic, module: &str) -> Diagnostic {
-    Diagnostic { blame: Blame::Scenario, ..of_module(wrong, Some(module)) }
+fn blamed(error: Diagnostic, module: &str) -> Diagnostic {
+    Diagnostic { blame: Blame::Scenario, ..of_module(error, Some(module)) }
 }
 
 struct Provided {
@@ -47,10 +47,10 @@ struct Provided {
 impl Provided {
     fn blame(&self, context: &mut Context<'_>) {
         for effect in context.effects.iter_mut() {
-            if let Effect::Trouble(wrong) | Effect::Crash(wrong) | Effect::Abort(wrong) = effect
-                && wrong.blame == Blame::Program
+            if let Effect::Trouble(error) | Effect::Crash(error) | Effect::Abort(error) = effect
+                && error.blame == Blame::Program
             {
-                **wrong = blamed((**wrong).clone(), &self.module);
+                **error = blamed((**error).clone(), &self.module);
             }
         }
     }

@@ -1,6 +1,6 @@
 //! What a scenario sees of the run: views, lives, disks, connections, counts, causes.
 
-use super::given::Given;
+use super::arguments::Arguments;
 use super::host::{DirectorHost, Done, in_ms, number};
 use super::messages;
 use crate::session::HostResponse;
@@ -43,16 +43,16 @@ impl DirectorHost<'_> {
         self.world.recorder().log.iter().enumerate().map(|(index, event)| (id(index), event))
     }
 
-    pub(super) fn view(&mut self, given: &Given<'_>) -> Done {
-        let who = self.named(given, "name")?;
+    pub(super) fn view(&mut self, arguments: &Arguments<'_>) -> Done {
+        let who = self.named(arguments, "name")?;
         Ok(HostResponse::Value(self.world.view(who).map_or_else(MontyObject::none, |view| to_python(&view))))
     }
 
-    pub(super) fn messages(&self, given: &Given<'_>) -> Done {
+    pub(super) fn messages(&self, arguments: &Arguments<'_>) -> Done {
         let filter = messages::Filter {
-            from: self.maybe_named(given, "src")?,
-            to: self.maybe_named(given, "dest")?,
-            kind: given.maybe_text("type")?.map(str::to_owned),
+            from: self.maybe_named(arguments, "src")?,
+            to: self.maybe_named(arguments, "dest")?,
+            kind: arguments.maybe_text("type")?.map(str::to_owned),
         };
         Ok(HostResponse::Value(messages::list(self.world.recorder(), self.world.directory(), &filter)))
     }
@@ -72,26 +72,26 @@ impl DirectorHost<'_> {
         list(found)
     }
 
-    pub(super) fn starts(&self, given: &Given<'_>) -> Done {
-        self.times(given, |who, kind| matches!(kind, EventKind::Start { process, .. } if *process == who))
+    pub(super) fn starts(&self, arguments: &Arguments<'_>) -> Done {
+        self.times(arguments, |who, kind| matches!(kind, EventKind::Start { process, .. } if *process == who))
     }
 
-    pub(super) fn deaths(&self, given: &Given<'_>) -> Done {
+    pub(super) fn deaths(&self, arguments: &Arguments<'_>) -> Done {
         let died = |who: ProcessId, kind: &EventKind| match kind {
             EventKind::Kill { process } | EventKind::Exit { process } => *process == who,
             _ => false,
         };
-        self.times(given, died)
+        self.times(arguments, died)
     }
 
     /// When something happened to a process.
-    fn times(&self, given: &Given<'_>, is: impl Fn(ProcessId, &EventKind) -> bool) -> Done {
-        let who = self.named(given, "name")?;
+    fn times(&self, arguments: &Arguments<'_>, is: impl Fn(ProcessId, &EventKind) -> bool) -> Done {
+        let who = self.named(arguments, "name")?;
         list(self.events().filter(|(_, event)| is(who, &event.kind)).map(|(_, event)| in_ms(event.at)))
     }
 
-    pub(super) fn disk_ops(&self, given: &Given<'_>) -> Done {
-        let wanted = self.maybe_named(given, "name")?;
+    pub(super) fn disk_ops(&self, arguments: &Arguments<'_>) -> Done {
+        let wanted = self.maybe_named(arguments, "name")?;
         let told = |event: EventId,
                     at: Time,
                     process: ProcessId,
@@ -148,10 +148,10 @@ impl DirectorHost<'_> {
     }
 
     /// The events that led to one, the earliest first.
-    pub(super) fn causes(&self, given: &Given<'_>) -> Done {
+    pub(super) fn causes(&self, arguments: &Arguments<'_>) -> Done {
         let log = &self.world.recorder().log;
         let last = i64::try_from(log.len()).unwrap_or(i64::MAX) - 1;
-        let mut at = given.count("event", 0, u32::try_from(last).unwrap_or_default())?.map(EventId);
+        let mut at = arguments.count("event", 0, u32::try_from(last).unwrap_or_default())?.map(EventId);
         let mut chain = Vec::new();
         while let Some(event) = at {
             chain.push(number(event));

@@ -1,6 +1,6 @@
 //! Connections of a scenario's clients.
 
-use super::given::{Given, Wrong};
+use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done};
 use super::stage::Waits;
 use crate::session::HostResponse;
@@ -44,77 +44,83 @@ const READ_MAX: u32 = 16 * 1024 * 1024;
 impl DirectorHost<'_> {
     // ---- calls ---------------------------------------------------------------------------------
 
-    pub(super) fn connect(&mut self, call: u32, given: &Given<'_>) -> Done {
-        let (client, node) = (self.owner(given)?, self.named(given, "node")?);
-        let timeout = given.ms("timeout")?.unwrap_or(TIMEOUT);
+    pub(super) fn connect(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
+        let (client, node) = (self.owner(arguments)?, self.named(arguments, "node")?);
+        let timeout = arguments.ms("timeout")?.unwrap_or(TIMEOUT);
         let socket = self.world.with_streams(|streams| streams.connect(client, node, StreamRules::default()));
         self.wait_for(call, socket, ForWhat::Open, Some(timeout));
         Ok(HostResponse::Wait)
     }
 
-    pub(super) fn read_bytes(&mut self, call: u32, given: &Given<'_>) -> Done {
-        let socket = self.socket(given)?;
-        let limit = given.count("limit", 1, READ_MAX)?.unwrap_or(64 * 1024) as usize;
-        let timeout = given.ms("timeout")?;
+    pub(super) fn read_bytes(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
+        let socket = self.socket(arguments)?;
+        let limit = arguments.count("limit", 1, READ_MAX)?.unwrap_or(64 * 1024) as usize;
+        let timeout = arguments.ms("timeout")?;
         if let Some(response) = self.read_now(socket, limit) {
             return self.stage.at_once(call, response);
         }
-        self.refuse_second(given, socket, |what| matches!(what, ForWhat::Bytes { .. }))?;
+        self.refuse_second(arguments, socket, |what| matches!(what, ForWhat::Bytes { .. }))?;
         self.wait_for(call, socket, ForWhat::Bytes { limit }, timeout);
         Ok(HostResponse::Wait)
     }
 
-    pub(super) fn write_bytes(&mut self, given: &Given<'_>) -> Done {
-        let socket = self.socket(given)?;
-        let data =
-            given.get("data").and_then(bytes_of).ok_or_else(|| given.wants("data", "bytes or a str"))?;
+    pub(super) fn write_bytes(&mut self, arguments: &Arguments<'_>) -> Done {
+        let socket = self.socket(arguments)?;
+        let data = arguments
+            .get("data")
+            .and_then(bytes_of)
+            .ok_or_else(|| arguments.wants("data", "bytes or a str"))?;
         let taken = self.world.with_streams(|streams| streams.write(socket, &data)).map_err(broken)?;
         Ok(HostResponse::Value(MontyObject::int(taken as i64)))
     }
 
-    pub(super) fn writable(&mut self, call: u32, given: &Given<'_>) -> Done {
-        let socket = self.socket(given)?;
-        let timeout = given.ms("timeout")?;
+    pub(super) fn writable(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
+        let socket = self.socket(arguments)?;
+        let timeout = arguments.ms("timeout")?;
         if self.has_room(socket).map_err(broken)? {
             return self.stage.at_once(call, HostResponse::none());
         }
-        self.refuse_second(given, socket, |what| what == ForWhat::Room)?;
+        self.refuse_second(arguments, socket, |what| what == ForWhat::Room)?;
         self.wait_for(call, socket, ForWhat::Room, timeout);
         Ok(HostResponse::Wait)
     }
 
-    pub(super) fn end_stream(&mut self, given: &Given<'_>) -> Done {
-        let socket = self.socket(given)?;
+    pub(super) fn end_stream(&mut self, arguments: &Arguments<'_>) -> Done {
+        let socket = self.socket(arguments)?;
         self.world.with_streams(|streams| streams.end(socket)).map_err(broken)?;
         Ok(HostResponse::none())
     }
 
-    pub(super) fn reset_stream(&mut self, given: &Given<'_>) -> Done {
-        let socket = self.socket(given)?;
+    pub(super) fn reset_stream(&mut self, arguments: &Arguments<'_>) -> Done {
+        let socket = self.socket(arguments)?;
         self.world.with_streams(|streams| streams.reset(socket)).map_err(broken)?;
         self.broke(socket, StreamError::Reset);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn open_streams(&self, given: &Given<'_>) -> Done {
-        let who = self.named(given, "name")?;
+    pub(super) fn open_streams(&self, arguments: &Arguments<'_>) -> Done {
+        let who = self.named(arguments, "name")?;
         Ok(HostResponse::Value(MontyObject::int(self.world.streams().open(who) as i64)))
     }
 
-    fn socket(&self, given: &Given<'_>) -> Result<Socket, Wrong> {
-        let held = given.owner.and_then(|number| number.as_int());
+    fn socket(&self, arguments: &Arguments<'_>) -> Result<Socket, PyError> {
+        let held = arguments.owner.and_then(|number| number.as_int());
         let socket = held.and_then(|number| self.stage.sockets.held.get(&number).copied());
-        socket.ok_or_else(|| given.wrong("this is no connection: conn = await c.connect(\"n1\")"))
+        socket.ok_or_else(|| arguments.value_error("this is no connection: conn = await c.connect(\"n1\")"))
     }
 
     fn refuse_second(
         &self,
-        given: &Given<'_>,
+        arguments: &Arguments<'_>,
         socket: Socket,
         like: fn(ForWhat) -> bool,
-    ) -> Result<(), Wrong> {
+    ) -> Result<(), PyError> {
         let waits = self.stage.sockets.waiting.values().any(|one| one.socket == socket && like(one.for_what));
-        if waits { Err(given.wrong("somebody already waits for this: one at a time")) } else { Ok(()) }
+        if waits {
+            Err(arguments.value_error("somebody already waits for this: one at a time"))
+        } else {
+            Ok(())
+        }
     }
 
     /// Whether there is room to write; if not, it will be told when there is.
@@ -222,7 +228,7 @@ impl DirectorHost<'_> {
 /// here ever is. The prelude gives it its name.
 const CONNECTION_ERROR: ExcType = ExcType::IsADirectoryError;
 
-fn broken(error: StreamError) -> Wrong {
+fn broken(error: StreamError) -> PyError {
     (CONNECTION_ERROR, error.to_string())
 }
 

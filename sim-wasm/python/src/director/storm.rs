@@ -5,7 +5,7 @@
 //! Its calls come to the same host as the scenario's. A number that no other session gives tells whose a waiting call
 //! is.
 
-use super::given::{Given, Wrong};
+use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done, in_ms};
 use super::powers::objects;
 use super::reading::dict;
@@ -117,11 +117,11 @@ pub const fn unmarked(call: u32) -> (Caller, u32) {
 
 impl DirectorHost<'_> {
     /// The scenario lets the storm loose, and waits for its end.
-    pub(super) fn run_storm(&mut self, call: u32, given: &Given<'_>) -> Done {
+    pub(super) fn run_storm(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
         if self.stage.weather.waiting.is_some() || self.stage.weather.begins {
-            return Err(given.wrong("it rages already"));
+            return Err(arguments.value_error("it rages already"));
         }
-        let until = given.ms("until")?.unwrap_or(UNTIL);
+        let until = arguments.ms("until")?.unwrap_or(UNTIL);
         let token = self.wake_after(until, Waits::StormOver);
         self.stage.weather.waiting = Some((call, token));
         self.stage.weather.begins = true;
@@ -149,7 +149,7 @@ impl DirectorHost<'_> {
     }
 
     /// Whether a storm may make this call; what does harm is noted.
-    pub(super) fn storm_may(&mut self, name: &str, args: &CallArgs) -> Result<(), Wrong> {
+    pub(super) fn storm_may(&mut self, name: &str, args: &CallArgs) -> Result<(), PyError> {
         let is_open = OPEN.iter().any(|object| name.starts_with(object)) || WAITS.contains(&name);
         if !is_open || CLOSED.contains(&name) {
             return Err((

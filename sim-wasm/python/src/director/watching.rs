@@ -1,7 +1,7 @@
 //! Watched views as the records that checks read. A run keeps only what changed in them; a check is given the fields
 //! that it may read, or the records of a long run would be far larger than the run.
 
-use super::given::{Given, Wrong};
+use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done};
 use crate::session::HostResponse;
 use checkers::{Check, Mark, Record, grown};
@@ -20,15 +20,17 @@ const LOG: &str = "log";
 
 impl DirectorHost<'_> {
     /// `watch("n1", fields=["term"])`: views are written down from here on.
-    pub(super) fn watch_views(&mut self, given: &Given<'_>) -> Done {
-        let named =
-            given.rest.iter().map(|name| self.who(Some(*name)).map_err(|(_, message)| given.wrong(message)));
+    pub(super) fn watch_views(&mut self, arguments: &Arguments<'_>) -> Done {
+        let named = arguments
+            .rest
+            .iter()
+            .map(|name| self.who(Some(*name)).map_err(|(_, message)| arguments.value_error(message)));
         let named = named.collect::<Result<Vec<_>, _>>()?;
         let wanted = "a list of the fields that checks read, such as [\"role\", \"term\"]";
-        let fields = given.items("fields", wanted)?.unwrap_or_default();
+        let fields = arguments.items("fields", wanted)?.unwrap_or_default();
         let fields: Option<Vec<String>> =
             fields.iter().map(|name| name.as_str().map(str::to_owned)).collect();
-        self.world.keep_views(&named, &fields.ok_or_else(|| given.wants("fields", wanted))?);
+        self.world.keep_views(&named, &fields.ok_or_else(|| arguments.wants("fields", wanted))?);
         self.stage.watches = true;
         Ok(HostResponse::none())
     }
@@ -38,14 +40,16 @@ impl DirectorHost<'_> {
         &mut self,
         check: &Check,
         options: &[(String, Value)],
-        given: &Given<'_>,
-    ) -> Result<Vec<Record>, Wrong> {
+        arguments: &Arguments<'_>,
+    ) -> Result<Vec<Record>, PyError> {
         if !self.stage.watches {
-            return Err(given.wrong("no views were written down: call watch() after cluster(...)"));
+            return Err(arguments.value_error("no views were written down: call watch() after cluster(...)"));
         }
         self.world.compare_views();
         records(self.world, &Reads::of(check, options)).ok_or_else(|| {
-            given.wrong("the views are too large to be judged whole: let `field` name a smaller part of them")
+            arguments.value_error(
+                "the views are too large to be judged whole: let `field` name a smaller part of them",
+            )
         })
     }
 }
@@ -61,8 +65,8 @@ struct Reads {
 impl Reads {
     fn of(check: &Check, options: &[(String, Value)]) -> Self {
         let value = |setting: &Setting| {
-            let given = options.iter().find(|(name, _)| name == setting.name);
-            given.map_or_else(|| setting.takes.default(), |(_, value)| value.clone())
+            let option = options.iter().find(|(name, _)| name == setting.name);
+            option.map_or_else(|| setting.takes.default(), |(_, value)| value.clone())
         };
         let mut words = Vec::new();
         check.settings.iter().for_each(|setting| add_words(&value(setting), &mut words));

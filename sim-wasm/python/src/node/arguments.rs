@@ -10,7 +10,7 @@ use std::ops::RangeInclusive;
 use trace::Time;
 
 /// What a call is answered with when it asks for something that cannot be.
-pub type Wrong = (ExcType, String);
+pub type NodePyError = (ExcType, String);
 
 /// Stands for `ConnectionError`, which the interpreter has not: a kind of `OSError` that nothing else
 /// here ever is. The prelude gives it its names; [`crate::explain`] shows them.
@@ -40,7 +40,7 @@ pub fn data_of<'a>(object: ObjectRef<'a>) -> Option<&'a [u8]> {
     bytes_of(object).or_else(|| object.as_str().map(str::as_bytes))
 }
 
-pub fn disk_error(error: DiskError) -> Wrong {
+pub fn disk_error(error: DiskError) -> NodePyError {
     let kind = match error {
         DiskError::Missing(_) => ExcType::FileNotFoundError,
         DiskError::Full | DiskError::Unreadable(_) | DiskError::NoByte { .. } => ExcType::OSError,
@@ -49,24 +49,24 @@ pub fn disk_error(error: DiskError) -> Wrong {
 }
 
 /// What one step may ask for at most, in the learner's words.
-pub fn flood() -> Wrong {
+pub fn flood() -> NodePyError {
     let most = Limits::default().effects_per_step_max;
     (ExcType::RuntimeError, format!("one handler did more than {most} things at once"))
 }
 
 /// A whole number among the arguments of a call that no entry tells of.
-pub fn whole(args: &CallArgs, at: usize, of: &str) -> Result<i64, Wrong> {
+pub fn whole(args: &CallArgs, at: usize, of: &str) -> Result<i64, NodePyError> {
     args.arg(at)
         .and_then(|number| number.as_int())
         .ok_or_else(|| (ExcType::TypeError, format!("{of} takes a whole number here")))
 }
 
 /// A span in milliseconds.
-pub fn span(given: ObjectRef<'_>, name: &str) -> Result<Time, Wrong> {
-    match given.as_float() {
+pub fn span(value: ObjectRef<'_>, name: &str) -> Result<Time, NodePyError> {
+    match value.as_float() {
         Some(ms) if (0.0..=SPAN_MS_MAX).contains(&ms) => Ok(Time((ms * 1_000.0) as u64)),
         _ => {
-            let got = words(given);
+            let got = words(value);
             Err((ExcType::ValueError, format!("{name} is a number of milliseconds, 0 to a day, not {got}")))
         }
     }
@@ -74,34 +74,36 @@ pub fn span(given: ObjectRef<'_>, name: &str) -> Result<Time, Wrong> {
 
 /// The arguments of a call, as its entry names them.
 #[derive(Debug, Clone, Copy)]
-pub struct Given<'a> {
+pub struct NodeArguments<'a> {
     pub entry: &'static Entry,
     args: &'a CallArgs,
     /// Arguments in front that the entry does not name.
     hidden: usize,
 }
 
-impl<'a> Given<'a> {
+impl<'a> NodeArguments<'a> {
     /// The arguments of a call.
     ///
     /// # Errors
     /// When there are some that its entry does not name.
-    pub fn new(entry: &'static Entry, args: &'a CallArgs, hidden: usize) -> Result<Self, Wrong> {
-        let given = Self { entry, args, hidden };
-        let Some(names) = entry.arguments() else { return Ok(given) };
+    pub fn new(entry: &'static Entry, args: &'a CallArgs, hidden: usize) -> Result<Self, NodePyError> {
+        let arguments = Self { entry, args, hidden };
+        let Some(names) = entry.arguments() else { return Ok(arguments) };
         let (most, count) = (names.count(), args.args().len().saturating_sub(hidden));
         if count > most {
             let plural = if most == 1 { "" } else { "s" };
-            return Err(given.type_error(format!(" takes {most} argument{plural}, not {count}")));
+            return Err(arguments.type_error(format!(" takes {most} argument{plural}, not {count}")));
         }
         for key in args.kwargs().filter_map(|(key, _)| key.as_str()) {
-            match given.place(key) {
-                None => return Err(given.type_error(format!(" has no argument called {key:?}"))),
-                Some(at) if at < count => return Err(given.type_error(format!(" was given {key:?} twice"))),
+            match arguments.place(key) {
+                None => return Err(arguments.type_error(format!(" has no argument called {key:?}"))),
+                Some(at) if at < count => {
+                    return Err(arguments.type_error(format!(" was given {key:?} twice")));
+                }
                 Some(_) => {}
             }
         }
-        Ok(given)
+        Ok(arguments)
     }
 
     /// An argument in front that the entry does not name.
@@ -113,11 +115,11 @@ impl<'a> Given<'a> {
         self.entry.arguments()?.position(|known| known == name)
     }
 
-    fn type_error(&self, message: String) -> Wrong {
+    fn type_error(&self, message: String) -> NodePyError {
         (ExcType::TypeError, format!("{}{message}", self.entry.name))
     }
 
-    fn value_error(&self, message: String) -> Wrong {
+    fn value_error(&self, message: String) -> NodePyError {
         (ExcType::ValueError, format!("{}{message}", self.entry.name))
     }
 
@@ -132,22 +134,22 @@ impl<'a> Given<'a> {
     }
 
     /// A text; `what` says what it is, as in "a file's name".
-    pub fn text(&self, name: &str, what: &str) -> Result<&'a str, Wrong> {
-        let text = self.get(name).and_then(|given| given.as_str());
+    pub fn text(&self, name: &str, what: &str) -> Result<&'a str, NodePyError> {
+        let text = self.get(name).and_then(|arguments| arguments.as_str());
         text.ok_or_else(|| self.type_error(format!(": {what} is text, not {}", self.got(name))))
     }
 
     /// Bytes, or text for its UTF-8; `default` when it was not given.
-    pub fn data(&self, name: &str, what: &str, default: Option<&'a [u8]>) -> Result<&'a [u8], Wrong> {
-        let Some(given) = self.get(name) else {
+    pub fn data(&self, name: &str, what: &str, default: Option<&'a [u8]>) -> Result<&'a [u8], NodePyError> {
+        let Some(arguments) = self.get(name) else {
             return default.ok_or_else(|| self.type_error(format!(": {what} is text or bytes, not nothing")));
         };
-        data_of(given)
-            .ok_or_else(|| self.type_error(format!(": {what} is text or bytes, not {}", words(given))))
+        data_of(arguments)
+            .ok_or_else(|| self.type_error(format!(": {what} is text or bytes, not {}", words(arguments))))
     }
 
     /// Bytes that no text stands for.
-    pub fn bytes(&self, name: &str, what: &str) -> Result<&'a [u8], Wrong> {
+    pub fn bytes(&self, name: &str, what: &str) -> Result<&'a [u8], NodePyError> {
         let bytes = self.get(name).and_then(bytes_of);
         bytes.ok_or_else(|| self.type_error(format!(": {what} is bytes, not {}", self.got(name))))
     }
@@ -159,31 +161,31 @@ impl<'a> Given<'a> {
         what: &str,
         range: RangeInclusive<i64>,
         default: Option<i64>,
-    ) -> Result<i64, Wrong> {
-        let Some(given) = self.get(name) else {
+    ) -> Result<i64, NodePyError> {
+        let Some(arguments) = self.get(name) else {
             return default
                 .ok_or_else(|| self.type_error(format!(": {what} is a whole number, not nothing")));
         };
-        if given.type_name() != "int" {
-            return Err(self.type_error(format!(": {what} is a whole number, not {}", words(given))));
+        if arguments.type_name() != "int" {
+            return Err(self.type_error(format!(": {what} is a whole number, not {}", words(arguments))));
         }
         let (least, most) = (*range.start(), *range.end());
-        given.as_int().filter(|number| range.contains(number)).ok_or_else(|| {
+        arguments.as_int().filter(|number| range.contains(number)).ok_or_else(|| {
             let wanted =
                 if most == i64::MAX { format!("{least} or more") } else { format!("{least} to {most}") };
             // Writing a very wide one out would take a while.
-            let wide = matches!(node(given), MontyNode::BigInt(_));
-            let got = if wide { "one of more than 64 bits".to_owned() } else { words(given) };
+            let wide = matches!(node(arguments), MontyNode::BigInt(_));
+            let got = if wide { "one of more than 64 bits".to_owned() } else { words(arguments) };
             self.value_error(format!(": {what} is {wanted}, not {got}"))
         })
     }
 
     /// A place or a length in bytes; `None` when it was not given.
-    pub fn bytes_count(&self, name: &str, what: &str) -> Result<Option<usize>, Wrong> {
+    pub fn bytes_count(&self, name: &str, what: &str) -> Result<Option<usize>, NodePyError> {
         if self.get(name).is_none() {
             return Ok(None);
         }
-        let count = match self.get(name).and_then(|given| given.as_int()) {
+        let count = match self.get(name).and_then(|arguments| arguments.as_int()) {
             Some(count) if count > PLACE_MAX => PLACE_MAX,
             _ => self.whole(name, what, 0..=i64::MAX, None)?,
         };
@@ -191,9 +193,9 @@ impl<'a> Given<'a> {
     }
 
     /// A span in milliseconds.
-    pub fn span(&self, name: &str, default: Option<Time>) -> Result<Time, Wrong> {
+    pub fn span(&self, name: &str, default: Option<Time>) -> Result<Time, NodePyError> {
         match (self.get(name), default) {
-            (Some(given), _) => span(given, name),
+            (Some(arguments), _) => span(arguments, name),
             (None, Some(default)) => Ok(default),
             (None, None) => Err(self.type_error(format!(": {name} is missing: how many milliseconds?"))),
         }

@@ -1,7 +1,7 @@
 //! One life of a node's program: an interpreter, its workers, and what they wait for.
 
 use super::Rules;
-use super::arguments::Wrong;
+use super::arguments::NodePyError;
 use super::host::{NodeHost, number, refused, unanswered};
 use super::life::{Job, Life, Purpose, Want};
 use super::outcomes::Outcomes;
@@ -314,7 +314,7 @@ fn envelope(from: ProcessId, to: ProcessId, body: &Value, context: &Context<'_>)
 /// What whoever waits at a connection is answered when something happens to it; `None` when it is not
 /// what he waits for.
 fn tells(notice: Notice, want: Want, end: i64) -> Option<HostResponse> {
-    let raise = |(kind, message): Wrong| Some(HostResponse::Raise(kind, message));
+    let raise = |(kind, message): NodePyError| Some(HostResponse::Raise(kind, message));
     match (notice, want) {
         (Notice::Opened, Want::Opened) => Some(HostResponse::Value(MontyObject::int(end))),
         (Notice::Refused, Want::Opened) => raise(refused()),

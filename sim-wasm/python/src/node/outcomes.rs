@@ -2,13 +2,13 @@
 //! a function of its inputs, since faults have a hand in it. It is kept, and given again when the life
 //! is lived again to explain a failure; nothing is done then.
 
-use super::arguments::{Wrong, data_of};
+use super::arguments::{NodePyError, data_of};
 use crate::session::HostResponse;
 use monty_types::ObjectRef;
 use std::collections::VecDeque;
 
 /// What a call of a program comes to.
-pub type NodeHostResult = Result<HostResponse, Wrong>;
+pub type NodeHostResult = Result<HostResponse, NodePyError>;
 
 /// Outcomes of a life that are kept.
 const KEPT_MAX: usize = 100_000;

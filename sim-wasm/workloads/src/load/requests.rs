@@ -138,17 +138,17 @@ impl Load {
         let request_type = type_of(&self.operation(request).request).to_owned();
         let rpc = self.workload.rpcs().iter().find(|rpc| rpc.name == request_type);
         let code = reply.get("code").and_then(Value::as_int);
-        let wrong = match (type_of(reply), code) {
+        let violation = match (type_of(reply), code) {
             ("error", Some(code)) => return self.failed(client, request, code, Arc::clone(payload), world),
             ("error", None) => Some("an error needs a \"code\"".to_owned()),
             _ => rpc.and_then(|rpc| rpc.refuses(reply)),
         };
-        match wrong {
+        match violation {
             None => self.end(client, request, OpOutcome::Ok(Arc::clone(payload)), world),
-            Some(wrong) => {
+            Some(violation) => {
                 let node = self.operation(request).node;
                 let node = world.directory().name(node);
-                let message = format!("{node} responded to \"{request_type}\" with {reply}, but {wrong}");
+                let message = format!("{node} responded to \"{request_type}\" with {reply}, but {violation}");
                 self.operation_mut(request).malformed = Some(message);
                 self.end(client, request, OpOutcome::Unknown { code: MALFORMED_REPLY }, world);
             }

@@ -1,7 +1,7 @@
 //! A number that is added to.
 
 use super::known::Known;
-use super::{Model, Nature, Steps, named, optional, wrong_argument, wrong_result};
+use super::{Model, Nature, Steps, invalid_argument, invalid_result, named, optional};
 use crate::history::Operation;
 use crate::verdict::Malformed;
 use trace::{Settings, Value};
@@ -47,9 +47,9 @@ impl Steps for Counter {
         let sum = *self.sums.get(state);
         match *self.calls.get(call) {
             Call::Read(value) => (i128::from(value) == sum).then_some(state),
-            Call::Add(delta, given) => {
+            Call::Add(delta, actual) => {
                 let next = sum + i128::from(delta);
-                given.is_none_or(|given| i128::from(given) == next).then(|| self.sums.number(next))
+                actual.is_none_or(|actual| i128::from(actual) == next).then(|| self.sums.number(next))
             }
         }
     }
@@ -68,16 +68,18 @@ impl Steps for Counter {
 
 impl Model for Counter {
     fn call(&mut self, operation: &Operation, _: &str) -> Result<u32, Malformed> {
-        let whole = |given: &Value| {
-            given.as_int().ok_or_else(|| wrong_result(operation, "a whole number as `value`", given))
+        let whole = |actual: &Value| {
+            actual.as_int().ok_or_else(|| invalid_result(operation, "a whole number as `value`", actual))
         };
         let call = match operation.f.as_str() {
-            "read" => Call::Read(operation.given("value")?.map(whole).transpose()?.unwrap_or_default()),
+            "read" => {
+                Call::Read(operation.response_field("value")?.map(whole).transpose()?.unwrap_or_default())
+            }
             "add" => {
-                let given = operation.required("delta")?;
-                let delta = given
+                let actual = operation.required("delta")?;
+                let delta = actual
                     .as_int()
-                    .ok_or_else(|| wrong_argument(operation, "a whole number as `delta`", given))?;
+                    .ok_or_else(|| invalid_argument(operation, "a whole number as `delta`", actual))?;
                 Call::Add(delta, optional(operation, "value").map(whole).transpose()?)
             }
             _ => return Err(operation.unknown_function(FUNCTIONS)),
@@ -105,9 +107,9 @@ impl Model for Counter {
         let holds = self.holds(state);
         match self.calls.get(call) {
             Call::Read(value) => format!("returned {value}, but {name} {holds}"),
-            Call::Add(delta, Some(given)) => {
+            Call::Add(delta, Some(actual)) => {
                 let sum = self.sums.get(state) + i128::from(*delta);
-                format!("of {delta} returned {given} (expected {sum}, because {name} {holds})")
+                format!("of {delta} returned {actual} (expected {sum}, because {name} {holds})")
             }
             Call::Add(delta, None) => format!("added {delta} to {name}"),
         }

@@ -1,7 +1,7 @@
 //! A list that is only added to, read by offsets from 0.
 
 use super::known::Known;
-use super::{Model, Nature, Steps, named, optional, told, wrong_argument, wrong_result};
+use super::{Model, Nature, Steps, invalid_argument, invalid_result, named, optional, told};
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
@@ -47,24 +47,24 @@ enum Call {
 impl Log {
     fn append_call(&mut self, operation: &Operation) -> Result<Call, Malformed> {
         let value = self.values.number(operation.required("value")?);
-        let offset = optional(operation, "offset").map(|given| {
-            given.as_int().ok_or_else(|| wrong_result(operation, "a whole number as `offset`", given))
+        let offset = optional(operation, "offset").map(|actual| {
+            actual.as_int().ok_or_else(|| invalid_result(operation, "a whole number as `offset`", actual))
         });
         Ok(Call::Append { value, offset: offset.transpose()? })
     }
 
     fn read_call(&mut self, operation: &Operation) -> Result<Call, Malformed> {
-        let given = operation.required("offset")?;
-        let offset = given.as_int().and_then(|offset| u32::try_from(offset).ok());
-        let offset = offset.ok_or_else(|| wrong_argument(operation, "an `offset` from 0 up", given))?;
+        let actual = operation.required("offset")?;
+        let offset = actual.as_int().and_then(|offset| u32::try_from(offset).ok());
+        let offset = offset.ok_or_else(|| invalid_argument(operation, "an `offset` from 0 up", actual))?;
         match optional(operation, "values") {
             Some(Value::List(values)) => {
                 let values = values.iter().map(|value| self.values.number(value)).collect();
                 Ok(Call::ReadFrom { offset, values })
             }
-            Some(other) => Err(wrong_result(operation, "a list as `values`", other)),
+            Some(other) => Err(invalid_result(operation, "a list as `values`", other)),
             None => {
-                let value = operation.given("value")?.filter(|value| **value != Value::Null);
+                let value = operation.response_field("value")?.filter(|value| **value != Value::Null);
                 Ok(Call::Read { offset, value: value.map(|value| self.values.number(value)) })
             }
         }
@@ -91,7 +91,7 @@ impl Log {
     fn ends_with(&self, state: u32, offset: u32, values: &[u32]) -> bool {
         let count = self.length(state).saturating_sub(offset) as usize;
         count == values.len()
-            && self.backwards(state).zip(values.iter().rev()).all(|(own, given)| own == *given)
+            && self.backwards(state).zip(values.iter().rev()).all(|(own, actual)| own == *actual)
     }
 
     fn told(&self, value: u32) -> String {

@@ -201,15 +201,15 @@ fn optional<'a>(operation: &'a Operation, field: &str) -> Option<&'a Value> {
 }
 
 /// Something wrong with what an operation gave.
-fn wrong_result(operation: &Operation, expected: &str, given: &Value) -> Malformed {
+fn invalid_result(operation: &Operation, expected: &str, actual: &Value) -> Malformed {
     let place = operation.returned.unwrap_or(operation.called);
-    Malformed::at(place, format!("the response to `{}` must have {expected}, not {given}", operation.f))
+    Malformed::at(place, format!("the response to `{}` must have {expected}, not {actual}", operation.f))
 }
 
 /// Something wrong with what an operation took.
-fn wrong_argument(operation: &Operation, expected: &str, given: &Value) -> Malformed {
+fn invalid_argument(operation: &Operation, expected: &str, actual: &Value) -> Malformed {
     Malformed::at(
         operation.called,
-        format!("the `{}` request must have {expected}, not {given}", operation.f),
+        format!("the `{}` request must have {expected}, not {actual}", operation.f),
     )
 }

@@ -3,7 +3,7 @@
 use super::super::distinct::{self, What};
 use super::super::special::Container;
 use super::known::Known;
-use super::{Blamed, Model, Nature, Steps, listed, named, told, wrong_argument, wrong_result};
+use super::{Blamed, Model, Nature, Steps, invalid_argument, invalid_result, listed, named, told};
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
@@ -77,31 +77,31 @@ impl Pile {
     }
 
     fn taken(&mut self, operation: &Operation) -> Result<Call, Malformed> {
-        Ok(match operation.given("value")? {
+        Ok(match operation.response_field("value")? {
             None => Call::TakeAny,
             Some(Value::Null) => Call::TakeNothing,
-            Some(given) => {
-                self.sorts(given).map_err(|expected| wrong_result(operation, &expected, given))?;
-                Call::Take(self.values.number(given))
+            Some(actual) => {
+                self.sorts(actual).map_err(|expected| invalid_result(operation, &expected, actual))?;
+                Call::Take(self.values.number(actual))
             }
         })
     }
 
     fn put(&mut self, operation: &Operation) -> Result<Call, Malformed> {
-        let given = operation.required("value")?;
-        if *given == Value::Null {
+        let actual = operation.required("value")?;
+        if *actual == Value::Null {
             let message =
                 format!("the `{}` request must not have null as `value`, which means \"empty\"", operation.f);
             return Err(Malformed::at(operation.called, message));
         }
-        self.sorts(given).map_err(|expected| wrong_argument(operation, &expected, given))?;
-        Ok(Call::Put(self.values.number(given)))
+        self.sorts(actual).map_err(|expected| invalid_argument(operation, &expected, actual))?;
+        Ok(Call::Put(self.values.number(actual)))
     }
 
     /// Whether a value has its place among those seen, or what would have.
-    fn sorts(&self, given: &Value) -> Result<(), String> {
-        let known = if self.values.is_empty() { given } else { self.values.value(0) };
-        match (self.kind.rule, known, given) {
+    fn sorts(&self, actual: &Value) -> Result<(), String> {
+        let known = if self.values.is_empty() { actual } else { self.values.value(0) };
+        match (self.kind.rule, known, actual) {
             (Rule::Oldest | Rule::Youngest, ..)
             | (_, Value::Int(_), Value::Int(_))
             | (_, Value::Text(_), Value::Text(_)) => Ok(()),

@@ -1,7 +1,7 @@
 //! A value that is read and written, compared and set; and such values under keys, which can be appended to.
 
 use super::known::Known;
-use super::{Blamed, Model, Nature, Steps, named, told, wrong_argument};
+use super::{Blamed, Model, Nature, Steps, invalid_argument, named, told};
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
@@ -80,8 +80,8 @@ impl Register {
     fn read_call(&mut self, operation: &Operation) -> Result<Call, Malformed> {
         let mut value = |name| operation.required(name).map(|value| self.values.number(value));
         Ok(match operation.f.as_str() {
-            "read" | "get" => match operation.given("value")? {
-                Some(given) => Call::Read(self.values.number(given)),
+            "read" | "get" => match operation.response_field("value")? {
+                Some(actual) => Call::Read(self.values.number(actual)),
                 None => Call::Read(self.absent),
             },
             "write" | "put" => Call::Write(value("value")?),
@@ -229,7 +229,7 @@ fn creates(operation: &Operation) -> Result<bool, Malformed> {
     match operation.argument("create_if_not_exists") {
         None | Some(Value::Null) => Ok(false),
         Some(Value::Bool(creates)) => Ok(*creates),
-        Some(other) => Err(wrong_argument(operation, "true or false as `create_if_not_exists`", other)),
+        Some(other) => Err(invalid_argument(operation, "true or false as `create_if_not_exists`", other)),
     }
 }
 

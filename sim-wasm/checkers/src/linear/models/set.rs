@@ -3,7 +3,7 @@
 use super::super::distinct::{self, What};
 use super::super::special::Container;
 use super::known::Known;
-use super::{Blamed, Model, Nature, Steps, listed, named, optional, told, wrong_result};
+use super::{Blamed, Model, Nature, Steps, invalid_result, listed, named, optional, told};
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
@@ -35,32 +35,32 @@ enum Call {
     /// Gave this state, or (numbered apart) what is none.
     Read {
         state: u32,
-        given: u32,
+        returned: u32,
     },
 }
 
 impl Set {
     fn read_call(&mut self, operation: &Operation) -> Result<Call, Malformed> {
         if operation.f == "read" {
-            let Some(given) = operation.given("value")? else {
-                return Ok(Call::Read { state: NEVER, given: NEVER });
+            let Some(returned) = operation.response_field("value")? else {
+                return Ok(Call::Read { state: NEVER, returned: NEVER });
             };
-            return self.whole(operation, given);
+            return self.whole(operation, returned);
         }
         let element = self.elements.number(operation.required("element")?);
         Ok(match operation.f.as_str() {
             "add" => Call::Add(element, boolean_result(operation)?),
             "remove" => Call::Remove(element, boolean_result(operation)?),
             _ => {
-                operation.given("value")?;
+                operation.response_field("value")?;
                 Call::Contains(element, boolean_result(operation)?.unwrap_or_default())
             }
         })
     }
 
-    fn whole(&mut self, operation: &Operation, given: &Value) -> Result<Call, Malformed> {
-        let Value::List(items) = given else {
-            return Err(wrong_result(operation, "a list as `value`", given));
+    fn whole(&mut self, operation: &Operation, returned: &Value) -> Result<Call, Malformed> {
+        let Value::List(items) = returned else {
+            return Err(invalid_result(operation, "a list as `value`", returned));
         };
         self.bits.clear();
         let mut is_set = true;
@@ -70,7 +70,7 @@ impl Set {
             put(&mut self.bits, element);
         }
         let state = if is_set { self.states.list(&self.bits) } else { NEVER };
-        Ok(Call::Read { state, given: self.elements.number(given) })
+        Ok(Call::Read { state, returned: self.elements.number(returned) })
     }
 
     fn with(&mut self, state: u32, element: u32, present: bool) -> u32 {
@@ -110,8 +110,8 @@ impl Set {
     }
 
     /// Why a whole set is not what was read.
-    fn difference(&self, state: u32, read: u32, given: u32, name: &str) -> String {
-        let told = self.told(given);
+    fn difference(&self, state: u32, read: u32, returned: u32, name: &str) -> String {
+        let told = self.told(returned);
         if read == NEVER {
             return format!("returned {told}, but {name} contains each element only once");
         }
@@ -202,8 +202,8 @@ impl Model for Set {
             Call::Add(element, Some(result))
             | Call::Remove(element, Some(result))
             | Call::Contains(element, result) => format!("{}: {result}", self.told(element)),
-            Call::Read { given: NEVER, .. } => String::new(),
-            Call::Read { given, .. } => self.told(given),
+            Call::Read { returned: NEVER, .. } => String::new(),
+            Call::Read { returned, .. } => self.told(returned),
         }
     }
 
@@ -226,7 +226,7 @@ impl Model for Set {
             format!("of {told} returned {result}, but {told} {was} in {name}")
         };
         match *self.calls.get(call) {
-            Call::Read { state: read, given } => self.difference(state, read, given, name),
+            Call::Read { state: read, returned } => self.difference(state, read, returned, name),
             Call::Contains(element, result) => describe(element, result),
             Call::Add(element, result) | Call::Remove(element, result) => {
                 describe(element, result.unwrap_or_default())
@@ -255,7 +255,7 @@ fn boolean_result(operation: &Operation) -> Result<Option<bool>, Malformed> {
     match optional(operation, "value") {
         None => Ok(None),
         Some(Value::Bool(result)) => Ok(Some(*result)),
-        Some(other) => Err(wrong_result(operation, "true or false as `value`", other)),
+        Some(other) => Err(invalid_result(operation, "true or false as `value`", other)),
     }
 }
 

@@ -142,7 +142,7 @@ impl<'a> Acts<'a> {
     fn send(&mut self, operation: &Operation) -> Taken<Sent> {
         let key = self.key_of(operation.required("key")?, operation.called)?;
         let message = self.messages.number(operation.required("msg")?);
-        let offset = operation.given("offset")?;
+        let offset = operation.response_field("offset")?;
         let offset =
             offset.map(|offset| whole(offset, response_location(operation), "an offset")).transpose()?;
         Ok(Sent { key, message, offset })
@@ -153,8 +153,8 @@ impl<'a> Acts<'a> {
         if let Some(offsets) = operation.argument("offsets").filter(|offsets| **offsets != Value::Null) {
             act.start_offsets = Some(self.offsets(offsets, operation.called)?.into_iter().collect());
         }
-        match operation.given("msgs")? {
-            Some(given) => self.messages_given(given, act),
+        match operation.response_field("msgs")? {
+            Some(response) => self.parse_poll_response(response, act),
             None => Ok(()),
         }
     }
@@ -164,38 +164,40 @@ impl<'a> Acts<'a> {
     fn transaction(&mut self, act: &mut Act<'_>) -> Taken<()> {
         let operation = act.operation;
         let requested = items(operation.required("txn")?, operation.called, "`txn`")?;
-        let Some(given) = operation.given("txn")? else {
+        let Some(response) = operation.response_field("txn")? else {
             return requested.iter().try_for_each(|step| self.step(act, step, None));
         };
-        let given = items(given, response_location(operation), "`txn` in the response")?;
-        if requested.len() != given.len() {
+        let response = items(response, response_location(operation), "`txn` in the response")?;
+        if requested.len() != response.len() {
             let reason = format!(
                 "the response to `txn` has {} steps, but its request has {}",
-                given.len(),
+                response.len(),
                 requested.len()
             );
             return Err(Malformed::at(response_location(operation), reason));
         }
-        requested.iter().zip(given).try_for_each(|(step, given)| self.step(act, step, Some(given)))
+        requested.iter().zip(response).try_for_each(|(step, response)| self.step(act, step, Some(response)))
     }
 
-    fn step(&mut self, act: &mut Act<'_>, step: &Value, given: Option<&Value>) -> Taken<()> {
+    fn step(&mut self, act: &mut Act<'_>, step: &Value, response: Option<&Value>) -> Taken<()> {
         let mark = act.operation.called;
         match items(step, mark, "a step of `txn`")? {
             [Value::Text(f), key, message] if f == "send" => {
                 let (key, message) = (self.key_of(key, mark)?, self.messages.number(message));
-                let offset = match given {
-                    Some(given) => Some(self.offset_given(act.operation, given, (key, message))?),
+                let offset = match response {
+                    Some(response) => {
+                        Some(self.parse_send_response(act.operation, response, (key, message))?)
+                    }
                     None => None,
                 };
                 act.sends.push(Sent { key, message, offset });
                 Ok(())
             }
-            [Value::Text(f)] if f == "poll" => match given {
-                Some(Value::List(given)) if matches!(given.as_slice(), [Value::Text(f), _] if f == "poll") => {
-                    self.messages_given(&given[1], act)
+            [Value::Text(f)] if f == "poll" => match response {
+                Some(Value::List(response)) if matches!(response.as_slice(), [Value::Text(f), _] if f == "poll") => {
+                    self.parse_poll_response(&response[1], act)
                 }
-                Some(given) => Err(mismatch(act.operation, "[\"poll\", messages by key]", given)),
+                Some(response) => Err(mismatch(act.operation, "[\"poll\", messages by key]", response)),
                 None => Ok(()),
             },
             _ => {
@@ -207,9 +209,14 @@ impl<'a> Acts<'a> {
     }
 
     /// The offset in `["send", key, [offset, message]]`.
-    fn offset_given(&mut self, operation: &Operation, given: &Value, sent: (Key, Message)) -> Taken<i64> {
+    fn parse_send_response(
+        &mut self,
+        operation: &Operation,
+        response: &Value,
+        sent: (Key, Message),
+    ) -> Taken<i64> {
         let wants = "[\"send\", key, [offset, message]] with the key and the message of the request";
-        if let Value::List(step) = given
+        if let Value::List(step) = response
             && let [Value::Text(f), key, Value::List(entry)] = step.as_slice()
             && f == "send"
             && let [offset, message] = entry.as_slice()
@@ -217,12 +224,12 @@ impl<'a> Acts<'a> {
         {
             return whole(offset, response_location(operation), "an offset");
         }
-        Err(mismatch(operation, wants, given))
+        Err(mismatch(operation, wants, response))
     }
 
-    fn messages_given(&mut self, given: &Value, act: &mut Act<'_>) -> Taken<()> {
+    fn parse_poll_response(&mut self, response: &Value, act: &mut Act<'_>) -> Taken<()> {
         let mark = response_location(act.operation);
-        for (key, entries) in pairs(given, mark, "the polled messages")? {
+        for (key, entries) in pairs(response, mark, "the polled messages")? {
             let key = self.key_number(key);
             let entries = items(entries, mark, "the polled messages of a key")?;
             let polled = act.polled.entry(key).or_default();
@@ -240,11 +247,11 @@ impl<'a> Acts<'a> {
 
     fn list(&mut self, operation: &Operation) -> Taken<Rest> {
         let keys = self.keys(operation.required("keys")?, operation.called)?;
-        let given = match operation.given("offsets")? {
-            Some(given) => self.offsets(given, response_location(operation))?,
+        let response = match operation.response_field("offsets")? {
+            Some(response) => self.offsets(response, response_location(operation))?,
             None => Vec::new(),
         };
-        Ok(Rest::List(keys, given))
+        Ok(Rest::List(keys, response))
     }
 
     /// Offsets by key; a key with null has none.
@@ -282,9 +289,9 @@ fn pairs<'v>(value: &'v Value, mark: Mark, what: &str) -> Taken<&'v [(String, Va
     }
 }
 
-fn mismatch(operation: &Operation, wants: &str, given: &Value) -> Malformed {
+fn mismatch(operation: &Operation, wants: &str, response: &Value) -> Malformed {
     Malformed::at(
         response_location(operation),
-        format!("a step in the response to `txn` must be {wants}, not {given}"),
+        format!("a step in the response to `txn` must be {wants}, not {response}"),
     )
 }

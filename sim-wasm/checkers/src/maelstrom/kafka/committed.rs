@@ -186,9 +186,9 @@ impl Acts<'_> {
         (list, listed): (&Act<'_>, Option<i64>),
         (commit, offset): (&Act<'_>, i64),
     ) -> Told {
-        let given = listed.map_or_else(|| "no offset".to_owned(), |listed| format!("offset {listed}"));
+        let response = listed.map_or_else(|| "no offset".to_owned(), |listed| format!("offset {listed}"));
         let reason = format!(
-            "{} contains {given} for key {}, but {} had already committed offset {offset}. The commit is lost, so \
+            "{} contains {response} for key {}, but {} had already committed offset {offset}. The commit is lost, so \
              clients will process the same messages again.",
             self.describe(list),
             self.key(key),

@@ -14,9 +14,9 @@ pub(super) fn worst(acts: &Acts<'_>) -> Value {
     let mut worst: Option<(Time, usize, Key)> = None;
     for (index, act) in acts.all.iter().enumerate().filter(|(_, act)| act.operation.is_ok()) {
         let had = act.start_offsets.iter().flatten().map(|(key, from)| (*key, from.saturating_sub(1)));
-        let given = act.polled.iter().filter_map(|(key, entries)| Some((*key, entries.iter().max()?.0)));
+        let polled = act.polled.iter().filter_map(|(key, entries)| Some((*key, entries.iter().max()?.0)));
         let mut reached: Map<Key, i64> = Map::default();
-        for (key, offset) in had.chain(given) {
+        for (key, offset) in had.chain(polled) {
             let reach = reached.entry(key).or_insert(offset);
             *reach = offset.max(*reach);
         }

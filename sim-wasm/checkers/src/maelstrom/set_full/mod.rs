@@ -162,9 +162,9 @@ impl<'a> Sets<'a> {
     }
 
     fn take_read(&mut self, operation: &'a Operation) -> Result<(), Malformed> {
-        let Some(given) = operation.given(self.names.elements)? else { return Ok(()) };
+        let Some(response) = operation.response_field(self.names.elements)? else { return Ok(()) };
         let what = format!("`{}`", self.names.elements);
-        let values = items(given, response_location(operation), &what)?;
+        let values = items(response, response_location(operation), &what)?;
         let mut numbers: Vec<u32> = values.iter().map(|value| self.number(value)).collect();
         numbers.sort_unstable();
         let position = u32::try_from(self.reads.len()).expect("a history has fewer reads than 2^32");

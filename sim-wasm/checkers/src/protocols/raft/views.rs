@@ -1,6 +1,8 @@
 //! What nodes showed of themselves, read as Raft's state: figure 2 of the paper, as far as it is shown.
 
-use super::super::fields::{Lives, field, int, is_shown, list, living, missing, must_be_shown, plain, wrong};
+use super::super::fields::{
+    Lives, field, int, is_shown, list, living, missing, must_be_shown, plain, type_error,
+};
 use super::logs::{Log, Logs, no_term, term_of};
 use crate::evidence::{Evidence, Record, as_grown};
 use crate::verdict::Malformed;
@@ -179,7 +181,7 @@ impl<'a> Reader<'a, '_> {
         let Some(role) = self.name(Part::Role).and_then(|name| field(record, name)) else { return Ok(false) };
         match role {
             Value::Text(_) | Value::Bool(_) => Ok(plain(role) == self.settings.word("leader")),
-            _ => Err(wrong(record, self.settings.word("role"), "a word")),
+            _ => Err(type_error(record, self.settings.word("role"), "a word")),
         }
     }
 

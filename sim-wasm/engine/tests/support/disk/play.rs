@@ -160,20 +160,20 @@ pub fn play(seed: u64, crash: Crash, bug: Bug) -> Result<Fates, String> {
     for (at, deed) in story.iter().enumerate() {
         let result = player.does(deed, &mut dice);
         let left = player.look();
-        let wrong = |what: String| format!("seed {seed}, {rules:?}, {:?}: {what}", &story[..=at]);
+        let error = |what: String| format!("seed {seed}, {rules:?}, {:?}: {what}", &story[..=at]);
         if *deed == Deed::Crash {
-            let seen = judge(&twin, &twin.look(), &left).map_err(wrong)?;
+            let seen = judge(&twin, &twin.look(), &left).map_err(error)?;
             seen.into_iter().for_each(|fate| *fates.entry(fate).or_default() += 1);
             twin.adopt(&left);
         } else {
             let expected = twin.does(deed);
             if result != expected {
-                return Err(wrong(format!("answered {result:?}, not {expected:?}")));
+                return Err(error(format!("answered {result:?}, not {expected:?}")));
             }
         }
         let expected = twin.look();
         if left != expected {
-            return Err(wrong(format!("left {left:?}, not {expected:?}")));
+            return Err(error(format!("left {left:?}, not {expected:?}")));
         }
     }
     Ok(fates)

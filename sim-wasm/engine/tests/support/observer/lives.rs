@@ -119,7 +119,7 @@ impl Observer<'_> {
         let rightly = may_rise && number > life.number;
         (life.started, life.dead, life.ended) = (true, false, false);
         (life.number, life.began, life.turned_to) = (number, self.at, self.at);
-        self.require(rightly, Rule::WrongLife);
+        self.require(rightly, Rule::InvalidLifecycle);
     }
 
     fn killed(&mut self, process: ProcessId) {
@@ -135,7 +135,7 @@ impl Observer<'_> {
     fn left(&mut self, process: ProcessId) {
         let held = self.faults.downs(process) || self.faults.pauses(process);
         let gone = self.lives.lives.get(process.index()).is_none_or(|life| life.gone);
-        self.require(!gone, Rule::WrongLife);
+        self.require(!gone, Rule::InvalidLifecycle);
         self.require(!held, Rule::Unpaired);
         self.ends(process, |life| life.gone = true);
     }

@@ -46,7 +46,7 @@ pub enum Rule {
     /// Nothing that a former life planned happens in a later one.
     FormerLife,
     /// A life begins when the process is neither running, dead nor paused, and lives count upwards.
-    WrongLife,
+    InvalidLifecycle,
     /// Faults begin and end once; kills, pauses and their ends belong to one each.
     Unpaired,
     /// Once a run heals no fault acts.
@@ -103,7 +103,7 @@ impl Rule {
         Self::ByPaused,
         Self::ByUnstarted,
         Self::FormerLife,
-        Self::WrongLife,
+        Self::InvalidLifecycle,
         Self::Unpaired,
         Self::Unhealed,
         Self::Miscounted,

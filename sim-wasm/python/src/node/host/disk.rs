@@ -1,7 +1,7 @@
 //! The node's disk.
 
 use super::NodeHost;
-use crate::node::arguments::{Given, Wrong, disk_error, text};
+use crate::node::arguments::{NodeArguments, NodePyError, disk_error, text};
 use crate::node::life::Purpose;
 use crate::node::outcomes::NodeHostResult;
 use crate::session::HostResponse;
@@ -9,28 +9,28 @@ use engine::{DiskError, Drive};
 use monty_types::MontyObject;
 
 impl NodeHost<'_> {
-    pub(super) fn disk(&mut self, operation: &str, id: u32, given: &Given<'_>) -> NodeHostResult {
+    pub(super) fn disk(&mut self, operation: &str, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
         match operation {
-            "sync" => self.sync(id, given),
-            "list" | "exists" | "size" => self.witnessed(|host| host.tell(operation, given)),
+            "sync" => self.sync(id, arguments),
+            "list" | "exists" | "size" => self.witnessed(|host| host.tell(operation, arguments)),
             "read" | "read_bytes" | "read_lines" => {
                 self.may_do(1)?;
-                self.witnessed(|host| host.read(operation, given))
+                self.witnessed(|host| host.read(operation, arguments))
             }
             _ => {
                 self.may_do(1)?;
-                self.witnessed(|host| host.change(operation, given))
+                self.witnessed(|host| host.change(operation, arguments))
             }
         }
     }
 
     /// What costs nothing.
-    fn tell(&self, operation: &str, given: &Given<'_>) -> NodeHostResult {
+    fn tell(&self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let disk = self.disk.disk();
         if operation == "list" {
             return Ok(HostResponse::Value(MontyObject::list(disk.list().map(text))));
         }
-        let name = file(given)?;
+        let name = file(arguments)?;
         Ok(HostResponse::Value(if operation == "exists" {
             MontyObject::bool(disk.exists(name))
         } else {
@@ -38,13 +38,13 @@ impl NodeHost<'_> {
         }))
     }
 
-    fn read(&mut self, operation: &str, given: &Given<'_>) -> NodeHostResult {
-        let content = self.content(given);
+    fn read(&mut self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let content = self.content(arguments);
         let content = match content {
             // A file that is not there has no lines, as after the very first start.
             Err(Reading::Disk(DiskError::Missing(_))) if operation == "read_lines" => Vec::new(),
             Err(Reading::Disk(error)) => return Err(disk_error(error)),
-            Err(Reading::Arguments(wrong)) => return Err(wrong),
+            Err(Reading::Arguments(error)) => return Err(error),
             Ok(content) => content,
         };
         self.handles(content.len());
@@ -55,10 +55,10 @@ impl NodeHost<'_> {
         }))
     }
 
-    fn content(&mut self, given: &Given<'_>) -> Result<Vec<u8>, Reading> {
-        let name = file(given)?;
-        let at = given.bytes_count("at", "at, a place in the file,")?.unwrap_or(0);
-        let length = given.bytes_count("length", "length, a number of bytes,")?;
+    fn content(&mut self, arguments: &NodeArguments<'_>) -> Result<Vec<u8>, Reading> {
+        let name = file(arguments)?;
+        let at = arguments.bytes_count("at", "at, a place in the file,")?.unwrap_or(0);
+        let length = arguments.bytes_count("length", "length, a number of bytes,")?;
         if self.life.looking {
             // Whoever looks must leave no trace: no cost, no count, no planned death.
             let mut copy = self.disk.disk().clone();
@@ -70,32 +70,32 @@ impl NodeHost<'_> {
         })
     }
 
-    fn change(&mut self, operation: &str, given: &Given<'_>) -> NodeHostResult {
-        let name = file(given)?;
+    fn change(&mut self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let name = file(arguments)?;
         let done = match operation {
             "append" => {
-                let data = given.data("data", "what is written", None)?;
+                let data = arguments.data("data", "what is written", None)?;
                 self.disk.append(name, data, self.effects)
             }
             "write" => {
-                let data = given.data("data", "what is written", None)?;
-                match given.bytes_count("at", "at, a place in the file,")? {
+                let data = arguments.data("data", "what is written", None)?;
+                match arguments.bytes_count("at", "at, a place in the file,")? {
                     None => self.disk.write(name, data, self.effects),
                     Some(at) => self.disk.write_at(name, data, at, self.effects),
                 }
             }
             "truncate" => {
-                let length = given.bytes_count("length", "a length")?.unwrap_or(0);
+                let length = arguments.bytes_count("length", "a length")?.unwrap_or(0);
                 self.disk.truncate(name, length, self.effects)
             }
-            "rename" => self.disk.rename(name, given.text("to", "a file's new name")?, self.effects),
+            "rename" => self.disk.rename(name, arguments.text("to", "a file's new name")?, self.effects),
             _ => self.disk.delete(name, self.effects),
         };
         done.map(|()| HostResponse::none()).map_err(disk_error)
     }
 
-    fn sync(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
-        let name = file(given)?;
+    fn sync(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let name = file(arguments)?;
         self.room(1)?;
         if let stopped @ HostResponse::Stop = self.witnessed(|host| must_exist(host.disk, name))? {
             return Ok(stopped);
@@ -108,13 +108,13 @@ impl NodeHost<'_> {
 
 /// Why something could not be read.
 enum Reading {
-    Arguments(Wrong),
+    Arguments(NodePyError),
     Disk(DiskError),
 }
 
-impl From<Wrong> for Reading {
-    fn from(wrong: Wrong) -> Self {
-        Self::Arguments(wrong)
+impl From<NodePyError> for Reading {
+    fn from(error: NodePyError) -> Self {
+        Self::Arguments(error)
     }
 }
 
@@ -124,8 +124,8 @@ impl From<DiskError> for Reading {
     }
 }
 
-fn file<'a>(given: &Given<'a>) -> Result<&'a str, Wrong> {
-    given.text("name", "a file's name")
+fn file<'a>(arguments: &NodeArguments<'a>) -> Result<&'a str, NodePyError> {
+    arguments.text("name", "a file's name")
 }
 
 fn must_exist(drive: &Drive, name: &str) -> NodeHostResult {

@@ -1,7 +1,7 @@
 //! Messages: what a program sends, in whose name, and the answers that it waits for.
 
 use super::NodeHost;
-use crate::node::arguments::{Given, Wrong};
+use crate::node::arguments::{NodeArguments, NodePyError};
 use crate::node::life::Purpose;
 use crate::node::outcomes::NodeHostResult;
 use crate::session::HostResponse;
@@ -18,9 +18,9 @@ const NAME_CHARS_MAX: usize = 80;
 const TAKES_AS_LONG_AS: usize = 4;
 
 impl NodeHost<'_> {
-    pub(super) fn send(&mut self, given: &Given<'_>) -> NodeHostResult {
-        let (to, body) = self.envelope(given)?;
-        let from = self.sender(given)?;
+    pub(super) fn send(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let (to, body) = self.envelope(arguments)?;
+        let from = self.sender(arguments)?;
         self.may_do(1)?;
         let payload = Arc::new(Payload::Body(body));
         self.effects.push(if from == self.me {
@@ -31,17 +31,17 @@ impl NodeHost<'_> {
         Ok(HostResponse::none())
     }
 
-    fn sender(&self, given: &Given<'_>) -> Result<ProcessId, Wrong> {
-        if given.get("src").is_none() {
+    fn sender(&self, arguments: &NodeArguments<'_>) -> Result<ProcessId, NodePyError> {
+        if arguments.get("src").is_none() {
             return Ok(self.me);
         }
-        let name = given.text("src", "src, a sender's name,")?;
+        let name = arguments.text("src", "src, a sender's name,")?;
         self.directory.id(name).ok_or_else(|| (ExcType::ValueError, self.nobody(name)))
     }
 
-    fn envelope(&mut self, given: &Given<'_>) -> Result<(ProcessId, Value), Wrong> {
-        let of = given.entry.name;
-        let dest = given.get("dest");
+    fn envelope(&mut self, arguments: &NodeArguments<'_>) -> Result<(ProcessId, Value), NodePyError> {
+        let of = arguments.entry.name;
+        let dest = arguments.get("dest");
         let Some(name) = dest.and_then(|dest| dest.as_str()) else {
             let got = dest.map_or("nothing".to_owned(), words);
             return Err((
@@ -49,7 +49,7 @@ impl NodeHost<'_> {
                 format!("{of}(dest, body): dest is a name such as \"n2\", not {got}"),
             ));
         };
-        let body = given.get("body");
+        let body = arguments.get("body");
         let Some(body) = body.filter(|body| body.type_name() == "dict") else {
             let got = body.map_or("nothing".to_owned(), words);
             return Err((ExcType::TypeError, format!("{of}(dest, body): body is a dict, not {got}")));
@@ -67,8 +67,8 @@ impl NodeHost<'_> {
     }
 
     /// Puts a line of text on the wire, if it is an envelope that this node may send.
-    pub(super) fn emit(&mut self, given: &Given<'_>) -> NodeHostResult {
-        let Some(line) = given.get("text").and_then(|line| line.as_str()) else {
+    pub(super) fn emit(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let Some(line) = arguments.get("text").and_then(|line| line.as_str()) else {
             return Err((ExcType::TypeError, "emit takes one line of JSON, a str".to_owned()));
         };
         self.may_do(1)?;
@@ -86,32 +86,32 @@ impl NodeHost<'_> {
     /// The receiver and the body of a line. That nobody has the receiver's name is only worth a note:
     /// it may have come in with a message that the wire had damaged.
     fn opened(&self, line: &str) -> Result<(ProcessId, Value), (Severity, String)> {
-        let wrong = |why: String| (Severity::Error, why);
+        let error = |why: String| (Severity::Error, why);
         let bytes_max = Limits::default().message_bytes_max;
         if line.len() > bytes_max {
-            return Err(wrong(format!("it is longer than {} kB", bytes_max / 1024)));
+            return Err(error(format!("it is longer than {} kB", bytes_max / 1024)));
         }
-        let envelope = Value::from_json(line).map_err(|why| wrong(format!("it is not JSON ({why})")))?;
+        let envelope = Value::from_json(line).map_err(|why| error(format!("it is not JSON ({why})")))?;
         let field = |key: &str| envelope.get(key).and_then(Value::as_text);
         let me = self.directory.name(self.me);
         match field("src") {
             Some(src) if src == me => {}
-            Some(src) => return Err(wrong(format!("its \"src\" is {src:?}, but this node is {me:?}"))),
-            None => return Err(wrong("it has no \"src\", which is the sender's own name".to_owned())),
+            Some(src) => return Err(error(format!("its \"src\" is {src:?}, but this node is {me:?}"))),
+            None => return Err(error("it has no \"src\", which is the sender's own name".to_owned())),
         }
-        let no_dest = || wrong("it has no \"dest\", the name of the receiver".to_owned());
+        let no_dest = || error("it has no \"dest\", the name of the receiver".to_owned());
         let dest = field("dest").ok_or_else(no_dest)?;
-        let body = envelope.get("body").ok_or_else(|| wrong("it has no \"body\"".to_owned()))?;
+        let body = envelope.get("body").ok_or_else(|| error("it has no \"body\"".to_owned()))?;
         if !matches!(body, Value::Map(_)) {
-            return Err(wrong("its \"body\" is no object".to_owned()));
+            return Err(error("its \"body\" is no object".to_owned()));
         }
         let to = self.directory.id(dest).ok_or_else(|| (Severity::Note, self.nobody(dest)))?;
         Ok((to, body.clone()))
     }
 
-    pub(super) fn rpc(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
-        let (to, body) = self.envelope(given)?;
-        let after = given.span("timeout", Some(Time::from_ms(1_000)))?;
+    pub(super) fn rpc(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let (to, body) = self.envelope(arguments)?;
+        let after = arguments.span("timeout", Some(Time::from_ms(1_000)))?;
         self.room(2)?;
         let msg_id = self.life.next_msg_id;
         self.life.next_msg_id += 1;

@@ -11,7 +11,7 @@ mod time;
 
 pub use streams::{number, refused, unanswered};
 
-use super::arguments::{Given, Wrong, data_of, flood, text, whole};
+use super::arguments::{NodeArguments, NodePyError, data_of, flood, text, whole};
 use super::life::{Job, Life};
 use super::outcomes::{NodeHostResult, Outcomes};
 use crate::api::{Entry, NODE_PAGE};
@@ -69,7 +69,7 @@ pub struct NodeHost<'a> {
 
 impl Host for NodeHost<'_> {
     fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> HostResponse {
-        let bytes = args.args().map(|given| data_of(given).map_or(0, <[u8]>::len)).sum();
+        let bytes = args.args().map(|value| data_of(value).map_or(0, <[u8]>::len)).sum();
         self.handles(bytes);
         let result = match NODE_PAGE.behind(name) {
             Some(entry) => self.offered(entry, id, args),
@@ -108,35 +108,35 @@ impl NodeHost<'_> {
             return Err((ExcType::RuntimeError, format!("{name}: a view can only read state")));
         }
         let hidden = usize::from(name.starts_with("conn."));
-        let given = Given::new(entry, args, hidden)?;
+        let arguments = NodeArguments::new(entry, args, hidden)?;
         match name.split_once('.') {
-            Some(("disk", operation)) => self.disk(operation, id, &given),
-            Some(("conn", operation)) => self.connection(operation, &given),
-            Some(("crypto", primitive)) => self.crypto(primitive, id, &given),
+            Some(("disk", operation)) => self.disk(operation, id, &arguments),
+            Some(("conn", operation)) => self.connection(operation, &arguments),
+            Some(("crypto", primitive)) => self.crypto(primitive, id, &arguments),
             Some(("node", what)) => Ok(self.node(what)),
-            _ => self.plain(name, id, &given),
+            _ => self.plain(name, id, &arguments),
         }
     }
 
-    fn plain(&mut self, name: &str, id: u32, given: &Given<'_>) -> NodeHostResult {
+    fn plain(&mut self, name: &str, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
         match name {
-            "send" => self.send(given),
-            "emit" => self.emit(given),
-            "rpc" => self.rpc(id, given),
-            "sleep" => self.sleep(id, given),
-            "work" => self.work(id, given),
+            "send" => self.send(arguments),
+            "emit" => self.emit(arguments),
+            "rpc" => self.rpc(id, arguments),
+            "sleep" => self.sleep(id, arguments),
+            "work" => self.work(id, arguments),
             "now" => Ok(HostResponse::Value(MontyObject::int(self.now.as_ms() as i64))),
             "clock" => Ok(HostResponse::Value(MontyObject::int(self.clock.as_ms() as i64))),
             "interval" => Ok(HostResponse::Value(self.interval())),
-            "connect" => self.connect(id, given),
-            "sign" => self.sign(given),
-            "verify" => self.verify(given),
-            "pack" => self.pack(given),
-            "unpack" => self.unpack(given),
-            "fold" => self.fold(id, given),
-            "unfold" => self.unfold(id, given),
-            "log" => self.log(given),
-            "metric" => self.metric(given),
+            "connect" => self.connect(id, arguments),
+            "sign" => self.sign(arguments),
+            "verify" => self.verify(arguments),
+            "pack" => self.pack(arguments),
+            "unpack" => self.unpack(arguments),
+            "fold" => self.fold(id, arguments),
+            "unfold" => self.unfold(id, arguments),
+            "log" => self.log(arguments),
+            "metric" => self.metric(arguments),
             other => Err(unknown(other)),
         }
     }
@@ -222,13 +222,13 @@ impl NodeHost<'_> {
     // ---- how much ----------------------------------------------------------------------------
 
     /// Whether this step may do so many more things.
-    fn may_do(&self, things: usize) -> Result<(), Wrong> {
+    fn may_do(&self, things: usize) -> Result<(), NodePyError> {
         let most = Limits::default().effects_per_step_max;
         if self.effects.len() + things <= most { Ok(()) } else { Err(flood()) }
     }
 
     /// Whether the program may wait for one more thing, which takes so many effects.
-    fn room(&self, effects: usize) -> Result<(), Wrong> {
+    fn room(&self, effects: usize) -> Result<(), NodePyError> {
         self.may_do(effects)?;
         let listening: usize = self.life.listeners.values().map(Vec::len).sum();
         if self.life.timers.len() + listening < WAITING_MAX {
@@ -266,6 +266,6 @@ impl NodeHost<'_> {
     }
 }
 
-fn unknown(name: &str) -> Wrong {
+fn unknown(name: &str) -> NodePyError {
     (ExcType::RuntimeError, format!("the playground has no {name}: please report this"))
 }

@@ -1,7 +1,7 @@
 //! What is computed at once from the arguments: signatures, numbers as bytes, squeezed bytes, hashes.
 
 use super::NodeHost;
-use crate::node::arguments::{Given, Wrong, data_of};
+use crate::node::arguments::{NodeArguments, NodePyError, data_of};
 use crate::node::outcomes::NodeHostResult;
 use crate::session::HostResponse;
 use crate::values::from_python;
@@ -16,18 +16,18 @@ const UNFOLDED_PER_MICROSECOND: u64 = 200;
 impl NodeHost<'_> {
     // ---- signatures --------------------------------------------------------------------------
 
-    pub(super) fn sign(&mut self, given: &Given<'_>) -> NodeHostResult {
-        let body = canonical(given)?;
+    pub(super) fn sign(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let body = canonical(arguments)?;
         self.handles(body.len());
         Ok(HostResponse::Value(MontyObject::string(mark(self.notary.sign(self.me, &body)))))
     }
 
     /// What a liar may have sent, a name or a mark of no use, is no error.
-    pub(super) fn verify(&mut self, given: &Given<'_>) -> NodeHostResult {
-        let node = given.text("node", "node, the name of who should have signed,")?;
-        let body = canonical(given)?;
+    pub(super) fn verify(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let node = arguments.text("node", "node, the name of who should have signed,")?;
+        let body = canonical(arguments)?;
         self.handles(body.len());
-        let found = given.get("mark").and_then(|mark| mark.as_str());
+        let found = arguments.get("mark").and_then(|mark| mark.as_str());
         let signer = self.directory.id(node);
         let good = signer.is_some_and(|signer| found == Some(mark(self.notary.sign(signer, &body)).as_str()));
         Ok(HostResponse::Value(MontyObject::bool(good)))
@@ -35,15 +35,15 @@ impl NodeHost<'_> {
 
     // ---- bytes -------------------------------------------------------------------------------
 
-    pub(super) fn pack(&mut self, given: &Given<'_>) -> NodeHostResult {
-        let width = given.whole("width", "width, a number of bytes,", 1..=8, None)?;
+    pub(super) fn pack(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let width = arguments.whole("width", "width, a number of bytes,", 1..=8, None)?;
         // Python's numbers may be wider than those that come in here, by the one bit that has no sign.
-        let wide = given.get("number").filter(|number| number.type_name() == "int");
+        let wide = arguments.get("number").filter(|number| number.type_name() == "int");
         let wide =
             wide.filter(|number| number.as_float().is_some_and(|number| (1e18..2e19).contains(&number)));
         let number = match wide.and_then(|number| number.py_repr().parse::<u64>().ok()) {
             Some(number) => number,
-            None => given.whole("number", "number", 0..=i64::MAX, None)?.unsigned_abs(),
+            None => arguments.whole("number", "number", 0..=i64::MAX, None)?.unsigned_abs(),
         };
         crypto::pack(number, width as usize).map(bytes).map_err(|_| {
             let message = format!("pack: {number} does not fit into {width} bytes");
@@ -52,8 +52,8 @@ impl NodeHost<'_> {
     }
 
     /// Gives its two halves of 32 bits, as numbers of 64 do not all fit.
-    pub(super) fn unpack(&mut self, given: &Given<'_>) -> NodeHostResult {
-        let data = given.bytes("data", "what is unpacked")?;
+    pub(super) fn unpack(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let data = arguments.bytes("data", "what is unpacked")?;
         let number = crypto::unpack(data).map_err(|_| {
             let message = format!("unpack: a packed number has 1 to 8 bytes, not {}", data.len());
             (ExcType::ValueError, message)
@@ -62,19 +62,19 @@ impl NodeHost<'_> {
         Ok(HostResponse::Value(MontyObject::tuple([half(number >> 32), half(number)])))
     }
 
-    pub(super) fn fold(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
-        let data = given.data("data", "what is folded", None)?;
-        let folded = crypto::fold(data).map_err(|error| wrong(given, &error))?;
+    pub(super) fn fold(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let data = arguments.data("data", "what is folded", None)?;
+        let folded = crypto::fold(data).map_err(|error| crypto_error(arguments, &error))?;
         self.handles(data.len().saturating_mul(8));
         let cost = Time((data.len() as u64).div_ceil(FOLDED_PER_MICROSECOND));
         self.occupy(id, cost, Some(MontyObject::bytes(folded)))
     }
 
-    pub(super) fn unfold(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
-        let data = given.bytes("data", "what is unfolded")?;
+    pub(super) fn unfold(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let data = arguments.bytes("data", "what is unfolded")?;
         let most = crypto::PLAIN_BYTES_MAX as i64;
-        let limit = given.whole("limit", "limit, a number of bytes,", 0..=most, Some(most))?;
-        let plain = crypto::unfold(data, limit as usize).map_err(|error| wrong(given, &error))?;
+        let limit = arguments.whole("limit", "limit, a number of bytes,", 0..=most, Some(most))?;
+        let plain = crypto::unfold(data, limit as usize).map_err(|error| crypto_error(arguments, &error))?;
         self.handles(plain.len());
         let cost = Time((plain.len() as u64).div_ceil(UNFOLDED_PER_MICROSECOND));
         self.occupy(id, cost, Some(MontyObject::bytes(plain)))
@@ -96,8 +96,8 @@ fn bytes(bytes: Vec<u8>) -> HostResponse {
 }
 
 /// What a primitive complains about, in the words that it has for it.
-pub(super) fn wrong(given: &Given<'_>, error: &CryptoError) -> Wrong {
-    (ExcType::ValueError, format!("{}: {error}", given.entry.name))
+pub(super) fn crypto_error(arguments: &NodeArguments<'_>, error: &CryptoError) -> NodePyError {
+    (ExcType::ValueError, format!("{}: {error}", arguments.entry.name))
 }
 
 fn mark(mark: u64) -> String {
@@ -105,9 +105,9 @@ fn mark(mark: u64) -> String {
 }
 
 /// A body as one text, whatever the order in which its keys were put in.
-fn canonical(given: &Given<'_>) -> Result<String, Wrong> {
-    let name = given.entry.name;
-    let Some(body) = given.get("body") else { return Ok(Value::Null.to_json()) };
+fn canonical(arguments: &NodeArguments<'_>) -> Result<String, NodePyError> {
+    let name = arguments.entry.name;
+    let Some(body) = arguments.get("body") else { return Ok(Value::Null.to_json()) };
     let body = from_python(body)
         .map_err(|why| (ExcType::TypeError, format!("{name}: a message cannot hold {why}")))?;
     Ok(sorted(body).to_json())

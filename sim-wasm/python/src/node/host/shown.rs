@@ -1,7 +1,7 @@
 //! What is shown of a node and told about it.
 
 use super::NodeHost;
-use crate::node::arguments::Given;
+use crate::node::arguments::NodeArguments;
 use crate::node::life::{Failed, Place};
 use crate::node::outcomes::NodeHostResult;
 use crate::session::HostResponse;
@@ -23,10 +23,10 @@ const NAME_CHARS_MAX: usize = 80;
 const TICKS_MAX: u32 = 100_000;
 
 impl NodeHost<'_> {
-    pub(super) fn log(&mut self, given: &Given<'_>) -> NodeHostResult {
+    pub(super) fn log(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
         self.may_do(1)?;
         let mut line = String::new();
-        for part in given.all().take(LINE_CHARS_MAX) {
+        for part in arguments.all().take(LINE_CHARS_MAX) {
             let room = LINE_CHARS_MAX.saturating_sub(line.len());
             line.push_str(if line.is_empty() { "" } else { " " });
             line.push_str(&values::text(part, room));
@@ -35,10 +35,10 @@ impl NodeHost<'_> {
         Ok(HostResponse::none())
     }
 
-    pub(super) fn metric(&mut self, given: &Given<'_>) -> NodeHostResult {
+    pub(super) fn metric(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
         self.may_do(1)?;
-        let name: String = given.text("name", "a number's name")?.chars().take(NAME_CHARS_MAX).collect();
-        let value = given.get("value").and_then(|value| from_python(value).ok());
+        let name: String = arguments.text("name", "a number's name")?.chars().take(NAME_CHARS_MAX).collect();
+        let value = arguments.get("value").and_then(|value| from_python(value).ok());
         match value {
             Some(value @ (Value::Int(_) | Value::Float(_))) => {
                 self.effects.push(Effect::Metric { name, value })

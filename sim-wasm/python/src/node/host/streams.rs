@@ -2,7 +2,7 @@
 //! asked of the world each time.
 
 use super::NodeHost;
-use crate::node::arguments::{CONNECTION_ERROR, Given, Wrong, text, whole};
+use crate::node::arguments::{CONNECTION_ERROR, NodeArguments, NodePyError, text, whole};
 use crate::node::life::Want;
 use crate::node::outcomes::NodeHostResult;
 use crate::session::HostResponse;
@@ -17,8 +17,8 @@ const OPEN_MAX: usize = 1_000;
 const CONNECTS_MAX: u32 = 50_000;
 
 impl NodeHost<'_> {
-    pub(super) fn connect(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
-        let name = given.text("dest", "dest, a node's name,")?;
+    pub(super) fn connect(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let name = arguments.text("dest", "dest, a node's name,")?;
         let to = self.directory.id(name).ok_or_else(|| (ExcType::ValueError, self.nobody(name)))?;
         self.room(1)?;
         self.life.connects += 1;
@@ -42,16 +42,18 @@ impl NodeHost<'_> {
         Ok(response)
     }
 
-    pub(super) fn connection(&mut self, operation: &str, given: &Given<'_>) -> NodeHostResult {
-        let end = given.hidden().and_then(|end| end.as_int()).and_then(socket).ok_or_else(no_connection)?;
+    pub(super) fn connection(&mut self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let end =
+            arguments.hidden().and_then(|end| end.as_int()).and_then(socket).ok_or_else(no_connection)?;
         match operation {
             "read" => {
-                let limit = given.whole("limit", "limit, a number of bytes,", 1..=i64::MAX, Some(65_536))?;
+                let limit =
+                    arguments.whole("limit", "limit, a number of bytes,", 1..=i64::MAX, Some(65_536))?;
                 let limit = usize::try_from(limit).unwrap_or(usize::MAX);
                 self.witnessed(|host| host.read_end(end, limit))
             }
             "write" => {
-                let data = given.data("data", "what is written", None)?;
+                let data = arguments.data("data", "what is written", None)?;
                 self.witnessed(|host| {
                     host.mine(end)?;
                     let taken = host.streams.write(end, data).map_err(stream_error)?;
@@ -92,7 +94,7 @@ impl NodeHost<'_> {
     }
 
     /// Whether an end is this process's own.
-    fn mine(&self, end: Socket) -> Result<(), Wrong> {
+    fn mine(&self, end: Socket) -> Result<(), NodePyError> {
         if self.streams.owner(end) == Some(self.me) { Ok(()) } else { Err(no_connection()) }
     }
 
@@ -130,21 +132,21 @@ fn socket(number: i64) -> Option<Socket> {
     (number >= 0).then_some(Socket { connection, side })
 }
 
-fn stream_error(error: StreamError) -> Wrong {
+fn stream_error(error: StreamError) -> NodePyError {
     (CONNECTION_ERROR, error.to_string())
 }
 
-fn no_connection() -> Wrong {
+fn no_connection() -> NodePyError {
     stream_error(StreamError::Unknown)
 }
 
 /// What is said of a connection that was asked for and refused.
-pub fn refused() -> Wrong {
+pub fn refused() -> NodePyError {
     stream_error(StreamError::Refused)
 }
 
 /// What is said of a connection that was asked for when nobody has answered.
-pub fn unanswered() -> Wrong {
+pub fn unanswered() -> NodePyError {
     let message = "no response for a long time: the node is unreachable or down";
     (CONNECTION_ERROR, message.to_owned())
 }

@@ -1,7 +1,7 @@
 //! Time: sleeping, working, timers, clocks, and steps that wait for one another.
 
 use super::NodeHost;
-use crate::node::arguments::{Given, span, whole};
+use crate::node::arguments::{NodeArguments, span, whole};
 use crate::node::life::Purpose;
 use crate::node::outcomes::NodeHostResult;
 use crate::session::HostResponse;
@@ -11,15 +11,15 @@ use std::collections::VecDeque;
 use trace::Time;
 
 impl NodeHost<'_> {
-    pub(super) fn sleep(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
-        let after = given.span("ms", None)?;
+    pub(super) fn sleep(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let after = arguments.span("ms", None)?;
         self.room(1)?;
         self.set_timer(after, Purpose::Wake { call: id });
         Ok(HostResponse::Wait)
     }
 
-    pub(super) fn work(&mut self, id: u32, given: &Given<'_>) -> NodeHostResult {
-        let cost = given.span("ms", None)?;
+    pub(super) fn work(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let cost = arguments.span("ms", None)?;
         self.occupy(id, cost, None)
     }
 
@@ -36,11 +36,11 @@ impl NodeHost<'_> {
 
     /// Sets the timer of an `every` or `after`.
     pub(super) fn timer(&mut self, args: &CallArgs) -> NodeHostResult {
-        let given = args
+        let value = args
             .arg(0)
             .filter(|ms| ms.type_name() != "NoneType")
             .ok_or_else(|| (ExcType::TypeError, "ms is missing: how many milliseconds?".to_owned()))?;
-        let after = span(given, "ms")?;
+        let after = span(value, "ms")?;
         let again = args.arg(1).and_then(|again| again.as_bool()).unwrap_or_default();
         if again && after == Time::ZERO {
             return Err((ExcType::ValueError, "every(ms, step) needs at least 1 ms".to_owned()));

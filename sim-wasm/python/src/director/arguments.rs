@@ -10,7 +10,7 @@ use std::fmt::Display;
 use trace::{Time, Value};
 
 /// An exception to be raised at the author's line.
-pub type Wrong = (ExcType, String);
+pub type PyError = (ExcType, String);
 
 /// The longest time that a call may name: a day of simulated time, in ms.
 const MS_MAX: f64 = 86_400_000.0;
@@ -98,7 +98,7 @@ impl Form {
 
 /// What was given to a call.
 #[derive(Debug)]
-pub struct Given<'a> {
+pub struct Arguments<'a> {
     form: &'a Form,
     values: BTreeMap<&'static str, ObjectRef<'a>>,
     /// What was given without a name beyond the parameters.
@@ -109,38 +109,39 @@ pub struct Given<'a> {
     pub owner: Option<ObjectRef<'a>>,
 }
 
-impl<'a> Given<'a> {
+impl<'a> Arguments<'a> {
     /// Binds arguments to a signature.
-    pub fn read(form: &'a Form, args: &'a CallArgs) -> Result<Self, Wrong> {
+    pub fn read(form: &'a Form, args: &'a CallArgs) -> Result<Self, PyError> {
         let signature = &form.signature;
         let mut positional = args.args();
         let owner = if form.owned { positional.next() } else { None };
-        let mut given = Self { form, values: BTreeMap::new(), rest: Vec::new(), options: Vec::new(), owner };
+        let mut arguments =
+            Self { form, values: BTreeMap::new(), rest: Vec::new(), options: Vec::new(), owner };
         let mut places = signature.parameters.iter().filter(|parameter| parameter.is_positional);
         for value in positional {
             match places.next() {
-                Some(parameter) => drop(given.values.insert(parameter.name, value)),
-                None if signature.takes_rest => given.rest.push(value),
-                None => return Err(given.is_called_wrong(&format!("{} is one too many", words(value)))),
+                Some(parameter) => drop(arguments.values.insert(parameter.name, value)),
+                None if signature.takes_rest => arguments.rest.push(value),
+                None => return Err(arguments.type_error(&format!("{} is one too many", words(value)))),
             }
         }
         for (name, value) in args.kwargs() {
-            given.named(name.as_str().unwrap_or_default(), value)?;
+            arguments.named(name.as_str().unwrap_or_default(), value)?;
         }
-        given.values.retain(|_, value| value.type_name() != "NoneType");
+        arguments.values.retain(|_, value| value.type_name() != "NoneType");
         let missing =
-            signature.parameters.iter().find(|one| one.is_required && given.get(one.name).is_none());
+            signature.parameters.iter().find(|one| one.is_required && arguments.get(one.name).is_none());
         match missing {
-            Some(parameter) => Err(given.is_called_wrong(&format!("`{}` is missing", parameter.name))),
-            None => Ok(given),
+            Some(parameter) => Err(arguments.type_error(&format!("`{}` is missing", parameter.name))),
+            None => Ok(arguments),
         }
     }
 
-    fn named(&mut self, name: &str, value: ObjectRef<'a>) -> Result<(), Wrong> {
+    fn named(&mut self, name: &str, value: ObjectRef<'a>) -> Result<(), PyError> {
         let signature = &self.form.signature;
         match signature.parameters.iter().find(|parameter| parameter.name == name) {
             Some(parameter) if self.values.contains_key(parameter.name) => {
-                Err(self.is_called_wrong(&format!("`{name}` is given twice")))
+                Err(self.type_error(&format!("`{name}` is given twice")))
             }
             Some(parameter) => {
                 self.values.insert(parameter.name, value);
@@ -150,13 +151,13 @@ impl<'a> Given<'a> {
                 self.options.push((name.to_owned(), value));
                 Ok(())
             }
-            None => Err(self.is_called_wrong(&format!("it has no `{name}`"))),
+            None => Err(self.type_error(&format!("it has no `{name}`"))),
         }
     }
 
     // ---- complaints ----------------------------------------------------------------------------
 
-    fn is_called_wrong(&self, what: &str) -> Wrong {
+    fn type_error(&self, what: &str) -> PyError {
         (ExcType::TypeError, self.with_signature(what))
     }
 
@@ -164,16 +165,16 @@ impl<'a> Given<'a> {
     pub fn options(
         &self,
         read: impl Fn(ObjectRef<'_>) -> Result<Value, String>,
-    ) -> Result<Vec<(String, Value)>, Wrong> {
+    ) -> Result<Vec<(String, Value)>, PyError> {
         let option = |(name, value): &(String, ObjectRef<'_>)| {
-            let value = read(*value).map_err(|why| self.wrong(format!("`{name}` cannot be {why}")))?;
+            let value = read(*value).map_err(|why| self.value_error(format!("`{name}` cannot be {why}")))?;
             Ok((name.clone(), value))
         };
         self.options.iter().map(option).collect()
     }
 
     /// A complaint about a value.
-    pub fn wrong(&self, what: impl Display) -> Wrong {
+    pub fn value_error(&self, what: impl Display) -> PyError {
         (ExcType::ValueError, self.with_signature(&what.to_string()))
     }
 
@@ -190,9 +191,9 @@ impl<'a> Given<'a> {
     }
 
     /// A complaint about the value of one argument: what is wanted, and what was given.
-    pub fn wants(&self, name: &str, wanted: impl Display) -> Wrong {
+    pub fn wants(&self, name: &str, wanted: impl Display) -> PyError {
         let was = self.get(name).map_or("nothing".to_owned(), words);
-        self.wrong(format!("`{name}` is {wanted}, and was {was}"))
+        self.value_error(format!("`{name}` is {wanted}, and was {was}"))
     }
 
     // ---- values --------------------------------------------------------------------------------
@@ -203,49 +204,49 @@ impl<'a> Given<'a> {
     }
 
     /// Text that must be there.
-    pub fn text(&self, name: &str) -> Result<&'a str, Wrong> {
+    pub fn text(&self, name: &str) -> Result<&'a str, PyError> {
         self.maybe_text(name)?.ok_or_else(|| self.wants(name, "a str"))
     }
 
     /// Text.
-    pub fn maybe_text(&self, name: &str) -> Result<Option<&'a str>, Wrong> {
+    pub fn maybe_text(&self, name: &str) -> Result<Option<&'a str>, PyError> {
         self.get(name).map(|value| value.as_str().ok_or_else(|| self.wants(name, "a str"))).transpose()
     }
 
     /// True or False; `otherwise` when nothing was said.
-    pub fn flag(&self, name: &str, otherwise: bool) -> Result<bool, Wrong> {
+    pub fn flag(&self, name: &str, otherwise: bool) -> Result<bool, PyError> {
         let Some(value) = self.get(name) else { return Ok(otherwise) };
         value.as_bool().ok_or_else(|| self.wants(name, "True or False"))
     }
 
     /// A whole number between two, if one was given.
-    pub fn whole(&self, name: &str, least: i64, most: i64) -> Result<Option<i64>, Wrong> {
+    pub fn whole(&self, name: &str, least: i64, most: i64) -> Result<Option<i64>, PyError> {
         let Some(value) = self.get(name) else { return Ok(None) };
         let number = value.as_int().filter(|number| (least..=most).contains(number));
         number.map(Some).ok_or_else(|| self.wants(name, format!("a whole number, {least} to {most}")))
     }
 
     /// A count between two, if one was given.
-    pub fn count(&self, name: &str, least: u32, most: u32) -> Result<Option<u32>, Wrong> {
+    pub fn count(&self, name: &str, least: u32, most: u32) -> Result<Option<u32>, PyError> {
         let number = self.whole(name, i64::from(least), i64::from(most))?;
         Ok(number.map(|number| u32::try_from(number).expect("it is between two of them")))
     }
 
     /// A span of ms, a fraction allowed, if one was given.
-    pub fn ms(&self, name: &str) -> Result<Option<Time>, Wrong> {
+    pub fn ms(&self, name: &str) -> Result<Option<Time>, PyError> {
         let Some(value) = self.get(name) else { return Ok(None) };
         let span = span(value);
         span.map(Some).ok_or_else(|| self.wants(name, "a number of milliseconds, 0 to a day"))
     }
 
     /// A span of ms that must be there and be at least one.
-    pub fn some_ms(&self, name: &str) -> Result<Time, Wrong> {
+    pub fn some_ms(&self, name: &str) -> Result<Time, PyError> {
         let span = self.ms(name)?.filter(|span| *span >= Time::from_ms(1));
         span.ok_or_else(|| self.wants(name, "a number of milliseconds, 1 to a day"))
     }
 
     /// A shift in microseconds, forward or back, that must be there.
-    pub fn shift(&self, name: &str) -> Result<i64, Wrong> {
+    pub fn shift(&self, name: &str) -> Result<i64, PyError> {
         let ms = self.get(name).and_then(|value| value.as_float());
         match ms {
             Some(ms) if ms.abs() <= SHIFT_MS_MAX => Ok((ms * 1_000.0) as i64),
@@ -256,7 +257,7 @@ impl<'a> Given<'a> {
     }
 
     /// So many in so many, as one argument `(k, n)`.
-    pub fn chance(&self, name: &str) -> Result<Option<Chance>, Wrong> {
+    pub fn chance(&self, name: &str) -> Result<Option<Chance>, PyError> {
         let Some(pair) = self.get(name) else { return Ok(None) };
         let parts = pair.items().unwrap_or_default();
         let read = |at: usize| parts.get(at).copied().and_then(small);
@@ -267,7 +268,7 @@ impl<'a> Given<'a> {
     }
 
     /// So many in so many, as the arguments `chance` and `of`; `None` when the chance is 0.
-    pub fn chance_of(&self) -> Result<Option<Chance>, Wrong> {
+    pub fn chance_of(&self) -> Result<Option<Chance>, PyError> {
         let read = |name: &str| self.get(name).and_then(small);
         match (read("chance"), read("of")) {
             (Some(chance), Some(of)) if chance <= of && of > 0 => {
@@ -275,7 +276,7 @@ impl<'a> Given<'a> {
             }
             _ => {
                 let was = ["chance", "of"].map(|name| self.get(name).map_or(String::new(), words)).join(", ");
-                Err(self.wrong(format!(
+                Err(self.value_error(format!(
                     "a chance is two whole numbers, so many in so many: 1, 4 is one in four; {was} is none"
                 )))
             }
@@ -283,28 +284,28 @@ impl<'a> Given<'a> {
     }
 
     /// A latency, if one was given.
-    pub fn latency(&self, name: &str) -> Result<Option<Latency>, Wrong> {
+    pub fn latency(&self, name: &str) -> Result<Option<Latency>, PyError> {
         let Some(value) = self.get(name) else { return Ok(None) };
-        let wrong = || {
+        let error = || {
             self.wants(
                 name,
                 "a latency: constant(ms), uniform(low, high) or exponential(mean), of 0 ms to a day",
             )
         };
-        latency(value).map(Some).ok_or_else(wrong)
+        latency(value).map(Some).ok_or_else(error)
     }
 
     /// A bandwidth, named in bytes a ms or in messages a second.
-    pub fn bandwidth(&self, bytes: &str, messages: &str) -> Result<Option<Bandwidth>, Wrong> {
+    pub fn bandwidth(&self, bytes: &str, messages: &str) -> Result<Option<Bandwidth>, PyError> {
         match (self.count(bytes, 1, 1_000_000)?, self.count(messages, 1, 1_000_000)?) {
-            (Some(_), Some(_)) => Err(self.wrong(format!("`{bytes}` or `{messages}`, not both"))),
+            (Some(_), Some(_)) => Err(self.value_error(format!("`{bytes}` or `{messages}`, not both"))),
             (Some(bytes), None) => Ok(Some(Bandwidth::Bytes(u64::from(bytes)))),
             (None, messages) => Ok(messages.map(|messages| Bandwidth::Messages(u64::from(messages)))),
         }
     }
 
     /// One of some words, if one was given.
-    pub fn word<T: Copy>(&self, name: &str, words: &[(&str, T)]) -> Result<Option<T>, Wrong> {
+    pub fn word<T: Copy>(&self, name: &str, words: &[(&str, T)]) -> Result<Option<T>, PyError> {
         let Some(value) = self.get(name) else { return Ok(None) };
         let found = words.iter().find(|(word, _)| value.as_str() == Some(word));
         let listed = || words.iter().map(|(word, _)| format!("{word:?}")).collect::<Vec<_>>().join(", ");
@@ -312,16 +313,16 @@ impl<'a> Given<'a> {
     }
 
     /// The items of a list or tuple, if one was given.
-    pub fn items(&self, name: &str, wanted: &str) -> Result<Option<Vec<ObjectRef<'a>>>, Wrong> {
+    pub fn items(&self, name: &str, wanted: &str) -> Result<Option<Vec<ObjectRef<'a>>>, PyError> {
         let Some(value) = self.get(name) else { return Ok(None) };
         let is_list = matches!(value.type_name(), "list" | "tuple");
         value.items().filter(|_| is_list).map(Some).ok_or_else(|| self.wants(name, wanted))
     }
 
     /// What a message may hold.
-    pub fn value(&self, name: &str) -> Result<Value, Wrong> {
+    pub fn value(&self, name: &str) -> Result<Value, PyError> {
         let object = self.get(name).ok_or_else(|| self.wants(name, "a dict"))?;
-        from_python(object).map_err(|why| self.wrong(format!("`{name}` cannot hold {why}")))
+        from_python(object).map_err(|why| self.value_error(format!("`{name}` cannot hold {why}")))
     }
 }
 
@@ -369,7 +370,7 @@ mod tests {
 
     #[test]
     fn a_wrong_call_quotes_the_signature_and_an_example() {
-        let (_, message) = Given::read(&Form::new(&ENTRY, false), &CallArgs::new()).unwrap_err();
+        let (_, message) = Arguments::read(&Form::new(&ENTRY, false), &CallArgs::new()).unwrap_err();
         assert_eq!(
             message,
             "net.flap: `on` is missing. It is net.flap(*groups, on, off=(1, 2)), for example net.flap(1)"
