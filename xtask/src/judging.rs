@@ -193,9 +193,9 @@ mod tests {
 
     #[test]
     fn a_panic_is_told_as_ours() {
-        let told = guarded::<()>(|| panic!("the queue is empty")).unwrap_err();
+        let diagnostics = guarded::<()>(|| panic!("the queue is empty")).unwrap_err();
         assert_eq!(
-            (told[0].blame, told[0].message.as_str()),
+            (diagnostics[0].blame, diagnostics[0].message.as_str()),
             (Blame::Playground, "a bug of the playground: the queue is empty")
         );
     }

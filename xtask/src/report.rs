@@ -4,7 +4,7 @@
 use std::fmt::Write as _;
 use trace::{
     Blame, CheckReport, Diagnostic, EventId, Frame, Outcome, ScenarioReport, Severity, Statistics, Time,
-    Trace, tell,
+    Trace, describe,
 };
 
 /// The most events that are printed for one check.
@@ -12,15 +12,15 @@ const WITNESS_MAX: usize = 12;
 
 /// A whole report.
 #[must_use]
-pub fn tell_report(report: &ScenarioReport) -> String {
+pub fn format_report(report: &ScenarioReport) -> String {
     let mut out = String::new();
     let _ = writeln!(out, "{}: {}", report.scenario, report.title);
     let _ = writeln!(out, "  seed {}, {}", report.seed, statistics(&report.statistics));
     for check in &report.checks {
-        tell_check(&mut out, &report.trace, check);
+        write_check(&mut out, &report.trace, check);
     }
     for diagnostic in &report.diagnostics {
-        tell_diagnostic(&mut out, diagnostic, Some(&report.trace));
+        write_diagnostic(&mut out, diagnostic, Some(&report.trace));
     }
     let _ = writeln!(out, "  digest {}", report.digest);
     out
@@ -34,7 +34,7 @@ fn statistics(numbers: &Statistics) -> String {
     )
 }
 
-fn tell_check(out: &mut String, trace: &Trace, check: &CheckReport) {
+fn write_check(out: &mut String, trace: &Trace, check: &CheckReport) {
     let name = &check.name;
     match &check.outcome {
         Outcome::Pass => {
@@ -56,7 +56,7 @@ fn tell_check(out: &mut String, trace: &Trace, check: &CheckReport) {
 }
 
 /// A diagnostic with its frames; names of processes come from the trace.
-pub fn tell_diagnostic(out: &mut String, diagnostic: &Diagnostic, trace: Option<&Trace>) {
+pub fn write_diagnostic(out: &mut String, diagnostic: &Diagnostic, trace: Option<&Trace>) {
     let word = match diagnostic.severity {
         Severity::Note => "note",
         Severity::Error => "error",
@@ -89,7 +89,7 @@ fn frame_line(blame: Blame, frame: &Frame) -> String {
 #[must_use]
 pub fn event_line(trace: &Trace, event: EventId) -> String {
     let at = trace.events.get(event.index()).map_or(Time::ZERO, |event| event.at);
-    format!("{:>12}  #{:<5} {}", at.to_string(), event.0, tell(trace, event))
+    format!("{:>12}  #{:<5} {}", at.to_string(), event.0, describe(trace, event))
 }
 
 /// Everything that happened, one event per line.
@@ -102,7 +102,7 @@ pub fn transcript(trace: &Trace) -> String {
 /// Why a run failed, on one line.
 #[must_use]
 pub fn why_failed(report: &ScenarioReport) -> String {
-    let told = |check: &CheckReport| match &check.outcome {
+    let describe_check = |check: &CheckReport| match &check.outcome {
         Outcome::Pass => None,
         Outcome::Fail { reason, .. } => Some(format!("{}: {reason}", check.name)),
         Outcome::Unknown { why } => Some(format!("{} is undecided: {why}", check.name)),
@@ -111,10 +111,10 @@ pub fn why_failed(report: &ScenarioReport) -> String {
     let fatal = fatal.map(diagnostic_line);
     // A fatal error is also why some checks are undecided, so it comes first.
     let failed = |check: &&CheckReport| matches!(check.outcome, Outcome::Fail { .. });
-    let first_failed = report.checks.iter().find(failed).and_then(told);
+    let first_failed = report.checks.iter().find(failed).and_then(describe_check);
     first_failed
         .or(fatal)
-        .or_else(|| report.checks.iter().find_map(told))
+        .or_else(|| report.checks.iter().find_map(describe_check))
         .unwrap_or_else(|| "The scenario has no checks".to_owned())
 }
 
@@ -171,7 +171,7 @@ mod tests {
 
     #[test]
     fn a_report_has_messages_events_and_lines() {
-        let told = tell_report(&report());
+        let text = format_report(&report());
         let wanted = "calm: Nothing goes wrong
   seed 7, 0 ms simulated, 0 events, 0 messages sent, 0 delivered, 0 dropped, 0 of 0 operations succeeded
   ?     activity: undecided: never asked
@@ -182,7 +182,7 @@ mod tests {
           program line 3 in f: x[0]
           Look at the length first.
 ";
-        assert!(told.starts_with(wanted), "{told}");
+        assert!(text.starts_with(wanted), "{text}");
     }
 
     #[test]

@@ -59,10 +59,10 @@ fn record_storm(
     options: &RunOptions,
     file: &Path,
 ) -> Result<bool, String> {
-    let (report, storm) =
-        alone(|| judging::record(exam, program, scenario, options.seed)).map_err(|why| told(&why))?;
+    let (report, storm) = alone(|| judging::record(exam, program, scenario, options.seed))
+        .map_err(|why| format_diagnostics(&why))?;
     files::write(file, storm.to_text())?;
-    println!("{}", tell(&report, options.trace));
+    println!("{}", format_run(&report, options.trace));
     println!("The {} random choices of this run are in {}.", storm.storm.choices.len(), file.display());
     Ok(report.passed())
 }
@@ -79,8 +79,8 @@ fn play_storm(exam: &Exam, program: &str, file: &Path, trace: bool) -> Result<bo
     }
     let exam =
         if storm.sources.is_none() { release1::exam(exam) } else { None }.unwrap_or_else(|| exam.clone());
-    let report = alone(|| judging::replay(&exam, program, &storm)).map_err(|why| told(&why))?;
-    println!("{}", tell(&report, trace));
+    let report = alone(|| judging::replay(&exam, program, &storm)).map_err(|why| format_diagnostics(&why))?;
+    println!("{}", format_run(&report, trace));
     let same = report.digest.to_string() == storm.trace;
     println!(
         "{}",
@@ -93,9 +93,9 @@ fn play_storm(exam: &Exam, program: &str, file: &Path, trace: bool) -> Result<bo
     Ok(report.passed())
 }
 
-fn tell(report: &ScenarioReport, trace: bool) -> String {
+fn format_run(report: &ScenarioReport, trace: bool) -> String {
     let transcript = if trace { report::transcript(&report.trace) } else { String::new() };
-    transcript + &report::tell_report(report)
+    transcript + &report::format_report(report)
 }
 
 /// Does one job on a thread with the stack that programs need.
@@ -125,7 +125,7 @@ fn chosen(exam: Exam, only: Option<&str>) -> Result<(Exam, Vec<ScenarioInfo>), S
 }
 
 fn list(exam: &Exam) -> Result<Vec<ScenarioInfo>, String> {
-    judging::list(exam).map_err(|why| format!("scenarios.py can't be loaded:\n{}", told(&why)))
+    judging::list(exam).map_err(|why| format!("scenarios.py can't be loaded:\n{}", format_diagnostics(&why)))
 }
 
 /// Runs the program in each scenario, and tells how many it passed.
@@ -134,11 +134,11 @@ fn judge_all(exam: &Exam, program: &str, scenarios: &[ScenarioInfo], options: &R
     for scenario in scenarios {
         match judging::run(exam, program, &scenario.name, options.seed) {
             Ok(judged) => {
-                println!("{}", tell(&judged, options.trace));
+                println!("{}", format_run(&judged, options.trace));
                 passed += usize::from(judged.passed());
             }
             Err(why) => {
-                println!("The program can't be run in {}:\n{}", scenario.name, told(&why));
+                println!("The program can't be run in {}:\n{}", scenario.name, format_diagnostics(&why));
                 return passed;
             }
         }
@@ -146,8 +146,8 @@ fn judge_all(exam: &Exam, program: &str, scenarios: &[ScenarioInfo], options: &R
     passed
 }
 
-fn told(diagnostics: &[Diagnostic]) -> String {
+fn format_diagnostics(diagnostics: &[Diagnostic]) -> String {
     let mut out = String::new();
-    diagnostics.iter().for_each(|diagnostic| report::tell_diagnostic(&mut out, diagnostic, None));
+    diagnostics.iter().for_each(|diagnostic| report::write_diagnostic(&mut out, diagnostic, None));
     out
 }

@@ -26,11 +26,11 @@ pub struct DetailsProps {
 #[component]
 pub fn Details(props: &DetailsProps) -> Html {
     let looking = &props.bench.state.looking;
-    let teller = props.shown.teller();
-    let Some((id, event)) = looking.event.and_then(|id| Some((id, teller.event(id)?))) else {
+    let describer = props.shown.describer();
+    let Some((id, event)) = looking.event.and_then(|id| Some((id, describer.event(id)?))) else {
         return html! { <section class="details is-empty" data-test="details"><p class="quiet">{ say::DETAILS_EMPTY }</p></section> };
     };
-    let line = teller.line(id);
+    let line = describer.line(id);
     html! {
         <section class="details" aria-label={say::DETAILS} data-test="details">
             <div key="story" class="details-story">
@@ -39,7 +39,7 @@ pub fn Details(props: &DetailsProps) -> Html {
             { facts(props, id) }
             <ul class="details-links">
                 { for event.cause.map(|cause| link(props, say::CAUSED_BY, cause)) }
-                { for teller.other_end(id).map(|other| link(props, say::OTHER_END, other)) }
+                { for describer.other_end(id).map(|other| link(props, say::OTHER_END, other)) }
                 { for consequences(props, id).into_iter().map(|next| link(props, say::LEADS_TO, next)) }
             </ul>
             </div>
@@ -53,9 +53,9 @@ pub fn Details(props: &DetailsProps) -> Html {
 
 /// The way to another event.
 fn link(props: &DetailsProps, name: &'static str, to: EventId) -> Html {
-    let teller = props.shown.teller();
-    let line = teller.line(to);
-    let at = teller.event(to).map_or(String::new(), |event| event.at.to_string());
+    let describer = props.shown.describer();
+    let line = describer.line(to);
+    let at = describer.event(to).map_or(String::new(), |event| event.at.to_string());
     let go = {
         let dispatch = props.bench.state.dispatcher();
         Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Look(Look::Select(to))))
@@ -72,7 +72,7 @@ fn link(props: &DetailsProps, name: &'static str, to: EventId) -> Html {
 
 /// What there is to say besides the sentence.
 fn facts(props: &DetailsProps, id: EventId) -> Html {
-    let facts = props.shown.teller().facts(id);
+    let facts = props.shown.describer().facts(id);
     if facts.is_empty() {
         return Html::default();
     }
@@ -91,13 +91,13 @@ fn consequences(props: &DetailsProps, id: EventId) -> Vec<EventId> {
 }
 
 fn body(props: &DetailsProps, id: EventId) -> Html {
-    let teller = props.shown.teller();
-    let (text, python) = match teller.payload(id) {
+    let describer = props.shown.describer();
+    let (text, python) = match describer.payload(id) {
         Some(Payload::Body(body)) => (pretty(body, LINES_MAX), true),
         Some(Payload::Text(text)) => {
             (Value::from_json(text).map_or_else(|_| text.clone(), |line| pretty(&line, LINES_MAX)), true)
         }
-        None => match teller.event(id).map(|event| &event.kind) {
+        None => match describer.event(id).map(|event| &event.kind) {
             Some(EventKind::Log { text, .. }) => (text.clone(), true),
             Some(EventKind::Trouble { message, .. } | EventKind::Violation { reason: message, .. }) => {
                 (message.clone(), true)
@@ -120,7 +120,7 @@ fn Variables(props: &DetailsProps) -> Html {
         .shown
         .picture
         .who(&props.shown.report.trace, id)
-        .map(|who| props.shown.teller().name(who).to_owned());
+        .map(|who| props.shown.describer().name(who).to_owned());
     match &looking.inspected {
         Inspected::Pending(at) if *at == id => {
             html! { <p class="quiet" role="status">{ say::VARIABLES_LOADING }</p> }

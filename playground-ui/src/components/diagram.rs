@@ -79,7 +79,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
 
 fn sentence(shown: &Shown, event: EventId) -> String {
     let at = shown.report.trace.events.get(event.index()).map_or(String::new(), |event| event.at.to_string());
-    format!("{at}: {}", shown.teller().line(event).what)
+    format!("{at}: {}", shown.describer().line(event).what)
 }
 
 /// The visible part of the run as shapes, drawn again only when something of it has changed.

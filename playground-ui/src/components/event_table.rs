@@ -84,12 +84,12 @@ fn row_id(event: EventId) -> String {
 
 fn row(props: &EventTableProps, rows: &[EventId], index: usize) -> Html {
     let Some(id) = rows.get(index).copied() else { return Html::default() };
-    let teller = props.shown.teller();
-    let Some(event) = teller.event(id) else { return Html::default() };
+    let describer = props.shown.describer();
+    let Some(event) = describer.event(id) else { return Html::default() };
     let looking = &props.bench.state.looking;
     let selected = looking.event == Some(id);
     let witness = looking.witness.as_ref().is_some_and(|witness| witness.events.contains(&id));
-    let line = teller.line(id);
+    let line = describer.line(id);
     let class = classes!(
         "event",
         kind_class(&event.kind),

@@ -99,7 +99,7 @@ fn fault(props: &SceneProps, strip: &StripShape) -> Html {
         (None, true) => "fault is-cut",
         (None, false) => "fault",
     };
-    titled(class, strip.area, props.shown.teller().fault(&span.kind))
+    titled(class, strip.area, props.shown.describer().fault(&span.kind))
 }
 
 /// A bar with its name, which is cut off where the bar ends.

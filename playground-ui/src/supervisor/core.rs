@@ -54,7 +54,7 @@ pub enum Effect {
     /// Give a job to a worker.
     Post(Generation, JobId),
     /// Tell whoever asked.
-    Tell(JobId, News),
+    Notify(JobId, News),
 }
 
 /// What whoever asked is told.
@@ -99,7 +99,7 @@ struct WorkerSlot {
 struct Work {
     job: JobId,
     heard_ms: f64,
-    told_slow: bool,
+    reported_slow: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -165,7 +165,7 @@ impl Core {
     fn proceed(&mut self, now_ms: f64) {
         if let Code::Unusable(end) = self.code.clone() {
             while let Some(job) = self.queue.pop_front() {
-                self.tell(job, News::Over(end.clone()));
+                self.notify(job, News::Over(end.clone()));
             }
             return;
         }
@@ -179,7 +179,7 @@ impl Core {
         if self.work.is_none()
             && let Some(job) = self.queue.pop_front()
         {
-            self.work = Some(Work { job, heard_ms: now_ms, told_slow: false });
+            self.work = Some(Work { job, heard_ms: now_ms, reported_slow: false });
             self.effects.push(Effect::Post(generation, job));
         }
         if self.spare.is_none() {
@@ -194,8 +194,8 @@ impl Core {
         WorkerSlot { generation, ready: false }
     }
 
-    fn tell(&mut self, job: JobId, news: News) {
-        self.effects.push(Effect::Tell(job, news));
+    fn notify(&mut self, job: JobId, news: News) {
+        self.effects.push(Effect::Notify(job, news));
     }
 
     fn is_active(&self, generation: Generation) -> bool {
@@ -208,7 +208,7 @@ impl Core {
             self.replace();
         } else if let Some(index) = self.queue.iter().position(|queued| *queued == job) {
             self.queue.remove(index);
-            self.tell(job, News::Over(End::Stopped));
+            self.notify(job, News::Over(End::Stopped));
         }
     }
 
@@ -225,9 +225,9 @@ impl Core {
         }
         if let Some(work) = &mut self.work {
             work.heard_ms = now_ms;
-            work.told_slow = false;
+            work.reported_slow = false;
             let job = work.job;
-            self.tell(job, News::Response(response));
+            self.notify(job, News::Response(response));
         }
     }
 
@@ -276,16 +276,16 @@ impl Core {
         if silent_ms > SILENCE_MS_MAX {
             self.end_work(End::TooLong);
             self.replace();
-        } else if silent_ms > SLOW_AFTER_MS && !work.told_slow {
-            work.told_slow = true;
+        } else if silent_ms > SLOW_AFTER_MS && !work.reported_slow {
+            work.reported_slow = true;
             let job = work.job;
-            self.tell(job, News::Slow);
+            self.notify(job, News::Slow);
         }
     }
 
     fn end_work(&mut self, end: End) {
         if let Some(work) = self.work.take() {
-            self.tell(work.job, News::Over(end));
+            self.notify(work.job, News::Over(end));
         }
     }
 

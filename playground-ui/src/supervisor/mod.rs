@@ -133,18 +133,18 @@ impl Supervisor {
                     worker.post(&job.request);
                 }
             }
-            Effect::Tell(job, news) => self.tell(job, news),
+            Effect::Notify(job, news) => self.notify(job, news),
         }
     }
 
     /// The callback may ask again, so nothing may be borrowed while it runs.
-    fn tell(&self, job: JobId, news: News) {
-        let told = if matches!(news, News::Over(_)) {
+    fn notify(&self, job: JobId, news: News) {
+        let callback = if matches!(news, News::Over(_)) {
             self.shared.borrow_mut().jobs.remove(&job.0).map(|job| job.news)
         } else {
             self.shared.borrow().jobs.get(&job.0).map(|job| job.news.clone())
         };
-        if let Some(callback) = told {
+        if let Some(callback) = callback {
             callback.emit(news);
         }
     }

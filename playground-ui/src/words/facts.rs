@@ -1,14 +1,14 @@
 //! What the details say of an event besides its sentence: file and bytes of a disk's, the two ends of a
 //! connection, of a fault how long it acted and the name under which the field knows it.
 
-use super::{Teller, faults};
+use super::{EventDescriber, faults};
 use crate::strings::events as say;
 use trace::{ConnectionId, DiskOp, EventId, EventKind, FaultId, FaultKind, StreamEvent, Time};
 
 /// A fact: what it is about, and what it is.
 pub type Fact = (&'static str, String);
 
-impl Teller<'_> {
+impl EventDescriber<'_> {
     /// The facts of an event; none for what its sentence and its body say whole.
     pub fn facts(&self, id: EventId) -> Vec<Fact> {
         match self.event(id).map(|event| &event.kind) {

@@ -1,12 +1,12 @@
 //! Faults in the few words that fit into a bar of the diagram, and their standard names, so that a learner can
 //! look them up.
 
-use super::Teller;
+use super::EventDescriber;
 use crate::strings::events as say;
 use picture::CutShape;
 use trace::{DiskFault, FaultKind, ProcessId};
 
-impl Teller<'_> {
+impl EventDescriber<'_> {
     /// A fault in a few words. One of a process stands under that process's lane, so it is not named.
     pub fn fault(&self, kind: &FaultKind) -> String {
         match kind {

@@ -28,14 +28,14 @@ pub struct Line {
 
 /// A run with its index: what words are made from.
 #[derive(Debug, Clone, Copy)]
-pub struct Teller<'a> {
+pub struct EventDescriber<'a> {
     /// The run.
     pub trace: &'a Trace,
     /// Its index.
     pub picture: &'a Picture,
 }
 
-impl<'a> Teller<'a> {
+impl<'a> EventDescriber<'a> {
     /// An event, by its number.
     pub fn event(&self, id: EventId) -> Option<&'a Event> {
         self.trace.events.get(id.index())
@@ -85,7 +85,7 @@ impl<'a> Teller<'a> {
             Some(EventKind::Violation { .. }) => say::CHECK,
             _ => say::NETWORK,
         });
-        Line { who: who.to_owned(), what: trace::tell(self.trace, id) }
+        Line { who: who.to_owned(), what: trace::describe(self.trace, id) }
     }
 }
 

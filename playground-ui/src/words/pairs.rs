@@ -1,11 +1,11 @@
 //! What belongs to an event: a sending and its arrival, an operation's beginning and end, a fault's, a
 //! sync's.
 
-use super::Teller;
+use super::EventDescriber;
 use picture::FlightKind;
 use trace::{DiskOp, EventId, EventKind, FaultId, ProcessId};
 
-impl Teller<'_> {
+impl EventDescriber<'_> {
     /// The other end of what an event begins or ends. The piece of a connection has none but its cause.
     pub fn other_end(&self, id: EventId) -> Option<EventId> {
         let other = match &self.event(id)?.kind {

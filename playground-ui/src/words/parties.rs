@@ -1,9 +1,9 @@
 //! Whom an event has to do with: what the filter by process looks at.
 
-use super::Teller;
+use super::EventDescriber;
 use trace::{ConnectionId, EventId, EventKind, FaultKind, ProcessId, StreamEvent};
 
-impl Teller<'_> {
+impl EventDescriber<'_> {
     /// The processes an event has to do with: of a message both its ends, of a cut all that it cuts off.
     pub fn parties(&self, id: EventId) -> Vec<ProcessId> {
         match self.event(id).map(|event| &event.kind) {

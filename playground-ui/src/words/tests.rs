@@ -35,28 +35,28 @@ fn sent_and_arrived() -> Trace {
 fn an_arrival_is_its_receivers_and_concerns_both() {
     let trace = sent_and_arrived();
     let picture = Picture::of(&trace);
-    let teller = Teller { trace: &trace, picture: &picture };
-    assert_eq!(teller.line(EventId(0)).who, "c1");
-    assert_eq!(teller.line(EventId(1)).who, "n1");
-    assert_eq!(teller.parties(EventId(1)), [C1, N1]);
-    assert_eq!(teller.line(EventId(2)).who, say::SCENARIO);
+    let describer = EventDescriber { trace: &trace, picture: &picture };
+    assert_eq!(describer.line(EventId(0)).who, "c1");
+    assert_eq!(describer.line(EventId(1)).who, "n1");
+    assert_eq!(describer.parties(EventId(1)), [C1, N1]);
+    assert_eq!(describer.line(EventId(2)).who, say::SCENARIO);
 }
 
 #[test]
 fn an_arrival_carries_what_was_sent() {
     let trace = sent_and_arrived();
     let picture = Picture::of(&trace);
-    let teller = Teller { trace: &trace, picture: &picture };
-    assert_eq!(teller.payload(EventId(1)), teller.payload(EventId(0)));
-    assert!(teller.payload(EventId(2)).is_none());
+    let describer = EventDescriber { trace: &trace, picture: &picture };
+    assert_eq!(describer.payload(EventId(1)), describer.payload(EventId(0)));
+    assert!(describer.payload(EventId(2)).is_none());
 }
 
 #[test]
 fn events_and_processes_that_are_not_there_have_no_words() {
     let (trace, picture) = (Trace::default(), Picture::default());
-    let teller = Teller { trace: &trace, picture: &picture };
-    assert_eq!(teller.line(EventId(7)).what, "");
-    assert_eq!(teller.name(ProcessId(7)), "?");
+    let describer = EventDescriber { trace: &trace, picture: &picture };
+    assert_eq!(describer.line(EventId(7)).what, "");
+    assert_eq!(describer.name(ProcessId(7)), "?");
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn short_values_stay_on_a_line_and_long_ones_open() {
 /// What the details say of an event, as lines.
 fn facts(trace: &Trace, event: u32) -> Vec<String> {
     let picture = Picture::of(trace);
-    let facts = Teller { trace, picture: &picture }.facts(EventId(event));
+    let facts = EventDescriber { trace, picture: &picture }.facts(EventId(event));
     facts.into_iter().map(|(name, value)| format!("{name}: {value}")).collect()
 }
 
@@ -118,13 +118,13 @@ fn every_kind_has_a_family_that_the_filter_lists() {
 fn what_happens_to_a_connection_concerns_both_its_ends() {
     let trace = connected();
     let picture = Picture::of(&trace);
-    let teller = Teller { trace: &trace, picture: &picture };
+    let describer = EventDescriber { trace: &trace, picture: &picture };
     for event in [0, 1, 2] {
-        assert_eq!(teller.parties(EventId(event)), [C1, N1]);
+        assert_eq!(describer.parties(EventId(event)), [C1, N1]);
     }
-    assert_eq!(teller.parties(EventId(3)), [N1], "who turns to it does so alone");
-    assert_eq!(teller.parties(EventId(5)), [C1, N2]);
-    assert_eq!([1, 2, 5].map(|event| teller.line(EventId(event)).who), ["n1", "n1", "n2"]);
+    assert_eq!(describer.parties(EventId(3)), [N1], "who turns to it does so alone");
+    assert_eq!(describer.parties(EventId(5)), [C1, N2]);
+    assert_eq!([1, 2, 5].map(|event| describer.line(EventId(event)).who), ["n1", "n1", "n2"]);
 }
 
 #[test]
@@ -133,11 +133,11 @@ fn the_details_of_a_piece_name_its_connection_and_hold_its_bytes() {
     let wanted = ["Connection: 3", "Opened by: c1", "Opened to: n1", "Bytes: 5"];
     assert_eq!(facts(&trace, 2), wanted);
     let picture = Picture::of(&trace);
-    let teller = Teller { trace: &trace, picture: &picture };
-    assert_eq!(teller.bytes(EventId(2)), Some("GET /"));
-    assert_eq!(teller.other_end(EventId(0)), Some(EventId(1)));
-    assert_eq!(teller.other_end(EventId(5)), Some(EventId(4)));
-    assert_eq!(teller.other_end(EventId(2)), None, "a piece has its cause and no other end");
+    let describer = EventDescriber { trace: &trace, picture: &picture };
+    assert_eq!(describer.bytes(EventId(2)), Some("GET /"));
+    assert_eq!(describer.other_end(EventId(0)), Some(EventId(1)));
+    assert_eq!(describer.other_end(EventId(5)), Some(EventId(4)));
+    assert_eq!(describer.other_end(EventId(2)), None, "a piece has its cause and no other end");
 }
 
 #[test]
@@ -162,8 +162,8 @@ fn a_sync_finds_its_end_among_those_of_other_files_and_steps() {
     let causes = [None, Some(0), Some(0), None, Some(3), Some(0), Some(0), Some(3)];
     trace.events.iter_mut().zip(causes).for_each(|(event, cause)| event.cause = cause.map(EventId));
     let picture = Picture::of(&trace);
-    let teller = Teller { trace: &trace, picture: &picture };
-    let other = |event| teller.other_end(EventId(event)).map(|other| other.0);
+    let describer = EventDescriber { trace: &trace, picture: &picture };
+    let other = |event| describer.other_end(EventId(event)).map(|other| other.0);
     assert_eq!([1, 2, 4].map(other), [Some(5), Some(6), Some(7)]);
     assert_eq!([5, 6, 7].map(other), [Some(1), Some(2), Some(4)]);
 }
@@ -219,11 +219,11 @@ fn a_fault_concerns_whom_it_is_with_and_its_ends_lead_to_each_other() {
     let of = |kind| {
         let trace = with_fault(kind);
         let picture = Picture::of(&trace);
-        let teller = Teller { trace: &trace, picture: &picture };
-        assert_eq!(teller.parties(EventId(0)), teller.parties(EventId(1)));
-        let others = [0, 1].map(|event| teller.other_end(EventId(event)));
+        let describer = EventDescriber { trace: &trace, picture: &picture };
+        assert_eq!(describer.parties(EventId(0)), describer.parties(EventId(1)));
+        let others = [0, 1].map(|event| describer.other_end(EventId(event)));
         assert_eq!(others, [Some(EventId(1)), Some(EventId(0))]);
-        teller.parties(EventId(0))
+        describer.parties(EventId(0))
     };
     assert_eq!(of(FaultKind::Slow { process: N2, percent: 10 }), [N2]);
     assert_eq!(of(FaultKind::Tap { from: N1, to: N2, by: C1 }), [N1, N2, C1]);
@@ -235,7 +235,7 @@ fn a_fault_concerns_whom_it_is_with_and_its_ends_lead_to_each_other() {
 fn bars_have_room_for_a_few_words() {
     let trace = run(Vec::new());
     let picture = Picture::of(&trace);
-    let teller = Teller { trace: &trace, picture: &picture };
+    let describer = EventDescriber { trace: &trace, picture: &picture };
     let disk = |what| FaultKind::Disk { process: N1, what };
     let words = [
         (FaultKind::Falsification { chance: 1, of: 3 }, "1 in 3 altered"),
@@ -257,6 +257,6 @@ fn bars_have_room_for_a_few_words() {
         (FaultKind::Interception { from: N1, to: N2, by: C1 }, "c1 intercepts n1→n2"),
     ];
     for (kind, label) in words {
-        assert_eq!(teller.fault(&kind), label);
+        assert_eq!(describer.fault(&kind), label);
     }
 }

@@ -8,7 +8,7 @@ mod records;
 
 use checkers::{Evidence, Record};
 use common::Dice;
-use delivery_agreement::{Agreement, Told, judged};
+use delivery_agreement::{Agreement, PassOrUnknown, judged};
 use records::record;
 use std::collections::BTreeSet;
 use trace::Value;
@@ -55,7 +55,7 @@ fn effects(dice: &mut Dice) -> Vec<Record> {
     records
 }
 
-fn once(records: &[Record], (least, most): (bool, bool), nodes: Option<&[&str]>) -> Told {
+fn once(records: &[Record], (least, most): (bool, bool), nodes: Option<&[&str]>) -> PassOrUnknown {
     let has = |record: &&Record, verb: &str, id: &Value| record.get(verb) == Some(id);
     let applied: Vec<(usize, &Record, &Value)> = records
         .iter()
@@ -174,7 +174,7 @@ fn closure(records: &[Record], is_causal: bool) -> Vec<Vec<bool>> {
     before
 }
 
-fn in_order(records: &[Record], is_causal: bool, gaps: bool) -> Told {
+fn in_order(records: &[Record], is_causal: bool, gaps: bool) -> PassOrUnknown {
     let before = closure(records, is_causal);
     let sending = |index: usize| {
         let key = delivered(&records[index])?;
@@ -248,7 +248,7 @@ fn logs(dice: &mut Dice) -> Vec<Record> {
     records
 }
 
-fn one_order(records: &[Record], prefix: bool) -> Told {
+fn one_order(records: &[Record], prefix: bool) -> PassOrUnknown {
     let log = |who: &str| -> Vec<Value> {
         records.iter().filter(|record| record.who == who).map(|record| record.what.clone()).collect()
     };

@@ -8,7 +8,7 @@ mod records;
 
 use checkers::{Evidence, Mark, Record};
 use common::Dice;
-use delivery_agreement::{Agreement, Told, judged};
+use delivery_agreement::{Agreement, PassOrUnknown, judged};
 use records::record;
 use std::collections::BTreeSet;
 use trace::{Event, EventKind, Phase, Time, Value};
@@ -70,7 +70,12 @@ fn sorted(list: &Value) -> Vec<i64> {
     all
 }
 
-fn converged(run: &Evidence, within: u64, to: Option<&Value>, (update, unordered): (bool, bool)) -> Told {
+fn converged(
+    run: &Evidence,
+    within: u64,
+    to: Option<&Value>,
+    (update, unordered): (bool, bool),
+) -> PassOrUnknown {
     let heal = run.trace.events.first().map(|event| event.at.as_ms());
     let last = run.records.iter().rfind(|record| update && record.get("update").is_some());
     let start = heal.max(last.map(|record| record.at.as_ms()))?;
@@ -106,8 +111,8 @@ fn convergence_agrees_with_looking_at_every_millisecond() {
             ("to", to.clone().unwrap_or(Value::Null)),
             ("update", Value::text(if update { "update" } else { "" })),
         ]);
-        let told = judged("convergence", &run, &options.to_json());
-        agreement.take(&run, told, converged(&run, within, to.as_ref(), (update, unordered)));
+        let actual = judged("convergence", &run, &options.to_json());
+        agreement.take(&run, actual, converged(&run, within, to.as_ref(), (update, unordered)));
     }
     agreement.is_fair("convergence");
 }
@@ -136,7 +141,7 @@ fn replicas(dice: &mut Dice) -> Vec<Record> {
     records
 }
 
-fn depends_on_updates_alone(records: &[Record], unordered: bool) -> Told {
+fn depends_on_updates_alone(records: &[Record], unordered: bool) -> PassOrUnknown {
     let set = |record: &Record| sorted(field(record, "applied")).into_iter().collect::<BTreeSet<i64>>();
     let whole: Vec<&Record> = records.iter().filter(|record| record.get("state").is_some()).collect();
     let (mut compared, mut good) = (false, true);
@@ -158,8 +163,8 @@ fn strong_convergence_agrees_with_comparing_all_views() {
         let run = evidence(replicas(&mut dice));
         let unordered = dice.falls(1, 2);
         let options = format!(r#"{{"unordered": {unordered}}}"#);
-        let told = judged("strong_eventual", &run, &options);
-        agreement.take(&run, told, depends_on_updates_alone(&run.records, unordered));
+        let actual = judged("strong_eventual", &run, &options);
+        agreement.take(&run, actual, depends_on_updates_alone(&run.records, unordered));
     }
     agreement.is_fair("strong_eventual");
 }

@@ -151,8 +151,8 @@ fn a_thousand_changed_files_give_a_history_or_a_line_that_exists() {
                 Err(why) => {
                     refused += 1;
                     let last = bytes.iter().filter(|byte| **byte == b'\n').count() + 1;
-                    let told = String::from_utf8_lossy(&bytes);
-                    assert!((1..=last).contains(&(why.line as usize)), "{format:?}: {why}\n{told}");
+                    let content = String::from_utf8_lossy(&bytes);
+                    assert!((1..=last).contains(&(why.line as usize)), "{format:?}: {why}\n{content}");
                     assert!(!why.message.is_empty() && !why.message.ends_with('.'), "{why}");
                 }
             }
@@ -210,8 +210,8 @@ fn without_index(line: &str) -> String {
 
 #[test]
 fn a_byte_that_is_no_text_is_told_with_its_line() {
-    let told = text(b"one\ntwo\xff\n").unwrap_err().to_string();
-    assert_eq!(told, "line 2: this line is not valid UTF-8 text");
+    let error = text(b"one\ntwo\xff\n").unwrap_err().to_string();
+    assert_eq!(error, "line 2: this line is not valid UTF-8 text");
 }
 
 #[test]

@@ -44,7 +44,7 @@ fn found(check: &Check, path: &Path, text: &str) -> Finding {
 }
 
 /// The header that a file should have for what was said.
-fn told(finding: &Finding) -> Vec<String> {
+fn expectation_lines(finding: &Finding) -> Vec<String> {
     match &finding.verdict {
         Verdict::Pass => Vec::new(),
         Verdict::Unknown { why } => vec![format!("# says: {why}")],
@@ -57,18 +57,18 @@ fn told(finding: &Finding) -> Vec<String> {
     }
 }
 
-const TOLD: [&str; 3] = ["# says:", "# anomaly:", "# lines:"];
+const EXPECTATION_PREFIXES: [&str; 3] = ["# says:", "# anomaly:", "# lines:"];
 
-fn is_told(line: &str) -> bool {
-    TOLD.iter().any(|begin| line.starts_with(begin))
+fn is_expectation(line: &str) -> bool {
+    EXPECTATION_PREFIXES.iter().any(|begin| line.starts_with(begin))
 }
 
 /// With `BLESS` set, files are written with what is said. What is told goes below the events, so that their lines stay.
 fn agrees(path: &Path, text: &str, finding: &Finding) {
-    let kept: Vec<&str> = text.lines().filter(|line| is_told(line)).collect();
-    let now = told(finding);
+    let kept: Vec<&str> = text.lines().filter(|line| is_expectation(line)).collect();
+    let now = expectation_lines(finding);
     if std::env::var_os("BLESS").is_some() && kept != now {
-        let events: Vec<&str> = text.lines().filter(|line| !is_told(line)).collect();
+        let events: Vec<&str> = text.lines().filter(|line| !is_expectation(line)).collect();
         fs::write(path, format!("{}\n\n{}\n", events.join("\n").trim_end(), now.join("\n"))).unwrap();
         return;
     }

@@ -8,7 +8,7 @@ use checkers::formats::netsplit;
 use checkers::{Check, Finding, History, Operation, Verdict};
 use common::Dice;
 use linear::objects::MODELS;
-use linear::{after, evidence, history, judged, options, told};
+use linear::{after, evidence, format_history, history, judged, options};
 use trace::Value;
 
 /// Histories of each model.
@@ -26,21 +26,21 @@ fn agree(check: &str, model: &str) {
         let history = history(model, &mut dice);
         let expected = judged(model, &history, in_real_time);
         let finding = judge(check, model, &history);
-        let told = || format!("{} {model}: {finding:?}\n{}", check.name, told(&history));
+        let context = || format!("{} {model}: {finding:?}\n{}", check.name, format_history(&history));
         match &finding.verdict {
-            Verdict::Unknown { .. } => assert_eq!(expected.closed, 0, "{}", told()),
+            Verdict::Unknown { .. } => assert_eq!(expected.closed, 0, "{}", context()),
             Verdict::Pass => passes += 1,
             Verdict::Fail(_) => fails += 1,
         }
         if expected.closed > 0 {
-            assert_eq!(finding.is_pass(), expected.holds, "{}", told());
+            assert_eq!(finding.is_pass(), expected.holds, "{}", context());
             let number =
                 |name: &str| finding.results.iter().find(|(known, _)| known == name).unwrap().1.as_int();
             if number("parts") == Some(1) {
-                assert_eq!(number("ordered"), Some(expected.longest as i64), "{}", told());
+                assert_eq!(number("ordered"), Some(expected.longest as i64), "{}", context());
             }
             follows(model, &history, &finding, in_real_time)
-                .unwrap_or_else(|why| panic!("{why}: {}", told()));
+                .unwrap_or_else(|why| panic!("{why}: {}", context()));
         }
     }
     let least = HISTORIES * SHARE_MIN / 100;
@@ -50,7 +50,7 @@ fn agree(check: &str, model: &str) {
 fn judge(check: &Check, model: &str, history: &History) -> Finding {
     check
         .judge(&evidence(history.clone()), &options(model))
-        .unwrap_or_else(|why| panic!("{why:?}: {}", told(history)))
+        .unwrap_or_else(|why| panic!("{why:?}: {}", format_history(history)))
 }
 
 /// Follows the points of the picture: each operation can come where its point is.

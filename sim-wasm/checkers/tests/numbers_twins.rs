@@ -380,8 +380,8 @@ fn every_number_is_what_its_definition_counts() {
                 options.push(("quantile".to_owned(), Value::Float(share)));
             }
             let finding = check.judge(&evidence, &options).unwrap_or_else(|why| panic!("{why:?}: {text}"));
-            let told = finding.results.iter().find(|(field, _)| field == "value");
-            let value = told.map(|(_, value)| match value {
+            let result = finding.results.iter().find(|(field, _)| field == "value");
+            let value = result.map(|(_, value)| match value {
                 Value::Int(int) => *int as f64,
                 Value::Float(float) => *float,
                 other => panic!("{other}"),
@@ -488,8 +488,8 @@ fn evidence_that_makes_no_sense_is_told_with_its_place() {
             .collect();
         let refused = check(name).unwrap().judge(&netsplit::read(text).unwrap(), &options).unwrap_err();
         let checkers::Refused::Evidence(malformed) = refused else { panic!("{name}: {refused:?}") };
-        let told = format!("{:?}: {}", malformed.mark, malformed.message);
-        assert!(told.starts_with(message), "{name}: {told}");
+        let actual = format!("{:?}: {}", malformed.mark, malformed.message);
+        assert!(actual.starts_with(message), "{name}: {actual}");
     }
 }
 

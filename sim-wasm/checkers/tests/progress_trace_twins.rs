@@ -7,7 +7,7 @@ mod delivery_agreement;
 use checkers::Evidence;
 use checkers::delivery::causality::Causality;
 use common::Dice;
-use delivery_agreement::{Agreement, Told, judged};
+use delivery_agreement::{Agreement, PassOrUnknown, judged};
 use std::sync::Arc;
 use trace::{
     ConnectionId, DropReason, Event, EventId, EventKind, FaultId, FaultKind, MessageId, OpId, OpOutcome,
@@ -87,7 +87,7 @@ fn judged_together(each: bool) -> Vec<Vec<u32>> {
     if each { vec![vec![0], vec![1], vec![2]] } else { vec![vec![0, 1, 2]] }
 }
 
-fn served(run: &Evidence, within: u64, each: bool) -> Told {
+fn served(run: &Evidence, within: u64, each: bool) -> PassOrUnknown {
     let events = &run.trace.events;
     let heal = healed(events)?;
     let until = events[heal].at + Time::from_ms(within);
@@ -128,7 +128,7 @@ fn progress_agrees_with_looking_for_an_answer() {
 
 /// A wait that is too long: two events with a call under way after the first and one before the second, no answer
 /// between them, and too much time. The end of the run is an event, too.
-fn waited(run: &Evidence, gap: u64, from: Option<usize>, (each, refusals): (bool, bool)) -> Told {
+fn waited(run: &Evidence, gap: u64, from: Option<usize>, (each, refusals): (bool, bool)) -> PassOrUnknown {
     let events = &run.trace.events;
     let count = events.len();
     let at = |index: usize| events[index.min(count - 1)].at;

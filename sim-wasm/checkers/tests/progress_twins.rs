@@ -8,7 +8,7 @@ mod records;
 
 use checkers::{Evidence, Mark, Record};
 use common::Dice;
-use delivery_agreement::{Agreement, Told, judged};
+use delivery_agreement::{Agreement, PassOrUnknown, judged};
 use records::record;
 use trace::{Event, EventKind, Phase, Time, Value};
 
@@ -112,7 +112,7 @@ fn always_agrees_with_looking_at_every_record() {
     for _ in 0..RUNS {
         let run = views(&mut dice);
         let values = || run.records.iter().filter_map(|record| number(record, "v"));
-        let (pairs, twin): (_, Told) = match dice.below(4) {
+        let (pairs, twin): (_, PassOrUnknown) = match dice.below(4) {
             0 => (vec![flag("grows", true)], Some(never_less(&run.records, false))),
             1 => (vec![flag("grows", true), flag("forgets", true)], Some(never_less(&run.records, true))),
             2 => {
@@ -185,7 +185,7 @@ fn eventually_agrees_with_looking_at_every_millisecond() {
 
 // ---- leads to -----------------------------------------------------------------------------------
 
-fn followed(run: &Evidence, (first, then): (&Wanted, &Wanted), within: u64, any: bool) -> Told {
+fn followed(run: &Evidence, (first, then): (&Wanted, &Wanted), within: u64, any: bool) -> PassOrUnknown {
     let records = &run.records;
     let end =
         records.iter().map(|record| record.at).chain(run.trace.events.iter().map(|event| event.at)).max()?;

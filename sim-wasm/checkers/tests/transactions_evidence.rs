@@ -47,8 +47,8 @@ fn what_is_no_history_of_transactions_is_told() {
         ),
     ];
     for (name, text, expected) in table {
-        let told = refused(name, text, "{}");
-        assert!(told.starts_with(expected), "{text}: {told}");
+        let message = refused(name, text, "{}");
+        assert!(message.starts_with(expected), "{text}: {message}");
     }
 }
 

@@ -321,10 +321,10 @@ fn lists_are_judged_as_by_all_serial_orders() {
         let finding = judged("list_append", &history, &[models(is_strict)]);
         let expected = serial(&run, Store::Lists, is_strict, None);
         let is_fail = matches!(finding.verdict, Verdict::Fail(_));
-        let told = || format!("seed {seed}, serializable: {expected}, {finding:#?}\n{:#?}", run.txns);
-        assert!(!is_fail || !expected, "unsound: {}", told());
+        let context = || format!("seed {seed}, serializable: {expected}, {finding:#?}\n{:#?}", run.txns);
+        assert!(!is_fail || !expected, "unsound: {}", context());
         if is_order_known(&run.txns) {
-            assert_eq!(is_fail, !expected, "{}", told());
+            assert_eq!(is_fail, !expected, "{}", context());
             tally.count(is_fail);
         }
     }
@@ -344,13 +344,13 @@ fn registers_whose_versions_are_known_are_judged_as_by_all_serial_orders() {
         let finding = judged("rw_register", &history, &[models(is_strict), ("versions", versions)]);
         let expected = serial(&run, Store::Registers, is_strict, Some(&run.installed));
         let is_fail = matches!(finding.verdict, Verdict::Fail(_));
-        let told = || {
+        let context = || {
             format!(
                 "seed {seed}, serializable: {expected}, {:?}, {finding:#?}\n{:#?}",
                 run.installed, run.txns
             )
         };
-        assert_eq!(is_fail, !expected, "{}", told());
+        assert_eq!(is_fail, !expected, "{}", context());
         tally.count(is_fail);
     }
     tally.is_mixed();

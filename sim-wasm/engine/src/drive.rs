@@ -81,7 +81,7 @@ impl Drive {
     }
 
     /// The world has come to the next operation of a step.
-    pub(crate) fn told(&mut self) {
+    pub(crate) fn commit_operation(&mut self) {
         self.before.pop_front();
     }
 

@@ -44,7 +44,7 @@ impl World {
             }
             Effect::Sync { file, token } => self.sync(process, token, file, event),
             Effect::Disk { op, file, bytes } => {
-                self.members[process.index()].drive.told();
+                self.members[process.index()].drive.commit_operation();
                 self.disk_did(process, op, file, bytes);
             }
             Effect::Log(text) => self.log_line(process, event, text),

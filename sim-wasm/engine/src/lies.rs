@@ -47,18 +47,23 @@ impl Liar {
 }
 
 /// A message as a liar sends it: in whose name, and what.
-type Told = (ProcessId, Arc<Payload>);
+type ByzantineMessage = (ProcessId, Arc<Payload>);
 
 impl World {
     /// What a liar sends instead of a message of its own.
-    pub(crate) fn lie(&mut self, from: ProcessId, to: ProcessId, payload: Arc<Payload>) -> Vec<Told> {
+    pub(crate) fn lie(
+        &mut self,
+        from: ProcessId,
+        to: ProcessId,
+        payload: Arc<Payload>,
+    ) -> Vec<ByzantineMessage> {
         let others: Vec<ProcessId> =
             self.directory.nodes.iter().copied().filter(|node| *node != from && *node != to).collect();
         let borrows = self.network.unauthenticated.is_some() && !others.is_empty();
         let member = &mut self.members[from.index()];
         let Some(liar) = &member.liar else { return vec![(from, payload)] };
-        member.lies_told += 1;
-        let (lies, count) = (liar.lies, member.lies_told);
+        member.byzantine_sends += 1;
+        let (lies, count) = (liar.lies, member.byzantine_sends);
         let heard = &liar.heard;
         let mut made = 0;
         let chooser = &mut self.chooser;
@@ -73,13 +78,13 @@ impl World {
         if does(lies.silent, &mut choose) {
             return Vec::new();
         }
-        let mut told = Vec::new();
+        let mut messages = Vec::new();
         let name = if borrows && does(lies.forge, &mut choose) {
             others[choose(others.len() as u64) as usize]
         } else {
             from
         };
-        told.push(match &*payload {
+        messages.push(match &*payload {
             Payload::Body(body) if does(lies.equivocate, &mut choose) => {
                 (name, falsified(body, &mut choose).map_or(payload, |body| Arc::new(Payload::Body(body))))
             }
@@ -87,8 +92,8 @@ impl World {
         });
         if !heard.is_empty() && does(lies.replay, &mut choose) {
             let (speaker, words) = &heard[choose(heard.len() as u64) as usize];
-            told.push((if borrows { *speaker } else { from }, Arc::clone(words)));
+            messages.push((if borrows { *speaker } else { from }, Arc::clone(words)));
         }
-        told
+        messages
     }
 }

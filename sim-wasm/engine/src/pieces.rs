@@ -4,7 +4,7 @@
 use crate::chooser::{Draw, Stream};
 use crate::cue::OwnedCue;
 use crate::network::{Chance, Scope, link_key};
-use crate::planned::{Piece, Planned, Told};
+use crate::planned::{PendingNotice, Piece, Planned};
 use crate::process::Input;
 use crate::stream::{Receiver, Segment, Side, Socket, Streams, What};
 use crate::world::{ProcessState, World};
@@ -50,8 +50,8 @@ impl World {
         }
         while let Some((process, socket, notice)) = self.streams.next_notice() {
             let (life, cause) = (self.members[process.index()].life, self.recorder.cause);
-            let told = Told { process, life, socket, notice, cause };
-            self.queue.push(self.now, Planned::Notice(Box::new(told)));
+            let pending = PendingNotice { process, life, socket, notice, cause };
+            self.queue.push(self.now, Planned::Notice(Box::new(pending)));
         }
     }
 
@@ -169,20 +169,20 @@ impl World {
     // ---- hearing of it -------------------------------------------------------------------------
 
     /// A process hears of a connection, now or when it can.
-    pub(crate) fn notice(&mut self, told: Told) -> Option<OwnedCue> {
-        let member = &self.members[told.process.index()];
-        if member.life != told.life || !member.lives() {
+    pub(crate) fn notice(&mut self, pending: PendingNotice) -> Option<OwnedCue> {
+        let member = &self.members[pending.process.index()];
+        if member.life != pending.life || !member.lives() {
             return None;
         }
         if member.is_held_up() || !member.inbox.is_empty() {
-            self.hold(told.process, Planned::Notice(Box::new(told)));
+            self.hold(pending.process, Planned::Notice(Box::new(pending)));
             return None;
         }
-        self.tell_of_stream(told)
+        self.deliver_notice(pending)
     }
 
-    pub(crate) fn tell_of_stream(&mut self, told: Told) -> Option<OwnedCue> {
-        let Told { process, socket, notice, cause, .. } = told;
+    pub(crate) fn deliver_notice(&mut self, pending: PendingNotice) -> Option<OwnedCue> {
+        let PendingNotice { process, socket, notice, cause, .. } = pending;
         self.recorder.cause = cause;
         if self.members[process.index()].program.is_none() {
             return Some(OwnedCue::Stream { client: process, socket, notice });

@@ -24,11 +24,11 @@ pub(crate) enum Planned {
     /// A sync comes to its end.
     Synced(Box<Synced>),
     /// How a sync ended, for a process that could not hear of it at once.
-    SyncTold { token: u64, ok: bool, event: EventId },
+    SyncResult { token: u64, ok: bool, event: EventId },
     /// A piece of a connection should arrive.
     Piece(Box<Piece>),
     /// A process hears of a connection of its own.
-    Notice(Box<Told>),
+    Notice(Box<PendingNotice>),
     /// A flapping cut begins or ceases to act.
     Flap { fault: FaultId },
     /// The director is called.
@@ -94,7 +94,7 @@ pub(crate) struct Piece {
 
 /// Something that a process hears of a connection.
 #[derive(Debug, Clone)]
-pub(crate) struct Told {
+pub(crate) struct PendingNotice {
     pub process: ProcessId,
     pub life: u32,
     pub socket: Socket,

@@ -45,13 +45,13 @@ impl World {
             Planned::Timer { process, life, token, set_by } => self.timer(process, life, token, set_by),
             Planned::Cue { token } => return Some(OwnedCue::Time { token }),
             Planned::Overheard(overheard) => return self.third_party(*overheard),
-            Planned::Notice(told) => return self.notice(*told),
+            Planned::Notice(pending) => return self.notice(*pending),
             Planned::Awake { process, life } => return self.awake(process, life),
             Planned::Start { process, life } => self.start(process, life),
             Planned::Effects(wanted) => self.wanted(*wanted),
             Planned::Synced(synced) => self.synced(*synced),
             // Only ever in an inbox.
-            Planned::SyncTold { .. } => {}
+            Planned::SyncResult { .. } => {}
             Planned::Piece(piece) => self.piece(*piece),
             Planned::Flap { fault } => self.flap(fault),
         }
@@ -118,7 +118,7 @@ impl World {
         let event = self.recorder.note(self.now, || EventKind::Synced { process, file, ok });
         self.seen(Seen::Synced { process, file: &synced.file }, false);
         let Synced { life, token, .. } = synced;
-        if self.reaches(process, life, || Planned::SyncTold { token, ok, event }) {
+        if self.reaches(process, life, || Planned::SyncResult { token, ok, event }) {
             self.handle(process, Input::Synced { token, ok }, event);
         }
     }
@@ -179,12 +179,12 @@ impl World {
                 self.fire(process, token, set_by);
                 None
             }
-            Some(Planned::SyncTold { token, ok, event }) => {
+            Some(Planned::SyncResult { token, ok, event }) => {
                 self.handle(process, Input::Synced { token, ok }, event);
                 None
             }
-            Some(Planned::Notice(told)) => self.tell_of_stream(*told),
-            Some(Planned::Overheard(overheard)) => self.tell_third_party(*overheard),
+            Some(Planned::Notice(pending)) => self.deliver_notice(*pending),
+            Some(Planned::Overheard(overheard)) => self.deliver_to_eavesdropper(*overheard),
             Some(Planned::Effects(wanted)) => {
                 self.wanted(*wanted);
                 None

@@ -214,10 +214,10 @@ impl World {
             self.hold(overheard.by, Planned::Overheard(Box::new(overheard)));
             return None;
         }
-        self.tell_third_party(overheard)
+        self.deliver_to_eavesdropper(overheard)
     }
 
-    pub(crate) fn tell_third_party(&mut self, overheard: Overheard) -> Option<OwnedCue> {
+    pub(crate) fn deliver_to_eavesdropper(&mut self, overheard: Overheard) -> Option<OwnedCue> {
         let Overheard { by, message, from, to, payload, event, taken } = overheard;
         if self.members[by.index()].program.is_none() {
             self.recorder.cause = Some(event);

@@ -76,7 +76,7 @@ pub(crate) struct Member {
     pub troubles: BTreeMap<String, FaultId>,
     pub liar: Option<Liar>,
     /// Messages that it sent as a liar, whichever fault made it one.
-    pub lies_told: u64,
+    pub byzantine_sends: u64,
     pub choices: u64,
     pub crashes: u64,
 }
@@ -373,7 +373,7 @@ impl World {
             fault: None,
             troubles: BTreeMap::new(),
             liar: None,
-            lies_told: 0,
+            byzantine_sends: 0,
             choices: 0,
             crashes: 0,
         });
@@ -470,7 +470,7 @@ impl World {
 
     /// Takes back what was told of the end of a run, for a director that knows its cause.
     pub fn withdraw_end(&mut self) {
-        self.recorder.diagnostics.retain(|told| told.severity != Severity::Fatal);
+        self.recorder.diagnostics.retain(|diagnostic| diagnostic.severity != Severity::Fatal);
     }
 
     /// Notes a diagnostic that belongs to no process.

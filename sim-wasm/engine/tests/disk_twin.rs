@@ -16,7 +16,7 @@ fn stories() -> u64 {
     std::env::var("NETSPLIT_RUNS").ok().and_then(|runs| runs.parse().ok()).unwrap_or(STORIES)
 }
 
-fn told(crash: Crash) -> Fates {
+fn compare_all(crash: Crash) -> Fates {
     let mut fates = Fates::new();
     for seed in 0..stories() {
         let seen = play(seed, crash, Bug::None).unwrap_or_else(|error| panic!("{error}"));
@@ -27,17 +27,17 @@ fn told(crash: Crash) -> Fates {
 
 #[test]
 fn a_disk_that_loses_is_its_twins_equal() {
-    assert_eq!(told(Crash::Lost), Fates::new(), "nothing tears");
+    assert_eq!(compare_all(Crash::Lost), Fates::new(), "nothing tears");
 }
 
 #[test]
 fn a_disk_that_keeps_is_its_twins_equal() {
-    assert_eq!(told(Crash::Kept), Fates::new(), "nothing tears");
+    assert_eq!(compare_all(Crash::Kept), Fates::new(), "nothing tears");
 }
 
 #[test]
 fn a_disk_that_tears_is_its_twins_equal_and_tears_in_every_way() {
-    let fates = told(Crash::Torn);
+    let fates = compare_all(Crash::Torn);
     for fate in FATES {
         let count = fates.get(&fate).copied().unwrap_or(0);
         assert!(count >= stories() / 50, "{fate:?} came {count} times: {fates:?}");

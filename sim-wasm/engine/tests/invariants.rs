@@ -44,7 +44,7 @@ fn another_seed_is_another_run() {
 fn transcript(played: &Played) -> String {
     let line = |(place, event): (u32, &Event)| {
         let cause = event.cause.map(|cause| format!(" by {}", cause.0)).unwrap_or_default();
-        format!("{place}{cause}  {}  {}\n", event.at, trace::tell(&played.trace, EventId(place)))
+        format!("{place}{cause}  {}  {}\n", event.at, trace::describe(&played.trace, EventId(place)))
     };
     (0..).zip(&played.trace.events).map(line).collect()
 }

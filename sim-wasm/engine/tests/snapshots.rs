@@ -112,10 +112,10 @@ fn a_tape_gives_every_moment_as_the_straight_run_had_it() {
             let at = dice.below(straight.statistics.events + 5);
             let mut run = engine(&plan);
             let reached = run.run_to(at);
-            let told = tape.at(at).expect("it can be copied");
-            assert_eq!(noted(&told), noted(&run), "seed {seed}: at {at}");
+            let restored = tape.at(at).expect("it can be copied");
+            assert_eq!(noted(&restored), noted(&run), "seed {seed}: at {at}");
             let goes_on = reached == Ended::Paused;
-            assert!(!goes_on || same(&to_the_end(told), &straight), "seed {seed}: from {at} on");
+            assert!(!goes_on || same(&to_the_end(restored), &straight), "seed {seed}: from {at} on");
         }
         let (ended, last) = tape.play().expect("it can be copied");
         assert_eq!((ended, noted(last).0), (straight.ended, straight.digest), "seed {seed}");

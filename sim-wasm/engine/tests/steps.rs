@@ -60,7 +60,7 @@ fn run(
     engine.run();
     let trace = engine.world.into_recorder().trace;
     let line = |(place, event): (u32, &trace::Event)| {
-        format!("{} {}", event.at, trace::tell(&trace, EventId(place)))
+        format!("{} {}", event.at, trace::describe(&trace, EventId(place)))
     };
     ((0..).zip(&trace.events).map(line).collect(), choices.try_iter().collect())
 }

@@ -5,7 +5,7 @@ mod stream;
 
 use engine::{Notice, Read, Receiver, Segment, Side, Socket, StreamError, Streams, What};
 use stream::wire::{
-    ANNA, BORIS, SMALL, TAKES, bytes, connected, departing, departing_whats, flow, read_all, told,
+    ANNA, BORIS, SMALL, TAKES, bytes, connected, departing, departing_whats, flow, read_all, take_notices,
 };
 
 /// The one segment that departs now.
@@ -91,14 +91,14 @@ fn a_reset_throws_away_what_was_not_read_at_both_ends() {
     }
     flow(&mut streams);
     streams.write(anna, b"never sent").unwrap();
-    told(&mut streams);
+    take_notices(&mut streams);
     streams.reset(anna).unwrap();
     let reset = only(&mut streams);
     assert_eq!((reset.number, &reset.what), (2, &What::Reset));
     assert_eq!(streams.read(anna, 9), Err(StreamError::Reset));
     assert_eq!(streams.read(boris, 1), Ok(Read::Bytes(bytes("l"))), "it has not arrived");
     streams.arrive(reset, TAKES);
-    assert_eq!(told(&mut streams), [(BORIS, Notice::Reset)]);
+    assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Reset)]);
     assert_eq!(streams.read(boris, 9), Err(StreamError::Reset));
     assert_eq!(streams.write(boris, b"x"), Err(StreamError::Reset));
     assert_eq!(streams.end(boris), Err(StreamError::Reset));
@@ -114,10 +114,14 @@ fn a_reset_acts_at_once_and_what_it_overtook_comes_to_nothing() {
     streams.reset(anna).unwrap();
     let reset = only(&mut streams);
     streams.arrive(reset, TAKES);
-    assert_eq!(told(&mut streams), [(BORIS, Notice::Reset)]);
+    assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Reset)]);
     streams.arrive(slow, TAKES);
     assert_eq!(streams.read(boris, 9), Err(StreamError::Reset));
-    assert_eq!((told(&mut streams), departing(&mut streams)), (vec![], vec![]), "Anna's end is gone as well");
+    assert_eq!(
+        (take_notices(&mut streams), departing(&mut streams)),
+        (vec![], vec![]),
+        "Anna's end is gone as well"
+    );
 }
 
 #[test]
@@ -138,13 +142,13 @@ fn a_question_overtaken_by_its_reset_is_answered_and_the_answer_is_reset() {
     let reset = only(&mut streams);
     streams.arrive(reset, TAKES);
     streams.arrive(open, TAKES);
-    assert_eq!(told(&mut streams), [(BORIS, Notice::Accepted)]);
+    assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Accepted)]);
     let opened = only(&mut streams);
     streams.arrive(opened, TAKES);
     let reset = only(&mut streams);
     assert_eq!((&reset.what, reset.from, reset.number), (&What::Reset, Side::Caller, 2));
     streams.arrive(reset, TAKES);
-    assert_eq!(told(&mut streams), [(BORIS, Notice::Reset)]);
+    assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Reset)]);
     assert_eq!((streams.open(ANNA), streams.open(BORIS)), (0, 0));
 }
 
@@ -158,7 +162,7 @@ fn an_answerer_that_resets_before_its_yes_departs_says_no() {
     let reset = only(&mut streams);
     assert_eq!((&reset.what, reset.number), (&What::Reset, 0));
     streams.arrive(reset, TAKES);
-    assert_eq!(told(&mut streams), [(BORIS, Notice::Accepted), (ANNA, Notice::Refused)]);
+    assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Accepted), (ANNA, Notice::Refused)]);
 }
 
 // ---- death -----------------------------------------------------------------------------------------
@@ -168,11 +172,11 @@ fn the_machine_of_a_dead_process_resets_its_connections() {
     let (mut streams, anna, boris) = connected(SMALL);
     let other = streams.connect(BORIS, ANNA, SMALL);
     flow(&mut streams);
-    told(&mut streams);
+    take_notices(&mut streams);
     streams.died(BORIS, false);
     assert_eq!((streams.open(BORIS), streams.open(ANNA)), (0, 2));
     flow(&mut streams);
-    assert_eq!(told(&mut streams), [(ANNA, Notice::Reset), (ANNA, Notice::Reset)]);
+    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Reset), (ANNA, Notice::Reset)]);
     assert_eq!(streams.open(ANNA), 0);
     for socket in [boris, other] {
         assert_eq!((streams.owner(socket), streams.read(socket, 9)), (None, Err(StreamError::Unknown)));
@@ -185,7 +189,7 @@ fn nobody_learns_of_a_silent_death_before_sending_to_the_dead() {
     for receiver in [Receiver::Gone, TAKES] {
         let (mut streams, anna, boris) = connected(SMALL);
         streams.died(BORIS, true);
-        assert_eq!((departing(&mut streams), told(&mut streams)), (vec![], vec![]));
+        assert_eq!((departing(&mut streams), take_notices(&mut streams)), (vec![], vec![]));
         assert_eq!(streams.read(anna, 9), Ok(Read::Nothing), "half-open");
         streams.write(anna, b"hello?").unwrap();
         let [first, second] = departing(&mut streams).try_into().expect("four bytes and two");
@@ -193,7 +197,7 @@ fn nobody_learns_of_a_silent_death_before_sending_to_the_dead() {
         let reset = only(&mut streams);
         assert_eq!((&reset.what, reset.from, streams.owner(boris)), (&What::Reset, Side::Answerer, None));
         streams.arrive(reset, TAKES);
-        assert_eq!(told(&mut streams), [(ANNA, Notice::Reset)]);
+        assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Reset)]);
         streams.arrive(second, receiver);
         assert_eq!(departing(&mut streams), [], "there is nobody left to be told");
     }
@@ -251,7 +255,7 @@ fn a_new_life_answers_a_question_that_was_put_to_the_old_one() {
     streams.died(BORIS, false);
     streams.arrive(open, TAKES);
     flow(&mut streams);
-    assert_eq!(told(&mut streams), [(BORIS, Notice::Accepted), (ANNA, Notice::Opened)]);
+    assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Accepted), (ANNA, Notice::Opened)]);
     assert!(streams.is_open(anna));
 }
 
@@ -263,9 +267,9 @@ fn a_question_that_found_nobody_is_not_answered_by_a_later_life() {
     streams.arrive(open.clone(), Receiver::Gone);
     let reset = only(&mut streams);
     streams.arrive(open, TAKES);
-    assert_eq!((departing(&mut streams), told(&mut streams)), (vec![], vec![]));
+    assert_eq!((departing(&mut streams), take_notices(&mut streams)), (vec![], vec![]));
     streams.arrive(reset, TAKES);
-    assert_eq!((told(&mut streams), streams.is_open(anna)), (vec![(ANNA, Notice::Refused)], false));
+    assert_eq!((take_notices(&mut streams), streams.is_open(anna)), (vec![(ANNA, Notice::Refused)], false));
 }
 
 #[test]
@@ -288,12 +292,12 @@ fn who_gives_up_is_told_and_the_other_end_stays_half_open() {
     streams.write(anna, b"x").unwrap();
     let lost = only(&mut streams);
     streams.give_up(&lost);
-    assert_eq!((told(&mut streams), departing(&mut streams)), (vec![(ANNA, Notice::Reset)], vec![]));
+    assert_eq!((take_notices(&mut streams), departing(&mut streams)), (vec![(ANNA, Notice::Reset)], vec![]));
     assert_eq!(streams.write(anna, b"x"), Err(StreamError::Reset));
     assert_eq!((streams.read(boris, 9), streams.open(BORIS)), (Ok(Read::Nothing), 1));
     streams.write(boris, b"hello?").unwrap();
     flow(&mut streams);
-    assert_eq!(told(&mut streams), [(BORIS, Notice::Reset)]);
+    assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Reset)]);
 }
 
 #[test]
@@ -302,9 +306,13 @@ fn a_question_that_does_not_get_through_breaks_the_caller() {
     let anna = streams.connect(ANNA, BORIS, SMALL);
     let open = only(&mut streams);
     streams.give_up(&open);
-    assert_eq!(told(&mut streams), [(ANNA, Notice::Reset)]);
+    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Reset)]);
     streams.arrive(open, TAKES);
-    assert_eq!((told(&mut streams), departing(&mut streams)), (vec![], vec![]), "nobody asks any more");
+    assert_eq!(
+        (take_notices(&mut streams), departing(&mut streams)),
+        (vec![], vec![]),
+        "nobody asks any more"
+    );
     assert_eq!(streams.read(anna, 9), Err(StreamError::Reset));
 }
 
@@ -316,10 +324,10 @@ fn a_caller_does_not_wait_for_an_answer_that_was_given_up() {
         let open = only(&mut streams);
         streams.arrive(open, Receiver::Takes { accepts });
         let response = only(&mut streams);
-        told(&mut streams);
+        take_notices(&mut streams);
         streams.give_up(&response);
         let expected = [(BORIS, Notice::Reset), (ANNA, Notice::Reset)];
-        assert_eq!(told(&mut streams), expected[usize::from(!accepts)..]);
+        assert_eq!(take_notices(&mut streams), expected[usize::from(!accepts)..]);
         assert_eq!((streams.open(ANNA), streams.open(BORIS)), (0, 0));
     }
 }
@@ -343,7 +351,7 @@ fn unheard_reset(writes: bool) -> (Streams, Socket) {
 #[test]
 fn a_reset_that_is_given_up_breaks_who_has_sent_to_the_dead_and_nobody_else() {
     let (mut streams, anna) = unheard_reset(false);
-    assert_eq!((told(&mut streams), streams.is_open(anna)), (vec![], true), "half-open");
+    assert_eq!((take_notices(&mut streams), streams.is_open(anna)), (vec![], true), "half-open");
     let (mut streams, anna) = unheard_reset(true);
-    assert_eq!((told(&mut streams), streams.is_open(anna)), (vec![(ANNA, Notice::Reset)], false));
+    assert_eq!((take_notices(&mut streams), streams.is_open(anna)), (vec![(ANNA, Notice::Reset)], false));
 }

@@ -5,7 +5,7 @@ mod stream;
 
 use engine::{Notice, Read, Receiver, Segment, Side, Socket, StreamError, StreamRules, Streams, What};
 use stream::wire::{
-    ANNA, BORIS, SMALL, TAKES, bytes, connected, departing, departing_whats, flow, read_all, told,
+    ANNA, BORIS, SMALL, TAKES, bytes, connected, departing, departing_whats, flow, read_all, take_notices,
 };
 use trace::ConnectionId;
 
@@ -21,12 +21,12 @@ fn a_connection_stands_when_the_answerer_has_accepted_and_the_caller_has_heard()
     let expected = Segment { connection: ConnectionId(0), from: Side::Caller, number: 0, what: What::Open };
     assert_eq!((streams.ends(&open), &open), ((ANNA, BORIS), &expected));
     streams.arrive(open, TAKES);
-    assert_eq!(told(&mut streams), [(BORIS, Notice::Accepted)]);
+    assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Accepted)]);
     assert_eq!((streams.owner(anna.other()), streams.peer(anna.other())), (Some(BORIS), Some(ANNA)));
     let opened = departing(&mut streams).remove(0);
     assert_eq!((opened.number, &opened.what, streams.ends(&opened)), (0, &What::Opened, (BORIS, ANNA)));
     streams.arrive(opened, TAKES);
-    assert_eq!(told(&mut streams), [(ANNA, Notice::Opened)]);
+    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Opened)]);
     assert_eq!((streams.open(ANNA), streams.open(BORIS)), (1, 1));
 }
 
@@ -39,7 +39,7 @@ fn who_does_not_accept_refuses() {
     let refused = departing(&mut streams).remove(0);
     assert_eq!(refused.what, What::Refused);
     streams.arrive(refused, TAKES);
-    assert_eq!(told(&mut streams), [(ANNA, Notice::Refused)]);
+    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Refused)]);
     assert_eq!(streams.read(anna, 1), Err(StreamError::Refused));
     assert_eq!(streams.write(anna, b"x"), Err(StreamError::Refused));
     assert_eq!(streams.end(anna), Err(StreamError::Refused));
@@ -56,7 +56,7 @@ fn a_caller_takes_a_reset_for_a_refusal() {
     let reset = departing(&mut streams).remove(0);
     assert_eq!(reset.what, What::Reset);
     streams.arrive(reset, TAKES);
-    assert_eq!(told(&mut streams), [(ANNA, Notice::Refused)]);
+    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Refused)]);
     assert_eq!(streams.read(anna, 1), Err(StreamError::Refused));
 }
 
@@ -82,12 +82,12 @@ fn the_answerer_may_speak_first_and_its_bytes_wait_for_its_yes() {
     streams.arrive(open, TAKES);
     streams.write(anna.other(), b"hi").unwrap();
     let [opened, hi] = departing(&mut streams).try_into().expect("two segments");
-    told(&mut streams);
+    take_notices(&mut streams);
     streams.arrive(hi, TAKES);
-    assert_eq!(told(&mut streams), []);
+    assert_eq!(take_notices(&mut streams), []);
     assert_eq!(streams.read(anna, 9), Ok(Read::Nothing));
     streams.arrive(opened, TAKES);
-    assert_eq!(told(&mut streams), [(ANNA, Notice::Opened), (ANNA, Notice::Readable)]);
+    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Opened), (ANNA, Notice::Readable)]);
     assert_eq!(streams.read(anna, 9), Ok(Read::Bytes(bytes("hi"))));
 }
 
@@ -96,7 +96,7 @@ fn a_process_connects_to_itself() {
     let mut streams = Streams::default();
     let one = streams.connect(ANNA, ANNA, SMALL);
     flow(&mut streams);
-    assert_eq!(told(&mut streams), [(ANNA, Notice::Accepted), (ANNA, Notice::Opened)]);
+    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Accepted), (ANNA, Notice::Opened)]);
     assert_eq!(streams.open(ANNA), 2);
     streams.write(one, b"to").unwrap();
     streams.write(one.other(), b"fro").unwrap();
@@ -198,10 +198,10 @@ fn a_reader_that_does_not_read_holds_its_writer_up() {
     assert_eq!(streams.write(anna, &[2; 25]), Ok(10));
     flow(&mut streams);
     assert_eq!(streams.write(anna, &[3; 25]), Ok(0));
-    told(&mut streams);
+    take_notices(&mut streams);
     assert_eq!(streams.read(boris, 3), Ok(Read::Bytes(vec![1; 3])));
     assert_eq!(departing_whats(&mut streams), [What::Bytes(vec![2; 3])]);
-    assert_eq!(told(&mut streams), [(ANNA, Notice::Writable)]);
+    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Writable)]);
     assert_eq!((streams.room(anna), streams.write(anna, &[3; 25])), (3, Ok(3)));
 }
 
@@ -224,13 +224,13 @@ fn a_writer_is_told_of_room_only_if_a_write_took_less_than_all() {
     let (mut streams, anna, _) = connected(SMALL);
     assert_eq!(streams.write(anna, &[1; 10]), Ok(10));
     departing(&mut streams);
-    assert_eq!(told(&mut streams), []);
+    assert_eq!(take_notices(&mut streams), []);
     assert_eq!(streams.write(anna, &[1; 11]), Ok(10));
     streams.set_rules(anna.connection, StreamRules { send_buffer: 12, ..SMALL });
-    assert_eq!(told(&mut streams), [(ANNA, Notice::Writable)]);
+    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Writable)]);
     assert_eq!(streams.write(anna, &[1; 2]), Ok(2));
     streams.set_rules(anna.connection, StreamRules { send_buffer: 20, ..SMALL });
-    assert_eq!(told(&mut streams), [], "the last write took all");
+    assert_eq!(take_notices(&mut streams), [], "the last write took all");
 }
 
 #[test]
@@ -263,7 +263,7 @@ fn a_size_of_zero_counts_as_one() {
 fn word(streams: &mut Streams, anna: Socket) -> Vec<Notice> {
     streams.write(anna, b"x").unwrap();
     flow(streams);
-    told(streams).into_iter().map(|(_, notice)| notice).collect()
+    take_notices(streams).into_iter().map(|(_, notice)| notice).collect()
 }
 
 #[test]
@@ -272,14 +272,14 @@ fn an_arrival_is_told_once_between_two_reads() {
     assert_eq!(word(&mut streams, anna), [Notice::Readable], "he has never read");
     assert_eq!(word(&mut streams, anna), [], "he has been told");
     assert_eq!(streams.read(boris, 1), Ok(Read::Bytes(bytes("x"))));
-    assert_eq!(told(&mut streams), [], "what a read leaves behind is not told again");
+    assert_eq!(take_notices(&mut streams), [], "what a read leaves behind is not told again");
     assert_eq!(word(&mut streams, anna), [Notice::Readable], "this is new");
     assert_eq!(read_all(&mut streams, boris), "xx");
     assert_eq!(streams.read(boris, 1), Ok(Read::Nothing));
     assert_eq!(word(&mut streams, anna), [Notice::Readable], "he waits");
     streams.end(anna).unwrap();
     flow(&mut streams);
-    assert_eq!(told(&mut streams), [], "he has been told");
+    assert_eq!(take_notices(&mut streams), [], "he has been told");
     read_all(&mut streams, boris);
     assert_eq!(streams.read(boris, 1), Ok(Read::End));
 }
@@ -290,7 +290,7 @@ fn an_end_is_told_like_bytes() {
     assert_eq!(streams.read(boris, 1), Ok(Read::Nothing));
     streams.end(anna).unwrap();
     flow(&mut streams);
-    assert_eq!(told(&mut streams), [(BORIS, Notice::Readable)]);
+    assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Readable)]);
 }
 
 #[test]
@@ -299,9 +299,9 @@ fn nobody_is_told_of_what_is_held_back() {
     streams.write(anna, b"abcdefgh").unwrap();
     let [first, second] = departing(&mut streams).try_into().expect("twice four bytes");
     streams.arrive(second, TAKES);
-    assert_eq!(told(&mut streams), []);
+    assert_eq!(take_notices(&mut streams), []);
     streams.arrive(first, TAKES);
-    assert_eq!(told(&mut streams), [(BORIS, Notice::Readable)]);
+    assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Readable)]);
     assert_eq!(read_all(&mut streams, boris), "abcdefgh");
 }
 

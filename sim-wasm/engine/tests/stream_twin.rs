@@ -22,7 +22,7 @@ fn twenty_thousand_storms_hold_the_rules() {
     for seed in 0..runs() {
         let log = storm(seed);
         let complaints = judge(&log);
-        assert!(complaints.is_empty(), "seed {seed}: {complaints:#?}\n{}", told(&log));
+        assert!(complaints.is_empty(), "seed {seed}: {complaints:#?}\n{}", format_log(&log));
         log.iter().for_each(|entry| *seen.entry(name(entry)).or_insert(0) += 1);
     }
     // What never happened was never put to the test.
@@ -40,7 +40,7 @@ fn a_seed_is_a_storm() {
     assert_ne!(storm(0), storm(1));
 }
 
-fn told(log: &[Entry]) -> String {
+fn format_log(log: &[Entry]) -> String {
     log.iter().enumerate().map(|(at, entry)| format!("{at:>4}  {entry:?}\n")).collect()
 }
 
@@ -97,7 +97,7 @@ fn name(entry: &Entry) -> &'static str {
         Entry::Arrived { receiver: Receiver::Takes { .. }, .. } => "an arrival",
         Entry::Arrived { receiver: Receiver::Gone, .. } => "an arrival at nobody",
         Entry::GaveUp { .. } => "giving up",
-        Entry::Told { notice, .. } => notice_name(*notice),
+        Entry::Notify { notice, .. } => notice_name(*notice),
         Entry::Settled { .. } | Entry::Quiet { .. } => "rest",
     }
 }

@@ -53,9 +53,9 @@ const MUTATIONS: &[(&str, &[Rule], Mutation)] = &[
     ("a caller is not told of a no", &[Rule::Untold], |e| untold(e, Notice::Refused)),
     ("an answerer is not told", &[Rule::Untold], |e| untold(e, Notice::Accepted)),
     ("nobody is told of a reset", &[Rule::Untold], |e| untold(e, Notice::Reset)),
-    ("a reader is told twice", &[Rule::Spurious], |e| told_twice(e, Notice::Readable)),
-    ("a writer is told twice", &[Rule::Spurious], |e| told_twice(e, Notice::Writable)),
-    ("a reset is told twice", &[Rule::Spurious], |e| told_twice(e, Notice::Reset)),
+    ("a reader is told twice", &[Rule::Spurious], |e| notify_twice(e, Notice::Readable)),
+    ("a writer is told twice", &[Rule::Spurious], |e| notify_twice(e, Notice::Writable)),
+    ("a reset is told twice", &[Rule::Spurious], |e| notify_twice(e, Notice::Reset)),
     ("a notice goes to somebody else", &[Rule::Spurious], misdirected),
     ("an open end is not counted", &[Rule::Miscounted], one_less_open),
     ("a byte is not counted", &[Rule::Miscounted], one_less_written),
@@ -148,7 +148,7 @@ fn a_run_that_stops_before_all_is_read_is_refused() {
 
 fn nobody_was_harmed(log: &[Entry]) -> bool {
     let harm = |entry: &Entry| match entry {
-        Entry::Told { notice, .. } => matches!(notice, Notice::Reset | Notice::Refused),
+        Entry::Notify { notice, .. } => matches!(notice, Notice::Reset | Notice::Refused),
         Entry::DidReset { .. } | Entry::Died { .. } | Entry::GaveUp { .. } => true,
         _ => false,
     };
@@ -313,16 +313,16 @@ fn gone(entry: &Entry, which: impl Fn(&Entry) -> bool) -> Option<Vec<Entry>> {
 // ---- notices and counters --------------------------------------------------------------------------
 
 fn untold(entry: &Entry, which: Notice) -> Option<Vec<Entry>> {
-    gone(entry, |entry| matches!(entry, Entry::Told { notice, .. } if *notice == which))
+    gone(entry, |entry| matches!(entry, Entry::Notify { notice, .. } if *notice == which))
 }
 
-fn told_twice(entry: &Entry, which: Notice) -> Option<Vec<Entry>> {
+fn notify_twice(entry: &Entry, which: Notice) -> Option<Vec<Entry>> {
     untold(entry, which).map(|_| vec![entry.clone(), entry.clone()])
 }
 
 fn misdirected(entry: &Entry) -> Option<Vec<Entry>> {
-    let Entry::Told { who, socket, notice } = *entry else { return None };
-    Some(vec![Entry::Told { who: trace::ProcessId(who.0 ^ 1), socket, notice }])
+    let Entry::Notify { who, socket, notice } = *entry else { return None };
+    Some(vec![Entry::Notify { who: trace::ProcessId(who.0 ^ 1), socket, notice }])
 }
 
 fn one_less_open(entry: &Entry) -> Option<Vec<Entry>> {

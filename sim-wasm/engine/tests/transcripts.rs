@@ -250,14 +250,14 @@ fn a_fault_that_does_nothing_is_refused() {
 
 #[test]
 fn a_fault_that_does_not_matter_is_refused() {
-    let told = refusal("claim every question is answered\n! at 20 kill n1");
-    assert!(told.starts_with("holds: every question is answered"), "{told}");
+    let error = refusal("claim every question is answered\n! at 20 kill n1");
+    assert!(error.starts_with("holds: every question is answered"), "{error}");
 }
 
 #[test]
 fn a_claim_that_is_broken_anyway_is_refused() {
-    let told = refusal("claim every question is answered\nat 5 lose 1/1\n! at 20 kill n1");
-    assert!(told.starts_with("broken: every question is answered"), "{told}");
+    let error = refusal("claim every question is answered\nat 5 lose 1/1\n! at 20 kill n1");
+    assert!(error.starts_with("broken: every question is answered"), "{error}");
 }
 
 #[test]
@@ -265,15 +265,15 @@ fn a_claim_about_nothing_is_refused() {
     let judged = ["every question is answered", "no answer takes longer than * ms"];
     for claim in SENTENCES.iter().filter(|claim| !judged.contains(claim)) {
         let claim = claim.replace("* ms", "50 ms").replace('*', "n1");
-        let told = refusal(&format!("claim {claim}\n! at 5 lose 1/1"));
-        assert!(told.starts_with("nothing to judge: "), "{claim}: {told}");
+        let error = refusal(&format!("claim {claim}\n! at 5 lose 1/1"));
+        assert!(error.starts_with("nothing to judge: "), "{claim}: {error}");
     }
 }
 
 #[test]
 fn a_scenario_that_names_no_words_is_refused() {
-    let told = refusal("claim every question is answered\n! at 5 lose 1/1");
-    assert_eq!(told, "no words are named that tell the runs apart");
+    let error = refusal("claim every question is answered\n! at 5 lose 1/1");
+    assert_eq!(error, "no words are named that tell the runs apart");
 }
 
 #[test]

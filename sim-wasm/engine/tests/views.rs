@@ -66,18 +66,18 @@ fn run(of: Option<Vec<ProcessId>>) -> (Vec<String>, Digest) {
     let mut engine = Engine::new(world, Scene { of });
     engine.run();
     let mut shown = Shown::default();
-    let told = engine.world.views().map(|seen| {
+    let lines = engine.world.views().map(|seen| {
         shown.take(seen);
         let view = shown.of(seen.process).map_or("dead".to_owned(), Value::to_json);
         format!("{} {}", seen.process.0, view)
     });
-    (told.collect(), Digest::of(&engine.world.into_recorder().trace))
+    (lines.collect(), Digest::of(&engine.world.into_recorder().trace))
 }
 
 #[test]
 fn each_change_of_a_view_is_written_down_once_and_a_death_too() {
-    let told = run(Some(Vec::new())).0;
-    assert_eq!(told, ["0 0", "1 0", "1 1", "1 2", "1 dead", "1 0"]);
+    let lines = run(Some(Vec::new())).0;
+    assert_eq!(lines, ["0 0", "1 0", "1 1", "1 2", "1 dead", "1 0"]);
 }
 
 #[test]

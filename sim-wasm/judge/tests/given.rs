@@ -60,35 +60,38 @@ fn the_learner_writes_only_the_function() {
 
 #[test]
 fn a_missing_function_is_asked_for() {
-    let told = error("");
-    assert_eq!((told.frames[0].file.as_deref(), told.frames[0].line, told.line()), (Some("sum.py"), 8, None));
+    let diagnostic = error("");
     assert_eq!(
-        told.advice.as_deref(),
+        (diagnostic.frames[0].file.as_deref(), diagnostic.frames[0].line, diagnostic.line()),
+        (Some("sum.py"), 8, None)
+    );
+    assert_eq!(
+        diagnostic.advice.as_deref(),
         Some("The given code in sum.py uses `add`, so your program has to define it.")
     );
 }
 
 #[test]
 fn an_error_below_given_code_marks_the_learners_line() {
-    let told = error("x = 1\ndef add(delta):\n    return delta[0]\n");
-    let places: Vec<_> = told.frames.iter().map(|frame| (frame.file.as_deref(), frame.line)).collect();
+    let diagnostic = error("x = 1\ndef add(delta):\n    return delta[0]\n");
+    let places: Vec<_> = diagnostic.frames.iter().map(|frame| (frame.file.as_deref(), frame.line)).collect();
     assert_eq!(places, [(Some("sum.py"), 8), (None, 3)]);
-    assert_eq!(told.frames[1].code, "return delta[0]");
-    assert_eq!(told.line(), Some(3));
+    assert_eq!(diagnostic.frames[1].code, "return delta[0]");
+    assert_eq!(diagnostic.line(), Some(3));
 }
 
 #[test]
 fn an_error_that_given_code_raises_names_its_file() {
-    let told = error("def add(delta):\n    return {1}\n");
-    let last = told.frames.last().expect("a place");
-    assert_eq!((last.file.as_deref(), last.line), (Some("sum.py"), 8), "{told:?}");
+    let diagnostic = error("def add(delta):\n    return {1}\n");
+    let last = diagnostic.frames.last().expect("a place");
+    assert_eq!((last.file.as_deref(), last.line), (Some("sum.py"), 8), "{diagnostic:?}");
 }
 
 #[test]
 fn a_loop_without_end_is_found_in_the_learners_function() {
-    let told = error("def add(delta):\n    while True:\n        pass\n");
-    assert_eq!(told.severity, Severity::Fatal, "{told:?}");
-    assert!(matches!(told.line(), Some(2 | 3)), "{told:?}");
+    let diagnostic = error("def add(delta):\n    while True:\n        pass\n");
+    assert_eq!(diagnostic.severity, Severity::Fatal, "{diagnostic:?}");
+    assert!(matches!(diagnostic.line(), Some(2 | 3)), "{diagnostic:?}");
 }
 
 #[test]

@@ -258,10 +258,10 @@ const HARMLESS: &[&str] = &[
 
 /// Runs something on its own small stack, and waits for it with patience.
 fn patiently<T: Send + 'static>(what: &str, work: impl FnOnce() -> T + Send + 'static) -> T {
-    let (tell, told) = mpsc::channel();
+    let (sender, receiver) = mpsc::channel();
     let thread = Builder::new().stack_size(STACK_BYTES);
-    thread.spawn(move || tell.send(work())).expect("a thread starts");
-    told.recv_timeout(PATIENCE).unwrap_or_else(|why| panic!("{what}: {why}"))
+    thread.spawn(move || sender.send(work())).expect("a thread starts");
+    receiver.recv_timeout(PATIENCE).unwrap_or_else(|why| panic!("{what}: {why}"))
 }
 
 fn run(exam: Exam, what: &str) -> ScenarioReport {
@@ -277,14 +277,14 @@ fn every_wrong_call_is_answered_at_its_line_with_what_is_wanted() {
         // The call is the last line but one: `activity` comes behind it.
         let line = exam.scenarios.lines().count() - 1;
         let report = run(exam, call);
-        let told = report.diagnostics.iter().find(|told| told.severity == Severity::Fatal);
-        let is_told = told.is_some_and(|told| {
-            told.message.contains(words)
-                && told.blame == Blame::Scenario
-                && told.line() == u32::try_from(line).ok()
+        let diagnostic = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
+        let is_reported = diagnostic.is_some_and(|diagnostic| {
+            diagnostic.message.contains(words)
+                && diagnostic.blame == Blame::Scenario
+                && diagnostic.line() == u32::try_from(line).ok()
         });
-        if !is_told || report.passed() {
-            unhelpful.push(format!("{call}\n  wanted: {words}\n  at line {line}: {told:?}"));
+        if !is_reported || report.passed() {
+            unhelpful.push(format!("{call}\n  wanted: {words}\n  at line {line}: {diagnostic:?}"));
         }
     }
     assert!(unhelpful.is_empty(), "{}", unhelpful.join("\n"));
@@ -298,9 +298,9 @@ fn what_only_looks_wrong_does_no_harm() {
 }
 
 fn fatal(report: &ScenarioReport) -> String {
-    let told = report.diagnostics.iter().find(|told| told.severity == Severity::Fatal);
-    let told = told.unwrap_or_else(|| panic!("nothing is told: {:#?}", report.checks));
-    format!("{} | {}", told.message, told.advice.as_deref().unwrap_or_default())
+    let diagnostic = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
+    let diagnostic = diagnostic.unwrap_or_else(|| panic!("nothing is told: {:#?}", report.checks));
+    format!("{} | {}", diagnostic.message, diagnostic.advice.as_deref().unwrap_or_default())
 }
 
 #[test]

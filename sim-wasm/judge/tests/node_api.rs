@@ -2,7 +2,7 @@
 
 mod common;
 
-use common::going::{SCENARIO, SHOUTS, passes, passes_in, program, told};
+use common::going::{SCENARIO, SHOUTS, error_and_line, passes, passes_in, program};
 use common::{exam, first_error, listed, outcome};
 use trace::EventKind;
 
@@ -107,7 +107,7 @@ assert disk.list() == []
 fn a_failure_behind_what_a_disk_gave_is_found_by_living_again() {
     let above = "runs = disk.read_lines(\"runs\")\ndisk.append(\"runs\", \"x\\n\")\n";
     let go = "await disk.sync(\"runs\")\nif len(runs) == 1:\n    await sleep(5)\n    raise ValueError(disk.read(\"runs\"))\n";
-    let (message, line) = told(&program(above, go), "twice");
+    let (message, line) = error_and_line(&program(above, go), "twice");
     assert_eq!(
         (message.as_str(), line.as_str()),
         ("ValueError: x\nx\n", "raise ValueError(disk.read(\"runs\"))")
@@ -126,9 +126,9 @@ fn a_view_reads_the_disk_and_changes_nothing() {
     let writes =
         reads.replace("    return {\"lines\"", "    disk.write(\"log\", \"b\")\n    return {\"lines\"");
     let report = judge::run(&exam(&scenario), &writes, "go", 1).unwrap();
-    let told = first_error(&report.diagnostics).unwrap();
-    assert_eq!(told.message, "RuntimeError: disk.write: a view can only read state");
-    assert_eq!(told.frames.last().map(|frame| frame.code.as_str()), Some("disk.write(\"log\", \"b\")"));
+    let diagnostic = first_error(&report.diagnostics).unwrap();
+    assert_eq!(diagnostic.message, "RuntimeError: disk.write: a view can only read state");
+    assert_eq!(diagnostic.frames.last().map(|frame| frame.code.as_str()), Some("disk.write(\"log\", \"b\")"));
 }
 
 // ---- the end ------------------------------------------------------------------------------------
@@ -162,7 +162,7 @@ assert lives == ["x"]
 
 #[test]
 fn a_name_may_be_borrowed_by_liars_alone() {
-    let (message, _) = told(&program("", "send(\"n2\", {\"type\": \"x\"}, src=\"c1\")"), "go");
+    let (message, _) = error_and_line(&program("", "send(\"n2\", {\"type\": \"x\"}, src=\"c1\")"), "go");
     assert_eq!(message, "a message in the name of c1 was not sent");
     passes("@node.on(\"x\")\ndef x(msg):\n    pass\n", "send(\"n2\", {\"type\": \"x\"}, src=\"n1\")");
 }
@@ -183,19 +183,20 @@ fn names_with_a_dot_can_be_withheld() {
     for (name, program, line) in cases {
         let scenario = SCENARIO.replace("nodes=2,", &format!("nodes=2, without=[\"{name}\"],"));
         let report = judge::run(&exam(&scenario), &program, "go", 1).unwrap();
-        let told = first_error(&report.diagnostics).unwrap_or_else(|| panic!("{name}"));
+        let diagnostic = first_error(&report.diagnostics).unwrap_or_else(|| panic!("{name}"));
         assert!(
-            told.message.contains(&format!("`{name}` isn't available in this task")),
+            diagnostic.message.contains(&format!("`{name}` isn't available in this task")),
             "{name}: {}",
-            told.message
+            diagnostic.message
         );
         assert!(
-            told.advice
+            diagnostic
+                .advice
                 .as_deref()
                 .is_some_and(|advice| advice.starts_with("In this task you build it yourself")),
             "{name}"
         );
-        assert_eq!(told.frames.first().map(|frame| frame.code.as_str()), Some(line), "{name}");
+        assert_eq!(diagnostic.frames.first().map(|frame| frame.code.as_str()), Some(line), "{name}");
         assert!(!report.passed(), "{name}");
     }
     for name in ["connect", "sign", "fold", "crypto", "interval"] {

@@ -2,7 +2,7 @@
 
 mod common;
 
-use common::going::{SHOUTS, passes, passes_in, program, told};
+use common::going::{SHOUTS, error_and_line, passes, passes_in, program};
 
 // ---- connections --------------------------------------------------------------------------------
 
@@ -111,18 +111,18 @@ fn a_connection_dies_with_its_process() {
 #[test]
 fn a_failure_behind_what_a_connection_gave_is_found_by_living_again() {
     let go = "conn = await connect(\"n2\")\nconn.write(\"hello\")\nconn.end()\ngot = await read_all(conn, 2)\nawait sleep(1)\nraise ValueError(got)\n";
-    let (message, line) = told(&program(SHOUTS, go), "go");
+    let (message, line) = error_and_line(&program(SHOUTS, go), "go");
     assert_eq!((message.as_str(), line.as_str()), ("ValueError: b'HELLO'", "raise ValueError(got)"));
     let above =
         "@node.accept\nasync def serve(conn):\n    got = await conn.read()\n    raise KeyError(conn.peer)\n";
     let go = "conn = await connect(\"n2\")\nconn.write(\"hello\")\nawait sleep(100)\n";
-    let (message, line) = told(&program(above, go), "go");
+    let (message, line) = error_and_line(&program(above, go), "go");
     assert_eq!((message.as_str(), line.as_str()), ("KeyError: n1", "raise KeyError(conn.peer)"));
 }
 
 #[test]
 fn an_uncaught_reset_is_called_a_connection_error() {
-    let (message, line) = told(&program("", "await connect(\"n2\")"), "go");
+    let (message, line) = error_and_line(&program("", "await connect(\"n2\")"), "go");
     assert!(message.starts_with("ConnectionError: the connection was refused"), "{message}");
     assert_eq!(line, "await connect(\"n2\")");
 }

@@ -56,13 +56,13 @@ async def go(msg):
 "#;
     let rots = |world: &mut World| assert!(world.rot(N1, "log", 1, 1));
     let played = play(program, &[(0, go), (40, rots)]);
-    let told = &played.diagnostics[0];
-    assert_eq!((told.message.as_str(), told.line()), ("ValueError: acaa", Some(10)));
+    let diagnostic = &played.diagnostics[0];
+    assert_eq!((diagnostic.message.as_str(), diagnostic.line()), ("ValueError: acaa", Some(10)));
     let breaks = |world: &mut World| assert!(world.set_unreadable(N1, "log", true));
     let played = play(program, &[(0, go), (90, breaks)]);
-    let told = &played.diagnostics[0];
-    assert!(told.message.starts_with("OSError: the file \"log\" cannot be read"), "{told:?}");
-    assert_eq!(told.line(), Some(11));
+    let diagnostic = &played.diagnostics[0];
+    assert!(diagnostic.message.starts_with("OSError: the file \"log\" cannot be read"), "{diagnostic:?}");
+    assert_eq!(diagnostic.line(), Some(11));
 }
 
 #[test]
@@ -163,16 +163,16 @@ async def go(msg):
 def tell(msg):
     log(now() // 1000)
 "#;
-    let told = |workers| {
+    let delay_seconds = |workers| {
         let rules = Rules { workers, ..Rules::default() };
         play_under(&rules, program, &[(0, go), (10_000, |_| {})]).log_lines().join(" ")
     };
-    assert_eq!(told(512), "0");
-    assert_eq!(told(10_000), "0", "more than there may be are as many as there may be");
+    assert_eq!(delay_seconds(512), "0");
+    assert_eq!(delay_seconds(10_000), "0", "more than there may be are as many as there may be");
     // The one that tells stands behind 300 others, in whose place comes another each second.
-    assert_eq!(told(64), (300 / 64).to_string());
-    assert_eq!(told(100), "3");
-    assert_eq!(told(1), "", "300 seconds are not over yet");
+    assert_eq!(delay_seconds(64), (300 / 64).to_string());
+    assert_eq!(delay_seconds(100), "3");
+    assert_eq!(delay_seconds(1), "", "300 seconds are not over yet");
 }
 
 // ---- third parties -------------------------------------------------------------------------------
@@ -238,8 +238,8 @@ fn an_exception_over_an_intercepted_message_has_its_line() {
             (1, go),
         ],
     );
-    let told = &played.diagnostics[0];
-    assert_eq!((told.message.as_str(), told.line()), ("KeyError: n2", Some(14)));
+    let diagnostic = &played.diagnostics[0];
+    assert_eq!((diagnostic.message.as_str(), diagnostic.line()), ("KeyError: n2", Some(14)));
 }
 
 #[test]

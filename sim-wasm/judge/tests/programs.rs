@@ -105,38 +105,38 @@ fn scenarios_are_listed_without_running() {
 fn an_exception_is_told_with_the_learners_line_and_the_process_goes_on() {
     let program = "from sim import node, reply\ndef part(body):\n    return body[\"nope\"]\n\n@node.on(\"add\")\nasync def add(msg):\n    part(msg[\"body\"])\n";
     let report = run(program);
-    let told = first_error(&report);
-    assert!(told.message.starts_with("KeyError"), "{told:?}");
-    assert_eq!(told.frames.iter().map(|frame| frame.line).collect::<Vec<_>>(), [7, 3]);
-    assert_eq!(told.frames[1].function.as_deref(), Some("part"));
-    assert_eq!(told.frames[1].code, "return body[\"nope\"]");
-    assert_eq!(told.count, 15, "each add is still handled");
-    assert!(told.advice.is_some());
+    let diagnostic = first_error(&report);
+    assert!(diagnostic.message.starts_with("KeyError"), "{diagnostic:?}");
+    assert_eq!(diagnostic.frames.iter().map(|frame| frame.line).collect::<Vec<_>>(), [7, 3]);
+    assert_eq!(diagnostic.frames[1].function.as_deref(), Some("part"));
+    assert_eq!(diagnostic.frames[1].code, "return body[\"nope\"]");
+    assert_eq!(diagnostic.count, 15, "each add is still handled");
+    assert!(diagnostic.advice.is_some());
 }
 
 #[test]
 fn a_later_exception_is_found_by_living_again() {
     let step = "    if msg[\"body\"][\"delta\"] == 3:\n        x = await mailbox().take(timeout=5)\n    reply(msg, {\"type\": \"add_ok\"})";
     let report = run(&with_step(step));
-    let told = first_error(&report);
-    assert!(told.message.starts_with("TimeoutError"), "{told:?}");
-    assert_eq!(told.line(), Some(5));
+    let diagnostic = first_error(&report);
+    assert!(diagnostic.message.starts_with("TimeoutError"), "{diagnostic:?}");
+    assert_eq!(diagnostic.line(), Some(5));
 }
 
 #[test]
 fn a_step_that_spins_is_stopped_at_its_line() {
     let report = run(&with_step("    while True:\n        pass"));
-    let told = first_error(&report);
-    assert!(told.message.contains("didn't end"), "{told:?}");
-    assert_eq!(told.severity, Severity::Fatal);
-    assert!(matches!(told.line(), Some(4 | 5)), "{told:?}");
+    let diagnostic = first_error(&report);
+    assert!(diagnostic.message.contains("didn't end"), "{diagnostic:?}");
+    assert_eq!(diagnostic.severity, Severity::Fatal);
+    assert!(matches!(diagnostic.line(), Some(4 | 5)), "{diagnostic:?}");
     assert!(matches!(outcome(&report, "answered"), Outcome::Unknown { .. }));
 }
 
 #[test]
 fn a_spinning_top_level_is_stopped() {
-    let told = run("while True:\n    pass\n").diagnostics.remove(0);
-    assert!(told.message.contains("didn't end"), "{told:?}");
+    let diagnostic = run("while True:\n    pass\n").diagnostics.remove(0);
+    assert!(diagnostic.message.contains("didn't end"), "{diagnostic:?}");
 }
 
 #[test]
@@ -148,26 +148,26 @@ fn a_syntax_error_is_told_before_anything_runs() {
 
 #[test]
 fn floods_and_monsters_are_cut_with_a_message() {
-    let told = |step: &str| first_error(&run(&with_step(step))).message.clone();
+    let error_message = |step: &str| first_error(&run(&with_step(step))).message.clone();
     assert!(
-        told("    for i in range(100000):\n        send(\"n1\", {\"type\": \"x\"})")
+        error_message("    for i in range(100000):\n        send(\"n1\", {\"type\": \"x\"})")
             .contains("more than 5000 things")
     );
     assert!(
-        told("    send(\"n1\", {\"type\": \"x\", \"v\": list(range(30000))})")
+        error_message("    send(\"n1\", {\"type\": \"x\", \"v\": list(range(30000))})")
             .contains("more than 25000 values")
     );
     assert!(
-        told("    d = []\n    for i in range(100):\n        d = [d]\n    send(\"n1\", {\"d\": d})")
+        error_message("    d = []\n    for i in range(100):\n        d = [d]\n    send(\"n1\", {\"d\": d})")
             .contains("nested deeper")
     );
-    assert!(told("    send(\"n1\", {\"v\": 2 ** 80})").contains("more than 64 bits"));
-    assert!(told("    send(\"n1\", {5: 1})").contains("keys of a message are text"));
-    assert!(told("    send(\"n9\", {})").contains("nobody is called"));
-    assert!(told("    import numpy").contains("numpy"));
-    assert!(told("    def f(n):\n        return f(n + 1)\n    f(0)").contains("RecursionError"));
-    assert!(told("    import time\n    time.sleep(5)").contains("await sleep"));
-    assert!(told("    undefined_name").contains("undefined_name"));
+    assert!(error_message("    send(\"n1\", {\"v\": 2 ** 80})").contains("more than 64 bits"));
+    assert!(error_message("    send(\"n1\", {5: 1})").contains("keys of a message are text"));
+    assert!(error_message("    send(\"n9\", {})").contains("nobody is called"));
+    assert!(error_message("    import numpy").contains("numpy"));
+    assert!(error_message("    def f(n):\n        return f(n + 1)\n    f(0)").contains("RecursionError"));
+    assert!(error_message("    import time\n    time.sleep(5)").contains("await sleep"));
+    assert!(error_message("    undefined_name").contains("undefined_name"));
 }
 
 #[test]
@@ -178,7 +178,7 @@ fn a_print_flood_is_cut_and_the_run_goes_on() {
     let log_lines =
         report.trace.events.iter().filter(|event| matches!(event.kind, EventKind::Log { .. })).count();
     assert_eq!(log_lines, 2_000);
-    assert!(report.diagnostics.iter().any(|told| told.message.contains("more than 2000 lines")));
+    assert!(report.diagnostics.iter().any(|diagnostic| diagnostic.message.contains("more than 2000 lines")));
     assert!(outcome(&report, "answered").is_pass());
 }
 
@@ -189,7 +189,7 @@ fn messages_without_end_end_the_run() {
     );
     let report = run(&program);
     assert!(
-        report.diagnostics.iter().any(|told| told.message.contains("the run was ended")),
+        report.diagnostics.iter().any(|diagnostic| diagnostic.message.contains("the run was ended")),
         "{:?}",
         report.diagnostics
     );
@@ -255,8 +255,9 @@ async def add(msg):
 fn an_authors_mistake_is_told_to_the_author() {
     let exam = Exam { scenarios: SCENARIOS.replace("net.loss(1, 3)", "net.loss(5, 3)"), ..exam() };
     let report = judge::run(&exam, GOOD, "lossy", 1).unwrap();
-    let told = report.diagnostics.iter().find(|told| told.blame == trace::Blame::Scenario).unwrap();
-    assert!(told.message.contains("a chance is two whole numbers"), "{told:?}");
-    assert_eq!(told.line(), Some(7));
+    let diagnostic =
+        report.diagnostics.iter().find(|diagnostic| diagnostic.blame == trace::Blame::Scenario).unwrap();
+    assert!(diagnostic.message.contains("a chance is two whole numbers"), "{diagnostic:?}");
+    assert_eq!(diagnostic.line(), Some(7));
     assert!(!report.passed());
 }

@@ -115,15 +115,15 @@ fn what_is_wrong_with_a_storm_is_told_to_its_author_with_the_line() {
     ];
     for (storm, line, expected) in table {
         let report = blow(storm);
-        let told = report.diagnostics.iter().find(|one| one.blame == Blame::Program).expect(storm);
-        assert!(told.message.contains(expected), "{storm}: {}", told.message);
-        assert_eq!(told.line(), Some(line), "{storm}: {}", told.message);
+        let diagnostic = report.diagnostics.iter().find(|one| one.blame == Blame::Program).expect(storm);
+        assert!(diagnostic.message.contains(expected), "{storm}: {}", diagnostic.message);
+        assert_eq!(diagnostic.line(), Some(line), "{storm}: {}", diagnostic.message);
         assert!(!report.passed());
     }
     let spins = blow("async def storm():\n    while True:\n        pass\n");
-    let told = &spins.diagnostics[0];
-    assert_eq!(told.message, "`storm` didn't end: it computed for too long without waiting");
-    assert_eq!(told.blame, Blame::Program);
+    let diagnostic = &spins.diagnostics[0];
+    assert_eq!(diagnostic.message, "`storm` didn't end: it computed for too long without waiting");
+    assert_eq!(diagnostic.blame, Blame::Program);
     let nameless = blow("def rain():\n    pass\n");
     assert_eq!(nameless.diagnostics[0].message, "this program has no storm");
     let exam = exam(Submission::Storm, Company::Nobody);

@@ -3,7 +3,7 @@
 mod support;
 
 use std::collections::BTreeSet;
-use support::cluster::{Act, Played, Sent, broadcast, play, reads, request, told};
+use support::cluster::{Act, Played, Sent, broadcast, play, reads, request, request_all};
 use trace::Value;
 
 // ---- random friends ------------------------------------------------------------------------------
@@ -12,7 +12,7 @@ use trace::Value;
 fn kermarrec_2003_with_ln_100_n_friends_99_of_100_broadcasts_reach_everybody() {
     let mut reached = 0;
     for seed in 0..50 {
-        let mut acts = told(50, r#"{"type": "expect", "loss": 0.25}"#);
+        let mut acts = request_all(50, r#"{"type": "expect", "loss": 0.25}"#);
         acts.extend([(0, Act::Lose(1, 4)), (1_000, broadcast(seed as usize, 7))]);
         acts.extend(reads(50, 2_000));
         let played = play(&["random-cast"; 50], seed, 10, &acts, 100);
@@ -46,9 +46,9 @@ fn a_node_tells_how_many_friends_another_cluster_takes() {
         |n: u32, loss: &str| (0, request(0, &format!(r#"{{"type": "plan", "n": {n}, "loss": {loss}}}"#)));
     let acts = [plan(100, "0"), plan(100, "0.5"), plan(5, "0.9"), plan(100, "2"), plan(0, "0")];
     let played = play(&["random-cast"], 1, 10, &acts, 10);
-    let told = |(_, response): &(usize, Value)| response.get("friends").and_then(Value::as_int);
+    let fanout = |(_, response): &(usize, Value)| response.get("friends").and_then(Value::as_int);
     assert_eq!(
-        played.responses.iter().map(told).collect::<Vec<_>>(),
+        played.responses.iter().map(fanout).collect::<Vec<_>>(),
         [Some(10), Some(19), Some(4), None, None]
     );
 }

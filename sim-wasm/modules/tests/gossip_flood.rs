@@ -3,7 +3,7 @@
 
 mod support;
 
-use support::cluster::{Act, Played, broadcast, play, reads, request, told};
+use support::cluster::{Act, Played, broadcast, play, reads, request, request_all};
 use trace::Value;
 
 /// Maelstrom's grid of five: n1 - n2 - n3 over n4 - n5, with 5 links.
@@ -22,7 +22,7 @@ fn one_value(program: &str, nodes: usize, at: usize, mut acts: Vec<(u64, Act)>) 
 #[test]
 fn segall_1983_a_flood_costs_twice_the_links_less_one_a_node_that_was_told() {
     for at in 0..5 {
-        let played = one_value("flood", 5, at, told(5, GRID));
+        let played = one_value("flood", 5, at, request_all(5, GRID));
         assert!(played.all_have(5, &[7]));
         assert_eq!(played.sent.len(), 2 * 5 - 4, "from node {at}: {:?}", played.sent);
     }
@@ -30,7 +30,7 @@ fn segall_1983_a_flood_costs_twice_the_links_less_one_a_node_that_was_told() {
 
 #[test]
 fn a_copy_that_comes_twice_is_no_news_to_a_flood() {
-    let mut acts = told(5, GRID);
+    let mut acts = request_all(5, GRID);
     acts.push((0, Act::Double(1, 1)));
     let played = one_value("flood", 5, 2, acts);
     assert!(played.all_have(5, &[7]) && played.sent.len() == 6, "{played:?}");
@@ -39,7 +39,7 @@ fn a_copy_that_comes_twice_is_no_news_to_a_flood() {
 
 #[test]
 fn a_flood_never_makes_up_for_a_lost_message() {
-    let mut acts = told(5, GRID);
+    let mut acts = request_all(5, GRID);
     acts.extend([(0, Act::Cut(1, 2)), (2_000, Act::Mend)]);
     let played = one_value("flood", 5, 0, acts);
     assert_eq!(played.listed(5).iter().map(Vec::len).collect::<Vec<_>>(), [1, 1, 0, 1, 1]);
@@ -47,7 +47,7 @@ fn a_flood_never_makes_up_for_a_lost_message() {
 
 #[test]
 fn values_are_read_in_the_order_in_which_they_first_came() {
-    let mut acts = told(5, GRID);
+    let mut acts = request_all(5, GRID);
     acts.extend([9, 4, 9, 6, 4, 9].map(|value| (500, broadcast(0, value))));
     let played = one_value("flood", 5, 0, acts);
     assert_eq!(played.listed(5), vec![[9, 4, 6, 7].map(Value::Int).to_vec(); 5]);
@@ -73,7 +73,7 @@ fn what_nobody_can_answer_is_refused() {
 
 #[test]
 fn guerraoui_2006_a_stubborn_link_delivers_in_the_end_and_then_is_silent() {
-    let mut acts = told(5, GRID);
+    let mut acts = request_all(5, GRID);
     acts.extend([(0, Act::Cut(1, 2)), (2_200, Act::Mend)]);
     let played = one_value("stubborn-flood", 5, 0, acts);
     assert!(played.all_have(5, &[7]), "{played:?}");
@@ -85,7 +85,7 @@ fn guerraoui_2006_a_stubborn_link_delivers_in_the_end_and_then_is_silent() {
 
 #[test]
 fn a_lost_confirmation_makes_copies_and_each_of_them_is_confirmed() {
-    let mut acts = told(5, GRID);
+    let mut acts = request_all(5, GRID);
     acts.extend([(0, Act::Cut(2, 1)), (2_200, Act::Mend)]);
     let played = one_value("stubborn-flood", 5, 0, acts);
     assert!(played.all_have(5, &[7]), "{played:?}");
@@ -95,14 +95,14 @@ fn a_lost_confirmation_makes_copies_and_each_of_them_is_confirmed() {
 
 #[test]
 fn where_nothing_is_lost_a_stubborn_flood_costs_twice_a_flood() {
-    let played = one_value("stubborn-flood", 5, 2, told(5, GRID));
+    let played = one_value("stubborn-flood", 5, 2, request_all(5, GRID));
     assert_eq!([played.of_type("gossip").len(), played.of_type("gossip_ok").len()], [6, 6]);
 }
 
 #[test]
 fn a_stubborn_flood_survives_the_loss_of_every_second_message() {
     for seed in 0..20 {
-        let mut acts = told(5, GRID);
+        let mut acts = request_all(5, GRID);
         acts.push((0, Act::Lose(1, 2)));
         acts.extend((0..10).map(|value| (1_000, broadcast(value as usize % 5, value))));
         acts.push((4_000, Act::Mend));
@@ -124,10 +124,10 @@ fn names(nodes: usize) -> String {
 #[test]
 fn dalal_1978_a_tree_tells_each_of_the_others_once() {
     for nodes in 1..=30 {
-        let played = one_value("tree-cast", nodes, nodes / 2, told(nodes, &names(nodes)));
+        let played = one_value("tree-cast", nodes, nodes / 2, request_all(nodes, &names(nodes)));
         assert!(played.all_have(nodes, &[7]), "{nodes} nodes: {played:?}");
         assert_eq!(played.sent.len(), nodes - 1);
-        let stubborn = one_value("stubborn-tree", nodes, nodes / 2, told(nodes, &names(nodes)));
+        let stubborn = one_value("stubborn-tree", nodes, nodes / 2, request_all(nodes, &names(nodes)));
         assert!(stubborn.all_have(nodes, &[7]));
         assert_eq!(stubborn.sent.len(), 2 * (nodes - 1));
     }
@@ -136,7 +136,7 @@ fn dalal_1978_a_tree_tells_each_of_the_others_once() {
 #[test]
 fn in_a_tree_of_25_no_two_are_more_than_five_links_apart_and_nobody_sends_to_more_than_five() {
     for at in 0..25 {
-        let mut acts = told(25, &names(25));
+        let mut acts = request_all(25, &names(25));
         acts.push((1_000, broadcast(at, 7)));
         let played = play(&["tree-cast"; 25], 1, 10, &acts, 1_000);
         // The last to be told passes nothing on: whoever sends is four links away at the most.
@@ -148,7 +148,7 @@ fn in_a_tree_of_25_no_two_are_more_than_five_links_apart_and_nobody_sends_to_mor
 
 #[test]
 fn all_come_to_the_same_tree_before_a_topology_is_told_and_after() {
-    let mut acts = told(13, &names(25));
+    let mut acts = request_all(13, &names(25));
     acts.push((1_000, broadcast(24, 7)));
     acts.extend(reads(25, 2_000));
     let played = play(&["tree-cast"; 25], 1, 10, &acts, 100);
@@ -158,7 +158,7 @@ fn all_come_to_the_same_tree_before_a_topology_is_told_and_after() {
 #[test]
 fn a_stubborn_tree_goes_on_where_a_cut_held_it_up() {
     // In the order of the names n1 is the root, and n10, n11, n12 and n13 are its children.
-    let mut acts = told(25, &names(25));
+    let mut acts = request_all(25, &names(25));
     acts.extend([(0, Act::Cut(0, 9)), (2_200, Act::Mend)]);
     assert!(one_value("stubborn-tree", 25, 0, acts.clone()).all_have(25, &[7]));
     assert!(!one_value("tree-cast", 25, 0, acts).all_have(25, &[7]));
@@ -167,7 +167,7 @@ fn a_stubborn_tree_goes_on_where_a_cut_held_it_up() {
 // ---- batches -------------------------------------------------------------------------------------
 
 fn crowd(nodes: usize, values: i64) -> Vec<(u64, Act)> {
-    let mut acts = told(nodes, &names(nodes));
+    let mut acts = request_all(nodes, &names(nodes));
     acts.extend((0..values).map(|value| (1_050, broadcast(0, value))));
     acts.extend(reads(nodes, 5_000));
     acts
@@ -196,7 +196,7 @@ fn no_batch_holds_more_than_a_hundred_values() {
 
 #[test]
 fn a_confirmation_takes_from_an_outbox_what_it_names_and_nothing_that_came_meanwhile() {
-    let mut acts = told(2, &names(2));
+    let mut acts = request_all(2, &names(2));
     // The first flush after it is at 1,100 ms; its confirmation comes at 1,300 ms, when 2 and 3 are in the outbox.
     acts.extend([(1_050, broadcast(0, 1)), (1_150, broadcast(0, 2)), (1_250, broadcast(0, 3))]);
     acts.extend(reads(2, 3_000));
@@ -207,7 +207,7 @@ fn a_confirmation_takes_from_an_outbox_what_it_names_and_nothing_that_came_meanw
 
 #[test]
 fn a_batch_that_was_lost_is_due_again_after_300_ms() {
-    let mut acts = told(2, &names(2));
+    let mut acts = request_all(2, &names(2));
     acts.extend([(0, Act::Cut(0, 1)), (1_050, broadcast(0, 1)), (1_350, Act::Mend)]);
     acts.extend(reads(2, 3_000));
     let played = play(&["batch-cast"; 2], 1, 100, &acts, 100);

@@ -161,10 +161,10 @@ fn swim_2002_4_1_where_there_is_much_news_a_message_carries_six_updates() {
     let played = play(&["member-list"; 16], 1, 20, &acts, 20_000);
     assert_eq!(played.sent.iter().map(|sent| updates(&sent.body).len()).max(), Some(6));
     // Those told least come first, so that each of ten deaths is told all the same.
-    let of = |name: String| move |told: &(String, String, i64)| told.0 == name && told.1 == "dead";
-    let is_told =
+    let of = |name: String| move |update: &(String, String, i64)| update.0 == name && update.1 == "dead";
+    let is_announced =
         |name: &String| played.sent.iter().any(|sent| updates(&sent.body).iter().any(of(name.clone())));
-    assert!((1..=10).map(|number| format!("n{number}")).all(|name| is_told(&name)));
+    assert!((1..=10).map(|number| format!("n{number}")).all(|name| is_announced(&name)));
 }
 
 #[test]
@@ -173,8 +173,9 @@ fn demers_1987_1_4_a_rumour_is_told_so_often_by_each_and_no_more() {
     let played = play(&["member-list"; 6], 1, 20, &acts, 40_000);
     let dead = ("n6".to_owned(), "dead".to_owned(), 0);
     for node in 0..5 {
-        let told = played.sent.iter().filter(|sent| sent.from == node && updates(&sent.body).contains(&dead));
-        assert_eq!(told.count(), 18, "node {node}");
+        let transmissions =
+            played.sent.iter().filter(|sent| sent.from == node && updates(&sent.body).contains(&dead));
+        assert_eq!(transmissions.count(), 18, "node {node}");
     }
 }
 

@@ -3,7 +3,7 @@
 
 mod support;
 
-use support::cluster::{Act, Played, broadcast, play, reads, request, told};
+use support::cluster::{Act, Played, broadcast, play, reads, request, request_all};
 
 /// A request that tells everybody these links, by places.
 fn topology(nodes: usize, links: &[(usize, usize)]) -> String {
@@ -49,7 +49,7 @@ fn ring() -> Vec<(usize, usize)> {
 fn leitao_2007_tree_construction_the_first_value_floods_and_leaves_a_tree() {
     let links = ring();
     for seed in 0..5 {
-        let mut acts = told(20, &topology(20, &links));
+        let mut acts = request_all(20, &topology(20, &links));
         acts.extend(values(&[3, 11, 3, 19]));
         acts.extend(reads(20, 5_000));
         let played = play(&["eager-lazy"; 20], seed, 10, &acts, 100);
@@ -65,7 +65,7 @@ fn leitao_2007_tree_construction_the_first_value_floods_and_leaves_a_tree() {
 #[test]
 fn a_copy_that_the_network_made_prunes_nothing() {
     let links = ring();
-    let mut acts = told(20, &topology(20, &links));
+    let mut acts = request_all(20, &topology(20, &links));
     acts.push((0, Act::Double(1, 1)));
     acts.extend(values(&[0, 5, 10]));
     acts.extend(reads(20, 4_000));
@@ -78,7 +78,7 @@ fn a_copy_that_the_network_made_prunes_nothing() {
 #[test]
 fn leitao_2007_tree_repair_whoever_waits_in_vain_grafts_and_the_next_value_comes_at_once() {
     for dead in [1, 2] {
-        let mut acts = told(4, &topology(4, &SQUARE));
+        let mut acts = request_all(4, &topology(4, &SQUARE));
         acts.extend(values(&[0, 0, 0]));
         acts.push((1_500, Act::Kill(dead)));
         let played = play(&["eager-lazy"; 4], 1, 10, &acts, 900);
@@ -94,7 +94,7 @@ fn leitao_2007_tree_repair_whoever_waits_in_vain_grafts_and_the_next_value_comes
 #[test]
 fn one_of_two_ways_was_the_tree_s_and_its_end_is_mended_by_a_graft() {
     let grafts = |dead: usize| {
-        let mut acts = told(4, &topology(4, &SQUARE));
+        let mut acts = request_all(4, &topology(4, &SQUARE));
         acts.extend(values(&[0, 0]));
         acts.push((1_500, Act::Kill(dead)));
         play(&["eager-lazy"; 4], 1, 10, &acts, 900).of_type("graft").len()
@@ -107,7 +107,7 @@ const FAN: [(usize, usize); 5] = [(0, 1), (0, 2), (0, 3), (1, 3), (2, 3)];
 
 #[test]
 fn all_who_announced_a_value_are_asked_in_turn_until_it_comes() {
-    let mut acts = told(4, &topology(4, &FAN));
+    let mut acts = request_all(4, &topology(4, &FAN));
     acts.extend(values(&[0, 0]));
     // The first value made n1 its way; the second is announced by n2 and n3, whom n4's questions do not reach.
     acts.extend([(1_500, Act::Cut(0, 3)), (1_500, Act::Cut(3, 1)), (1_500, Act::Cut(3, 2))]);
@@ -118,7 +118,7 @@ fn all_who_announced_a_value_are_asked_in_turn_until_it_comes() {
 
 #[test]
 fn a_node_that_comes_back_gets_what_is_new_and_not_what_is_old() {
-    let mut acts = told(4, &topology(4, &SQUARE));
+    let mut acts = request_all(4, &topology(4, &SQUARE));
     acts.extend(values(&[0, 0, 0]));
     acts.extend([(1_500, Act::Kill(3)), (2_500, Act::Restart(3))]);
     acts.push((2_600, request(3, &topology(4, &SQUARE))));
@@ -130,7 +130,7 @@ fn a_node_that_comes_back_gets_what_is_new_and_not_what_is_old() {
 
 #[test]
 fn an_id_of_a_second_life_is_none_of_the_first() {
-    let mut acts = told(4, &topology(4, &SQUARE));
+    let mut acts = request_all(4, &topology(4, &SQUARE));
     acts.extend(values(&[0, 0]));
     acts.extend([
         (1_500, Act::Kill(0)),

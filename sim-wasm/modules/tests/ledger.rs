@@ -50,7 +50,7 @@ struct Shop {
     ms: u64,
     /// Purchases by `msg_id`: the amount, which is each one's own, and when.
     bought: BTreeMap<i64, (i64, u64)>,
-    told: BTreeMap<i64, (Value, u64)>,
+    responses: BTreeMap<i64, (Value, u64)>,
     charges: Option<Vec<Value>>,
 }
 
@@ -94,7 +94,7 @@ impl Shop {
             Some(Value::List(charges)) => self.charges = Some(charges.clone()),
             _ => {
                 let number = body.get("in_reply_to").and_then(Value::as_int).unwrap();
-                let again = self.told.insert(number, (body.clone(), self.ms));
+                let again = self.responses.insert(number, (body.clone(), self.ms));
                 assert_eq!(again, None, "purchase {number} was answered twice");
             }
         }
@@ -110,7 +110,7 @@ impl Shop {
                 charges.iter().filter(|line| number(line, "amount") == Some(*amount)).collect();
             let receipts: Vec<_> = lines.iter().map(|line| number(line, "receipt")).collect();
             broken.extend((lines.len() > 1).then_some("charged once"));
-            let Some((response, at)) = self.told.get(id) else { continue };
+            let Some((response, at)) = self.responses.get(id) else { continue };
             match number(response, "code") {
                 None if !receipts.contains(&number(response, "receipt")) => broken.push("charged for good"),
                 None => {}
@@ -150,8 +150,8 @@ fn play(name: &str, seed: u64, weather: Weather) -> Shop {
     let customer = world.join("c1", ProcessKind::Client, None).unwrap();
     world.set_client_latency(Latency::Constant(Time::ZERO));
     let cast = Cast { fronts, ledger, customer };
-    let (bought, told) = (BTreeMap::new(), BTreeMap::new());
-    let mut engine = Engine::new(world, Shop { cast, weather, ms: 0, bought, told, charges: None });
+    let (bought, responses) = (BTreeMap::new(), BTreeMap::new());
+    let mut engine = Engine::new(world, Shop { cast, weather, ms: 0, bought, responses, charges: None });
     engine.run();
     assert!(engine.director.charges.is_some(), "{name}: the ledger gave no statement, seed {seed}");
     engine.director
@@ -164,10 +164,10 @@ fn calm() -> Weather {
 #[test]
 fn in_calm_weather_each_twin_does_what_the_sound_one_does() {
     let sound = play("ledger", 1, calm());
-    assert_eq!((sound.broken(), sound.told.len()), (vec![], sound.bought.len()));
+    assert_eq!((sound.broken(), sound.responses.len()), (vec![], sound.bought.len()));
     for name in FLAWED {
         let twin = play(name, 1, calm());
-        assert_eq!((twin.broken(), &twin.told), (vec![], &sound.told), "{name}");
+        assert_eq!((twin.broken(), &twin.responses), (vec![], &sound.responses), "{name}");
     }
 }
 
@@ -307,7 +307,8 @@ fn the_sound_one_keeps_its_promises_in_any_weather() {
     for seed in 1..=SEEDS {
         let shop = play("ledger", seed, any(seed));
         assert_eq!(shop.broken(), [""; 0], "seed {seed}");
-        confirmed += shop.told.values().filter(|(response, _)| response.get("receipt").is_some()).count();
+        confirmed +=
+            shop.responses.values().filter(|(response, _)| response.get("receipt").is_some()).count();
         for (name, breaks) in FLAWED.iter().zip(&mut breaks) {
             *breaks += usize::from(seed <= 60 && !play(name, seed, any(seed)).broken().is_empty());
         }

@@ -68,8 +68,8 @@ fn karp_2000_twice_the_rounds_that_a_value_needs_fit_into_two_seconds() {
     // 10: 2.096 + 0.834 = 2.930; 25: 2.930 + 1.169 = 4.099 and 0.81; 40: 3.358 + 1.305 = 4.663 and 4 / 9.
     for (nodes, loss, period) in [(10, "0", 341), (25, "0.1", 197), (40, "0.333333", 95), (3, "1", 1)] {
         let played = begun(nodes, loss);
-        let told = played.responses.iter().filter_map(|(_, response)| response.get("period")?.as_int());
-        assert_eq!(told.collect::<Vec<_>>(), vec![period; nodes]);
+        let periods = played.responses.iter().filter_map(|(_, response)| response.get("period")?.as_int());
+        assert_eq!(periods.collect::<Vec<_>>(), vec![period; nodes]);
     }
 }
 

@@ -307,9 +307,9 @@ fn the_oldest_call_is_given_up_first() {
     let acts: Vec<_> = (1..=9_i64).map(|n| (n.unsigned_abs() * 10, Act::Request(0, numbered(n)))).collect();
     let acts: Vec<_> = [(0, Act::Kill(1))].into_iter().chain(acts).collect();
     let responses = responses(&["sweep-relay"; 2], &acts);
-    let told: Vec<_> =
+    let expired_ids: Vec<_> =
         responses.iter().filter_map(|response| response.get("in_reply_to")?.as_int()).collect();
-    assert_eq!(told, (1..=9).collect::<Vec<_>>());
+    assert_eq!(expired_ids, (1..=9).collect::<Vec<_>>());
 }
 
 #[test]

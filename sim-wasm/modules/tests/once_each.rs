@@ -37,8 +37,8 @@ fn totals(acts: &[Act]) -> (Vec<Option<i64>>, Option<i64>) {
     let mut timed: Vec<(u64, Act)> = (0..).step_by(50).zip(acts.iter().cloned()).collect();
     timed.push((50 * acts.len() as u64, request(0, r#"{"type": "read"}"#)));
     let played = play(&["windowed-counter"], 1, LINK_MS, &timed, 500);
-    let told = of_type(&played, "add_ok").into_iter().map(|body| number(body, "total")).collect();
-    (told, number(of_type(&played, "read_ok")[0], "total"))
+    let results = of_type(&played, "add_ok").into_iter().map(|body| number(body, "total")).collect();
+    (results, number(of_type(&played, "read_ok")[0], "total"))
 }
 
 #[test]
@@ -65,8 +65,8 @@ fn a_restart_brings_back_sums_windows_and_answers() {
     let before = [add(1, 1, 1), add(1, 2, 2), add(2, 1, 1), add(2, 3, 1)];
     let after = [add(2, 3, 1), add(1, 3, 1), add(2, 2, 1), add(2, 1, 1)];
     let got = totals(&[before.as_slice(), &restart, &after].concat());
-    let told = [10, 30, 40, 70, 70, 90, 40].map(Some).to_vec();
-    assert_eq!(got, (told, Some(90)));
+    let results = [10, 30, 40, 70, 70, 90, 40].map(Some).to_vec();
+    assert_eq!(got, (results, Some(90)));
 }
 
 #[test]
@@ -123,12 +123,15 @@ fn a_purchase_has_one_outcome_whichever_front_asks_and_whoever_dies_meanwhile() 
     let mut refused = 0;
     for seed in 1..=40 {
         let played = shop(seed, &acts);
-        let told = outcomes(&played);
-        assert_eq!(told.len(), 6, "each message is answered, seed {seed}");
-        assert!(told[..4].iter().all(|one| *one == told[0]) && told[4] == told[5], "seed {seed}: {told:?}");
-        let receipts: Vec<_> = [told[0].0, told[4].0].into_iter().filter(Option::is_some).collect();
+        let results = outcomes(&played);
+        assert_eq!(results.len(), 6, "each message is answered, seed {seed}");
+        assert!(
+            results[..4].iter().all(|one| *one == results[0]) && results[4] == results[5],
+            "seed {seed}: {results:?}"
+        );
+        let receipts: Vec<_> = [results[0].0, results[4].0].into_iter().filter(Option::is_some).collect();
         assert_eq!(receipts_charged(&played), receipts, "seed {seed}");
-        refused += [told[0].1, told[4].1].iter().filter(|code| **code == Some(14)).count();
+        refused += [results[0].1, results[4].1].iter().filter(|code| **code == Some(14)).count();
     }
     // One in six of 80, with a standard deviation of 3.3.
     assert!((1..=30).contains(&refused), "{refused} were refused");
@@ -138,9 +141,9 @@ fn a_purchase_has_one_outcome_whichever_front_asks_and_whoever_dies_meanwhile() 
 fn a_number_below_the_last_is_over() {
     for seed in 1..=10 {
         let played = shop(seed, &[(0, buy(0, 2)), (500, buy(1, 1))]);
-        let told = outcomes(&played);
-        assert_eq!(told[1], (None, Some(0)), "seed {seed}");
-        assert_eq!(receipts_charged(&played), told[0].0.iter().map(|one| Some(*one)).collect::<Vec<_>>());
+        let results = outcomes(&played);
+        assert_eq!(results[1], (None, Some(0)), "seed {seed}");
+        assert_eq!(receipts_charged(&played), results[0].0.iter().map(|one| Some(*one)).collect::<Vec<_>>());
     }
 }
 

@@ -13,12 +13,12 @@ fn number(body: &Value, field: &str) -> Option<i64> {
 }
 
 /// What n1 has told its clients.
-fn told(played: &Played) -> Vec<&Value> {
+fn responses(played: &Played) -> Vec<&Value> {
     played.responses.iter().filter(|(place, _)| *place == 0).map(|(_, body)| body).collect()
 }
 
 fn codes(played: &Played) -> Vec<Option<i64>> {
-    told(played).into_iter().map(|body| number(body, "code")).collect()
+    responses(played).into_iter().map(|body| number(body, "code")).collect()
 }
 
 /// When n1 asked.
@@ -48,7 +48,7 @@ fn a_yes_to_the_first_attempt_counts_when_the_second_has_left() {
     // There and back it is 250 ms: one more attempt leaves after 200, and none after 400.
     let played = errands(125, &[(10, request(0, PUT))]);
     let yes = json(r#"{"type": "put_ok", "key": "room-7", "version": 6, "in_reply_to": 7}"#);
-    assert_eq!(told(&played), [&yes]);
+    assert_eq!(responses(&played), [&yes]);
     assert_eq!(attempt_times_ms(&played), [10, 210]);
 }
 
@@ -133,7 +133,7 @@ fn it_asks_until_it_is_answered_and_the_next_call_begins_anew() {
     ];
     for seed in 1..=20 {
         let played = prices(seed, &acts, 1_000);
-        assert_eq!(told(&played), [&json(r#"{"type": "price_ok", "in_reply_to": 3}"#)], "seed {seed}");
+        assert_eq!(responses(&played), [&json(r#"{"type": "price_ok", "in_reply_to": 3}"#)], "seed {seed}");
         let second: Vec<u64> = attempt_times_ms(&played).into_iter().filter(|ms| *ms >= 12_000).collect();
         assert!(second[0] == 12_000 && second[1] <= 12_200, "{second:?}, seed {seed}");
     }
@@ -145,7 +145,7 @@ fn an_answer_counts_only_from_whoever_was_asked() {
     // The client plays the server, under the numbers that a first life may use.
     let guess = |call: i64| format!(r#"{{"type": "work_ok", "in_reply_to": {}}}"#, (1_i64 << 32) + call);
     acts.extend((0..3).map(|call| (20, request(0, &guess(call)))));
-    assert_eq!(told(&prices(1, &acts, 500)), [&Value::Null; 0]);
+    assert_eq!(responses(&prices(1, &acts, 500)), [&Value::Null; 0]);
 }
 
 // ---- retry-budget ---------------------------------------------------------------------------------------------
@@ -192,7 +192,7 @@ fn a_lost_message_is_made_up_for() {
         let mut acts = vec![(0, Act::Cut(from, to)), (60, Act::Mend)];
         acts.extend(requests(0, 1));
         let played = chain(&acts);
-        assert_eq!(told(&played)[0].get("type"), Some(&Value::text("work_ok")), "{from} to {to}");
+        assert_eq!(responses(&played)[0].get("type"), Some(&Value::text("work_ok")), "{from} to {to}");
     }
 }
 
@@ -206,5 +206,5 @@ fn a_purse_that_was_emptied_is_filled_by_ten_requests_a_token() {
     acts.extend(requests(6_000, 1));
     acts.push((6_060, Act::Mend));
     let played = chain(&acts);
-    assert_eq!(told(&played).last().and_then(|body| body.get("type")), Some(&Value::text("work_ok")));
+    assert_eq!(responses(&played).last().and_then(|body| body.get("type")), Some(&Value::text("work_ok")));
 }

@@ -101,8 +101,8 @@ impl<'a> Visitor<'a> for Slips<'a> {
         match expr {
             Expr::If(choice) => self.negated(&choice.test),
             Expr::Await(waiting) => {
-                let told = self.text(waiting.value.range()).to_owned();
-                self.slip(expr.range(), told.clone(), format!("`{told}` without await"));
+                let operand = self.text(waiting.value.range()).to_owned();
+                self.slip(expr.range(), operand.clone(), format!("`{operand}` without await"));
             }
             Expr::BoolOp(both) => self.other_word(expr, both.op),
             Expr::Compare(compare) if compare.ops.len() == 1 => self.boundary(expr, compare.ops[0]),
@@ -123,13 +123,13 @@ impl Slips<'_> {
         self.edits.push(Slip { range, instead, what });
     }
 
-    fn told(&mut self, range: TextRange, instead: String) {
+    fn replace(&mut self, range: TextRange, instead: String) {
         let what = format!("`{instead}` for `{}`", self.text(range));
         self.slip(range, instead, what);
     }
 
     fn negated(&mut self, test: &Expr) {
-        self.told(test.range(), format!("not ({})", self.text(test.range())));
+        self.replace(test.range(), format!("not ({})", self.text(test.range())));
     }
 
     /// `while` becomes a loop that goes round once at the most.
@@ -194,9 +194,9 @@ impl Slips<'_> {
     fn off_by_one(&mut self, expr: &Expr, number: &Number) {
         let Number::Int(number) = number else { return };
         let Some(number) = number.as_i64() else { return };
-        self.told(expr.range(), (number + 1).to_string());
+        self.replace(expr.range(), (number + 1).to_string());
         if number > 0 {
-            self.told(expr.range(), (number - 1).to_string());
+            self.replace(expr.range(), (number - 1).to_string());
         }
     }
 }
@@ -234,7 +234,7 @@ def scaffold():
     return 5
 ";
 
-    fn told() -> Vec<(u32, String)> {
+    fn descriptions() -> Vec<(u32, String)> {
         mutants(SOURCE, &["call"]).into_iter().map(|mutant| (mutant.line, mutant.what)).collect()
     }
 
@@ -257,9 +257,9 @@ def scaffold():
             (7, "without `return answer`"),
             (8, "without `return None`"),
         ];
-        let told = told();
+        let actual = descriptions();
         for (line, what) in wanted {
-            assert!(told.contains(&(line, what.to_owned())), "{what} is not among {told:#?}");
+            assert!(actual.contains(&(line, what.to_owned())), "{what} is not among {actual:#?}");
         }
     }
 

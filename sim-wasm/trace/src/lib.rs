@@ -7,6 +7,7 @@
 //! and encoding themselves (settings read what an author wrote, with a sentence for every mistake).
 //! Nothing here knows an engine, an interpreter, a browser or a task.
 
+mod describe;
 mod digest;
 mod disk;
 mod event;
@@ -16,11 +17,11 @@ mod nearest;
 mod outcome;
 mod report;
 pub mod settings;
-mod tell;
 mod time;
 mod value;
 pub mod wire;
 
+pub use describe::{describe, describe_payload};
 pub use digest::Digest;
 pub use disk::DiskOp;
 pub use event::{
@@ -32,6 +33,5 @@ pub use nearest::{distance, nearest};
 pub use outcome::{CheckReport, Outcome};
 pub use report::{Blame, Diagnostic, Figure, Frame, ScenarioReport, Severity, Statistics, Variable};
 pub use settings::{Setting, Settings, Takes, count};
-pub use tell::{tell, tell_payload};
 pub use time::Time;
 pub use value::{Value, ValueError};

@@ -46,7 +46,7 @@ fn judge(program: &str, scenarios: &[&str], seeds: u32) -> Vec<Response> {
 }
 
 /// Answers as short words, for reading.
-fn told(responses: &[Response]) -> Vec<String> {
+fn summarize(responses: &[Response]) -> Vec<String> {
     let word = |response: &Response| match response {
         Response::Progress { scenario, seed, done, of } => format!("{scenario} {seed}, {done} of {of}"),
         Response::Report(report) => {
@@ -62,12 +62,12 @@ fn told(responses: &[Response]) -> Vec<String> {
 #[test]
 fn only_first_seeds_and_failures_are_reported() {
     let wanted = ["calm 1, 0 of 3", "calm 1: pass", "calm 2, 1 of 3", "calm 3, 2 of 3", "passed: true"];
-    assert_eq!(told(&judge(GOOD, &["calm"], 3)), wanted);
+    assert_eq!(summarize(&judge(GOOD, &["calm"], 3)), wanted);
 }
 
 #[test]
 fn a_failing_seed_ends_its_scenario_and_only_its_own() {
-    let heard = told(&judge(GOOD, &[], 40));
+    let heard = summarize(&judge(GOOD, &[], 40));
     let fails: Vec<_> = heard.iter().filter(|word| word.ends_with("fail")).collect();
     assert_eq!(fails.len(), 1, "the coin fails once");
     assert!(fails[0].starts_with("coin"));
@@ -79,13 +79,13 @@ fn a_failing_seed_ends_its_scenario_and_only_its_own() {
 
 #[test]
 fn every_scenario_is_seen_once_before_any_is_seen_twice() {
-    let heard = told(&judge(GOOD, &[], 2));
+    let heard = summarize(&judge(GOOD, &[], 2));
     assert!(heard[0].starts_with("calm 1") && heard[2].starts_with("coin 1"));
 }
 
 #[test]
 fn a_program_that_cannot_be_loaded_ends_everything() {
-    let heard = told(&judge("def echo(:", &[], 3));
+    let heard = summarize(&judge("def echo(:", &[], 3));
     assert_eq!(heard.last().map(String::as_str), Some("unloadable"));
     assert!(!heard.iter().any(|word| word.starts_with("passed")));
 }
@@ -100,7 +100,7 @@ fn scenarios_are_listed_without_running() {
 
 #[test]
 fn no_scenario_of_that_name_is_no_pass() {
-    assert_eq!(told(&judge(GOOD, &["unheard of"], 3)), ["passed: false"]);
+    assert_eq!(summarize(&judge(GOOD, &["unheard of"], 3)), ["passed: false"]);
 }
 
 #[test]
@@ -116,8 +116,8 @@ fn a_storm_comes_back_and_meets_another_program() {
     let again = replay(GOOD, text);
     let [Response::Report(second), Response::Judged { passed }] = &again[..] else { panic!("{again:?}") };
     assert_eq!((first.digest, first.passed()), (second.digest, *passed));
-    assert!(told(&replay("x = 1", text))[0].starts_with("coin 5: fail"));
-    assert_eq!(told(&replay(GOOD, "{}")), ["unloadable"]);
+    assert!(summarize(&replay("x = 1", text))[0].starts_with("coin 5: fail"));
+    assert_eq!(summarize(&replay(GOOD, "{}")), ["unloadable"]);
 }
 
 #[test]

@@ -53,13 +53,15 @@ impl Ledger {
         &self.effects
     }
 
-    fn told(&self) -> Value {
+    fn effects_value(&self) -> Value {
         Value::Map(self.effects.iter().map(|(id, count)| (id.clone(), int(*count))).collect())
     }
 
     fn take(&mut self, from: ProcessId, request: &Value, context: &mut Context<'_>) {
         match type_of(request) {
-            "ledger" => respond(from, request, body("ledger_ok", [("effects", self.told())]), context),
+            "ledger" => {
+                respond(from, request, body("ledger_ok", [("effects", self.effects_value())]), context)
+            }
             "effect" | "request" => {
                 let work = self.service.sample(&mut Draws::new(&mut |options| context.choose(options)));
                 let done = self.cores.take(context.now, work);
@@ -157,6 +159,6 @@ impl Process for Ledger {
     }
 
     fn view(&mut self, _context: &mut Context<'_>) -> Option<Value> {
-        Some(self.told())
+        Some(self.effects_value())
     }
 }

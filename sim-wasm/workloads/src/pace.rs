@@ -101,12 +101,12 @@ pub(crate) struct Gaps {
     rate: Rate,
     arrivals: Arrivals,
     /// How many gaps were told.
-    told: u64,
+    gap_count: u64,
 }
 
 impl Gaps {
     pub const fn new(rate: Rate, arrivals: Arrivals) -> Self {
-        Self { rate, arrivals, told: 0 }
+        Self { rate, arrivals, gap_count: 0 }
     }
 
     /// How long after the beginning the first arrives, in nanoseconds; `None` when nothing does.
@@ -120,7 +120,7 @@ impl Gaps {
 
     /// How long after one that came so long after the beginning the next arrives, in nanoseconds.
     pub fn next_ns(&mut self, elapsed: Time, draws: &mut Draws<'_>) -> Option<u64> {
-        self.told += 1;
+        self.gap_count += 1;
         match self.arrivals {
             Arrivals::Staggered => Some(draws.below(self.rate.gap_ns()?.saturating_mul(2))),
             Arrivals::Poisson => Some(exponential_ns(self.rate.gap_ns()?, draws)),
@@ -137,7 +137,7 @@ impl Gaps {
             let group = u128::from(arrival / size * size);
             group * u128::from(self.rate.per.0) * 1_000 / u128::from(self.rate.operations.max(1))
         };
-        (at(self.told) - at(self.told - 1)) as u64
+        (at(self.gap_count) - at(self.gap_count - 1)) as u64
     }
 
     /// Arrivals at the higher of the two rates, each of which counts with the chance that the rate of its

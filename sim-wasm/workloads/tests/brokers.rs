@@ -69,7 +69,7 @@ struct Shop {
     ledger: Ledger,
     load: Option<Load>,
     node: Option<ProcessId>,
-    told: Option<Value>,
+    final_view: Option<Value>,
     /// When the ledger is killed, to be back at once.
     crash_at: Option<Time>,
 }
@@ -107,14 +107,14 @@ impl Director for Shop {
         }
         let goes_on = !self.load.as_ref().unwrap().is_done();
         if !goes_on {
-            self.told = world.view(self.node.unwrap());
+            self.final_view = world.view(self.node.unwrap());
         }
         goes_on
     }
 }
 
 fn shop_of(plan: Plan, ledger: Ledger) -> Shop {
-    Shop { plan, ledger, load: None, node: None, told: None, crash_at: None }
+    Shop { plan, ledger, load: None, node: None, final_view: None, crash_at: None }
 }
 
 fn run(shop: Shop) -> Shop {
@@ -130,7 +130,7 @@ fn shop(plan: Plan, ledger: Ledger) -> Shop {
 
 /// How often each effect happened.
 fn effects(shop: &Shop) -> Vec<i64> {
-    let Some(Value::Map(effects)) = &shop.told else { panic!("a ledger shows its effects") };
+    let Some(Value::Map(effects)) = &shop.final_view else { panic!("a ledger shows its effects") };
     effects.iter().map(|(_, count)| count.as_int().unwrap()).collect()
 }
 

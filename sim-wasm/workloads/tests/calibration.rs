@@ -5,7 +5,7 @@
 mod support;
 
 use engine::{Latency, Process};
-use support::flood::{Flood, Teller};
+use support::flood::{Flood, Forwarding};
 use support::receiver::{CLIENT, Receiver};
 use support::set_full::{entries, fates, quantiles};
 use support::stage::{Run, Stage};
@@ -34,7 +34,7 @@ fn stage(nodes: usize, topology: &str, program: Program) -> Stage {
 struct Cost {
     nodes: usize,
     topology: &'static str,
-    teller: Teller,
+    forwarding: Forwarding,
     a_broadcast: usize,
     published: Option<f64>,
 }
@@ -46,17 +46,23 @@ const COSTS: [Cost; 7] = [
     Cost {
         nodes: 5,
         topology: "grid",
-        teller: Teller::IsToldToo,
+        forwarding: Forwarding::ToAll,
         a_broadcast: 10,
         published: Some(5.012_556_6),
     },
     // 10 - 4.
-    Cost { nodes: 5, topology: "grid", teller: Teller::IsSkipped, a_broadcast: 6, published: Some(2.941_82) },
+    Cost {
+        nodes: 5,
+        topology: "grid",
+        forwarding: Forwarding::IsSkipped,
+        a_broadcast: 6,
+        published: Some(2.941_82),
+    },
     // 2 * 40 - 24.
     Cost {
         nodes: 25,
         topology: "grid",
-        teller: Teller::IsSkipped,
+        forwarding: Forwarding::IsSkipped,
         a_broadcast: 56,
         published: Some(27.806_324),
     },
@@ -64,23 +70,29 @@ const COSTS: [Cost; 7] = [
     Cost {
         nodes: 25,
         topology: "line",
-        teller: Teller::IsSkipped,
+        forwarding: Forwarding::IsSkipped,
         a_broadcast: 24,
         published: Some(12.005_973),
     },
     Cost {
         nodes: 25,
         topology: "tree4",
-        teller: Teller::IsSkipped,
+        forwarding: Forwarding::IsSkipped,
         a_broadcast: 24,
         published: Some(11.994_184),
     },
-    Cost { nodes: 25, topology: "tree2", teller: Teller::IsSkipped, a_broadcast: 24, published: None },
+    Cost {
+        nodes: 25,
+        topology: "tree2",
+        forwarding: Forwarding::IsSkipped,
+        a_broadcast: 24,
+        published: None,
+    },
     // 2 * 300 - 24.
     Cost {
         nodes: 25,
         topology: "total",
-        teller: Teller::IsSkipped,
+        forwarding: Forwarding::IsSkipped,
         a_broadcast: 576,
         published: Some(290.563_8),
     },
@@ -88,9 +100,9 @@ const COSTS: [Cost; 7] = [
 
 impl Cost {
     fn run(&self, seed: u64) -> Run {
-        let program: Program = match self.teller {
-            Teller::IsToldToo => || Box::new(Flood::new(Teller::IsToldToo)),
-            Teller::IsSkipped => || Box::new(Flood::new(Teller::IsSkipped)),
+        let program: Program = match self.forwarding {
+            Forwarding::ToAll => || Box::new(Flood::new(Forwarding::ToAll)),
+            Forwarding::IsSkipped => || Box::new(Flood::new(Forwarding::IsSkipped)),
         };
         let mut stage = stage(self.nodes, self.topology, program);
         stage.latency = Latency::Constant(Time::from_ms(1));
@@ -148,9 +160,9 @@ fn messages_an_operation_are_about_half_of_that_and_the_published_ones() {
 
 #[test]
 fn a_node_that_tells_its_teller_too_is_found_out() {
-    let told_too = Cost { a_broadcast: 6, ..COSTS[0] };
-    let run = told_too.run(1);
-    assert_ne!(run.server_messages(), told_too.a_broadcast * broadcasts(&run));
+    let redundant = Cost { a_broadcast: 6, ..COSTS[0] };
+    let run = redundant.run(1);
+    assert_ne!(run.server_messages(), redundant.a_broadcast * broadcasts(&run));
 }
 
 // ---- stable latencies ----------------------------------------------------------------------------
@@ -202,7 +214,7 @@ fn behind_its_receiver(topology: &str, program: Program) -> Vec<[u64; 4]> {
 }
 
 fn flood() -> Flood {
-    Flood::new(Teller::IsSkipped)
+    Flood::new(Forwarding::IsSkipped)
 }
 
 const TEN: Latency = Latency::Constant(Time::from_ms(10));

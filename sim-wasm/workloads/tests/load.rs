@@ -240,8 +240,8 @@ fn what_is_asked_does_not_depend_on_what_is_answered() {
         let mut stage = Stage::of_stubs(2, habit, "cache", staggered(20, ms(3_000)));
         stage.clients = 100;
         let run = stage.run(9);
-        let told = |operation: &Operation| (operation.due, operation.request.clone());
-        run.load().operations().iter().map(told).collect::<Vec<_>>()
+        let summary = |operation: &Operation| (operation.due, operation.request.clone());
+        run.load().operations().iter().map(summary).collect::<Vec<_>>()
     };
     let expected = requests_with(Habit::Responds);
     assert!(expected.len() > 40);

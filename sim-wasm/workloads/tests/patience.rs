@@ -75,9 +75,9 @@ fn an_answer_of_another_form_is_told_in_words() {
     let run = echo(1, Habit::RespondsWith(response), every(1, SECOND)).run(1);
     let operation = &run.load().operations()[0];
     assert!(matches!(operation.outcome, Some(OpOutcome::Unknown { code: MALFORMED_REPLY })));
-    let told = operation.malformed.as_deref().unwrap();
+    let message = operation.malformed.as_deref().unwrap();
     assert_eq!(
-        told,
+        message,
         r#"n0 responded to "echo" with {"type": "echo_ok", "ecco": 1, "in_reply_to": 1}, but "echo" is missing"#
     );
     let run = echo(1, Habit::RespondsWith(r#"{"type": "error"}"#), every(1, SECOND)).run(1);

@@ -141,7 +141,7 @@ impl Chatter {
     pub(crate) fn hears(&mut self, socket: Socket, notice: Notice, context: &mut Context<'_>) {
         let amount = 1 + self.dice.below(12) as usize;
         let streams = &mut *context.streams;
-        let told = match notice {
+        let result = match notice {
             Notice::Accepted => {
                 self.talks.begin(socket);
                 self.talks.write(socket, amount, streams)
@@ -154,7 +154,7 @@ impl Chatter {
                 Ok(())
             }
         };
-        if let Err(what) = told {
+        if let Err(what) = result {
             broken(context, what);
         }
     }

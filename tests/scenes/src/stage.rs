@@ -210,7 +210,7 @@ impl Stage {
 
     fn hears(&mut self, socket: Socket, notice: Notice, world: &mut World) {
         let talks = &mut self.talks;
-        let told = world.with_streams(|streams| match notice {
+        let result = world.with_streams(|streams| match notice {
             Notice::Opened => talks.write(socket, 30, streams),
             Notice::Writable => talks.end(socket, streams),
             Notice::Readable => talks.read(socket, 8, streams),
@@ -219,7 +219,7 @@ impl Stage {
                 Ok(())
             }
         });
-        if let Err(what) = told {
+        if let Err(what) = result {
             world.violation("connections", what);
         }
     }

@@ -24,7 +24,7 @@ pub struct Talks {
 }
 
 /// What is wrong, in words; a connection that is no more is not.
-type Told = Result<(), &'static str>;
+type StreamCheck = Result<(), &'static str>;
 
 impl Talks {
     /// None.
@@ -48,7 +48,7 @@ impl Talks {
     }
 
     /// Writes up to so many bytes.
-    pub fn write(&mut self, socket: Socket, amount: usize, streams: &mut Streams) -> Told {
+    pub fn write(&mut self, socket: Socket, amount: usize, streams: &mut Streams) -> StreamCheck {
         let Some(talk) = self.talks.get_mut(&socket).filter(|talk| !talk.closed) else { return Ok(()) };
         let bytes: Vec<u8> =
             (talk.wrote..).take(amount).map(|at| byte(socket.connection.0, socket.side, at)).collect();
@@ -66,7 +66,7 @@ impl Talks {
     }
 
     /// Writes the last byte, if there is room, and ends.
-    pub fn end(&mut self, socket: Socket, streams: &mut Streams) -> Told {
+    pub fn end(&mut self, socket: Socket, streams: &mut Streams) -> StreamCheck {
         let Some(talk) = self.talks.get_mut(&socket).filter(|talk| !talk.closed) else { return Ok(()) };
         if streams.write(socket, &[LAST]) == Ok(1) {
             (talk.wrote, talk.closed) = (talk.wrote + 1, true);
@@ -76,14 +76,14 @@ impl Talks {
     }
 
     /// Breaks it off.
-    pub fn reset(&mut self, socket: Socket, streams: &mut Streams) -> Told {
+    pub fn reset(&mut self, socket: Socket, streams: &mut Streams) -> StreamCheck {
         self.forget(socket);
         let _ = streams.reset(socket);
         Ok(())
     }
 
     /// Reads up to so many bytes and tests each.
-    pub fn read(&mut self, socket: Socket, amount: usize, streams: &mut Streams) -> Told {
+    pub fn read(&mut self, socket: Socket, amount: usize, streams: &mut Streams) -> StreamCheck {
         let Some(talk) = self.talks.get_mut(&socket) else { return Ok(()) };
         match streams.read(socket, amount) {
             Ok(Read::Bytes(bytes)) => bytes.into_iter().try_for_each(|byte| talk.takes(byte, socket)),
@@ -105,7 +105,7 @@ impl Talks {
 }
 
 impl Talk {
-    fn takes(&mut self, read: u8, socket: Socket) -> Told {
+    fn takes(&mut self, read: u8, socket: Socket) -> StreamCheck {
         if self.complete {
             return Err("a connection gave a byte behind the last one");
         }

@@ -14,10 +14,10 @@ const HERE: &str = env!("CARGO_MANIFEST_DIR");
 
 fn output(command: &mut Command) -> String {
     let name = command.get_program().to_string_lossy().into_owned();
-    let told =
+    let output =
         command.output().unwrap_or_else(|error| panic!("this needs {name}, which cannot be run: {error}"));
-    assert!(told.status.success(), "{name} says:\n{}", String::from_utf8_lossy(&told.stderr));
-    String::from_utf8_lossy(&told.stdout).into_owned()
+    assert!(output.status.success(), "{name} says:\n{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8_lossy(&output.stdout).into_owned()
 }
 
 /// Builds the wasm in a folder of its own: the one of this test run may be locked.

@@ -170,8 +170,8 @@ mod tests {
             ("bench a b", "bench needs one folder"),
         ];
         for (words, expected) in table {
-            let told = parse_line(words).unwrap_err();
-            assert!(told.contains(expected), "{words}: {told}");
+            let message = parse_line(words).unwrap_err();
+            assert!(message.contains(expected), "{words}: {message}");
         }
     }
 }

@@ -46,7 +46,7 @@ pub fn run(
             Err(message) => err(format!("{message}\n")),
         },
         Ok(Command::Check(arguments)) => match lines(&arguments, checks, clock) {
-            Ok(lines) => told(&arguments, &lines),
+            Ok(lines) => render(&arguments, &lines),
             Err(message) => err(format!("{message}\n")),
         },
     }
@@ -117,7 +117,7 @@ pub fn read_lines(response: &Value) -> Result<Vec<Line>, String> {
     lines.ok_or_else(|| format!("unexpected response from Node: {response}"))
 }
 
-fn told(arguments: &CheckArguments, lines: &[Line]) -> CommandOutput {
+fn render(arguments: &CheckArguments, lines: &[Line]) -> CommandOutput {
     let mut out = String::new();
     for line in lines {
         print(&mut out, line, arguments.long);

@@ -29,7 +29,7 @@ pub fn build_in(target: &Path, profile: &str) -> Result<PathBuf, String> {
     // Flags of the native build are not for wasm, and would hide those of `.cargo/config.toml`.
     build.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
     build.env("CARGO_TARGET_DIR", target).current_dir(HERE);
-    output(&mut build, "")?;
+    run_command(&mut build, "")?;
     let folder = if profile == "dev" { "debug" } else { profile };
     Ok(target.join("wasm32-unknown-unknown").join(folder).join("histories.wasm"))
 }
@@ -47,8 +47,8 @@ pub fn send_requests(wasm: &Path, requests: &[(Option<PathBuf>, Request)]) -> Re
     }
     let mut node = Command::new("node");
     node.arg(Path::new(HERE).join("node.mjs")).arg(wasm);
-    let told = output(&mut node, &input)?;
-    let responses: Vec<&str> = told.lines().collect();
+    let output = run_command(&mut node, &input)?;
+    let responses: Vec<&str> = output.lines().collect();
     if responses.len() != requests.len() {
         return Err(format!("Node responded to only {} of {} requests", responses.len(), requests.len()));
     }
@@ -58,17 +58,17 @@ pub fn send_requests(wasm: &Path, requests: &[(Option<PathBuf>, Request)]) -> Re
     responses.iter().map(parse).collect()
 }
 
-fn output(command: &mut Command, input: &str) -> Result<String, String> {
+fn run_command(command: &mut Command, input: &str) -> Result<String, String> {
     let name = command.get_program().to_string_lossy().into_owned();
     let cannot = |error: std::io::Error| format!("can't run {name}: {error}");
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().map_err(cannot)?;
     // All of it is read before anything is answered, so neither waits for the other.
     let written = child.stdin.take().map_or(Ok(()), |mut pipe| pipe.write_all(input.as_bytes()));
-    let told = child.wait_with_output().map_err(cannot)?;
-    if told.status.success() {
+    let output = child.wait_with_output().map_err(cannot)?;
+    if output.status.success() {
         written.map_err(cannot)?;
-        return Ok(String::from_utf8_lossy(&told.stdout).into_owned());
+        return Ok(String::from_utf8_lossy(&output.stdout).into_owned());
     }
-    Err(format!("{name} says:\n{}", String::from_utf8_lossy(&told.stderr)))
+    Err(format!("{name} says:\n{}", String::from_utf8_lossy(&output.stderr)))
 }

@@ -58,15 +58,15 @@ impl Request {
 
     /// From such JSON.
     fn from_json(json: &str) -> Result<Self, String> {
-        let told = Value::from_json(json).map_err(|why| why.to_string())?;
-        let text = |name: &str| told.get(name).and_then(Value::as_text).map(str::to_owned);
+        let fields = Value::from_json(json).map_err(|why| why.to_string())?;
+        let text = |name: &str| fields.get(name).and_then(Value::as_text).map(str::to_owned);
         let number =
-            |name: &str| told.get(name).and_then(Value::as_int).and_then(|int| u32::try_from(int).ok());
+            |name: &str| fields.get(name).and_then(Value::as_int).and_then(|int| u32::try_from(int).ok());
         let wants = match number("rounds") {
             None => Wants::Lines,
             Some(rounds) => Wants::Time { rounds, sample: text("sample").zip(number("operations")) },
         };
-        let options = match told.get("options") {
+        let options = match fields.get("options") {
             Some(Value::Map(options)) => options.clone(),
             _ => Vec::new(),
         };

@@ -86,8 +86,8 @@ fn the_isolation_files_have_the_published_verdicts() {
 }
 
 /// The published names of anomalies that a verdict gives, `anomaly-types` and `not` in Elle's words.
-fn names(told: Option<&Value>, fields: [&str; 2]) -> Vec<String> {
-    let found = told.and_then(|told| fields.iter().find_map(|field| told.get(field)));
+fn names(results: Option<&Value>, fields: [&str; 2]) -> Vec<String> {
+    let found = results.and_then(|results| fields.iter().find_map(|field| results.get(field)));
     let Some(Value::List(names)) = found else { return Vec::new() };
     let mut names: Vec<String> = names.iter().filter_map(Value::as_text).map(str::to_owned).collect();
     names.sort();

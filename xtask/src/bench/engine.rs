@@ -61,7 +61,7 @@ fn wasm() -> Result<Vec<Measured>, String> {
         "--crate-type",
         "cdylib",
     ]);
-    output(&mut build)?;
+    capture_stdout(&mut build)?;
     let mut timer = Command::new("node");
     timer.arg("xtask/kernels/time.mjs");
     timer.arg(target().join("wasm32-unknown-unknown/worker/kernels.wasm")).args(numbers());
@@ -74,18 +74,18 @@ fn numbers() -> impl Iterator<Item = String> {
 }
 
 fn measured(timer: &mut Command) -> Result<Vec<Measured>, String> {
-    let text = output(timer)?;
+    let text = capture_stdout(timer)?;
     serde_json::from_str(&text).map_err(|error| format!("the kernels' times cannot be read: {error}: {text}"))
 }
 
 /// What a command printed.
-pub fn output(command: &mut Command) -> Result<String, String> {
+pub fn capture_stdout(command: &mut Command) -> Result<String, String> {
     let name = command.get_program().to_string_lossy().into_owned();
-    let told = command.output().map_err(|error| format!("{name} cannot be run: {error}"))?;
-    if told.status.success() {
-        Ok(String::from_utf8_lossy(&told.stdout).into_owned())
+    let output = command.output().map_err(|error| format!("{name} cannot be run: {error}"))?;
+    if output.status.success() {
+        Ok(String::from_utf8_lossy(&output.stdout).into_owned())
     } else {
-        Err(format!("{name} says:\n{}", String::from_utf8_lossy(&told.stderr)))
+        Err(format!("{name} says:\n{}", String::from_utf8_lossy(&output.stderr)))
     }
 }
 

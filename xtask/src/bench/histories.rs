@@ -101,7 +101,7 @@ fn measure() -> Result<Vec<Measured>, String> {
     let folder = std::env::var_os("PEER_DATA").map_or_else(|| PathBuf::from("../shared/data"), PathBuf::from);
     let mut bench = Command::new("cargo");
     bench.args(["run", "--quiet", "-p", "netsplit-histories", "--release", "--", "bench"]).arg(folder);
-    let text = super::engine::output(&mut bench)?;
+    let text = super::engine::capture_stdout(&mut bench)?;
     serde_json::from_str(&text)
         .map_err(|error| format!("the histories' times cannot be read: {error}: {text}"))
 }

@@ -108,8 +108,8 @@ mod tests {
         let text = r#"[{"name": "page", "value": 512.25, "unit": "KB", "budget": "600 at the most", "met": true},
             {"name": "engine", "value": 55, "unit": "ns", "beside": {"name": "bare heap", "value": 30.5}}]"#;
         let rows: Vec<Row> = serde_json::from_str(text).unwrap();
-        let told = super::text(&rows);
-        assert!(told.contains("512    KB"), "{told}");
-        assert!(told.contains("bare heap 30.5"), "{told}");
+        let output = super::text(&rows);
+        assert!(output.contains("512    KB"), "{output}");
+        assert!(output.contains("bare heap 30.5"), "{output}");
     }
 }

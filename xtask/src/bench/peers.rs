@@ -35,12 +35,12 @@ pub fn rows() -> Result<Vec<Row>, String> {
     let mut fastest = vec![Vec::new(); programs.len()];
     for _ in 0..ROUNDS {
         for (program, fastest) in programs.iter().zip(&mut fastest) {
-            keep_fastest(fastest, told(program, "broadcast")?);
+            keep_fastest(fastest, run_benchmark(program, "broadcast")?);
         }
     }
     let mut rows = beside(&fastest[0], &fastest[1..].concat());
     for measure in ["gossip", "memory"] {
-        rows.extend(told::<Vec<Row>>(&ours, measure)?);
+        rows.extend(run_benchmark::<Vec<Row>>(&ours, measure)?);
     }
     Ok(rows)
 }
@@ -52,7 +52,7 @@ fn built(name: &str, flags: &str) -> Option<PathBuf> {
     let mut build = Command::new("cargo");
     build.args(["build", "--quiet", "--locked", "--release", "--manifest-path", MANIFEST, "-p", &package]);
     build.arg("--target-dir").arg(&folder).env("RUSTFLAGS", flags);
-    match output(&mut build) {
+    match capture_stdout(&mut build) {
         Ok(_) => Some(folder.join("release").join(package)),
         Err(why) => {
             eprintln!("{name} is not measured in the broadcast, as it cannot be built: {why}");
@@ -97,23 +97,23 @@ fn row(run: &Run, peer: Option<&Run>) -> Row {
     }
 }
 
-fn told<T: DeserializeOwned>(program: &Path, measure: &str) -> Result<T, String> {
+fn run_benchmark<T: DeserializeOwned>(program: &Path, measure: &str) -> Result<T, String> {
     let mut command = Command::new(program);
     // Memory once taken is kept, as in a browser's worker: glibc would give it back after each round, and the
     // next would pay the system for every page anew.
     command.arg(measure).env("MALLOC_TRIM_THRESHOLD_", "4294967296");
-    let text = output(&mut command)?;
+    let text = capture_stdout(&mut command)?;
     serde_json::from_str(&text)
         .map_err(|error| format!("{} {measure}: cannot be read: {error}: {text}", program.display()))
 }
 
-fn output(command: &mut Command) -> Result<String, String> {
+fn capture_stdout(command: &mut Command) -> Result<String, String> {
     let name = command.get_program().to_string_lossy().into_owned();
-    let told = command.output().map_err(|error| format!("{name} cannot be run: {error}"))?;
-    if told.status.success() {
-        Ok(String::from_utf8_lossy(&told.stdout).into_owned())
+    let output = command.output().map_err(|error| format!("{name} cannot be run: {error}"))?;
+    if output.status.success() {
+        Ok(String::from_utf8_lossy(&output.stdout).into_owned())
     } else {
-        Err(format!("{name} says:\n{}", String::from_utf8_lossy(&told.stderr)))
+        Err(format!("{name} says:\n{}", String::from_utf8_lossy(&output.stderr)))
     }
 }
 
@@ -137,10 +137,10 @@ mod tests {
     fn every_run_of_ours_stands_beside_every_peer_and_alone_without_any() {
         let ours = [run("off", 3.0), run("on", 2.0)];
         let pair = |row: Row| (row.value, row.beside.map(|peer| peer.value));
-        let told = |peers: &[Run]| -> Vec<_> { beside(&ours, peers).into_iter().map(pair).collect() };
+        let values = |peers: &[Run]| -> Vec<_> { beside(&ours, peers).into_iter().map(pair).collect() };
         let peers = [run("turmoil", 0.5), run("madsim", 0.75)];
         let pairs = [(3.0, Some(0.5)), (3.0, Some(0.75)), (2.0, Some(0.5)), (2.0, Some(0.75))];
-        assert_eq!(told(&peers), pairs);
-        assert_eq!(told(&[]), [(3.0, None), (2.0, None)]);
+        assert_eq!(values(&peers), pairs);
+        assert_eq!(values(&[]), [(3.0, None), (2.0, None)]);
     }
 }

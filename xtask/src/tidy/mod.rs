@@ -80,12 +80,12 @@ pub fn check(path: &str, text: &str) -> Vec<Untidy> {
 
 fn listed(root: &Path) -> Result<Vec<String>, String> {
     let arguments = ["ls-files", "--cached", "--others", "--exclude-standard", "-z"];
-    let told = Command::new("git").arg("-C").arg(root).args(arguments).output();
-    let told = told.map_err(|error| format!("tidy asks git, which cannot be run: {error}"))?;
-    if !told.status.success() {
-        return Err(format!("tidy asks git, which says: {}", String::from_utf8_lossy(&told.stderr).trim()));
+    let output = Command::new("git").arg("-C").arg(root).args(arguments).output();
+    let output = output.map_err(|error| format!("tidy asks git, which cannot be run: {error}"))?;
+    if !output.status.success() {
+        return Err(format!("tidy asks git, which says: {}", String::from_utf8_lossy(&output.stderr).trim()));
     }
-    let names = String::from_utf8_lossy(&told.stdout);
+    let names = String::from_utf8_lossy(&output.stdout);
     let mut names: Vec<String> =
         names.split('\0').filter(|name| !name.is_empty()).map(str::to_owned).collect();
     names.sort();

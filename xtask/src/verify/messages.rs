@@ -207,16 +207,20 @@ mod tests {
 
     #[test]
     fn a_mistake_that_survives_is_told_with_what_happened_instead() {
-        let told = |instead: &[&str], stopped: Option<&str>| {
+        let message_suffix = |instead: &[&str], stopped: Option<&str>| {
             let instead = instead.iter().map(|check| (*check).to_owned()).collect();
             let stopped = stopped.map(str::to_owned);
             let problem = MistakeProblem::Survives { check: "cost".to_owned(), seeds: 10, instead, stopped };
-            let told = Problem::Mistake("late".to_owned(), problem).message("a/b");
-            told.strip_prefix("mistakes/late.py doesn't fail the check cost on seeds 1 to 10. ")
+            let message = Problem::Mistake("late".to_owned(), problem).message("a/b");
+            message
+                .strip_prefix("mistakes/late.py doesn't fail the check cost on seeds 1 to 10. ")
                 .map(str::to_owned)
         };
         let begins = |instead: &[&str], stopped, begins: &str| {
-            assert!(told(instead, stopped).is_some_and(|told| told.starts_with(begins)), "{begins}");
+            assert!(
+                message_suffix(instead, stopped).is_some_and(|message| message.starts_with(begins)),
+                "{begins}"
+            );
         };
         begins(&[], None, "It passes every check. ");
         begins(&["a", "b"], None, "It fails a and b instead. ");

@@ -2,7 +2,7 @@
 //! the table. Diagram and table show the same selection because there is only this one.
 
 use super::report::Report;
-use crate::words::{Family, Teller};
+use crate::words::{EventDescriber, Family};
 use picture::{Axis, Picture, View};
 use std::rc::Rc;
 use trace::{CheckReport, EventId, Outcome, ProcessId, Variable};
@@ -49,8 +49,8 @@ impl Shown {
     }
 
     /// What tells it.
-    pub fn teller(&self) -> Teller<'_> {
-        Teller { trace: &self.report.trace, picture: &self.picture }
+    pub fn describer(&self) -> EventDescriber<'_> {
+        EventDescriber { trace: &self.report.trace, picture: &self.picture }
     }
 }
 
@@ -258,26 +258,27 @@ impl Filter {
 
     /// The events it lets through, in order.
     pub fn rows(&self, shown: &Shown) -> Vec<EventId> {
-        let teller = shown.teller();
+        let describer = shown.describer();
         let needle = self.text.trim().to_lowercase();
         let events = shown.report.trace.events.iter().enumerate();
         let fits = |(index, event): (usize, &trace::Event)| {
             let id = EventId(u32::try_from(index).unwrap_or(u32::MAX));
             let family = self.family.is_none_or(|family| Family::of(&event.kind) == family);
-            let process = family && self.process.is_none_or(|process| teller.parties(id).contains(&process));
-            let text = process && (needle.is_empty() || has_text(&teller, id, &needle));
+            let process =
+                family && self.process.is_none_or(|process| describer.parties(id).contains(&process));
+            let text = process && (needle.is_empty() || has_text(&describer, id, &needle));
             text.then_some(id)
         };
         events.filter_map(fits).collect()
     }
 }
 
-fn has_text(teller: &Teller<'_>, id: EventId, needle: &str) -> bool {
-    let line = teller.line(id);
-    let body = || match teller.payload(id) {
+fn has_text(describer: &EventDescriber<'_>, id: EventId, needle: &str) -> bool {
+    let line = describer.line(id);
+    let body = || match describer.payload(id) {
         Some(trace::Payload::Body(body)) => body.to_json().to_lowercase().contains(needle),
         Some(trace::Payload::Text(text)) => text.to_lowercase().contains(needle),
-        None => teller.bytes(id).is_some_and(|text| text.to_lowercase().contains(needle)),
+        None => describer.bytes(id).is_some_and(|text| text.to_lowercase().contains(needle)),
     };
     line.what.to_lowercase().contains(needle) || line.who.to_lowercase().contains(needle) || body()
 }

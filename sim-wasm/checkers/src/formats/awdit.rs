@@ -146,8 +146,8 @@ mod tests {
             ("w 9999999999999999999 1", "line 1: `9999999999999999999` is not a whole number"),
         ];
         for (text, expected) in table {
-            let told = read(text).unwrap_err().to_string();
-            assert!(told.starts_with(expected), "{text}: {told}");
+            let error = read(text).unwrap_err().to_string();
+            assert!(error.starts_with(expected), "{text}: {error}");
         }
     }
 }

@@ -353,8 +353,8 @@ lines""#,
             (&tags, "line 1: values are nested more than 64 levels deep"),
         ];
         for (text, expected) in table {
-            let told = forms(text).unwrap_err().to_string();
-            assert!(told.starts_with(expected), "{}: {told}", &text[..text.len().min(40)]);
+            let error = forms(text).unwrap_err().to_string();
+            assert!(error.starts_with(expected), "{}: {error}", &text[..text.len().min(40)]);
         }
     }
 }

@@ -24,7 +24,7 @@ pub fn read(text: &str) -> Result<Vec<Case>, Unreadable> {
     match values.first() {
         None => Err(Unreadable { line: 1, message: "the file contains no history".to_owned() }),
         Some((_, first)) if first.get("history").is_some() => {
-            values.into_iter().map(|(line, told)| case(line, told)).collect()
+            values.into_iter().map(|(line, value)| case(line, value)).collect()
         }
         Some(_) => {
             let marks = marks(&values);
@@ -93,9 +93,9 @@ impl<'a> Split<'a> {
     }
 }
 
-fn case(line: u32, told: Value) -> Result<Case, Unreadable> {
+fn case(line: u32, json: Value) -> Result<Case, Unreadable> {
     let error = |message: String| Unreadable { line, message };
-    let field = |name: &str| told.get(name).cloned();
+    let field = |name: &str| json.get(name).cloned();
     let Some(Value::List(operations)) = field("history") else {
         return Err(error("a case needs a `history`, which is a list of operations".to_owned()));
     };
@@ -111,7 +111,7 @@ fn case(line: u32, told: Value) -> Result<Case, Unreadable> {
     let places = if operations.len() == 1 { vec![Mark(0)] } else { marks(&operations) };
     let (operations, marks) = instants(apart(operations).map_err(error)?, places);
     let history = jepsen::history(operations, &marks)?;
-    let name = told.get("test").and_then(Value::as_text).unwrap_or_default().to_owned();
+    let name = json.get("test").and_then(Value::as_text).unwrap_or_default().to_owned();
     let evidence = Evidence { history, ..Evidence::default() };
     Ok(Case { name, line, options, evidence, expected: field("expected") })
 }
@@ -130,7 +130,7 @@ fn option(name: &str, value: Value) -> Option<(String, Value)> {
 /// Every operation with a function; where none is ever invoked, each is one instant: a call and an end at one mark.
 fn instants(operations: Vec<(u32, Value)>, marks: Vec<Mark>) -> (Vec<(u32, Value)>, Vec<Mark>) {
     let is_call = |operation: &Value| operation.get("type").and_then(Value::as_text) == Some("invoke");
-    let is_told = operations.iter().any(|(_, operation)| is_call(operation));
+    let has_invocations = operations.iter().any(|(_, operation)| is_call(operation));
     let mut found = Vec::new();
     for ((line, operation), mark) in operations.into_iter().zip(marks) {
         let Value::Map(mut fields) = operation else {
@@ -140,7 +140,7 @@ fn instants(operations: Vec<(u32, Value)>, marks: Vec<Mark>) -> (Vec<(u32, Value
         if fields.iter().all(|(name, _)| name != "f") {
             fields.push(("f".to_owned(), Value::text("txn")));
         }
-        if !is_told {
+        if !has_invocations {
             found.push(((line, invocation_for(&fields)), mark));
             fields.retain(|(name, _)| name != "index");
         }
@@ -227,7 +227,7 @@ mod tests {
     use super::{Case, read};
     use crate::history::Operation;
 
-    fn told(case: &Case) -> Vec<String> {
+    fn summarize(case: &Case) -> Vec<String> {
         let history = &case.evidence.history;
         let one = |operation: &Operation| {
             let end = operation.returned.map_or(String::new(), |mark| mark.0.to_string());
@@ -259,7 +259,7 @@ mod tests {
         assert_eq!((a.name.as_str(), a.line, options(a).as_str()), ("a", 1, r#"models=[] anomalies=["G0"]"#));
         assert_eq!(a.expected.as_ref().unwrap().to_json(), r#"{"valid?": true}"#);
         assert_eq!(
-            told(a),
+            summarize(a),
             [
                 r#"c0 {"txn": [["append", "x", 1], ["r", "x", null]]} {"txn": [["append", "x", 1], ["r", "x", [1]]]} 3-3"#,
                 r#"c1 {"txn": [["append", "x", 2]]} failed 1-1"#,
@@ -277,9 +277,9 @@ mod tests {
         let txn = |marks: &str| {
             vec![format!(r#"c0 {{"txn": [["r", 1, null]]}} {{"txn": [["r", 1, "],\\\"["]]}} {marks}"#)]
         };
-        assert_eq!(told(&read(&format!("{call}\n\n{end}")).unwrap()[0]), txn("1-3"));
-        assert_eq!(told(&read(&format!("[\n{call},\n\n{end}\n]\n")).unwrap()[0]), txn("2-4"));
-        assert_eq!(told(&read(&format!("[{call}, {end}]")).unwrap()[0]), txn("0-1"));
+        assert_eq!(summarize(&read(&format!("{call}\n\n{end}")).unwrap()[0]), txn("1-3"));
+        assert_eq!(summarize(&read(&format!("[\n{call},\n\n{end}\n]\n")).unwrap()[0]), txn("2-4"));
+        assert_eq!(summarize(&read(&format!("[{call}, {end}]")).unwrap()[0]), txn("0-1"));
     }
 
     #[test]
@@ -297,7 +297,7 @@ mod tests {
             .join(", "),
         );
         assert_eq!(
-            told(&read(&text).unwrap()[0]),
+            summarize(&read(&text).unwrap()[0]),
             [
                 r#"c0 {"txn": [["r", "x", null]]} {"txn": [["r", "x", 1]]} 0-3"#,
                 r#"c0+2 {"txn": [["w", "x", 1]]} {"txn": [["w", "x", 1]]} 1-2"#,
@@ -329,8 +329,8 @@ mod tests {
             (both, "line 1: operation 2 could be the response to several calls"),
         ];
         for (text, expected) in table {
-            let told = read(&text).unwrap_err().to_string();
-            assert!(told.starts_with(expected), "{}: {told}", &text[..text.len().min(200)]);
+            let error = read(&text).unwrap_err().to_string();
+            assert!(error.starts_with(expected), "{}: {error}", &text[..text.len().min(200)]);
         }
     }
 }

@@ -25,11 +25,11 @@ pub fn read(text: &str) -> Result<Evidence, Unreadable> {
 }
 
 fn step(line: &str) -> Result<Step, String> {
-    let told = line.trim_start().strip_prefix("INFO").map(str::trim_start);
-    let told = told.and_then(|told| told.strip_prefix("jepsen.util")).map(str::trim_start);
-    let told = told.and_then(|told| told.strip_prefix('-'));
-    let told = told.ok_or("a line must start with `INFO jepsen.util -`")?;
-    let forms = edn::forms(told).map_err(|why| why.message)?;
+    let rest = line.trim_start().strip_prefix("INFO").map(str::trim_start);
+    let rest = rest.and_then(|rest| rest.strip_prefix("jepsen.util")).map(str::trim_start);
+    let rest = rest.and_then(|rest| rest.strip_prefix('-'));
+    let rest = rest.ok_or("a line must start with `INFO jepsen.util -`")?;
+    let forms = edn::forms(rest).map_err(|why| why.message)?;
     let [(_, process), (_, Value::Text(kind)), (_, Value::Text(f)), (_, value)] = forms.as_slice() else {
         return Err(
             "a line must have a process, a type, a function and a value: `0 :invoke :write 3`".to_owned()
@@ -40,7 +40,7 @@ fn step(line: &str) -> Result<Step, String> {
         kind: Kind::by_name(kind)?,
         f: f.clone(),
         value: value.clone(),
-        told: Value::Null,
+        raw: Value::Null,
     })
 }
 
@@ -80,8 +80,8 @@ impl Dialect for Register {
 impl Register {
     /// An end repeats what was asked.
     fn is_end_of(&self, step: &Step, call: &Operation) -> Result<(), String> {
-        let told = self.input(step)?;
-        if told.iter().all(|(name, value)| call.argument(name) == Some(value)) {
+        let fields = self.input(step)?;
+        if fields.iter().all(|(name, value)| call.argument(name) == Some(value)) {
             return Ok(());
         }
         let (process, input) = (&step.process, &call.input);
@@ -112,7 +112,7 @@ mod tests {
             "0 :invoke :read nil",
         ]);
         let history = read(&format!("\n{text}")).unwrap().history;
-        let told: Vec<String> = history
+        let summaries: Vec<String> = history
             .operations
             .iter()
             .map(|operation| {
@@ -122,7 +122,7 @@ mod tests {
             })
             .collect();
         assert_eq!(
-            told,
+            summaries,
             [
                 r#"c0 {"type": "read"} (true, false, 4)"#,
                 r#"c1 {"type": "write", "value": 4} (false, false, 0)"#,
@@ -166,8 +166,8 @@ mod tests {
             (&["0 :invoke :write [3"], "line 1: the bracket that opens here has no closing `]`"),
         ];
         for (lines, expected) in table {
-            let told = read(&log(lines)).unwrap_err().to_string();
-            assert!(told.starts_with(expected), "{lines:?}: {told}");
+            let error = read(&log(lines)).unwrap_err().to_string();
+            assert!(error.starts_with(expected), "{lines:?}: {error}");
         }
         assert!(read("hello").unwrap_err().to_string().starts_with("line 1: a line must start with"));
     }

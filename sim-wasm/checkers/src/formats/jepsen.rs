@@ -23,8 +23,8 @@ pub fn read(text: &str) -> Result<Evidence, Unreadable> {
 pub(super) fn history(operations: Vec<(u32, Value)>, marks: &[Mark]) -> Result<History, Unreadable> {
     let functions = Functions::of(&operations);
     let mut pairs = Pairs::default();
-    for ((line, told), mark) in operations.into_iter().zip(marks) {
-        let step = Step::of(told).and_then(|step| pairs.take(&step, *mark, &functions));
+    for ((line, raw), mark) in operations.into_iter().zip(marks) {
+        let step = Step::of(raw).and_then(|step| pairs.take(&step, *mark, &functions));
         step.map_err(|message| Unreadable { line, message })?;
     }
     Ok(pairs.history())
@@ -37,7 +37,7 @@ mod tests {
     use crate::verdict::Mark;
 
     /// An operation in a line: who, input, ending, marks.
-    fn told(process: &str, operation: &Operation) -> String {
+    fn summarize(process: &str, operation: &Operation) -> String {
         let Operation { input, called, returned, .. } = operation;
         let end = returned.map_or(String::new(), |mark| mark.0.to_string());
         let ending = match &operation.ending {
@@ -50,15 +50,15 @@ mod tests {
 
     fn all(text: &str) -> Vec<String> {
         let history = read(text).unwrap().history;
-        history.operations.iter().map(|operation| told(history.process(operation), operation)).collect()
+        history.operations.iter().map(|operation| summarize(history.process(operation), operation)).collect()
     }
 
     /// A call and its end, of one process.
     fn one(f: &str, request: &str, response: &str) -> String {
         let call = format!("{{:process 0 :type :invoke :f {f} :value {request}}}");
-        let mut told = all(&format!("{call}\n{{:process 0 :type :ok :f {f} :value {response}}}"));
-        assert_eq!(told.len(), 1);
-        told.remove(0)
+        let mut summaries = all(&format!("{call}\n{{:process 0 :type :ok :f {f} :value {response}}}"));
+        assert_eq!(summaries.len(), 1);
+        summaries.remove(0)
     }
 
     #[test]
@@ -196,8 +196,8 @@ mod tests {
             ),
         ];
         for (before, line, expected) in table {
-            let told = read(&format!("{before}{line}")).unwrap_err().to_string();
-            assert!(told.starts_with(expected), "{line}: {told}");
+            let error = read(&format!("{before}{line}")).unwrap_err().to_string();
+            assert!(error.starts_with(expected), "{line}: {error}");
         }
     }
 }

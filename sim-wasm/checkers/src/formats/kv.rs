@@ -15,8 +15,8 @@ pub fn read(text: &str) -> Result<Evidence, Unreadable> {
     let operations = edn::forms(text)?;
     let marks = marks(&operations);
     let mut pairs = Pairs::default();
-    for ((line, told), mark) in operations.into_iter().zip(marks) {
-        let taken = Step::of(told).and_then(|step| pairs.take(&step, mark, &Store));
+    for ((line, raw), mark) in operations.into_iter().zip(marks) {
+        let taken = Step::of(raw).and_then(|step| pairs.take(&step, mark, &Store));
         taken.map_err(|message| Unreadable { line, message })?;
     }
     Ok(Evidence { history: pairs.history(), ..Evidence::default() })
@@ -27,7 +27,7 @@ struct Store;
 
 impl Dialect for Store {
     fn input(&self, step: &Step) -> Result<Vec<(String, Value)>, String> {
-        let key = step.told.get("key").ok_or_else(|| format!("this `{}` has no `key`", step.f))?;
+        let key = step.raw.get("key").ok_or_else(|| format!("this `{}` has no `key`", step.f))?;
         let key = ("key".to_owned(), key.clone());
         match (step.f.as_str(), &step.value) {
             ("get", Value::Null) => Ok(vec![key]),
@@ -40,16 +40,16 @@ impl Dialect for Store {
     }
 
     fn output(&self, step: &Step, call: &Operation) -> Result<Value, String> {
-        let told = if step.f == "get" {
-            step.told.get("key").map(|key| ("key".to_owned(), key.clone())).into_iter().collect()
+        let fields = if step.f == "get" {
+            step.raw.get("key").map(|key| ("key".to_owned(), key.clone())).into_iter().collect()
         } else {
             self.input(step)?
         };
-        if told.iter().any(|(name, value)| call.argument(name) != Some(value)) {
+        if fields.iter().any(|(name, value)| call.argument(name) != Some(value)) {
             let (process, input) = (&step.process, &call.input);
             return Err(format!(
                 "{process} called {input}, but this is the response to another call: {}",
-                step.told
+                step.raw
             ));
         }
         if step.f == "get" && step.value.as_text().is_none() {
@@ -117,8 +117,8 @@ mod tests {
             ),
         ];
         for (before, line, expected) in table {
-            let told = read(&format!("{before}{line}")).unwrap_err().to_string();
-            assert!(told.starts_with(expected), "{line}: {told}");
+            let error = read(&format!("{before}{line}")).unwrap_err().to_string();
+            assert!(error.starts_with(expected), "{line}: {error}");
         }
     }
 }

@@ -345,8 +345,8 @@ mod tests {
             ("phase dusk", "line 1: `dusk` is not a phase"),
         ];
         for (text, expected) in table {
-            let told = read(text).unwrap_err().to_string();
-            assert!(told.starts_with(expected), "{text}: {told}");
+            let error = read(text).unwrap_err().to_string();
+            assert!(error.starts_with(expected), "{text}: {error}");
         }
     }
 }

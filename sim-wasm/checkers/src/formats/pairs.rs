@@ -18,7 +18,7 @@ pub struct Step {
     /// What was asked or given.
     pub value: Value,
     /// All that is told of it, for what only some formats have.
-    pub told: Value,
+    pub raw: Value,
 }
 
 /// What happened in a step, in Jepsen's words.
@@ -50,8 +50,8 @@ pub trait Dialect {
 const NEMESIS: &str = "nemesis";
 
 /// A process's name from how a file tells it: the client of Jepsen's process 3 is `c3`.
-pub fn process_name(told: &Value) -> Result<String, String> {
-    match told {
+pub fn process_name(raw: &Value) -> Result<String, String> {
+    match raw {
         Value::Int(number) if *number >= 0 => Ok(format!("c{number}")),
         Value::Text(name) if !name.is_empty() => Ok(name.clone()),
         other => Err(format!("{other} is not a process; use a number from 0 up, or a name")),
@@ -73,11 +73,11 @@ impl Kind {
 
 impl Step {
     /// A step from a map as Jepsen writes it.
-    pub fn of(told: Value) -> Result<Self, String> {
-        if !matches!(told, Value::Map(_)) {
-            return Err(format!("an operation must be a map, not {told}"));
+    pub fn of(raw: Value) -> Result<Self, String> {
+        if !matches!(raw, Value::Map(_)) {
+            return Err(format!("an operation must be a map, not {raw}"));
         }
-        let field = |name: &str| told.get(name).ok_or_else(|| format!("this operation has no `{name}`"));
+        let field = |name: &str| raw.get(name).ok_or_else(|| format!("this operation has no `{name}`"));
         let word = |name: &str| {
             let value = field(name)?;
             value.as_text().ok_or_else(|| format!("`{name}` must be a word, not {value}"))
@@ -85,8 +85,8 @@ impl Step {
         let process = process_name(field("process")?)?;
         let kind = Kind::by_name(word("type")?)?;
         let f = word("f")?.to_owned();
-        let value = told.get("value").cloned().unwrap_or(Value::Null);
-        Ok(Self { process, kind, f, value, told })
+        let value = raw.get("value").cloned().unwrap_or(Value::Null);
+        Ok(Self { process, kind, f, value, raw })
     }
 }
 
@@ -106,7 +106,7 @@ pub struct Pairs {
 impl Pairs {
     /// Takes the next step.
     pub fn take(&mut self, step: &Step, mark: Mark, dialect: &impl Dialect) -> Result<(), String> {
-        self.in_order(&step.told)?;
+        self.in_order(&step.raw)?;
         if step.process == NEMESIS {
             return Ok(());
         }
@@ -119,7 +119,7 @@ impl Pairs {
         let ending = match step.kind {
             _ if is_open => Ending::Open,
             Kind::Ok => Ending::Ok(dialect.output(step, call)?),
-            _ => Ending::Failed { with: step.told.get("error").cloned().unwrap_or(Value::Null) },
+            _ => Ending::Failed { with: step.raw.get("error").cloned().unwrap_or(Value::Null) },
         };
         self.end(&step.process, ending, (mark, at));
         Ok(())
@@ -131,8 +131,8 @@ impl Pairs {
     }
 
     /// `time` (in nanoseconds) and `index` never go back.
-    fn in_order(&mut self, told: &Value) -> Result<(), String> {
-        let number = |name: &str| match told.get(name) {
+    fn in_order(&mut self, raw: &Value) -> Result<(), String> {
+        let number = |name: &str| match raw.get(name) {
             None | Some(Value::Null) => Ok(None),
             Some(Value::Int(int)) if *int >= 0 => Ok(Some(*int)),
             Some(other) => Err(format!("`{name}` must be a whole number from 0 up, not {other}")),
@@ -178,7 +178,7 @@ impl Pairs {
             returned: None,
             called_at: at,
             returned_at: None,
-            is_final: step.told.get("final?") == Some(&Value::Bool(true)),
+            is_final: step.raw.get("final?") == Some(&Value::Bool(true)),
         });
         Ok(())
     }

@@ -10,10 +10,10 @@ use crate::verdict::{Failure, Finding, Interval, Mark, Picture, Verdict};
 use std::collections::BTreeMap;
 
 /// How many of the operations that could come next are told.
-const STUCK_TOLD: usize = 5;
+const REJECTIONS_SHOWN_MAX: usize = 5;
 
 /// How many of the operations of the longest order are told.
-const ORDER_TOLD: usize = 6;
+const ORDER_SHOWN_MAX: usize = 6;
 
 /// How many operations a picture has at most.
 const PICTURE_MAX: usize = 2_000;
@@ -46,9 +46,14 @@ pub(super) fn stuck(judged: &mut Judged, index: usize, longest: &[u32], next: &[
         [only] => vec![judged.sentence(only), claim, longest_order],
         _ => {
             let mut lines = vec![claim, longest_order, "None of these operations can come next:".to_owned()];
-            lines.extend(objections.iter().take(STUCK_TOLD).map(|objection| judged.sentence(objection)));
-            if objections.len() > STUCK_TOLD {
-                lines.push(format!("{} more can't come next either.", objections.len() - STUCK_TOLD));
+            lines.extend(
+                objections.iter().take(REJECTIONS_SHOWN_MAX).map(|objection| judged.sentence(objection)),
+            );
+            if objections.len() > REJECTIONS_SHOWN_MAX {
+                lines.push(format!(
+                    "{} more can't come next either.",
+                    objections.len() - REJECTIONS_SHOWN_MAX
+                ));
             }
             lines
         }
@@ -143,7 +148,7 @@ impl Judged<'_> {
             };
             return format!("No operation can come first{start}.");
         }
-        let skipped = longest.len().saturating_sub(ORDER_TOLD);
+        let skipped = longest.len().saturating_sub(ORDER_SHOWN_MAX);
         let order: Vec<String> =
             reached.order[skipped..].iter().map(|(piece, _)| self.short(*piece)).collect();
         let mut text = format!(
@@ -227,9 +232,9 @@ impl Judged<'_> {
     }
 
     fn witness(&self, objections: &[Objection]) -> Vec<Mark> {
-        let told = objections.iter().take(STUCK_TOLD);
+        let shown = objections.iter().take(REJECTIONS_SHOWN_MAX);
         let places =
-            told.flat_map(|objection| objection.because.iter().copied().chain([objection.operation]));
+            shown.flat_map(|objection| objection.because.iter().copied().chain([objection.operation]));
         let mut marks: Vec<Mark> = places.flat_map(|place| self.history.operations[place].marks()).collect();
         marks.sort_unstable();
         marks.dedup();

@@ -73,9 +73,11 @@ fn judge_by(history: &History, settings: &Settings, keeps: Keeps, budget: u64) -
     let mut orders = vec![None; by_size.len()];
     for index in by_size {
         match judged.part(index, &mut budget, &mut states) {
-            Told::Order(order) => orders[index] = Some(order),
-            Told::Explained => {}
-            Told::Ends { finding, ordered } => return Ok(judged.with_results(finding, states, ordered)),
+            SubhistoryResult::Order(order) => orders[index] = Some(order),
+            SubhistoryResult::Explained => {}
+            SubhistoryResult::Ends { finding, ordered } => {
+                return Ok(judged.with_results(finding, states, ordered));
+            }
         }
     }
     let picture = orders
@@ -87,7 +89,7 @@ fn judge_by(history: &History, settings: &Settings, keeps: Keeps, budget: u64) -
 }
 
 /// What is known of a part.
-enum Told {
+enum SubhistoryResult {
     /// This order explains it.
     Order(Vec<u32>),
     /// Some order explains it.
@@ -96,46 +98,51 @@ enum Told {
     Ends { finding: Finding, ordered: usize },
 }
 
-fn unknown_result(why: String) -> Told {
-    Told::Ends { finding: Finding::unknown(why), ordered: 0 }
+fn unknown_result(why: String) -> SubhistoryResult {
+    SubhistoryResult::Ends { finding: Finding::unknown(why), ordered: 0 }
 }
 
 impl Judged<'_> {
-    fn part(&mut self, index: usize, budget: &mut Budget, states: &mut usize) -> Told {
+    fn part(&mut self, index: usize, budget: &mut Budget, states: &mut usize) -> SubhistoryResult {
         let Some(container) = self.container(index) else {
             return self.searched(index, budget, states).unwrap_or_else(unknown_result);
         };
         if self.parts.parts[index].pieces.len() <= SEARCHED_FIRST {
             let mut tries = Budget::of(FIRST_TRIES.min(budget.left()));
-            let told = self.searched(index, &mut tries, states);
+            let result = self.searched(index, &mut tries, states);
             budget.charge(tries);
-            if let Ok(told) = told {
-                return told;
+            if let Ok(result) = result {
+                return result;
             }
         }
         match self.special(index, &container) {
-            Special::Explained => Told::Explained,
+            Special::Explained => SubhistoryResult::Explained,
             Special::Contradicted(reason, shown) => self.contradicted(&reason, shown),
             Special::General => self.searched(index, budget, states).unwrap_or_else(unknown_result),
         }
     }
 
     /// Searches a part; why it was given up, if it was.
-    fn searched(&mut self, index: usize, budget: &mut Budget, states: &mut usize) -> Result<Told, String> {
+    fn searched(
+        &mut self,
+        index: usize,
+        budget: &mut Budget,
+        states: &mut usize,
+    ) -> Result<SubhistoryResult, String> {
         let found = self.search(index, budget);
         *states += found.states;
         match found.outcome {
-            Outcome::Explained(order) => Ok(Told::Order(order)),
+            Outcome::Explained(order) => Ok(SubhistoryResult::Order(order)),
             Outcome::Stuck { longest, next } => {
                 let ordered = self.parts.parts[index].closed_in(&longest);
-                Ok(Told::Ends { finding: explain::stuck(self, index, &longest, &next), ordered })
+                Ok(SubhistoryResult::Ends { finding: explain::stuck(self, index, &longest, &next), ordered })
             }
             Outcome::LimitReached(why) => Err(why),
         }
     }
 
     /// What contradicts itself is few, and is searched alone for the explanation.
-    fn contradicted(&mut self, reason: &str, shown: Part) -> Told {
+    fn contradicted(&mut self, reason: &str, shown: Part) -> SubhistoryResult {
         let witness = |part: &Part, history: &History| {
             let mut marks: Vec<_> =
                 part.pieces.iter().flat_map(|piece| history.operations[piece.place].marks()).collect();
@@ -145,18 +152,18 @@ impl Judged<'_> {
         let marks = witness(&shown, self.history);
         let count = shown.pieces.len();
         self.parts.parts.push(shown);
-        let told = self.searched(self.parts.parts.len() - 1, &mut Budget::of(FIRST_TRIES), &mut 0);
+        let result = self.searched(self.parts.parts.len() - 1, &mut Budget::of(FIRST_TRIES), &mut 0);
         self.parts.parts.pop();
-        match told {
-            Ok(Told::Ends { mut finding, ordered }) => {
+        match result {
+            Ok(SubhistoryResult::Ends { mut finding, ordered }) => {
                 if let Verdict::Fail(failure) = &mut finding.verdict {
                     failure.reason =
                         format!("{reason}\n{count} operations are enough to show it. {}", failure.reason);
                     failure.witness = marks;
                 }
-                Told::Ends { finding, ordered }
+                SubhistoryResult::Ends { finding, ordered }
             }
-            _ => Told::Ends { finding: Finding::fail(reason, marks), ordered: 0 },
+            _ => SubhistoryResult::Ends { finding: Finding::fail(reason, marks), ordered: 0 },
         }
     }
 

@@ -200,7 +200,7 @@ impl<'a> Counted<'a> {
         };
         format!(
             "{read} returned {value} (expected {}). The acknowledged adds sum to {sum}. {open}.",
-            told(ranges)
+            describe_ranges(ranges)
         )
     }
 }
@@ -218,7 +218,7 @@ fn joined(ordered: &[(i128, i128)]) -> Ranges {
 }
 
 /// `3`, `3 to 5 or 9`, for a sentence.
-fn told(ranges: &Ranges) -> String {
+fn describe_ranges(ranges: &Ranges) -> String {
     let mut named: Vec<String> = ranges
         .iter()
         .take(NAMED_MAX)

@@ -31,7 +31,7 @@ const BUDGET: Setting = Setting {
 };
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let (mut failures, mut unknown, mut told) = (Vec::new(), Vec::new(), None);
+    let (mut failures, mut unknown, mut reported) = (Vec::new(), Vec::new(), None);
     let keys = by_key(&evidence.history)?;
     if keys.is_empty() {
         return Ok(Finding::unknown("no operation succeeded, so there is nothing to judge"));
@@ -44,13 +44,13 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
             Verdict::Fail(_) => &mut failures,
         };
         // The first failure is told; else the first of which nobody can say.
-        let is_first = told.as_ref().is_none_or(|known: &Finding| known.failure().is_none());
-        if is_first && (told.is_none() || finding.failure().is_some()) {
-            told = Some(Finding::of(finding.verdict.clone()));
+        let is_first = reported.as_ref().is_none_or(|known: &Finding| known.failure().is_none());
+        if is_first && (reported.is_none() || finding.failure().is_some()) {
+            reported = Some(Finding::of(finding.verdict.clone()));
         }
         names.push(key);
     }
-    let finding = told.unwrap_or_else(Finding::pass);
+    let finding = reported.unwrap_or_else(Finding::pass);
     Ok(finding.with("failures", Value::List(failures)).with("unknown", Value::List(unknown)))
 }
 

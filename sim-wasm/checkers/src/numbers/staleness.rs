@@ -85,7 +85,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         subject: quantile_of(quantile, "staleness"),
         value: Ratio::ms(judged.age).value(),
         unit: " ms",
-        detail: judged.told(history, settings.word("value"), aged.len()),
+        detail: judged.describe(history, settings.word("value"), aged.len()),
         witness: marks(judged.overwritten_by.into_iter().chain([judged.read])),
     };
     Ok(measured.judged(settings).with("reads", count(aged.len())).with("stale", count(stale)))
@@ -172,7 +172,7 @@ impl<'a> Register<'a> {
 }
 
 impl Aged<'_> {
-    fn told(&self, history: &History, field: &str, reads: usize) -> String {
+    fn describe(&self, history: &History, field: &str, reads: usize) -> String {
         let Self { read, overwritten_by, .. } = self;
         let value = read.output().and_then(|output| output.get(field)).unwrap_or(&Value::Null);
         let response = format!("{} returned {value}", history.describe(read));

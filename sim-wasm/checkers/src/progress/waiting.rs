@@ -153,7 +153,7 @@ fn unserved(
     let whose = client.map_or_else(String::new, |id| format!(" of {}", name(evidence, id)));
     let reason = format!(
         "No operation{whose} succeeded between {from} (the end of all faults) and {until}. The first open call was {}.",
-        told(evidence, call)
+        describe_call(evidence, call)
     );
     let mut marks = vec![heal, mark(evidence, call)];
     marks.sort_unstable();
@@ -240,7 +240,7 @@ fn waited(
 ) -> Finding {
     let who = client.map_or("Clients", |id| name(evidence, id));
     let began = match wait.by.step {
-        Step::Call => format!("The wait began with {}", told(evidence, wait.by)),
+        Step::Call => format!("The wait began with {}", describe_call(evidence, wait.by)),
         _ => format!("The wait began with the last response, at {}, while other calls were open", wait.by.at),
     };
     let reason = format!(
@@ -260,7 +260,7 @@ fn mark(evidence: &Evidence, step: Moved) -> Mark {
 }
 
 /// A call in words: "c1's `write`, sent at 12 ms".
-fn told(evidence: &Evidence, call: Moved) -> String {
+fn describe_call(evidence: &Evidence, call: Moved) -> String {
     let kind = evidence.trace.events.get(call.index).map(|event| &event.kind);
     let function = match kind {
         Some(EventKind::Invoke { body, .. }) => match &**body {

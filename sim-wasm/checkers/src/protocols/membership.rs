@@ -59,10 +59,10 @@ fn by_view(living: &[&Record], name: &str, view: &str) -> Result<Finding, Malfor
                 "View {} has two different member lists: {} on {} at {}, and {} on {} at {}. {} When the members change, the \
                  view needs a new number.",
                 plain(version),
-                told(first),
+                describe_members(first),
                 by.who,
                 by.at,
-                told(&members),
+                describe_members(&members),
                 record.who,
                 record.at,
                 difference(first, &members)
@@ -103,10 +103,10 @@ fn at_the_end(evidence: &Evidence, name: &str) -> Result<Finding, Malformed> {
             let reason = format!(
                 "At the end, {} saw the members {} (since {}), but {} saw {} (since {}). {}",
                 by.who,
-                told(first),
+                describe_members(first),
                 by.at,
                 record.who,
-                told(members),
+                describe_members(members),
                 record.at,
                 difference(first, members)
             );
@@ -116,7 +116,7 @@ fn at_the_end(evidence: &Evidence, name: &str) -> Result<Finding, Malformed> {
     Ok(Finding::pass().with("nodes", number(shown.len())))
 }
 
-fn told(members: &Members) -> String {
+fn describe_members(members: &Members) -> String {
     format!("[{}]", members.iter().map(String::as_str).collect::<Vec<_>>().join(", "))
 }
 

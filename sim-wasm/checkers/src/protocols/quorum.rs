@@ -94,7 +94,7 @@ impl<'a> Quorums<'a> {
 type Quorum<'q> = (bool, &'q BTreeSet<String>, &'q Record);
 
 fn apart(first: Quorum<'_>, second: Quorum<'_>) -> Finding {
-    let told = |(is_read, nodes, record): Quorum<'_>| {
+    let describe = |(is_read, nodes, record): Quorum<'_>| {
         let names: Vec<&str> = nodes.iter().map(String::as_str).collect();
         let verb = if is_read { "read from" } else { "wrote to" };
         format!("{} {verb} {} at {}", record.who, listed(&names, "no node"), record.at)
@@ -104,7 +104,8 @@ fn apart(first: Quorum<'_>, second: Quorum<'_>) -> Finding {
     } else {
         "So no node can tell which write came first."
     };
-    let reason = format!("{}, and {}. These quorums have no common node. {why}", told(first), told(second));
+    let reason =
+        format!("{}, and {}. These quorums have no common node. {why}", describe(first), describe(second));
     Finding::fail(reason, marks([first.2, second.2]))
 }
 

@@ -64,12 +64,12 @@ impl<'g, 'm, 'a> Chain<'g, 'm, 'a> {
     }
 
     /// The chain told, and the places that show it. What did nothing that matters is left out.
-    pub fn told(self) -> (String, Vec<Mark>) {
+    pub fn describe(self) -> (String, Vec<Mark>) {
         let words = Words(self.graph.model);
-        let told: Vec<&Clause> =
+        let clauses: Vec<&Clause> =
             self.clauses.iter().filter(|clause| clause.at != INITIAL && !clause.deeds.is_empty()).collect();
         let mut description = String::new();
-        for (index, clause) in told.iter().enumerate() {
+        for (index, clause) in clauses.iter().enumerate() {
             let alone = words.deeds_alone(clause.at, &clause.deeds);
             let whole = words.deeds(clause.at, &clause.deeds);
             description.push_str(&match (index, clause.link) {
@@ -79,7 +79,7 @@ impl<'g, 'm, 'a> Chain<'g, 'm, 'a> {
                 (_, Link::Inferred(_)) => format!("; later, as shown above, {whole}"),
             });
         }
-        let marks = told.iter().map(|clause| self.graph.model.mark(clause.at)).collect();
+        let marks = clauses.iter().map(|clause| self.graph.model.mark(clause.at)).collect();
         (description, marks)
     }
 }

@@ -10,7 +10,7 @@ use super::clocks::Clocks;
 use super::graph::{Graph, Inference, Reads, Via};
 use super::judge::Judged;
 use super::model::{FastMap, INITIAL, Model, Reading, Transaction};
-use super::story::{Because, told};
+use super::story::{Because, cycle_failure};
 use super::words::{Deed, Words};
 use crate::budget::{Budget, Spent};
 use crate::verdict::Failure;
@@ -160,8 +160,9 @@ pub(super) fn writes_follow_reads(model: &Model, budget: &mut Budget) -> Result<
     let Some(clocks) = Clocks::of(model, budget)? else {
         let graph = Graph::of(model, Reads::All);
         let circle = graph.circle();
-        let failure =
-            circle.map(|(start, circle)| told(&graph, start, &circle, backwards)).unwrap_or_default();
+        let failure = circle
+            .map(|(start, circle)| cycle_failure(&graph, start, &circle, backwards))
+            .unwrap_or_default();
         return Ok(Judged::Fail(failure.named("writes-follow-reads")));
     };
     let read_by = ReadBy::of(model);
@@ -297,7 +298,7 @@ fn each_session(
             budget.step()?;
         }
         if let Some((start, circle)) = graph.circle() {
-            return Ok(Judged::Fail(told(&graph, start, &circle, because)));
+            return Ok(Judged::Fail(cycle_failure(&graph, start, &circle, because)));
         }
     }
     Ok(Judged::Right { reads: restricted })

@@ -10,7 +10,7 @@ use super::clocks::Clocks;
 use super::graph::{Graph, Inference, Reads, Via};
 use super::judge::Judged;
 use super::model::{FastMap, INITIAL, Model, Reading, Transaction};
-use super::story::{Because, needed, told};
+use super::story::{Because, cycle_failure, needed};
 use super::words::Words;
 use crate::budget::{Budget, Spent};
 use crate::verdict::Failure;
@@ -173,7 +173,7 @@ fn judged(graph: &Graph, because: Because, name: fn(&[Inference]) -> Option<&'st
     };
     let found: Vec<Inference> =
         needed(graph, &circle).into_iter().map(|index| graph.inferred[index]).collect();
-    let failure = told(graph, start, &circle, because);
+    let failure = cycle_failure(graph, start, &circle, because);
     Judged::Fail(match name(&found) {
         Some(name) => failure.named(name),
         None => failure,

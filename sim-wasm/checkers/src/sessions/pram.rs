@@ -14,7 +14,7 @@ use super::graph::{Graph, Reads, Via};
 use super::isolation::not_repeatable;
 use super::judge::Judged;
 use super::model::{FastMap, INITIAL, Model, Transaction};
-use super::story::told;
+use super::story::cycle_failure;
 use crate::budget::{Budget, Spent};
 
 /// Judges one session after another.
@@ -35,7 +35,7 @@ pub(super) fn pram(model: &Model, budget: &mut Budget) -> Result<Judged, Spent> 
             budget.step()?;
         }
         if let Some((start, circle)) = view.graph.circle() {
-            let failure = told(&view.graph, start, &circle, |words, found| {
+            let failure = cycle_failure(&view.graph, start, &circle, |words, found| {
                 let newer = words.write(found.earlier, found.key);
                 format!("{newer} had already reached {}", words.who(found.reader))
             });

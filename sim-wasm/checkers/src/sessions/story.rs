@@ -10,7 +10,7 @@ use crate::verdict::{Failure, Mark};
 pub(super) type Because = fn(&Words, &Inference) -> String;
 
 /// A circle as a failure.
-pub(super) fn told(graph: &Graph, start: Transaction, circle: &[Leg], because: Because) -> Failure {
+pub(super) fn cycle_failure(graph: &Graph, start: Transaction, circle: &[Leg], because: Because) -> Failure {
     let mut story = Story { graph, words: Words(graph.model), because, witness: Vec::new() };
     let needed = needed(graph, circle);
     let reason = match needed.as_slice() {
@@ -89,9 +89,9 @@ impl Story<'_, '_, '_> {
         let mut whole = rest_of(circle, read);
         whole.extend(leg);
         let first = leg.map_or(start, |(_, first)| first);
-        let told = self.tell(Chain::from(self.graph, first).follow(&whole).close());
+        let description = self.describe_chain(Chain::from(self.graph, first).follow(&whole).close());
         format!(
-            "These operations form a cycle, so each of them would have to happen before itself: {told}. A value must be \
+            "These operations form a cycle, so each of them would have to happen before itself: {description}. A value must be \
              written before a client reads it."
         )
     }
@@ -109,13 +109,13 @@ impl Story<'_, '_, '_> {
         let known = reaches(self.graph, index);
         if later == INITIAL {
             let chain = Chain::from(self.graph, found.earlier).note(wrote);
-            let told = self.tell(chain.follow(&known).note(reads));
-            return format!("{read}. {because}: {told}.");
+            let description = self.describe_chain(chain.follow(&known).note(reads));
+            return format!("{read}. {because}: {description}.");
         }
         let leg = circle.iter().position(|(link, _)| inferred(*link) == Some(index)).unwrap_or_default();
         let chain = Chain::from(self.graph, later).note(wrote).follow(&rest_of(circle, leg)).note(wrote);
-        let told = self.tell(chain.follow(&known).note(reads));
-        format!("{read}. {because}: {told}.")
+        let description = self.describe_chain(chain.follow(&known).note(reads));
+        format!("{read}. {because}: {description}.")
     }
 
     /// Several reads demand orders of the writes that do not go together.
@@ -138,12 +138,13 @@ impl Story<'_, '_, '_> {
         let (key, later) = (found.key, found.later);
         let because = (self.because)(&self.words, &found);
         let chain = Chain::from(self.graph, found.earlier).note(Deed::Wrote { key });
-        let told = self.tell(chain.follow(&reaches(self.graph, index)).note(Deed::Read { key, from: later }));
+        let description = self
+            .describe_chain(chain.follow(&reaches(self.graph, index)).note(Deed::Read { key, from: later }));
         if later == INITIAL {
-            return format!("{told}. {because}, but the last read returned the initial value.");
+            return format!("{description}. {because}, but the last read returned the initial value.");
         }
         let (newer, older) = (self.words.write(later, key), self.words.write(found.earlier, key));
-        format!("{told}. {because}, so {older} came before {newer}.")
+        format!("{description}. {because}, so {older} came before {newer}.")
     }
 
     /// How sessions and reads join what the inferences of a circle showed.
@@ -165,12 +166,12 @@ impl Story<'_, '_, '_> {
             }
             entered = next;
         }
-        joints.into_iter().map(|chain| self.tell(chain)).collect()
+        joints.into_iter().map(|chain| self.describe_chain(chain)).collect()
     }
 
-    fn tell(&mut self, chain: Chain) -> String {
-        let (told, marks) = chain.told();
+    fn describe_chain(&mut self, chain: Chain) -> String {
+        let (description, marks) = chain.describe();
         self.witness.extend(marks);
-        told
+        description
     }
 }

@@ -76,7 +76,7 @@ pub fn shown_list(items: &[Value]) -> String {
 }
 
 impl Transactions<'_> {
-    fn step_told(&self, step: &Micro<'_>) -> String {
+    fn describe_micro_op(&self, step: &Micro<'_>) -> String {
         let key = self.key(step.key);
         match (step.action, self.writes) {
             (Action::Write(write), Writes::Append) => {
@@ -92,13 +92,13 @@ impl Transactions<'_> {
     /// The transactions of a case, one a line: `T1 is c1's transaction on n1 (3 to 5 ms): append 1 to x.`
     #[must_use]
     pub fn introduced(&self, transactions: &[u32]) -> String {
-        let told = (1..).zip(transactions).map(|(number, &by)| {
-            let steps: Vec<String> = self.steps(by).iter().map(|step| self.step_told(step)).collect();
+        let lines = (1..).zip(transactions).map(|(number, &by)| {
+            let steps: Vec<String> = self.steps(by).iter().map(|step| self.describe_micro_op(step)).collect();
             let operation = self.operation(by);
             let fate = if operation.is_failed() { ", which failed" } else { "" };
             format!("T{number} is {}{fate}: {}.", self.history.describe(operation), steps.join(", "))
         });
-        told.collect::<Vec<_>>().join("\n")
+        lines.collect::<Vec<_>>().join("\n")
     }
 
     /// The places of transactions, in order.

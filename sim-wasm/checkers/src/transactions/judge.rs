@@ -100,7 +100,7 @@ impl Request {
         }
     }
 
-    fn told(&self) -> String {
+    fn describe(&self) -> String {
         let names = self.models.iter().copied().chain(self.anomalies.iter().map(String::as_str));
         listed(&names.collect::<Vec<_>>(), "nothing")
     }
@@ -229,14 +229,14 @@ impl Judging<'_> {
         hops.rotate_left(first);
         let transactions: Vec<u32> = hops.iter().map(|hop| hop.from).collect();
         let is_skew = is_write_skew(&hops);
-        let reason = self.cycle_told(&hops, is_skew);
+        let reason = self.describe_cycle(&hops, is_skew);
         self.found.add(&cycle.name, &transactions, || reason.clone());
         if is_skew && self.request.anomalies.contains("write-skew") {
             self.found.add("write-skew", &transactions, || reason);
         }
     }
 
-    fn cycle_told(&self, hops: &[Hop], is_skew: bool) -> String {
+    fn describe_cycle(&self, hops: &[Hop], is_skew: bool) -> String {
         let name = |at: usize| format!("T{}", at % hops.len() + 1);
         let mut text = String::new();
         for (at, hop) in hops.iter().enumerate() {
@@ -276,37 +276,37 @@ impl Judging<'_> {
         let is_fault = |name: &&String| self.request.proscribed.contains(*name) || *name == MALFORMED_REPLY;
         let is_open = |name: &String| name == EMPTY || name == TIMEOUT;
         let faults: Names = all.iter().filter(is_fault).cloned().collect();
-        let told: Names = all.iter().filter(|name| is_fault(name) || is_open(name)).cloned().collect();
-        let not = if told.is_empty() { Names::new() } else { models::weakest_impossible(&all) };
+        let reported: Names = all.iter().filter(|name| is_fault(name) || is_open(name)).cloned().collect();
+        let not = if reported.is_empty() { Names::new() } else { models::weakest_impossible(&all) };
         let verdict = if !faults.is_empty() {
             Verdict::Fail(self.failure(&faults, &not))
-        } else if let Some(why) = self.unknown(&told, is_untimed) {
+        } else if let Some(why) = self.unknown(&reported, is_untimed) {
             Verdict::Unknown { why }
         } else {
             Verdict::Pass
         };
         let count = |fate| Value::Int(i64::try_from(self.all.count(fate)).unwrap_or(i64::MAX));
         let cases = |name: &String| Value::Int(i64::try_from(self.found.cases(name).0).unwrap_or(i64::MAX));
-        let also: Names = all.difference(&told).cloned().collect();
+        let also: Names = all.difference(&reported).cloned().collect();
         Finding::of(verdict)
-            .with("anomaly_types", words(&told))
+            .with("anomaly_types", words(&reported))
             .with("not", words(&not))
-            .with("anomalies", Value::Map(told.iter().map(|name| (name.clone(), cases(name))).collect()))
+            .with("anomalies", Value::Map(reported.iter().map(|name| (name.clone(), cases(name))).collect()))
             .with("also", words(&also))
             .with("transactions", count(Fate::Committed))
             .with("open", count(Fate::Open))
             .with("aborted", count(Fate::Aborted))
     }
 
-    fn unknown(&self, told: &Names, is_untimed: bool) -> Option<String> {
-        let required = self.request.told();
-        if told.contains(EMPTY) {
+    fn unknown(&self, reported: &Names, is_untimed: bool) -> Option<String> {
+        let required = self.request.describe();
+        if reported.contains(EMPTY) {
             return Some(
                 "no two committed transactions are related by a key or by time, so there is nothing to judge"
                     .to_owned(),
             );
         }
-        if told.contains(TIMEOUT) {
+        if reported.contains(TIMEOUT) {
             let spent = crate::budget::Spent { limit: self.request.budget };
             return Some(format!("no cycle that violates {required} was found, but {}", spent.why()));
         }
@@ -389,7 +389,7 @@ fn is_write_skew(hops: &[Hop]) -> bool {
 }
 
 /// The order in which anomalies are told: what can be seen in one transaction before what takes several.
-const TOLD_FIRST: [&str; 11] = [
+const REPORT_ORDER: [&str; 11] = [
     MALFORMED_REPLY,
     "thin-air-read",
     "duplicate-elements",
@@ -404,7 +404,8 @@ const TOLD_FIRST: [&str; 11] = [
 ];
 
 fn by_severity(names: &Names) -> Vec<String> {
-    let rank = |name: &str| TOLD_FIRST.iter().position(|known| *known == name).unwrap_or(TOLD_FIRST.len());
+    let rank =
+        |name: &str| REPORT_ORDER.iter().position(|known| *known == name).unwrap_or(REPORT_ORDER.len());
     let level = |name: &str| SUFFIXES.iter().rposition(|suffix| name.ends_with(suffix));
     let kinds = ["G0", "G1c", "G-single", "G-nonadjacent", "G2"];
     let kind = |name: &str| kinds.iter().position(|kind| name.starts_with(kind));

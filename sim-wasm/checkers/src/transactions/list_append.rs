@@ -165,10 +165,10 @@ impl<'a> Lists<'a> {
     /// Elements that nobody appended, or that an aborted transaction did: the first of each kind.
     fn elements(&self, number: u32, read: &ListRead<'a>, found: &mut Found) {
         let writes = || read.list.iter().map(|element| (element, self.all.write_of(number, element)));
-        let told = || (shown_list(read.list), self.all.key(number));
+        let describe = || (shown_list(read.list), self.all.key(number));
         if let Some((element, _)) = writes().find(|(_, write)| write.is_none()) {
             found.add("thin-air-read", &[read.by], || {
-                let (list, key) = told();
+                let (list, key) = describe();
                 format!("T1 read {list} from {key}, but no transaction ever appended {element} to {key}.")
             });
         }
@@ -176,7 +176,7 @@ impl<'a> Lists<'a> {
             writes().find_map(|(element, write)| Some((element, write.filter(|at| self.is_aborted(*at))?)));
         if let Some((element, write)) = aborted {
             found.add("G1a", &[read.by, self.by(write)], || {
-                let (list, key) = told();
+                let (list, key) = describe();
                 format!(
                     "T1 read {list} from {key}. It contains the {element} that T2 appended, but T2 failed."
                 )

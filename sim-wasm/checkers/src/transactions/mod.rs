@@ -2,6 +2,7 @@
 
 pub mod component;
 pub mod cycles;
+mod declared_versions;
 mod found;
 pub mod graph;
 mod judge;
@@ -11,7 +12,6 @@ pub mod models;
 mod orders;
 mod reading;
 mod rw_register;
-mod told_versions;
 mod versions;
 
 use crate::check::{Check, Family};

@@ -1,10 +1,10 @@
 //! `rw_register`: whether transactions that write values and read them were isolated.
 
+use super::declared_versions::{chain, ordered, parse_version_orders};
 use super::found::Found;
 use super::graph::{Adjacent, Graph, Relation};
 use super::judge::{self, Dependencies, Request};
 use super::reading::{Action, Fate, INITIAL, Transactions, Writes};
-use super::told_versions::{chain, ordered, parse_version_orders};
 use super::versions::{Circle, Source, Touch, VersionConstraint, VersionId, Versions};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;

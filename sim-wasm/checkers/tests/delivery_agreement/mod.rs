@@ -4,10 +4,10 @@ use checkers::{Evidence, Verdict, check};
 use trace::Value;
 
 /// Whether it held; `None` when nobody can say.
-pub type Told = Option<bool>;
+pub type PassOrUnknown = Option<bool>;
 
 /// What a check says of a run, by options as a JSON map.
-pub fn judged(name: &str, run: &Evidence, options: &str) -> Told {
+pub fn judged(name: &str, run: &Evidence, options: &str) -> PassOrUnknown {
     let Value::Map(options) = Value::from_json(options).unwrap() else { panic!("options are a map") };
     let finding = check(name).unwrap().judge(run, &options);
     match finding.unwrap_or_else(|why| panic!("{name} {options:?}: {why:?}: {run:#?}")).verdict {
@@ -30,7 +30,7 @@ pub struct Agreement {
 
 impl Agreement {
     /// They must say the same.
-    pub fn take(&mut self, run: &Evidence, check: Told, twin: Told) {
+    pub fn take(&mut self, run: &Evidence, check: PassOrUnknown, twin: PassOrUnknown) {
         assert_eq!(check, twin, "the check says {check:?}, the twin {twin:?}: {run:#?}");
         self.all += 1;
         self.passes += u64::from(check == Some(true));

@@ -272,7 +272,7 @@ pub fn options(model: &str) -> Vec<(String, Value)> {
 }
 
 /// A history to read, when something is wrong with it.
-pub fn told(history: &History) -> String {
+pub fn format_history(history: &History) -> String {
     let line = |operation: &Operation| {
         let returned = operation.returned.map_or_else(|| "-".to_owned(), |mark| mark.0.to_string());
         let ending = match &operation.ending {

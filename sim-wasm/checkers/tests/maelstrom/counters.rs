@@ -1,7 +1,7 @@
 //! Twin of the counters: every choice of the adds of which nobody knows whether they happened, one by one.
 
 use crate::common::Dice;
-use crate::world::{Model, RUNS, Tally, failed, found, history, map, result, told, verdict};
+use crate::world::{Model, RUNS, Tally, describe_history, failed, found, history, map, result, verdict};
 use checkers::{Ending, History, Mark, Operation, check};
 use std::collections::BTreeSet;
 use trace::{Time, Value};
@@ -82,16 +82,16 @@ fn is_judged_as_by_its_twin(name: &str, goes_down: bool) {
             _ => "pass",
         };
         let finding = found(check(name).unwrap(), &history);
-        assert_eq!(verdict(&finding), expected, "{}", told(&history));
+        assert_eq!(verdict(&finding), expected, "{}", describe_history(&history));
         let Value::List(ranges) = result(&finding, "acceptable") else { panic!("a list") };
         let mut unfolded = BTreeSet::new();
         for range in ranges {
             let Value::List(ends) = range else { panic!("a range") };
             unfolded.extend(ends[0].as_int().unwrap()..=ends[1].as_int().unwrap());
         }
-        assert_eq!(unfolded, sums, "{}", told(&history));
+        assert_eq!(unfolded, sums, "{}", describe_history(&history));
         let Value::List(errors) = result(&finding, "errors") else { panic!("a list") };
-        assert_eq!(errors.len(), error_count, "{}", told(&history));
+        assert_eq!(errors.len(), error_count, "{}", describe_history(&history));
         tally.take(expected);
     }
     assert!(tally.is_frequent_both_ways(), "{tally:?}");

@@ -117,8 +117,8 @@ fn what_makes_no_sense_is_refused_with_what_would() {
         let evidence = netsplit::read(text).unwrap();
         let refused = check(name).unwrap().judge(&evidence, &[]).expect_err(text);
         let Refused::Evidence(malformed) = refused else { panic!("{text}: {refused:?}") };
-        let told = format!("{}: {}", malformed.mark.map_or(0, |mark| mark.0), malformed.message);
-        assert!(told.starts_with(message), "{text}: {told}");
+        let actual = format!("{}: {}", malformed.mark.map_or(0, |mark| mark.0), malformed.message);
+        assert!(actual.starts_with(message), "{text}: {actual}");
     }
 }
 

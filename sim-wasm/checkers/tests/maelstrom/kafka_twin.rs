@@ -2,7 +2,7 @@
 
 use crate::common::Dice;
 use crate::kafka::Logs;
-use crate::world::{RUNS, Tally, found, history, result, told, verdict};
+use crate::world::{RUNS, Tally, describe_history, found, history, result, verdict};
 use checkers::{History, Operation, check};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
@@ -322,24 +322,24 @@ fn logs_are_judged_as_their_twin_does() {
             *seen.entry(kind).or_default() += 1;
         }
         let finding = found(check("kafka").unwrap(), &history);
-        let told_of: Vec<&str> =
+        let reported: Vec<&str> =
             list(result(&finding, "error_types")).iter().filter_map(Value::as_text).collect();
-        let found: BTreeMap<&str, usize> = told_of
+        let found: BTreeMap<&str, usize> = reported
             .iter()
             .map(|kind| {
                 let count = result(&finding, kind).get("count").and_then(Value::as_int).unwrap();
                 (*kind, usize::try_from(count).unwrap())
             })
             .collect();
-        assert_eq!(found, counts, "{}", told(&history));
+        assert_eq!(found, counts, "{}", describe_history(&history));
         let expected = match counts.keys().any(|kind| *kind != "int-send-skip") {
             true => "fail",
             false if twin.polls.is_empty() => "unknown",
             false => "pass",
         };
-        assert_eq!(verdict(&finding), expected, "{}", told(&history));
+        assert_eq!(verdict(&finding), expected, "{}", describe_history(&history));
         let lag = result(&finding, "worst_realtime_lag").get("lag").and_then(Value::as_int);
-        assert_eq!(lag, twin.worst_lag().map(|lag| lag as i64), "{}", told(&history));
+        assert_eq!(lag, twin.worst_lag().map(|lag| lag as i64), "{}", describe_history(&history));
         tally.take(expected);
     }
     assert!(tally.is_frequent_both_ways(), "{tally:?}");

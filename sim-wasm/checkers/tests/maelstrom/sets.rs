@@ -1,7 +1,7 @@
 //! Twin of the sets: every element beside every read, by the definition.
 
 use crate::common::Dice;
-use crate::world::{Model, RUNS, Tally, failed, found, history, map, result, told, verdict};
+use crate::world::{Model, RUNS, Tally, describe_history, failed, found, history, map, result, verdict};
 use checkers::{Ending, Finding, History, Mark, Operation, check};
 use trace::{Time, Value};
 
@@ -182,15 +182,25 @@ impl Expected {
             };
             let mut items: Vec<i64> = items.iter().map(element).collect();
             items.sort_unstable();
-            assert_eq!(&items, expected, "{field}\n{}", told(history));
+            assert_eq!(&items, expected, "{field}\n{}", describe_history(history));
             let count = result(finding, &format!("{field}_count"));
-            assert_eq!(count, &Value::Int(expected.len() as i64), "{field}\n{}", told(history));
+            assert_eq!(count, &Value::Int(expected.len() as i64), "{field}\n{}", describe_history(history));
         }
-        assert_eq!(result(finding, "stable_count"), &Value::Int(self.stable_count), "{}", told(history));
+        assert_eq!(
+            result(finding, "stable_count"),
+            &Value::Int(self.stable_count),
+            "{}",
+            describe_history(history)
+        );
         let latencies =
             [("stable_latencies", &self.stable_latencies), ("lost_latencies", &self.lost_latencies)];
         for (field, latencies) in latencies {
-            assert_eq!(result(finding, field), &quantiles(latencies), "{field}\n{}", told(history));
+            assert_eq!(
+                result(finding, field),
+                &quantiles(latencies),
+                "{field}\n{}",
+                describe_history(history)
+            );
         }
     }
 }
@@ -215,7 +225,7 @@ fn is_judged_as_by_its_twin(name: &str, names: [&'static str; 3], seed: u64) {
         let history = history(&mut dice, &mut replicas, clients, calls);
         let expected = expected(&history, names);
         let finding = found(check(name).unwrap(), &history);
-        assert_eq!(verdict(&finding), expected.verdict(), "{}", told(&history));
+        assert_eq!(verdict(&finding), expected.verdict(), "{}", describe_history(&history));
         expected.agrees(&finding, &history);
         tally.take(expected.verdict());
     }

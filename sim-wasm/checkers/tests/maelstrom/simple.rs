@@ -1,7 +1,7 @@
 //! Twins of `echo`, `unique_ids` and `stats`.
 
 use crate::common::Dice;
-use crate::world::{Model, RUNS, Tally, failed, found, history, map, result, told, verdict};
+use crate::world::{Model, RUNS, Tally, describe_history, failed, found, history, map, result, verdict};
 use checkers::{Ending, History, Operation, check};
 use trace::Value;
 
@@ -47,9 +47,14 @@ fn an_echo_is_judged_as_its_twin_does() {
             (_, false) => "fail",
         };
         let finding = found(check("echo").unwrap(), &history);
-        assert_eq!(verdict(&finding), expected, "{}", told(&history));
+        assert_eq!(verdict(&finding), expected, "{}", describe_history(&history));
         let error_count = right.iter().filter(|right| !**right).count();
-        assert_eq!(result(&finding, "error_count"), &Value::Int(error_count as i64), "{}", told(&history));
+        assert_eq!(
+            result(&finding, "error_count"),
+            &Value::Int(error_count as i64),
+            "{}",
+            describe_history(&history)
+        );
         tally.take(expected);
     }
     assert!(tally.is_frequent_both_ways(), "{tally:?}");
@@ -100,19 +105,24 @@ fn ids_are_judged_as_their_twin_does() {
             _ => "fail",
         };
         let finding = found(check("unique_ids").unwrap(), &history);
-        assert_eq!(verdict(&finding), expected, "{}", told(&history));
+        assert_eq!(verdict(&finding), expected, "{}", describe_history(&history));
         let counts = [
             ("attempted_count", history.operations.len()),
             ("acknowledged_count", returned_ids.len()),
             ("duplicated_count", repeated.len()),
         ];
         for (field, count) in counts {
-            assert_eq!(result(&finding, field), &Value::Int(count as i64), "{field}\n{}", told(&history));
+            assert_eq!(
+                result(&finding, field),
+                &Value::Int(count as i64),
+                "{field}\n{}",
+                describe_history(&history)
+            );
         }
         let Value::List(pairs) = result(&finding, "duplicated") else { panic!("a list") };
         for pair in pairs {
             let Value::List(pair) = pair else { panic!("a pair") };
-            assert_eq!(pair[1], Value::Int(often(&pair[0]) as i64), "{}", told(&history));
+            assert_eq!(pair[1], Value::Int(often(&pair[0]) as i64), "{}", describe_history(&history));
         }
         tally.take(expected);
     }
@@ -152,7 +162,12 @@ fn operations_are_counted_as_a_twin_does() {
         let history = history(&mut dice, &mut Anything, 3, (calls, 0));
         let finding = found(check("stats").unwrap(), &history);
         for (field, count) in fields.iter().zip(counted(&history, None)) {
-            assert_eq!(result(&finding, field), &Value::Int(count), "{field}\n{}", told(&history));
+            assert_eq!(
+                result(&finding, field),
+                &Value::Int(count),
+                "{field}\n{}",
+                describe_history(&history)
+            );
         }
         let by_function = result(&finding, "by_f");
         let mut expected = if history.operations.is_empty() { "unknown" } else { "pass" };
@@ -169,7 +184,7 @@ fn operations_are_counted_as_a_twin_does() {
                 assert_eq!(by_function.get(f).unwrap().get(field), Some(&Value::Int(count)));
             }
         }
-        assert_eq!(verdict(&finding), expected, "{}", told(&history));
+        assert_eq!(verdict(&finding), expected, "{}", describe_history(&history));
         tally.take(expected);
     }
     assert!(tally.is_frequent_both_ways(), "{tally:?}");

@@ -68,7 +68,7 @@ pub fn history(dice: &mut Dice, model: &mut dyn Model, clients: u64, (calls, fin
 /// What a check finds in a history.
 pub fn found(check: &Check, history: &History) -> Finding {
     let evidence = Evidence { history: history.clone(), ..Evidence::default() };
-    check.judge(&evidence, &[]).unwrap_or_else(|why| panic!("{why:?}\n{}", told(history)))
+    check.judge(&evidence, &[]).unwrap_or_else(|why| panic!("{why:?}\n{}", describe_history(history)))
 }
 
 /// A result by its name.
@@ -87,7 +87,7 @@ pub const fn verdict(finding: &Finding) -> &'static str {
 }
 
 /// A history for a person.
-pub fn told(history: &History) -> String {
+pub fn describe_history(history: &History) -> String {
     let line = |operation: &Operation| {
         format!(
             "{:?}..{:?} {} {} {} {} -> {:?} {}",

@@ -316,7 +316,7 @@ fn raft_agrees_with_all_twins_and_names_what_they_name() {
         let mut named: Vec<&str> = anomalies.iter().map(|anomaly| anomaly.name.as_str()).collect();
         named.sort_unstable();
         expected.sort_unstable();
-        assert_eq!(named, expected, "{}", told(records));
+        assert_eq!(named, expected, "{}", describe_records(records));
         judged(records.iter().any(leads), expected.is_empty())
     };
     agree("raft", &[], cluster, twin);

@@ -89,7 +89,7 @@ pub type Judged = Option<bool>;
 pub fn verdict(name: &str, records: &[Record], options: &[(String, Value)]) -> Judged {
     let evidence = Evidence { records: records.to_vec(), ..Evidence::default() };
     let finding = check(name).unwrap().judge(&evidence, options);
-    match finding.unwrap_or_else(|why| panic!("{name}: {why:?}{}", told(records))).verdict {
+    match finding.unwrap_or_else(|why| panic!("{name}: {why:?}{}", describe_records(records))).verdict {
         Verdict::Pass => Some(true),
         Verdict::Fail(_) => Some(false),
         Verdict::Unknown { .. } => None,
@@ -110,7 +110,7 @@ fn is_shown_by_its_witness(name: &str, records: &[Record], options: &[(String, V
     is_whole && (BY_THE_OTHERS.contains(&name) || verdict(name, &shown, options) == Some(false))
 }
 
-pub fn told(records: &[Record]) -> String {
+pub fn describe_records(records: &[Record]) -> String {
     let line = |record: &Record| format!("\n@{} {} is {}", record.at.0 / 1_000, record.who, record.what);
     records.iter().map(line).collect()
 }
@@ -127,9 +127,13 @@ pub fn agree(
     for seed in 0..ROUNDS {
         let records = make(&mut Dice::of(seed));
         let (ours, theirs) = (verdict(name, &records, &options), twin(&records));
-        assert_eq!(ours, theirs, "{name} {set:?}, seed {seed}{}", told(&records));
+        assert_eq!(ours, theirs, "{name} {set:?}, seed {seed}{}", describe_records(&records));
         let is_shown = ours != Some(false) || is_shown_by_its_witness(name, &records, &options);
-        assert!(is_shown, "{name} {set:?}, seed {seed}: the witness shows nothing{}", told(&records));
+        assert!(
+            is_shown,
+            "{name} {set:?}, seed {seed}: the witness shows nothing{}",
+            describe_records(&records)
+        );
         passed += u64::from(ours == Some(true));
         failed += u64::from(ours == Some(false));
     }

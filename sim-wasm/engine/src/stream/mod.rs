@@ -72,7 +72,7 @@ impl Streams {
         for side in Side::BOTH {
             let socket = Socket { connection, side };
             self.mark(socket);
-            self.tell_of_room(socket);
+            self.notify_if_writable(socket);
         }
     }
 
@@ -106,7 +106,7 @@ impl Streams {
     }
 
     /// Tells a writer that was held up when there is room again.
-    fn tell_of_room(&mut self, socket: Socket) {
+    fn notify_if_writable(&mut self, socket: Socket) {
         let connection = self.at(socket);
         let rules = connection.rules;
         if let Some(pipe) = connection.pipe_mut(socket.side)

@@ -36,7 +36,7 @@ pub(super) struct Pipe {
     /// Whether the last write took less than it was given, and the writer has not been told of room since.
     pub short: bool,
     /// Whether the reader was told of an arrival since it last read.
-    pub told: bool,
+    pub reader_notified: bool,
     unsent: VecDeque<u8>,
     end_sent: bool,
     unread: VecDeque<u8>,
@@ -110,7 +110,7 @@ impl Pipe {
 
     /// At most `limit` of the bytes that wait.
     pub fn read(&mut self, limit: usize) -> Read {
-        self.told = false;
+        self.reader_notified = false;
         if self.unread.is_empty() {
             return if self.ended { Read::End } else { Read::Nothing };
         }

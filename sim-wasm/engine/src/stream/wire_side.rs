@@ -21,7 +21,7 @@ impl Streams {
         }
         while let Some(socket) = self.dirty.front().copied() {
             if let Some(what) = self.cut(socket, choose) {
-                self.tell_of_room(socket);
+                self.notify_if_writable(socket);
                 return Some(self.numbered(socket, what));
             }
             self.dirty.pop_front();
@@ -166,7 +166,7 @@ impl Streams {
             self.apply(socket, what);
         }
         if arrived {
-            self.tell_of_arrival(socket);
+            self.notify_readable(socket);
             self.settle(socket.connection);
         }
     }
@@ -192,8 +192,8 @@ impl Streams {
         }
     }
 
-    fn tell_of_arrival(&mut self, socket: Socket) {
-        if self.incoming(socket).is_some_and(|pipe| !std::mem::replace(&mut pipe.told, true)) {
+    fn notify_readable(&mut self, socket: Socket) {
+        if self.incoming(socket).is_some_and(|pipe| !std::mem::replace(&mut pipe.reader_notified, true)) {
             self.notify(socket, Notice::Readable);
         }
     }

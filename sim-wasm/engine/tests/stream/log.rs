@@ -50,7 +50,7 @@ pub enum Entry {
         from: Side,
         number: u64,
     },
-    Told {
+    Notify {
         who: ProcessId,
         socket: Socket,
         notice: Notice,

@@ -24,7 +24,7 @@ pub fn departing_whats(streams: &mut Streams) -> Vec<What> {
 }
 
 /// What processes are told now.
-pub fn told(streams: &mut Streams) -> Vec<(ProcessId, Notice)> {
+pub fn take_notices(streams: &mut Streams) -> Vec<(ProcessId, Notice)> {
     std::iter::from_fn(|| streams.next_notice()).map(|(who, _, notice)| (who, notice)).collect()
 }
 
@@ -44,7 +44,7 @@ pub fn connected(rules: StreamRules) -> (Streams, Socket, Socket) {
     let mut streams = Streams::default();
     let anna = streams.connect(ANNA, BORIS, rules);
     flow(&mut streams);
-    assert_eq!(told(&mut streams), [(BORIS, Notice::Accepted), (ANNA, Notice::Opened)]);
+    assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Accepted), (ANNA, Notice::Opened)]);
     (streams, anna, anna.other())
 }
 

@@ -74,7 +74,7 @@ pub fn forged(trace: &Trace) -> Option<Trace> {
 }
 
 pub fn interleaved(trace: &Trace) -> Option<Trace> {
-    let tells = |event: &trace::Event| match event.kind {
+    let earlier_input = |event: &trace::Event| match event.kind {
         EventKind::Log { process, .. } => {
             let start = start_of(trace, process)?;
             let cause = event.cause?.index();
@@ -86,7 +86,8 @@ pub fn interleaved(trace: &Trace) -> Option<Trace> {
         }
         _ => None,
     };
-    let (at, start) = trace.events.iter().enumerate().find_map(|(at, event)| Some((at, tells(event)?)))?;
+    let (at, start) =
+        trace.events.iter().enumerate().find_map(|(at, event)| Some((at, earlier_input(event)?)))?;
     let mut trace = trace.clone();
     trace.events[at].cause = Some(super::mutate::id(start));
     Some(trace)

@@ -44,7 +44,7 @@ pub fn played(text: &str) -> Result<Parts, String> {
     let (good, broken) = if script.cure { (&with, &without) } else { (&without, &with) };
     expect(&script, good, |verdict| *verdict == Verdict::Holds)?;
     expect(&script, broken, |verdict| matches!(verdict, Verdict::Broken(_)))?;
-    words_tell_apart(&script, &transcript(good), &transcript(broken))?;
+    check_expected_text(&script, &transcript(good), &transcript(broken))?;
     let whole = |trace: &Trace| format!("{}{}\n", transcript(trace), last_line(&script.claim, trace));
     Ok(Parts { without: whole(&without), with: whole(&with), broken: broken.clone() })
 }
@@ -65,7 +65,7 @@ fn each_marked_line_matters(script: &Script, with: &Trace) -> Result<(), String>
     }
 }
 
-fn words_tell_apart(script: &Script, good: &str, broken: &str) -> Result<(), String> {
+fn check_expected_text(script: &Script, good: &str, broken: &str) -> Result<(), String> {
     if script.shows.is_empty() && script.misses.is_empty() {
         return Err("no words are named that tell the runs apart".to_owned());
     }

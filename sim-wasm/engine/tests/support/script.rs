@@ -78,7 +78,7 @@ impl Script {
 /// What happened, one event a line.
 pub fn transcript(trace: &Trace) -> String {
     let line = |(place, event): (u32, &trace::Event)| {
-        format!("{:>10}  {}\n", event.at.to_string(), trace::tell(trace, EventId(place)))
+        format!("{:>10}  {}\n", event.at.to_string(), trace::describe(trace, EventId(place)))
     };
     (0..).zip(&trace.events).map(line).collect()
 }

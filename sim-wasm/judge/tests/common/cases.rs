@@ -124,26 +124,30 @@ pub fn try_case(case: &Case) -> Option<Digest> {
     };
     thread.join().expect("it has sent its result");
     check(case, &judged);
-    judged.digest.filter(|_| judged.diagnostics.iter().all(|told| told.severity != Severity::Fatal))
+    judged
+        .digest
+        .filter(|_| judged.diagnostics.iter().all(|diagnostic| diagnostic.severity != Severity::Fatal))
 }
 
 fn check(case: &Case, judged: &Judged) {
     let name = &case.name;
     assert!(
-        !judged.passed || judged.diagnostics.iter().all(|told| told.severity == Severity::Note),
+        !judged.passed || judged.diagnostics.iter().all(|diagnostic| diagnostic.severity == Severity::Note),
         "{name}"
     );
-    let Some(told) = judged.diagnostics.iter().find(|told| told.message.contains(&case.expected)) else {
+    let Some(diagnostic) =
+        judged.diagnostics.iter().find(|diagnostic| diagnostic.message.contains(&case.expected))
+    else {
         panic!("{name}: nothing says {:?} but\n{}", case.expected, listed(&judged.diagnostics));
     };
-    assert!(told.message.chars().count() < 1_000, "{name}: says too much");
-    match told.frames.last() {
+    assert!(diagnostic.message.chars().count() < 1_000, "{name}: says too much");
+    match diagnostic.frames.last() {
         Some(frame) => {
             let line = case.program.lines().nth(frame.line as usize - 1).unwrap_or_default();
             let shown = frame.code.trim_end_matches('…');
             assert!(line.trim().starts_with(shown), "{name}: line {} is not {shown:?}", frame.line);
         }
-        None => assert!(!case.at_a_line, "{name}: no line is named for {:?}", told.message),
+        None => assert!(!case.at_a_line, "{name}: no line is named for {:?}", diagnostic.message),
     }
 }
 

@@ -77,12 +77,12 @@ pub fn passes(above: &str, go: &str) -> ScenarioReport {
 }
 
 /// What a program is told first, and at which line of its text.
-pub fn told(program: &str, scenario: &str) -> (String, String) {
+pub fn error_and_line(program: &str, scenario: &str) -> (String, String) {
     let report = run(program, scenario);
-    let told =
+    let diagnostic =
         first_error(&report.diagnostics).unwrap_or_else(|| panic!("nothing is told: {:?}", report.checks));
-    let line = told.line().and_then(|line| program.lines().nth(line as usize - 1)).unwrap_or_default();
-    (told.message.clone(), line.trim().to_owned())
+    let line = diagnostic.line().and_then(|line| program.lines().nth(line as usize - 1)).unwrap_or_default();
+    (diagnostic.message.clone(), line.trim().to_owned())
 }
 
 /// Answers what it has read in capitals, once the caller has ended.

@@ -27,8 +27,14 @@ pub fn first_error(diagnostics: &[Diagnostic]) -> Option<&Diagnostic> {
 
 /// Diagnostics, a line each, to be read when a test fails.
 pub fn listed(diagnostics: &[Diagnostic]) -> String {
-    let line = |told: &Diagnostic| {
-        format!("  {:?} at line {:?}: {} ({:?})\n", told.severity, told.line(), told.message, told.advice)
+    let line = |diagnostic: &Diagnostic| {
+        format!(
+            "  {:?} at line {:?}: {} ({:?})\n",
+            diagnostic.severity,
+            diagnostic.line(),
+            diagnostic.message,
+            diagnostic.advice
+        )
     };
     diagnostics.iter().map(line).collect()
 }

@@ -4,15 +4,15 @@ use crate::support::{NODE, exam, play};
 use trace::{Diagnostic, Severity};
 
 /// What ended a run, and the line of the scenario that it names.
-fn told(body: &str) -> (Diagnostic, String) {
+fn fatal_error_and_line(body: &str) -> (Diagnostic, String) {
     let exam = exam(body);
     let report = judge::run(&exam, NODE, "play", 1).expect("the scenario loads");
     assert!(!report.passed());
-    let told = report.diagnostics.into_iter().find(|told| told.severity == Severity::Fatal);
-    let told = told.expect("the run was ended");
-    let line = told.line().and_then(|line| exam.scenarios.lines().nth(line as usize - 1));
+    let diagnostic = report.diagnostics.into_iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
+    let diagnostic = diagnostic.expect("the run was ended");
+    let line = diagnostic.line().and_then(|line| exam.scenarios.lines().nth(line as usize - 1));
     let line = line.unwrap_or_default().trim().to_owned();
-    (told, line)
+    (diagnostic, line)
 }
 
 #[test]
@@ -89,14 +89,14 @@ fn an_exception_that_nobody_awaits_is_told_with_its_line() {
         "while True:\n    await sleep(1000000)",
     ];
     for end in ends {
-        let (error, line) = told(&format!("{broken}{end}"));
+        let (error, line) = fatal_error_and_line(&format!("{broken}{end}"));
         assert_eq!(
             (error.message.as_str(), line.as_str()),
             ("KeyError: nope", "return {}[\"nope\"]"),
             "{end}"
         );
     }
-    let (error, line) = told(&format!("{broken}await w"));
+    let (error, line) = fatal_error_and_line(&format!("{broken}await w"));
     assert_eq!((error.message.as_str(), line.as_str()), ("KeyError: nope", "return {}[\"nope\"]"));
 }
 
@@ -112,10 +112,10 @@ fn a_scenario_without_end_is_told_with_the_line_that_it_waits_at() {
         ),
     ];
     for (body, at, words) in cases {
-        let (error, line) = told(body);
+        let (error, line) = fatal_error_and_line(body);
         assert!(error.message.contains(words) && line == at, "{error:?}");
     }
-    let (error, _) = told("while True:\n    await sleep(100000)");
+    let (error, _) = fatal_error_and_line("while True:\n    await sleep(100000)");
     assert!(
         error.message.ends_with("while the scenario was waiting in line 11: `await sleep(100000)`"),
         "{error:?}"
@@ -124,6 +124,6 @@ fn a_scenario_without_end_is_told_with_the_line_that_it_waits_at() {
 
 #[test]
 fn whoever_looks_for_asyncio_is_told_of_start() {
-    let (error, _) = told("import asyncio\nasyncio.create_task(sleep(1))");
+    let (error, _) = fatal_error_and_line("import asyncio\nasyncio.create_task(sleep(1))");
     assert!(error.advice.as_deref().unwrap_or_default().contains("`start(...)`"), "{error:?}");
 }

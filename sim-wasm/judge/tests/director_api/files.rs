@@ -70,13 +70,13 @@ fn works(top: &str, body: &str) {
 }
 
 /// What ended a run, and the text of the line that it names.
-fn told(top: &str, body: &str) -> (Diagnostic, String) {
+fn fatal_error_and_line(top: &str, body: &str) -> (Diagnostic, String) {
     let (report, text) = run(top, body);
-    let told = report.diagnostics.into_iter().find(|told| told.severity == Severity::Fatal);
-    let told = told.expect("the run was ended");
-    assert_eq!(told.blame, Blame::Scenario);
-    let line = told.line().and_then(|line| text.lines().nth(line as usize - 1)).unwrap_or_default();
-    (told, line.trim().to_owned())
+    let diagnostic = report.diagnostics.into_iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
+    let diagnostic = diagnostic.expect("the run was ended");
+    assert_eq!(diagnostic.blame, Blame::Scenario);
+    let line = diagnostic.line().and_then(|line| text.lines().nth(line as usize - 1)).unwrap_or_default();
+    (diagnostic, line.trim().to_owned())
 }
 
 #[test]
@@ -151,7 +151,7 @@ check("works", count == 5, "and variables")
 
 #[test]
 fn a_name_that_is_not_there_is_told_with_its_line() {
-    let (error, line) = told("", "who()");
+    let (error, line) = fatal_error_and_line("", "who()");
     assert_eq!((error.message.as_str(), line.as_str()), ("NameError: name 'who' is not defined", "who()"));
     let cases = [
         ("from lib.probe import asks\n", "lib/probe.py has no `asks`", Some(1)),
@@ -175,7 +175,7 @@ fn a_function_of_a_module_that_fails_names_both_lines() {
         "await start(later([]))",
     ];
     for call in calls {
-        let (error, line) = told("from lib.probe import first, later", call);
+        let (error, line) = fatal_error_and_line("from lib.probe import first, later", call);
         assert_eq!(error.message, format!("IndexError: list index out of range{place}"), "{call}");
         assert_eq!(line, call);
     }
@@ -232,9 +232,10 @@ async def missing():
     let program = "from sim import node, reply\n@node.on(\"echo\")\ndef echo(msg):\n    reply(msg, {\"type\": \"echo_ok\", \"echo\": 1})\n";
     let report = judge::run(&exam, program, "play", 1).expect("the scenario loads");
     assert!(report.passed(), "{:#?}\n{:#?}", report.checks, report.diagnostics);
-    let told: Vec<_> = report.diagnostics.iter().map(|told| (told.blame, told.message.as_str())).collect();
+    let diagnostic: Vec<_> =
+        report.diagnostics.iter().map(|diagnostic| (diagnostic.blame, diagnostic.message.as_str())).collect();
     let expected = "IndexError: list index out of range, in lib/worker.py line 9: `return [][0]`";
-    assert_eq!(told, [(Blame::Scenario, expected)]);
+    assert_eq!(diagnostic, [(Blame::Scenario, expected)]);
     let report = judge::run(&exam, program, "missing", 1).expect("the scenario loads");
     assert!(
         report.diagnostics[0].message.contains("there is no program tracks/lib/none.py"),

@@ -154,8 +154,8 @@ check.always("safe", field="even", is_=True)
     let old = judged(&body("watch(fields=[\"even\"])").replace("is_=True", "**{\"is\": True}"));
     assert_eq!(safe(&old), safe(&report), "the option as it was written before, and fewer fields");
     let blind = judged(&body(""));
-    let told = format!("{:?}", blind.diagnostics);
-    assert!(told.contains("no views were written down: call watch()"), "{told}");
+    let diagnostics = format!("{:?}", blind.diagnostics);
+    assert!(diagnostics.contains("no views were written down: call watch()"), "{diagnostics}");
 }
 
 #[test]
@@ -236,7 +236,7 @@ fn a_long_list_is_watched_as_it_grows_shrinks_and_changes() {
         let changed = judged_of_a_list(&changed, append_only);
         let expected = format!("index {}", index + 1);
         assert!(
-            matches!(&changed, Outcome::Fail { reason: told, .. } if told.contains(&expected)),
+            matches!(&changed, Outcome::Fail { reason: actual, .. } if actual.contains(&expected)),
             "{changed:?}"
         );
     }

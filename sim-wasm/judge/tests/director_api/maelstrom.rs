@@ -211,8 +211,8 @@ fn outcome(workload: &str, check: &str, program: &str) -> (Outcome, String) {
 #[test]
 fn a_program_that_is_right_passes_the_check_of_its_workload() {
     for (workload, check, program, _) in CASES {
-        let (outcome, told) = outcome(workload, check, program);
-        assert!(outcome.is_pass(), "{workload}: {outcome:?}\n{told}");
+        let (outcome, diagnostics) = outcome(workload, check, program);
+        assert!(outcome.is_pass(), "{workload}: {outcome:?}\n{diagnostics}");
     }
 }
 
@@ -220,10 +220,10 @@ fn a_program_that_is_right_passes_the_check_of_its_workload() {
 fn one_mistake_in_it_fails_with_a_reason() {
     for (workload, check, program, (right, replacement)) in CASES {
         assert!(program.contains(right), "{workload}: {right}");
-        let (outcome, told) = outcome(workload, check, &program.replace(right, replacement));
+        let (outcome, diagnostics) = outcome(workload, check, &program.replace(right, replacement));
         assert!(
             matches!(&outcome, Outcome::Fail { reason, .. } if reason.ends_with('.')),
-            "{workload}: {outcome:?}\n{told}"
+            "{workload}: {outcome:?}\n{diagnostics}"
         );
     }
 }

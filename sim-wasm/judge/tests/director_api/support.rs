@@ -32,7 +32,8 @@ pub fn exam(body: &str) -> Exam {
 /// Plays a scenario that must work.
 pub fn play(body: &str) -> ScenarioReport {
     let report = judge::run(&exam(body), NODE, "play", 1).expect("the scenario loads");
-    let errors: Vec<_> = report.diagnostics.iter().filter(|told| told.severity == Severity::Fatal).collect();
+    let errors: Vec<_> =
+        report.diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Fatal).collect();
     assert!(report.passed() && errors.is_empty(), "{body}\n{:#?}\n{errors:#?}", report.checks);
     report
 }

@@ -63,9 +63,9 @@ impl BatchCast {
         }
     }
 
-    fn pass_on(&mut self, news: Option<usize>, teller: ProcessId, context: &NodeContext<'_, '_>) {
+    fn pass_on(&mut self, news: Option<usize>, sender: ProcessId, context: &NodeContext<'_, '_>) {
         let Some(place) = news else { return };
-        for neighbour in self.links.all_but(teller, context) {
+        for neighbour in self.links.all_but(sender, context) {
             self.outboxes.entry(neighbour).or_default().insert(place, None);
         }
     }

@@ -61,7 +61,7 @@ const PROBE_MS: u64 = 1_000;
 #[derive(Debug, Clone)]
 enum DetourRequest {
     /// Whether this node has a value, by its place, after those were gone around.
-    Tell { to: ProcessId, place: usize, around: Vec<ProcessId> },
+    Gossip { to: ProcessId, place: usize, around: Vec<ProcessId> },
     /// Whether it is there; `is_first` if it has not been silent to the one before.
     Probe { to: ProcessId, is_first: bool },
 }
@@ -93,7 +93,7 @@ impl DetourTree {
         context: &mut NodeContext<'_, '_>,
     ) {
         self.last_number += 1;
-        let (DetourRequest::Tell { to, .. } | DetourRequest::Probe { to, .. }) = request;
+        let (DetourRequest::Gossip { to, .. } | DetourRequest::Probe { to, .. }) = request;
         fields.push(("msg_id", Value::Int(self.last_number.cast_signed())));
         context.send(to, kind, fields);
         context.after(self.last_number, CONFIRM_MS);
@@ -102,7 +102,7 @@ impl DetourTree {
 
     fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(number) = message.in_reply_to().map(i64::cast_unsigned) else { return };
-        let Some(DetourRequest::Tell { to, .. } | DetourRequest::Probe { to, .. }) = self.open.get(&number)
+        let Some(DetourRequest::Gossip { to, .. } | DetourRequest::Probe { to, .. }) = self.open.get(&number)
         else {
             return;
         };
@@ -130,22 +130,22 @@ impl DetourTree {
     fn learn(
         &mut self,
         value: &Value,
-        teller: ProcessId,
+        sender: ProcessId,
         around: &[ProcessId],
         context: &mut NodeContext<'_, '_>,
     ) {
         let place = self.values.keep(value).or_else(|| self.values.place(value));
         let place = place.expect("a value that is not new is known");
         if self.passed_on.insert(place) {
-            let onward = Links::new(Plan::Tree).all_but(teller, context);
+            let onward = Links::new(Plan::Tree).all_but(sender, context);
             for node in onward.into_iter().filter(|node| !around.contains(node)) {
-                self.tell(node, place, Vec::new(), context);
+                self.send_value(node, place, Vec::new(), context);
             }
         }
     }
 
     /// Sees to it that a value comes to a node, or to those behind it.
-    fn tell(
+    fn send_value(
         &mut self,
         to: ProcessId,
         place: usize,
@@ -157,7 +157,7 @@ impl DetourTree {
         }
         let names = list(around.iter().map(|node| Value::text(context.name(*node))));
         let fields = vec![("message", self.values.at(place).clone()), ("around", names)];
-        self.send_request("gossip", fields, DetourRequest::Tell { to, place, around }, context);
+        self.send_request("gossip", fields, DetourRequest::Gossip { to, place, around }, context);
     }
 
     /// Tells the neighbours of a dead node in its place, but for the one on this side. With each dead node in a row
@@ -172,7 +172,7 @@ impl DetourTree {
         around.push(dead);
         for node in beside(dead, context) {
             if !around.contains(&node) {
-                self.tell(node, place, around.clone(), context);
+                self.send_value(node, place, around.clone(), context);
             }
         }
     }
@@ -240,7 +240,7 @@ impl Program for DetourTree {
 
     fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         match self.open.remove(&token) {
-            Some(DetourRequest::Tell { to, place, around }) => {
+            Some(DetourRequest::Gossip { to, place, around }) => {
                 self.dead.insert(to);
                 self.go_around(to, place, around, context);
                 self.watch(to, context);
@@ -257,7 +257,7 @@ impl Program for DetourTree {
 
     fn variables(&self) -> Fields {
         let unconfirmed = self.open.values().filter_map(|request| match request {
-            DetourRequest::Tell { place, .. } => Some(self.values.at(*place).clone()),
+            DetourRequest::Gossip { place, .. } => Some(self.values.at(*place).clone()),
             DetourRequest::Probe { .. } => None,
         });
         vec![("messages", self.values.all()), ("unconfirmed", list(unconfirmed))]

@@ -48,7 +48,7 @@ pub const MODULE: Module = Module {
            that link to the tree.",
     role: Role::Node,
     settings: &[],
-    make: |_| Box::new(Runs(EagerLazy::over(Links::new(Plan::AsTold)))),
+    make: |_| Box::new(Runs(EagerLazy::over(Links::new(Plan::Topology)))),
 };
 
 /// A value that is on its way over the tree is seldom behind its announcement by more than this.
@@ -62,7 +62,7 @@ struct Held {
     /// Its place among the values.
     place: usize,
     /// Who brought it first; a client, perhaps.
-    teller: ProcessId,
+    sender: ProcessId,
 }
 
 /// A value of which this node has been told that there is one.
@@ -115,16 +115,16 @@ impl EagerLazy {
     /// A neighbour sends a value: the first copy makes its link one of the tree, a second one takes its link out.
     fn gossip(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (Some(id), Some(value)) = (message.text("id"), message.get("message")) else { return };
-        let known_from = self.held.get(id).map(|held| held.teller);
+        let known_from = self.held.get(id).map(|held| held.sender);
         match known_from {
             None => {
                 self.lazy.remove(&message.from);
                 // Somebody may have broadcast the same value under another id.
                 let place = self.values.keep(value).or_else(|| self.values.place(value));
                 let place = place.expect("a value that is not new is known");
-                self.learn(id.to_owned(), Held { place, teller: message.from }, context);
+                self.learn(id.to_owned(), Held { place, sender: message.from }, context);
             }
-            Some(teller) if teller == message.from => {}
+            Some(sender) if sender == message.from => {}
             Some(_) => {
                 self.lazy.insert(message.from);
                 context.send(message.from, "prune", []);
@@ -138,7 +138,7 @@ impl EagerLazy {
             self.timers.remove(&announced.token);
             context.cancel(announced.token);
         }
-        for neighbour in self.links.all_but(held.teller, context) {
+        for neighbour in self.links.all_but(held.sender, context) {
             if self.lazy.contains(&neighbour) {
                 context.send(neighbour, "have", [("id", Value::text(&id))]);
             } else {
@@ -212,7 +212,7 @@ impl Program for EagerLazy {
                 }
                 if let Some(place) = self.values.serve(message, context) {
                     let id = self.new_id(context);
-                    self.learn(id, Held { place, teller: message.from }, context);
+                    self.learn(id, Held { place, sender: message.from }, context);
                 }
             }
         }

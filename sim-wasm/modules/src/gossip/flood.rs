@@ -23,7 +23,7 @@ pub const MODULE: Module = Module {
            acknowledgements.",
     role: Role::Node,
     settings: &[],
-    make: |_| Box::new(Runs(Flood::over(Links::new(Plan::AsTold)))),
+    make: |_| Box::new(Runs(Flood::over(Links::new(Plan::Topology)))),
 };
 
 /// A flood over some links.

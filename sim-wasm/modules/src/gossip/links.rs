@@ -17,7 +17,7 @@ const CHILDREN: usize = 4;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Plan {
     /// Those that the topology puts next to it.
-    AsTold,
+    Topology,
     /// Its parent and its children in a tree of all nodes, filled row by row in the order of their names.
     Tree,
 }
@@ -26,13 +26,13 @@ pub(super) enum Plan {
 #[derive(Debug, Clone)]
 pub(super) struct Links {
     plan: Plan,
-    told: Option<Vec<ProcessId>>,
+    configured: Option<Vec<ProcessId>>,
 }
 
 impl Links {
     /// Nobody has told a topology yet.
     pub const fn new(plan: Plan) -> Self {
-        Self { plan, told: None }
+        Self { plan, configured: None }
     }
 
     /// The same at the beginning of a life.
@@ -45,24 +45,24 @@ impl Links {
         let Some(Value::Map(pairs)) = message.get("topology") else { return };
         let me = context.name(context.me());
         let Some((_, near)) = pairs.iter().find(|(name, _)| name == me) else { return };
-        self.told = Some(match (self.plan, near) {
+        self.configured = Some(match (self.plan, near) {
             (Plan::Tree, _) => tree(context, me, pairs.iter().map(|(name, _)| name.as_str())),
-            (Plan::AsTold, Value::List(names)) => known(context, names.iter().filter_map(Value::as_text)),
-            (Plan::AsTold, _) => return,
+            (Plan::Topology, Value::List(names)) => known(context, names.iter().filter_map(Value::as_text)),
+            (Plan::Topology, _) => return,
         });
     }
 
     /// All neighbours.
     pub fn all(&self, context: &NodeContext<'_, '_>) -> Vec<ProcessId> {
-        self.told.clone().unwrap_or_else(|| match self.plan {
-            Plan::AsTold => context.neighbours(),
+        self.configured.clone().unwrap_or_else(|| match self.plan {
+            Plan::Topology => context.neighbours(),
             Plan::Tree => beside(context.me(), context),
         })
     }
 
     /// All neighbours but whoever told it. A client is no neighbour, so then it is all of them.
-    pub fn all_but(&self, teller: ProcessId, context: &NodeContext<'_, '_>) -> Vec<ProcessId> {
-        self.all(context).into_iter().filter(|neighbour| *neighbour != teller).collect()
+    pub fn all_but(&self, sender: ProcessId, context: &NodeContext<'_, '_>) -> Vec<ProcessId> {
+        self.all(context).into_iter().filter(|neighbour| *neighbour != sender).collect()
     }
 }
 

@@ -47,7 +47,7 @@ const SUSPICION_MS: u64 = 15 * TURN_MS;
 /// Updates on a message at the most.
 const UPDATES_MAX: usize = 6;
 /// So often a node tells one piece of news.
-const TOLD_MAX: u32 = 18;
+const TRANSMISSIONS_MAX: u32 = 18;
 /// A start raises the life by so much.
 const LIVES_PER_START: i64 = 1_000_000;
 /// Has a line for each start.
@@ -189,19 +189,19 @@ impl Beliefs for Members {
         self.claim(node).state == State::Alive
     }
 
-    fn tell(&mut self, context: &NodeContext<'_, '_>) -> Fields {
-        let mut told: Vec<(u32, ProcessId)> =
+    fn take_updates(&mut self, context: &NodeContext<'_, '_>) -> Fields {
+        let mut selected: Vec<(u32, ProcessId)> =
             self.rumours.iter().map(|(node, times)| (*times, *node)).collect();
-        told.sort_unstable();
-        told.truncate(UPDATES_MAX);
-        for (times, node) in &told {
-            if times + 1 >= TOLD_MAX {
+        selected.sort_unstable();
+        selected.truncate(UPDATES_MAX);
+        for (times, node) in &selected {
+            if times + 1 >= TRANSMISSIONS_MAX {
                 self.rumours.remove(node);
             } else {
                 self.rumours.insert(*node, times + 1);
             }
         }
-        vec![("updates", list(told.into_iter().map(|(_, node)| self.update(node, context))))]
+        vec![("updates", list(selected.into_iter().map(|(_, node)| self.update(node, context))))]
     }
 
     fn hear(&mut self, message: &Message<'_>, context: &NodeContext<'_, '_>) {

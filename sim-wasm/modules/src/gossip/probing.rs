@@ -64,7 +64,7 @@ pub(super) trait Beliefs: Clone + Send + 'static {
     }
 
     /// What rides along on a `ping` or `ping_ok`.
-    fn tell(&mut self, _context: &NodeContext<'_, '_>) -> Fields {
+    fn take_updates(&mut self, _context: &NodeContext<'_, '_>) -> Fields {
         Vec::new()
     }
 
@@ -139,7 +139,7 @@ impl<B: Beliefs> Probing<B> {
     fn ping(&mut self, request: PendingProbe, context: &mut NodeContext<'_, '_>) {
         let to = request.to;
         let mut fields = vec![self.register(request)];
-        fields.extend(self.beliefs.tell(context));
+        fields.extend(self.beliefs.take_updates(context));
         context.send(to, "ping", fields);
     }
 
@@ -242,7 +242,7 @@ impl<B: Beliefs> Program for Probing<B> {
             "ping" => {
                 // What it tells comes first, so that who is accused can answer at once.
                 self.beliefs.hear(message, context);
-                let news = self.beliefs.tell(context);
+                let news = self.beliefs.take_updates(context);
                 context.reply(message, "ping_ok", news);
             }
             "ping_ok" => {

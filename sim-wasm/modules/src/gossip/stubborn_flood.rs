@@ -28,7 +28,7 @@ pub const MODULE: Module = Module {
            again every 500 ms until that neighbour has acknowledged it.",
     role: Role::Node,
     settings: &[],
-    make: |_| Box::new(Runs(StubbornFlood::over(Links::new(Plan::AsTold)))),
+    make: |_| Box::new(Runs(StubbornFlood::over(Links::new(Plan::Topology)))),
 };
 
 /// More than any trip there and back in the tasks: up to 200 ms, and 50 more where lines are narrow.

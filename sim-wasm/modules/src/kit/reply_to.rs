@@ -18,7 +18,7 @@ impl ReplyTo {
     }
 
     /// Answers, with `in_reply_to` when there was a number. Nobody is owed a second answer.
-    pub fn tell(
+    pub fn reply(
         self,
         kind: &str,
         fields: impl IntoIterator<Item = (&'static str, Value)>,
@@ -30,7 +30,7 @@ impl ReplyTo {
 
     /// Refuses, with one of Maelstrom's codes and a sentence.
     pub fn refuse(self, code: i64, text: impl Into<String>, context: &mut NodeContext<'_, '_>) {
-        self.tell("error", [("code", Value::Int(code)), ("text", Value::Text(text.into()))], context);
+        self.reply("error", [("code", Value::Int(code)), ("text", Value::Text(text.into()))], context);
     }
 
     /// Answers with what somebody else has said; only the numbers of the envelope are those of this question.

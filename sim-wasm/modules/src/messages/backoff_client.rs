@@ -72,7 +72,7 @@ impl BackoffClient {
         let Some(number) = self.tries.settle(message, context) else { return };
         let Some(request) = self.requests.remove(&number) else { return };
         match message.kind {
-            "work_ok" => request.reply_to.tell("price_ok", [], context),
+            "work_ok" => request.reply_to.reply("price_ok", [], context),
             _ => request.reply_to.pass_on(message, context),
         }
     }

@@ -28,12 +28,12 @@ pub const MODULE: Module = Module {
            (temporarily unavailable).",
     role: Role::Node,
     settings: &[],
-    make: |_| Box::new(Runs(BootstrapNode { told: None })),
+    make: |_| Box::new(Runs(BootstrapNode { config: None })),
 };
 
 #[derive(Debug, Clone)]
 struct BootstrapNode {
-    told: Option<Init>,
+    config: Option<Init>,
 }
 
 /// What an `init` has said.
@@ -64,15 +64,15 @@ impl Init {
 
 impl Program for BootstrapNode {
     fn fresh(&self) -> Self {
-        Self { told: None }
+        Self { config: None }
     }
 
     fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        match (message.kind, &self.told) {
+        match (message.kind, &self.config) {
             _ if message.in_reply_to().is_some() => {}
             ("init", _) => match Init::read(message) {
                 Some(init) => {
-                    self.told = Some(init);
+                    self.config = Some(init);
                     context.reply(message, "init_ok", []);
                 }
                 None => context.refuse(message, 12, "an init has a node_id, and it is one of its node_ids"),
@@ -84,6 +84,6 @@ impl Program for BootstrapNode {
     }
 
     fn variables(&self) -> Fields {
-        self.told.as_ref().map_or_else(Fields::new, |init| init.fields().into())
+        self.config.as_ref().map_or_else(Fields::new, |init| init.fields().into())
     }
 }

@@ -25,12 +25,12 @@ pub(super) fn wish<'a>(
 }
 
 /// The answer has come: the customer is told all of it, a refusal, too.
-pub(super) fn tell(customer: ReplyTo, response: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-    customer.tell("relay_ok", [("answer", response.body.clone())], context);
+pub(super) fn reply(customer: ReplyTo, response: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    customer.reply("relay_ok", [("answer", response.body.clone())], context);
 }
 
 /// No answer has come in time.
-pub(super) fn tell_unknown(customer: ReplyTo, context: &mut NodeContext<'_, '_>) {
+pub(super) fn reply_timeout(customer: ReplyTo, context: &mut NodeContext<'_, '_>) {
     customer.refuse(UNKNOWN, "no answer has come in time", context);
 }
 
@@ -41,7 +41,7 @@ pub(super) fn price(article: i64, apart: i64, context: &NodeContext<'_, '_>) -> 
 }
 
 /// Answers `price {article}` at once, or refuses what names no article.
-pub(super) fn tell_price(message: &Message<'_>, apart: i64, context: &mut NodeContext<'_, '_>) {
+pub(super) fn reply_price(message: &Message<'_>, apart: i64, context: &mut NodeContext<'_, '_>) {
     match message.int("article") {
         Some(article) => {
             let price = price(article, apart, context);

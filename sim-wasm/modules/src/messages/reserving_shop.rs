@@ -100,7 +100,7 @@ impl ReservingShop {
     fn verdict(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(claim) = self.claims.settle(message, context) else { return };
         if message.get("approved") == Some(&Value::Bool(true)) {
-            claim.buyer.tell("take_ok", [("item", Value::Text(claim.item))], context);
+            claim.buyer.reply("take_ok", [("item", Value::Text(claim.item))], context);
         } else {
             self.give_back(claim, REFUSED, "the auditor refused", context);
         }

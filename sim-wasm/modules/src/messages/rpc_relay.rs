@@ -78,7 +78,7 @@ impl RpcRelay {
         let Some((reply_to, article)) = self.looked_up.remove(&token) else { return };
         if article < ARTICLES {
             let price = relaying::price(article, ARTICLES, context);
-            reply_to.tell("price_ok", [("price", price)], context);
+            reply_to.reply("price_ok", [("price", price)], context);
         } else {
             reply_to.refuse(NOT_FOUND, format!("no article {article}"), context);
         }
@@ -94,7 +94,7 @@ impl Program for RpcRelay {
         match message.kind {
             _ if message.in_reply_to().is_some() => {
                 if let Some(customer) = self.calls.settle(message, context) {
-                    relaying::tell(customer, message, context);
+                    relaying::reply(customer, message, context);
                 }
             }
             "relay" => self.relay(message, context),
@@ -107,7 +107,7 @@ impl Program for RpcRelay {
         if token & LOOKS_UP != 0 {
             self.found(token, context);
         } else if let Some(customer) = self.calls.expire(token) {
-            relaying::tell_unknown(customer, context);
+            relaying::reply_timeout(customer, context);
         }
     }
 

@@ -121,7 +121,7 @@ impl ScatterGather {
             self.calls.give_up(msg_id);
         }
         let responses = list(round.slots.into_iter().map(|slot| slot.unwrap_or(Value::Null)));
-        round.customer.tell("compare_ok", [("answers", responses)], context);
+        round.customer.reply("compare_ok", [("answers", responses)], context);
     }
 }
 
@@ -134,7 +134,7 @@ impl Program for ScatterGather {
         match message.kind {
             _ if message.in_reply_to().is_some() => self.on_response(message, context),
             "compare" => self.compare(message, context),
-            "price" => relaying::tell_price(message, APART, context),
+            "price" => relaying::reply_price(message, APART, context),
             other => context.refuse(message, 10, format!("it compares prices, and knows no {other}")),
         }
     }

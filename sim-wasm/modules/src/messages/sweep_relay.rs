@@ -83,18 +83,18 @@ impl Program for SweepRelay {
         match message.kind {
             _ if message.in_reply_to().is_some() => {
                 if let Some(open) = self.calls.settle(message, context) {
-                    relaying::tell(open.customer, message, context);
+                    relaying::reply(open.customer, message, context);
                 }
             }
             "relay" => self.relay(message, context),
-            "price" => relaying::tell_price(message, APART, context),
+            "price" => relaying::reply_price(message, APART, context),
             other => context.refuse(message, 10, format!("a relay knows no {other}")),
         }
     }
 
     fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
         while let Some(customer) = self.give_up_oldest(context.now_ms()) {
-            relaying::tell_unknown(customer, context);
+            relaying::reply_timeout(customer, context);
         }
         context.after(SWEEP, SWEEPS_EVERY_MS);
     }

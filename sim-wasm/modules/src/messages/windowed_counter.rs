@@ -201,7 +201,7 @@ impl Program for Counter {
     fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
         self.is_up &= ok;
         let Some((reply_to, total)) = self.waiting.remove(&token).filter(|_| self.is_up) else { return };
-        reply_to.tell("add_ok", [("total", Value::Int(total))], context);
+        reply_to.reply("add_ok", [("total", Value::Int(total))], context);
     }
 
     fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {

@@ -122,14 +122,14 @@ impl Order {
             Value::Int(i64::try_from(ms).unwrap_or(i64::MAX))
         };
         let in_reply_to = self.msg_id.clone().map(|id| ("in_reply_to", id));
-        let told = [
+        let fields = [
             ("sent", Value::Int(self.sent)),
             ("answered", Value::Int(self.responses)),
             ("errors", Value::Int(self.errors)),
             ("p50", at(50)),
             ("p99", at(99)),
         ];
-        context.send(self.from, "drive_ok", in_reply_to.into_iter().chain(told));
+        context.send(self.from, "drive_ok", in_reply_to.into_iter().chain(fields));
     }
 }
 

@@ -46,7 +46,7 @@ pub fn reads(nodes: usize, at_ms: u64) -> Vec<(u64, Act)> {
 }
 
 /// The same request of each of so many nodes, at the beginning.
-pub fn told(nodes: usize, body: &str) -> Vec<(u64, Act)> {
+pub fn request_all(nodes: usize, body: &str) -> Vec<(u64, Act)> {
     (0..nodes).map(|node| (0, request(node, body))).collect()
 }
 

@@ -2,14 +2,18 @@
 //! a test says when a page there is not what its table tells.
 
 use super::{DIRECTOR_PAGE, Entry, NODE_PAGE, Page, Section};
-use crate::director::{told_checks, told_workloads};
+use crate::director::{render_checks, render_workloads};
 use std::fmt::Write as _;
 
 /// Every page, by the name of its file in `docs/`.
 #[must_use]
 pub fn reference() -> Vec<(&'static str, String)> {
-    let director = rendered(&DIRECTOR_PAGE) + &told_workloads();
-    vec![(NODE_PAGE.file, rendered(&NODE_PAGE)), (DIRECTOR_PAGE.file, director), ("checks.md", told_checks())]
+    let director = rendered(&DIRECTOR_PAGE) + &render_workloads();
+    vec![
+        (NODE_PAGE.file, rendered(&NODE_PAGE)),
+        (DIRECTOR_PAGE.file, director),
+        ("checks.md", render_checks()),
+    ]
 }
 
 fn rendered(page: &Page) -> String {
@@ -114,11 +118,11 @@ mod tests {
             ("_SimMailbox", "mailbox"),
         ];
         for (class, object) in objects {
-            let told =
+            let documented =
                 NODE_PAGE.entries().filter_map(|entry| entry.name.strip_prefix(object)?.strip_prefix('.'));
-            let mut told: Vec<&str> = told.collect();
-            told.sort_unstable();
-            assert_eq!(members(class), told, "{object}");
+            let mut documented: Vec<&str> = documented.collect();
+            documented.sort_unstable();
+            assert_eq!(members(class), documented, "{object}");
         }
     }
 }

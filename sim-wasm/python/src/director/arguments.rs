@@ -363,8 +363,8 @@ mod tests {
     fn signatures_are_read_as_they_are_written() {
         let signature = Signature::of(&ENTRY);
         assert!(signature.takes_rest && !signature.takes_options);
-        let told: Vec<_> = signature.parameters.iter().map(|one| (one.name, one.is_required)).collect();
-        assert_eq!(told, [("on", true), ("off", false)]);
+        let parameters: Vec<_> = signature.parameters.iter().map(|one| (one.name, one.is_required)).collect();
+        assert_eq!(parameters, [("on", true), ("off", false)]);
         assert_eq!(parts("()"), [""; 0]);
     }
 

@@ -2,7 +2,7 @@
 //! names (see [`super::names`]), and what goes wrong in `lib` is told with its line there and the scenario's.
 
 use super::names::{self, Missing, Names, columns_of_marks, unmarked};
-use super::script::told;
+use super::script::explain_exception;
 use crate::explain::shortened;
 use crate::source::{Script, SourceText};
 use monty_types::MontyException;
@@ -38,10 +38,10 @@ impl Files {
     }
 
     /// What ended a scenario. `fed` holds what tracebacks call the files, as far as they were fed.
-    pub fn told(&self, exception: &MontyException, fed: &[String]) -> Diagnostic {
+    pub fn explain(&self, exception: &MontyException, fed: &[String]) -> Diagnostic {
         let (main, modules) = self.0.split_last().expect("there is a scenarios.py");
         let name = fed.get(modules.len()).map_or("", String::as_str);
-        let mut diagnostic = told(exception, &main.script, name);
+        let mut diagnostic = explain_exception(exception, &main.script, name);
         for frame in &mut diagnostic.frames {
             let line =
                 main.script.text.lines().nth(frame.line.saturating_sub(1) as usize).unwrap_or_default();

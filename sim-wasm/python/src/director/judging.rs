@@ -310,7 +310,7 @@ fn capital(message: &str) -> String {
 // ---- the page ----------------------------------------------------------------------------------
 
 /// The checks, for the reference page.
-pub fn told_checks() -> String {
+pub fn render_checks() -> String {
     let mut text = String::from(PAGE_BEGINS);
     for family in FAMILIES {
         // Writing to a String cannot fail.
@@ -318,12 +318,12 @@ pub fn told_checks() -> String {
         if !family.description.is_empty() {
             let _ = write!(text, "\n{}\n", family.description.trim_end());
         }
-        family.checks.iter().for_each(|check| told_check(check, &mut text));
+        family.checks.iter().for_each(|check| render_check(check, &mut text));
     }
     text
 }
 
-fn told_check(check: &Check, text: &mut String) {
+fn render_check(check: &Check, text: &mut String) {
     let number = if check.is_number { " Its result is a number." } else { "" };
     let by = match check.needs {
         Needs::History => "operations",

@@ -176,8 +176,8 @@ impl DirectorHost<'_> {
 
     pub(super) fn load_ops(&mut self, arguments: &Arguments<'_>) -> Done {
         let operations = self.with_load(arguments, |held, _| held.load.operations().to_vec())?;
-        let told = operations.iter().map(|operation| self.told_operation(operation));
-        Ok(HostResponse::Value(MontyObject::list(told)))
+        let objects = operations.iter().map(|operation| self.operation_to_python(operation));
+        Ok(HostResponse::Value(MontyObject::list(objects)))
     }
 
     /// The operations of a load as the trace knows them, and where its final ones were called.
@@ -216,7 +216,7 @@ impl DirectorHost<'_> {
         ])))
     }
 
-    fn told_operation(&self, operation: &Operation) -> MontyObject {
+    fn operation_to_python(&self, operation: &Operation) -> MontyObject {
         let (response, code) = match &operation.outcome {
             Some(OpOutcome::Ok(payload)) => (Some(payload), None),
             Some(OpOutcome::Refused { code, body }) => (Some(body), Some(*code)),
@@ -323,7 +323,7 @@ fn pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
 }
 
 /// The page's table of workloads: what each asks, and what may be set.
-pub fn told_workloads() -> String {
+pub fn render_workloads() -> String {
     use std::fmt::Write as _;
     let mut text = String::from("\n## The workloads\n");
     for workload in workloads::WORKLOADS {

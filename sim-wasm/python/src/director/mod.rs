@@ -28,8 +28,8 @@ mod trouble;
 mod watching;
 
 pub use cast::{Cast, Part};
-pub use judging::told_checks;
-pub use loads::told_workloads;
+pub use judging::render_checks;
+pub use loads::render_workloads;
 pub use names::LIBRARY;
 pub use provided::ProvidedNodes;
 pub use scenarios::{Declared, Scenarios};

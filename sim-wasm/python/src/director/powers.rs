@@ -277,9 +277,10 @@ mod tests {
             let body = body.split("\n\n\n").next().unwrap_or_default();
             let defined = body.lines().filter_map(|line| line.split("def ").nth(1)?.split('(').next());
             let defined: BTreeSet<&str> = defined.filter(|name| !name.starts_with('_')).collect();
-            let told = DIRECTOR_PAGE.entries().filter(|entry| !entry.call.is_empty());
-            let told = told.filter_map(|entry| entry.name.strip_prefix(object)?.strip_prefix('.'));
-            assert_eq!(defined, told.collect(), "{object}");
+            let documented = DIRECTOR_PAGE.entries().filter(|entry| !entry.call.is_empty());
+            let documented =
+                documented.filter_map(|entry| entry.name.strip_prefix(object)?.strip_prefix('.'));
+            assert_eq!(defined, documented.collect(), "{object}");
         }
     }
 

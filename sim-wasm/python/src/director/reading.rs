@@ -92,12 +92,12 @@ impl DirectorHost<'_> {
 
     pub(super) fn disk_ops(&self, arguments: &Arguments<'_>) -> Done {
         let wanted = self.maybe_named(arguments, "name")?;
-        let told = |event: EventId,
-                    at: Time,
-                    process: ProcessId,
-                    op: &str,
-                    file: &str,
-                    rest: (&str, MontyObject)| {
+        let to_dict = |event: EventId,
+                       at: Time,
+                       process: ProcessId,
+                       op: &str,
+                       file: &str,
+                       rest: (&str, MontyObject)| {
             dict([
                 ("process", self.name_of(process)),
                 ("op", MontyObject::string(op)),
@@ -111,10 +111,10 @@ impl DirectorHost<'_> {
         let is_wanted = |process: ProcessId| wanted.is_none_or(|wanted| wanted == process);
         list(self.events().filter_map(|(event, Event { at, kind, .. })| match kind {
             EventKind::Disk { process, op, file, bytes } if is_wanted(*process) => {
-                Some(told(event, *at, *process, op.name(), file, ("bytes", count(*bytes))))
+                Some(to_dict(event, *at, *process, op.name(), file, ("bytes", count(*bytes))))
             }
             EventKind::Synced { process, file, ok } if is_wanted(*process) => {
-                Some(told(event, *at, *process, "synced", file, ("ok", MontyObject::bool(*ok))))
+                Some(to_dict(event, *at, *process, "synced", file, ("ok", MontyObject::bool(*ok))))
             }
             _ => None,
         }))
@@ -162,39 +162,39 @@ impl DirectorHost<'_> {
     }
 
     pub(super) fn connections(&self) -> Done {
-        let mut connections: BTreeMap<ConnectionId, Told> = BTreeMap::new();
+        let mut connections: BTreeMap<ConnectionId, ConnectionSummary> = BTreeMap::new();
         for (event, Event { at, kind, .. }) in self.events() {
             if let EventKind::Stream { connection, what } = kind {
-                let told = connections.entry(*connection).or_default();
-                told.events.push(event);
-                told.note(*at, what);
+                let summary = connections.entry(*connection).or_default();
+                summary.events.push(event);
+                summary.note(*at, what);
             }
         }
-        list(connections.iter().map(|(connection, told)| self.told_of(*connection, told)))
+        list(connections.iter().map(|(connection, summary)| self.connection_to_python(*connection, summary)))
     }
 
-    fn told_of(&self, connection: ConnectionId, told: &Told) -> MontyObject {
+    fn connection_to_python(&self, connection: ConnectionId, summary: &ConnectionSummary) -> MontyObject {
         let name = |who: Option<ProcessId>| who.map_or_else(MontyObject::none, |who| self.name_of(who));
         let time = |at: Option<Time>| at.map_or_else(MontyObject::none, in_ms);
-        let bytes = told.bytes.iter().map(|(who, bytes)| (self.name_of(*who), count(*bytes)));
+        let bytes = summary.bytes.iter().map(|(who, bytes)| (self.name_of(*who), count(*bytes)));
         dict([
             ("id", MontyObject::int(i64::from(connection.0))),
-            ("src", name(told.from)),
-            ("dest", name(told.to)),
-            ("asked_at", time(told.requested)),
-            ("accepted_at", time(told.accepted)),
-            ("refused_at", time(told.refused)),
-            ("reset_at", time(told.reset)),
-            ("ended", MontyObject::list(told.ended.iter().map(|who| self.name_of(*who)))),
+            ("src", name(summary.from)),
+            ("dest", name(summary.to)),
+            ("asked_at", time(summary.requested)),
+            ("accepted_at", time(summary.accepted)),
+            ("refused_at", time(summary.refused)),
+            ("reset_at", time(summary.reset)),
+            ("ended", MontyObject::list(summary.ended.iter().map(|who| self.name_of(*who)))),
             ("bytes", MontyObject::dict(bytes)),
-            ("events", MontyObject::list(told.events.iter().map(|event| number(*event)))),
+            ("events", MontyObject::list(summary.events.iter().map(|event| number(*event)))),
         ])
     }
 }
 
 /// What is known of a connection.
 #[derive(Debug, Default)]
-struct Told {
+struct ConnectionSummary {
     from: Option<ProcessId>,
     to: Option<ProcessId>,
     requested: Option<Time>,
@@ -206,7 +206,7 @@ struct Told {
     events: Vec<EventId>,
 }
 
-impl Told {
+impl ConnectionSummary {
     fn note(&mut self, at: Time, what: &StreamEvent) {
         match what {
             StreamEvent::Connect { from, to } => {

@@ -64,7 +64,7 @@ impl Scenarios {
         let mut host = DirectorHost::new(&mut stage, &mut world, &mut nobody, Caller::Scenario);
         let mut fed = Vec::new();
         self.load(&mut session, &mut host, &mut fed)
-            .map_err(|exception| self.files.told(&exception, &fed))?;
+            .map_err(|exception| self.files.explain(&exception, &fed))?;
         Ok(stage.declared)
     }
 

@@ -174,7 +174,7 @@ impl ScriptDirector {
         let stop = HostResponse::Raise(ExcType::KeyboardInterrupt, String::new());
         match self.session.resolve(call, stop, &mut host) {
             Ok(()) => Vec::new(),
-            Err(exception) => self.scenarios.files.told(&exception, &self.fed).frames,
+            Err(exception) => self.scenarios.files.explain(&exception, &self.fed).frames,
         }
     }
 
@@ -199,7 +199,7 @@ impl Director for ScriptDirector {
             return self.breaks(Diagnostic { frames, ..stopped(why) }, world);
         }
         if let Err(exception) = self.go_on(cue, world) {
-            let why = self.scenarios.files.told(&exception, &self.fed);
+            let why = self.scenarios.files.explain(&exception, &self.fed);
             return self.breaks(why, world);
         }
         !self.stage.done && !self.stage.broken
@@ -211,7 +211,7 @@ impl Director for ScriptDirector {
         }
         self.stage.act(MontyObject::string("unheard"));
         if let Err(exception) = self.pump(world) {
-            let why = self.scenarios.files.told(&exception, &self.fed);
+            let why = self.scenarios.files.explain(&exception, &self.fed);
             self.breaks(why, world);
             return;
         }
@@ -253,7 +253,7 @@ const NO_ASYNCIO: &str = "Import `gather` and `start` from `sim`: `start(...)` b
 const NO_FRACTION: &str = "`now()` and other times can have a fraction: write `int(now())`.";
 
 /// What ended a scenario, for its author, and for whoever's program made it too long.
-pub(super) fn told(exception: &MontyException, script: &Script, file: &str) -> Diagnostic {
+pub(super) fn explain_exception(exception: &MontyException, script: &Script, file: &str) -> Diagnostic {
     let mut diagnostic = explain::diagnostic(exception, &[(script, file)], Severity::Fatal);
     let message = exception.message().unwrap_or_default();
     if let Some(missing) = missing_power(message) {

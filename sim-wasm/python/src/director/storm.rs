@@ -10,7 +10,7 @@ use super::host::{DirectorHost, Done, in_ms};
 use super::powers::objects;
 use super::reading::dict;
 use super::scenarios::PRELUDE;
-use super::script::told;
+use super::script::explain_exception;
 use super::stage::Waits;
 use crate::explain;
 use crate::session::{Brake, HostResponse, Session};
@@ -190,7 +190,7 @@ pub fn begin(
 /// What ended a storm, for the learner who wrote it.
 pub fn blown_out(exception: &MontyException, script: &Script, file: &str) -> Diagnostic {
     let message = exception.message().unwrap_or_default();
-    let mut diagnostic = told(exception, script, file);
+    let mut diagnostic = explain_exception(exception, script, file);
     // It is a program like any other: what stops it is told as of a step.
     if let Some((summary, advice)) = explain::end(exception) {
         (diagnostic.message, diagnostic.advice) = (summary.replace("a handler", "`storm`"), Some(advice));

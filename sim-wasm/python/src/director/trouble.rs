@@ -14,7 +14,7 @@ impl DirectorHost<'_> {
                 ends.insert(*fault, event.at);
             }
         }
-        let told = |(number_of, event): (EventId, &Event)| match &event.kind {
+        let to_dict = |(number_of, event): (EventId, &Event)| match &event.kind {
             EventKind::FaultStart { fault, kind } => Some(dict([
                 ("kind", MontyObject::string(word_for(kind))),
                 ("nodes", MontyObject::list(touched(kind).into_iter().map(|node| self.name_of(node)))),
@@ -30,7 +30,7 @@ impl DirectorHost<'_> {
             ])),
             _ => None,
         };
-        list(self.events().filter_map(told))
+        list(self.events().filter_map(to_dict))
     }
 }
 

@@ -109,8 +109,8 @@ fn records(world: &World, reads: &Reads) -> Option<Vec<Record>> {
             None => Value::Null,
             Some(Value::Map(pairs)) => {
                 let read = pairs.iter().filter_map(|(name, value)| {
-                    let told = told(name, value, seen, reads, is_first)?;
-                    Some((name.clone(), told))
+                    let field = select_field(name, value, seen, reads, is_first)?;
+                    Some((name.clone(), field))
                 });
                 Value::Map(read.collect())
             }
@@ -124,7 +124,7 @@ fn records(world: &World, reads: &Reads) -> Option<Vec<Record>> {
 }
 
 /// A field for a record; `None` when the check has no use for it.
-fn told(name: &str, value: &Value, seen: &Seen, reads: &Reads, is_first: bool) -> Option<Value> {
+fn select_field(name: &str, value: &Value, seen: &Seen, reads: &Reads, is_first: bool) -> Option<Value> {
     match value {
         Value::List(items) if reads.log.as_deref() == Some(name) => Some(match change_of(name, seen) {
             Some(Field::Grown { kept, more }) => grown(*kept, more.clone()),

@@ -175,7 +175,7 @@ impl Core {
         let Some(waiting) = self.life.listeners.remove(&end) else { return };
         let mut others = Vec::new();
         for (call, want) in waiting {
-            match tells(notice, want, end) {
+            match socket_response(notice, want, end) {
                 Some(response) => self.life.ready.push_back((call, response)),
                 None => others.push((call, want)),
             }
@@ -313,7 +313,7 @@ fn envelope(from: ProcessId, to: ProcessId, body: &Value, context: &Context<'_>)
 
 /// What whoever waits at a connection is answered when something happens to it; `None` when it is not
 /// what he waits for.
-fn tells(notice: Notice, want: Want, end: i64) -> Option<HostResponse> {
+fn socket_response(notice: Notice, want: Want, end: i64) -> Option<HostResponse> {
     let raise = |(kind, message): NodePyError| Some(HostResponse::Raise(kind, message));
     match (notice, want) {
         (Notice::Opened, Want::Opened) => Some(HostResponse::Value(MontyObject::int(end))),

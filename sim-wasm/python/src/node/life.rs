@@ -119,7 +119,7 @@ pub struct Life {
     pub crypto: BTreeMap<&'static str, u64>,
     /// Where its random bytes come from, and how many blocks of them were made.
     pub random: (u64, u64),
-    pub return_told: bool,
+    pub has_reported_return: bool,
     /// Places whose calls were told to lack an `await`.
     pub unawaited: BTreeSet<Place>,
     pub withheld: Vec<String>,

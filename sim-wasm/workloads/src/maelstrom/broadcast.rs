@@ -21,7 +21,7 @@ pub const INFO: Info = Info {
     build: |settings| {
         let topology = Topology::named(settings.choice("topology"));
         let topology = topology.expect("only names of topologies are let through");
-        Box::new(Broadcast { topology, told: 0 })
+        Box::new(Broadcast { topology, next_value: 0 })
     },
 };
 
@@ -49,7 +49,7 @@ const RPCS: &[Rpc] = &[
 #[derive(Debug, Clone)]
 struct Broadcast {
     topology: Topology,
-    told: u64,
+    next_value: u64,
 }
 
 impl Workload for Broadcast {
@@ -65,8 +65,8 @@ impl Workload for Broadcast {
         if draws.happens(1, 2) {
             return body("read", []);
         }
-        self.told += 1;
-        body("broadcast", [("message", int(self.told - 1))])
+        self.next_value += 1;
+        body("broadcast", [("message", int(self.next_value - 1))])
     }
 
     fn has_finals(&self) -> bool {
@@ -87,11 +87,11 @@ impl Workload for Broadcast {
     }
 
     fn numbered(&self) -> u64 {
-        self.told
+        self.next_value
     }
 
     fn number_after(&mut self, last: u64) {
-        self.told = last;
+        self.next_value = last;
     }
 
     fn fork(&self) -> Box<dyn Workload> {

@@ -7,16 +7,16 @@ use trace::{Payload, ProcessId, Value};
 
 /// What it does about the one who told it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Teller {
+pub enum Forwarding {
     /// Tells it back.
-    IsToldToo,
+    ToAll,
     /// Leaves it out.
     IsSkipped,
 }
 
 #[derive(Debug, Clone)]
 pub struct Flood {
-    teller: Teller,
+    forwarding: Forwarding,
     neighbours: Vec<ProcessId>,
     messages: Vec<Value>,
     /// By number, whether it is known: messages of the workload are small numbers.
@@ -24,8 +24,8 @@ pub struct Flood {
 }
 
 impl Flood {
-    pub const fn new(teller: Teller) -> Self {
-        Self { teller, neighbours: Vec::new(), messages: Vec::new(), known: Vec::new() }
+    pub const fn new(forwarding: Forwarding) -> Self {
+        Self { forwarding, neighbours: Vec::new(), messages: Vec::new(), known: Vec::new() }
     }
 
     fn topology(&mut self, topology: &Value, context: &Context<'_>) {
@@ -47,7 +47,7 @@ impl Flood {
         let body = Value::map([("type", Value::text("broadcast")), ("message", message.clone())]);
         let payload = Arc::new(Payload::Body(body));
         for to in &self.neighbours {
-            if self.teller == Teller::IsToldToo || *to != from {
+            if self.forwarding == Forwarding::ToAll || *to != from {
                 context.effects.push(Effect::Send { to: *to, payload: Arc::clone(&payload) });
             }
         }
@@ -74,7 +74,7 @@ impl Process for Flood {
     }
 
     fn forget(&mut self) {
-        *self = Self::new(self.teller);
+        *self = Self::new(self.forwarding);
     }
 
     fn fork(&self) -> Option<Box<dyn Process>> {

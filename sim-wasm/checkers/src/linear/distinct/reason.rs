@@ -207,7 +207,7 @@ mod tests {
 
     #[test]
     fn reasons_are_told_in_sentences_with_the_names_of_values() {
-        let told = [
+        let cases = [
             (
                 Reason::Overtaken { first: 1, second: 2, was_first_removed: true },
                 "v1 was in the queue before v2 was added, but v2 was removed before any client started to remove v1.",
@@ -229,7 +229,7 @@ mod tests {
                 "A client found nothing, although one of v1, v2 and v3 was there at every moment.",
             ),
         ];
-        for (reason, expected) in told {
+        for (reason, expected) in cases {
             assert_eq!(reason.describe(|value| format!("v{value}")), expected);
         }
     }

@@ -1,7 +1,7 @@
 //! What is held by one at a time, or by so many.
 
 use super::known::Known;
-use super::{Model, Nature, Steps, named, told};
+use super::{Model, Nature, Steps, format_value, named};
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
@@ -26,7 +26,7 @@ enum Call {
 impl Lock {
     fn owner(&self, owner: u32) -> String {
         let owner = self.owners.value(owner);
-        owner.as_text().map_or_else(|| told(owner), str::to_owned)
+        owner.as_text().map_or_else(|| format_value(owner), str::to_owned)
     }
 }
 

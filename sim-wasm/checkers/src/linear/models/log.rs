@@ -1,7 +1,7 @@
 //! A list that is only added to, read by offsets from 0.
 
 use super::known::Known;
-use super::{Model, Nature, Steps, invalid_argument, invalid_result, named, optional, told};
+use super::{Model, Nature, Steps, format_value, invalid_argument, invalid_result, named, optional};
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
@@ -94,12 +94,12 @@ impl Log {
             && self.backwards(state).zip(values.iter().rev()).all(|(own, actual)| own == *actual)
     }
 
-    fn told(&self, value: u32) -> String {
-        told(self.values.value(value))
+    fn format_value(&self, value: u32) -> String {
+        format_value(self.values.value(value))
     }
 
     fn list(&self, values: &[u32]) -> String {
-        told(&Value::List(values.iter().map(|value| self.values.value(*value).clone()).collect()))
+        format_value(&Value::List(values.iter().map(|value| self.values.value(*value).clone()).collect()))
     }
 }
 
@@ -141,9 +141,11 @@ impl Model for Log {
 
     fn details(&self, call: u32, _: &str) -> String {
         match self.calls.get(call) {
-            Call::Append { value, offset: None } => self.told(*value),
-            Call::Append { value, offset: Some(offset) } => format!("{} at {offset}", self.told(*value)),
-            Call::Read { offset, value: Some(value) } => format!("{} at {offset}", self.told(*value)),
+            Call::Append { value, offset: None } => self.format_value(*value),
+            Call::Append { value, offset: Some(offset) } => {
+                format!("{} at {offset}", self.format_value(*value))
+            }
+            Call::Read { offset, value: Some(value) } => format!("{} at {offset}", self.format_value(*value)),
             Call::Read { offset, value: None } => format!("nothing at {offset}"),
             Call::ReadFrom { offset, values } => format!("{} from {offset}", self.list(values)),
         }
@@ -163,15 +165,16 @@ impl Model for Log {
         let holds = self.holds(state);
         match self.calls.get(call) {
             Call::Append { value, offset } => {
-                let (told, next) = (self.told(*value), self.length(state));
+                let (text, next) = (self.format_value(*value), self.length(state));
                 let offset = offset.unwrap_or_default();
-                format!("returned offset {offset} for {told}, but the next offset of {name} was {next}")
+                format!("returned offset {offset} for {text}, but the next offset of {name} was {next}")
             }
             Call::Read { offset, value } => {
-                let told =
-                    |value: Option<u32>| value.map_or_else(|| "nothing".to_owned(), |value| self.told(value));
-                let there = told(self.at(state, *offset));
-                format!("returned {} for offset {offset}, but {name} held {there} there", told(*value))
+                let describe = |value: Option<u32>| {
+                    value.map_or_else(|| "nothing".to_owned(), |value| self.format_value(value))
+                };
+                let there = describe(self.at(state, *offset));
+                format!("returned {} for offset {offset}, but {name} held {there} there", describe(*value))
             }
             Call::ReadFrom { offset, values } => {
                 format!("returned {} from offset {offset} on, but {name} {holds}", self.list(values))

@@ -166,14 +166,14 @@ pub(super) fn model(settings: &Settings) -> Result<Box<dyn Model>, Malformed> {
 
 /// An object by what it is: "the queue", of several "the queue \"a\"".
 fn named(what: &str, key: Option<&Value>) -> String {
-    key.map_or_else(|| format!("the {what}"), |key| format!("the {what} {}", told(key)))
+    key.map_or_else(|| format!("the {what}"), |key| format!("the {what} {}", format_value(key)))
 }
 
 /// Letters of a value that are told from each end of one that is too long.
 const ENDS: usize = 28;
 
 /// A value for a sentence; of a long one its ends.
-fn told(value: &Value) -> String {
+fn format_value(value: &Value) -> String {
     let text = value.to_json();
     let letters = if text.len() <= 2 * ENDS { 0 } else { text.chars().count() };
     if letters <= 2 * ENDS + 5 {
@@ -186,9 +186,9 @@ fn told(value: &Value) -> String {
 
 /// Values for a sentence: `1, 2 and 3`; of many the first and how many more.
 fn listed<'a>(values: impl ExactSizeIterator<Item = &'a Value>) -> String {
-    const TOLD_MAX: usize = 8;
-    let more = values.len().saturating_sub(TOLD_MAX);
-    let mut words: Vec<String> = values.take(TOLD_MAX).map(told).collect();
+    const SHOWN_MAX: usize = 8;
+    let more = values.len().saturating_sub(SHOWN_MAX);
+    let mut words: Vec<String> = values.take(SHOWN_MAX).map(format_value).collect();
     if more > 0 {
         words.push(format!("{more} more"));
     }

@@ -3,7 +3,7 @@
 use super::super::distinct::{self, What};
 use super::super::special::Container;
 use super::known::Known;
-use super::{Blamed, Model, Nature, Steps, invalid_argument, invalid_result, listed, named, told};
+use super::{Blamed, Model, Nature, Steps, format_value, invalid_argument, invalid_result, listed, named};
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
@@ -134,8 +134,8 @@ impl Pile {
         self.states.list(&self.items)
     }
 
-    fn told(&self, value: u32) -> String {
-        told(self.values.value(value))
+    fn format_value(&self, value: u32) -> String {
+        format_value(self.values.value(value))
     }
 }
 
@@ -182,7 +182,7 @@ impl Model for Pile {
 
     fn details(&self, call: u32, _: &str) -> String {
         match *self.calls.get(call) {
-            Call::Put(value) | Call::Take(value) => self.told(value),
+            Call::Put(value) | Call::Take(value) => self.format_value(value),
             Call::TakeNothing => "null".to_owned(),
             Call::TakeAny => String::new(),
         }
@@ -194,27 +194,29 @@ impl Model for Pile {
 
     fn holds(&self, state: u32) -> String {
         let items = self.states.get(state);
-        let told = listed(items.iter().rev().map(|item| self.values.value(*item)));
+        let text = listed(items.iter().rev().map(|item| self.values.value(*item)));
         match items.len() {
             0 => "was empty".to_owned(),
-            1 => format!("held {told}"),
-            _ => format!("held {told} (in the order of removal)"),
+            1 => format!("held {text}"),
+            _ => format!("held {text} (in the order of removal)"),
         }
     }
 
     fn objection(&self, state: u32, call: u32, name: &str) -> String {
         let kind = self.kind;
-        let is_next = |value| format!("{} was {} {name}", self.told(value), kind.next);
+        let is_next = |value| format!("{} was {} {name}", self.format_value(value), kind.next);
         match (*self.calls.get(call), self.next(state)) {
             (Call::Take(value), _) if self.calls.find(&Call::Put(value)).is_none() => {
-                format!("returned {}, but no client ever put it into {name}", self.told(value))
+                format!("returned {}, but no client ever put it into {name}", self.format_value(value))
             }
-            (Call::Take(value), None) => format!("returned {}, but {name} was empty", self.told(value)),
+            (Call::Take(value), None) => {
+                format!("returned {}, but {name} was empty", self.format_value(value))
+            }
             (Call::Take(value), Some(next)) => {
-                format!("returned {}, but {}", self.told(value), is_next(next))
+                format!("returned {}, but {}", self.format_value(value), is_next(next))
             }
             (Call::TakeNothing, Some(next)) => format!("returned nothing, but {}", is_next(next)),
-            (Call::Put(value), _) => format!("put {} into {name}", self.told(value)),
+            (Call::Put(value), _) => format!("put {} into {name}", self.format_value(value)),
             (Call::TakeNothing | Call::TakeAny, _) => format!("took from {name}"),
         }
     }
@@ -241,7 +243,7 @@ impl Model for Pile {
     }
 
     fn value(&self, value: u32) -> String {
-        self.told(value)
+        self.format_value(value)
     }
 
     /// Who put in what is next, or who took the last.

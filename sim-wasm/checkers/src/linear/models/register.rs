@@ -1,7 +1,7 @@
 //! A value that is read and written, compared and set; and such values under keys, which can be appended to.
 
 use super::known::Known;
-use super::{Blamed, Model, Nature, Steps, invalid_argument, named, told};
+use super::{Blamed, Model, Nature, Steps, format_value, invalid_argument, named};
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
@@ -114,13 +114,13 @@ impl Register {
             return String::new();
         }
         match self.failed.get(&value) {
-            Some(write) => format!(". {write} {} had failed", self.told(value)),
-            None => format!(". No client ever wrote {}", self.told(value)),
+            Some(write) => format!(". {write} {} had failed", self.format_value(value)),
+            None => format!(". No client ever wrote {}", self.format_value(value)),
         }
     }
 
-    fn told(&self, number: u32) -> String {
-        told(self.values.value(number))
+    fn format_value(&self, number: u32) -> String {
+        format_value(self.values.value(number))
     }
 }
 
@@ -181,35 +181,42 @@ impl Model for Register {
 
     fn details(&self, call: u32, _: &str) -> String {
         match *self.calls.get(call) {
-            Call::Read(value) | Call::Write(value) | Call::Append(value) => self.told(value),
-            Call::Cas { from, to, .. } => format!("{} to {}", self.told(from), self.told(to)),
+            Call::Read(value) | Call::Write(value) | Call::Append(value) => self.format_value(value),
+            Call::Cas { from, to, .. } => format!("{} to {}", self.format_value(from), self.format_value(to)),
             Call::Delete => String::new(),
         }
     }
 
     fn name(&self, key: Option<&Value>) -> String {
         match key {
-            Some(key) => format!("key {}", told(key)),
+            Some(key) => format!("key {}", format_value(key)),
             None => named("register", None),
         }
     }
 
     fn holds(&self, state: u32) -> String {
-        format!("held {}", self.told(state))
+        format!("held {}", self.format_value(state))
     }
 
     fn objection(&self, state: u32, call: u32, name: &str) -> String {
         let holds = self.holds(state);
         match *self.calls.get(call) {
             Call::Read(value) => {
-                format!("returned {}, but {name} {holds}{}", self.told(value), self.unwritten(value))
+                format!("returned {}, but {name} {holds}{}", self.format_value(value), self.unwritten(value))
             }
             Call::Cas { from, to, .. } => {
                 let unwritten = self.unwritten(from);
-                format!("changed {} to {}, but {name} {holds}{unwritten}", self.told(from), self.told(to))
+                format!(
+                    "changed {} to {}, but {name} {holds}{unwritten}",
+                    self.format_value(from),
+                    self.format_value(to)
+                )
             }
             Call::Append(item) => {
-                format!("appended {}, but {name} {holds}, which can't be appended to", self.told(item))
+                format!(
+                    "appended {}, but {name} {holds}, which can't be appended to",
+                    self.format_value(item)
+                )
             }
             Call::Write(_) | Call::Delete => format!("overwrote {name}"),
         }

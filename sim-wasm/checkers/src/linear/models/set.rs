@@ -3,7 +3,7 @@
 use super::super::distinct::{self, What};
 use super::super::special::Container;
 use super::known::Known;
-use super::{Blamed, Model, Nature, Steps, invalid_result, listed, named, optional, told};
+use super::{Blamed, Model, Nature, Steps, format_value, invalid_result, listed, named, optional};
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
@@ -105,15 +105,15 @@ impl Set {
         elements.into_iter().find(|element| self.has(one, *element) != self.has(other, *element))
     }
 
-    fn told(&self, element: u32) -> String {
-        told(self.elements.value(element))
+    fn format_value(&self, element: u32) -> String {
+        format_value(self.elements.value(element))
     }
 
     /// Why a whole set is not what was read.
     fn difference(&self, state: u32, read: u32, returned: u32, name: &str) -> String {
-        let told = self.told(returned);
+        let text = self.format_value(returned);
         if read == NEVER {
-            return format!("returned {told}, but {name} contains each element only once");
+            return format!("returned {text}, but {name} contains each element only once");
         }
         let (here, there) = (self.members(state), self.members(read));
         let missing: Vec<&Value> = here.iter().filter(|member| !there.contains(member)).copied().collect();
@@ -125,7 +125,7 @@ impl Set {
             (true, _) => has,
             (false, false) => format!("{lacks} and {has}"),
         };
-        format!("returned {told}, but {name} {}: {why}", self.holds(state))
+        format!("returned {text}, but {name} {}: {why}", self.holds(state))
     }
 }
 
@@ -193,17 +193,17 @@ impl Model for Set {
     }
 
     fn value(&self, value: u32) -> String {
-        self.told(value)
+        self.format_value(value)
     }
 
     fn details(&self, call: u32, _: &str) -> String {
         match *self.calls.get(call) {
-            Call::Add(element, None) | Call::Remove(element, None) => self.told(element),
+            Call::Add(element, None) | Call::Remove(element, None) => self.format_value(element),
             Call::Add(element, Some(result))
             | Call::Remove(element, Some(result))
-            | Call::Contains(element, result) => format!("{}: {result}", self.told(element)),
+            | Call::Contains(element, result) => format!("{}: {result}", self.format_value(element)),
             Call::Read { returned: NEVER, .. } => String::new(),
-            Call::Read { returned, .. } => self.told(returned),
+            Call::Read { returned, .. } => self.format_value(returned),
         }
     }
 
@@ -222,8 +222,9 @@ impl Model for Set {
 
     fn objection(&self, state: u32, call: u32, name: &str) -> String {
         let describe = |element, result: bool| {
-            let (told, was) = (self.told(element), if self.has(state, element) { "was" } else { "was not" });
-            format!("of {told} returned {result}, but {told} {was} in {name}")
+            let (text, was) =
+                (self.format_value(element), if self.has(state, element) { "was" } else { "was not" });
+            format!("of {text} returned {result}, but {text} {was} in {name}")
         };
         match *self.calls.get(call) {
             Call::Read { state: read, returned } => self.difference(state, read, returned, name),

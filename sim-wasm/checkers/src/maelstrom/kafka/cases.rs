@@ -5,7 +5,7 @@ use crate::verdict::{Anomaly, Failure, Finding, Mark, Verdict};
 use trace::Value;
 
 /// How many of a kind are told.
-const TOLD_MAX: usize = 8;
+const EXAMPLES_MAX: usize = 8;
 
 /// How many kinds a failure tells of; the others it names.
 const KINDS_MAX: usize = 3;
@@ -52,32 +52,32 @@ const KINDS: [(Kind, &str); 16] = [
 ];
 
 /// A sentence about one case, and the places that show it.
-pub(super) type Told = (String, Vec<Mark>);
+pub(super) type AnomalyExample = (String, Vec<Mark>);
 
 /// All that was found.
 #[derive(Debug, Default)]
 pub(super) struct Cases {
     /// By kind: how many, and the first few.
-    found: [(usize, Vec<Told>); KINDS.len()],
+    found: [(usize, Vec<AnomalyExample>); KINDS.len()],
 }
 
 impl Cases {
     /// Takes note of a case; what is said of it is made only when it will be told.
-    pub(super) fn note(&mut self, kind: Kind, told: impl FnOnce() -> Told) {
+    pub(super) fn note(&mut self, kind: Kind, example: impl FnOnce() -> AnomalyExample) {
         let (count, first) = &mut self.found[kind as usize];
         *count += 1;
-        if first.len() < TOLD_MAX {
-            first.push(told());
+        if first.len() < EXAMPLES_MAX {
+            first.push(example());
         }
     }
 
     /// The kinds that were found, with how many and the first few.
-    fn kinds(&self) -> impl Iterator<Item = (Kind, &'static str, usize, &[Told])> {
+    fn kinds(&self) -> impl Iterator<Item = (Kind, &'static str, usize, &[AnomalyExample])> {
         let kinds = KINDS.iter().zip(&self.found).filter(|(_, (count, _))| *count > 0);
         kinds.map(|((kind, name), (count, first))| (*kind, *name, *count, first.as_slice()))
     }
 
-    fn failing(&self) -> impl Iterator<Item = (&'static str, usize, &[Told])> {
+    fn failing(&self) -> impl Iterator<Item = (&'static str, usize, &[AnomalyExample])> {
         let kinds = self.kinds().filter(|(kind, ..)| *kind != Kind::InternalSendSkip);
         kinds.map(|(_, name, count, first)| (name, count, first))
     }
@@ -86,8 +86,8 @@ impl Cases {
     pub(super) fn failure(&self) -> Option<Finding> {
         let anomalies: Vec<Anomaly> = self
             .failing()
-            .filter_map(|(name, count, told)| {
-                let (reason, marks) = told.first()?;
+            .filter_map(|(name, count, examples)| {
+                let (reason, marks) = examples.first()?;
                 let mut witness = marks.clone();
                 witness.sort_unstable();
                 witness.dedup();
@@ -116,8 +116,8 @@ impl Cases {
         let all = self.kinds().map(|(_, name, ..)| Value::text(name)).collect();
         let bad = self.failing().map(|(name, ..)| Value::text(name)).collect();
         finding = finding.with("error_types", Value::List(all)).with("bad_error_types", Value::List(bad));
-        for (_, name, count, told) in self.kinds() {
-            let errors = told.iter().map(|(reason, _)| Value::text(reason.as_str())).collect();
+        for (_, name, count, examples) in self.kinds() {
+            let errors = examples.iter().map(|(reason, _)| Value::text(reason.as_str())).collect();
             let found = Value::map([("count", int(count)), ("errors", Value::List(errors))]);
             finding = finding.with(name, found);
         }

@@ -3,7 +3,7 @@
 
 use super::super::words::response_location;
 use super::acts::{Act, Acts, Key, Map, Rest};
-use super::cases::{Cases, Kind, Told};
+use super::cases::{AnomalyExample, Cases, Kind};
 use crate::verdict::Mark;
 
 /// All commits and lists of one key.
@@ -185,7 +185,7 @@ impl Acts<'_> {
         key: Key,
         (list, listed): (&Act<'_>, Option<i64>),
         (commit, offset): (&Act<'_>, i64),
-    ) -> Told {
+    ) -> AnomalyExample {
         let response = listed.map_or_else(|| "no offset".to_owned(), |listed| format!("offset {listed}"));
         let reason = format!(
             "{} contains {response} for key {}, but {} had already committed offset {offset}. The commit is lost, so \
@@ -197,7 +197,7 @@ impl Acts<'_> {
         (reason, commit.operation.marks().chain(list.operation.marks()).collect())
     }
 
-    fn commit_ahead(&self, key: Key, (list, listed): (&Act<'_>, i64), most: Option<i64>) -> Told {
+    fn commit_ahead(&self, key: Key, (list, listed): (&Act<'_>, i64), most: Option<i64>) -> AnomalyExample {
         let explanation = most.map_or_else(
             || "no client had committed any offset".to_owned(),
             |most| format!("clients had only committed up to offset {most}"),

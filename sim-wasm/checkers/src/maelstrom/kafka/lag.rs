@@ -41,16 +41,16 @@ pub(super) fn worst(acts: &Acts<'_>) -> Value {
 }
 
 fn known(acts: &Acts<'_>) -> Map<Key, Known> {
-    let mut told: Vec<(Time, Key, i64)> = Vec::new();
+    let mut observations: Vec<(Time, Key, i64)> = Vec::new();
     for act in acts.all.iter().filter(|act| act.operation.is_ok()) {
         let at = act.operation.returned_at.unwrap_or(act.operation.called_at);
         let sent = act.sends.iter().filter_map(|sent| Some((sent.key, sent.offset?)));
         let polled = act.polled.iter().flat_map(|(key, entries)| entries.iter().map(|entry| (*key, entry.0)));
-        told.extend(sent.chain(polled).map(|(key, offset)| (at, key, offset)));
+        observations.extend(sent.chain(polled).map(|(key, offset)| (at, key, offset)));
     }
-    told.sort_unstable();
+    observations.sort_unstable();
     let mut known: Map<Key, Known> = Map::default();
-    for (at, key, offset) in told {
+    for (at, key, offset) in observations {
         let known = known.entry(key).or_default();
         if known.last().is_none_or(|(_, highest)| *highest < offset) {
             known.push((at, offset));

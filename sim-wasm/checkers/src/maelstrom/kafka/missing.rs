@@ -3,7 +3,7 @@
 
 use super::super::words::{int, response_location};
 use super::acts::{Act, Acts, Key, Map, Sent};
-use super::cases::{Cases, Kind, Told};
+use super::cases::{AnomalyExample, Cases, Kind};
 use super::logs::Logs;
 use crate::verdict::Mark;
 use trace::Value;
@@ -90,7 +90,7 @@ impl Acts<'_> {
         format!("{send} stored message {message} at offset {offset} of key {key}")
     }
 
-    fn lost(&self, sent: (&Act<'_>, &Sent, i64), (reader, past): (&Act<'_>, i64)) -> Told {
+    fn lost(&self, sent: (&Act<'_>, &Sent, i64), (reader, past): (&Act<'_>, i64)) -> AnomalyExample {
         let poll = self.describe(reader);
         let passed = if past == sent.2 {
             format!("{poll} returned another message from that offset")
@@ -102,7 +102,7 @@ impl Acts<'_> {
         (reason, sent.0.operation.marks().chain([response_location(reader.operation)]).collect())
     }
 
-    fn unseen(&self, sent: (&Act<'_>, &Sent, i64), look: &Act<'_>) -> Told {
+    fn unseen(&self, sent: (&Act<'_>, &Sent, i64), look: &Act<'_>) -> AnomalyExample {
         let from = look.start_offsets.as_ref().and_then(|requested| requested.get(&sent.1.key));
         let requested = from.map_or_else(String::new, |from| format!(", which started at offset {from}"));
         let final_poll = self.history.describe_as(look.operation, "final poll");

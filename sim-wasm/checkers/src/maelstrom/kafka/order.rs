@@ -3,7 +3,7 @@
 
 use super::super::words::response_location;
 use super::acts::{Act, Acts, Key, Map, Message, Rest, Sent};
-use super::cases::{Cases, Kind, Told};
+use super::cases::{AnomalyExample, Cases, Kind};
 use super::logs::{Logs, Place};
 use crate::verdict::Mark;
 
@@ -242,7 +242,7 @@ impl Acts<'_> {
         sent: &Sent,
         (first, before): (&Act<'_>, i64),
         (second, after): (&Act<'_>, i64),
-    ) -> Told {
+    ) -> AnomalyExample {
         let (key, message) = (self.key(sent.key), self.message(sent.message));
         let seen = if sent.offset.is_some() { "" } else { ", as a poll shows" };
         let same_key = |other: &&Sent| other.key == sent.key;

@@ -2,7 +2,7 @@
 
 use super::super::words::response_location;
 use super::acts::{Act, Acts, Key, Message, Sent};
-use super::cases::{Cases, Kind, Told};
+use super::cases::{AnomalyExample, Cases, Kind};
 use super::logs::{Logs, Place};
 use crate::verdict::Mark;
 use std::collections::BTreeSet;
@@ -23,15 +23,15 @@ pub(super) fn judge(acts: &Acts<'_>, logs: &Logs, cases: &mut Cases) {
         }
     }
     // A message is told once, however many polled it.
-    let mut told = BTreeSet::new();
+    let mut reported = BTreeSet::new();
     for act in &acts.all {
         for (key, entries) in &act.polled {
             for &(offset, message) in entries {
-                if told.contains(&(*key, message)) {
+                if reported.contains(&(*key, message)) {
                     continue;
                 }
                 if let Some((kind, case)) = acts.wrongly_polled(logs, act, (*key, offset, message)) {
-                    told.insert((*key, message));
+                    reported.insert((*key, message));
                     cases.note(kind, || case);
                 }
             }
@@ -75,7 +75,7 @@ impl Acts<'_> {
         places.iter().map(|place| response_location(self.all[place.act].operation)).collect()
     }
 
-    fn inconsistent(&self, key: Key, first: &Place, second: &Place) -> Told {
+    fn inconsistent(&self, key: Key, first: &Place, second: &Place) -> AnomalyExample {
         let reason = format!(
             "Offset {} of key {} holds two messages. {} message {} there, and {} message {}.",
             first.offset,
@@ -88,7 +88,7 @@ impl Acts<'_> {
         (reason, self.marks([first, second]))
     }
 
-    fn duplicate(&self, key: Key, first: &Place, second: &Place) -> Told {
+    fn duplicate(&self, key: Key, first: &Place, second: &Place) -> AnomalyExample {
         let reason = format!(
             "Message {} of key {} was sent once, but it is in the log twice. {} it at offset {}, and {} it at offset {}.",
             self.message(first.message),
@@ -107,7 +107,7 @@ impl Acts<'_> {
         logs: &Logs,
         act: &Act<'_>,
         (key, offset, message): (Key, i64, Message),
-    ) -> Option<(Kind, Told)> {
+    ) -> Option<(Kind, AnomalyExample)> {
         let senders = logs.senders(key, message);
         let polled = || {
             let (poll, message, key) = (self.describe(act), self.message(message), self.key(key));

@@ -1,8 +1,8 @@
 //! `broadcast` and `g_set`: what was added stays. For each element, when it was known, and which reads since had it:
 //! stable, lost, or never read, as Jepsen's `set-full` decides it.
 
+mod report;
 mod seen;
-mod told;
 
 use super::words::{items, response_location};
 use crate::check::{Check, Needs};
@@ -112,7 +112,7 @@ struct Element<'a> {
 fn judge(history: &History, names: &'static Names) -> Result<Finding, Malformed> {
     let sets = Sets::read(history, names)?;
     let seen = Seen::of(&sets);
-    Ok(told::finding(&sets, &seen))
+    Ok(report::finding(&sets, &seen))
 }
 
 impl<'a> Sets<'a> {

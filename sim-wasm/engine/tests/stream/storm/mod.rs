@@ -324,7 +324,7 @@ impl Storm {
             self.flights.push(Flight { segment, lost: 0, arrived: false });
         }
         while let Some((who, socket, notice)) = self.streams.next_notice() {
-            self.log.push(Entry::Told { who, socket, notice });
+            self.log.push(Entry::Notify { who, socket, notice });
             self.hear(who, socket, notice);
         }
         if matches!(self.log.last(), Some(Entry::Settled { .. })) {

@@ -130,7 +130,7 @@ impl Twin {
                 self.arrived(socket(*connection, *from), *number, *receiver);
             }
             Entry::GaveUp { connection, from, number } => self.gave_up(socket(*connection, *from), *number),
-            Entry::Told { who, socket, notice } => self.told(*who, *socket, *notice),
+            Entry::Notify { who, socket, notice } => self.on_notice(*who, *socket, *notice),
             Entry::Settled { open } => self.settled(open),
             Entry::Quiet { flows } => self.quiet(flows),
         }
@@ -214,7 +214,7 @@ impl Twin {
     fn read(&mut self, socket: Socket, limit: usize, got: &Result<Read, StreamError>) {
         let failure = self.failure(socket);
         let way = self.out(socket.other());
-        (way.told, way.fresh) = (false, false);
+        (way.reader_notified, way.fresh) = (false, false);
         let wanted = match failure {
             Some(failure) => Err(failure),
             None => Ok(way.readable(limit)),

@@ -5,13 +5,13 @@ use engine::{Flow, Notice, Socket};
 use trace::ProcessId;
 
 impl Twin {
-    pub(super) fn told(&mut self, who: ProcessId, socket: Socket, notice: Notice) {
+    pub(super) fn on_notice(&mut self, who: ProcessId, socket: Socket, notice: Notice) {
         let owner = self.of(socket).owners[socket.side.index()];
         let rules = self.of(socket).rules;
         let due = match notice {
             Notice::Readable => {
                 let way = self.out(socket.other());
-                way.fresh && !std::mem::replace(&mut way.told, true)
+                way.fresh && !std::mem::replace(&mut way.reader_notified, true)
             }
             Notice::Writable => {
                 let way = self.out(socket);
@@ -48,7 +48,7 @@ impl Twin {
         let (rules, probing) = (self.of(socket).rules, self.may_probe(socket));
         let asleep = {
             let way = self.out(socket.other());
-            way.fresh && !way.told
+            way.fresh && !way.reader_notified
         };
         self.check(!asleep, Rule::LostWakeUp, "something new, and the reader does not know");
         let open = self.life(socket) == Life::Open;

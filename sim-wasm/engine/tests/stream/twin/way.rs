@@ -30,7 +30,7 @@ pub struct Way {
     /// Whether something arrived since the last read.
     pub fresh: bool,
     /// Whether the reader was told since the last read.
-    pub told: bool,
+    pub reader_notified: bool,
 }
 
 impl Way {

@@ -12,14 +12,14 @@ fn keeps(request: &TracedRequest) -> bool {
 
 /// Every answered `read`, with one of the lists that it tells.
 fn reads(trace: &Trace, list: &str) -> Vec<(TracedRequest, Vec<Value>)> {
-    let told = |request: TracedRequest| {
+    let with_values = |request: TracedRequest| {
         let values = match request.response.as_ref()?.1.get(list) {
             Some(Value::List(values)) => values.clone(),
             _ => Vec::new(),
         };
         (request.kind == "read").then_some((request, values))
     };
-    requests(trace).into_iter().filter_map(told).collect()
+    requests(trace).into_iter().filter_map(with_values).collect()
 }
 
 /// What a process told last.

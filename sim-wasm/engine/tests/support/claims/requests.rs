@@ -71,10 +71,10 @@ pub fn no_time_goes_back(trace: &Trace) -> Verdict {
     all.retain(|request| request.kind == "clock" && request.response.is_some());
     let shown = |request: &TracedRequest| request.response.as_ref()?.1.get("clock")?.as_int();
     let back = all.windows(2).find(|pair| shown(&pair[1]) < shown(&pair[0]));
-    let told = |request: &TracedRequest| {
+    let describe = |request: &TracedRequest| {
         format!("{} shows {} us", name(trace, request.node), shown(request).unwrap_or_default())
     };
-    let reason = back.map(|pair| format!("{}, and later {}", told(&pair[0]), told(&pair[1])));
+    let reason = back.map(|pair| format!("{}, and later {}", describe(&pair[0]), describe(&pair[1])));
     verdict(all.len().saturating_sub(1), reason)
 }
 

@@ -48,13 +48,13 @@ pub fn all_hear_all(trace: &Trace) -> Verdict {
     let reached = |from: ProcessId| -> Vec<&str> {
         members.iter().filter(|to| heard.contains(&(from, **to))).map(|to| name(trace, *to)).collect()
     };
-    let told = |from: &ProcessId| {
+    let describe = |from: &ProcessId| {
         let reached = reached(*from);
         let whom = if reached.is_empty() { "nobody".to_owned() } else { reached.join(" ") };
         format!("{} reaches {whom}", name(trace, *from))
     };
     let all = members.iter().all(|from| reached(*from).len() + 1 >= members.len());
-    let reason = members.iter().map(told).collect::<Vec<_>>().join("; ");
+    let reason = members.iter().map(describe).collect::<Vec<_>>().join("; ");
     verdict(members.len().saturating_sub(1), (!all).then_some(reason))
 }
 

@@ -182,7 +182,7 @@ impl Observer<'_> {
             // Its disk kept it busy until now.
             life.freed_at = Some(event.at);
         }
-        let at_once = !self.tells_when_handled(cause) || cause == turned_to;
+        let at_once = !self.is_handled_immediately(cause) || cause == turned_to;
         self.require(at_once, Rule::Interleaved);
     }
 
@@ -219,7 +219,7 @@ impl Observer<'_> {
 
     /// Whether a process turns to such an event at that very moment: it may hear of the end of a sync, or
     /// of what it reads along, later.
-    fn tells_when_handled(&self, at: usize) -> bool {
+    fn is_handled_immediately(&self, at: usize) -> bool {
         let kind = &self.trace.events[at].kind;
         !matches!(kind, EventKind::Synced { .. } | EventKind::Send { .. } | EventKind::Drop { .. })
     }

@@ -1,7 +1,7 @@
 //! A small server that keeps everything in memory: it answers, keeps values, tells its peers, reads its
 //! clock and does work, each as a message asks. On another's link it changes what it takes.
 
-use super::{IncomingRequest, log, peers, tell};
+use super::{IncomingRequest, log, peers, send_value};
 use engine::{Context, Delivery, Effect, Input, Process};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -24,8 +24,8 @@ impl Clerk {
         let value = request.value.clone();
         match request.kind.as_str() {
             "put" | "note" => self.holds.push(value),
-            "tell" => self.tell(&peers(context), value, context),
-            "greet" => self.tell(&self.known.clone(), value, context),
+            "tell" => self.replicate(&peers(context), value, context),
+            "greet" => self.replicate(&self.known.clone(), value, context),
             "pass" => self.pass(value, context),
             "exit" => context.effects.push(Effect::Exit),
             "work" => return self.work(request, context),
@@ -53,8 +53,8 @@ impl Clerk {
         }
     }
 
-    fn tell(&mut self, whom: &[ProcessId], value: Value, context: &mut Context<'_>) {
-        whom.iter().for_each(|peer| tell(*peer, "note", &value, context));
+    fn replicate(&mut self, whom: &[ProcessId], value: Value, context: &mut Context<'_>) {
+        whom.iter().for_each(|peer| send_value(*peer, "note", &value, context));
         self.holds.push(value);
     }
 
@@ -62,7 +62,7 @@ impl Clerk {
     fn pass(&mut self, value: Value, context: &mut Context<'_>) {
         let me = context.me;
         if let Some(next) = peers(context).into_iter().find(|node| *node > me) {
-            tell(next, "pass", &value, context);
+            send_value(next, "pass", &value, context);
         }
         self.holds.push(value);
     }
@@ -100,8 +100,8 @@ impl Process for Clerk {
                 }
             }
             Input::Overheard { delivery, .. } => {
-                if let Some(told) = IncomingRequest::read(delivery.from, delivery.payload) {
-                    log(format!("overhears {}", told.value), context);
+                if let Some(tapped) = IncomingRequest::read(delivery.from, delivery.payload) {
+                    log(format!("overhears {}", tapped.value), context);
                 }
             }
             Input::Intercepted { delivery, to } => Self::falsify(delivery, to, context),

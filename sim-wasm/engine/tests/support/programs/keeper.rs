@@ -1,7 +1,7 @@
 //! A small server that keeps its values in files: `log`, and for some a `copy`. Each value is written
 //! with a mark behind it. It believes in its disk: no checksum, no look at how a sync ended.
 
-use super::{IncomingRequest, log, peers, tell};
+use super::{IncomingRequest, log, peers, send_value};
 use engine::{Context, DiskError, Input, Process};
 use std::collections::BTreeMap;
 use trace::{Payload, ProcessId, Value};
@@ -98,7 +98,7 @@ impl Keeper {
     fn synced(&mut self, token: u64, context: &mut Context<'_>) {
         for request in self.saving.remove(&token).unwrap_or_default() {
             if request.kind == "share" {
-                peers(context).into_iter().for_each(|peer| tell(peer, "note", &request.value, context));
+                peers(context).into_iter().for_each(|peer| send_value(peer, "note", &request.value, context));
             }
             request.respond(Vec::new(), context);
         }

@@ -1,7 +1,7 @@
 //! Takes a lease from the first member of the cluster, which grants one at a time. Both count its length
 //! by their own clocks.
 
-use super::{IncomingRequest, log, tell};
+use super::{IncomingRequest, log, send_value};
 use engine::{Context, Effect, Input, Process};
 use trace::{Time, Value};
 
@@ -20,10 +20,10 @@ pub struct Lessee {
 impl Lessee {
     fn message(&mut self, request: &IncomingRequest, context: &mut Context<'_>) {
         match request.kind.as_str() {
-            "lease" => tell(context.directory.nodes[0], "request", &Value::Null, context),
+            "lease" => send_value(context.directory.nodes[0], "request", &Value::Null, context),
             "request" if !self.granted => {
                 self.granted = true;
-                tell(request.from, "grant", &Value::Null, context);
+                send_value(request.from, "grant", &Value::Null, context);
                 context.effects.push(Effect::SetTimer { token: GRANTED, after: LEASE });
             }
             "grant" => {

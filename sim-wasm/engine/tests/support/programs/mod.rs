@@ -51,7 +51,7 @@ impl IncomingRequest {
 }
 
 /// Sends a message of a type with a value.
-pub fn tell(to: ProcessId, kind: &str, value: &Value, context: &mut Context<'_>) {
+pub fn send_value(to: ProcessId, kind: &str, value: &Value, context: &mut Context<'_>) {
     send(to, Value::map([("type", Value::text(kind)), ("value", value.clone())]), context);
 }
 

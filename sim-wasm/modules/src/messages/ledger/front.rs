@@ -122,7 +122,7 @@ impl Front {
         let Some(purchase) = self.open.remove(&number) else { return };
         self.purchase_ids.retain(|_, about| *about != number);
         context.cancel(number);
-        purchase.customer.tell(kind, fields, context);
+        purchase.customer.reply(kind, fields, context);
     }
 
     pub(super) fn variables(&self) -> Fields {

@@ -226,7 +226,7 @@ fn read_line(line: &str) -> Option<(String, Charge)> {
 }
 
 fn confirm(reply_to: ReplyTo, receipt: i64, context: &mut NodeContext<'_, '_>) {
-    reply_to.tell("charge_ok", [("receipt", Value::Int(receipt))], context);
+    reply_to.reply("charge_ok", [("receipt", Value::Int(receipt))], context);
 }
 
 fn refuse(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {

@@ -74,7 +74,7 @@ impl Keeper {
         }
         let (customer, seq) = &purchase.name;
         match self.latest.get(customer) {
-            Some((last, outcome)) if seq == last => tell(ReplyTo::of(message), *outcome, context),
+            Some((last, outcome)) if seq == last => reply_outcome(ReplyTo::of(message), *outcome, context),
             // The customer has bought since, so nobody waits; but a front may still be asking.
             Some((last, _)) if seq < last => context.refuse(message, UNKNOWN, "this purchase is over"),
             _ => match self.under_way.get_mut(&purchase.name) {
@@ -118,7 +118,7 @@ impl Keeper {
         let Some(UnderWay { outcome, askers, .. }) = self.under_way.remove(&name) else { return };
         self.remember(name, outcome);
         for reply_to in askers {
-            tell(reply_to, outcome, context);
+            reply_outcome(reply_to, outcome, context);
         }
     }
 
@@ -148,9 +148,9 @@ fn read_line(line: &str) -> Option<(Name, Outcome)> {
     Some((name, line.get("receipt")?.as_int()))
 }
 
-fn tell(reply_to: ReplyTo, outcome: Outcome, context: &mut NodeContext<'_, '_>) {
+fn reply_outcome(reply_to: ReplyTo, outcome: Outcome, context: &mut NodeContext<'_, '_>) {
     match outcome {
-        Some(receipt) => reply_to.tell("buy_ok", [("receipt", Value::Int(receipt))], context),
+        Some(receipt) => reply_to.reply("buy_ok", [("receipt", Value::Int(receipt))], context),
         None => reply_to.refuse(REFUSED, "the bank refuses", context),
     }
 }

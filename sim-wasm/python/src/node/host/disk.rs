@@ -12,7 +12,7 @@ impl NodeHost<'_> {
     pub(super) fn disk(&mut self, operation: &str, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
         match operation {
             "sync" => self.sync(id, arguments),
-            "list" | "exists" | "size" => self.witnessed(|host| host.tell(operation, arguments)),
+            "list" | "exists" | "size" => self.witnessed(|host| host.read_metadata(operation, arguments)),
             "read" | "read_bytes" | "read_lines" => {
                 self.may_do(1)?;
                 self.witnessed(|host| host.read(operation, arguments))
@@ -25,7 +25,7 @@ impl NodeHost<'_> {
     }
 
     /// What costs nothing.
-    fn tell(&self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    fn read_metadata(&self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let disk = self.disk.disk();
         if operation == "list" {
             return Ok(HostResponse::Value(MontyObject::list(disk.list().map(text))));

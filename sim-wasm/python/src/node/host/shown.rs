@@ -49,7 +49,7 @@ impl NodeHost<'_> {
     }
 
     pub(super) fn returned(&mut self, args: &CallArgs) -> HostResponse {
-        if !std::mem::replace(&mut self.life.return_told, true) {
+        if !std::mem::replace(&mut self.life.has_reported_return, true) {
             let key = args.arg(1).map(words).unwrap_or_default();
             let message = format!("the handler for {key} returned a value, which is ignored");
             let advice = Some("To send a response, call `reply(msg, {...})`.".to_owned());

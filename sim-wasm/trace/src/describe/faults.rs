@@ -1,9 +1,9 @@
 //! Faults as text. A fault that lasts is a noun, so that it reads well after "fault starts" and after "fault ends".
 
-use super::Teller;
+use super::EventText;
 use crate::{DiskFault, EventKind, FaultId, FaultKind, ProcessId, Time};
 
-impl Teller<'_> {
+impl EventText<'_> {
     /// The start of a fault. A fault that happens once, such as a clock jump, has no "starts".
     pub(super) fn fault_begins(&self, kind: &FaultKind) -> String {
         let word = if is_instant(kind) { "fault" } else { "fault starts" };

@@ -17,23 +17,23 @@ const LETTERS_MAX: usize = 240;
 
 /// The sentence for an event; empty if the trace has no such event.
 #[must_use]
-pub fn tell(trace: &Trace, event: EventId) -> String {
+pub fn describe(trace: &Trace, event: EventId) -> String {
     let Some(found) = trace.events.get(event.index()) else { return String::new() };
-    shortened(Teller { trace, event }.sentence(found))
+    shortened(EventText { trace, event }.sentence(found))
 }
 
 /// The content of a message as the sentences show it: its type, then its other fields.
 #[must_use]
-pub fn tell_payload(payload: &Payload) -> String {
+pub fn describe_payload(payload: &Payload) -> String {
     shortened(words(payload))
 }
 
-struct Teller<'a> {
+struct EventText<'a> {
     trace: &'a Trace,
     event: EventId,
 }
 
-impl Teller<'_> {
+impl EventText<'_> {
     fn sentence(&self, event: &Event) -> String {
         match &event.kind {
             EventKind::Start { process, life: 1 } => format!("{} starts", self.name(*process)),

@@ -1,6 +1,6 @@
 //! Events of connections as text.
 
-use super::Teller;
+use super::EventText;
 use super::disk::count;
 use crate::{ConnectionId, EventKind, ProcessId, StreamEvent};
 use std::fmt::Write as _;
@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 const LETTERS_SHOWN: usize = 120;
 const BYTES_SHOWN: usize = 16;
 
-impl Teller<'_> {
+impl EventText<'_> {
     /// What happened to a connection.
     pub(super) fn stream(&self, connection: ConnectionId, what: &StreamEvent) -> String {
         let number = connection.0;

@@ -14,21 +14,21 @@ fn body(text: &str) -> Arc<Payload> {
     Arc::new(Payload::Body(Value::from_json(text).unwrap()))
 }
 
-fn told(kinds: Vec<EventKind>) -> Vec<String> {
+fn describe_all(kinds: Vec<EventKind>) -> Vec<String> {
     let process = |name: &str, kind| ProcessInfo { name: name.to_owned(), kind };
     let kinds_of = [("n1", ProcessKind::Node), ("n2", ProcessKind::Node), ("c1", ProcessKind::Client)];
     let trace = Trace {
         processes: kinds_of.into_iter().map(|(name, kind)| process(name, kind)).collect(),
         events: kinds.into_iter().map(|kind| Event { at: Time::ZERO, cause: None, kind }).collect(),
     };
-    (0..).take(trace.events.len()).map(|event| tell(&trace, EventId(event))).collect()
+    (0..).take(trace.events.len()).map(|event| describe(&trace, EventId(event))).collect()
 }
 
 #[test]
 fn a_message_is_told_from_its_sending_to_its_end() {
     let message = MessageId(0);
     let payload = body(r#"{"type": "echo", "echo": 5}"#);
-    let words = told(vec![
+    let words = describe_all(vec![
         EventKind::Send { message, from: N1, to: N2, payload },
         EventKind::Copy { message, copy: 1 },
         EventKind::Deliver { message, copy: 0, altered: None },
@@ -51,7 +51,7 @@ fn a_message_is_told_from_its_sending_to_its_end() {
 fn operations_and_faults_are_told_with_what_they_belong_to() {
     let (op, fault) = (OpId(0), FaultId(0));
     let links = vec![(N1, N2), (N1, C1), (N2, N1)];
-    let words = told(vec![
+    let words = describe_all(vec![
         EventKind::Invoke { op, client: C1, node: N2, body: body(r#"{"type": "read"}"#) },
         EventKind::FaultStart { fault, kind: FaultKind::Cut { links } },
         EventKind::Return { op, outcome: OpOutcome::Unknown { code: 0 } },
@@ -69,7 +69,7 @@ fn operations_and_faults_are_told_with_what_they_belong_to() {
 #[test]
 fn what_has_no_counterpart_is_told_all_the_same_and_long_texts_are_cut() {
     let text = "x".repeat(1_000);
-    let words = told(vec![
+    let words = describe_all(vec![
         EventKind::Deliver { message: MessageId(7), copy: 0, altered: None },
         EventKind::Return { op: OpId(7), outcome: OpOutcome::Unknown { code: 13 } },
         EventKind::FaultEnd { fault: FaultId(7) },
@@ -93,7 +93,7 @@ fn an_error_code_comes_with_its_meaning() {
 
 /// What one event of `n1` is told as.
 fn one(kind: EventKind) -> String {
-    told(vec![kind]).remove(0)
+    describe_all(vec![kind]).remove(0)
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn a_copy_that_never_arrives_is_told_with_what_kept_it() {
     let message = MessageId(0);
     let drop = |why| {
         let sent = EventKind::Send { message, from: N1, to: N2, payload: body(r#"{"type": "echo"}"#) };
-        told(vec![sent, EventKind::Drop { message, copy: 0, why }]).remove(1)
+        describe_all(vec![sent, EventKind::Drop { message, copy: 0, why }]).remove(1)
     };
     assert_eq!(drop(DropReason::Overflow), "discarded because the link's queue was full: n1 → n2: echo");
     assert_eq!(drop(DropReason::Intercepted), "intercepted on the way, not delivered: n1 → n2: echo");
@@ -141,7 +141,7 @@ fn the_end_of_a_sync_says_what_it_was_for() {
 fn connection(what: Vec<StreamEvent>) -> Vec<String> {
     let connect = StreamEvent::Connect { from: N1, to: N2 };
     let events = std::iter::once(connect).chain(what);
-    told(events.map(|what| EventKind::Stream { connection: ConnectionId(4), what }).collect())
+    describe_all(events.map(|what| EventKind::Stream { connection: ConnectionId(4), what }).collect())
 }
 
 #[test]
@@ -191,7 +191,7 @@ fn bytes_are_text_when_they_are_one_and_numbers_when_not() {
 /// A fault from its beginning to its end.
 fn fault(kind: FaultKind) -> [String; 2] {
     let fault = FaultId(0);
-    let words = told(vec![EventKind::FaultStart { fault, kind }, EventKind::FaultEnd { fault }]);
+    let words = describe_all(vec![EventKind::FaultStart { fault, kind }, EventKind::FaultEnd { fault }]);
     words.try_into().expect("two events make two sentences")
 }
 
