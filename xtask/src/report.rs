@@ -132,7 +132,7 @@ mod tests {
 
     fn report() -> ScenarioReport {
         let n1 = ProcessInfo { name: "n1".to_owned(), kind: ProcessKind::Node };
-        let start = EventKind::Start { process: ProcessId(0), life: 1 };
+        let start = EventKind::Start { process: ProcessId(0), incarnation: 1 };
         let trace =
             Trace { processes: vec![n1], events: vec![Event { at: Time(1_500), cause: None, kind: start }] };
         let frame = Frame {

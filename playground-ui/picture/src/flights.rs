@@ -68,7 +68,7 @@ fn ends(pen: &Pen<'_>, flight: &Flight) -> ((f64, f64), (f64, f64)) {
         Fate::Dropped(DropReason::Loss | DropReason::Overflow | DropReason::Intercepted) => {
             to = (to.0.max(from.0 + 12.0), from.1 + (to.1 - from.1) * LOST_SHARE);
         }
-        Fate::Dropped(DropReason::Cut | DropReason::Dead | DropReason::Damaged)
+        Fate::Dropped(DropReason::Cut | DropReason::ReceiverDown | DropReason::Damaged)
         | Fate::Refused
         | Fate::TimedOut => {
             let short = if to.1 > from.1 { -9.0 } else { 9.0 };

@@ -256,7 +256,7 @@ impl Core {
             .flatten()
             .any(|worker| worker.generation == generation && worker.ready);
         if self.is_active(generation) {
-            self.end_work(cause_of_death(message));
+            self.end_work(classify_crash(message));
             self.replace();
         } else if self.spare.is_some_and(|worker| worker.generation == generation) {
             self.spare = None;
@@ -306,7 +306,7 @@ impl Core {
 }
 
 /// Why a worker died. A panic says so before it traps; a trap without a word is memory or depth.
-fn cause_of_death(message: &str) -> End {
+fn classify_crash(message: &str) -> End {
     let lower = message.to_ascii_lowercase();
     let has = |word| lower.contains(word);
     if has("call stack") || has("recursion") || has("out of bounds") {

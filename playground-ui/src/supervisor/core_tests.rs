@@ -95,11 +95,11 @@ fn a_worker_that_grew_is_replaced_after_its_run() {
 
 #[test]
 fn crashes_are_classified_by_their_message() {
-    let death =
+    let crash =
         |message: &str| at_work().handle(1.0, Input::Died(Generation(1), message.to_owned()))[0].clone();
-    assert_eq!(death("RuntimeError: unreachable"), over(ONE, End::OutOfMemory));
-    assert_eq!(death("RangeError: Maximum call stack size exceeded"), over(ONE, End::TooDeep));
-    assert_eq!(death("TypeError: x"), over(ONE, End::Bug("TypeError: x".to_owned())));
+    assert_eq!(crash("RuntimeError: unreachable"), over(ONE, End::OutOfMemory));
+    assert_eq!(crash("RangeError: Maximum call stack size exceeded"), over(ONE, End::TooDeep));
+    assert_eq!(crash("TypeError: x"), over(ONE, End::Bug("TypeError: x".to_owned())));
 }
 
 #[test]

@@ -275,7 +275,7 @@ fn alone(dice: &mut Dice) -> Kind {
     let (who, other) = (dice.below(4) as u32, dice.below(4) as u32);
     let process = ProcessId(who);
     match dice.below(6) {
-        0 => (EventKind::Start { process, life: 1 + other }, Some(who), None),
+        0 => (EventKind::Start { process, incarnation: 1 + other }, Some(who), None),
         1 => (EventKind::Kill { process }, Some(who), None),
         2 => (EventKind::Timer { process }, Some(who), None),
         3 => (EventKind::Log { process, text: format!("a{other}") }, Some(who), None),

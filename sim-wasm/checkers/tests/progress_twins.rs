@@ -204,11 +204,11 @@ fn followed(run: &Evidence, (first, then): (&Wanted, &Wanted), within: u64, any:
         };
         let later = || (index + 1..records.len()).filter(|other| records[*other].at <= until);
         let mine = |other: &usize| any || records[*other].who == record.who;
-        let dies = later().filter(mine).find(|other| !any && records[*other].what == Value::Null);
+        let crash = later().filter(mine).find(|other| !any && records[*other].what == Value::Null);
         let comes = later().filter(mine).find(|other| holds(*other));
-        if nodes.clone().any(holds_already) || comes.is_some_and(|at| dies.is_none_or(|dies| at < dies)) {
+        if nodes.clone().any(holds_already) || comes.is_some_and(|at| crash.is_none_or(|crash| at < crash)) {
             good += 1;
-        } else if dies.is_none() && until <= end {
+        } else if crash.is_none() && until <= end {
             bad += 1;
         }
     }

@@ -3,7 +3,7 @@
 
 use crate::disk::{Disk, DiskError};
 use crate::process::Effect;
-use crate::watch::Death;
+use crate::watch::CrashMode;
 use std::collections::VecDeque;
 use trace::{DiskOp, Time};
 
@@ -18,7 +18,7 @@ struct Trap {
     left: u32,
     /// Whether the operation itself is still done.
     after: bool,
-    death: Death,
+    mode: CrashMode,
 }
 
 /// A disk and whoever waits for its operations.
@@ -58,9 +58,9 @@ impl Drive {
         file: Option<String>,
         nth: u32,
         after: bool,
-        death: Death,
+        mode: CrashMode,
     ) {
-        self.traps.push(Trap { op, file, left: nth.max(1), after, death });
+        self.traps.push(Trap { op, file, left: nth.max(1), after, mode });
     }
 
     /// Forgets every planned death.
@@ -219,7 +219,7 @@ impl Drive {
     }
 
     /// The planned death that is due at this operation.
-    fn springs(&mut self, op: DiskOp, name: &str, after: bool) -> Option<Death> {
+    fn springs(&mut self, op: DiskOp, name: &str, after: bool) -> Option<CrashMode> {
         let meant = |trap: &&mut Trap| {
             trap.after == after
                 && trap.op.is_none_or(|wanted| wanted == op)
@@ -228,18 +228,18 @@ impl Drive {
         let mut due = None;
         for trap in self.traps.iter_mut().filter(meant) {
             trap.left -= 1;
-            due = due.or((trap.left == 0).then_some(trap.death));
+            due = due.or((trap.left == 0).then_some(trap.mode));
         }
         self.traps.retain(|trap| trap.left > 0);
         due
     }
 
     /// From a planned death on, the disk changes no more; tells whether it does not.
-    fn halt_if(&mut self, due: Option<Death>, effects: &mut Vec<Effect>) -> bool {
-        if let Some(death) = due.filter(|_| !self.halted) {
+    fn halt_if(&mut self, due: Option<CrashMode>, effects: &mut Vec<Effect>) -> bool {
+        if let Some(mode) = due.filter(|_| !self.halted) {
             self.halted = true;
             self.disk.freeze();
-            effects.push(Effect::Halt(death));
+            effects.push(Effect::Halt(mode));
         }
         self.halted
     }

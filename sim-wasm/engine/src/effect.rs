@@ -2,7 +2,7 @@
 
 use crate::planned::{Planned, Synced};
 use crate::process::Effect;
-use crate::watch::{Death, Seen};
+use crate::watch::{CrashMode, Seen};
 use crate::world::World;
 use std::sync::Arc;
 use trace::{Blame, Diagnostic, DiskOp, EventId, EventKind, Payload, ProcessId, Severity, Time};
@@ -22,7 +22,7 @@ impl World {
         for effect in effects.drain(..) {
             self.effect(process, event, effect);
             // The dead do nothing more.
-            if self.aborted || !self.members[process.index()].lives() {
+            if self.aborted || !self.members[process.index()].is_alive() {
                 break;
             }
         }
@@ -52,11 +52,11 @@ impl World {
                 self.recorder.note(self.now, || EventKind::Metric { process, name, value });
             }
             Effect::Trouble(diagnostic) => self.trouble(process, event, *diagnostic),
-            Effect::Halt(death) => self.kill_with(process, death),
+            Effect::Halt(mode) => self.kill_with(process, mode),
             Effect::Exit => self.exit(process),
             Effect::Crash(diagnostic) => {
                 self.trouble(process, event, *diagnostic);
-                self.kill_with(process, Death::default());
+                self.kill_with(process, CrashMode::default());
             }
             Effect::Abort(diagnostic) => {
                 self.trouble(process, event, *diagnostic);
@@ -69,8 +69,8 @@ impl World {
 
     fn set_timer(&mut self, process: ProcessId, token: u64, at: Time, set_by: EventId) {
         self.cancel_timer(process, token);
-        let life = self.members[process.index()].life;
-        let ticket = self.queue.push(at, Planned::Timer { process, life, token, set_by });
+        let incarnation = self.members[process.index()].incarnation;
+        let ticket = self.queue.push(at, Planned::Timer { process, incarnation, token, set_by });
         self.members[process.index()].timers.insert(token, ticket);
     }
 
@@ -107,7 +107,7 @@ impl World {
         }
         if !self.watches.is_empty() {
             self.seen(Seen::Sent { from, to, payload: &payload }, true);
-            if !self.members[process.index()].lives() {
+            if !self.members[process.index()].is_alive() {
                 return;
             }
         }
@@ -117,7 +117,7 @@ impl World {
         }
         for (name, payload) in self.lie(from, to, payload) {
             // One of its lies may be the moment of its death.
-            if self.members[process.index()].lives() {
+            if self.members[process.index()].is_alive() {
                 self.put_on_wire(name, to, payload, from != process);
             }
         }
@@ -138,19 +138,19 @@ impl World {
     /// Plans the end of a sync: a disk does one after the other.
     fn sync(&mut self, process: ProcessId, token: u64, file: String, requested_by: EventId) {
         self.disk_did(process, DiskOp::Sync, file.clone(), 0);
-        if !self.members[process.index()].lives() {
+        if !self.members[process.index()].is_alive() {
             return;
         }
         let now = self.now;
         let member = &mut self.members[process.index()];
-        if !member.lives() {
+        if !member.is_alive() {
             return;
         }
         let takes = member.drive.disk().rules().sync_time;
         member.disk_free_at = member.disk_free_at.max(now) + takes;
-        let (life, at) = (member.life, member.disk_free_at);
+        let (incarnation, at) = (member.incarnation, member.disk_free_at);
         let ticket = member.drive.disk_mut().begin_sync(&file);
-        let synced = Synced { process, life, token, file, ticket, requested_by };
+        let synced = Synced { process, incarnation, token, file, ticket, requested_by };
         self.queue.push(at, Planned::Synced(Box::new(synced)));
     }
 

@@ -6,7 +6,7 @@ use crate::lies::{Liar, Lies};
 use crate::network::{Bandwidth, Chance, Cut, Eavesdropper, LinkRules, Rule, Scope};
 use crate::partition::{Links, Shape};
 use crate::planned::Planned;
-use crate::watch::Death;
+use crate::watch::CrashMode;
 use crate::world::{ProcessState, World};
 use trace::{EventKind, FaultId, FaultKind, ProcessId, Time};
 
@@ -196,11 +196,11 @@ impl World {
 
     /// Kills a process: its memory and timers are gone; its disk comes out of it as its rules say.
     pub fn kill(&mut self, process: ProcessId) {
-        self.kill_with(process, Death::default());
+        self.kill_with(process, CrashMode::default());
     }
 
     /// Kills a process in a certain way.
-    pub fn kill_with(&mut self, process: ProcessId, death: Death) {
+    pub fn kill_with(&mut self, process: ProcessId, mode: CrashMode) {
         let state = self.members[process.index()].state;
         if matches!(state, ProcessState::Dead | ProcessState::Gone) {
             return;
@@ -209,8 +209,8 @@ impl World {
         let fault = self.start_fault(FaultKind::Down { process });
         self.recorder.note(self.now, || EventKind::Kill { process });
         self.members[process.index()].fault = Some(fault);
-        self.end_life(process, death.silent);
-        if death.erases {
+        self.end_incarnation(process, mode.silent);
+        if mode.erases {
             self.erase_disk(process);
         }
     }
@@ -218,10 +218,10 @@ impl World {
     /// A process ends by itself.
     pub(crate) fn exit(&mut self, process: ProcessId) {
         self.recorder.note(self.now, || EventKind::Exit { process });
-        self.end_life(process, false);
+        self.end_incarnation(process, false);
     }
 
-    pub(crate) fn end_life(&mut self, process: ProcessId, silent: bool) {
+    pub(crate) fn end_incarnation(&mut self, process: ProcessId, silent: bool) {
         let member = &mut self.members[process.index()];
         member.state = ProcessState::Dead;
         member.died_silently = silent;
@@ -262,12 +262,12 @@ impl World {
             return;
         }
         member.state = ProcessState::Starting;
-        member.life += 1;
-        let (life, fault) = (member.life, member.fault.take());
+        member.incarnation += 1;
+        let (incarnation, fault) = (member.incarnation, member.fault.take());
         if let Some(fault) = fault {
             self.end_fault(fault);
         }
-        self.queue.push(self.now, Planned::Start { process, life });
+        self.queue.push(self.now, Planned::Start { process, incarnation });
     }
 
     /// Makes a process stand still; one that has not begun, as soon as it has.

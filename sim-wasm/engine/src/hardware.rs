@@ -3,7 +3,7 @@
 use crate::clock::Clock;
 use crate::cores::Cores;
 use crate::disk::{Crash, DiskRules};
-use crate::watch::Death;
+use crate::watch::CrashMode;
 use crate::world::World;
 use trace::{DiskFault, DiskOp, FaultKind, ProcessId, Time};
 
@@ -148,9 +148,9 @@ impl World {
         (op, file): (Option<DiskOp>, Option<String>),
         nth: u32,
         after: bool,
-        death: Death,
+        mode: CrashMode,
     ) {
-        self.members[process.index()].drive.trap(op, file, nth, after, death);
+        self.members[process.index()].drive.trap(op, file, nth, after, mode);
     }
 
     // ---- beginning and ending ------------------------------------------------------------------

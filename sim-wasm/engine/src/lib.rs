@@ -61,5 +61,5 @@ pub use stream::{
 };
 pub use tape::Tape;
 pub use views::{Change, Field, Look, Seen, Shown};
-pub use watch::{Death, Moment, Then};
+pub use watch::{CrashMode, Moment, Then};
 pub use world::{ProcessState, World};

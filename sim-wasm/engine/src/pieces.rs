@@ -49,8 +49,8 @@ impl World {
             self.launch(segment);
         }
         while let Some((process, socket, notice)) = self.streams.next_notice() {
-            let (life, cause) = (self.members[process.index()].life, self.recorder.cause);
-            let pending = PendingNotice { process, life, socket, notice, cause };
+            let (incarnation, cause) = (self.members[process.index()].incarnation, self.recorder.cause);
+            let pending = PendingNotice { process, incarnation, socket, notice, cause };
             self.queue.push(self.now, Planned::Notice(Box::new(pending)));
         }
     }
@@ -119,7 +119,7 @@ impl World {
             return self.retry(piece);
         }
         let member = &self.members[to.index()];
-        let receiver = if member.lives() {
+        let receiver = if member.is_alive() {
             Receiver::Takes { accepts: member.program.as_ref().is_some_and(|program| program.accepts()) }
         } else {
             Receiver::Gone
@@ -148,14 +148,14 @@ impl World {
 
     fn retry(&mut self, piece: Piece) {
         // Nobody sends again for an end that is over.
-        let lives = self.streams.retransmits(&piece.segment);
-        if lives && piece.tries < RETRIES_MAX {
+        let should_retransmit = self.streams.retransmits(&piece.segment);
+        if should_retransmit && piece.tries < RETRIES_MAX {
             let wait = Time(RETRY_AFTER.0 << piece.tries);
             let again = Piece { tries: piece.tries + 1, ..piece };
             self.queue.push(self.now + wait, Planned::Piece(Box::new(again)));
             return;
         }
-        if lives {
+        if should_retransmit {
             let (from, _) = self.streams.ends(&piece.segment);
             let connection = piece.segment.connection;
             let what = StreamEvent::Reset { to: from };
@@ -171,7 +171,7 @@ impl World {
     /// A process hears of a connection, now or when it can.
     pub(crate) fn notice(&mut self, pending: PendingNotice) -> Option<OwnedCue> {
         let member = &self.members[pending.process.index()];
-        if member.life != pending.life || !member.lives() {
+        if member.incarnation != pending.incarnation || !member.is_alive() {
             return None;
         }
         if member.is_held_up() || !member.inbox.is_empty() {

@@ -10,15 +10,15 @@ use trace::{EventId, FaultId, MessageId, Payload, ProcessId};
 #[derive(Debug, Clone)]
 pub(crate) enum Planned {
     /// A process begins to run.
-    Start { process: ProcessId, life: u32 },
+    Start { process: ProcessId, incarnation: u32 },
     /// A copy of a message should arrive.
     Arrive(Arrival),
     /// Somebody reads a message along.
     Overheard(Box<Overheard>),
     /// A process's timer, or the end of its work.
-    Timer { process: ProcessId, life: u32, token: u64, set_by: EventId },
+    Timer { process: ProcessId, incarnation: u32, token: u64, set_by: EventId },
     /// A process that was held up looks at what waits for it.
-    Awake { process: ProcessId, life: u32 },
+    Awake { process: ProcessId, incarnation: u32 },
     /// What a process wanted while its disk kept it busy.
     Effects(Box<Wanted>),
     /// A sync comes to its end.
@@ -66,7 +66,7 @@ pub(crate) enum Doom {
 #[derive(Debug, Clone)]
 pub(crate) struct Wanted {
     pub process: ProcessId,
-    pub life: u32,
+    pub incarnation: u32,
     pub event: EventId,
     pub effects: Vec<Effect>,
 }
@@ -75,7 +75,7 @@ pub(crate) struct Wanted {
 #[derive(Debug, Clone)]
 pub(crate) struct Synced {
     pub process: ProcessId,
-    pub life: u32,
+    pub incarnation: u32,
     pub token: u64,
     pub file: String,
     pub ticket: crate::disk::SyncTicket,
@@ -96,7 +96,7 @@ pub(crate) struct Piece {
 #[derive(Debug, Clone)]
 pub(crate) struct PendingNotice {
     pub process: ProcessId,
-    pub life: u32,
+    pub incarnation: u32,
     pub socket: Socket,
     pub notice: Notice,
     pub cause: Option<EventId>,

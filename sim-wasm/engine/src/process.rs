@@ -6,7 +6,7 @@ use crate::drive::Drive;
 use crate::notary::Notary;
 use crate::stream::{Notice, Socket, Streams};
 use crate::views::Look;
-use crate::watch::Death;
+use crate::watch::CrashMode;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{Diagnostic, DiskOp, MessageId, Payload, ProcessId, Time, Value, Variable};
@@ -161,7 +161,7 @@ pub enum Effect {
         bytes: u64,
     },
     /// Its death was planned for this very operation: made by [`Drive`]; nothing behind it happens.
-    Halt(Death),
+    Halt(CrashMode),
     /// It ends by itself, in an orderly way.
     Exit,
     /// Show a line.
@@ -187,7 +187,7 @@ pub struct Context<'a> {
     /// Who it is.
     pub me: ProcessId,
     /// Which of its lives this is, from 1.
-    pub life: u32,
+    pub incarnation: u32,
     /// Time since it began to run, by its own clock; never goes back.
     pub now: Time,
     /// Its wall clock, in microseconds since 1970: it may be wrong, drift and jump.
@@ -224,7 +224,7 @@ impl Context<'_> {
 
 impl std::fmt::Debug for Context<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Context of {:?} in its life {} at {}", self.me, self.life, self.now)
+        write!(f, "Context of {:?} in its life {} at {}", self.me, self.incarnation, self.now)
     }
 }
 

@@ -42,12 +42,14 @@ impl World {
     pub(crate) fn happen(&mut self, planned: Planned) -> Option<OwnedCue> {
         match planned {
             Planned::Arrive(arrival) => return self.arrive(arrival),
-            Planned::Timer { process, life, token, set_by } => self.timer(process, life, token, set_by),
+            Planned::Timer { process, incarnation, token, set_by } => {
+                self.timer(process, incarnation, token, set_by)
+            }
             Planned::Cue { token } => return Some(OwnedCue::Time { token }),
             Planned::Overheard(overheard) => return self.third_party(*overheard),
             Planned::Notice(pending) => return self.notice(*pending),
-            Planned::Awake { process, life } => return self.awake(process, life),
-            Planned::Start { process, life } => self.start(process, life),
+            Planned::Awake { process, incarnation } => return self.awake(process, incarnation),
+            Planned::Start { process, incarnation } => self.start(process, incarnation),
             Planned::Effects(wanted) => self.wanted(*wanted),
             Planned::Synced(synced) => self.synced(*synced),
             // Only ever in an inbox.
@@ -58,17 +60,17 @@ impl World {
         None
     }
 
-    fn start(&mut self, process: ProcessId, life: u32) {
+    fn start(&mut self, process: ProcessId, incarnation: u32) {
         let now = self.now;
         let member = &mut self.members[process.index()];
-        if member.life != life || member.state != ProcessState::Starting {
+        if member.incarnation != incarnation || member.state != ProcessState::Starting {
             return;
         }
         member.state = ProcessState::Running;
         member.program = member.next_program.take().or(member.program.take());
-        member.born = member.clock.monotonic(now);
+        member.started_at = member.clock.monotonic(now);
         let pauses = std::mem::take(&mut member.pauses_at_start);
-        let event = self.recorder.note(now, || EventKind::Start { process, life });
+        let event = self.recorder.note(now, || EventKind::Start { process, incarnation });
         self.handle(process, Input::Start, event);
         self.seen(Seen::Started { process }, false);
         if pauses {
@@ -78,9 +80,9 @@ impl World {
 
     /// Whether an event of a process can be handled now. If not, it waits until it can, unless that life is
     /// over.
-    fn reaches(&mut self, process: ProcessId, life: u32, planned: impl FnOnce() -> Planned) -> bool {
+    fn reaches(&mut self, process: ProcessId, incarnation: u32, planned: impl FnOnce() -> Planned) -> bool {
         let member = &self.members[process.index()];
-        if member.life != life || !member.lives() {
+        if member.incarnation != incarnation || !member.is_alive() {
             return false;
         }
         if member.is_held_up() || !member.inbox.is_empty() {
@@ -90,11 +92,11 @@ impl World {
         true
     }
 
-    fn timer(&mut self, process: ProcessId, life: u32, token: u64, set_by: EventId) {
-        if self.members[process.index()].life == life {
+    fn timer(&mut self, process: ProcessId, incarnation: u32, token: u64, set_by: EventId) {
+        if self.members[process.index()].incarnation == incarnation {
             self.members[process.index()].timers.remove(&token);
         }
-        if self.reaches(process, life, || Planned::Timer { process, life, token, set_by }) {
+        if self.reaches(process, incarnation, || Planned::Timer { process, incarnation, token, set_by }) {
             self.fire(process, token, set_by);
         }
     }
@@ -108,7 +110,7 @@ impl World {
     fn synced(&mut self, synced: Synced) {
         let process = synced.process;
         let member = &mut self.members[process.index()];
-        if member.life != synced.life || !member.lives() {
+        if member.incarnation != synced.incarnation || !member.is_alive() {
             return;
         }
         // What the disk does goes on while its process stands still; only the news of it waits.
@@ -117,15 +119,15 @@ impl World {
         self.recorder.cause = Some(synced.requested_by);
         let event = self.recorder.note(self.now, || EventKind::Synced { process, file, ok });
         self.seen(Seen::Synced { process, file: &synced.file }, false);
-        let Synced { life, token, .. } = synced;
-        if self.reaches(process, life, || Planned::SyncResult { token, ok, event }) {
+        let Synced { incarnation, token, .. } = synced;
+        if self.reaches(process, incarnation, || Planned::SyncResult { token, ok, event }) {
             self.handle(process, Input::Synced { token, ok }, event);
         }
     }
 
     fn wanted(&mut self, wanted: Wanted) {
         let member = &mut self.members[wanted.process.index()];
-        if member.life != wanted.life || !member.lives() {
+        if member.incarnation != wanted.incarnation || !member.is_alive() {
             return;
         }
         member.stalled_until = Time::ZERO;
@@ -156,18 +158,18 @@ impl World {
             return;
         }
         member.awakens = true;
-        let (at, life) = (member.stalled_until.max(self.now), member.life);
-        self.queue.push(at, Planned::Awake { process, life });
+        let (at, incarnation) = (member.stalled_until.max(self.now), member.incarnation);
+        self.queue.push(at, Planned::Awake { process, incarnation });
     }
 
     /// A process handles the first thing that waited for it.
-    fn awake(&mut self, process: ProcessId, life: u32) -> Option<OwnedCue> {
+    fn awake(&mut self, process: ProcessId, incarnation: u32) -> Option<OwnedCue> {
         let member = &mut self.members[process.index()];
-        if member.life != life {
+        if member.incarnation != incarnation {
             return None;
         }
         member.awakens = false;
-        let free = member.lives() && !member.is_held_up();
+        let free = member.is_alive() && !member.is_held_up();
         let first = if free { member.inbox.pop_front() } else { None };
         let cue = match first {
             Some(Planned::Arrive(arrival)) if self.is_unreadable(&arrival) => {
@@ -232,8 +234,8 @@ impl World {
             self.tend_streams();
             return;
         }
-        let (life, done) = (member.life, self.now + cost);
+        let (incarnation, done) = (member.incarnation, self.now + cost);
         member.stalled_until = done;
-        self.queue.push(done, Planned::Effects(Box::new(Wanted { process, life, event, effects })));
+        self.queue.push(done, Planned::Effects(Box::new(Wanted { process, incarnation, event, effects })));
     }
 }

@@ -63,12 +63,12 @@ pub enum Then {
     /// The director is called, before time goes on.
     Cue(u64),
     /// A process is killed, there and then.
-    Kill(ProcessId, Death),
+    Kill(ProcessId, CrashMode),
 }
 
 /// How a process dies.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Death {
+pub struct CrashMode {
     /// Whether its disk is empty afterwards.
     pub erases: bool,
     /// Whether its connections hear nothing of it, as when the whole machine loses its power.
@@ -185,7 +185,7 @@ impl World {
         for then in due {
             match then {
                 Then::Cue(token) => self.due.push_back(token),
-                Then::Kill(process, death) => self.kill_with(process, death),
+                Then::Kill(process, mode) => self.kill_with(process, mode),
             }
         }
     }

@@ -112,7 +112,7 @@ impl World {
             Doom::Overflows => DropReason::Overflow,
             _ if self.network.is_cut(arrival.from, arrival.to) => DropReason::Cut,
             Doom::None if self.is_intercepted(&arrival) => return self.intercept(&arrival),
-            _ if !member.lives() => DropReason::Dead,
+            _ if !member.is_alive() => DropReason::ReceiverDown,
             _ if member.is_held_up() || !member.inbox.is_empty() => {
                 self.hold(arrival.to, Planned::Arrive(arrival));
                 return None;
@@ -142,8 +142,8 @@ impl World {
         let (from, to) = (arrival.from, arrival.to);
         if !self.watches.is_empty() {
             self.seen(Seen::Delivered { from, to, payload: &arrival.payload }, true);
-            if !self.members[to.index()].lives() {
-                self.drop_copy(&arrival, DropReason::Dead);
+            if !self.members[to.index()].is_alive() {
+                self.drop_copy(&arrival, DropReason::ReceiverDown);
                 return None;
             }
         }
@@ -207,7 +207,7 @@ impl World {
     /// Gives a message to somebody whom it was not meant for, now or when that one can handle it.
     pub(crate) fn third_party(&mut self, overheard: Overheard) -> Option<OwnedCue> {
         let member = &self.members[overheard.by.index()];
-        if !member.lives() {
+        if !member.is_alive() {
             return None;
         }
         if member.is_held_up() || !member.inbox.is_empty() {

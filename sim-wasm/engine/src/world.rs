@@ -48,9 +48,9 @@ pub(crate) struct Member {
     /// What it runs from its next life on.
     pub next_program: Option<Box<dyn Process>>,
     pub state: ProcessState,
-    pub life: u32,
+    pub incarnation: u32,
     /// What its monotonic clock showed when its life began.
-    pub born: Time,
+    pub started_at: Time,
     pub timers: BTreeMap<u64, Ticket>,
     /// What reached it while it could not handle it, in order.
     pub inbox: VecDeque<Planned>,
@@ -83,7 +83,7 @@ pub(crate) struct Member {
 
 impl Member {
     /// Whether it has begun and not been killed.
-    pub const fn lives(&self) -> bool {
+    pub const fn is_alive(&self) -> bool {
         matches!(self.state, ProcessState::Running | ProcessState::Paused)
     }
 
@@ -285,7 +285,7 @@ impl World {
         process: ProcessId,
         look: impl FnOnce(&mut dyn Process, &mut Context<'_>) -> T,
     ) -> Option<T> {
-        self.members.get(process.index()).filter(|member| member.lives())?;
+        self.members.get(process.index()).filter(|member| member.is_alive())?;
         let mut effects = Vec::new();
         let seen = self.with_program(process, 0, &mut effects, look)?;
         // A look costs the process nothing.
@@ -311,8 +311,8 @@ impl World {
         let program = member.program.as_mut()?;
         let mut context = Context {
             me: process,
-            life: member.life,
-            now: member.clock.monotonic(self.now).since(member.born),
+            incarnation: member.incarnation,
+            now: member.clock.monotonic(self.now).since(member.started_at),
             clock: member.clock.wall(self.now, self.epoch),
             uncertainty: member.clock.uncertainty,
             seed,
@@ -357,8 +357,8 @@ impl World {
             program,
             next_program: None,
             state: if starts { ProcessState::Starting } else { ProcessState::Running },
-            life: u32::from(starts),
-            born: self.now,
+            incarnation: u32::from(starts),
+            started_at: self.now,
             timers: BTreeMap::new(),
             inbox: VecDeque::new(),
             awakens: false,
@@ -379,7 +379,7 @@ impl World {
         });
         self.network.grow(self.members.len());
         if starts {
-            self.queue.push(self.now, Planned::Start { process: id, life: 1 });
+            self.queue.push(self.now, Planned::Start { process: id, incarnation: 1 });
         }
         Some(id)
     }
@@ -389,7 +389,7 @@ impl World {
         if self.members[process.index()].state == ProcessState::Gone {
             return;
         }
-        self.end_life(process, false);
+        self.end_incarnation(process, false);
         if let Some(fault) = self.members[process.index()].fault.take() {
             self.end_fault(fault);
         }
@@ -447,8 +447,9 @@ impl World {
 
     /// Where the random numbers of the present life of a process start.
     fn process_seed(&mut self, process: ProcessId) -> u64 {
-        let life = self.members[process.index()].life;
-        let draw = Draw { stream: Stream::ProcessSeed, who: u64::from(process.0), count: u64::from(life) };
+        let incarnation = self.members[process.index()].incarnation;
+        let draw =
+            Draw { stream: Stream::ProcessSeed, who: u64::from(process.0), count: u64::from(incarnation) };
         self.draw(draw, u64::MAX)
     }
 

@@ -107,7 +107,7 @@ const NAMES: [&str; 52] = [
 
 fn name(event: &Event) -> &'static str {
     match &event.kind {
-        EventKind::Start { life: 1, .. } => "start",
+        EventKind::Start { incarnation: 1, .. } => "start",
         EventKind::Start { .. } => "restart",
         EventKind::Kill { .. } => "kill",
         EventKind::Exit { .. } => "exit",
@@ -144,7 +144,7 @@ const fn dropped(why: DropReason) -> &'static str {
     match why {
         DropReason::Loss => "lost",
         DropReason::Cut => "cut off",
-        DropReason::Dead => "dead receiver",
+        DropReason::ReceiverDown => "dead receiver",
         DropReason::Damaged => "damaged",
         DropReason::Overflow => "overflow",
         DropReason::Intercepted => "intercepted",

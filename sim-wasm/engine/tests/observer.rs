@@ -27,15 +27,19 @@ const MUTATIONS: &[(&str, Rule, Mutation)] = &[
     ("a delivery comes with its sending", Rule::TooEarly, too_early),
     ("a delivery comes at the very end", Rule::TooLate, too_late),
     ("what a cut stopped is delivered", Rule::AcrossCut, |t| delivered_instead(t, DropReason::Cut)),
-    ("what a death stopped is delivered", Rule::ToDead, |t| delivered_instead(t, DropReason::Dead)),
+    ("what a death stopped is delivered", Rule::ToDead, |t| delivered_instead(t, DropReason::ReceiverDown)),
     ("what waited for a paused process is delivered at once", Rule::ToPaused, to_paused),
     ("a delivery comes before its receiver starts", Rule::ToUnstarted, to_unstarted),
     ("a copy is delivered twice", Rule::Twice, deliver_twice),
     ("a delivery disappears", Rule::Vanished, vanish),
     ("a cut is called a loss", Rule::FalseReason, |t| misnamed(t, DropReason::Cut, DropReason::Loss)),
     ("a loss is called a cut", Rule::FalseReason, |t| misnamed(t, DropReason::Loss, DropReason::Cut)),
-    ("a loss is called a death", Rule::FalseReason, |t| misnamed(t, DropReason::Loss, DropReason::Dead)),
-    ("a death is called a cut", Rule::FalseReason, |t| misnamed(t, DropReason::Dead, DropReason::Cut)),
+    ("a loss is called a death", Rule::FalseReason, |t| {
+        misnamed(t, DropReason::Loss, DropReason::ReceiverDown)
+    }),
+    ("a death is called a cut", Rule::FalseReason, |t| {
+        misnamed(t, DropReason::ReceiverDown, DropReason::Cut)
+    }),
     ("a cut is called damage", Rule::FalseReason, |t| misnamed(t, DropReason::Cut, DropReason::Damaged)),
     ("a copy is altered while nothing damages", Rule::Altered, altered),
     ("a copy is made while nothing duplicates", Rule::Copied, copied),
@@ -44,7 +48,7 @@ const MUTATIONS: &[(&str, Rule, Mutation)] = &[
     ("a killed process speaks", Rule::ByDead, by_dead),
     ("a paused process speaks", Rule::ByPaused, by_paused),
     ("a process speaks before it starts", Rule::ByUnstarted, by_unstarted),
-    ("a timer of a former life fires", Rule::FormerLife, former_life),
+    ("a timer of a former life fires", Rule::StaleIncarnation, stale_timer),
     ("a life begins twice", Rule::InvalidLifecycle, start_twice),
     ("a fault ends twice", Rule::Unpaired, end_twice),
     ("a process is killed without a fault", Rule::Unpaired, kill_unexplained),
@@ -78,7 +82,7 @@ const MUTATIONS: &[(&str, Rule, Mutation)] = &[
     ("a process that left speaks", Rule::ByDead, breaches::by_gone),
     ("a process leaves twice", Rule::InvalidLifecycle, breaches::leave_twice),
     ("a process that left begins again", Rule::InvalidLifecycle, breaches::gone_begins),
-    ("a process uses its disk after its death", Rule::ByDead, breaches::disk_of_dead),
+    ("a process uses its disk after its death", Rule::ByDead, breaches::write_after_crash),
 ];
 
 /// Traces on which each mutation is tried.
@@ -150,7 +154,7 @@ fn has_fault(trace: &Trace, is: fn(&FaultKind) -> bool) -> bool {
 
 /// Between being dead and having started there is a state of its own, which would blur a name.
 fn has_restart(trace: &Trace) -> bool {
-    find(trace, |kind| matches!(kind, EventKind::Start { life, .. } if *life > 1)).is_some()
+    find(trace, |kind| matches!(kind, EventKind::Start { incarnation, .. } if *incarnation > 1)).is_some()
 }
 
 fn log_event(process: ProcessId) -> EventKind {
@@ -270,7 +274,7 @@ fn misnamed(trace: &Trace, from: DropReason, to: DropReason) -> Option<Trace> {
         DropReason::Cut => has_fault(trace, |kind| matches!(kind, FaultKind::Cut { .. })),
         DropReason::Overflow => false,
         DropReason::Intercepted => has_fault(trace, |kind| matches!(kind, FaultKind::Interception { .. })),
-        DropReason::Dead => {
+        DropReason::ReceiverDown => {
             has_fault(trace, |kind| matches!(kind, FaultKind::Down { .. })) || breaches::somebody_ended(trace)
         }
         DropReason::Damaged => {
@@ -328,8 +332,8 @@ fn by_unstarted(trace: &Trace) -> Option<Trace> {
     Some(inserted(trace, start_of(trace, ProcessId(1))?, Some(0), log_event(ProcessId(1))))
 }
 
-fn former_life(trace: &Trace) -> Option<Trace> {
-    let at = find(trace, |kind| matches!(kind, EventKind::Start { life, .. } if *life > 1))?;
+fn stale_timer(trace: &Trace) -> Option<Trace> {
+    let at = find(trace, |kind| matches!(kind, EventKind::Start { incarnation, .. } if *incarnation > 1))?;
     let EventKind::Start { process, .. } = trace.events[at].kind else { return None };
     let first = start_of(trace, process).filter(|first| *first < at)?;
     Some(inserted(trace, at + 1, Some(first), EventKind::Timer { process }))

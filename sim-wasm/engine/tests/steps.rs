@@ -2,8 +2,8 @@
 //! order, and not while it stands still. Each test is a fault that random runs once found.
 
 use engine::{
-    Chance, Choice, Context, Cue, Death, Director, DiskRules, Effect, Engine, Input, Latency, Lies, Limits,
-    Moment, Process, Random, Recording, Then, World,
+    Chance, Choice, Context, CrashMode, Cue, Director, DiskRules, Effect, Engine, Input, Latency, Lies,
+    Limits, Moment, Process, Random, Recording, Then, World,
 };
 use std::sync::{Arc, mpsc};
 use trace::{EventId, Payload, ProcessId, ProcessKind, Time, Value};
@@ -149,7 +149,7 @@ fn what_a_process_dies_of_comes_before_its_death() {
     for (moment, what) in moments {
         let scene = |world: &mut World| {
             let node = world.join("n1", ProcessKind::Node, Some(Box::new(writes.clone())));
-            let kills = Then::Kill(node.expect("a new name"), Death::default());
+            let kills = Then::Kill(node.expect("a new name"), CrashMode::default());
             world.watch(moment.clone(), 1, false, false, kills);
         };
         let (lines, _) = run(scene, |_, _| {});

@@ -195,7 +195,7 @@ const fn name(kind: &EventKind) -> Option<&'static str> {
         EventKind::Drop { why, .. } => match why {
             DropReason::Loss => "dropped: loss",
             DropReason::Cut => "dropped: cut",
-            DropReason::Dead => "dropped: dead",
+            DropReason::ReceiverDown => "dropped: dead",
             DropReason::Damaged => "dropped: damaged",
             DropReason::Overflow => "dropped: overflow",
             DropReason::Intercepted => "dropped: intercepted",

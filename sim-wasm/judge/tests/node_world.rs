@@ -4,7 +4,7 @@
 mod common;
 
 use common::play::{IMPORTS, N1, N2, N3, Play, go, play, play_under};
-use engine::{Context, Cue, Death, Director, Engine, Input, Lies, Limits, Process, Random, World};
+use engine::{Context, CrashMode, Cue, Director, Engine, Input, Lies, Limits, Process, Random, World};
 use python::{Program, Rules, ScriptNodes, ScriptProcess};
 use std::sync::{Arc, Mutex};
 use trace::{EventKind, Payload, ProcessKind, Time, Value};
@@ -103,12 +103,12 @@ async def go(msg):
     await disk.sync("log")
     disk.append("log", b"\xff" * 3000)
 "#;
-    let dies = |world: &mut World| {
+    let crash_and_restart = |world: &mut World| {
         world.set_crash(N1, engine::Crash::Torn);
-        world.kill_with(N1, Death::default());
+        world.kill_with(N1, CrashMode::default());
         world.restart(N1);
     };
-    assert_eq!(play(program, &[(0, go), (100, dies)]).log_lines(), ["True first True"]);
+    assert_eq!(play(program, &[(0, go), (100, crash_and_restart)]).log_lines(), ["True first True"]);
 }
 
 // ---- time ----------------------------------------------------------------------------------------
@@ -288,7 +288,7 @@ fn calls_of_cryptography_are_counted_over_all_lives() {
     let program = "crypto.sha256(\"a\")\n@node.on(\"go\")\ndef go(msg):\n    crypto.sha256(\"b\")\n    crypto.random_bytes(4)\n";
     let nodes = ScriptNodes::new(Program::single(&format!("{IMPORTS}{program}")).unwrap());
     let node = Arc::new(Mutex::new(nodes.node(&Rules::default()).unwrap()));
-    let dies = |world: &mut World| {
+    let crash_and_restart = |world: &mut World| {
         world.kill(N1);
         world.restart(N1);
     };
@@ -298,7 +298,7 @@ fn calls_of_cryptography_are_counted_over_all_lives() {
         world.send(from, to, Arc::new(Payload::Body(Value::map([("type", Value::text("go"))]))));
     };
     let nodes: Vec<Option<Box<dyn Process>>> = vec![Some(Box::new(Shared(Arc::clone(&node))))];
-    let play = Play { nodes, acts: vec![(1, go_alone), (100, dies)] };
+    let play = Play { nodes, acts: vec![(1, go_alone), (100, crash_and_restart)] };
     let world = World::new(Box::new(Random { seed: 1 }), Limits::default());
     Engine::new(world, play).run();
     let calls: Vec<(&str, u64)> = node.lock().unwrap().crypto_calls().into_iter().collect();

@@ -116,7 +116,10 @@ fn swim_2002_4_2_an_accused_node_refutes_in_a_greater_life_and_nobody_else_raise
         let played = play(&["member-list"; 16], seed, 20, &acts, 0);
         let of_n4: Vec<_> =
             (0..played.looks.len()).flat_map(|look| beliefs(&played, look, "n4", &[3])).collect();
-        assert!(of_n4.iter().any(|(state, life)| state == "suspect" && *life == 0), "seed {seed}");
+        assert!(
+            of_n4.iter().any(|(state, incarnation)| state == "suspect" && *incarnation == 0),
+            "seed {seed}"
+        );
         assert!(of_n4.iter().all(|(state, _)| state != "dead"), "seed {seed}");
         let last = beliefs(&played, played.looks.len() - 1, "n4", &[]);
         assert!(last.iter().all(|belief| *belief == last[0]) && last[0].1 > 0, "seed {seed}: {last:?}");

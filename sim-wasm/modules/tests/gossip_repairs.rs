@@ -77,26 +77,26 @@ fn a_copy_that_the_network_made_prunes_nothing() {
 
 #[test]
 fn leitao_2007_tree_repair_whoever_waits_in_vain_grafts_and_the_next_value_comes_at_once() {
-    for dead in [1, 2] {
+    for crashed in [1, 2] {
         let mut acts = request_all(4, &topology(4, &SQUARE));
         acts.extend(values(&[0, 0, 0]));
-        acts.push((1_500, Act::Kill(dead)));
+        acts.push((1_500, Act::Kill(crashed)));
         let played = play(&["eager-lazy"; 4], 1, 10, &acts, 900);
         // Announced to n4 at 2,020 ms, if the dead one was its way; asked for 200 ms later, and there 20 ms after that.
         let grafts: Vec<_> = played.of_type("graft").iter().map(|sent| (sent.at_ms, sent.from)).collect();
         let to_n4: Vec<_> = played.of_type("gossip").into_iter().filter(|sent| sent.to == 3).collect();
         let last_ms = to_n4.last().map(|sent| sent.at_ms);
         assert!(grafts.is_empty() || grafts == [(2_220, 3)], "{grafts:?}");
-        assert_eq!(last_ms, Some(3_010), "without n{} the tree is mended: {to_n4:?}", dead + 1);
+        assert_eq!(last_ms, Some(3_010), "without n{} the tree is mended: {to_n4:?}", crashed + 1);
     }
 }
 
 #[test]
 fn one_of_two_ways_was_the_tree_s_and_its_end_is_mended_by_a_graft() {
-    let grafts = |dead: usize| {
+    let grafts = |crashed: usize| {
         let mut acts = request_all(4, &topology(4, &SQUARE));
         acts.extend(values(&[0, 0]));
-        acts.push((1_500, Act::Kill(dead)));
+        acts.push((1_500, Act::Kill(crashed)));
         play(&["eager-lazy"; 4], 1, 10, &acts, 900).of_type("graft").len()
     };
     assert_eq!(grafts(1) + grafts(2), 1);

@@ -3,7 +3,8 @@
 //! Procedure Calls, 1984, section 3.1).
 
 use engine::{
-    Chance, Crash, Cue, Death, Director, Engine, Latency, Limits, Links, Moment, Random, Scope, Then, World,
+    Chance, Crash, CrashMode, Cue, Director, Engine, Latency, Limits, Links, Moment, Random, Scope, Then,
+    World,
 };
 use modules::{Role, module};
 use std::collections::BTreeMap;
@@ -187,11 +188,11 @@ fn unheard(from_ms: u64, to_ms: u64) -> Weather {
 }
 
 /// The ledger dies at a moment, and starts again 300 ms later.
-fn dies(at: fn(&Cast) -> Moment) -> Weather {
+fn crash_ledger(at: fn(&Cast) -> Moment) -> Weather {
     let mut down_since = None;
     Box::new(move |ms, world, cast| {
         if ms == 1_000 {
-            world.watch(at(cast), 1, false, false, Then::Kill(cast.ledger, Death::default()));
+            world.watch(at(cast), 1, false, false, Then::Kill(cast.ledger, CrashMode::default()));
         }
         if world.state(cast.ledger) == Some(engine::ProcessState::Dead) {
             let since = *down_since.get_or_insert(ms);
@@ -220,8 +221,8 @@ fn each_twin_breaks_a_promise_in_a_weather_of_its_own() {
         ("ledger-replies-by-sender", "charged for good", || unheard(1_090, 1_130)),
         ("ledger-gives-up", "asks for 10 s", || unheard(1_000, 2_300)),
         ("ledger-four-keys", "charged once", || unheard(1_000, 2_300)),
-        ("ledger-forgets-keys", "charged once", || dies(synced)),
-        ("ledger-acks-before-sync", "charged for good", || dies(confirmed)),
+        ("ledger-forgets-keys", "charged once", || crash_ledger(synced)),
+        ("ledger-acks-before-sync", "charged for good", || crash_ledger(confirmed)),
     ];
     for (name, promise, weather) in table {
         for seed in 1..=20 {
@@ -280,11 +281,11 @@ fn strike(dice: &mut Dice, world: &mut World, cast: &Cast) {
             });
             world.kill(one);
         }
-        8 => world.watch(synced(cast), 1, false, false, Then::Kill(cast.ledger, Death::default())),
-        9 => world.watch(confirmed(cast), 1, false, false, Then::Kill(cast.ledger, Death::default())),
+        8 => world.watch(synced(cast), 1, false, false, Then::Kill(cast.ledger, CrashMode::default())),
+        9 => world.watch(confirmed(cast), 1, false, false, Then::Kill(cast.ledger, CrashMode::default())),
         10 => {
             let op = [DiskOp::Append, DiskOp::Sync, DiskOp::Truncate][dice.roll(3) as usize];
-            world.kill_at_disk(cast.ledger, (Some(op), None), 1, true, Death::default());
+            world.kill_at_disk(cast.ledger, (Some(op), None), 1, true, CrashMode::default());
         }
         11 => world.fail_next_sync(cast.ledger, "journal"),
         12 => match dice.roll(3) {

@@ -21,12 +21,12 @@ fn of_type<'a>(played: &'a Played, kind: &str) -> Vec<&'a Value> {
 // ---- windowed-counter -----------------------------------------------------------------------------------------
 
 /// A copy of a request of c1 comes; its delta is 10 for number 1, 20 for number 2, and so on.
-fn add(life: i64, seq: i64, done_below: i64) -> Act {
+fn add(incarnation: i64, seq: i64, done_below: i64) -> Act {
     let delta = 10 * seq;
     request(
         0,
         &format!(
-            r#"{{"type": "add", "client": "c1", "life": {life}, "seq": {seq}, "done_below": {done_below},
+            r#"{{"type": "add", "client": "c1", "life": {incarnation}, "seq": {seq}, "done_below": {done_below},
                 "delta": {delta}, "msg_id": {seq}}}"#
         ),
     )

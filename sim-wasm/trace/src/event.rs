@@ -54,7 +54,7 @@ pub enum EventKind {
         /// Who.
         process: ProcessId,
         /// Which of its lives this is.
-        life: u32,
+        incarnation: u32,
     },
     /// A process was killed: its memory is gone, its timers with it.
     Kill {
@@ -281,7 +281,7 @@ pub enum DropReason {
     /// The link was cut when it should have arrived.
     Cut,
     /// The receiver was not running when it should have arrived.
-    Dead,
+    ReceiverDown,
     /// It arrived damaged, and the receiver reads only whole messages.
     Damaged,
     /// Too much waited for the link already.

@@ -162,7 +162,7 @@ pub fn moment(dice: &mut Dice) -> Time {
 fn trouble(dice: &mut Dice, cast: &Cast) -> Trouble {
     let what = what(dice, cast);
     // Programs use their disks in the beginning: what waits for a write or a sync has to be there by then.
-    let waits = matches!(what, What::SyncFails(..) | What::Misdirected(..) | What::DiesAtDisk(..));
+    let waits = matches!(what, What::SyncFails(..) | What::Misdirected(..) | What::CrashAtDisk(..));
     let from = if waits { Time(GRID * dice.below(3)) } else { moment(dice) };
     let lasts = Time(GRID * dice.below(12));
     // A flapping cut without an end would keep a run from falling quiet.

@@ -2,7 +2,7 @@
 //! out and leave the rest.
 
 use engine::{
-    Bandwidth, Chance, Crash, Death, DiskRules, Latency, Lies, Links, Moment, Scope, Shape, StreamRules,
+    Bandwidth, Chance, Crash, CrashMode, DiskRules, Latency, Lies, Links, Moment, Scope, Shape, StreamRules,
 };
 use trace::{DiskOp, ProcessId, ProcessKind, Time};
 
@@ -134,13 +134,13 @@ pub enum What {
     /// A process lies.
     Lies(ProcessId, Lies),
     /// A process is dead.
-    Down(ProcessId, Death),
+    Down(ProcessId, CrashMode),
     /// A process stands still; from its beginning if it has not begun.
     Paused(ProcessId),
     /// A process dies at its n-th operation of a kind, just after it or before.
-    DiesAtDisk(ProcessId, Option<DiskOp>, u32, bool, Death),
+    CrashAtDisk(ProcessId, Option<DiskOp>, u32, bool, CrashMode),
     /// A process dies at the n-th moment of a kind; different receivers only, before it or after.
-    DiesAt(ProcessId, Moment, u32, Manner),
+    CrashAtTrigger(ProcessId, Moment, u32, Manner),
     /// The director is called at such a moment.
     Waits(Moment, u32, Manner),
     /// A process gets another program for its next life.
@@ -179,7 +179,7 @@ pub struct Manner {
     /// Whether what comes of it comes before it.
     pub before: bool,
     /// How a process dies of it.
-    pub death: Death,
+    pub crash_mode: CrashMode,
 }
 
 impl Plan {

@@ -133,13 +133,13 @@ impl Stage {
             }
             What::Unauthenticated => world.set_authenticated(false),
             What::Lies(process, lies) => world.set_lies(process, Some(lies)),
-            What::Down(process, death) => world.kill_with(process, death),
+            What::Down(process, crash_mode) => world.kill_with(process, crash_mode),
             What::Paused(process) => world.pause(process),
-            What::DiesAtDisk(process, op, nth, after, death) => {
-                world.kill_at_disk(process, (op, None), nth, after, death);
+            What::CrashAtDisk(process, op, nth, after, crash_mode) => {
+                world.kill_at_disk(process, (op, None), nth, after, crash_mode);
             }
-            What::DiesAt(process, ref moment, nth, manner) => {
-                let then = Then::Kill(process, manner.death);
+            What::CrashAtTrigger(process, ref moment, nth, manner) => {
+                let then = Then::Kill(process, manner.crash_mode);
                 world.watch(moment.clone(), nth, manner.different, manner.before, then);
             }
             What::Waits(ref moment, nth, manner) => {
@@ -169,7 +169,7 @@ impl Stage {
             What::Reordering(..) => world.set_reordering(None, Time::ZERO),
             What::Unauthenticated => world.set_authenticated(true),
             What::Lies(process, _) => world.set_lies(process, None),
-            What::Down(process, _) | What::DiesAtDisk(process, ..) | What::DiesAt(process, ..) => {
+            What::Down(process, _) | What::CrashAtDisk(process, ..) | What::CrashAtTrigger(process, ..) => {
                 world.restart(process);
             }
             What::Paused(process) => world.resume(process),
@@ -281,8 +281,8 @@ fn concerned(what: &What) -> Vec<ProcessId> {
         What::Lies(process, _)
         | What::Down(process, _)
         | What::Paused(process)
-        | What::DiesAtDisk(process, ..)
-        | What::DiesAt(process, ..)
+        | What::CrashAtDisk(process, ..)
+        | What::CrashAtTrigger(process, ..)
         | What::Install(process, _)
         | What::Leaves(process)
         | What::Jump(process, _)

@@ -3,7 +3,7 @@
 use crate::chance::{Cast, GRID, skills};
 use crate::dice::Dice;
 use crate::plan::{Manner, What};
-use engine::{Chance, Crash, Death, Lies, Links, Moment, Scope, Shape};
+use engine::{Chance, Crash, CrashMode, Lies, Links, Moment, Scope, Shape};
 use trace::{DiskOp, ProcessId, Time};
 
 /// A fault of any kind.
@@ -12,7 +12,7 @@ pub fn what(dice: &mut Dice, cast: &Cast) -> What {
         0..=4 => of_the_wire(dice),
         5..=7 => of_links(dice, cast),
         8 => of_trust(dice, cast),
-        9..=12 => of_lives(dice, cast),
+        9..=12 => process_fault(dice, cast),
         13 => of_clocks(dice, cast),
         _ => of_disks(dice, cast),
     }
@@ -63,28 +63,28 @@ fn of_trust(dice: &mut Dice, cast: &Cast) -> What {
     }
 }
 
-fn of_lives(dice: &mut Dice, cast: &Cast) -> What {
+fn process_fault(dice: &mut Dice, cast: &Cast) -> What {
     let node = *dice.pick(&cast.nodes);
     match dice.below(12) {
-        0..=2 => What::Down(node, death(dice)),
+        0..=2 => What::Down(node, random_crash_mode(dice)),
         3 | 4 => What::Paused(*dice.pick(&cast.everybody)),
         5 => {
             let op = dice.once_in(2).then(|| *dice.pick(&DiskOp::ALL));
-            What::DiesAtDisk(node, op, 1 + dice.below(3) as u32, dice.once_in(2), death(dice))
+            What::CrashAtDisk(node, op, 1 + dice.below(3) as u32, dice.once_in(2), random_crash_mode(dice))
         }
-        6..=8 => What::DiesAt(node, a_moment(dice, cast), 1 + dice.below(3) as u32, manner(dice)),
+        6..=8 => What::CrashAtTrigger(node, a_moment(dice, cast), 1 + dice.below(3) as u32, manner(dice)),
         9 => What::Waits(a_moment(dice, cast), 1 + dice.below(3) as u32, manner(dice)),
         10 => What::Install(node, skills(dice)),
         _ => What::Leaves(*dice.pick(&cast.everybody)),
     }
 }
 
-fn death(dice: &mut Dice) -> Death {
-    Death { erases: dice.once_in(4), silent: dice.once_in(3) }
+fn random_crash_mode(dice: &mut Dice) -> CrashMode {
+    CrashMode { erases: dice.once_in(4), silent: dice.once_in(3) }
 }
 
 fn manner(dice: &mut Dice) -> Manner {
-    Manner { different: dice.once_in(3), before: dice.once_in(2), death: death(dice) }
+    Manner { different: dice.once_in(3), before: dice.once_in(2), crash_mode: random_crash_mode(dice) }
 }
 
 fn a_moment(dice: &mut Dice, cast: &Cast) -> Moment {

@@ -171,10 +171,11 @@ fn a_reset_by_the_own_machine_ends_one_end_and_leaves_the_other_half_open() {
 
 #[test]
 fn a_dead_process_has_no_open_ends() {
-    for death in
+    for termination in
         [EventKind::Kill { process: N2 }, EventKind::Exit { process: N2 }, EventKind::Leave { process: N2 }]
     {
-        let story = vec![(0, connect()), (10, event(StreamEvent::Accept)), (50, death), (100, timer(N1))];
+        let story =
+            vec![(0, connect()), (10, event(StreamEvent::Accept)), (50, termination), (100, timer(N1))];
         assert_eq!(Picture::of(&run(story)).connections[0].ended, [None, Some(EventId(2))]);
     }
     let paused =

@@ -13,7 +13,7 @@ fn bars(scene: &Scene, kind: BarKind) -> Vec<(f64, f64)> {
 #[test]
 fn a_node_that_ended_by_itself_is_away_like_a_killed_one() {
     let gone = |kind: EventKind| {
-        let start = EventKind::Start { process: N2, life: 2 };
+        let start = EventKind::Start { process: N2, incarnation: 2 };
         let trace = run(vec![(20, kind), (60, start), (100, EventKind::Timer { process: N1 })]);
         let scene = whole(&trace, None, &[]);
         (bars(&scene, BarKind::Down), data(&scene, StrokeKind::Kill).to_owned())

@@ -102,7 +102,7 @@ fn what_never_arrives_ends_in_a_cross_before_its_receiver() {
     let reasons = [
         DropReason::Loss,
         DropReason::Cut,
-        DropReason::Dead,
+        DropReason::ReceiverDown,
         DropReason::Damaged,
         DropReason::Overflow,
         DropReason::Intercepted,
@@ -127,7 +127,7 @@ fn what_is_taken_on_the_way_ends_between_the_lanes_and_what_is_stopped_at_the_re
     for why in [DropReason::Loss, DropReason::Overflow, DropReason::Intercepted] {
         assert!((cross(why) - 0.55).abs() < 0.01, "{why:?}: {}", cross(why));
     }
-    for why in [DropReason::Cut, DropReason::Dead, DropReason::Damaged] {
+    for why in [DropReason::Cut, DropReason::ReceiverDown, DropReason::Damaged] {
         assert!((0.85..1.0).contains(&cross(why)), "{why:?}: {}", cross(why));
     }
 }
@@ -145,10 +145,10 @@ fn each_copy_flies_by_itself() {
 #[test]
 fn a_killed_node_is_away_until_it_starts_again() {
     let story = vec![
-        (0, EventKind::Start { process: N2, life: 1 }),
+        (0, EventKind::Start { process: N2, incarnation: 1 }),
         (20, EventKind::Kill { process: N2 }),
         (20, EventKind::FaultStart { fault: FaultId(0), kind: FaultKind::Down { process: N2 } }),
-        (60, EventKind::Start { process: N2, life: 2 }),
+        (60, EventKind::Start { process: N2, incarnation: 2 }),
         (60, EventKind::FaultEnd { fault: FaultId(0) }),
         (100, EventKind::Timer { process: N1 }),
     ];

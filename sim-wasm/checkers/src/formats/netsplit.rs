@@ -53,7 +53,7 @@ struct Reader {
     /// The line of each event.
     lines: Vec<Mark>,
     records: Vec<Record>,
-    lives: BTreeMap<ProcessId, u32>,
+    incarnations: BTreeMap<ProcessId, u32>,
     /// The open call of each client.
     calls: BTreeMap<ProcessId, OpId>,
     operations: u32,
@@ -115,7 +115,7 @@ impl Reader {
                 let (process, value) = (self.process(subject), json(rest)?);
                 self.note(EventKind::Metric { process, name: name.to_owned(), value })
             }
-            _ => self.lives(subject, verb),
+            _ => self.parse_lifecycle(subject, verb),
         }
     }
 
@@ -225,7 +225,7 @@ impl Reader {
             "copied" => return self.copied(subject),
             "lost" => DropReason::Loss,
             "cut" => DropReason::Cut,
-            "dead" => DropReason::Dead,
+            "dead" => DropReason::ReceiverDown,
             "damaged" => DropReason::Damaged,
             "overflow" => DropReason::Overflow,
             "intercepted" => DropReason::Intercepted,
@@ -266,13 +266,13 @@ impl Reader {
         })
     }
 
-    fn lives(&mut self, subject: &str, verb: &str) -> Taken {
+    fn parse_lifecycle(&mut self, subject: &str, verb: &str) -> Taken {
         let process = self.process(subject);
         let kind = match verb {
             "starts" => {
-                let life = self.lives.entry(process).or_default();
-                *life += 1;
-                EventKind::Start { process, life: *life }
+                let incarnation = self.incarnations.entry(process).or_default();
+                *incarnation += 1;
+                EventKind::Start { process, incarnation: *incarnation }
             }
             "dies" => EventKind::Kill { process },
             "exits" => EventKind::Exit { process },

@@ -98,7 +98,7 @@ pub struct Pairs {
     open: BTreeMap<String, usize>,
     /// The number of each process, and how many it has been: after an operation of which nobody knows how it ended it
     /// goes on as another.
-    lives: BTreeMap<String, (Option<u32>, u32)>,
+    clients: BTreeMap<String, (Option<u32>, u32)>,
     now: i64,
     index: Option<i64>,
 }
@@ -184,10 +184,10 @@ impl Pairs {
     }
 
     fn number(&mut self, name: &str) -> u32 {
-        let (number, lives) = self.lives.entry(name.to_owned()).or_default();
+        let (number, count) = self.clients.entry(name.to_owned()).or_default();
         *number.get_or_insert_with(|| {
-            *lives += 1;
-            let name = if *lives == 1 { name.to_owned() } else { format!("{name}/{lives}") };
+            *count += 1;
+            let name = if *count == 1 { name.to_owned() } else { format!("{name}/{count}") };
             self.history.processes.push(name);
             u32::try_from(self.history.processes.len() - 1).expect("a file has fewer processes than 2^32")
         })
@@ -208,7 +208,7 @@ impl Pairs {
         let operation = &mut self.history.operations[index];
         operation.returned_at = Some(at);
         if matches!(ending, Ending::Open) {
-            self.lives.entry(process.to_owned()).or_default().0 = None;
+            self.clients.entry(process.to_owned()).or_default().0 = None;
         } else {
             operation.returned = Some(mark);
         }

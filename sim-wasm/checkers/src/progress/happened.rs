@@ -63,7 +63,7 @@ const COUNTED: [Counted; 15] = [
         "restarts",
         "The minimum number of process restarts.",
         "process restart",
-        EventKind::Start { life: 2.., .. }
+        EventKind::Start { incarnation: 2.., .. }
     ),
     counted!("pauses", "The minimum number of process pauses.", "process pause", EventKind::Pause { .. }),
     counted!(

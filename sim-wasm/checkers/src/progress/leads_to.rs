@@ -191,10 +191,10 @@ impl Judge<'_> {
             return Outcome::Followed(Time::ZERO);
         }
         let next = follows.holds.get(next).filter(|(_, at)| *at <= until);
-        let death = follows.deaths.partition_point(|(index, _)| *index <= sight.index);
-        let death = follows.deaths.get(death).filter(|(_, at)| !self.is_any && *at <= until);
-        match (next, death) {
-            (Some((place, at)), death) if death.is_none_or(|(died, _)| place < died) => {
+        let crash = follows.deaths.partition_point(|(index, _)| *index <= sight.index);
+        let crash = follows.deaths.get(crash).filter(|(_, at)| !self.is_any && *at <= until);
+        match (next, crash) {
+            (Some((place, at)), crash) if crash.is_none_or(|(died, _)| place < died) => {
                 Outcome::Followed(at.since(from))
             }
             (_, Some(_)) => Outcome::Open,

@@ -135,14 +135,14 @@ pub(super) fn plain(value: &Value) -> String {
 
 /// How often each node had died before each of its records.
 #[derive(Default)]
-pub(super) struct Lives<'a>(BTreeMap<&'a str, u32>);
+pub(super) struct Incarnations<'a>(BTreeMap<&'a str, u32>);
 
-impl<'a> Lives<'a> {
+impl<'a> Incarnations<'a> {
     /// The life that a record belongs to.
     pub(super) fn of(&mut self, record: &'a Record) -> u32 {
-        let life = self.0.entry(record.who.as_str()).or_default();
-        *life += u32::from(record.what == Value::Null);
-        *life
+        let incarnation = self.0.entry(record.who.as_str()).or_default();
+        *incarnation += u32::from(record.what == Value::Null);
+        *incarnation
     }
 }
 

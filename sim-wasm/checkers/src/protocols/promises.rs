@@ -1,7 +1,7 @@
 //! Paxos: an acceptor keeps its promises, over restarts too.
 
 use super::ballot::Ballot;
-use super::fields::{Lives, about, is_shown, living, marks, must_be_shown, number, word};
+use super::fields::{Incarnations, about, is_shown, living, marks, must_be_shown, number, word};
 use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
 use crate::verdict::{Finding, Malformed};
@@ -37,7 +37,7 @@ pub(super) const CHECK: Check = Check {
 struct Shown<'a> {
     ballot: Ballot,
     record: &'a Record,
-    life: u32,
+    incarnation: u32,
 }
 
 /// What an acceptor has shown in one instance: the highest it promised, and accepted.
@@ -53,14 +53,15 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let (promised, slot) = (settings.word("promised"), settings.word("slot"));
     let accepted = is_shown(&living, settings, "ballot").then(|| settings.word("ballot"));
     let mut acceptors: BTreeMap<(&str, String), Acceptor<'_>> = BTreeMap::new();
-    let (mut lives, mut new) = (Lives::default(), 0);
+    let (mut incarnations, mut new) = (Incarnations::default(), 0);
     for record in &evidence.records {
-        let life = lives.of(record);
+        let incarnation = incarnations.of(record);
         if record.what == Value::Null {
             continue;
         }
         let acceptor = acceptors.entry((&record.who, about(record, slot))).or_default();
-        let shown = |name: &str| Ok(Ballot::read(record, name)?.map(|ballot| Shown { ballot, record, life }));
+        let shown =
+            |name: &str| Ok(Ballot::read(record, name)?.map(|ballot| Shown { ballot, record, incarnation }));
         let (promise, acceptance) = (shown(promised)?, accepted.map_or(Ok(None), shown)?);
         if let Some(broken) = acceptor.breaks(promise.as_ref(), acceptance.as_ref()) {
             return Ok(broken);
@@ -127,8 +128,11 @@ fn broken(
     why: &str,
 ) -> Option<Finding> {
     let (before, now) = (before.as_ref()?, now?);
-    let restart =
-        if before.life == now.life { "" } else { " The node forgot it in a restart, so save it to disk." };
+    let restart = if before.incarnation == now.incarnation {
+        ""
+    } else {
+        " The node forgot it in a restart, so save it to disk."
+    };
     let reason = format!(
         "At {}, {} {has} ballot {}, although it {had} ballot {} at {}. {why}{restart}",
         now.record.at, now.record.who, now.ballot, before.ballot, before.record.at

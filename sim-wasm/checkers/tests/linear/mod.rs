@@ -47,7 +47,7 @@ struct Making {
 /// A client; what it called has had its effect when there is an output.
 struct Running {
     client: u64,
-    lives: u32,
+    process_count: u32,
     process: u32,
     operation: Option<usize>,
     output: Option<Value>,
@@ -56,7 +56,7 @@ struct Running {
 impl Running {
     fn new(client: u64, history: &mut History) -> Self {
         let process = history.process_number(&format!("c{client}"));
-        Self { client, lives: 1, process, operation: None, output: None }
+        Self { client, process_count: 1, process, operation: None, output: None }
     }
 }
 
@@ -83,8 +83,8 @@ impl Making {
             one.operation = None;
             one.output = None;
             if dice.falls(3, 4) {
-                one.lives += 1;
-                one.process = self.history.process_number(&format!("c{}/{}", one.client, one.lives));
+                one.process_count += 1;
+                one.process = self.history.process_number(&format!("c{}/{}", one.client, one.process_count));
             }
             return;
         }

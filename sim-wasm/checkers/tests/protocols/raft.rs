@@ -243,8 +243,8 @@ fn state_machine_safety(records: &[Record]) -> Judged {
 fn commit_never_goes_back(records: &[Record], is_durable: bool) -> Judged {
     let commit = |record: &Record| int(record, "commit");
     let back = |((i, a), (j, b)): ((usize, &Record), (usize, &Record))| {
-        let is_one_life = is_durable || !died(records, &a.who, i, j);
-        a.who == b.who && is_one_life && commit(b).is_some() && commit(b) < commit(a)
+        let is_same_incarnation = is_durable || !died(records, &a.who, i, j);
+        a.who == b.who && is_same_incarnation && commit(b).is_some() && commit(b) < commit(a)
     };
     judged(records.iter().any(|record| commit(record) > Some(0)), !pairs(records).any(back))
 }

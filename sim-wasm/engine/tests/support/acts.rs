@@ -3,8 +3,8 @@
 use super::programs::program;
 use super::script::{Act, ms, number};
 use engine::{
-    Bandwidth, Chance, Crash, Cue, Death, Director, Latency, Lies, LinkRules, Links, Moment, Scope, Shape,
-    Side, Socket, StreamRules, Then, World, apart, only,
+    Bandwidth, Chance, Crash, CrashMode, Cue, Director, Latency, Lies, LinkRules, Links, Moment, Scope,
+    Shape, Side, Socket, StreamRules, Then, World, apart, only,
 };
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -33,7 +33,7 @@ impl Stage {
             || chances(&words, world)
             || cuts(&words, world)
             || third_parties(&words, world)
-            || lives(&words, world)
+            || process_command(&words, world)
             || crash_points(&words, world)
             || clocks_and_cores(&words, world)
             || disks(&words, world)
@@ -212,11 +212,11 @@ fn third_parties(words: &[&str], world: &mut World) -> bool {
     true
 }
 
-fn lives(words: &[&str], world: &mut World) -> bool {
+fn process_command(words: &[&str], world: &mut World) -> bool {
     match words {
         ["kill", name, how @ ..] => {
-            let death = Death { silent: how.contains(&"silently"), erases: how.contains(&"erasing") };
-            world.kill_with(who(name, world), death);
+            let mode = CrashMode { silent: how.contains(&"silently"), erases: how.contains(&"erasing") };
+            world.kill_with(who(name, world), mode);
         }
         ["restart", name] => world.restart(who(name, world)),
         ["pause", name] => world.pause(who(name, world)),
@@ -236,7 +236,7 @@ fn lives(words: &[&str], world: &mut World) -> bool {
 fn crash_points(words: &[&str], world: &mut World) -> bool {
     let ["crash", name, rest @ ..] = words else { return false };
     let process = who(name, world);
-    let then = Then::Kill(process, Death::default());
+    let then = Then::Kill(process, CrashMode::default());
     match rest {
         [when @ ("before" | "after"), "sending", kind, nth] => {
             let moment = Moment::Sent { from: Some(process), to: None, kind: Some((*kind).to_owned()) };
@@ -245,7 +245,13 @@ fn crash_points(words: &[&str], world: &mut World) -> bool {
         [when @ ("before" | "after"), op, nth] => {
             let op = DiskOp::ALL.into_iter().find(|known| known.name() == *op);
             let op = op.unwrap_or_else(|| panic!("no disk does {rest:?}"));
-            world.kill_at_disk(process, (Some(op), None), number(nth), *when == "after", Death::default());
+            world.kill_at_disk(
+                process,
+                (Some(op), None),
+                number(nth),
+                *when == "after",
+                CrashMode::default(),
+            );
         }
         ["when", kind, "reaches", nth] => {
             let moment = Moment::Delivered { from: None, to: None, kind: Some((*kind).to_owned()) };

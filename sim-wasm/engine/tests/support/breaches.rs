@@ -20,7 +20,7 @@ fn start_of(trace: &Trace, who: ProcessId) -> Option<usize> {
 }
 
 fn begins_again(trace: &Trace, who: ProcessId) -> bool {
-    find(trace, |kind| matches!(kind, EventKind::Start { process, life } if *process == who && *life > 1))
+    find(trace, |kind| matches!(kind, EventKind::Start { process, incarnation } if *process == who && *incarnation > 1))
         .is_some()
 }
 
@@ -113,7 +113,7 @@ pub fn synced_unasked(trace: &Trace) -> Option<Trace> {
 }
 
 pub fn synced_later(trace: &Trace) -> Option<Trace> {
-    let again = find(trace, |kind| matches!(kind, EventKind::Start { life, .. } if *life > 1))?;
+    let again = find(trace, |kind| matches!(kind, EventKind::Start { incarnation, .. } if *incarnation > 1))?;
     let EventKind::Start { process, .. } = trace.events[again].kind else { return None };
     let ended = EventKind::Synced { process, file: "log".to_owned(), ok: true };
     Some(inserted(trace, again + 1, start_of(trace, process), ended))
@@ -222,10 +222,10 @@ pub fn leave_twice(trace: &Trace) -> Option<Trace> {
 
 pub fn gone_begins(trace: &Trace) -> Option<Trace> {
     let (at, process) = leave(trace)?;
-    Some(inserted(trace, at + 1, None, EventKind::Start { process, life: 99 }))
+    Some(inserted(trace, at + 1, None, EventKind::Start { process, incarnation: 99 }))
 }
 
-pub fn disk_of_dead(trace: &Trace) -> Option<Trace> {
+pub fn write_after_crash(trace: &Trace) -> Option<Trace> {
     let at = find(trace, |kind| matches!(kind, EventKind::Kill { .. }))?;
     let EventKind::Kill { process } = trace.events[at].kind else { return None };
     let kind = EventKind::Disk { process, op: DiskOp::Append, file: "log".to_owned(), bytes: 1 };

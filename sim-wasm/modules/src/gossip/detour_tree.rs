@@ -72,7 +72,7 @@ struct DetourTree {
     /// The places of those that came as news, and were passed on. Others were only brought as missed.
     passed_on: BTreeSet<usize>,
     /// Who is sent nothing but probes.
-    dead: BTreeSet<ProcessId>,
+    suspected: BTreeSet<ProcessId>,
     /// Who is being asked whether it is there.
     watched: BTreeSet<ProcessId>,
     /// Questions without an answer, by number. Each has a timer of this name; the timer of a dead node's next probe has
@@ -152,7 +152,7 @@ impl DetourTree {
         around: Vec<ProcessId>,
         context: &mut NodeContext<'_, '_>,
     ) {
-        if self.dead.contains(&to) {
+        if self.suspected.contains(&to) {
             return self.go_around(to, place, around, context);
         }
         let names = list(around.iter().map(|node| Value::text(context.name(*node))));
@@ -164,13 +164,13 @@ impl DetourTree {
     /// `around` grows, and nobody in it is told: this ends.
     fn go_around(
         &mut self,
-        dead: ProcessId,
+        suspect: ProcessId,
         place: usize,
         mut around: Vec<ProcessId>,
         context: &mut NodeContext<'_, '_>,
     ) {
-        around.push(dead);
-        for node in beside(dead, context) {
+        around.push(suspect);
+        for node in beside(suspect, context) {
             if !around.contains(&node) {
                 self.send_value(node, place, around.clone(), context);
             }
@@ -195,7 +195,7 @@ impl DetourTree {
     fn is_silent(&mut self, node: ProcessId, is_first: bool, context: &mut NodeContext<'_, '_>) {
         context.after(node.0.into(), PROBE_MS - CONFIRM_MS);
         if is_first {
-            self.dead.insert(node);
+            self.suspected.insert(node);
             beside(node, context).into_iter().for_each(|other| self.watch(other, context));
         }
     }
@@ -203,7 +203,7 @@ impl DetourTree {
     /// A node has answered a probe. If it was held dead, it is brought what it has missed, and told by itself from now on.
     fn is_there(&mut self, node: ProcessId, has: &[Value], context: &mut NodeContext<'_, '_>) {
         self.watched.remove(&node);
-        if self.dead.remove(&node) {
+        if self.suspected.remove(&node) {
             context.send(node, "missed", [("messages", self.values.without(has))]);
         }
     }
@@ -216,7 +216,7 @@ impl Program for DetourTree {
 
     fn start(&mut self, context: &mut NodeContext<'_, '_>) {
         // So that no answer to a question of an earlier life is taken for one to a question of this.
-        self.last_number = u64::from(context.life()) << 32;
+        self.last_number = u64::from(context.incarnation()) << 32;
     }
 
     fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
@@ -241,7 +241,7 @@ impl Program for DetourTree {
     fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         match self.open.remove(&token) {
             Some(DetourRequest::Gossip { to, place, around }) => {
-                self.dead.insert(to);
+                self.suspected.insert(to);
                 self.go_around(to, place, around, context);
                 self.watch(to, context);
             }

@@ -109,7 +109,7 @@ impl EagerLazy {
     /// An id that no other value has, not even one of a former life of this node.
     fn new_id(&mut self, context: &NodeContext<'_, '_>) -> String {
         self.id_count += 1;
-        format!("{}-{}-{}", context.name(context.me()), context.life(), self.id_count)
+        format!("{}-{}-{}", context.name(context.me()), context.incarnation(), self.id_count)
     }
 
     /// A neighbour sends a value: the first copy makes its link one of the tree, a second one takes its link out.

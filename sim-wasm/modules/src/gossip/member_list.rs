@@ -49,7 +49,7 @@ const UPDATES_MAX: usize = 6;
 /// So often a node tells one piece of news.
 const TRANSMISSIONS_MAX: u32 = 18;
 /// A start raises the life by so much.
-const LIVES_PER_START: i64 = 1_000_000;
+const INCARNATIONS_PER_START: i64 = 1_000_000;
 /// Has a line for each start.
 const STARTS: &str = "starts";
 
@@ -77,17 +77,17 @@ impl State {
 /// What is said of a node. The order of the fields is the order of claims.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Claim {
-    life: i64,
+    incarnation: i64,
     state: State,
 }
 
 impl Claim {
     /// What everybody takes for true of everybody at first.
-    const FIRST: Self = Self { life: 0, state: State::Alive };
+    const FIRST: Self = Self { incarnation: 0, state: State::Alive };
 
     fn read(update: &Value) -> Option<Self> {
         Some(Self {
-            life: update.get("life")?.as_int()?,
+            incarnation: update.get("life")?.as_int()?,
             state: State::read(update.get("state")?.as_text()?)?,
         })
     }
@@ -121,16 +121,16 @@ impl Members {
             return;
         }
         let is_about_me = node == context.me();
-        let refutation = Claim { life: claim.life.saturating_add(1), state: State::Alive };
+        let refutation = Claim { incarnation: claim.incarnation.saturating_add(1), state: State::Alive };
         self.believe(node, if is_about_me { refutation } else { claim }, context);
     }
 
     fn update(&self, node: ProcessId, context: &NodeContext<'_, '_>) -> Value {
-        let Claim { life, state } = self.claim(node);
+        let Claim { incarnation, state } = self.claim(node);
         Value::map([
             ("name", Value::text(context.name(node))),
             ("state", state.name()),
-            ("life", Value::Int(life)),
+            ("life", Value::Int(incarnation)),
         ])
     }
 }
@@ -148,7 +148,8 @@ impl Beliefs for Members {
         match starts.and_then(|starts| context.append_line(STARTS, "started").map(|()| starts)) {
             Ok(starts) => {
                 let starts = i64::try_from(starts).expect("a disk is too small for so many lines");
-                let claim = Claim { life: starts.saturating_mul(LIVES_PER_START), state: State::Alive };
+                let claim =
+                    Claim { incarnation: starts.saturating_mul(INCARNATIONS_PER_START), state: State::Alive };
                 self.known.insert(context.me(), (claim, context.now_ms()));
                 context.sync(STARTS, 0);
             }
@@ -223,8 +224,8 @@ impl Beliefs for Members {
 
     fn view(&self, context: &NodeContext<'_, '_>) -> Value {
         let member = |node: ProcessId| {
-            let Claim { life, state } = self.claim(node);
-            (context.name(node), list([state.name(), Value::Int(life)]))
+            let Claim { incarnation, state } = self.claim(node);
+            (context.name(node), list([state.name(), Value::Int(incarnation)]))
         };
         Value::map([("members", Value::map(context.nodes().into_iter().map(member)))])
     }

@@ -126,7 +126,7 @@ impl<B: Beliefs> Probing<B> {
     fn begin(&mut self, context: &mut NodeContext<'_, '_>) {
         self.is_up = true;
         // So that no answer to a question of an earlier life is taken for one to a question of this.
-        self.last_id = i64::from(context.life()) << 32;
+        self.last_id = i64::from(context.incarnation()) << 32;
         context.within(TURN, B::TURN_MS);
     }
 

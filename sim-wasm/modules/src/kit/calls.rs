@@ -37,7 +37,7 @@ impl<T> Calls<T> {
         context: &mut NodeContext<'_, '_>,
     ) -> i64 {
         self.sent_count += 1;
-        let msg_id = i64::from(context.life()) * IDS_PER_INCARNATION + self.sent_count;
+        let msg_id = i64::from(context.incarnation()) * IDS_PER_INCARNATION + self.sent_count;
         self.open.insert(msg_id, (to, purpose));
         let pairs = match request {
             Value::Map(pairs) => pairs.clone(),

@@ -57,8 +57,8 @@ impl<'b> NodeContext<'_, 'b> {
     }
 
     /// Which of its lives this is, from 1.
-    pub fn life(&self) -> u32 {
-        self.context.life
+    pub fn incarnation(&self) -> u32 {
+        self.context.incarnation
     }
 
     /// One of `0..options`, each as likely as the others.

@@ -48,7 +48,7 @@ const OTHERS: i64 = 2;
 #[derive(Debug, Clone)]
 struct Add {
     client: String,
-    life: i64,
+    incarnation: i64,
     seq: i64,
     done_below: i64,
     delta: i64,
@@ -60,7 +60,7 @@ impl Add {
         let number = |field| body.get(field).and_then(Value::as_int);
         Some(Self {
             client: body.get("client")?.as_text()?.to_owned(),
-            life: number("life")?,
+            incarnation: number("life")?,
             seq: number("seq")?,
             done_below: number("done_below")?,
             delta: number("delta")?,
@@ -69,7 +69,7 @@ impl Add {
 
     fn to_line(&self) -> String {
         let numbers = [
-            ("life", Value::Int(self.life)),
+            ("life", Value::Int(self.incarnation)),
             ("seq", Value::Int(self.seq)),
             ("done_below", Value::Int(self.done_below)),
             ("delta", Value::Int(self.delta)),
@@ -81,7 +81,7 @@ impl Add {
 /// What is remembered of a client.
 #[derive(Debug, Clone, Default)]
 struct Window {
-    life: i64,
+    incarnation: i64,
     done_below: i64,
     /// The total that was told for each number from the mark on.
     responses: BTreeMap<i64, i64>,
@@ -99,11 +99,11 @@ enum Copy {
 
 impl Window {
     fn hear(&mut self, add: &Add) -> Copy {
-        if add.life < self.life {
+        if add.incarnation < self.incarnation {
             return Copy::Over;
         }
-        if add.life > self.life {
-            *self = Self { life: add.life, ..Self::default() };
+        if add.incarnation > self.incarnation {
+            *self = Self { incarnation: add.incarnation, ..Self::default() };
         }
         if add.done_below > self.done_below {
             self.done_below = add.done_below;
@@ -145,7 +145,7 @@ impl Counter {
 
     fn run(&mut self, add: &Add) -> i64 {
         self.total = self.total.saturating_add(add.delta);
-        self.runs.push(list([Value::text(&*add.client), Value::Int(add.life), Value::Int(add.seq)]));
+        self.runs.push(list([Value::text(&*add.client), Value::Int(add.incarnation), Value::Int(add.seq)]));
         let window = self.windows.entry(add.client.clone()).or_default();
         window.responses.insert(add.seq, self.total);
         self.total

@@ -75,7 +75,7 @@ pub const DIRECTOR_PAGE: Page = Page {
         scene::CLIENTS,
         scene::ACTORS,
         trouble::NETWORK,
-        trouble::LIVES,
+        trouble::PROCESSES,
         machines::CLOCKS,
         machines::DISKS,
         trouble::STORMS,

@@ -5,7 +5,7 @@ use super::host::{DirectorHost, Done};
 use super::reading::{dict, files_of};
 use crate::session::HostResponse;
 use crate::values::to_python;
-use engine::{Death, Lies, Moment, Then, World};
+use engine::{CrashMode, Lies, Moment, Then, World};
 use monty_types::MontyObject;
 use trace::{DiskOp, ProcessId};
 
@@ -50,8 +50,8 @@ impl DirectorHost<'_> {
     // ---- dying ---------------------------------------------------------------------------------
 
     pub(super) fn kill(&mut self, arguments: &Arguments<'_>) -> Done {
-        let (who, death) = (self.target(arguments)?, death(arguments)?);
-        self.world.kill_with(who, death);
+        let (who, crash_mode) = (self.target(arguments)?, read_crash_mode(arguments)?);
+        self.world.kill_with(who, crash_mode);
         Ok(HostResponse::none())
     }
 
@@ -63,7 +63,7 @@ impl DirectorHost<'_> {
                     arguments.value_error(format!("{name} is a client: this acts on nodes and services"))
                 );
             }
-            self.world.kill_with(process, Death { erases: false, silent: true });
+            self.world.kill_with(process, CrashMode { erases: false, silent: true });
         }
         Ok(HostResponse::none())
     }
@@ -71,7 +71,7 @@ impl DirectorHost<'_> {
     pub(super) fn restart(&mut self, arguments: &Arguments<'_>) -> Done {
         let who = self.target(arguments)?;
         if let Some(program) = arguments.maybe_text("program")? {
-            if !self.is_dead(who) {
+            if !self.is_down(who) {
                 let name = arguments.text("name")?;
                 return Err(arguments
                     .value_error(format!("{name} runs: kill it before it starts with another program")));
@@ -83,7 +83,7 @@ impl DirectorHost<'_> {
     }
 
     pub(super) fn crash(&mut self, arguments: &Arguments<'_>) -> Done {
-        let (who, death) = (self.machine(arguments)?, death(arguments)?);
+        let (who, crash_mode) = (self.machine(arguments)?, read_crash_mode(arguments)?);
         let (after, word) = match (arguments.maybe_text("after")?, arguments.maybe_text("before")?) {
             (Some(word), None) => (true, word),
             (None, Some(word)) => (false, word),
@@ -100,14 +100,14 @@ impl DirectorHost<'_> {
         }
         let moment = match trigger {
             Trigger::Disk(op) => {
-                self.world.kill_at_disk(who, (op, file), nth, after, death);
+                self.world.kill_at_disk(who, (op, file), nth, after, crash_mode);
                 return Ok(HostResponse::none());
             }
             Trigger::Send => Moment::Sent { from: Some(who), to, kind },
             Trigger::Receive => Moment::Delivered { from: None, to: Some(who), kind },
             Trigger::Synced => Moment::Synced { process: Some(who), file },
         };
-        self.world.watch(moment, nth, false, !after, Then::Kill(who, death));
+        self.world.watch(moment, nth, false, !after, Then::Kill(who, crash_mode));
         Ok(HostResponse::none())
     }
 
@@ -162,9 +162,9 @@ impl DirectorHost<'_> {
 }
 
 /// How a process is to die.
-fn death(arguments: &Arguments<'_>) -> Result<Death, PyError> {
+fn read_crash_mode(arguments: &Arguments<'_>) -> Result<CrashMode, PyError> {
     let erases = arguments.word("disk", &[("keep", false), ("erase", true)])?.unwrap_or(false);
-    Ok(Death { erases, silent: arguments.flag("silent", false)? })
+    Ok(CrashMode { erases, silent: arguments.flag("silent", false)? })
 }
 
 fn unknown_trigger(word: &str, after: bool) -> String {

@@ -269,7 +269,7 @@ impl DirectorHost<'_> {
     }
 
     /// Whether a process is dead.
-    pub(super) fn is_dead(&self, process: ProcessId) -> bool {
+    pub(super) fn is_down(&self, process: ProcessId) -> bool {
         matches!(self.world.state(process), Some(ProcessState::Dead | ProcessState::Gone))
     }
 }

@@ -126,7 +126,7 @@ fn loss((at, event, why): &(Time, EventId, DropReason)) -> MontyObject {
     let why = match why {
         DropReason::Loss => "loss",
         DropReason::Cut => "cut",
-        DropReason::Dead => "dead",
+        DropReason::ReceiverDown => "dead",
         DropReason::Damaged => "damaged",
         DropReason::Overflow => "overflow",
         DropReason::Intercepted => "intercepted",

@@ -59,7 +59,7 @@ impl Past<'_> {
         let mut streams = Streams::default();
         let mut again = Context {
             me: context.me,
-            life: context.life,
+            incarnation: context.incarnation,
             now: Time::ZERO,
             clock: self.journal.birth.clock,
             uncertainty: self.journal.birth.uncertainty,
@@ -74,7 +74,7 @@ impl Past<'_> {
             choices: &mut choices,
         };
         let mut core = Core::new(&again, self.rules, watched.job());
-        (core.life.outcomes, core.life.looked) = (outcomes, looked);
+        (core.state.outcomes, core.state.looked) = (outcomes, looked);
         let lived = self.live(&mut core, ticks, watched, &mut again);
         Some((core, lived))
     }

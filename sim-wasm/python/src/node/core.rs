@@ -3,8 +3,8 @@
 use super::Rules;
 use super::arguments::NodePyError;
 use super::host::{NodeHost, number, refused, unanswered};
-use super::life::{Job, Life, Purpose, Want};
 use super::outcomes::Outcomes;
+use super::state::{IncarnationState, Job, Purpose, Want};
 use crate::program::Program;
 use crate::session::{Brake, HostResponse, Session};
 use crate::values::to_python;
@@ -26,7 +26,7 @@ const PRELUDE: &str = include_str!("../prelude/node.py");
 pub struct Core {
     session: Session,
     /// What it waits for.
-    pub life: Life,
+    pub state: IncarnationState,
     /// Steps that may wait at once.
     workers: usize,
     jobs: u64,
@@ -40,9 +40,9 @@ impl Core {
     /// raises, so that the exception arrives here with the lines it came through.
     pub fn new(context: &Context<'_>, rules: &Rules, watched: Option<u64>) -> Self {
         let session = Session::new(context.seed, Brake::LEARNERS);
-        let life = Life::new(context.life, context.seed, rules);
+        let state = IncarnationState::new(context.incarnation, context.seed, rules);
         let workers = rules.workers.clamp(1, Rules::WORKERS_MAX);
-        Self { session, life, workers, jobs: 0, watched, files: Vec::new() }
+        Self { session, state, workers, jobs: 0, watched, files: Vec::new() }
     }
 
     /// Loads the program and runs its start steps. `ticks` says that its loops count their rounds.
@@ -75,7 +75,7 @@ impl Core {
     }
 
     fn feed(&mut self, source: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
-        self.session.feed(source, &mut host(&mut self.life, context))
+        self.session.feed(source, &mut host(&mut self.state, context))
     }
 
     /// Lets the program handle an input.
@@ -83,7 +83,7 @@ impl Core {
     /// # Errors
     /// The exception that ended it.
     pub fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) -> Result<(), MontyException> {
-        if !self.life.wakes_at(context.now) {
+        if !self.state.wakes_at(context.now) {
             return Err(MontyException::new(ExcType::TimeoutError, Some(TIME_STANDS_STILL.to_owned())));
         }
         match input {
@@ -99,17 +99,17 @@ impl Core {
     }
 
     fn on_message(&mut self, delivery: Delivery<'_>, context: &mut Context<'_>) {
-        if self.life.reads_text {
+        if self.state.reads_text {
             let line = context.directory.line(delivery.from, context.me, delivery.payload);
             return self.plan(Job { kind: "raw", key: Value::Null, argument: Value::Text(line) }, context);
         }
         let Payload::Body(body) = &**delivery.payload else { return };
         let in_reply_to = body.get("in_reply_to");
         if let Some((call, timer)) =
-            in_reply_to.and_then(Value::as_int).and_then(|id| self.life.calls.remove(&id))
+            in_reply_to.and_then(Value::as_int).and_then(|id| self.state.calls.remove(&id))
         {
-            host(&mut self.life, context).cancel_timer(timer);
-            return self.life.ready.push_back((call, HostResponse::Value(to_python(body))));
+            host(&mut self.state, context).cancel_timer(timer);
+            return self.state.ready.push_back((call, HostResponse::Value(to_python(body))));
         }
         let kind = if in_reply_to.is_some() { "reply" } else { "message" };
         let argument = envelope(delivery.from, context.me, body, context);
@@ -131,15 +131,15 @@ impl Core {
     }
 
     fn timer(&mut self, token: u64, context: &mut Context<'_>) {
-        match self.life.timers.remove(&token) {
+        match self.state.timers.remove(&token) {
             Some(Purpose::Wake { call }) => {
-                let result = self.life.results.remove(&call).unwrap_or_else(HostResponse::none);
-                self.life.ready.push_back((call, result));
+                let result = self.state.results.remove(&call).unwrap_or_else(HostResponse::none);
+                self.state.ready.push_back((call, result));
             }
             Some(Purpose::Expire { msg_id, after_ms }) => {
-                if let Some((call, _)) = self.life.calls.remove(&msg_id) {
+                if let Some((call, _)) = self.state.calls.remove(&msg_id) {
                     let message = format!("no answer within {after_ms} ms");
-                    self.life.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, message)));
+                    self.state.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, message)));
                 }
             }
             Some(Purpose::GiveUp { mailbox, call }) => self.give_up(mailbox, call),
@@ -148,7 +148,7 @@ impl Core {
                 let key = Value::Int(i64::try_from(token).unwrap_or_default());
                 self.plan(Job { kind, key, argument: Value::Null }, context);
                 if let Some(after) = again {
-                    self.life.timers.insert(token, Purpose::Callback { again });
+                    self.state.timers.insert(token, Purpose::Callback { again });
                     context.effects.push(Effect::SetTimer { token, after });
                 }
             }
@@ -157,14 +157,14 @@ impl Core {
     }
 
     fn synced(&mut self, token: u64, ok: bool) {
-        let Some(Purpose::Synced { call, file }) = self.life.timers.remove(&token) else { return };
+        let Some(Purpose::Synced { call, file }) = self.state.timers.remove(&token) else { return };
         let response = if ok {
             HostResponse::none()
         } else {
             let message = format!("disk.sync({file:?}) failed, and the unsynced data is lost");
             HostResponse::Raise(ExcType::OSError, message)
         };
-        self.life.ready.push_back((call, response));
+        self.state.ready.push_back((call, response));
     }
 
     fn stream(&mut self, socket: Socket, notice: Notice, context: &mut Context<'_>) {
@@ -172,30 +172,30 @@ impl Core {
         if notice == Notice::Accepted {
             return self.plan(Job { kind: "accept", key: Value::Null, argument: Value::Int(end) }, context);
         }
-        let Some(waiting) = self.life.listeners.remove(&end) else { return };
+        let Some(waiting) = self.state.listeners.remove(&end) else { return };
         let mut others = Vec::new();
         for (call, want) in waiting {
             match socket_response(notice, want, end) {
-                Some(response) => self.life.ready.push_back((call, response)),
+                Some(response) => self.state.ready.push_back((call, response)),
                 None => others.push((call, want)),
             }
         }
         if !others.is_empty() {
-            self.life.listeners.insert(end, others);
+            self.state.listeners.insert(end, others);
         }
     }
 
     fn give_up(&mut self, mailbox: u32, call: u32) {
-        if let Some(takers) = self.life.takers.get_mut(&mailbox) {
+        if let Some(takers) = self.state.takers.get_mut(&mailbox) {
             takers.retain(|(waiting, _)| *waiting != call);
         }
         let message = "nothing was put into the mailbox in time".to_owned();
-        self.life.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, message)));
+        self.state.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, message)));
     }
 
     fn plan(&mut self, job: Job, context: &mut Context<'_>) {
-        if self.life.backlog.len() < BACKLOG_MAX {
-            self.life.backlog.push_back(job);
+        if self.state.backlog.len() < BACKLOG_MAX {
+            self.state.backlog.push_back(job);
         } else {
             let message = format!(
                 "{} handlers are waiting and {BACKLOG_MAX} messages are queued, so a message was dropped",
@@ -208,17 +208,17 @@ impl Core {
     /// Answers what can be answered and hands out jobs, until every worker waits.
     fn pump(&mut self, context: &mut Context<'_>) -> Result<(), MontyException> {
         loop {
-            let (call, response) = if let Some(ready) = self.life.ready.pop_front() {
+            let (call, response) = if let Some(ready) = self.state.ready.pop_front() {
                 ready
-            } else if !self.life.idle.is_empty()
-                && let Some(job) = self.life.backlog.pop_front()
+            } else if !self.state.idle.is_empty()
+                && let Some(job) = self.state.backlog.pop_front()
             {
-                (self.life.idle.pop_front().unwrap_or_default(), self.hand_out(&job))
+                (self.state.idle.pop_front().unwrap_or_default(), self.hand_out(&job))
             } else {
                 return Ok(());
             };
-            (self.life.ticks, self.life.ticked_at) = (0, None);
-            self.session.resolve(call, response, &mut host(&mut self.life, context))?;
+            (self.state.ticks, self.state.ticked_at) = (0, None);
+            self.session.resolve(call, response, &mut host(&mut self.state, context))?;
         }
     }
 
@@ -237,7 +237,7 @@ impl Core {
     pub fn fork(&self) -> Option<Self> {
         Some(Self {
             session: self.session.fork()?,
-            life: self.life.clone(),
+            state: self.state.clone(),
             workers: self.workers,
             jobs: self.jobs,
             watched: self.watched,
@@ -257,7 +257,7 @@ impl Core {
     /// The exception that ended the program.
     pub fn look(&mut self, what: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
         if what != "watch" {
-            self.life.looked = Outcomes::default();
+            self.state.looked = Outcomes::default();
         }
         self.look_for(MontyObject::string(what), context)
     }
@@ -271,24 +271,24 @@ impl Core {
         fields: &[String],
         context: &mut Context<'_>,
     ) -> Result<(), MontyException> {
-        self.life.looked = Outcomes::default();
+        self.state.looked = Outcomes::default();
         let fields = fields.iter().map(|field| MontyObject::string(field.as_str()));
         self.look_for(MontyObject::list(fields), context)
     }
 
     fn look_for(&mut self, what: MontyObject, context: &mut Context<'_>) -> Result<(), MontyException> {
-        let Some(call) = self.life.looker.take() else { return Ok(()) };
-        (self.life.call_count, self.life.looking) = (0, true);
+        let Some(call) = self.state.looker.take() else { return Ok(()) };
+        (self.state.call_count, self.state.looking) = (0, true);
         let looked =
-            self.session.resolve(call, HostResponse::Value(what), &mut host(&mut self.life, context));
-        self.life.looking = false;
+            self.session.resolve(call, HostResponse::Value(what), &mut host(&mut self.state, context));
+        self.state.looking = false;
         looked
     }
 }
 
-fn host<'a>(life: &'a mut Life, context: &'a mut Context<'_>) -> NodeHost<'a> {
+fn host<'a>(state: &'a mut IncarnationState, context: &'a mut Context<'_>) -> NodeHost<'a> {
     NodeHost {
-        life,
+        state,
         me: context.me,
         now: context.now,
         clock: context.clock,

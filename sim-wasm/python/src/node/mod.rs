@@ -5,10 +5,10 @@ mod arguments;
 mod core;
 mod host;
 mod journal;
-mod life;
 mod outcomes;
 mod process;
 mod rules;
+mod state;
 
 pub use arguments::CONNECTION_ERROR;
 pub use core::TIME_STANDS_STILL;

@@ -8,7 +8,7 @@ use super::Rules;
 use super::again::{Past, Watched};
 use super::core::Core;
 use super::journal::Journal;
-use super::life::Failed;
+use super::state::Failed;
 use crate::explain;
 use crate::program::Program;
 use engine::{Context, Effect, Field, Input, Limits, Look, Process};
@@ -74,7 +74,7 @@ impl ScriptProcess {
     pub fn crypto_calls(&self) -> BTreeMap<&'static str, u64> {
         let mut calls = self.calls.clone();
         if let Some(core) = &self.core {
-            add(&mut calls, &core.life.crypto);
+            add(&mut calls, &core.state.crypto);
         }
         calls
     }
@@ -90,7 +90,7 @@ impl ScriptProcess {
     /// for before.
     fn finish(&mut self, done: Result<(), MontyException>, watched: Watched, context: &mut Context<'_>) {
         if let Some(core) = &self.core {
-            (self.reads_text, self.accepts) = (core.life.reads_text, core.life.accepts);
+            (self.reads_text, self.accepts) = (core.state.reads_text, core.state.accepts);
         }
         context.effects.iter_mut().for_each(|effect| self.show_lines(effect));
         let last = self.last_words(done, watched, context);
@@ -116,8 +116,8 @@ impl ScriptProcess {
     ) -> Vec<Effect> {
         let mut last = Vec::new();
         let Some(core) = &mut self.core else { return last };
-        let failed = std::mem::take(&mut core.life.failed);
-        let (flooded, exited) = (std::mem::take(&mut core.life.flooded), core.life.exited);
+        let failed = std::mem::take(&mut core.state.failed);
+        let (flooded, exited) = (std::mem::take(&mut core.state.flooded), core.state.exited);
         for failure in &failed {
             let crashes = failure.job > 0 && (self.rules.crashes || is_exit(failure));
             let diagnostic = Box::new(self.explain(failure, context));
@@ -129,7 +129,7 @@ impl ScriptProcess {
         match done {
             // It has ended as it wanted to.
             Err(_) if exited => {
-                self.end_life();
+                self.take_runtime();
                 last.push(Effect::Exit);
             }
             Err(exception) => last.push(self.end(&exception, watched, context)),
@@ -139,17 +139,17 @@ impl ScriptProcess {
     }
 
     /// The interpreter goes; its calls stay counted.
-    fn end_life(&mut self) -> Option<Core> {
+    fn take_runtime(&mut self) -> Option<Core> {
         let core = self.core.take()?;
-        add(&mut self.calls, &core.life.crypto);
+        add(&mut self.calls, &core.state.crypto);
         Some(core)
     }
 
     /// What becomes of a program whose interpreter has ended.
     fn end(&mut self, exception: &MontyException, watched: Watched, context: &Context<'_>) -> Effect {
         // Gone before its end is explained: that may need the memory it holds.
-        let (files, jobs, outcomes) = self.end_life().map_or_else(Default::default, |core| {
-            (core.files.clone(), core.jobs(), (core.life.outcomes, core.life.looked))
+        let (files, jobs, outcomes) = self.take_runtime().map_or_else(Default::default, |core| {
+            (core.files.clone(), core.jobs(), (core.state.outcomes, core.state.looked))
         });
         let watched = if watched == Watched::Nothing { Watched::Job(jobs) } else { watched };
         let mut diagnostic = self.diagnostic(exception, &files, Severity::Fatal);
@@ -173,9 +173,9 @@ impl ScriptProcess {
         look: impl FnOnce(&mut Core, &mut Context<'_>) -> Result<(), MontyException>,
     ) -> Option<Value> {
         let core = self.core.as_mut()?;
-        core.life.view = None;
+        core.state.view = None;
         let looked = look(core, context);
-        let seen = core.life.view.take();
+        let seen = core.state.view.take();
         self.finish(looked, Watched::View, context);
         let effects = std::mem::take(context.effects);
         context.effects.extend(effects.into_iter().map(only_complain));
@@ -196,8 +196,8 @@ impl ScriptProcess {
     /// Lives this life again until the failing job raises, and explains what it raised.
     fn live_again(&self, failure: &Failed, context: &Context<'_>) -> Option<Diagnostic> {
         let watched = if failure.job == 0 { Watched::View } else { Watched::Job(failure.job) };
-        let life = &self.core.as_ref()?.life;
-        let outcomes = (&life.outcomes, &life.looked);
+        let state = &self.core.as_ref()?.state;
+        let outcomes = (&state.outcomes, &state.looked);
         let past =
             Past { program: &self.program, rules: &self.rules, journal: self.journal.as_ref()?, outcomes };
         let (core, lived) = past.again(false, watched, context)?;
@@ -220,7 +220,7 @@ impl ScriptProcess {
         let Some((core, Err(exception))) = past.again(true, watched, context) else { return };
         let lines = self.diagnostic(&exception, &core.files, Severity::Fatal).frames;
         diagnostic.frames = lines;
-        if let Some(place) = core.life.ticked_at.filter(|_| diagnostic.frames.is_empty()) {
+        if let Some(place) = core.state.ticked_at.filter(|_| diagnostic.frames.is_empty()) {
             let code = explain::shortened(self.program.line(place.file.as_deref(), place.line));
             diagnostic.frames.push(Frame { code, ..place.frame() });
         }
@@ -301,7 +301,7 @@ impl Process for ScriptProcess {
     }
 
     fn forget(&mut self) {
-        self.end_life();
+        self.take_runtime();
         self.journal = None;
     }
 
@@ -332,10 +332,10 @@ impl Process for ScriptProcess {
 
     fn variables(&mut self, context: &mut Context<'_>) -> Vec<Variable> {
         let Some(core) = &mut self.core else { return Vec::new() };
-        core.life.shown.clear();
+        core.state.shown.clear();
         // A look that fails shows what it saw until then.
         let _ = core.look("variables", context);
-        std::mem::take(&mut core.life.shown)
+        std::mem::take(&mut core.state.shown)
     }
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {

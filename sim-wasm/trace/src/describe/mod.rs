@@ -36,9 +36,9 @@ struct EventText<'a> {
 impl EventText<'_> {
     fn sentence(&self, event: &Event) -> String {
         match &event.kind {
-            EventKind::Start { process, life: 1 } => format!("{} starts", self.name(*process)),
-            EventKind::Start { process, life } => {
-                format!("{} restarts (incarnation {life})", self.name(*process))
+            EventKind::Start { process, incarnation: 1 } => format!("{} starts", self.name(*process)),
+            EventKind::Start { process, incarnation } => {
+                format!("{} restarts (incarnation {incarnation})", self.name(*process))
             }
             EventKind::Kill { process } => format!("{} crashes and loses its memory", self.name(*process)),
             EventKind::Exit { process } => {
@@ -132,7 +132,7 @@ impl EventText<'_> {
         match why {
             DropReason::Loss => "lost".to_owned(),
             DropReason::Cut => "blocked by a network partition".to_owned(),
-            DropReason::Dead => {
+            DropReason::ReceiverDown => {
                 let to = self.sending(message, event).map_or("its receiver", |(_, to, _)| self.name(to));
                 format!("not delivered because {to} is not running")
             }

@@ -34,7 +34,7 @@ fn a_message_is_told_from_its_sending_to_its_end() {
         EventKind::Deliver { message, copy: 0, altered: None },
         EventKind::Deliver { message, copy: 1, altered: Some(Arc::new(Payload::Text("{\"ty".to_owned()))) },
         EventKind::Drop { message, copy: 0, why: DropReason::Loss },
-        EventKind::Drop { message, copy: 0, why: DropReason::Dead },
+        EventKind::Drop { message, copy: 0, why: DropReason::ReceiverDown },
     ]);
     let wanted = [
         r#"n1 → n2: echo {"echo": 5}"#,

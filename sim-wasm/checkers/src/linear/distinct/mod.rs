@@ -11,7 +11,7 @@
 //! is not the special case is [`NotCovered`] and left to the general search.
 
 mod cover;
-mod lives;
+mod lifetimes;
 mod priority_queue;
 mod queue;
 mod reason;
@@ -21,7 +21,7 @@ mod unknown;
 
 pub use reason::{Contradiction, NotCovered, Reason};
 
-use lives::Lives;
+use lifetimes::ValueLifetimes;
 use reason::Stop;
 
 /// The place of a return that never came.
@@ -94,14 +94,18 @@ struct Container {
     /// Whether values are looked for.
     has_contains: bool,
     /// Decides when it is known what each removal took.
-    decide: fn(&Lives) -> Result<(), Stop>,
+    decide: fn(&ValueLifetimes) -> Result<(), Stop>,
     /// Whether a value that surely came in, and whose removal is sought, must be out before the other is taken.
-    hinders: fn(&lives::Life, &lives::Life) -> bool,
+    hinders: fn(&lifetimes::ValueLifetime, &lifetimes::ValueLifetime) -> bool,
 }
 
 fn decide(uses: &[Use], container: &Container) -> Decided {
-    let decided = Lives::of(uses, container.has_contains).and_then(|lives| {
-        if lives.unknown.is_empty() { (container.decide)(&lives) } else { unknown::decide(lives, container) }
+    let decided = ValueLifetimes::of(uses, container.has_contains).and_then(|lifetimes| {
+        if lifetimes.unknown.is_empty() {
+            (container.decide)(&lifetimes)
+        } else {
+            unknown::decide(lifetimes, container)
+        }
     });
     match decided {
         Ok(()) => Ok(None),

@@ -8,32 +8,32 @@
 
 use super::Container;
 use super::cover::Cover;
-use super::lives::{Life, Lives};
+use super::lifetimes::{ValueLifetime, ValueLifetimes};
 use super::reason::{Reason, Stop};
 
 pub(super) const PRIORITY_QUEUE: Container = Container { has_contains: false, decide, hinders };
 
-fn decide(lives: &Lives) -> Result<(), Stop> {
-    let mut by_value: Vec<&Life> = lives.lives.iter().collect();
-    by_value.sort_unstable_by_key(|life| life.value);
-    let mut smaller = Cover::of(lives.places + 1);
-    for life in by_value {
-        let removal = removal(life);
+fn decide(lifetimes: &ValueLifetimes) -> Result<(), Stop> {
+    let mut by_value: Vec<&ValueLifetime> = lifetimes.entries.iter().collect();
+    by_value.sort_unstable_by_key(|lifetime| lifetime.value);
+    let mut smaller = Cover::of(lifetimes.places + 1);
+    for lifetime in by_value {
+        let removal = removal(lifetime);
         if smaller.has_all(&removal) {
-            let chain = lives.chain(&removal, |other| other.value < life.value);
-            let reason = Reason::NotSmallest { removed: life.value, inside: lives.values(&chain) };
-            return Err(Stop::because(reason, life.operations().chain(lives.operations(&chain))));
+            let chain = lifetimes.chain(&removal, |other| other.value < lifetime.value);
+            let reason = Reason::NotSmallest { removed: lifetime.value, inside: lifetimes.values(&chain) };
+            return Err(Stop::because(reason, lifetime.operations().chain(lifetimes.operations(&chain))));
         }
-        smaller.add(life.inside());
+        smaller.add(lifetime.inside());
     }
-    lives.judge_empties()
+    lifetimes.judge_empties()
 }
 
 /// The gaps in which it can be removed.
-fn removal(life: &Life) -> std::ops::Range<usize> {
-    life.removed.start.max(life.inserted.start)..life.removed.end
+fn removal(lifetime: &ValueLifetime) -> std::ops::Range<usize> {
+    lifetime.removed.start.max(lifetime.inserted.start)..lifetime.removed.end
 }
 
-fn hinders(first: &Life, second: &Life) -> bool {
+fn hinders(first: &ValueLifetime, second: &ValueLifetime) -> bool {
     first.value < second.value && first.inserted.end <= removal(second).start
 }

@@ -3,28 +3,28 @@
 //! (Henzinger, Sezgin, Vafeiadis, CONCUR 2013: the patterns VOrd and VWit).
 
 use super::Container;
-use super::lives::{Life, Lives};
+use super::lifetimes::{ValueLifetime, ValueLifetimes};
 use super::reason::{Reason, Stop};
 
 pub(super) const QUEUE: Container = Container { has_contains: false, decide, hinders };
 
-fn decide(lives: &Lives) -> Result<(), Stop> {
-    judge_order(lives)?;
-    lives.judge_empties()
+fn decide(lifetimes: &ValueLifetimes) -> Result<(), Stop> {
+    judge_order(lifetimes)?;
+    lifetimes.judge_empties()
 }
 
 /// Looks for two values of which the first was in before the second was inserted, and the second out before the removal
 /// of the first was called: at each call of an insertion, the latest such call among those that were in is compared.
-fn judge_order(lives: &Lives) -> Result<(), Stop> {
-    let mut ends: Vec<Option<&Life>> = vec![None; lives.places];
-    let mut starts: Vec<Option<&Life>> = vec![None; lives.places];
-    for life in &lives.lives {
-        starts[life.inserted.start] = Some(life);
-        if let Some(end) = ends.get_mut(life.inserted.end) {
-            *end = Some(life);
+fn judge_order(lifetimes: &ValueLifetimes) -> Result<(), Stop> {
+    let mut ends: Vec<Option<&ValueLifetime>> = vec![None; lifetimes.places];
+    let mut starts: Vec<Option<&ValueLifetime>> = vec![None; lifetimes.places];
+    for lifetime in &lifetimes.entries {
+        starts[lifetime.inserted.start] = Some(lifetime);
+        if let Some(end) = ends.get_mut(lifetime.inserted.end) {
+            *end = Some(lifetime);
         }
     }
-    let mut latest: Option<&Life> = None;
+    let mut latest: Option<&ValueLifetime> = None;
     for (started, ended) in starts.into_iter().zip(ends) {
         if let (Some(first), Some(second)) = (latest, started)
             && second.removed.end < first.removed.start
@@ -34,7 +34,7 @@ fn judge_order(lives: &Lives) -> Result<(), Stop> {
             return Err(Stop::because(reason, first.operations().chain(second.operations())));
         }
         if let Some(ended) = ended
-            && latest.is_none_or(|life| ended.removed.start > life.removed.start)
+            && latest.is_none_or(|lifetime| ended.removed.start > lifetime.removed.start)
         {
             latest = Some(ended);
         }
@@ -42,6 +42,6 @@ fn judge_order(lives: &Lives) -> Result<(), Stop> {
     Ok(())
 }
 
-const fn hinders(first: &Life, second: &Life) -> bool {
+const fn hinders(first: &ValueLifetime, second: &ValueLifetime) -> bool {
     first.inserted.end < second.inserted.start
 }

@@ -3,7 +3,7 @@
 //! its removal is called or somebody who sees it still calls.
 
 use super::Container;
-use super::lives::{Life, Lives, Look};
+use super::lifetimes::{Look, ValueLifetime, ValueLifetimes};
 use super::reason::{Reason, Stop};
 use indexmap::IndexMap;
 use rustc_hash::FxBuildHasher;
@@ -12,33 +12,42 @@ pub(super) const SET: Container = Container { has_contains: true, decide, hinder
 
 type Looks<'a> = IndexMap<u32, Vec<&'a Look>, FxBuildHasher>;
 
-fn decide(lives: &Lives) -> Result<(), Stop> {
+fn decide(lifetimes: &ValueLifetimes) -> Result<(), Stop> {
     let mut looks = Looks::default();
-    for look in &lives.looks {
+    for look in &lifetimes.looks {
         looks.entry(look.value).or_default().push(look);
     }
-    let mut narrowed = Vec::with_capacity(lives.lives.len());
-    for life in &lives.lives {
-        narrowed.push(narrow(life, looks.swap_remove(&life.value).unwrap_or_default())?);
+    let mut narrowed = Vec::with_capacity(lifetimes.entries.len());
+    for lifetime in &lifetimes.entries {
+        narrowed.push(narrow(lifetime, looks.swap_remove(&lifetime.value).unwrap_or_default())?);
     }
     if let Some(look) = looks.values().flatten().find(|look| look.is_found) {
         return Err(Stop::because(Reason::NeverInserted { value: look.value }, [look.operation]));
     }
-    let empties = lives.empties.clone();
-    Lives { lives: narrowed, empties, looks: Vec::new(), unknown: Vec::new(), places: lives.places }
-        .judge_empties()
+    let empties = lifetimes.empties.clone();
+    ValueLifetimes {
+        entries: narrowed,
+        empties,
+        looks: Vec::new(),
+        unknown: Vec::new(),
+        places: lifetimes.places,
+    }
+    .judge_empties()
 }
 
 /// The life of a value, only as long as what was seen of it asks.
-fn narrow(life: &Life, looks: Vec<&Look>) -> Result<Life, Stop> {
-    let mut narrow = life.clone();
-    let value = life.value;
+fn narrow(lifetime: &ValueLifetime, looks: Vec<&Look>) -> Result<ValueLifetime, Stop> {
+    let mut narrow = lifetime.clone();
+    let value = lifetime.value;
     for look in looks.iter().filter(|look| look.is_found) {
-        if look.gaps.end < life.inserted.start {
-            return Err(Stop::because(Reason::SeenBeforeInserted { value }, [life.insert, look.operation]));
+        if look.gaps.end < lifetime.inserted.start {
+            return Err(Stop::because(
+                Reason::SeenBeforeInserted { value },
+                [lifetime.insert, look.operation],
+            ));
         }
-        if look.gaps.start > life.removed.end {
-            let operations = life.operations().chain([look.operation]);
+        if look.gaps.start > lifetime.removed.end {
+            let operations = lifetime.operations().chain([look.operation]);
             return Err(Stop::because(Reason::SeenAfterRemoved { value }, operations));
         }
         if look.gaps.end < narrow.inserted.end {
@@ -54,7 +63,7 @@ fn narrow(life: &Life, looks: Vec<&Look>) -> Result<Life, Stop> {
         .find(|look| !look.is_found && inside.start <= look.gaps.start && look.gaps.end <= inside.end);
     match missed {
         Some(look) => {
-            let operations = life.operations().chain(narrow.operations()).chain([look.operation]);
+            let operations = lifetime.operations().chain(narrow.operations()).chain([look.operation]);
             Err(Stop::because(Reason::MissedWhileInside { value }, operations))
         }
         None => Ok(narrow),

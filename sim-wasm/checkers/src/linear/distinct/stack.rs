@@ -13,37 +13,38 @@
 
 use super::Container;
 use super::cover;
-use super::lives::{Life, Lives};
+use super::lifetimes::{ValueLifetime, ValueLifetimes};
 use super::reason::{Reason, Stop};
 use std::ops::Range;
 
 pub(super) const STACK: Container = Container { has_contains: false, decide, hinders };
 
-fn decide(lives: &Lives) -> Result<(), Stop> {
-    lives.judge_empties()?;
-    let left = left_over(lives);
-    if left.is_empty() { Ok(()) } else { Err(contradiction(lives, &left)) }
+fn decide(lifetimes: &ValueLifetimes) -> Result<(), Stop> {
+    lifetimes.judge_empties()?;
+    let left = left_over(lifetimes);
+    if left.is_empty() { Ok(()) } else { Err(contradiction(lifetimes, &left)) }
 }
 
 /// The values that remain when no block has one at its bottom any more.
-fn left_over(lives: &Lives) -> Vec<usize> {
-    let mut depths = Depths::of(lives.places + 1);
-    let mut waiting = Waiting::of(lives.places + 1);
-    let mut remaining: Vec<bool> = lives.lives.iter().map(|life| !life.inside().is_empty()).collect();
-    for (which, life) in lives.lives.iter().enumerate().filter(|(which, _)| remaining[*which]) {
-        depths.add(&life.inside(), 1);
-        waiting.add(&life.inserted, (which, false));
-        waiting.add(&life.removed, (which, true));
+fn left_over(lifetimes: &ValueLifetimes) -> Vec<usize> {
+    let mut depths = Depths::of(lifetimes.places + 1);
+    let mut waiting = Waiting::of(lifetimes.places + 1);
+    let mut remaining: Vec<bool> =
+        lifetimes.entries.iter().map(|lifetime| !lifetime.inside().is_empty()).collect();
+    for (which, lifetime) in lifetimes.entries.iter().enumerate().filter(|(which, _)| remaining[*which]) {
+        depths.add(&lifetime.inside(), 1);
+        waiting.add(&lifetime.inserted, (which, false));
+        waiting.add(&lifetime.removed, (which, true));
     }
     let mut holes = Vec::new();
     depths.take_holes(&mut holes);
-    let mut found = vec![[false; 2]; lives.lives.len()];
+    let mut found = vec![[false; 2]; lifetimes.entries.len()];
     while let Some(hole) = holes.pop() {
         for (which, is_removal) in waiting.take(hole) {
             found[which][usize::from(is_removal)] = true;
             if remaining[which] && found[which] == [true; 2] {
                 remaining[which] = false;
-                depths.add(&lives.lives[which].inside(), -1);
+                depths.add(&lifetimes.entries[which].inside(), -1);
                 depths.take_holes(&mut holes);
             }
         }
@@ -52,8 +53,8 @@ fn left_over(lives: &Lives) -> Vec<usize> {
 }
 
 /// Of the blocks that are left, the one that the fewest values cover: none of them was at its bottom.
-fn contradiction(lives: &Lives, left: &[usize]) -> Stop {
-    let inside = |which: &usize| lives.lives[*which].inside();
+fn contradiction(lifetimes: &ValueLifetimes, left: &[usize]) -> Stop {
+    let inside = |which: &usize| lifetimes.entries[*which].inside();
     let mut left = left.to_vec();
     left.sort_unstable_by_key(|which| inside(which).start);
     let mut blocks: Vec<(Range<usize>, Vec<usize>)> = Vec::new();
@@ -70,19 +71,19 @@ fn contradiction(lives: &Lives, left: &[usize]) -> Stop {
         .into_iter()
         .map(|(block, values)| cover::chain(values.iter().map(|which| (*which, inside(which))), &block));
     let chain = chains.min_by_key(Vec::len).unwrap_or_default();
-    let chain = shortened(lives, &chain);
-    Stop::because(Reason::NoneAtBottom { values: lives.values(chain) }, lives.operations(chain))
+    let chain = shortened(lifetimes, &chain);
+    Stop::because(Reason::NoneAtBottom { values: lifetimes.values(chain) }, lifetimes.operations(chain))
 }
 
 /// The same without the ends that are not needed.
-fn shortened<'a>(lives: &Lives, mut chain: &'a [usize]) -> &'a [usize] {
+fn shortened<'a>(lifetimes: &ValueLifetimes, mut chain: &'a [usize]) -> &'a [usize] {
     while let [_, rest @ ..] = chain
-        && has_no_bottom(lives, rest)
+        && has_no_bottom(lifetimes, rest)
     {
         chain = rest;
     }
     while let [rest @ .., _] = chain
-        && has_no_bottom(lives, rest)
+        && has_no_bottom(lifetimes, rest)
     {
         chain = rest;
     }
@@ -90,15 +91,15 @@ fn shortened<'a>(lives: &Lives, mut chain: &'a [usize]) -> &'a [usize] {
 }
 
 /// Whether none of these, each of which is surely inside when the next comes in, can be below all others.
-fn has_no_bottom(lives: &Lives, chain: &[usize]) -> bool {
-    let lives = || chain.iter().map(|which| &lives.lives[*which]);
-    let begin = lives().map(|life| life.inside().start).min();
-    let end = lives().map(|life| life.inside().end).max();
+fn has_no_bottom(lifetimes: &ValueLifetimes, chain: &[usize]) -> bool {
+    let lifetimes = || chain.iter().map(|which| &lifetimes.entries[*which]);
+    let begin = lifetimes().map(|lifetime| lifetime.inside().start).min();
+    let end = lifetimes().map(|lifetime| lifetime.inside().end).max();
     let (Some(begin), Some(end)) = (begin, end) else { return false };
-    !lives().any(|life| life.inserted.start < begin && life.removed.end > end)
+    !lifetimes().any(|lifetime| lifetime.inserted.start < begin && lifetime.removed.end > end)
 }
 
-const fn hinders(first: &Life, second: &Life) -> bool {
+const fn hinders(first: &ValueLifetime, second: &ValueLifetime) -> bool {
     second.inserted.end < first.inserted.start && first.inserted.end < second.removed.start
 }
 

@@ -31,7 +31,7 @@ fn judge(views: &Views<'_>) -> Finding {
         let Some(commit) = view.commit else { continue };
         highest = highest.max(Some(commit));
         let Some((before, was)) = last.insert(view.who(), (view, commit)) else { continue };
-        if commit < was && (views.is_durable || before.life == view.life) {
+        if commit < was && (views.is_durable || before.incarnation == view.incarnation) {
             let reason = format!(
                 "The commit index of {} went back from {was} (at {}) to {commit} (at {}). It must never decrease.",
                 view.who(),

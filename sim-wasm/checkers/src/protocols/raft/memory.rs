@@ -40,7 +40,7 @@ fn judge(views: &Views<'_>) -> Finding {
 }
 
 fn back(before: &View<'_>, was: i64, view: &View<'_>, term: i64) -> String {
-    let why = if before.life == view.life {
+    let why = if before.incarnation == view.incarnation {
         "A node must ignore messages of lower terms."
     } else {
         "The node restarted in between and forgot its term. Save the term to disk whenever it changes."

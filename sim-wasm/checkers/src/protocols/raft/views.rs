@@ -1,7 +1,7 @@
 //! What nodes showed of themselves, read as Raft's state: figure 2 of the paper, as far as it is shown.
 
 use super::super::fields::{
-    Lives, field, int, is_shown, list, living, missing, must_be_shown, plain, type_error,
+    Incarnations, field, int, is_shown, list, living, missing, must_be_shown, plain, type_error,
 };
 use super::logs::{Log, Logs, no_term, term_of};
 use crate::evidence::{Evidence, Record, as_grown};
@@ -47,7 +47,7 @@ impl Part {
 pub(super) struct View<'a> {
     pub record: &'a Record,
     /// How often it had died before.
-    pub life: u32,
+    pub incarnation: u32,
     pub leads: bool,
     pub term: Option<i64>,
     pub vote: Option<&'a Value>,
@@ -109,11 +109,11 @@ impl<'a> Views<'a> {
             parts: parts.to_vec(),
         };
         let mut reader = Reader { settings, views, last: BTreeMap::new() };
-        let mut lives = Lives::default();
+        let mut incarnations = Incarnations::default();
         for record in &evidence.records {
-            let life = lives.of(record);
+            let incarnation = incarnations.of(record);
             if record.what != Value::Null {
-                let view = reader.view(record, life)?;
+                let view = reader.view(record, incarnation)?;
                 reader.views.all.push(view);
             }
         }
@@ -154,7 +154,7 @@ impl<'a> Reader<'a, '_> {
         self.views.parts.contains(&part).then(|| self.settings.word(part.setting()))
     }
 
-    fn view(&mut self, record: &'a Record, life: u32) -> Result<View<'a>, Malformed> {
+    fn view(&mut self, record: &'a Record, incarnation: u32) -> Result<View<'a>, Malformed> {
         let log = self.log(record)?;
         let number = |part| self.name(part).map_or(Ok(None), |name| int(record, name));
         let (term, commit, applied) = (number(Part::Term)?, number(Part::Commit)?, number(Part::Applied)?);
@@ -164,7 +164,7 @@ impl<'a> Reader<'a, '_> {
         };
         let view = View {
             record,
-            life,
+            incarnation,
             leads: self.leads(record)?,
             term,
             vote: self.name(Part::Vote).and_then(|name| field(record, name)),

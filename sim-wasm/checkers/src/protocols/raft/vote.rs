@@ -40,7 +40,7 @@ fn judge(views: &Views<'_>) -> Finding {
 
 fn two(first: &View<'_>, second: &View<'_>, term: i64) -> String {
     let vote = |view: &View<'_>| view.vote.map(plain).unwrap_or_default();
-    let why = if first.life == second.life {
+    let why = if first.incarnation == second.incarnation {
         "A node must vote for only one candidate per term."
     } else {
         "The node restarted in between and forgot its vote. Save the vote to disk before you send it."

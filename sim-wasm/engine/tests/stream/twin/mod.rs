@@ -70,7 +70,7 @@ pub fn judge(log: &[Entry]) -> Vec<Complaint> {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Life {
+enum ModelEndpointState {
     Absent,
     Opening,
     Open,
@@ -82,7 +82,7 @@ enum Life {
 #[derive(Debug)]
 struct Connection {
     owners: [ProcessId; 2],
-    lives: [Life; 2],
+    states: [ModelEndpointState; 2],
     /// Whether a segment of this end found nobody.
     unheard: [bool; 2],
     /// Whether this end is no more, and nobody is on the way to tell its peer.
@@ -140,7 +140,7 @@ impl Twin {
         let caller = socket(ConnectionId(self.connections.len() as u32), Side::Caller);
         self.connections.push(Connection {
             owners: [from, to],
-            lives: [Life::Opening, Life::Absent],
+            states: [ModelEndpointState::Opening, ModelEndpointState::Absent],
             unheard: [false; 2],
             silent: [false; 2],
             ways: Default::default(),
@@ -155,8 +155,8 @@ impl Twin {
         &mut self.connections[socket.connection.index()]
     }
 
-    fn life(&self, socket: Socket) -> Life {
-        self.connections[socket.connection.index()].lives[socket.side.index()]
+    fn state(&self, socket: Socket) -> ModelEndpointState {
+        self.connections[socket.connection.index()].states[socket.side.index()]
     }
 
     /// What is written at an end.
@@ -172,11 +172,15 @@ impl Twin {
     }
 
     fn is_open(&self, socket: Socket) -> bool {
-        matches!(self.life(socket), Life::Opening | Life::Open) && !self.spent(socket)
+        matches!(self.state(socket), ModelEndpointState::Opening | ModelEndpointState::Open)
+            && !self.spent(socket)
     }
 
-    fn is_dead(&self, socket: Socket) -> bool {
-        matches!(self.life(socket), Life::Reset | Life::Refused | Life::Gone)
+    fn is_aborted(&self, socket: Socket) -> bool {
+        matches!(
+            self.state(socket),
+            ModelEndpointState::Reset | ModelEndpointState::Refused | ModelEndpointState::Gone
+        )
     }
 
     fn sockets(&self) -> Vec<Socket> {
@@ -185,11 +189,11 @@ impl Twin {
     }
 
     fn failure(&self, socket: Socket) -> Option<StreamError> {
-        match self.life(socket) {
-            Life::Absent | Life::Gone => Some(StreamError::Unknown),
-            Life::Reset => Some(StreamError::Reset),
-            Life::Refused => Some(StreamError::Refused),
-            Life::Opening | Life::Open => None,
+        match self.state(socket) {
+            ModelEndpointState::Absent | ModelEndpointState::Gone => Some(StreamError::Unknown),
+            ModelEndpointState::Reset => Some(StreamError::Reset),
+            ModelEndpointState::Refused => Some(StreamError::Refused),
+            ModelEndpointState::Opening | ModelEndpointState::Open => None,
         }
     }
 
@@ -241,10 +245,10 @@ impl Twin {
     }
 
     fn did_reset(&mut self, socket: Socket) {
-        let there = !matches!(self.life(socket), Life::Absent | Life::Gone);
+        let there = !matches!(self.state(socket), ModelEndpointState::Absent | ModelEndpointState::Gone);
         self.check(there, Rule::WrongResult, "a reset of what is not there");
         if self.is_open(socket) {
-            self.go(socket, Life::Reset, true);
+            self.go(socket, ModelEndpointState::Reset, true);
         }
     }
 
@@ -254,19 +258,19 @@ impl Twin {
         self.owed_notices.retain(|(whose, _)| owner(*whose) != who);
         for socket in self.sockets() {
             if self.of(socket).owners[socket.side.index()] == who && self.is_open(socket) {
-                self.go(socket, Life::Gone, !silent);
+                self.go(socket, ModelEndpointState::Gone, !silent);
             }
         }
     }
 
     /// An end is no more; whether its peer is to hear of it, if it ever heard of the connection.
-    fn go(&mut self, socket: Socket, life: Life, aloud: bool) {
+    fn go(&mut self, socket: Socket, state: ModelEndpointState, aloud: bool) {
         let heard = socket.side == Side::Answerer || !self.out(socket).sent.is_empty();
-        self.of(socket).lives[socket.side.index()] = life;
+        self.of(socket).states[socket.side.index()] = state;
         self.of(socket).silent[socket.side.index()] = !aloud;
         self.owed_segments.retain(|(whose, _)| *whose != socket);
         if !heard {
-            self.of(socket).lives[Side::Answerer.index()] = Life::Gone;
+            self.of(socket).states[Side::Answerer.index()] = ModelEndpointState::Gone;
         } else if aloud {
             self.owed_segments.push((socket, What::Reset));
         }

@@ -1,6 +1,6 @@
 //! What departs, what arrives where, and what is given up: what may, and what must come of it.
 
-use super::{Life, Rule, Twin, socket};
+use super::{ModelEndpointState, Rule, Twin, socket};
 use engine::{Notice, Receiver, Segment, Socket, What};
 
 impl Twin {
@@ -11,7 +11,7 @@ impl Twin {
         match &segment.what {
             What::Bytes(bytes) => self.bytes_departed(sender, bytes),
             What::End => {
-                let open = self.life(sender) == Life::Open;
+                let open = self.state(sender) == ModelEndpointState::Open;
                 let way = self.out(sender);
                 let complete = way.ending && way.departed == way.written.len() && !way.end_departed;
                 self.check(open && complete, Rule::EarlyEnd, "an end departed");
@@ -25,7 +25,7 @@ impl Twin {
     }
 
     fn bytes_departed(&mut self, sender: Socket, bytes: &[u8]) {
-        let open = self.life(sender) == Life::Open;
+        let open = self.state(sender) == ModelEndpointState::Open;
         self.check(open, Rule::OutOfNowhere, "bytes of an end that is not open");
         let (rules, probing) = (self.of(sender).rules, self.may_probe(sender));
         let way = self.out(sender);
@@ -50,11 +50,13 @@ impl Twin {
         let socket = sender.other();
         let what = self.out(sender).sent[number as usize].clone();
         match (&what, receiver) {
-            (What::Reset, _) => match self.life(socket) {
-                Life::Opening => self.fall(socket, Life::Refused, Notice::Refused),
-                _ => self.fall(socket, Life::Reset, Notice::Reset),
+            (What::Reset, _) => match self.state(socket) {
+                ModelEndpointState::Opening => {
+                    self.fall(socket, ModelEndpointState::Refused, Notice::Refused)
+                }
+                _ => self.fall(socket, ModelEndpointState::Reset, Notice::Reset),
             },
-            (What::Open, Receiver::Takes { accepts }) if self.life(socket) == Life::Absent => {
+            (What::Open, Receiver::Takes { accepts }) if self.state(socket) == ModelEndpointState::Absent => {
                 self.called(socket, accepts);
                 self.out(sender).arrive(number);
             }
@@ -70,7 +72,8 @@ impl Twin {
     }
 
     fn called(&mut self, socket: Socket, accepts: bool) {
-        self.of(socket).lives[socket.side.index()] = if accepts { Life::Open } else { Life::Gone };
+        self.of(socket).states[socket.side.index()] =
+            if accepts { ModelEndpointState::Open } else { ModelEndpointState::Gone };
         self.owed_segments.push((socket, if accepts { What::Opened } else { What::Refused }));
         if accepts {
             self.owed_notices.push((socket, Notice::Accepted));
@@ -80,20 +83,20 @@ impl Twin {
     /// A caller has its answer, perhaps.
     fn opened(&mut self, socket: Socket) {
         let response = self.out(socket.other()).sent.first().cloned();
-        if self.life(socket) == Life::Opening && self.out(socket.other()).in_order > 0 {
+        if self.state(socket) == ModelEndpointState::Opening && self.out(socket.other()).in_order > 0 {
             if response == Some(What::Opened) {
-                self.of(socket).lives[socket.side.index()] = Life::Open;
+                self.of(socket).states[socket.side.index()] = ModelEndpointState::Open;
                 self.owed_notices.push((socket, Notice::Opened));
             } else {
-                self.fall(socket, Life::Refused, Notice::Refused);
+                self.fall(socket, ModelEndpointState::Refused, Notice::Refused);
             }
         }
     }
 
     fn expect_reset(&mut self, socket: Socket) {
         let sender = socket.other();
-        if self.life(socket) == Life::Absent {
-            self.of(socket).lives[socket.side.index()] = Life::Gone;
+        if self.state(socket) == ModelEndpointState::Absent {
+            self.of(socket).states[socket.side.index()] = ModelEndpointState::Gone;
         }
         if self.is_open(sender) {
             self.of(sender).unheard[sender.side.index()] = true;
@@ -102,9 +105,9 @@ impl Twin {
     }
 
     /// An end that is open is no more, and its owner is to be told.
-    fn fall(&mut self, socket: Socket, life: Life, notice: Notice) {
+    fn fall(&mut self, socket: Socket, state: ModelEndpointState, notice: Notice) {
         if self.is_open(socket) {
-            self.go(socket, life, false);
+            self.go(socket, state, false);
             self.owed_notices.push((socket, notice));
         }
     }
@@ -112,20 +115,20 @@ impl Twin {
     pub(super) fn gave_up(&mut self, sender: Socket, number: u64) {
         let peer = sender.other();
         let waits = match self.out(sender).sent[number as usize].clone() {
-            What::Opened | What::Refused => self.life(peer) == Life::Opening,
+            What::Opened | What::Refused => self.state(peer) == ModelEndpointState::Opening,
             What::Reset => {
                 self.of(sender).silent[sender.side.index()] = true;
                 self.of(peer).unheard[peer.side.index()]
             }
-            What::Open if self.life(peer) == Life::Absent => {
-                self.of(peer).lives[peer.side.index()] = Life::Gone;
+            What::Open if self.state(peer) == ModelEndpointState::Absent => {
+                self.of(peer).states[peer.side.index()] = ModelEndpointState::Gone;
                 false
             }
             _ => false,
         };
-        self.fall(sender, Life::Reset, Notice::Reset);
+        self.fall(sender, ModelEndpointState::Reset, Notice::Reset);
         if waits {
-            self.fall(peer, Life::Reset, Notice::Reset);
+            self.fall(peer, ModelEndpointState::Reset, Notice::Reset);
         }
     }
 }

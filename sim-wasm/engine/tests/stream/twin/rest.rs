@@ -1,6 +1,6 @@
 //! What processes are told, and what must hold when nothing more happens: for the moment, and for good.
 
-use super::{Life, Rule, Twin};
+use super::{ModelEndpointState, Rule, Twin};
 use engine::{Flow, Notice, Socket};
 use trace::ProcessId;
 
@@ -36,7 +36,7 @@ impl Twin {
         for socket in self.sockets() {
             let owner = self.of(socket).owners[socket.side.index()];
             counted[owner.index()] += usize::from(self.is_open(socket));
-            if matches!(self.life(socket), Life::Opening | Life::Open) {
+            if matches!(self.state(socket), ModelEndpointState::Opening | ModelEndpointState::Open) {
                 self.at_rest(socket);
             }
         }
@@ -51,7 +51,7 @@ impl Twin {
             way.fresh && !way.reader_notified
         };
         self.check(!asleep, Rule::LostWakeUp, "something new, and the reader does not know");
-        let open = self.life(socket) == Life::Open;
+        let open = self.state(socket) == ModelEndpointState::Open;
         let way = self.out(socket);
         let asleep = way.short && !way.ending && way.room(rules) > 0;
         let buffered = way.departed < way.written.len();
@@ -68,13 +68,13 @@ impl Twin {
             self.check(flow == counted, Rule::Miscounted, "a flow");
             let way = self.out(socket);
             let acknowledged = way.in_order == way.sent.len() && way.departed == way.written.len();
-            let hangs = match self.life(socket) {
-                Life::Opening => true,
-                Life::Open => !self.spent(socket) && !acknowledged,
+            let hangs = match self.state(socket) {
+                ModelEndpointState::Opening => true,
+                ModelEndpointState::Open => !self.spent(socket) && !acknowledged,
                 _ => false,
             };
             self.check(!hangs, Rule::Hanging, "an end that will never know");
-            let harmless = !self.is_dead(socket) && !self.is_dead(socket.other());
+            let harmless = !self.is_aborted(socket) && !self.is_aborted(socket.other());
             let done = self.spent(socket) && self.out(socket).read == self.out(socket).written.len();
             self.check(!harmless || done, Rule::Missing, "not all arrived, and nobody did any harm");
         }

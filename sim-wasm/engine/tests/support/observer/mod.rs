@@ -2,7 +2,7 @@
 //! knows what a run promises, and the scenario's laws of travel; it shares no code with the engine.
 
 mod faults;
-mod lives;
+mod processes;
 mod rule;
 mod storage;
 mod talks;
@@ -14,7 +14,7 @@ use super::plan::Plan;
 use super::play::Played;
 use engine::Ended;
 use faults::Faults;
-use lives::Lives;
+use processes::ProcessTracker;
 use scenes::BROKEN;
 use std::collections::BTreeMap;
 use storage::Syncs;
@@ -68,7 +68,7 @@ struct Observer<'a> {
     terms: &'a Terms<'a>,
     /// The event being read.
     at: usize,
-    lives: Lives,
+    processes: ProcessTracker,
     wire: Wire,
     faults: Faults,
     syncs: Syncs,
@@ -86,7 +86,7 @@ impl<'a> Observer<'a> {
             trace,
             terms,
             at: 0,
-            lives: Lives::new(trace),
+            processes: ProcessTracker::new(trace),
             wire: Wire::default(),
             faults: Faults::default(),
             syncs: Syncs::default(),
@@ -131,7 +131,7 @@ impl<'a> Observer<'a> {
             | EventKind::Resume { .. }
             | EventKind::Exit { .. }
             | EventKind::Leave { .. } => {
-                self.on_life(event);
+                self.on_lifecycle_event(event);
             }
             EventKind::Timer { process } => self.fires(*process, event),
             EventKind::Synced { process, file, .. } => self.synced(*process, file, event),
@@ -187,7 +187,7 @@ impl<'a> Observer<'a> {
 
     fn fault_ends(&mut self, fault: trace::FaultId) {
         match self.faults.end(fault) {
-            Some(FaultKind::Down { process }) => self.lives.restarted(process),
+            Some(FaultKind::Down { process }) => self.processes.restarted(process),
             Some(_) => {}
             None => self.complain(Rule::Unpaired),
         }

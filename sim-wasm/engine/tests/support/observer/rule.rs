@@ -44,7 +44,7 @@ pub enum Rule {
     /// A process does nothing before its life has begun.
     ByUnstarted,
     /// Nothing that a former life planned happens in a later one.
-    FormerLife,
+    StaleIncarnation,
     /// A life begins when the process is neither running, dead nor paused, and lives count upwards.
     InvalidLifecycle,
     /// Faults begin and end once; kills, pauses and their ends belong to one each.
@@ -102,7 +102,7 @@ impl Rule {
         Self::ByDead,
         Self::ByPaused,
         Self::ByUnstarted,
-        Self::FormerLife,
+        Self::StaleIncarnation,
         Self::InvalidLifecycle,
         Self::Unpaired,
         Self::Unhealed,

@@ -1,6 +1,6 @@
 //! Syncs: each ends once at the most, after it was asked for, one after the other, in the same life.
 
-use super::lives::Able;
+use super::processes::Able;
 use super::{Observer, Rule};
 use std::collections::{BTreeMap, VecDeque};
 use trace::{Event, EventId, ProcessId};
@@ -24,7 +24,7 @@ impl Observer<'_> {
 
     /// What a disk does goes on while its process stands still.
     pub(super) fn synced(&mut self, process: ProcessId, file: &str, event: &Event) {
-        match self.lives.able(process) {
+        match self.processes.able(process) {
             Able::Yes | Able::Paused => {}
             Able::Dead => self.complain(Rule::ByDead),
             Able::Unstarted => self.complain(Rule::ByUnstarted),

@@ -1,6 +1,6 @@
 //! Connections: what the trace tells of them, beside how many bytes came how far.
 
-use super::lives::Able;
+use super::processes::Able;
 use super::{Observer, Rule};
 use std::collections::BTreeMap;
 use trace::{ConnectionId, Event, ProcessId, StreamEvent};
@@ -62,7 +62,7 @@ impl Observer<'_> {
     }
 
     fn heard(&mut self, ends: [ProcessId; 2], by: ProcessId) {
-        match self.lives.able(by) {
+        match self.processes.able(by) {
             Able::Yes => {}
             Able::Dead => self.complain(Rule::ByDead),
             Able::Paused => self.complain(Rule::ByPaused),
@@ -70,12 +70,12 @@ impl Observer<'_> {
             Able::Nobody => self.complain(Rule::Unknown),
         }
         self.require(ends.contains(&by), Rule::Unconnected);
-        self.lives.turns_to(by, self.at);
+        self.processes.turns_to(by, self.at);
     }
 
     /// Whether a process's machine takes what comes for it.
     fn may_be_reached(&self, process: ProcessId) -> bool {
-        matches!(self.lives.able(process), Able::Yes | Able::Paused)
+        matches!(self.processes.able(process), Able::Yes | Able::Paused)
     }
 
     /// Bytes are read, delivered, departed and written: never more than of the one before.

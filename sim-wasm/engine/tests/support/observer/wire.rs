@@ -1,6 +1,6 @@
 //! What became of each copy of each message.
 
-use super::lives::Able;
+use super::processes::Able;
 use super::{Observer, Rule};
 use crate::support::laws::{Travel, travel};
 use std::collections::BTreeMap;
@@ -77,12 +77,12 @@ impl Observer<'_> {
 
     fn sent(&mut self, event: &Event, message: MessageId, link: Link, payload: &Payload) {
         let borrowed = self.sends(event, link);
-        self.require(self.lives.able(link.1) != Able::Nobody, Rule::Unknown);
+        self.require(self.processes.able(link.1) != Able::Nobody, Rule::Unknown);
         self.require(message.index() == self.wire.messages.len(), Rule::Gap);
         if let Some(by) = self.faults.reader(link) {
             self.third_parties.insert(self.at, by);
         }
-        let client = self.lives.is_client(link.0) || self.lives.is_client(link.1);
+        let client = self.processes.is_client(link.0) || self.processes.is_client(link.1);
         let travel = travel(&self.terms.plan.laws, link.0, link.1, client, event.at);
         let most = self.latest(event.at, link, &travel);
         let touched = travel.touched;
@@ -106,14 +106,14 @@ impl Observer<'_> {
     /// Who sends: the one in whose name it is, or one who may borrow that name. Tells whether it does.
     fn sends(&mut self, event: &Event, link: Link) -> bool {
         let who = event.cause.and_then(|cause| self.occasion(cause.index()));
-        let other = who.filter(|who| *who != link.0 && !self.lives.is_client(*who));
+        let other = who.filter(|who| *who != link.0 && !self.processes.is_client(*who));
         match other {
             Some(who) if self.faults.lets_lie(who) || self.faults.middle(link) == Some(who) => {
                 self.does(who, event);
                 true
             }
             // A director may let a client speak in the middle of another's step.
-            Some(_) if !self.lives.is_client(link.0) => {
+            Some(_) if !self.processes.is_client(link.0) => {
                 self.complain(Rule::Forged);
                 false
             }
@@ -150,19 +150,19 @@ impl Observer<'_> {
     fn delivered(&mut self, event: &Event, message: MessageId, copy: u32, altered: bool) {
         self.wire.delivered += 1;
         let Some((from, to)) = self.settle(event, message, copy) else { return };
-        match self.lives.able(to) {
+        match self.processes.able(to) {
             Able::Yes => {}
             Able::Dead => self.complain(Rule::ToDead),
             Able::Paused => self.complain(Rule::ToPaused),
             Able::Unstarted => self.complain(Rule::ToUnstarted),
             Able::Nobody => self.complain(Rule::Unknown),
         }
-        self.lives.turns_to(to, self.at);
+        self.processes.turns_to(to, self.at);
         let sent = &self.wire.messages[message.index()];
         let (altered_rightly, borrowed) = (!altered || sent.damages || sent.falsifies, sent.borrowed);
         self.require(altered_rightly, Rule::Altered);
         // What waited for a process that stood still had reached it before.
-        if !self.lives.was_freed(to, event.at) {
+        if !self.processes.was_freed(to, event.at) {
             self.require(!self.faults.cuts(from, to, event.at), Rule::AcrossCut);
             self.require(borrowed || self.faults.middle((from, to)).is_none(), Rule::AcrossMiddle);
         }
@@ -193,7 +193,7 @@ impl Observer<'_> {
         let is_true = match why {
             DropReason::Loss => sent.loses,
             DropReason::Cut => self.faults.may_cut(from, to, event.at),
-            DropReason::Dead => matches!(self.lives.able(to), Able::Dead | Able::Unstarted),
+            DropReason::ReceiverDown => matches!(self.processes.able(to), Able::Dead | Able::Unstarted),
             DropReason::Damaged => sent.damages || sent.is_text,
             DropReason::Overflow => sent.travel.overflows,
             DropReason::Intercepted => self.faults.middle((from, to)).is_some(),
@@ -221,15 +221,15 @@ impl Observer<'_> {
         }
         self.require(event.cause.map(EventId::index) == Some(by), Rule::WrongCause);
         self.require(event.at >= least, Rule::TooEarly);
-        let waited = self.lives.was_freed(link.1, event.at) || self.died_waited(link.1, event);
+        let waited = self.processes.was_freed(link.1, event.at) || self.died_waited(link.1, event);
         self.require(waited || most.is_none_or(|most| event.at <= most), Rule::TooLate);
         Some(link)
     }
 
     /// What waited for a process when it died is dropped then.
     fn died_waited(&self, to: ProcessId, event: &Event) -> bool {
-        matches!(event.kind, EventKind::Drop { why: DropReason::Dead, .. })
-            && self.lives.died_at(to) == Some(event.at)
+        matches!(event.kind, EventKind::Drop { why: DropReason::ReceiverDown, .. })
+            && self.processes.died_at(to) == Some(event.at)
     }
 
     /// At the end of a run: a copy that has not settled is still travelling, or waits for a process
@@ -240,9 +240,9 @@ impl Observer<'_> {
             let to = sent.link.1;
             let travels = sent.most.is_none_or(|most| most >= now);
             let stalls = self.terms.plan.members.get(to.index()).is_some_and(|(_, member)| member.stalls());
-            let on_its_way = !quiet && (travels || stalls || self.lives.was_freed(to, now));
+            let on_its_way = !quiet && (travels || stalls || self.processes.was_freed(to, now));
             let open = sent.settled.iter().filter(|settled| !**settled).count();
-            if on_its_way || self.lives.is_paused(to) { 0 } else { open }
+            if on_its_way || self.processes.is_paused(to) { 0 } else { open }
         };
         let count: usize = self.wire.messages.iter().map(vanished).sum();
         (0..count).for_each(|_| self.complain(Rule::Vanished));

@@ -76,7 +76,7 @@ impl Front {
         self.last_msg_id += 1;
         self.purchase_ids.insert(self.last_msg_id, number);
         // As old as the purchase, and as new: no other front has this name, no other life this number.
-        let mut key = format!("{}-{}-{number}", context.name(context.me()), context.life());
+        let mut key = format!("{}-{}-{number}", context.name(context.me()), context.incarnation());
         if self.flaw == Some(Flaw::NewKeyPerTry) {
             key = format!("{key}-{}", purchase.attempts);
         }

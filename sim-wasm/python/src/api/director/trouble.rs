@@ -127,7 +127,7 @@ pub const NETWORK: Section = Section {
 };
 
 /// Processes.
-pub const LIVES: Section = Section {
+pub const PROCESSES: Section = Section {
     title: "Processes",
     description: "These faults act on nodes and services, never on clients. `heal` restarts crashed processes, continues \
            paused ones, and cancels planned crashes. Nodes that have left don't come back, and lying nodes keep \

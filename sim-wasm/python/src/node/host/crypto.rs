@@ -28,7 +28,7 @@ impl NodeHost<'_> {
         id: u32,
         arguments: &NodeArguments<'_>,
     ) -> NodeHostResult {
-        *self.life.crypto.entry(arguments.entry.name).or_default() += 1;
+        *self.state.crypto.entry(arguments.entry.name).or_default() += 1;
         let data = |name, what| arguments.data(name, what, None);
         let made = match primitive {
             "sha256" => crypto::sha256(self.counted(data("data", "what is hashed")?)).to_vec(),
@@ -131,8 +131,8 @@ impl NodeHost<'_> {
         self.handles(count);
         let mut made = Vec::with_capacity(count + crypto::HASH_BYTES);
         while made.len() < count {
-            let (seed, block) = self.life.random;
-            self.life.random.1 += 1;
+            let (seed, block) = self.state.random;
+            self.state.random.1 += 1;
             let from = [b"netsplit random bytes ".as_slice(), &seed.to_le_bytes(), &block.to_le_bytes()];
             made.extend(crypto::sha256(&from.concat()));
         }

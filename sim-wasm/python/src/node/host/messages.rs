@@ -2,8 +2,8 @@
 
 use super::NodeHost;
 use crate::node::arguments::{NodeArguments, NodePyError};
-use crate::node::life::Purpose;
 use crate::node::outcomes::NodeHostResult;
+use crate::node::state::Purpose;
 use crate::session::HostResponse;
 use crate::values::{from_python, seen, words};
 use engine::{Effect, Limits};
@@ -113,14 +113,14 @@ impl NodeHost<'_> {
         let (to, body) = self.envelope(arguments)?;
         let after = arguments.span("timeout", Some(Time::from_ms(1_000)))?;
         self.room(2)?;
-        let msg_id = self.life.next_msg_id;
-        self.life.next_msg_id += 1;
+        let msg_id = self.state.next_msg_id;
+        self.state.next_msg_id += 1;
         let Value::Map(mut pairs) = body else { return Ok(HostResponse::none()) };
         pairs.retain(|(key, _)| key != "msg_id");
         pairs.push(("msg_id".to_owned(), Value::Int(msg_id)));
         self.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(Value::Map(pairs))) });
         let token = self.set_timer(after, Purpose::Expire { msg_id, after_ms: after.as_ms() });
-        self.life.calls.insert(msg_id, (id, token));
+        self.state.calls.insert(msg_id, (id, token));
         Ok(HostResponse::Wait)
     }
 

@@ -12,8 +12,8 @@ mod time;
 pub use streams::{number, refused, unanswered};
 
 use super::arguments::{NodeArguments, NodePyError, data_of, flood, text, whole};
-use super::life::{Job, Life};
 use super::outcomes::{NodeHostResult, Outcomes};
+use super::state::{IncarnationState, Job};
 use crate::api::{Entry, NODE_PAGE};
 use crate::session::{Host, HostResponse};
 use engine::{Directory, Drive, Effect, Limits, Notary, Streams};
@@ -55,7 +55,7 @@ const ACTS: &[&str] = &[
 
 /// The host of one stretch of a program.
 pub struct NodeHost<'a> {
-    pub life: &'a mut Life,
+    pub state: &'a mut IncarnationState,
     pub me: ProcessId,
     pub now: Time,
     pub clock: Time,
@@ -86,13 +86,13 @@ impl Host for NodeHost<'_> {
         if self.may_do(1).is_ok() {
             self.effects.push(Effect::Log(line));
         } else {
-            self.life.flooded = true;
+            self.state.flooded = true;
         }
     }
 
     fn admit_call(&mut self) -> bool {
-        self.life.call_count = self.life.call_count.saturating_add(1);
-        self.life.call_count <= CALLS_PER_INPUT_MAX
+        self.state.call_count = self.state.call_count.saturating_add(1);
+        self.state.call_count <= CALLS_PER_INPUT_MAX
     }
 }
 
@@ -101,10 +101,10 @@ impl NodeHost<'_> {
     fn offered(&mut self, entry: &'static Entry, id: u32, args: &CallArgs) -> NodeHostResult {
         let name = entry.name;
         // What is imported by its own name is withheld when it is imported.
-        if name.contains('.') && self.life.is_withheld(name) {
+        if name.contains('.') && self.state.is_withheld(name) {
             return Err((ExcType::AttributeError, format!("`{name}` isn't available in this task")));
         }
-        if self.life.looking && ACTS.contains(&name) {
+        if self.state.looking && ACTS.contains(&name) {
             return Err((ExcType::RuntimeError, format!("{name}: a view can only read state")));
         }
         let hidden = usize::from(name.starts_with("conn."));
@@ -145,11 +145,11 @@ impl NodeHost<'_> {
     fn inside(&mut self, id: u32, name: &str, args: &CallArgs) -> NodeHostResult {
         match name {
             "_sim_next" => {
-                self.life.idle.push_back(id);
+                self.state.idle.push_back(id);
                 Ok(HostResponse::Wait)
             }
             "_sim_next_look" => {
-                self.life.looker = Some(id);
+                self.state.looker = Some(id);
                 Ok(HostResponse::Wait)
             }
             "_sim_identity" => Ok(HostResponse::Value(self.identity())),
@@ -187,22 +187,24 @@ impl NodeHost<'_> {
             ("node.peers", names(&peers)),
             ("node.neighbours", names(neighbours)),
         ];
-        MontyObject::tuple(fields.map(
-            |(field, value)| {
-                if self.life.is_withheld(field) { MontyObject::none() } else { value }
-            },
-        ))
+        MontyObject::tuple(
+            fields.map(
+                |(field, value)| {
+                    if self.state.is_withheld(field) { MontyObject::none() } else { value }
+                },
+            ),
+        )
     }
 
     /// It registers a step of a kind, or ends.
     fn node(&mut self, what: &str) -> HostResponse {
         match what {
             "exit" => {
-                self.life.exited = true;
+                self.state.exited = true;
                 return HostResponse::Stop;
             }
-            "raw" => self.life.reads_text = true,
-            "accept" => self.life.accepts = true,
+            "raw" => self.state.reads_text = true,
+            "accept" => self.state.accepts = true,
             _ => {}
         }
         HostResponse::none()
@@ -210,7 +212,7 @@ impl NodeHost<'_> {
 
     fn starts(&mut self, args: &CallArgs) -> NodeHostResult {
         for number in 0..whole(args, 0, "start")?.min(STARTS_MAX) {
-            self.life.backlog.push_back(Job {
+            self.state.backlog.push_back(Job {
                 kind: "start",
                 key: Value::Int(number),
                 argument: Value::Null,
@@ -230,8 +232,8 @@ impl NodeHost<'_> {
     /// Whether the program may wait for one more thing, which takes so many effects.
     fn room(&self, effects: usize) -> Result<(), NodePyError> {
         self.may_do(effects)?;
-        let listening: usize = self.life.listeners.values().map(Vec::len).sum();
-        if self.life.timers.len() + listening < WAITING_MAX {
+        let listening: usize = self.state.listeners.values().map(Vec::len).sum();
+        if self.state.timers.len() + listening < WAITING_MAX {
             return Ok(());
         }
         Err((
@@ -243,7 +245,7 @@ impl NodeHost<'_> {
     /// Counts the handling of so many bytes among what the program asks for: it takes real time.
     fn handles(&mut self, bytes: usize) {
         let calls = u32::try_from(bytes / BYTES_PER_CALL).unwrap_or(u32::MAX);
-        self.life.call_count = self.life.call_count.saturating_add(calls);
+        self.state.call_count = self.state.call_count.saturating_add(calls);
     }
 
     /// Does something whose outcome is not a function of the program's inputs; in a life that is lived
@@ -262,7 +264,7 @@ impl NodeHost<'_> {
     }
 
     fn outcomes(&mut self) -> &mut Outcomes {
-        if self.life.looking { &mut self.life.looked } else { &mut self.life.outcomes }
+        if self.state.looking { &mut self.state.looked } else { &mut self.state.outcomes }
     }
 }
 

@@ -84,7 +84,7 @@ impl NodeHost<'_> {
     pub(super) fn salted(&mut self, args: &CallArgs) -> NodeHostResult {
         let value = args.arg(0);
         let data = value.and_then(data_of).unwrap_or_default();
-        let salt = self.life.random.0.to_le_bytes();
+        let salt = self.state.random.0.to_le_bytes();
         let hash = crypto::sha256(&[b"netsplit hash ".as_slice(), &salt, data].concat());
         let [a, b, c, d, e, f, g, h, ..] = hash;
         Ok(HostResponse::Value(MontyObject::int(i64::from_le_bytes([a, b, c, d, e, f, g, h]) >> 2)))

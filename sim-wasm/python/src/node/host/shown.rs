@@ -2,8 +2,8 @@
 
 use super::NodeHost;
 use crate::node::arguments::NodeArguments;
-use crate::node::life::{Failed, Place};
 use crate::node::outcomes::NodeHostResult;
+use crate::node::state::{Failed, Place};
 use crate::session::HostResponse;
 use crate::values::{self, from_python, seen, shown, words};
 use engine::Effect;
@@ -49,7 +49,7 @@ impl NodeHost<'_> {
     }
 
     pub(super) fn returned(&mut self, args: &CallArgs) -> HostResponse {
-        if !std::mem::replace(&mut self.life.has_reported_return, true) {
+        if !std::mem::replace(&mut self.state.has_reported_return, true) {
             let key = args.arg(1).map(words).unwrap_or_default();
             let message = format!("the handler for {key} returned a value, which is ignored");
             let advice = Some("To send a response, call `reply(msg, {...})`.".to_owned());
@@ -61,7 +61,7 @@ impl NodeHost<'_> {
     /// A call that gives something to await stood alone on its line: told once for each line.
     pub(super) fn unawaited(&mut self, args: &CallArgs) -> HostResponse {
         let name = args.arg(0).map(|name| values::text(name, NAME_CHARS_MAX)).unwrap_or_default();
-        let place = place(args, 1).filter(|place| self.life.unawaited.insert(place.clone()));
+        let place = place(args, 1).filter(|place| self.state.unawaited.insert(place.clone()));
         let Some(place) = place else { return HostResponse::none() };
         let message = format!("`{name}` was called without `await`, so your code doesn't wait for it");
         let advice = Some(format!("Write `await {name}(...)`, in an `async def`."));
@@ -77,13 +77,13 @@ impl NodeHost<'_> {
             |n: usize| args.arg(n).map(|word| values::text(word, FAILURE_CHARS_MAX)).unwrap_or_default();
         let job =
             args.arg(0).and_then(|job| job.as_int()).and_then(|job| u64::try_from(job).ok()).unwrap_or(0);
-        self.life.failed.push(Failed { job, exception: (word(1), word(2)) });
+        self.state.failed.push(Failed { job, exception: (word(1), word(2)) });
         HostResponse::none()
     }
 
     pub(super) fn show(&mut self, args: &CallArgs) -> HostResponse {
         if let (Some(name), Some(value)) = (args.arg(0).and_then(|name| name.as_str()), args.arg(1)) {
-            self.life.shown.push(Variable { name: name.to_owned(), value: shown(value) });
+            self.state.shown.push(Variable { name: name.to_owned(), value: shown(value) });
         }
         HostResponse::none()
     }
@@ -91,7 +91,7 @@ impl NodeHost<'_> {
     pub(super) fn view(&mut self, args: &CallArgs) -> NodeHostResult {
         let value = args.arg(0).map(seen);
         match value {
-            Some(Ok(value)) => self.life.view = Some(value),
+            Some(Ok(value)) => self.state.view = Some(value),
             Some(Err(why)) => return Err((ExcType::TypeError, format!("a view cannot hold {why}"))),
             None => {}
         }
@@ -99,9 +99,9 @@ impl NodeHost<'_> {
     }
 
     pub(super) fn tick(&mut self, args: &CallArgs) -> NodeHostResult {
-        self.life.ticks += 1;
-        self.life.ticked_at = place(args, 0);
-        Ok(if self.life.ticks < TICKS_MAX { HostResponse::none() } else { HostResponse::Stop })
+        self.state.ticks += 1;
+        self.state.ticked_at = place(args, 0);
+        Ok(if self.state.ticks < TICKS_MAX { HostResponse::none() } else { HostResponse::Stop })
     }
 
     pub(super) fn trouble(&mut self, severity: Severity, message: String, advice: Option<String>) {

@@ -3,8 +3,8 @@
 
 use super::NodeHost;
 use crate::node::arguments::{CONNECTION_ERROR, NodeArguments, NodePyError, text, whole};
-use crate::node::life::Want;
 use crate::node::outcomes::NodeHostResult;
+use crate::node::state::Want;
 use crate::session::HostResponse;
 use engine::{Read, Side, Socket, StreamError, StreamRules};
 use monty_types::{CallArgs, ExcType, MontyObject};
@@ -21,8 +21,8 @@ impl NodeHost<'_> {
         let name = arguments.text("dest", "dest, a node's name,")?;
         let to = self.directory.id(name).ok_or_else(|| (ExcType::ValueError, self.nobody(name)))?;
         self.room(1)?;
-        self.life.connects += 1;
-        if self.life.connects > CONNECTS_MAX {
+        self.state.connects += 1;
+        if self.state.connects > CONNECTS_MAX {
             let message = format!("this node has asked for more than {CONNECTS_MAX} connections");
             return Err((ExcType::RuntimeError, message));
         }
@@ -36,7 +36,7 @@ impl NodeHost<'_> {
         })?;
         if let HostResponse::Value(end) = &response {
             let end = end.as_ref().as_int().unwrap_or_default();
-            self.life.listeners.entry(end).or_default().push((id, Want::Opened));
+            self.state.listeners.entry(end).or_default().push((id, Want::Opened));
             return Ok(HostResponse::Wait);
         }
         Ok(response)
@@ -101,7 +101,7 @@ impl NodeHost<'_> {
     /// Who is at the other end.
     pub(super) fn peer(&mut self, args: &CallArgs) -> NodeHostResult {
         let end = socket(whole(args, 0, "peer")?).ok_or_else(no_connection)?;
-        if self.life.is_withheld("conn.peer") {
+        if self.state.is_withheld("conn.peer") {
             return Ok(HostResponse::none());
         }
         self.witnessed(|host| {
@@ -116,7 +116,7 @@ impl NodeHost<'_> {
         let writes = args.arg(1).is_some_and(|writes| writes.is_truthy());
         self.room(1)?;
         let want = if writes { Want::Writable } else { Want::Readable };
-        self.life.listeners.entry(end).or_default().push((id, want));
+        self.state.listeners.entry(end).or_default().push((id, want));
         Ok(HostResponse::Wait)
     }
 }

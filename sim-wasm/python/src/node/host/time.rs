@@ -2,8 +2,8 @@
 
 use super::NodeHost;
 use crate::node::arguments::{NodeArguments, span, whole};
-use crate::node::life::Purpose;
 use crate::node::outcomes::NodeHostResult;
+use crate::node::state::Purpose;
 use crate::session::HostResponse;
 use engine::Effect;
 use monty_types::{CallArgs, ExcType, MontyObject};
@@ -28,7 +28,7 @@ impl NodeHost<'_> {
         self.room(1)?;
         let token = self.token(Purpose::Wake { call: id });
         if let Some(result) = result {
-            self.life.results.insert(id, HostResponse::Value(result));
+            self.state.results.insert(id, HostResponse::Value(result));
         }
         self.effects.push(Effect::Work { token, cost });
         Ok(HostResponse::Wait)
@@ -52,9 +52,9 @@ impl NodeHost<'_> {
 
     /// A new token, and what it is for.
     pub(super) fn token(&mut self, purpose: Purpose) -> u64 {
-        self.life.next_token += 1;
-        self.life.timers.insert(self.life.next_token, purpose);
-        self.life.next_token
+        self.state.next_token += 1;
+        self.state.timers.insert(self.state.next_token, purpose);
+        self.state.next_token
     }
 
     /// Sets a timer under a new token.
@@ -66,7 +66,7 @@ impl NodeHost<'_> {
 
     /// Takes a timer back.
     pub fn cancel_timer(&mut self, token: u64) {
-        if self.life.timers.remove(&token).is_some() {
+        if self.state.timers.remove(&token).is_some() {
             self.effects.push(Effect::CancelTimer { token });
         }
     }
@@ -83,8 +83,8 @@ impl NodeHost<'_> {
     // ---- mailboxes ---------------------------------------------------------------------------
 
     pub(super) fn mailbox_id(&mut self) -> MontyObject {
-        self.life.next_mailbox += 1;
-        MontyObject::int(i64::from(self.life.next_mailbox))
+        self.state.next_mailbox += 1;
+        MontyObject::int(i64::from(self.state.next_mailbox))
     }
 
     pub(super) fn wait(&mut self, id: u32, args: &CallArgs) -> NodeHostResult {
@@ -98,18 +98,18 @@ impl NodeHost<'_> {
             Some(left) => Some(span(left, "timeout")?),
         };
         let token = left.map(|left| self.set_timer(left, Purpose::GiveUp { mailbox, call: id }));
-        self.life.takers.entry(mailbox).or_default().push_back((id, token));
+        self.state.takers.entry(mailbox).or_default().push_back((id, token));
         Ok(HostResponse::Wait)
     }
 
     pub(super) fn wake(&mut self, args: &CallArgs) -> NodeHostResult {
         let mailbox = u32::try_from(whole(args, 0, "put")?).unwrap_or_default();
-        let taker = self.life.takers.get_mut(&mailbox).and_then(VecDeque::pop_front);
+        let taker = self.state.takers.get_mut(&mailbox).and_then(VecDeque::pop_front);
         if let Some((call, token)) = taker {
             if let Some(token) = token {
                 self.cancel_timer(token);
             }
-            self.life.ready.push_back((call, HostResponse::none()));
+            self.state.ready.push_back((call, HostResponse::none()));
         }
         Ok(HostResponse::none())
     }

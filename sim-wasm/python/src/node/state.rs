@@ -10,7 +10,7 @@ use trace::{Frame, Time, Value, Variable};
 /// What a timer, a piece of work or a sync is for.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Purpose {
-    /// A `sleep`, or the end of some `work`: whoever called goes on, with what [`Life::results`] holds.
+    /// A `sleep`, or the end of some `work`: whoever called goes on, with what [`IncarnationState::results`] holds.
     Wake { call: u32 },
     /// A sync of a file.
     Synced { call: u32, file: String },
@@ -68,7 +68,7 @@ pub struct Failed {
 
 /// All that a program's life is made of, the interpreter apart.
 #[derive(Debug, Clone, Default)]
-pub struct Life {
+pub struct IncarnationState {
     /// Workers that wait for something to do.
     pub idle: VecDeque<u32>,
     /// The looker, when it waits.
@@ -135,12 +135,12 @@ const WOKEN_MAX: u32 = 20_000;
 
 /// Message ids of a life begin behind those of the life before, so that a late answer to a dead
 /// process is never taken for one to its successor.
-const MSG_IDS_PER_LIFE: i64 = 1_000_000;
+const MSG_IDS_PER_INCARNATION: i64 = 1_000_000;
 
-impl Life {
+impl IncarnationState {
     /// A life that has not begun, the how-manieth of its process, from 1.
-    pub fn new(life: u32, seed: u64, rules: &Rules) -> Self {
-        let next_msg_id = i64::from(life - 1) * MSG_IDS_PER_LIFE + 1;
+    pub fn new(incarnation: u32, seed: u64, rules: &Rules) -> Self {
+        let next_msg_id = i64::from(incarnation - 1) * MSG_IDS_PER_INCARNATION + 1;
         Self { next_msg_id, random: (seed, 0), withheld: rules.withheld.clone(), ..Self::default() }
     }
 

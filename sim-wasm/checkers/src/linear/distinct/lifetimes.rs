@@ -9,7 +9,7 @@ use std::ops::Range;
 /// The life of a value: where it came in and where it left, as ranges of gaps (see [`cover`]). One that never left is as
 /// one that leaves in a gap after all places.
 #[derive(Debug, Clone)]
-pub(super) struct Life {
+pub(super) struct ValueLifetime {
     pub(super) value: u32,
     /// Its insertion, by position in what was given.
     pub(super) insert: usize,
@@ -19,7 +19,7 @@ pub(super) struct Life {
     pub(super) removed: Range<usize>,
 }
 
-impl Life {
+impl ValueLifetime {
     /// The gaps in which it is inside, whatever else: from the last moment at which it can have come to the first at
     /// which it can have left. Empty when there are none.
     pub(super) const fn inside(&self) -> Range<usize> {
@@ -41,8 +41,8 @@ pub(super) struct Look {
 }
 
 /// All that was done with a container.
-pub(super) struct Lives {
-    pub(super) lives: Vec<Life>,
+pub(super) struct ValueLifetimes {
+    pub(super) entries: Vec<ValueLifetime>,
     /// Operations that found it empty.
     pub(super) empties: Vec<(usize, Range<usize>)>,
     pub(super) looks: Vec<Look>,
@@ -58,19 +58,19 @@ type Twice = (u32, [usize; 2]);
 /// Of each value, its insertion and its removal.
 type Values = IndexMap<u32, (Option<usize>, Option<usize>), FxBuildHasher>;
 
-impl Lives {
+impl ValueLifetimes {
     /// Reads what was done. Insertions that are open and left no trace are dropped: an order with such a value in it
     /// explains the rest without it as well.
     pub(super) fn of(uses: &[Use], has_contains: bool) -> Result<Self, Stop> {
         let (spans, places) = spans(uses);
-        let mut lives =
-            Self { lives: Vec::new(), empties: Vec::new(), looks: Vec::new(), unknown: Vec::new(), places };
-        let (values, twice) = lives.gather(uses, &spans, has_contains)?;
+        let mut lifetimes =
+            Self { entries: Vec::new(), empties: Vec::new(), looks: Vec::new(), unknown: Vec::new(), places };
+        let (values, twice) = lifetimes.gather(uses, &spans, has_contains)?;
         if let Some((value, operations)) = twice {
             return Err(Stop::because(Reason::RemovedTwice { value }, operations));
         }
-        lives.join(uses, &spans, values)?;
-        Ok(lives)
+        lifetimes.join(uses, &spans, values)?;
+        Ok(lifetimes)
     }
 
     /// Sorts operations by what they are about.
@@ -135,11 +135,11 @@ impl Lives {
                 continue;
             }
             let removed = remove.map_or(self.places..self.places + 1, |remove| spans[remove].clone());
-            let life = Life { value, insert, remove, inserted: spans[insert].clone(), removed };
-            if life.removed.end < life.inserted.start {
-                return Err(Stop::because(Reason::RemovedBeforeInserted { value }, life.operations()));
+            let lifetime = ValueLifetime { value, insert, remove, inserted: spans[insert].clone(), removed };
+            if lifetime.removed.end < lifetime.inserted.start {
+                return Err(Stop::because(Reason::RemovedBeforeInserted { value }, lifetime.operations()));
             }
-            self.lives.push(life);
+            self.entries.push(lifetime);
         }
         Ok(())
     }
@@ -150,8 +150,8 @@ impl Lives {
             return Ok(());
         }
         let mut inside = cover::Cover::of(self.places + 1);
-        for life in &self.lives {
-            inside.add(life.inside());
+        for lifetime in &self.entries {
+            inside.add(lifetime.inside());
         }
         match self.empties.iter().find(|(_, gaps)| inside.has_all(gaps)) {
             None => Ok(()),
@@ -164,19 +164,19 @@ impl Lives {
     }
 
     /// The fewest values, of those wanted, that are surely inside through all of some gaps.
-    pub(super) fn chain(&self, gaps: &Range<usize>, wanted: impl Fn(&Life) -> bool) -> Vec<usize> {
-        let ranges = self.lives.iter().enumerate().filter(|(_, life)| wanted(life));
-        cover::chain(ranges.map(|(which, life)| (which, life.inside())), gaps)
+    pub(super) fn chain(&self, gaps: &Range<usize>, wanted: impl Fn(&ValueLifetime) -> bool) -> Vec<usize> {
+        let ranges = self.entries.iter().enumerate().filter(|(_, lifetime)| wanted(lifetime));
+        cover::chain(ranges.map(|(which, lifetime)| (which, lifetime.inside())), gaps)
     }
 
     /// The values of some lives.
-    pub(super) fn values(&self, lives: &[usize]) -> Vec<u32> {
-        lives.iter().map(|life| self.lives[*life].value).collect()
+    pub(super) fn values(&self, indices: &[usize]) -> Vec<u32> {
+        indices.iter().map(|index| self.entries[*index].value).collect()
     }
 
     /// The operations of some lives.
-    pub(super) fn operations(&self, lives: &[usize]) -> impl Iterator<Item = usize> {
-        lives.iter().flat_map(|life| self.lives[*life].operations())
+    pub(super) fn operations(&self, indices: &[usize]) -> impl Iterator<Item = usize> {
+        indices.iter().flat_map(|index| self.entries[*index].operations())
     }
 }
 
