@@ -67,7 +67,7 @@ pub enum Rule {
     /// 3 to 5 hints.
     Hints,
     /// Steps are top-level functions of starter and solution.
-    Steps,
+    Functions,
     /// Checks are named and described.
     Checks,
     /// A lesson has a heading and fits a screen.

@@ -121,7 +121,7 @@ pub struct Task {
     /// Its checks in order: (name, the sentence that tells a learner what is demanded).
     pub checks: Vec<(String, String)>,
     /// The functions that the learner writes.
-    pub steps: Vec<String>,
+    pub functions: Vec<String>,
     /// Code that the learner reads and does not write, without the functions of `steps`. It is loaded first and shares
     /// one namespace with the learner's program.
     pub given: Vec<GivenFile>,
@@ -185,8 +185,12 @@ impl Task {
     /// The same with the reference solution running these functions in the learner's place.
     #[must_use]
     pub fn exam_with_reference(&self, functions: &[String]) -> Exam {
-        let others: Vec<&str> =
-            self.steps.iter().filter(|step| !functions.contains(step)).map(String::as_str).collect();
+        let others: Vec<&str> = self
+            .functions
+            .iter()
+            .filter(|function| !functions.contains(function))
+            .map(String::as_str)
+            .collect();
         let mut exam = self.exam();
         if !functions.is_empty() {
             let text = source::without(&self.solution, &others);

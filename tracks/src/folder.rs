@@ -195,7 +195,7 @@ impl Reader {
             hints: file.hints,
             cites: file.cites,
             checks: file.checks.into_iter().collect(),
-            steps: file.steps,
+            functions: file.steps,
             given,
             submission: file.submission,
             modules: file.modules,
@@ -248,13 +248,13 @@ impl Reader {
             given.extend(text.map(|text| GivenFile { name: last(&path).to_owned(), text }));
         }
         let mut solution = Vec::new();
-        for step in &file.steps {
-            solution.extend(given.iter().find_map(|file| source::function_text(&file.text, step)));
+        for function in &file.steps {
+            solution.extend(given.iter().find_map(|file| source::function_text(&file.text, function)));
         }
-        let steps: Vec<&str> = file.steps.iter().map(String::as_str).collect();
-        given.iter_mut().for_each(|file| file.text = source::without(&file.text, &steps));
+        let functions: Vec<&str> = file.steps.iter().map(String::as_str).collect();
+        given.iter_mut().for_each(|file| file.text = source::without(&file.text, &functions));
         let rest = format!("{path}/{SOLUTION_FILE}");
-        if solution.len() < steps.len() || self.base.join(&rest).is_file() {
+        if solution.len() < functions.len() || self.base.join(&rest).is_file() {
             // What stands at its top (imports, state) comes first.
             solution.splice(0..0, self.text(&rest));
         }

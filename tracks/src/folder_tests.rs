@@ -117,7 +117,12 @@ fn each_rule_about_a_task_is_kept_by_its_own_complaint() {
         ("task.toml", TASK.replace("\"c\"]\n[", "\"c\", \"d\", \"e\", \"f\"]\n["), Rule::Hints, toml),
         ("task.toml", TASK.replace("level = 1", "level = 4"), Rule::Fields, toml),
         ("task.toml", TASK.replace("\"Echo\"", "\"WRITE ME\""), Rule::Written, toml),
-        ("starter.py", "def other(): pass\n".to_owned(), Rule::Steps, "tracks/01-messages/echo/starter.py"),
+        (
+            "starter.py",
+            "def other(): pass\n".to_owned(),
+            Rule::Functions,
+            "tracks/01-messages/echo/starter.py",
+        ),
         (
             "starter.py",
             "# TO BE WRITTEN\ndef receive(text):\n    emit(text)\n".to_owned(),

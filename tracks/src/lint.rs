@@ -59,7 +59,7 @@ pub fn task(folder: &str, task: &Task) -> Vec<AuthorError> {
     sources(&mut found, &task.cites);
     let mut errors = found.errors;
     errors.extend(slug(folder, task));
-    errors.extend(steps(folder, task));
+    errors.extend(check_functions(folder, task));
     errors.extend(lesson(&format!("{folder}/lesson.md"), &task.lesson));
     errors.extend(check_mistakes(folder, task));
     errors.extend(copies(folder, task));
@@ -165,12 +165,12 @@ fn slug(folder: &str, task: &Task) -> Vec<AuthorError> {
     errors
 }
 
-fn steps(folder: &str, task: &Task) -> Vec<AuthorError> {
+fn check_functions(folder: &str, task: &Task) -> Vec<AuthorError> {
     let toml = format!("{folder}/task.toml");
     let mut errors = Vec::new();
-    if task.steps.is_empty() {
+    if task.functions.is_empty() {
         errors.push(AuthorError::new(
-            Rule::Steps,
+            Rule::Functions,
             toml,
             "`steps` is empty",
             "name the functions that a learner writes",
@@ -178,10 +178,10 @@ fn steps(folder: &str, task: &Task) -> Vec<AuthorError> {
     }
     for (file, text) in [("starter.py", &task.starter), ("solution.py", &task.solution)] {
         let functions = source::functions(text);
-        for step in task.steps.iter().filter(|step| !functions.contains(&step.as_str())) {
-            let message = format!("the step {step} is no top-level function here");
+        for function in task.functions.iter().filter(|function| !functions.contains(&function.as_str())) {
+            let message = format!("the step {function} is no top-level function here");
             let fix = "define it, or mend `steps` of task.toml";
-            errors.push(AuthorError::new(Rule::Steps, format!("{folder}/{file}"), message, fix));
+            errors.push(AuthorError::new(Rule::Functions, format!("{folder}/{file}"), message, fix));
         }
     }
     errors

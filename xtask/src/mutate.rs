@@ -9,7 +9,7 @@ use crate::files;
 use crate::judging::{in_parallel, list, run};
 use crate::table::table;
 use indexmap::IndexMap;
-use python::{Mutant, functions, mutants};
+use python::{Mutant, function_names, mutants};
 use std::path::{Path, PathBuf};
 use trace::Digest;
 use trace::wire::Exam;
@@ -150,10 +150,11 @@ fn place(mutant: &Mutant) -> String {
 
 /// The mutants of what the learner writes: the steps, and functions that only the solution has.
 fn mutants_of(task: &Task) -> Vec<Mutant> {
-    let scaffold = functions(&task.starter).unwrap_or_default();
-    let written = functions(&task.solution).unwrap_or_default();
-    let is_learners =
-        |name: &&str| task.steps.iter().any(|step| step == name) || !scaffold.iter().any(|own| own == name);
+    let scaffold = function_names(&task.starter).unwrap_or_default();
+    let written = function_names(&task.solution).unwrap_or_default();
+    let is_learners = |name: &&str| {
+        task.functions.iter().any(|function| function == name) || !scaffold.iter().any(|own| own == name)
+    };
     let learners: Vec<&str> = written.iter().map(String::as_str).filter(is_learners).collect();
     mutants(&task.solution, &learners)
 }

@@ -24,7 +24,7 @@ pub struct FunctionsProps {
 /// The list; nothing where the learner writes no program of a node.
 #[component]
 pub fn Functions(props: &FunctionsProps) -> Html {
-    let is_offered = props.task.submission == Submission::Node && props.task.steps.len() > 1;
+    let is_offered = props.task.submission == Submission::Node && props.task.functions.len() > 1;
     let function = |name: &String| {
         let is_reference = props.bench.state.reference.contains(name);
         let switch = {
@@ -53,7 +53,7 @@ pub fn Functions(props: &FunctionsProps) -> Html {
     html! {
         <div class="functions">
             <span>{ say::YOU_WRITE }</span>
-            <ul>{ for props.task.steps.iter().map(function) }</ul>
+            <ul>{ for props.task.functions.iter().map(function) }</ul>
         </div>
     }
 }

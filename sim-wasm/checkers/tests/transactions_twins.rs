@@ -14,12 +14,12 @@ const HISTORIES: u64 = 20_000;
 const KEYS: [&str; 2] = ["x", "y"];
 
 /// A step: a key, and what it writes if it does.
-type Step = (usize, Option<i64>);
+type SimulatedMicroOp = (usize, Option<i64>);
 
 /// A transaction as it was asked, as it ended, and when.
 #[derive(Debug, Clone)]
 struct Txn {
-    steps: Vec<Step>,
+    micro_ops: Vec<SimulatedMicroOp>,
     /// What its reads gave, by step; the value for a register, all elements for a list.
     reads: Vec<Vec<i64>>,
     ending: End,
@@ -50,17 +50,17 @@ struct Run {
 
 fn random_txn(dice: &mut Dice, next: &mut i64) -> Txn {
     let count = 1 + dice.below(3);
-    let mut step = |dice: &mut Dice| {
+    let mut micro_op = |dice: &mut Dice| {
         *next += 1;
         (dice.below(2) as usize, dice.falls(1, 2).then_some(*next))
     };
-    let steps: Vec<Step> = (0..count).map(|_| step(dice)).collect();
+    let micro_ops: Vec<SimulatedMicroOp> = (0..count).map(|_| micro_op(dice)).collect();
     let ending = match dice.below(8) {
         0 => End::Failed,
         1 => End::Open,
         _ => End::Ok,
     };
-    Txn { reads: vec![Vec::new(); steps.len()], steps, ending, process: 0, called: 0, returned: 0 }
+    Txn { reads: vec![Vec::new(); micro_ops.len()], micro_ops, ending, process: 0, called: 0, returned: 0 }
 }
 
 /// Runs steps one at a time: mostly transaction by transaction, now and then interleaved; reads are now and then stale.
@@ -72,8 +72,8 @@ fn run(dice: &mut Dice, store: Store) -> Run {
     let mut done: Vec<usize> = vec![0; txns.len()];
     let mut clock = 0;
     let mut current = dice.below(txns.len() as u64) as usize;
-    while done.iter().zip(&txns).any(|(done, txn)| *done < txn.steps.len()) {
-        let is_over = done[current] == txns[current].steps.len();
+    while done.iter().zip(&txns).any(|(done, txn)| *done < txn.micro_ops.len()) {
+        let is_over = done[current] == txns[current].micro_ops.len();
         if is_over || (interleaved && dice.falls(1, 2)) {
             current = dice.below(txns.len() as u64) as usize;
             continue;
@@ -83,7 +83,7 @@ fn run(dice: &mut Dice, store: Store) -> Run {
         if done[current] == 0 {
             txn.called = clock;
         }
-        let (key, write) = txn.steps[done[current]];
+        let (key, write) = txn.micro_ops[done[current]];
         // What fails is mostly not applied, what stays open as often as not.
         let is_applied = match txn.ending {
             End::Ok => true,
@@ -112,9 +112,9 @@ fn run(dice: &mut Dice, store: Store) -> Run {
         let shown = |list: &Vec<i64>| {
             if store == Store::Lists { list.clone() } else { list.last().copied().into_iter().collect() }
         };
-        let (steps, reads) = (vec![(0, None), (1, None)], state.iter().map(shown).collect());
+        let (micro_ops, reads) = (vec![(0, None), (1, None)], state.iter().map(shown).collect());
         txns.push(Txn {
-            steps,
+            micro_ops,
             reads,
             ending: End::Ok,
             process: 0,
@@ -123,9 +123,10 @@ fn run(dice: &mut Dice, store: Store) -> Run {
         });
     }
     let last = |txn: &Txn, value: i64| {
-        let key = txn.steps.iter().find(|(_, write)| *write == Some(value)).map(|(key, _)| *key);
+        let key = txn.micro_ops.iter().find(|(_, write)| *write == Some(value)).map(|(key, _)| *key);
         key.is_some_and(|key| {
-            txn.steps.iter().rev().find(|step| step.0 == key && step.1.is_some()).unwrap().1 == Some(value)
+            txn.micro_ops.iter().rev().find(|micro_op| micro_op.0 == key && micro_op.1.is_some()).unwrap().1
+                == Some(value)
         })
     };
     let is_installed = |value: &i64| txns.iter().any(|txn| txn.ending != End::Failed && last(txn, *value));
@@ -169,14 +170,14 @@ fn history(txns: &[Txn], store: Store) -> History {
         (Store::Registers, [.., last]) => Value::Int(*last),
     };
     let list = |txn: &Txn, is_reply: bool| {
-        let step = |(index, (key, write)): (usize, &Step)| match write {
+        let micro_op = |(index, (key, write)): (usize, &SimulatedMicroOp)| match write {
             Some(write) => Value::List(vec![Value::text(word), Value::text(KEYS[*key]), Value::Int(*write)]),
             None => {
                 let read = if is_reply { value(&txn.reads[index]) } else { Value::Null };
                 Value::List(vec![Value::text("r"), Value::text(KEYS[*key]), read])
             }
         };
-        Value::map([("txn", Value::List(txn.steps.iter().enumerate().map(step).collect()))])
+        Value::map([("txn", Value::List(txn.micro_ops.iter().enumerate().map(micro_op).collect()))])
     };
     let operation = |txn: &Txn| Operation {
         node: None,
@@ -201,14 +202,16 @@ fn history(txns: &[Txn], store: Store) -> History {
 /// Whether reads show the whole order of every list: at most one append to each is in no read, and so is the last.
 fn is_order_known(txns: &[Txn]) -> bool {
     let is_read = |key: usize, element: i64| {
-        let reads =
-            txns.iter().filter(|txn| txn.ending == End::Ok).flat_map(|txn| txn.steps.iter().zip(&txn.reads));
-        reads.into_iter().any(|(step, read)| *step == (key, None) && read.contains(&element))
+        let reads = txns
+            .iter()
+            .filter(|txn| txn.ending == End::Ok)
+            .flat_map(|txn| txn.micro_ops.iter().zip(&txn.reads));
+        reads.into_iter().any(|(micro_op, read)| *micro_op == (key, None) && read.contains(&element))
     };
     (0..KEYS.len()).all(|key| {
-        let steps = txns.iter().filter(|txn| txn.ending != End::Failed).flat_map(|txn| &txn.steps);
-        let unread =
-            steps.filter(|step| step.0 == key && step.1.is_some_and(|element| !is_read(key, element)));
+        let micro_ops = txns.iter().filter(|txn| txn.ending != End::Failed).flat_map(|txn| &txn.micro_ops);
+        let unread = micro_ops
+            .filter(|micro_op| micro_op.0 == key && micro_op.1.is_some_and(|element| !is_read(key, element)));
         unread.count() < 2
     })
 }
@@ -259,7 +262,7 @@ impl Serial<'_> {
     /// What is after a transaction; nothing when it could not have read what it did.
     fn after(&self, txn: &Txn, (mut holds, mut installed): State) -> Option<State> {
         let mut last: BTreeMap<usize, i64> = BTreeMap::new();
-        for (index, (key, write)) in txn.steps.iter().enumerate() {
+        for (index, (key, write)) in txn.micro_ops.iter().enumerate() {
             match write {
                 Some(write) => {
                     if self.store == Store::Registers {

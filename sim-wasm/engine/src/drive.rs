@@ -70,13 +70,13 @@ impl Drive {
 
     /// A step begins. Its operations act at once and what else it wants does not: where its process may die
     /// in between, what stands behind that place in the step must be taken back.
-    pub(crate) fn step_begins(&mut self, may_die: bool) {
+    pub(crate) fn begin_handler(&mut self, may_die: bool) {
         self.remembers = may_die;
         self.before.clear();
     }
 
     /// The step has said all that it wants.
-    pub(crate) const fn step_ends(&mut self) {
+    pub(crate) const fn end_handler(&mut self) {
         self.remembers = false;
     }
 

@@ -10,7 +10,7 @@ use trace::{Blame, Diagnostic, DiskOp, EventId, EventKind, Payload, ProcessId, S
 impl World {
     /// Carries out what one step wants, in order, until its process dies of it.
     pub(crate) fn carry_out(&mut self, process: ProcessId, event: EventId, effects: &mut Vec<Effect>) {
-        let most = self.limits.effects_per_step_max;
+        let most = self.limits.effects_per_handler_max;
         if effects.len() > most {
             effects.truncate(most);
             let message =

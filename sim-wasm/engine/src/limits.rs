@@ -13,7 +13,7 @@ pub struct Limits {
     /// Events planned at once: messages in flight and timers.
     pub pending_max: usize,
     /// Effects of one step.
-    pub effects_per_step_max: usize,
+    pub effects_per_handler_max: usize,
     /// Values a message is made of, nested ones counted.
     pub message_values_max: usize,
     /// Bytes of text in a message that is text.
@@ -39,7 +39,7 @@ impl Default for Limits {
             events_max: 1_000_000,
             time_max: Time::from_ms(3_600_000),
             pending_max: 50_000,
-            effects_per_step_max: 5_000,
+            effects_per_handler_max: 5_000,
             message_values_max: 25_000,
             message_bytes_max: 256 * 1024,
             kept_bytes_max: 64 * 1024 * 1024,

@@ -222,10 +222,10 @@ impl World {
         self.recorder.cause = Some(event);
         let mut effects = std::mem::take(&mut self.effects);
         let may_die = self.may_die_of_a_moment(process);
-        self.members[process.index()].drive.step_begins(may_die);
+        self.members[process.index()].drive.begin_handler(may_die);
         self.give(process, input, &mut effects);
         let member = &mut self.members[process.index()];
-        member.drive.step_ends();
+        member.drive.end_handler();
         let cost = member.drive.take_cost();
         if cost == Time::ZERO {
             self.carry_out(process, event, &mut effects);

@@ -64,8 +64,8 @@ fn run(program: &str) -> ScenarioReport {
 }
 
 /// The program with `step` in place of the body of its `add`.
-fn with_step(step: &str) -> String {
-    format!("from sim import *names*\n@node.on(\"add\")\nasync def add(msg):\n{step}\n").replace(
+fn with_handler(body: &str) -> String {
+    format!("from sim import *names*\n@node.on(\"add\")\nasync def add(msg):\n{body}\n").replace(
         "*names*",
         "node, reply, send, rpc, sleep, now, log, disk, mailbox, work, every, after, metric",
     )
@@ -116,8 +116,8 @@ fn an_exception_is_told_with_the_learners_line_and_the_process_goes_on() {
 
 #[test]
 fn a_later_exception_is_found_by_living_again() {
-    let step = "    if msg[\"body\"][\"delta\"] == 3:\n        x = await mailbox().take(timeout=5)\n    reply(msg, {\"type\": \"add_ok\"})";
-    let report = run(&with_step(step));
+    let body = "    if msg[\"body\"][\"delta\"] == 3:\n        x = await mailbox().take(timeout=5)\n    reply(msg, {\"type\": \"add_ok\"})";
+    let report = run(&with_handler(body));
     let diagnostic = first_error(&report);
     assert!(diagnostic.message.starts_with("TimeoutError"), "{diagnostic:?}");
     assert_eq!(diagnostic.line(), Some(5));
@@ -125,7 +125,7 @@ fn a_later_exception_is_found_by_living_again() {
 
 #[test]
 fn a_step_that_spins_is_stopped_at_its_line() {
-    let report = run(&with_step("    while True:\n        pass"));
+    let report = run(&with_handler("    while True:\n        pass"));
     let diagnostic = first_error(&report);
     assert!(diagnostic.message.contains("didn't end"), "{diagnostic:?}");
     assert_eq!(diagnostic.severity, Severity::Fatal);
@@ -148,7 +148,7 @@ fn a_syntax_error_is_told_before_anything_runs() {
 
 #[test]
 fn floods_and_monsters_are_cut_with_a_message() {
-    let error_message = |step: &str| first_error(&run(&with_step(step))).message.clone();
+    let error_message = |body: &str| first_error(&run(&with_handler(body))).message.clone();
     assert!(
         error_message("    for i in range(100000):\n        send(\"n1\", {\"type\": \"x\"})")
             .contains("more than 5000 things")
@@ -172,7 +172,7 @@ fn floods_and_monsters_are_cut_with_a_message() {
 
 #[test]
 fn a_print_flood_is_cut_and_the_run_goes_on() {
-    let report = run(&with_step(
+    let report = run(&with_handler(
         "    for i in range(3000):\n        print(i)\n    reply(msg, {\"type\": \"add_ok\"})",
     ));
     let log_lines =
@@ -184,7 +184,7 @@ fn a_print_flood_is_cut_and_the_run_goes_on() {
 
 #[test]
 fn messages_without_end_end_the_run() {
-    let program = with_step(
+    let program = with_handler(
         "    send(\"n1\", {\"type\": \"add\", \"delta\": 0})\n    send(\"n2\", {\"type\": \"add\", \"delta\": 0})",
     );
     let report = run(&program);
@@ -198,7 +198,7 @@ fn messages_without_end_end_the_run() {
 
 #[test]
 fn sixty_four_waiting_steps_do_not_stop_the_next_message() {
-    let report = run(&with_step("    await sleep(20)\n    reply(msg, {\"type\": \"add_ok\"})"));
+    let report = run(&with_handler("    await sleep(20)\n    reply(msg, {\"type\": \"add_ok\"})"));
     assert!(outcome(&report, "answered").is_pass(), "{:?}", report.checks);
 }
 

@@ -123,7 +123,7 @@ pub fn end(exception: &MontyException) -> Option<(String, String)> {
 
 /// A complaint about a step that printed more than the rest of the run has room for.
 pub fn print_flood() -> Diagnostic {
-    let most = engine::Limits::default().effects_per_step_max;
+    let most = engine::Limits::default().effects_per_handler_max;
     Diagnostic {
         severity: Severity::Error,
         blame: Blame::Program,

@@ -31,4 +31,4 @@ pub use mutants::{Mutant, mutants};
 pub use node::{Rules, ScriptNodes, ScriptProcess};
 pub use program::Program;
 pub use session::judge_at_once;
-pub use source::{Script, functions};
+pub use source::{Script, function_names};

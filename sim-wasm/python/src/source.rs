@@ -189,7 +189,7 @@ impl Script {
 ///
 /// # Errors
 /// What is wrong with the text.
-pub fn functions(source: &str) -> Result<Vec<String>, Diagnostic> {
+pub fn function_names(source: &str) -> Result<Vec<String>, Diagnostic> {
     let module = SourceText::of(source, Blame::Program).parse()?;
     let name = |stmt: &Stmt| match stmt {
         Stmt::FunctionDef(function) => Some(function.name.id.to_string()),

@@ -184,14 +184,15 @@ fn transactions_have_elles_lengths_and_never_write_the_same_twice() {
         let requests = RequestGenerator::new(name, &[], 2, 4).many(MANY);
         let mut lengths = BTreeMap::new();
         let mut written = BTreeSet::new();
-        let mut steps = 0;
+        let mut operation_count = 0;
         for request in &requests {
             let Some(Value::List(txn)) = request.get("txn") else { panic!("no steps") };
             *lengths.entry(txn.len()).or_insert(0) += 1;
-            for step in txn {
-                let Value::List(step) = step else { panic!("a step is a list") };
-                let (kind, key, value) = (step[0].as_text().unwrap(), step[1].as_int().unwrap(), &step[2]);
-                steps += 1;
+            for operation in txn {
+                let Value::List(operation) = operation else { panic!("a step is a list") };
+                let (kind, key, value) =
+                    (operation[0].as_text().unwrap(), operation[1].as_int().unwrap(), &operation[2]);
+                operation_count += 1;
                 match value.as_int() {
                     Some(value) if kind == writes => {
                         assert!((1..=16).contains(&value) && written.insert((key, value)));
@@ -203,7 +204,7 @@ fn transactions_have_elles_lengths_and_never_write_the_same_twice() {
         assert_eq!(lengths.keys().copied().collect::<Vec<_>>(), [1, 2, 3, 4]);
         lengths.values().for_each(|count| assert_share(*count, MANY, (1.0, 4.0), name));
         // A write that its key has no room for is drawn anew, which half the time makes it a read.
-        let share = written.len() as f64 / f64::from(steps);
+        let share = written.len() as f64 / f64::from(operation_count);
         assert!((0.45..0.5).contains(&share), "{share}");
     }
 }

@@ -38,7 +38,7 @@ async def rally():
 /// The rally's steps a second.
 pub fn row() -> Result<Row, String> {
     let best = judging::in_parallel(&[()], |()| {
-        let rounds = (0..ROUNDS).map(|_| steps_a_second());
+        let rounds = (0..ROUNDS).map(|_| handlers_per_second());
         rounds.collect::<Result<Vec<f64>, String>>().map(|rounds| rounds.into_iter().fold(0.0, f64::max))
     });
     let value = best.into_iter().next().unwrap_or_else(|| Err("nothing was measured".to_owned()))?;
@@ -61,7 +61,7 @@ pub fn request() -> Request {
     Request::Judge { exam: exam(), program: PROGRAM.to_owned(), scenarios: Vec::new(), seed: 1, seeds: 1 }
 }
 
-fn steps_a_second() -> Result<f64, String> {
+fn handlers_per_second() -> Result<f64, String> {
     let exam = exam();
     let watch = Stopwatch::start();
     let report = judging::run(&exam, PROGRAM, "rally", 1).map_err(|why| {

@@ -187,7 +187,7 @@ fn run_probes(prepared: &[(Subject<'_>, Option<Problem>)]) -> Vec<TaskVerdict> {
     let progress = Progress::of(jobs.len());
     let findings = in_parallel(&jobs, |(index, probe)| {
         let finding = probe::run_probe(&prepared[*index].0, probe);
-        progress.step();
+        progress.advance();
         finding
     });
     let mut of_task: Vec<Vec<Finding>> = prepared.iter().map(|_| Vec::new()).collect();
@@ -210,7 +210,7 @@ impl Progress {
         Self { done: AtomicUsize::new(0), of: jobs, is_shown: std::io::stderr().is_terminal() }
     }
 
-    fn step(&self) {
+    fn advance(&self) {
         let done = self.done.fetch_add(1, Ordering::Relaxed) + 1;
         if self.is_shown {
             let end = if done == self.of { "\n" } else { "" };

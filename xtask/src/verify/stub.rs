@@ -6,19 +6,19 @@ use tracks::{Task, source};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stub {
     /// Responds to `init`, in a handler.
-    InitStep,
+    InitHandler,
     /// Responds to `init`, and reads messages as text.
     InitRaw,
     /// Responds to every type that the solution handles with `<type>_ok` and the same fields.
-    EchoSteps,
+    EchoHandlers,
     /// Responds to every message with `<type>_ok` and the same fields, and reads messages as text.
     EchoRaw,
 }
 
 /// All of them.
-pub const STUBS: [Stub; 4] = [Stub::InitStep, Stub::InitRaw, Stub::EchoSteps, Stub::EchoRaw];
+pub const STUBS: [Stub; 4] = [Stub::InitHandler, Stub::InitRaw, Stub::EchoHandlers, Stub::EchoRaw];
 
-const INIT_STEP: &str = r#"
+const INIT_HANDLER: &str = r#"
 from sim import node, reply
 
 @node.on("init")
@@ -67,7 +67,7 @@ def receive(text):
         pass
 "#;
 
-const ECHO_STEPS: &str = r#"
+const ECHO_HANDLERS: &str = r#"
 from sim import node, reply
 
 def answer(msg):
@@ -84,9 +84,9 @@ impl Stub {
     #[must_use]
     pub const fn description(self) -> &'static str {
         match self {
-            Self::InitStep => "A program that only responds to init",
+            Self::InitHandler => "A program that only responds to init",
             Self::InitRaw => "A program that only responds to init, with @node.raw,",
-            Self::EchoSteps => "A program that sends every request back as its response",
+            Self::EchoHandlers => "A program that sends every request back as its response",
             Self::EchoRaw => "A program that sends every message back, with @node.raw,",
         }
     }
@@ -95,21 +95,21 @@ impl Stub {
     #[must_use]
     pub fn program(self, task: &Task) -> Option<String> {
         match self {
-            Self::InitStep => Some(INIT_STEP.to_owned()),
+            Self::InitHandler => Some(INIT_HANDLER.to_owned()),
             Self::InitRaw => Some(INIT_RAW.to_owned()),
             Self::EchoRaw => Some(ECHO_RAW.to_owned()),
-            Self::EchoSteps => {
+            Self::EchoHandlers => {
                 let texts: Vec<&str> = task.given.iter().map(|file| file.text.as_str()).collect();
                 let all = texts.join("\n") + &task.solution;
                 let types = source::handled_types(&all);
-                (!types.is_empty()).then(|| echo_steps(&types))
+                (!types.is_empty()).then(|| echo_handlers(&types))
             }
         }
     }
 }
 
-fn echo_steps(types: &[&str]) -> String {
-    let mut program = ECHO_STEPS.to_owned();
+fn echo_handlers(types: &[&str]) -> String {
+    let mut program = ECHO_HANDLERS.to_owned();
     for (index, kind) in types.iter().enumerate() {
         program.push_str(&format!("\n@node.on({kind:?})\ndef step_{index}(msg):\n    answer(msg)\n"));
     }
@@ -118,11 +118,11 @@ fn echo_steps(types: &[&str]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::echo_steps;
+    use super::echo_handlers;
 
     #[test]
     fn an_echo_stub_has_a_handler_for_every_type() {
-        let program = echo_steps(&["add", "read"]);
+        let program = echo_handlers(&["add", "read"]);
         assert!(program.ends_with("@node.on(\"read\")\ndef step_1(msg):\n    answer(msg)\n"), "{program}");
     }
 }

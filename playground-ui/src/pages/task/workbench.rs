@@ -119,7 +119,7 @@ struct TabsProps {
 fn Neighbours(props: &WorkbenchProps) -> Html {
     let WorkbenchProps { track, task } = props;
     let here = track.tasks.iter().position(|card| card.slug == task.card.slug).unwrap_or_default();
-    let step = |index: Option<usize>, name: &'static str, sign: Sign| {
+    let task_link = |index: Option<usize>, name: &'static str, sign: Sign| {
         index.and_then(|index| track.tasks.get(index)).map(|card| {
             let title = format!("{name}: {}", card.title);
             html! {
@@ -132,10 +132,10 @@ fn Neighbours(props: &WorkbenchProps) -> Html {
     html! {
         <nav class="crumbs" aria-label={track.title.clone()}>
             <Link<Route> to={Route::track(&track.slug)} classes="crumb-track">{ track.title.clone() }</Link<Route>>
-            { for step(here.checked_sub(1), say::PREVIOUS, Sign::Left) }
+            { for task_link(here.checked_sub(1), say::PREVIOUS, Sign::Left) }
             <span class="crumb-task"><span class="figure">{ here + 1 }{ "/" }{ track.tasks.len() }</span>{ " " }
                 <span class="crumb-title">{ task.card.title.clone() }</span></span>
-            { for step(Some(here + 1), say::NEXT, Sign::Right) }
+            { for task_link(Some(here + 1), say::NEXT, Sign::Right) }
         </nav>
     }
 }

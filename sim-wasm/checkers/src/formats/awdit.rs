@@ -50,10 +50,10 @@ impl Reader {
             self.sessions += 1;
             return Ok(());
         }
-        self.step(line)
+        self.parse_micro_op(line)
     }
 
-    fn step(&mut self, line: &str) -> Result<(), String> {
+    fn parse_micro_op(&mut self, line: &str) -> Result<(), String> {
         let words: Vec<&str> = line.split_whitespace().collect();
         let [function, key, value] = words.as_slice() else {
             return Err(format!(
@@ -66,9 +66,9 @@ impl Reader {
             "w" => value.clone(),
             _ => return Err(format!("`{function}` is not a step; use r or w")),
         };
-        let step = |value| Value::List(vec![Value::text(*function), key.clone(), value]);
-        self.request.push(step(request_value));
-        self.response.push(step(value));
+        let micro_op = |value| Value::List(vec![Value::text(*function), key.clone(), value]);
+        self.request.push(micro_op(request_value));
+        self.response.push(micro_op(value));
         let here = Mark(self.line);
         self.span = Some((self.span.map_or(here, |(first, _)| first), here));
         Ok(())
@@ -77,7 +77,7 @@ impl Reader {
     fn end_transaction(&mut self) {
         let Some((called, returned)) = self.span.take() else { return };
         let process = self.history.process_number(&format!("s{}", self.sessions));
-        let body = |steps| Value::map([("txn", Value::List(steps))]);
+        let body = |micro_ops| Value::map([("txn", Value::List(micro_ops))]);
         self.history.operations.push(Operation {
             node: None,
             process,

@@ -285,14 +285,14 @@ mod tests {
     #[test]
     fn calls_of_one_process_that_overlap_in_a_case_are_two_clients() {
         let case = |history: &str| format!(r#"{{"test": "a", "history": [{history}]}}"#);
-        let step =
+        let entry =
             |kind: &str, value: &str| format!(r#"{{"process": 0, "type": "{kind}", "value": [{value}]}}"#);
         let text = case(
             &[
-                step("invoke", r#"["r", "x", null]"#),
-                step("invoke", r#"["w", "x", 1]"#),
-                step("ok", r#"["w", "x", 1]"#),
-                step("ok", r#"["r", "x", 1]"#),
+                entry("invoke", r#"["r", "x", null]"#),
+                entry("invoke", r#"["w", "x", 1]"#),
+                entry("ok", r#"["w", "x", 1]"#),
+                entry("ok", r#"["r", "x", 1]"#),
             ]
             .join(", "),
         );

@@ -2,7 +2,7 @@
 //! `INFO jepsen.util - 0 :invoke :cas [1 2]`. `nil` is what a key that is absent reads as. An operation that timed out
 //! stays open, a read as well: what is unknown of it is what it gave. Marks are lines.
 
-use super::pairs::{Dialect, Kind, Pairs, Step, process_name};
+use super::pairs::{Dialect, HistoryEntry, Kind, Pairs, process_name};
 use super::{Unreadable, edn, line_number};
 use crate::evidence::Evidence;
 use crate::history::Operation;
@@ -18,13 +18,13 @@ pub fn read(text: &str) -> Result<Evidence, Unreadable> {
     let lines = text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty());
     for (index, line) in lines {
         let number = line_number(index + 1);
-        let taken = step(line).and_then(|step| pairs.take(&step, Mark(number), &Register));
+        let taken = parse_entry(line).and_then(|entry| pairs.take(&entry, Mark(number), &Register));
         taken.map_err(|message| Unreadable { line: number, message })?;
     }
     Ok(Evidence { history: pairs.history(), ..Evidence::default() })
 }
 
-fn step(line: &str) -> Result<Step, String> {
+fn parse_entry(line: &str) -> Result<HistoryEntry, String> {
     let rest = line.trim_start().strip_prefix("INFO").map(str::trim_start);
     let rest = rest.and_then(|rest| rest.strip_prefix("jepsen.util")).map(str::trim_start);
     let rest = rest.and_then(|rest| rest.strip_prefix('-'));
@@ -35,7 +35,7 @@ fn step(line: &str) -> Result<Step, String> {
             "a line must have a process, a type, a function and a value: `0 :invoke :write 3`".to_owned()
         );
     };
-    Ok(Step {
+    Ok(HistoryEntry {
         process: process_name(process)?,
         kind: Kind::by_name(kind)?,
         f: f.clone(),
@@ -48,9 +48,9 @@ fn step(line: &str) -> Result<Step, String> {
 struct Register;
 
 impl Dialect for Register {
-    fn input(&self, step: &Step) -> Result<Vec<(String, Value)>, String> {
+    fn input(&self, entry: &HistoryEntry) -> Result<Vec<(String, Value)>, String> {
         let value = |name: &str, value: &Value| (name.to_owned(), value.clone());
-        match (step.f.as_str(), &step.value) {
+        match (entry.f.as_str(), &entry.value) {
             ("read", Value::Null) => Ok(Vec::new()),
             ("read", other) => Err(format!("the value of a `read` call must be nil, not {other}")),
             ("cas", Value::List(items)) if items.len() == 2 => {
@@ -61,31 +61,31 @@ impl Dialect for Register {
         }
     }
 
-    fn output(&self, step: &Step, call: &Operation) -> Result<Value, String> {
-        if step.f == "read" {
-            return Ok(Value::map([("value", step.value.clone())]));
+    fn output(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String> {
+        if entry.f == "read" {
+            return Ok(Value::map([("value", entry.value.clone())]));
         }
-        self.is_end_of(step, call).map(|()| Value::Null)
+        self.is_end_of(entry, call).map(|()| Value::Null)
     }
 
-    fn is_open(&self, step: &Step, call: &Operation) -> Result<bool, String> {
-        let is_late = step.kind != Kind::Ok && step.value.as_text() == Some("timed-out");
-        if step.kind != Kind::Ok && !is_late {
-            self.is_end_of(step, call)?;
+    fn is_open(&self, entry: &HistoryEntry, call: &Operation) -> Result<bool, String> {
+        let is_late = entry.kind != Kind::Ok && entry.value.as_text() == Some("timed-out");
+        if entry.kind != Kind::Ok && !is_late {
+            self.is_end_of(entry, call)?;
         }
-        Ok(is_late || step.kind == Kind::Info)
+        Ok(is_late || entry.kind == Kind::Info)
     }
 }
 
 impl Register {
     /// An end repeats what was asked.
-    fn is_end_of(&self, step: &Step, call: &Operation) -> Result<(), String> {
-        let fields = self.input(step)?;
+    fn is_end_of(&self, entry: &HistoryEntry, call: &Operation) -> Result<(), String> {
+        let fields = self.input(entry)?;
         if fields.iter().all(|(name, value)| call.argument(name) == Some(value)) {
             return Ok(());
         }
-        let (process, input) = (&step.process, &call.input);
-        Err(format!("{process} called {input}, but this is the response to another call: {}", step.value))
+        let (process, input) = (&entry.process, &call.input);
+        Err(format!("{process} called {input}, but this is the response to another call: {}", entry.value))
     }
 }
 

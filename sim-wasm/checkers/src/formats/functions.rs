@@ -1,7 +1,7 @@
 //! What the `:value` of an operation means, by its function: Jepsen has one value where Maelstrom's messages have named
 //! fields, and the checks go by the fields.
 
-use super::pairs::{Dialect, Step};
+use super::pairs::{Dialect, HistoryEntry};
 use crate::history::Operation;
 use trace::Value;
 
@@ -30,14 +30,14 @@ impl Functions {
         Self { is_keyed: seen && all }
     }
 
-    fn register(&self, step: &Step) -> Result<Fields, String> {
+    fn register(&self, entry: &HistoryEntry) -> Result<Fields, String> {
         let (key, value) = if self.is_keyed {
-            let [key, value] = pair(step, "a key and a value")?;
+            let [key, value] = pair(entry, "a key and a value")?;
             (Some(("key".to_owned(), key.clone())), value)
         } else {
-            (None, &step.value)
+            (None, &entry.value)
         };
-        let fields = match (step.f.as_str(), value) {
+        let fields = match (entry.f.as_str(), value) {
             ("read", Value::Null) => Vec::new(),
             ("cas", Value::List(items)) if items.len() == 2 => {
                 vec![("from".to_owned(), items[0].clone()), ("to".to_owned(), items[1].clone())]
@@ -48,16 +48,16 @@ impl Functions {
         Ok(key.into_iter().chain(fields).collect())
     }
 
-    fn read(&self, step: &Step, call: &Operation) -> Result<Value, String> {
+    fn read(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String> {
         let value = if self.is_keyed {
-            let [key, value] = pair(step, "a key and a value")?;
+            let [key, value] = pair(entry, "a key and a value")?;
             if call.argument("key") != Some(key) {
                 let requested = call.argument("key").unwrap_or(&Value::Null);
                 return Err(format!("the call reads key {requested}, but its response is about key {key}"));
             }
             value
         } else {
-            &step.value
+            &entry.value
         };
         let messages = matches!(value, Value::List(_)).then(|| ("messages", value.clone()));
         Ok(Value::map([("value", value.clone())].into_iter().chain(messages)))
@@ -65,10 +65,10 @@ impl Functions {
 }
 
 impl Dialect for Functions {
-    fn input(&self, step: &Step) -> Result<Fields, String> {
-        let value = &step.value;
-        Ok(match step.f.as_str() {
-            "read" | "write" | "cas" => self.register(step)?,
+    fn input(&self, entry: &HistoryEntry) -> Result<Fields, String> {
+        let value = &entry.value;
+        Ok(match entry.f.as_str() {
+            "read" | "write" | "cas" => self.register(entry)?,
             "enqueue" => one("value", value),
             "add" => vec![("element".to_owned(), value.clone()), ("delta".to_owned(), value.clone())],
             "broadcast" => one("message", value),
@@ -84,11 +84,11 @@ impl Dialect for Functions {
         })
     }
 
-    fn output(&self, step: &Step, call: &Operation) -> Result<Value, String> {
-        let value = &step.value;
+    fn output(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String> {
+        let value = &entry.value;
         let one = |name: &str| Value::Map(one(name, value));
-        Ok(match step.f.as_str() {
-            "read" => self.read(step, call)?,
+        Ok(match entry.f.as_str() {
+            "read" => self.read(entry, call)?,
             "write" | "cas" | "add" | "broadcast" | "enqueue" => Value::Null,
             "dequeue" => one("value"),
             "generate" => one("id"),
@@ -118,10 +118,10 @@ fn is_keyed(f: &str, value: &Value) -> bool {
     }
 }
 
-fn pair<'a>(step: &'a Step, of: &str) -> Result<[&'a Value; 2], String> {
-    match &step.value {
+fn pair<'a>(entry: &'a HistoryEntry, of: &str) -> Result<[&'a Value; 2], String> {
+    match &entry.value {
         Value::List(items) if items.len() == 2 => Ok([&items[0], &items[1]]),
-        other => Err(format!("the value of this `{}` must be {of}, not {other}", step.f)),
+        other => Err(format!("the value of this `{}` must be {of}, not {other}", entry.f)),
     }
 }
 

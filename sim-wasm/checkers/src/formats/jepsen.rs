@@ -2,7 +2,7 @@
 //! lines where each operation has a line of its own, else the operations' indices.
 
 use super::functions::Functions;
-use super::pairs::{Pairs, Step};
+use super::pairs::{HistoryEntry, Pairs};
 use super::{Unreadable, edn, marks};
 use crate::evidence::Evidence;
 use crate::history::History;
@@ -24,8 +24,8 @@ pub(super) fn history(operations: Vec<(u32, Value)>, marks: &[Mark]) -> Result<H
     let functions = Functions::of(&operations);
     let mut pairs = Pairs::default();
     for ((line, raw), mark) in operations.into_iter().zip(marks) {
-        let step = Step::of(raw).and_then(|step| pairs.take(&step, *mark, &functions));
-        step.map_err(|message| Unreadable { line, message })?;
+        let entry = HistoryEntry::of(raw).and_then(|entry| pairs.take(&entry, *mark, &functions));
+        entry.map_err(|message| Unreadable { line, message })?;
     }
     Ok(pairs.history())
 }

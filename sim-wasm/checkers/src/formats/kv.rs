@@ -1,7 +1,7 @@
 //! The key-value histories that Porcupine is tested with: a map a line, `get`, `put` and `append` of text by key. A key
 //! that was never put reads as "". Marks are lines.
 
-use super::pairs::{Dialect, Pairs, Step};
+use super::pairs::{Dialect, HistoryEntry, Pairs};
 use super::{Unreadable, edn, marks};
 use crate::evidence::Evidence;
 use crate::history::Operation;
@@ -16,7 +16,7 @@ pub fn read(text: &str) -> Result<Evidence, Unreadable> {
     let marks = marks(&operations);
     let mut pairs = Pairs::default();
     for ((line, raw), mark) in operations.into_iter().zip(marks) {
-        let taken = Step::of(raw).and_then(|step| pairs.take(&step, mark, &Store));
+        let taken = HistoryEntry::of(raw).and_then(|entry| pairs.take(&entry, mark, &Store));
         taken.map_err(|message| Unreadable { line, message })?;
     }
     Ok(Evidence { history: pairs.history(), ..Evidence::default() })
@@ -26,36 +26,36 @@ pub fn read(text: &str) -> Result<Evidence, Unreadable> {
 struct Store;
 
 impl Dialect for Store {
-    fn input(&self, step: &Step) -> Result<Vec<(String, Value)>, String> {
-        let key = step.raw.get("key").ok_or_else(|| format!("this `{}` has no `key`", step.f))?;
+    fn input(&self, entry: &HistoryEntry) -> Result<Vec<(String, Value)>, String> {
+        let key = entry.raw.get("key").ok_or_else(|| format!("this `{}` has no `key`", entry.f))?;
         let key = ("key".to_owned(), key.clone());
-        match (step.f.as_str(), &step.value) {
+        match (entry.f.as_str(), &entry.value) {
             ("get", Value::Null) => Ok(vec![key]),
             ("get", other) => Err(format!("the value of a `get` call must be nil, not {other}")),
             ("put" | "append", other) if other.as_text().is_none() => {
-                Err(format!("the value of `{}` must be a string, not {other}", step.f))
+                Err(format!("the value of `{}` must be a string, not {other}", entry.f))
             }
             (_, value) => Ok(vec![key, ("value".to_owned(), value.clone())]),
         }
     }
 
-    fn output(&self, step: &Step, call: &Operation) -> Result<Value, String> {
-        let fields = if step.f == "get" {
-            step.raw.get("key").map(|key| ("key".to_owned(), key.clone())).into_iter().collect()
+    fn output(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String> {
+        let fields = if entry.f == "get" {
+            entry.raw.get("key").map(|key| ("key".to_owned(), key.clone())).into_iter().collect()
         } else {
-            self.input(step)?
+            self.input(entry)?
         };
         if fields.iter().any(|(name, value)| call.argument(name) != Some(value)) {
-            let (process, input) = (&step.process, &call.input);
+            let (process, input) = (&entry.process, &call.input);
             return Err(format!(
                 "{process} called {input}, but this is the response to another call: {}",
-                step.raw
+                entry.raw
             ));
         }
-        if step.f == "get" && step.value.as_text().is_none() {
-            return Err(format!("the response to a `get` must be a string, not {}", step.value));
+        if entry.f == "get" && entry.value.as_text().is_none() {
+            return Err(format!("the response to a `get` must be a string, not {}", entry.value));
         }
-        Ok(if step.f == "get" { Value::map([("value", step.value.clone())]) } else { Value::Null })
+        Ok(if entry.f == "get" { Value::map([("value", entry.value.clone())]) } else { Value::Null })
     }
 }
 

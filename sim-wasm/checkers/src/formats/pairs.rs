@@ -8,7 +8,7 @@ use trace::{Time, Value};
 
 /// One step of a process.
 #[derive(Debug)]
-pub struct Step {
+pub struct HistoryEntry {
     /// Whose, by name.
     pub process: String,
     /// What happened.
@@ -37,12 +37,12 @@ pub enum Kind {
 /// What a format's arguments and results mean.
 pub trait Dialect {
     /// The fields of a call.
-    fn input(&self, step: &Step) -> Result<Vec<(String, Value)>, String>;
+    fn input(&self, entry: &HistoryEntry) -> Result<Vec<(String, Value)>, String>;
     /// What a call gave.
-    fn output(&self, step: &Step, call: &Operation) -> Result<Value, String>;
+    fn output(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String>;
     /// Whether nobody knows how a call ended.
-    fn is_open(&self, step: &Step, _call: &Operation) -> Result<bool, String> {
-        Ok(step.kind == Kind::Info)
+    fn is_open(&self, entry: &HistoryEntry, _call: &Operation) -> Result<bool, String> {
+        Ok(entry.kind == Kind::Info)
     }
 }
 
@@ -71,7 +71,7 @@ impl Kind {
     }
 }
 
-impl Step {
+impl HistoryEntry {
     /// A step from a map as Jepsen writes it.
     pub fn of(raw: Value) -> Result<Self, String> {
         if !matches!(raw, Value::Map(_)) {
@@ -105,23 +105,23 @@ pub struct Pairs {
 
 impl Pairs {
     /// Takes the next step.
-    pub fn take(&mut self, step: &Step, mark: Mark, dialect: &impl Dialect) -> Result<(), String> {
-        self.in_order(&step.raw)?;
-        if step.process == NEMESIS {
+    pub fn take(&mut self, entry: &HistoryEntry, mark: Mark, dialect: &impl Dialect) -> Result<(), String> {
+        self.in_order(&entry.raw)?;
+        if entry.process == NEMESIS {
             return Ok(());
         }
         let at = Time(u64::try_from(self.now / 1_000).unwrap_or_default());
-        if step.kind == Kind::Invoke {
-            return self.call(step, dialect.input(step)?, (mark, at));
+        if entry.kind == Kind::Invoke {
+            return self.call(entry, dialect.input(entry)?, (mark, at));
         }
-        let call = self.open_call(step)?;
-        let is_open = dialect.is_open(step, call)?;
-        let ending = match step.kind {
+        let call = self.open_call(entry)?;
+        let is_open = dialect.is_open(entry, call)?;
+        let ending = match entry.kind {
             _ if is_open => Ending::Open,
-            Kind::Ok => Ending::Ok(dialect.output(step, call)?),
-            _ => Ending::Failed { with: step.raw.get("error").cloned().unwrap_or(Value::Null) },
+            Kind::Ok => Ending::Ok(dialect.output(entry, call)?),
+            _ => Ending::Failed { with: entry.raw.get("error").cloned().unwrap_or(Value::Null) },
         };
-        self.end(&step.process, ending, (mark, at));
+        self.end(&entry.process, ending, (mark, at));
         Ok(())
     }
 
@@ -157,28 +157,28 @@ impl Pairs {
 
     fn call(
         &mut self,
-        step: &Step,
+        entry: &HistoryEntry,
         fields: Vec<(String, Value)>,
         (mark, at): (Mark, Time),
     ) -> Result<(), String> {
-        if let Some(open) = self.open.get(&step.process) {
+        if let Some(open) = self.open.get(&entry.process) {
             let open = &self.history.operations[*open].f;
-            return Err(format!("{} calls `{}` before its `{open}` returned", step.process, step.f));
+            return Err(format!("{} calls `{}` before its `{open}` returned", entry.process, entry.f));
         }
-        let process = self.number(&step.process);
-        self.open.insert(step.process.clone(), self.history.operations.len());
-        let named = ("type".to_owned(), Value::text(step.f.as_str()));
+        let process = self.number(&entry.process);
+        self.open.insert(entry.process.clone(), self.history.operations.len());
+        let named = ("type".to_owned(), Value::text(entry.f.as_str()));
         self.history.operations.push(Operation {
             node: None,
             process,
-            f: step.f.clone(),
+            f: entry.f.clone(),
             input: Value::Map([named].into_iter().chain(fields).collect()),
             ending: Ending::Open,
             called: mark,
             returned: None,
             called_at: at,
             returned_at: None,
-            is_final: step.raw.get("final?") == Some(&Value::Bool(true)),
+            is_final: entry.raw.get("final?") == Some(&Value::Bool(true)),
         });
         Ok(())
     }
@@ -193,13 +193,13 @@ impl Pairs {
         })
     }
 
-    fn open_call(&self, step: &Step) -> Result<&Operation, String> {
-        let open = self.open.get(&step.process).and_then(|index| self.history.operations.get(*index));
-        let call = open.ok_or_else(|| format!("{} has no open call of `{}`", step.process, step.f))?;
-        if call.f == step.f {
+    fn open_call(&self, entry: &HistoryEntry) -> Result<&Operation, String> {
+        let open = self.open.get(&entry.process).and_then(|index| self.history.operations.get(*index));
+        let call = open.ok_or_else(|| format!("{} has no open call of `{}`", entry.process, entry.f))?;
+        if call.f == entry.f {
             Ok(call)
         } else {
-            Err(format!("{} called `{}`, but this is the response to a `{}`", step.process, call.f, step.f))
+            Err(format!("{} called `{}`, but this is the response to a `{}`", entry.process, call.f, entry.f))
         }
     }
 

@@ -8,7 +8,7 @@
 //! - what was reached with some of these taken need not be reached with more of them ([`Memo`]).
 
 use super::memo::Memo;
-use super::models::{Nature, Steps};
+use super::models::{Nature, StateMachine};
 use super::order::{Order, number};
 use crate::budget::Budget;
 use crate::words::counted;
@@ -41,15 +41,15 @@ pub(super) enum Outcome {
 
 /// Searches for an order of operations that make these `calls`, of which the first `closed` happened.
 pub(super) fn search(
-    steps: &mut dyn Steps,
+    machine: &mut dyn StateMachine,
     calls: &[u32],
     closed: usize,
     order: impl Order,
     budget: &mut Budget,
 ) -> Found {
     let mut search = Search {
-        state: steps.start(),
-        steps,
+        state: machine.start(),
+        machine,
         calls,
         closed,
         order,
@@ -72,7 +72,7 @@ pub(super) fn search(
 }
 
 struct Search<'a, O> {
-    steps: &'a mut dyn Steps,
+    machine: &'a mut dyn StateMachine,
     calls: &'a [u32],
     closed: usize,
     order: O,
@@ -143,9 +143,9 @@ impl<O: Order> Search<'_, O> {
             let before = self.path.len();
             for operation in &ready {
                 let call = self.calls[*operation as usize];
-                if self.steps.nature(call) == Nature::Reads {
+                if self.machine.nature(call) == Nature::Reads {
                     budget.step().map_err(|spent| spent.why())?;
-                    if self.steps.step(self.state, call).is_some() {
+                    if self.machine.step(self.state, call).is_some() {
                         self.start = self.choices.len();
                         self.take(*operation, self.state);
                     }
@@ -160,7 +160,7 @@ impl<O: Order> Search<'_, O> {
     }
 
     fn is_new(&mut self) -> Result<bool, String> {
-        if self.memo.size() + self.steps.size() > WORDS_MAX {
+        if self.memo.size() + self.machine.size() > WORDS_MAX {
             return Err(format!(
                 "the search filled its memory with {} before it found an answer",
                 counted(self.memo.len(), "state")
@@ -222,10 +222,10 @@ impl<O: Order> Search<'_, O> {
         let call = self.calls[operation as usize];
         let is_open = |operation: u32| operation as usize >= self.closed;
         let after_open = self.path.last().is_some_and(|last| is_open(last.operation));
-        if after_open && self.steps.nature(call) == Nature::Overwrites {
+        if after_open && self.machine.nature(call) == Nature::Overwrites {
             return None;
         }
-        let next = self.steps.step(self.state, call)?;
+        let next = self.machine.step(self.state, call)?;
         (next != self.state || !is_open(operation)).then_some(next)
     }
 

@@ -48,9 +48,9 @@ pub(crate) fn find<'a>(what: &'a Value, path: &str) -> Option<&'a Value> {
     if path.is_empty() {
         return Some(what);
     }
-    path.split('.').try_fold(what, |inner, step| match inner {
-        Value::List(items) => step.parse::<usize>().ok().and_then(|index| items.get(index)),
-        _ => inner.get(step),
+    path.split('.').try_fold(what, |inner, segment| match inner {
+        Value::List(items) => segment.parse::<usize>().ok().and_then(|index| items.get(index)),
+        _ => inner.get(segment),
     })
 }
 

@@ -64,7 +64,7 @@ pub(super) const BOUNDED_WAIT: Check = Check {
 
 /// What clients do, of those events that matter here.
 #[derive(Clone, Copy)]
-enum Step {
+enum CallEventKind {
     Call,
     Ok,
     Refused,
@@ -76,35 +76,35 @@ struct Moved {
     index: usize,
     at: Time,
     client: ProcessId,
-    step: Step,
+    kind: CallEventKind,
     op: OpId,
 }
 
-fn steps(evidence: &Evidence) -> Vec<Moved> {
+fn call_events(evidence: &Evidence) -> Vec<Moved> {
     let mut whose: BTreeMap<OpId, ProcessId> = BTreeMap::new();
     let mut found = Vec::new();
     for (index, event) in evidence.trace.events.iter().enumerate() {
-        let (op, step) = match &event.kind {
+        let (op, kind) = match &event.kind {
             EventKind::Invoke { op, client, .. } => {
                 whose.insert(*op, *client);
-                (*op, Step::Call)
+                (*op, CallEventKind::Call)
             }
-            EventKind::Return { op, outcome: OpOutcome::Ok(_) } => (*op, Step::Ok),
-            EventKind::Return { op, outcome: OpOutcome::Refused { .. } } => (*op, Step::Refused),
-            EventKind::Return { op, outcome: OpOutcome::Unknown { .. } } => (*op, Step::Unknown),
+            EventKind::Return { op, outcome: OpOutcome::Ok(_) } => (*op, CallEventKind::Ok),
+            EventKind::Return { op, outcome: OpOutcome::Refused { .. } } => (*op, CallEventKind::Refused),
+            EventKind::Return { op, outcome: OpOutcome::Unknown { .. } } => (*op, CallEventKind::Unknown),
             _ => continue,
         };
         let Some(client) = whose.get(&op).copied() else { continue };
-        found.push(Moved { index, at: event.at, client, step, op });
+        found.push(Moved { index, at: event.at, client, kind, op });
     }
     found
 }
 
 /// Of whom the steps are judged together: each client alone, or all (`None`).
-fn groups(steps: &[Moved], each: bool) -> Vec<(Option<ProcessId>, Vec<Moved>)> {
+fn groups(events: &[Moved], each: bool) -> Vec<(Option<ProcessId>, Vec<Moved>)> {
     let mut groups: BTreeMap<Option<ProcessId>, Vec<Moved>> = BTreeMap::new();
-    for step in steps {
-        groups.entry(each.then_some(step.client)).or_default().push(*step);
+    for event in events {
+        groups.entry(each.then_some(event.client)).or_default().push(*event);
     }
     groups.into_iter().collect()
 }
@@ -115,11 +115,11 @@ fn progress(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malform
     };
     let until = from + Time::from_ms(settings.count(WITHIN.name));
     let (mut worst, mut undecided, mut has_calls) = (Time::ZERO, false, false);
-    for (client, steps) in groups(&steps(evidence), settings.flag(EACH_CLIENT.name)) {
-        let after = steps.iter().filter(|step| step.index > place && step.at <= until);
-        let Some(call) = first_pending_call(&steps, place, until) else { continue };
+    for (client, events) in groups(&call_events(evidence), settings.flag(EACH_CLIENT.name)) {
+        let after = events.iter().filter(|event| event.index > place && event.at <= until);
+        let Some(call) = first_pending_call(&events, place, until) else { continue };
         has_calls = true;
-        if let Some(ok) = after.clone().find(|step| matches!(step.step, Step::Ok)) {
+        if let Some(ok) = after.clone().find(|event| matches!(event.kind, CallEventKind::Ok)) {
             worst = worst.max(ok.at.since(from));
         } else if end(evidence) < until {
             undecided = true;
@@ -137,10 +137,11 @@ fn progress(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malform
 }
 
 /// The first call that was under way after the faults, or was made in time.
-fn first_pending_call(steps: &[Moved], place: usize, until: Time) -> Option<Moved> {
-    let ends = steps.iter().filter(|step| !matches!(step.step, Step::Call));
+fn first_pending_call(events: &[Moved], place: usize, until: Time) -> Option<Moved> {
+    let ends = events.iter().filter(|event| !matches!(event.kind, CallEventKind::Call));
     let ended: BTreeMap<OpId, usize> = ends.map(|end| (end.op, end.index)).collect();
-    let mut calls = steps.iter().filter(|step| matches!(step.step, Step::Call) && step.at <= until);
+    let mut calls =
+        events.iter().filter(|event| matches!(event.kind, CallEventKind::Call) && event.at <= until);
     calls.find(|call| call.index > place || ended.get(&call.op).is_none_or(|end| *end > place)).copied()
 }
 
@@ -177,8 +178,8 @@ fn bounded_wait(evidence: &Evidence, settings: &Settings) -> Result<Finding, Mal
     };
     let gap = Time::from_ms(settings.count(GAP.name));
     let mut worst: Option<Time> = None;
-    for (client, steps) in groups(&steps(evidence), settings.flag(EACH_CLIENT.name)) {
-        let waits = waits(&steps, place, settings.flag(REFUSALS.name), end(evidence));
+    for (client, events) in groups(&call_events(evidence), settings.flag(EACH_CLIENT.name)) {
+        let waits = waits(&events, place, settings.flag(REFUSALS.name), end(evidence));
         if let Some((wait, until)) = waits.iter().find(|(wait, until)| until.since(wait.since) > gap) {
             return Ok(waited(evidence, client, (wait, *until), gap));
         }
@@ -191,39 +192,39 @@ fn bounded_wait(evidence: &Evidence, settings: &Settings) -> Result<Finding, Mal
 }
 
 /// All waits, each with its end.
-fn waits(steps: &[Moved], place: Option<(Time, usize)>, refusals: bool, end: Time) -> Vec<(Wait, Time)> {
+fn waits(events: &[Moved], place: Option<(Time, usize)>, refusals: bool, end: Time) -> Vec<(Wait, Time)> {
     let (from, place) = place.unwrap_or((Time::ZERO, 0));
     let mut open: BTreeMap<OpId, Moved> = BTreeMap::new();
     let (mut wait, mut found): (Option<Wait>, Vec<(Wait, Time)>) = (None, Vec::new());
     // The end of the last call during the wait that is under way.
     let mut lasted: Option<Time> = None;
-    for step in steps {
-        if step.index > place && wait.is_none() {
+    for event in events {
+        if event.index > place && wait.is_none() {
             wait = open.values().next().map(|by| Wait { since: from.max(by.at), by: *by });
         }
-        let ends = match step.step {
-            Step::Call => {
-                open.insert(step.op, *step);
+        let ends = match event.kind {
+            CallEventKind::Call => {
+                open.insert(event.op, *event);
                 false
             }
-            Step::Ok => open.remove(&step.op).is_some(),
-            Step::Refused => open.remove(&step.op).is_some() && refusals,
-            Step::Unknown => {
-                open.remove(&step.op);
+            CallEventKind::Ok => open.remove(&event.op).is_some(),
+            CallEventKind::Refused => open.remove(&event.op).is_some() && refusals,
+            CallEventKind::Unknown => {
+                open.remove(&event.op);
                 false
             }
         };
-        if step.index < place {
+        if event.index < place {
             continue;
         }
         if ends {
-            found.extend(wait.take().map(|wait| (wait, step.at)));
-            wait = (!open.is_empty()).then_some(Wait { since: step.at, by: *step });
+            found.extend(wait.take().map(|wait| (wait, event.at)));
+            wait = (!open.is_empty()).then_some(Wait { since: event.at, by: *event });
             lasted = None;
-        } else if matches!(step.step, Step::Call) {
-            wait = wait.or(Some(Wait { since: step.at, by: *step }));
+        } else if matches!(event.kind, CallEventKind::Call) {
+            wait = wait.or(Some(Wait { since: event.at, by: *event }));
         } else {
-            lasted = Some(step.at);
+            lasted = Some(event.at);
         }
     }
     let wait = wait.or_else(|| open.values().next().map(|by| Wait { since: from.max(by.at), by: *by }));
@@ -239,8 +240,8 @@ fn waited(
     gap: Time,
 ) -> Finding {
     let who = client.map_or("Clients", |id| name(evidence, id));
-    let began = match wait.by.step {
-        Step::Call => format!("The wait began with {}", describe_call(evidence, wait.by)),
+    let began = match wait.by.kind {
+        CallEventKind::Call => format!("The wait began with {}", describe_call(evidence, wait.by)),
         _ => format!("The wait began with the last response, at {}, while other calls were open", wait.by.at),
     };
     let reason = format!(
@@ -255,8 +256,8 @@ fn name(evidence: &Evidence, process: ProcessId) -> &str {
     evidence.trace.processes.get(process.index()).map_or("?", |info| info.name.as_str())
 }
 
-fn mark(evidence: &Evidence, step: Moved) -> Mark {
-    evidence.mark(EventId(u32::try_from(step.index).unwrap_or(u32::MAX)))
+fn mark(evidence: &Evidence, event: Moved) -> Mark {
+    evidence.mark(EventId(u32::try_from(event.index).unwrap_or(u32::MAX)))
 }
 
 /// A call in words: "c1's `write`, sent at 12 ms".

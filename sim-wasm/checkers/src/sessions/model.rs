@@ -4,7 +4,7 @@
 //! something of theirs was read, and are left out otherwise, which can only make a history easier to explain.
 
 use super::reads::{Odd, Sources};
-use super::steps::{Names, Step, steps};
+use super::steps::{Names, RegisterStep, parse_steps};
 use crate::history::{History, Operation};
 use crate::verdict::{Malformed, Mark};
 use indexmap::IndexMap;
@@ -69,8 +69,8 @@ impl<'a> Model<'a> {
     pub fn of(history: &'a History, initial: &Value) -> Result<Self, Malformed> {
         let mut names = Names::default();
         let initial = names.values.number(initial);
-        let all: Vec<Vec<Step>> =
-            history.operations.iter().map(|one| steps(one, &mut names)).collect::<Result<_, _>>()?;
+        let all: Vec<Vec<RegisterStep>> =
+            history.operations.iter().map(|one| parse_steps(one, &mut names)).collect::<Result<_, _>>()?;
         let mut sources = Sources::of(history, &all, initial);
         let found: Vec<Vec<(u32, Option<usize>)>> =
             (0..all.len()).map(|operation| sources.of_operation(operation)).collect();
@@ -92,7 +92,7 @@ impl<'a> Model<'a> {
     }
 
     /// Takes in what happened: operations that returned, and open ones of which something was read.
-    fn fill(&mut self, all: &[Vec<Step>], found: &[Vec<(u32, Option<usize>)>]) {
+    fn fill(&mut self, all: &[Vec<RegisterStep>], found: &[Vec<(u32, Option<usize>)>]) {
         let mut was_read = vec![false; all.len()];
         found.iter().flatten().filter_map(|(_, from)| *from).for_each(|from| was_read[from] = true);
         let mut number_of = vec![INITIAL; all.len()];
@@ -108,7 +108,7 @@ impl<'a> Model<'a> {
         }
     }
 
-    fn take(&mut self, index: usize, operation: &Operation, steps: &[Step]) -> Transaction {
+    fn take(&mut self, index: usize, operation: &Operation, steps: &[RegisterStep]) -> Transaction {
         let number =
             u32::try_from(self.transactions.len()).expect("a history has fewer operations than 2^32");
         let session = &mut self.sessions[operation.process as usize];
@@ -116,7 +116,7 @@ impl<'a> Model<'a> {
         session.push(number);
         let mut one = Of { session: operation.process, place, operation: index, ..Of::default() };
         for step in steps {
-            if let Step::Write { key, value } = step {
+            if let RegisterStep::Write { key, value } = step {
                 one.writes.insert(*key, *value);
             }
         }

@@ -1,7 +1,7 @@
 //! The write that each read names, and the reads that name none, or several.
 
 use super::model::FastMap;
-use super::steps::Step;
+use super::steps::RegisterStep;
 use crate::history::History;
 
 /// A read that cannot be taken for a read of another transaction's last write.
@@ -41,7 +41,7 @@ struct Written {
 /// Where values come from.
 pub(super) struct Sources<'a> {
     history: &'a History,
-    all: &'a [Vec<Step>],
+    all: &'a [Vec<RegisterStep>],
     initial: u32,
     by_value: FastMap<(u32, u32), Vec<Written>>,
     pub odd: Vec<Odd>,
@@ -51,11 +51,11 @@ pub(super) struct Sources<'a> {
 
 impl<'a> Sources<'a> {
     /// All writes of a history.
-    pub fn of(history: &'a History, all: &'a [Vec<Step>], initial: u32) -> Self {
+    pub fn of(history: &'a History, all: &'a [Vec<RegisterStep>], initial: u32) -> Self {
         let mut by_value: FastMap<(u32, u32), Vec<Written>> = FastMap::default();
         for (operation, steps) in all.iter().enumerate() {
             for (step, one) in steps.iter().enumerate() {
-                if let Step::Write { key, value } = one {
+                if let RegisterStep::Write { key, value } = one {
                     by_value.entry((*key, *value)).or_default().push(Written { operation, step });
                 }
             }
@@ -73,10 +73,10 @@ impl<'a> Sources<'a> {
         let mut found = Vec::new();
         for step in &self.all[operation] {
             match *step {
-                Step::Write { key, value } => {
+                RegisterStep::Write { key, value } => {
                     own.insert(key, value);
                 }
-                Step::Read { key, value: Some(value) } => {
+                RegisterStep::Read { key, value: Some(value) } => {
                     self.reads += 1;
                     match self.source(operation, key, value, own.get(&key).copied()) {
                         Ok(None) => {}
@@ -84,7 +84,7 @@ impl<'a> Sources<'a> {
                         Err(why) => self.odd.push(Odd { operation, key, value, why }),
                     }
                 }
-                Step::Read { value: None, .. } => {}
+                RegisterStep::Read { value: None, .. } => {}
             }
         }
         found
@@ -123,7 +123,7 @@ impl<'a> Sources<'a> {
             return Err(Why::OfItsOwnFuture { writer });
         }
         let mut later = self.all[writer].iter().skip(written.step + 1).filter_map(|step| match step {
-            Step::Write { key: again, value } if *again == key => Some(*value),
+            RegisterStep::Write { key: again, value } if *again == key => Some(*value),
             _ => None,
         });
         match later.next_back() {

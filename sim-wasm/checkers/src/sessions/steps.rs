@@ -10,7 +10,7 @@ const FUNCTIONS: [&str; 3] = ["read", "write", "txn"];
 
 /// One step; keys and values are numbers of [`Names`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Step {
+pub(super) enum RegisterStep {
     /// It read this; nobody knows what where the operation did not return.
     Read { key: u32, value: Option<u32> },
     /// It wrote this.
@@ -25,15 +25,15 @@ pub(super) struct Names {
 }
 
 /// The steps of an operation, in their order.
-pub(super) fn steps(operation: &Operation, names: &mut Names) -> Result<Vec<Step>, Malformed> {
+pub(super) fn parse_steps(operation: &Operation, names: &mut Names) -> Result<Vec<RegisterStep>, Malformed> {
     match operation.f.as_str() {
         "read" => {
             let value = operation.response_field("value")?.map(|value| names.values.number(value));
-            Ok(vec![Step::Read { key: key(operation, names), value }])
+            Ok(vec![RegisterStep::Read { key: key(operation, names), value }])
         }
         "write" => {
             let value = names.values.number(operation.required("value")?);
-            Ok(vec![Step::Write { key: key(operation, names), value }])
+            Ok(vec![RegisterStep::Write { key: key(operation, names), value }])
         }
         "txn" => transaction(operation, names),
         _ => Err(operation.unknown_function(&FUNCTIONS)),
@@ -45,7 +45,7 @@ fn key(operation: &Operation, names: &mut Names) -> u32 {
     names.keys.number(operation.argument("key").unwrap_or(&Value::Null))
 }
 
-fn transaction(operation: &Operation, names: &mut Names) -> Result<Vec<Step>, Malformed> {
+fn transaction(operation: &Operation, names: &mut Names) -> Result<Vec<RegisterStep>, Malformed> {
     let request = list(operation, operation.required("txn")?)?;
     let response = operation.response_field("txn")?.map(|response| list(operation, response)).transpose()?;
     if let Some(response) = response
@@ -57,17 +57,18 @@ fn transaction(operation: &Operation, names: &mut Names) -> Result<Vec<Step>, Ma
             format!("has {response} steps, but its request has {request}"),
         ));
     }
-    let pair =
-        |(index, request)| step(operation, request, response.and_then(|response| response.get(index)), names);
+    let pair = |(index, request)| {
+        parse_step(operation, request, response.and_then(|response| response.get(index)), names)
+    };
     request.iter().enumerate().map(pair).collect()
 }
 
-fn step(
+fn parse_step(
     operation: &Operation,
     request: &Value,
     response: Option<&Value>,
     names: &mut Names,
-) -> Result<Step, Malformed> {
+) -> Result<RegisterStep, Malformed> {
     let (function, key, written) = parts(operation, request)?;
     let response = response.map(|response| parts(operation, response)).transpose()?;
     let differs = response.is_some_and(|(its, of, value)| {
@@ -81,9 +82,11 @@ fn step(
     }
     let key = names.keys.number(key);
     match function {
-        "r" => Ok(Step::Read { key, value: response.map(|(_, _, value)| names.values.number(value)) }),
-        "w" => Ok(Step::Write { key, value: names.values.number(written) }),
-        _ => Err(no_step(operation, request)),
+        "r" => {
+            Ok(RegisterStep::Read { key, value: response.map(|(_, _, value)| names.values.number(value)) })
+        }
+        "w" => Ok(RegisterStep::Write { key, value: names.values.number(written) }),
+        _ => Err(malformed_step(operation, request)),
     }
 }
 
@@ -94,10 +97,10 @@ fn parts<'a>(operation: &Operation, step: &'a Value) -> Result<(&'a str, &'a Val
     {
         return Ok((function, key, value));
     }
-    Err(no_step(operation, step))
+    Err(malformed_step(operation, step))
 }
 
-fn no_step(operation: &Operation, step: &Value) -> Malformed {
+fn malformed_step(operation: &Operation, step: &Value) -> Malformed {
     let place = operation.returned.unwrap_or(operation.called);
     let message = format!("a step of `txn` must be [\"r\", key, null] or [\"w\", key, value], not {step}");
     Malformed::at(place, message)

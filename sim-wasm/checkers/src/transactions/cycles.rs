@@ -184,13 +184,13 @@ impl<'a> Search<'a> {
     /// Looks at path after path, shorter ones first, up to a depth. For the few cases in which the shortest walk meets
     /// itself, or is not made of the surest relations.
     fn path_by_path(&self, wanted: Wanted, starts: &[Hop]) -> Option<Vec<Hop>> {
-        let mut steps = Budget::of(PATHS_MAX);
+        let mut budget = Budget::of(PATHS_MAX);
         let depth = DEPTH_MAX.min(self.component.transactions.len());
         for length in 2..=depth {
             for &first in starts {
                 for hop in self.component.reached(first) {
                     let mut path = vec![hop];
-                    if self.extend(wanted, wanted.start(), length, &mut path, &mut steps).ok()? {
+                    if self.extend(wanted, wanted.start(), length, &mut path, &mut budget).ok()? {
                         return Some(path);
                     }
                 }
@@ -205,9 +205,9 @@ impl<'a> Search<'a> {
         state: State,
         length: usize,
         path: &mut Vec<Hop>,
-        steps: &mut Budget,
+        budget: &mut Budget,
     ) -> Result<bool, Spent> {
-        steps.step()?;
+        budget.step()?;
         let (home, here) = (path[0].from, path[path.len() - 1].to);
         if here == home {
             let is_whole = path.len() == length && wanted.accepts(state);
@@ -221,7 +221,7 @@ impl<'a> Search<'a> {
             let Some(next) = wanted.step(state, hop.relation) else { continue };
             for hop in self.component.reached(hop) {
                 path.push(hop);
-                if self.extend(wanted, next, length, path, steps)? {
+                if self.extend(wanted, next, length, path, budget)? {
                     return Ok(true);
                 }
                 path.pop();

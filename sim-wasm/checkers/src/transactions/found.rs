@@ -76,9 +76,9 @@ pub fn shown_list(items: &[Value]) -> String {
 }
 
 impl Transactions<'_> {
-    fn describe_micro_op(&self, step: &Micro<'_>) -> String {
-        let key = self.key(step.key);
-        match (step.action, self.writes) {
+    fn describe_micro_op(&self, micro_op: &Micro<'_>) -> String {
+        let key = self.key(micro_op.key);
+        match (micro_op.action, self.writes) {
             (Action::Write(write), Writes::Append) => {
                 format!("append {} to {key}", shown(&self.value_of(write)))
             }
@@ -93,10 +93,11 @@ impl Transactions<'_> {
     #[must_use]
     pub fn introduced(&self, transactions: &[u32]) -> String {
         let lines = (1..).zip(transactions).map(|(number, &by)| {
-            let steps: Vec<String> = self.steps(by).iter().map(|step| self.describe_micro_op(step)).collect();
+            let micro_ops: Vec<String> =
+                self.micro_ops_of(by).iter().map(|micro_op| self.describe_micro_op(micro_op)).collect();
             let operation = self.operation(by);
             let fate = if operation.is_failed() { ", which failed" } else { "" };
-            format!("T{number} is {}{fate}: {}.", self.history.describe(operation), steps.join(", "))
+            format!("T{number} is {}{fate}: {}.", self.history.describe(operation), micro_ops.join(", "))
         });
         lines.collect::<Vec<_>>().join("\n")
     }

@@ -217,13 +217,13 @@ impl<'a> Lists<'a> {
     fn lost_updates(&self, number: u32, key: &KeyOrder<'a>, found: &mut Found) {
         let mut updates: BTreeMap<usize, Vec<u32>> = BTreeMap::new();
         for read in key.reads.iter().filter(|read| key.is_agreed(read.list)) {
-            let steps = &self.all.all[read.by as usize].micros;
+            let micro_ops = &self.all.all[read.by as usize].micros;
             let at = read.micro as usize;
             let touches = |micro: &usize| self.all.micros[*micro].key == number;
             let writes =
                 |micro: usize| touches(&micro) && matches!(self.all.micros[micro].action, Action::Write(_));
-            let is_first = !(steps.start..at).any(|micro| touches(&micro));
-            if is_first && (at + 1..steps.end).any(writes) {
+            let is_first = !(micro_ops.start..at).any(|micro| touches(&micro));
+            if is_first && (at + 1..micro_ops.end).any(writes) {
                 updates.entry(read.list.len()).or_default().push(read.by);
             }
         }
@@ -240,26 +240,26 @@ impl<'a> Lists<'a> {
 
     /// What a transaction's own steps say about its reads.
     fn within(&self, by: u32, found: &mut Found) {
-        let steps = self.all.steps(by);
-        for (at, step) in steps.iter().enumerate() {
-            let Action::Read(Some(read)) = step.action else { continue };
-            if steps.iter().filter(|other| other.key == step.key).count() == 1 {
+        let micro_ops = self.all.micro_ops_of(by);
+        for (at, micro_op) in micro_ops.iter().enumerate() {
+            let Action::Read(Some(read)) = micro_op.action else { continue };
+            if micro_ops.iter().filter(|other| other.key == micro_op.key).count() == 1 {
                 continue;
             }
             let read = items(read);
             let own = |write: u32| self.all.value_of(write);
-            let later = steps[at + 1..].iter().filter(|later| later.key == step.key);
+            let later = micro_ops[at + 1..].iter().filter(|later| later.key == micro_op.key);
             let mut writes = later
                 .filter_map(|later| if let Action::Write(write) = later.action { Some(write) } else { None });
-            if let Some(write) = writes.find(|write| self.has(step.key, read, *write)) {
+            if let Some(write) = writes.find(|write| self.has(micro_op.key, read, *write)) {
                 found.add("future-read", &[by], || {
-                    let (list, key, element) = (shown_list(read), self.all.key(step.key), own(write));
+                    let (list, key, element) = (shown_list(read), self.all.key(micro_op.key), own(write));
                     format!("T1 read {list} from {key} before it appended {element} itself.")
                 });
             }
             let mut appended: Vec<Value> = Vec::new();
             let mut known: Option<&[Value]> = None;
-            for earlier in steps[..at].iter().rev().filter(|earlier| earlier.key == step.key) {
+            for earlier in micro_ops[..at].iter().rev().filter(|earlier| earlier.key == micro_op.key) {
                 match earlier.action {
                     Action::Write(write) => appended.push(own(write)),
                     Action::Read(earlier) => {
@@ -274,7 +274,7 @@ impl<'a> Lists<'a> {
                 None => true,
             };
             if !fits || !read.ends_with(&appended) {
-                found.add("internal", &[by], || self.internal(step.key, read, known, &appended));
+                found.add("internal", &[by], || self.internal(micro_op.key, read, known, &appended));
             }
         }
     }
@@ -397,11 +397,11 @@ impl<'a> Dependencies for Lists<'a> {
 impl Lists<'_> {
     /// The writes of a transaction to a key, in order.
     fn writes(&self, by: u32, key: u32) -> Vec<u32> {
-        let write = |step: &Micro<'_>| match step.action {
-            Action::Write(write) if step.key == key => Some(write),
+        let write = |micro_op: &Micro<'_>| match micro_op.action {
+            Action::Write(write) if micro_op.key == key => Some(write),
             _ => None,
         };
-        self.all.steps(by).iter().filter_map(write).collect()
+        self.all.micro_ops_of(by).iter().filter_map(write).collect()
     }
 
     /// A write of one transaction and a later one of another.

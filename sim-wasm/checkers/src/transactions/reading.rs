@@ -166,7 +166,7 @@ impl<'a> Transactions<'a> {
             return Err(operation.unknown_function(&["txn"]));
         }
         let malformed = |message: String| Malformed::at(operation.called, message);
-        let request = steps(operation.required("txn")?).map_err(malformed)?;
+        let request = parse_micro_ops(operation.required("txn")?).map_err(malformed)?;
         let first = self.micros.len();
         let by = u32::try_from(self.all.len())
             .map_err(|_| malformed("there are too many transactions".to_owned()))?;
@@ -179,23 +179,24 @@ impl<'a> Transactions<'a> {
                 (Fate::Open, None)
             }
         };
-        for (index, step) in request.iter().enumerate() {
+        for (index, micro_op) in request.iter().enumerate() {
             let reply = response.and_then(|response| response.get(index)).and_then(third);
-            self.step(step, reply, by, first, operation.called)?;
+            self.add_micro_op(micro_op, reply, by, first, operation.called)?;
         }
         self.all.push(Transaction { fate, micros: first..self.micros.len() });
         Ok(())
     }
 
-    fn step(
+    fn add_micro_op(
         &mut self,
-        step: &'a Value,
+        micro_op: &'a Value,
         reply: Option<&'a Value>,
         by: u32,
         first: usize,
         mark: Mark,
     ) -> Result<(), Malformed> {
-        let (word, key) = word_and_key(step).ok_or_else(|| Malformed::at(mark, self.unreadable(step)))?;
+        let (word, key) =
+            word_and_key(micro_op).ok_or_else(|| Malformed::at(mark, self.unreadable(micro_op)))?;
         let key = self.keys.number(key);
         if word == "r" {
             if let Some(read) = reply.filter(|_| self.writes == Writes::Append) {
@@ -205,8 +206,8 @@ impl<'a> Transactions<'a> {
             self.micros.push(Micro { key, action: Action::Read(reply) });
             return Ok(());
         }
-        let value = third(step).filter(|value| word == self.writes.word() && **value != Value::Null);
-        let value = value.ok_or_else(|| Malformed::at(mark, self.unreadable(step)))?;
+        let value = third(micro_op).filter(|value| word == self.writes.word() && **value != Value::Null);
+        let value = value.ok_or_else(|| Malformed::at(mark, self.unreadable(micro_op)))?;
         self.write(key, value, by, first, mark)
     }
 
@@ -235,9 +236,9 @@ impl<'a> Transactions<'a> {
         Ok(())
     }
 
-    fn unreadable(&self, step: &Value) -> String {
+    fn unreadable(&self, micro_op: &Value) -> String {
         let word = self.writes.word();
-        format!("a step of `txn` must be [\"r\", key, null] or [\"{word}\", key, value], not {step}")
+        format!("a step of `txn` must be [\"r\", key, null] or [\"{word}\", key, value], not {micro_op}")
     }
 
     fn new_version(&mut self, key: u32, value: &Value) -> Version {
@@ -285,7 +286,7 @@ impl<'a> Transactions<'a> {
 
     /// The steps of a transaction.
     #[must_use]
-    pub fn steps(&self, by: u32) -> &[Micro<'a>] {
+    pub fn micro_ops_of(&self, by: u32) -> &[Micro<'a>] {
         &self.micros[self.all[by as usize].micros.clone()]
     }
 
@@ -317,23 +318,23 @@ fn fate(operation: &Operation) -> Fate {
 }
 
 /// The list of steps.
-fn steps(txn: &Value) -> Result<&[Value], String> {
+fn parse_micro_ops(txn: &Value) -> Result<&[Value], String> {
     match txn {
-        Value::List(steps) => Ok(steps),
+        Value::List(micro_ops) => Ok(micro_ops),
         other => Err(format!("`txn` must be a list of steps, not {other}")),
     }
 }
 
-fn word_and_key(step: &Value) -> Option<(&str, &Value)> {
-    let Value::List(parts) = step else { return None };
+fn word_and_key(micro_op: &Value) -> Option<(&str, &Value)> {
+    let Value::List(parts) = micro_op else { return None };
     match parts.as_slice() {
         [Value::Text(word), key] | [Value::Text(word), key, _] => Some((word, key)),
         _ => None,
     }
 }
 
-fn third(step: &Value) -> Option<&Value> {
-    let Value::List(parts) = step else { return None };
+fn third(micro_op: &Value) -> Option<&Value> {
+    let Value::List(parts) = micro_op else { return None };
     parts.get(2)
 }
 
@@ -345,7 +346,7 @@ fn validated_response<'a>(
 ) -> Result<Option<&'a [Value]>, String> {
     let Some(output) = operation.output() else { return Ok(None) };
     let Some(response) = output.get("txn") else { return Err(format!("it has no `txn`: {output}")) };
-    let response = steps(response).map_err(|_| format!("its `txn` is not a list: {response}"))?;
+    let response = parse_micro_ops(response).map_err(|_| format!("its `txn` is not a list: {response}"))?;
     if response.len() != request.len() {
         return Err(format!(
             "the request has {}, but the response has {}",
@@ -353,16 +354,16 @@ fn validated_response<'a>(
             response.len()
         ));
     }
-    for (step, reply) in request.iter().zip(response) {
-        let (requested, returned) = (word_and_key(step), word_and_key(reply));
+    for (micro_op, reply) in request.iter().zip(response) {
+        let (requested, returned) = (word_and_key(micro_op), word_and_key(reply));
         let fits = match third(reply) {
-            written if requested.is_none_or(|(word, _)| word != "r") => written == third(step),
+            written if requested.is_none_or(|(word, _)| word != "r") => written == third(micro_op),
             Some(Value::List(_) | Value::Null) => true,
             Some(_) => writes == Writes::Set,
             None => false,
         };
         if !fits || requested != returned {
-            return Err(format!("the request has {step}, but the response has {reply}"));
+            return Err(format!("the request has {micro_op}, but the response has {reply}"));
         }
     }
     Ok(Some(response))

@@ -153,16 +153,16 @@ impl Registers<'_> {
     }
 
     fn within(&self, by: u32, found: &mut Found) {
-        let steps = self.all.steps(by);
-        for (at, step) in steps.iter().enumerate() {
-            let Action::Read(Some(read)) = step.action else { continue };
-            let earlier = steps[..at].iter().rev().find(|earlier| earlier.key == step.key);
+        let micro_ops = self.all.micro_ops_of(by);
+        for (at, micro_op) in micro_ops.iter().enumerate() {
+            let Action::Read(Some(read)) = micro_op.action else { continue };
+            let earlier = micro_ops[..at].iter().rev().find(|earlier| earlier.key == micro_op.key);
             let expected = earlier.and_then(|earlier| match earlier.action {
                 Action::Write(write) => Some((self.all.value_of(write), "written")),
                 Action::Read(read) => Some((read?.clone(), "read")),
             });
             if let Some((value, did)) = expected.filter(|(value, _)| value != read) {
-                let key = || self.all.key(step.key);
+                let key = || self.all.key(micro_op.key);
                 found.add("internal", &[by], || {
                     format!(
                         "T1 read {read} from {}, although it had {did} {value} earlier in the same transaction.",
@@ -171,7 +171,7 @@ impl Registers<'_> {
                 });
             }
             if *read != INITIAL {
-                self.source(by, at, step.key, read, found);
+                self.source(by, at, micro_op.key, read, found);
             }
         }
     }

@@ -115,14 +115,14 @@ impl<'a> Versions<'a> {
 
     fn touch(&mut self, by: u32) {
         let mut touched: BTreeMap<u32, Touch> = BTreeMap::new();
-        for step in self.all.steps(by) {
-            let is_new = !touched.contains_key(&step.key);
-            let read = match step.action {
-                Action::Read(Some(read)) if is_new => Some(self.version(step.key, read)),
+        for micro_op in self.all.micro_ops_of(by) {
+            let is_new = !touched.contains_key(&micro_op.key);
+            let read = match micro_op.action {
+                Action::Read(Some(read)) if is_new => Some(self.version(micro_op.key, read)),
                 _ => None,
             };
-            let touch = touched.entry(step.key).or_insert(Touch { by, read, write: None });
-            if let Action::Write(write) = step.action {
+            let touch = touched.entry(micro_op.key).or_insert(Touch { by, read, write: None });
+            if let Action::Write(write) = micro_op.action {
                 touch.write = Some(write);
             }
         }

@@ -135,7 +135,7 @@ impl Logs {
                 });
                 let below = own.min().unwrap_or(i64::MAX);
                 let below = if self.should_misbehave(dice) { i64::MAX } else { below };
-                let steps = steps.iter().map(|step| self.step(dice, operation.process, step, below));
+                let steps = steps.iter().map(|step| self.execute_step(dice, operation.process, step, below));
                 map([("txn", Value::List(steps.collect()))])
             }
             "commit_offsets" => {
@@ -178,8 +178,8 @@ impl Logs {
             .retain(|(whose, key), _| *whose != process || but.is_some_and(|keys| keys.contains(key)));
     }
 
-    fn step(&mut self, dice: &mut Dice, process: u32, step: &Value, below: i64) -> Value {
-        let Value::List(items) = step else { panic!("a step") };
+    fn execute_step(&mut self, dice: &mut Dice, process: u32, execute_step: &Value, below: i64) -> Value {
+        let Value::List(items) = execute_step else { panic!("a step") };
         if items.len() == 1 {
             return Value::List(vec![items[0].clone(), self.polled(dice, process, None, below)]);
         }

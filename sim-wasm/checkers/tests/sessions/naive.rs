@@ -1,6 +1,6 @@
 //! The same properties from their definitions, by trying every order: slow, plain, and with nothing of the checks in it.
 
-use crate::small::{End, Small, Step, Transaction};
+use crate::small::{End, Small, SmallStep, Transaction};
 
 /// A read from another transaction, or from the state before any write.
 #[derive(Debug, Clone, Copy)]
@@ -283,12 +283,12 @@ impl<'a> Named<'a> {
     }
 }
 
-fn last_write(steps: &[Step], key: usize) -> Option<i64> {
+fn last_write(steps: &[SmallStep], key: usize) -> Option<i64> {
     steps.iter().rev().find(|step| step.is_write && step.key == key).map(|step| step.value)
 }
 
 /// The transaction that a value is from, `Some(None)` for the state before any write, none when it is from nowhere.
-fn source(all: &Small, reader: usize, step: Step) -> Option<Option<usize>> {
+fn source(all: &Small, reader: usize, step: SmallStep) -> Option<Option<usize>> {
     if step.value == 0 {
         return Some(None);
     }

@@ -6,7 +6,7 @@ use trace::{Time, Value};
 
 /// One step of a transaction. Keys are numbers; the value 0 is the state before any write.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Step {
+pub struct SmallStep {
     pub is_write: bool,
     pub key: usize,
     pub value: i64,
@@ -25,7 +25,7 @@ pub enum End {
 pub struct Transaction {
     pub session: usize,
     pub is_single: bool,
-    pub steps: Vec<Step>,
+    pub steps: Vec<SmallStep>,
     pub end: End,
 }
 
@@ -71,9 +71,9 @@ pub fn random(dice: &mut Dice, shape: &Shape) -> Small {
             let (is_write, key) = (may_write && dice.falls(1, 2), dice.below(keys) as usize);
             let value = if is_write { written[key] + 1 } else { 0 };
             written[key] = written[key].max(value);
-            Step { is_write, key, value }
+            SmallStep { is_write, key, value }
         });
-        let steps: Vec<Step> = steps.collect();
+        let steps: Vec<SmallStep> = steps.collect();
         writers += usize::from(steps.iter().any(|step| step.is_write));
         history.push(Transaction { session, is_single: shape.steps_max == 1, steps, end });
     }
@@ -148,7 +148,7 @@ fn value(value: i64) -> Value {
 }
 
 fn bodies(transaction: &Transaction) -> (&'static str, Value, Value) {
-    let key = |step: &Step| Value::text(["x", "y", "z"][step.key]);
+    let key = |step: &SmallStep| Value::text(["x", "y", "z"][step.key]);
     if transaction.is_single {
         let step = &transaction.steps[0];
         return if step.is_write {
@@ -158,7 +158,7 @@ fn bodies(transaction: &Transaction) -> (&'static str, Value, Value) {
         };
     }
     let steps = |is_request: bool| {
-        let step = |step: &Step| {
+        let step = |step: &SmallStep| {
             let value = if is_request && !step.is_write { Value::Null } else { value(step.value) };
             Value::List(vec![Value::text(if step.is_write { "w" } else { "r" }), key(step), value])
         };
@@ -169,7 +169,7 @@ fn bodies(transaction: &Transaction) -> (&'static str, Value, Value) {
 
 /// Its sessions, line by line.
 pub fn shown(small: &Small) -> String {
-    let step = |step: &Step| {
+    let step = |step: &SmallStep| {
         format!("{}{}={}", if step.is_write { "w" } else { "r" }, ["x", "y", "z"][step.key], step.value)
     };
     let line = |one: &Transaction| {

@@ -1,7 +1,7 @@
 //! What a node's program finds in `sim`: the names, and what the reference page says of each.
 
 mod bytes;
-mod steps;
+mod handlers;
 mod storage;
 
 use super::{Name, Page, name};
@@ -45,18 +45,18 @@ pub const NODE_PAGE: Page = Page {
            that says what is expected. A handler that raises ends, and the node goes on. A task can remove names that \
            you are to build yourself.",
     sections: &[
-        steps::NODE,
-        steps::STEPS,
-        steps::MESSAGES,
-        steps::TIME,
-        steps::MAILBOXES,
+        handlers::NODE,
+        handlers::HANDLERS,
+        handlers::MESSAGES,
+        handlers::TIME,
+        handlers::MAILBOXES,
         storage::DISK,
         storage::CONNECTIONS,
         bytes::SIGNATURES,
         bytes::BYTES,
         bytes::CRYPTO,
-        steps::SHOWN,
-        steps::PYTHON,
+        handlers::SHOWN,
+        handlers::PYTHON,
     ],
     example: include_str!("node/example.py"),
 };

@@ -50,7 +50,7 @@ pub fn disk_error(error: DiskError) -> NodePyError {
 
 /// What one step may ask for at most, in the learner's words.
 pub fn flood() -> NodePyError {
-    let most = Limits::default().effects_per_step_max;
+    let most = Limits::default().effects_per_handler_max;
     (ExcType::RuntimeError, format!("one handler did more than {most} things at once"))
 }
 

@@ -94,7 +94,7 @@ impl ScriptProcess {
         }
         context.effects.iter_mut().for_each(|effect| self.show_lines(effect));
         let last = self.last_words(done, watched, context);
-        let room = Limits::default().effects_per_step_max.saturating_sub(last.len());
+        let room = Limits::default().effects_per_handler_max.saturating_sub(last.len());
         context.effects.truncate(room);
         context.effects.extend(last);
     }

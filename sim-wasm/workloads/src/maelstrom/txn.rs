@@ -77,7 +77,7 @@ impl Txn {
         })
     }
 
-    fn step(&mut self, draws: &mut Draws<'_>) -> Value {
+    fn micro_operation(&mut self, draws: &mut Draws<'_>) -> Value {
         Value::List(match self.pool.touch(draws) {
             Touch::Read(key) => vec![Value::text("r"), int(key), Value::Null],
             Touch::Write(key, number) => vec![Value::text(self.writes_with), int(key), int(number)],
@@ -92,8 +92,8 @@ impl Workload for Txn {
 
     fn next(&mut self, _caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
         let length = self.shortest + draws.below(self.longest - self.shortest + 1);
-        let steps = (0..length).map(|_| self.step(draws)).collect();
-        body("txn", [("txn", Value::List(steps))])
+        let operations = (0..length).map(|_| self.micro_operation(draws)).collect();
+        body("txn", [("txn", Value::List(operations))])
     }
 
     fn numbered(&self) -> u64 {

@@ -1,7 +1,7 @@
 //! A number that is added to.
 
 use super::known::Known;
-use super::{Model, Nature, Steps, invalid_argument, invalid_result, named, optional};
+use super::{Model, Nature, StateMachine, invalid_argument, invalid_result, named, optional};
 use crate::history::Operation;
 use crate::verdict::Malformed;
 use trace::{Settings, Value};
@@ -38,7 +38,7 @@ impl Counter {
     }
 }
 
-impl Steps for Counter {
+impl StateMachine for Counter {
     fn start(&mut self) -> u32 {
         self.sums.number(i128::from(self.initial))
     }

@@ -1,7 +1,7 @@
 //! What is held by one at a time, or by so many.
 
 use super::known::Known;
-use super::{Model, Nature, Steps, format_value, named};
+use super::{Model, Nature, StateMachine, format_value, named};
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
@@ -30,7 +30,7 @@ impl Lock {
     }
 }
 
-impl Steps for Lock {
+impl StateMachine for Lock {
     fn start(&mut self) -> u32 {
         0
     }
@@ -116,7 +116,7 @@ impl Semaphore {
 /// The number of `acquire`; that of `release` is 1.
 const ACQUIRE: u32 = 0;
 
-impl Steps for Semaphore {
+impl StateMachine for Semaphore {
     fn start(&mut self) -> u32 {
         0
     }

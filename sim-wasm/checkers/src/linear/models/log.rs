@@ -1,7 +1,7 @@
 //! A list that is only added to, read by offsets from 0.
 
 use super::known::Known;
-use super::{Model, Nature, Steps, format_value, invalid_argument, invalid_result, named, optional};
+use super::{Model, Nature, StateMachine, format_value, invalid_argument, invalid_result, named, optional};
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
@@ -103,7 +103,7 @@ impl Log {
     }
 }
 
-impl Steps for Log {
+impl StateMachine for Log {
     fn start(&mut self) -> u32 {
         0
     }

@@ -91,7 +91,7 @@ pub(super) enum Blamed {
 }
 
 /// What a search asks of an object.
-pub(super) trait Steps {
+pub(super) trait StateMachine {
     /// The state before anything happened.
     fn start(&mut self) -> u32;
 
@@ -106,7 +106,7 @@ pub(super) trait Steps {
 }
 
 /// An object that can be read from a history and told about.
-pub(super) trait Model: Steps {
+pub(super) trait Model: StateMachine {
     /// An operation as a call; equal calls have equal numbers.
     ///
     /// # Errors

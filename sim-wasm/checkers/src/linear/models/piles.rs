@@ -3,7 +3,9 @@
 use super::super::distinct::{self, What};
 use super::super::special::Container;
 use super::known::Known;
-use super::{Blamed, Model, Nature, Steps, format_value, invalid_argument, invalid_result, listed, named};
+use super::{
+    Blamed, Model, Nature, StateMachine, format_value, invalid_argument, invalid_result, listed, named,
+};
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
@@ -139,7 +141,7 @@ impl Pile {
     }
 }
 
-impl Steps for Pile {
+impl StateMachine for Pile {
     fn start(&mut self) -> u32 {
         self.states.list(&[])
     }

@@ -1,7 +1,7 @@
 //! A value that is read and written, compared and set; and such values under keys, which can be appended to.
 
 use super::known::Known;
-use super::{Blamed, Model, Nature, Steps, format_value, invalid_argument, named};
+use super::{Blamed, Model, Nature, StateMachine, format_value, invalid_argument, named};
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
@@ -124,7 +124,7 @@ impl Register {
     }
 }
 
-impl Steps for Register {
+impl StateMachine for Register {
     fn start(&mut self) -> u32 {
         self.start
     }

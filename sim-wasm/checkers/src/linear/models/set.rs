@@ -3,7 +3,7 @@
 use super::super::distinct::{self, What};
 use super::super::special::Container;
 use super::known::Known;
-use super::{Blamed, Model, Nature, Steps, format_value, invalid_result, listed, named, optional};
+use super::{Blamed, Model, Nature, StateMachine, format_value, invalid_result, listed, named, optional};
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
@@ -129,7 +129,7 @@ impl Set {
     }
 }
 
-impl Steps for Set {
+impl StateMachine for Set {
     fn start(&mut self) -> u32 {
         self.states.list(&[])
     }

@@ -2,7 +2,7 @@
 //! alone, so that keys cannot be judged apart.
 
 use super::known::Known;
-use super::{Model, Nature, Steps};
+use super::{Model, Nature, StateMachine};
 
 /// All keys of a model; a state is the state of each key.
 pub(in crate::linear) struct Together<'a> {
@@ -27,7 +27,7 @@ impl<'a> Together<'a> {
     }
 }
 
-impl Steps for Together<'_> {
+impl StateMachine for Together<'_> {
     fn start(&mut self) -> u32 {
         let start = self.model.start();
         self.states.list(&vec![start; self.keys])

@@ -165,7 +165,7 @@ impl<'a> Acts<'a> {
         let operation = act.operation;
         let requested = items(operation.required("txn")?, operation.called, "`txn`")?;
         let Some(response) = operation.response_field("txn")? else {
-            return requested.iter().try_for_each(|step| self.step(act, step, None));
+            return requested.iter().try_for_each(|step| self.parse_step(act, step, None));
         };
         let response = items(response, response_location(operation), "`txn` in the response")?;
         if requested.len() != response.len() {
@@ -176,12 +176,15 @@ impl<'a> Acts<'a> {
             );
             return Err(Malformed::at(response_location(operation), reason));
         }
-        requested.iter().zip(response).try_for_each(|(step, response)| self.step(act, step, Some(response)))
+        requested
+            .iter()
+            .zip(response)
+            .try_for_each(|(step, response)| self.parse_step(act, step, Some(response)))
     }
 
-    fn step(&mut self, act: &mut Act<'_>, step: &Value, response: Option<&Value>) -> Taken<()> {
+    fn parse_step(&mut self, act: &mut Act<'_>, parse_step: &Value, response: Option<&Value>) -> Taken<()> {
         let mark = act.operation.called;
-        match items(step, mark, "a step of `txn`")? {
+        match items(parse_step, mark, "a step of `txn`")? {
             [Value::Text(f), key, message] if f == "send" => {
                 let (key, message) = (self.key_of(key, mark)?, self.messages.number(message));
                 let offset = match response {
@@ -201,8 +204,9 @@ impl<'a> Acts<'a> {
                 None => Ok(()),
             },
             _ => {
-                let reason =
-                    format!("a step of `txn` must be [\"send\", key, message] or [\"poll\"], not {step}");
+                let reason = format!(
+                    "a step of `txn` must be [\"send\", key, message] or [\"poll\"], not {parse_step}"
+                );
                 Err(Malformed::at(mark, reason))
             }
         }

@@ -125,7 +125,7 @@ impl NodeHost<'_> {
     }
 
     /// A message of a type for which the program has no step: refused, if it asks for an answer.
-    pub(super) fn no_step(&mut self, args: &CallArgs) -> NodeHostResult {
+    pub(super) fn reject_unhandled(&mut self, args: &CallArgs) -> NodeHostResult {
         let Some(message) = args.arg(0).and_then(|message| seen(message).ok()) else {
             return Ok(HostResponse::none());
         };

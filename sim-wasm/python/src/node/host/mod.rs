@@ -162,7 +162,7 @@ impl NodeHost<'_> {
             "_sim_salted" => self.salted(args),
             "_sim_tick" => self.tick(args),
             "_sim_starts" => self.starts(args),
-            "_sim_no_step" => self.no_step(args),
+            "_sim_no_step" => self.reject_unhandled(args),
             "_sim_returned" => Ok(self.returned(args)),
             "_sim_unawaited" => Ok(self.unawaited(args)),
             "_sim_failed" => Ok(self.failed(args)),
@@ -225,7 +225,7 @@ impl NodeHost<'_> {
 
     /// Whether this step may do so many more things.
     fn may_do(&self, things: usize) -> Result<(), NodePyError> {
-        let most = Limits::default().effects_per_step_max;
+        let most = Limits::default().effects_per_handler_max;
         if self.effects.len() + things <= most { Ok(()) } else { Err(flood()) }
     }
 

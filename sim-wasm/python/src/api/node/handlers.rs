@@ -26,7 +26,7 @@ pub const NODE: Section = Section {
     ],
 };
 
-pub const STEPS: Section = Section {
+pub const HANDLERS: Section = Section {
     title: "Handlers",
     description: "A handler is a function, `def` or `async def`, with one of these decorators. Its return value is ignored. \
            64 handlers of a node can wait at the same time (a scenario can change this); further messages queue.",
