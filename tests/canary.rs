@@ -260,7 +260,7 @@ fn a_new_task_is_sound_when_its_marks_are_replaced() {
             .iter()
             .any(|problem| matches!(problem, Problem::Files(error) if error.rule == Rule::Written))
     );
-    course.replace_marks("01-canary/fresh");
+    course.replace_placeholders("01-canary/fresh");
     course.bless();
     let verdict = course.verdict(3);
     assert_eq!(verdict.tasks[1].id, "01-canary/fresh");

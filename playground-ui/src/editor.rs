@@ -168,8 +168,8 @@ impl EditorLink {
     }
 
     /// Marks lines.
-    pub fn set_marks(&self, marks: &[Mark]) {
-        let list: Array = marks.iter().map(Mark::to_js).collect();
+    pub fn set_marks(&self, marks: &[EditorMark]) {
+        let list: Array = marks.iter().map(EditorMark::to_js).collect();
         self.with_view(|view| ignore(view.set_marks(&list)));
     }
 
@@ -241,7 +241,7 @@ fn offset_of_line(text: &str, line: u32) -> u32 {
 
 /// A line that a run found fault with.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Mark {
+pub struct EditorMark {
     line: u32,
     column: u32,
     column_end: u32,
@@ -249,7 +249,7 @@ pub struct Mark {
     message: String,
 }
 
-impl Mark {
+impl EditorMark {
     /// The mark of a diagnostic, when a line of the learner's is to blame.
     pub fn of(diagnostic: &Diagnostic) -> Option<Self> {
         let frame = diagnostic.own_frame()?;

@@ -81,7 +81,7 @@ async def only():
     }
 
     /// Writes something wherever a new task asks for it.
-    pub fn replace_marks(&self, id: &str) {
+    pub fn replace_placeholders(&self, id: &str) {
         let folder = self.0.join(id);
         let mistakes = fs::read_dir(folder.join("mistakes")).unwrap();
         for file in fs::read_dir(&folder).unwrap().chain(mistakes).map(|entry| entry.unwrap().path()) {

@@ -1,7 +1,7 @@
 //! The editor's place on the page. The host is one element that is never re-created while the task is
 //! open: what CodeMirror holds inside of it must survive every render around it.
 
-use crate::editor::{EditorEvent, EditorLink, Mark, Opening, load_bundle};
+use crate::editor::{EditorEvent, EditorLink, EditorMark, Opening, load_bundle};
 use crate::strings::task::editor as say;
 use js_sys::Reflect;
 use wasm_bindgen::prelude::*;
@@ -21,7 +21,7 @@ pub struct EditorProps {
     /// Whether the page is dark.
     pub dark: bool,
     /// The lines that the last run found fault with.
-    pub marks: Vec<Mark>,
+    pub marks: Vec<EditorMark>,
     /// The way to the editor.
     pub link: EditorLink,
     /// Hears what happens in it.

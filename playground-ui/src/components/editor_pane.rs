@@ -3,7 +3,7 @@
 use super::editor::Editor;
 use super::functions::Functions;
 use super::icon::{Icon, Sign};
-use crate::editor::{EditorEvent, EditorLink, Mark};
+use crate::editor::{EditorEvent, EditorLink, EditorMark};
 use crate::hooks::{Bench, Theme};
 use crate::pages::task::{Action, Remark};
 use crate::strings::task::editor as say;
@@ -28,7 +28,8 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
     let Bench { state, run, .. } = &props.bench;
     let dark = use_context::<Theme>().is_some_and(|theme| theme.dark);
     let given_editor = use_memo((), |()| EditorLink::default());
-    let marks: Vec<Mark> = state.runs.program_diagnostics().into_iter().filter_map(Mark::of).collect();
+    let marks: Vec<EditorMark> =
+        state.runs.program_diagnostics().into_iter().filter_map(EditorMark::of).collect();
     let on_event = {
         let (dispatch, run) = (state.dispatcher(), run.clone());
         Callback::from(move |event| match event {

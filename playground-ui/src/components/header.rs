@@ -35,7 +35,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     html! {
         <header class="bar">
             <Link<Route> to={Route::Home} classes="bar-home">
-                <Mark />
+                <Logo />
                 <span class="bar-name">{ strings::NAME }</span>
             </Link<Route>>
             <div class="bar-middle">{ props.children.clone() }</div>
@@ -76,7 +76,7 @@ fn takes_shortcuts(target: &Element) -> bool {
 
 /// The playground's mark: two sides of a cluster, and the cut between them.
 #[component]
-fn Mark() -> Html {
+fn Logo() -> Html {
     html! {
         <svg class="mark" viewBox="0 0 32 32" aria-hidden="true" focusable="false">
             <path class="mark-link" d="M8 8v16M8 8l9 3M8 24l9-3" />

@@ -1,7 +1,7 @@
 //! What a check is given.
 
 use crate::history::History;
-use crate::verdict::Mark;
+use crate::verdict::Location;
 use trace::{EventId, Time, Trace, Value};
 
 /// Everything that may be judged of a run; a check says which of it it needs.
@@ -14,14 +14,14 @@ pub struct Evidence {
     /// Everything that happened.
     pub trace: Trace,
     /// Where each event of the trace was read, when it was read from a file; empty when it was not.
-    pub lines: Vec<Mark>,
+    pub lines: Vec<Location>,
 }
 
 impl Evidence {
     /// The place of an event of the trace.
     #[must_use]
-    pub fn mark(&self, event: EventId) -> Mark {
-        self.lines.get(event.index()).copied().unwrap_or(Mark(event.0))
+    pub fn location(&self, event: EventId) -> Location {
+        self.lines.get(event.index()).copied().unwrap_or(Location(event.0))
     }
 }
 
@@ -29,7 +29,7 @@ impl Evidence {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Record {
     /// Where it was known from.
-    pub mark: Mark,
+    pub location: Location,
     /// When.
     pub at: Time,
     /// Of whom, or from whom.

@@ -1,7 +1,7 @@
 //! What clients asked and were answered: a history. An operation's call and its return are places in what
 //! was read, and only these say what came before what.
 
-use crate::verdict::{Malformed, Mark};
+use crate::verdict::{Location, Malformed};
 use crate::words::listed;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -35,10 +35,10 @@ pub struct Operation {
     /// How it ended.
     pub ending: Ending,
     /// Where it was called.
-    pub called: Mark,
+    pub called: Location,
     /// Where it returned: after this it can have no effect. `None` for one of which nobody knows whether and when it
     /// happened: it stays open to the end.
-    pub returned: Option<Mark>,
+    pub returned: Option<Location>,
     /// When it was called.
     pub called_at: Time,
     /// When it returned or was given up; `None` when neither.
@@ -120,7 +120,7 @@ impl Operation {
     }
 
     /// Its places in order, for a witness.
-    pub fn marks(&self) -> impl Iterator<Item = Mark> {
+    pub fn locations(&self) -> impl Iterator<Item = Location> {
         [Some(self.called), self.returned].into_iter().flatten()
     }
 
@@ -160,12 +160,12 @@ impl History {
     pub fn of_trace(trace: &Trace, wanted: impl Fn(OpId) -> bool) -> Self {
         let mut reading = Reading::default();
         for (index, event) in trace.events.iter().enumerate() {
-            let mark = Mark(u32::try_from(index).unwrap_or(u32::MAX));
+            let location = Location(u32::try_from(index).unwrap_or(u32::MAX));
             match &event.kind {
                 EventKind::Invoke { op, client, node, body } if wanted(*op) => {
-                    reading.call(*op, (*client, *node), trace, body, (mark, event.at));
+                    reading.call(*op, (*client, *node), trace, body, (location, event.at));
                 }
-                EventKind::Return { op, outcome } => reading.end(*op, outcome, (mark, event.at)),
+                EventKind::Return { op, outcome } => reading.end(*op, outcome, (location, event.at)),
                 EventKind::Phase(phase) => reading.is_final = *phase == Phase::Recover,
                 _ => {}
             }
@@ -209,7 +209,7 @@ impl Reading {
         (client, node): (ProcessId, ProcessId),
         trace: &Trace,
         body: &Payload,
-        (mark, at): (Mark, Time),
+        (location, at): (Location, Time),
     ) {
         let input = value_of(body);
         let process = self.free_process(client, trace);
@@ -221,7 +221,7 @@ impl Reading {
             f: input.get("type").and_then(Value::as_text).unwrap_or_default().to_owned(),
             input,
             ending: Ending::Open,
-            called: mark,
+            called: location,
             returned: None,
             called_at: at,
             returned_at: None,
@@ -246,7 +246,7 @@ impl Reading {
         u32::try_from(self.processes.len() - 1).expect("a history has fewer processes than 2^32")
     }
 
-    fn end(&mut self, op: OpId, outcome: &OpOutcome, (mark, at): (Mark, Time)) {
+    fn end(&mut self, op: OpId, outcome: &OpOutcome, (location, at): (Location, Time)) {
         let Some((client, index)) = self.open.remove(&op) else { return };
         let operation = &mut self.operations[index];
         operation.returned_at = Some(at);
@@ -255,7 +255,7 @@ impl Reading {
             OpOutcome::Refused { body, .. } => Ending::Failed { with: value_of(body) },
             OpOutcome::Unknown { .. } => return,
         };
-        operation.returned = Some(mark);
+        operation.returned = Some(location);
         if let Some((free, _)) = self.clients.get_mut(&client) {
             free.push(operation.process);
         }

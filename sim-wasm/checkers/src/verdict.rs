@@ -4,26 +4,26 @@ use trace::Value;
 
 /// A place in what was judged: an event of a trace by its id, or a line of a file from 1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Mark(pub u32);
+pub struct Location(pub u32);
 
 /// What is no evidence for a check: it cannot be judged, so there is no verdict.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Malformed {
     /// Where, if it is at one place.
-    pub mark: Option<Mark>,
+    pub location: Option<Location>,
     /// What is wrong and what was expected, in a sentence without a full stop.
     pub message: String,
 }
 
 impl Malformed {
     /// Something wrong at a place.
-    pub fn at(mark: Mark, message: impl Into<String>) -> Self {
-        Self { mark: Some(mark), message: message.into() }
+    pub fn at(location: Location, message: impl Into<String>) -> Self {
+        Self { location: Some(location), message: message.into() }
     }
 
     /// Something wrong as a whole.
     pub fn whole(message: impl Into<String>) -> Self {
-        Self { mark: None, message: message.into() }
+        Self { location: None, message: message.into() }
     }
 }
 
@@ -58,7 +58,7 @@ pub struct Failure {
     /// Why, in one or more full sentences for a learner: who did what, what that rules out.
     pub reason: String,
     /// The places that show it, in order.
-    pub witness: Vec<Mark>,
+    pub witness: Vec<Location>,
     /// What it is made of, by the field's own names, where there are such.
     pub anomalies: Vec<Anomaly>,
 }
@@ -71,7 +71,7 @@ pub struct Anomaly {
     /// It in full sentences.
     pub reason: String,
     /// The places that show it, in order.
-    pub witness: Vec<Mark>,
+    pub witness: Vec<Location>,
 }
 
 /// A history as intervals with points in them, for a picture.
@@ -89,9 +89,9 @@ pub struct Interval {
     /// What it says: `write 3`, `read 4`.
     pub label: String,
     /// Where it was called.
-    pub called: Mark,
+    pub called: Location,
     /// Where it returned; `None` when nobody knows whether and when it happened.
-    pub returned: Option<Mark>,
+    pub returned: Option<Location>,
     /// Its place in the longest order that explains the history, from 0; `None` when it is not in it.
     pub point: Option<u32>,
     /// Whether it is one of those that could come next in that order, and cannot.
@@ -108,7 +108,7 @@ impl Finding {
     }
 
     /// It did not hold, in full sentences and by these places.
-    pub fn fail(reason: impl Into<String>, witness: Vec<Mark>) -> Self {
+    pub fn fail(reason: impl Into<String>, witness: Vec<Location>) -> Self {
         Self::of(Verdict::Fail(Failure { reason: reason.into(), witness, anomalies: Vec::new() }))
     }
 
@@ -168,13 +168,13 @@ impl Finding {
             Value::map([
                 ("name", Value::text(anomaly.name.as_str())),
                 ("says", Value::text(anomaly.reason.as_str())),
-                ("witness", marks(&anomaly.witness)),
+                ("witness", locations(&anomaly.witness)),
             ])
         };
         let intervals =
             |picture: &Picture| Value::List(picture.intervals.iter().map(Interval::as_value).collect());
         Value::map([
-            ("witness", marks(witness)),
+            ("witness", locations(witness)),
             ("anomalies", Value::List(anomalies.iter().map(anomaly).collect())),
             ("picture", self.picture.as_ref().map_or(Value::Null, intervals)),
         ])
@@ -188,7 +188,7 @@ impl Interval {
             ("process", Value::text(self.process.as_str())),
             ("label", Value::text(self.label.as_str())),
             ("called", count(self.called.0)),
-            ("returned", self.returned.map_or(Value::Null, |mark| count(mark.0))),
+            ("returned", self.returned.map_or(Value::Null, |location| count(location.0))),
             ("point", self.point.map_or(Value::Null, count)),
             ("stuck", Value::Bool(self.stuck)),
             ("why", self.why.as_deref().map_or(Value::Null, Value::text)),
@@ -196,6 +196,6 @@ impl Interval {
     }
 }
 
-fn marks(marks: &[Mark]) -> Value {
-    Value::List(marks.iter().map(|mark| Value::Int(i64::from(mark.0))).collect())
+fn locations(locations: &[Location]) -> Value {
+    Value::List(locations.iter().map(|location| Value::Int(i64::from(location.0))).collect())
 }

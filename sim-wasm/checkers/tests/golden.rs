@@ -49,7 +49,7 @@ fn expectation_lines(finding: &Finding) -> Vec<String> {
         Verdict::Pass => Vec::new(),
         Verdict::Unknown { why } => vec![format!("# says: {why}")],
         Verdict::Fail(failure) => {
-            let lines: Vec<String> = failure.witness.iter().map(|mark| mark.0.to_string()).collect();
+            let lines: Vec<String> = failure.witness.iter().map(|location| location.0.to_string()).collect();
             let reasons = failure.reason.lines().map(|line| format!("# says: {line}"));
             let anomalies = failure.anomalies.iter().map(|anomaly| format!("# anomaly: {}", anomaly.name));
             reasons.chain(anomalies).chain([format!("# lines: {}", lines.join(" "))]).collect()

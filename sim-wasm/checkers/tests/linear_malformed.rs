@@ -122,7 +122,7 @@ fn what_is_no_call_of_the_model_is_told_with_its_line() {
     for (model, text, line, expected) in REFUSED {
         let malformed = refused(text, &options(model));
         assert!(malformed.message.starts_with(*expected), "{text}: {}", malformed.message);
-        assert_eq!(malformed.mark.map(|mark| mark.0), Some(*line), "{text}");
+        assert_eq!(malformed.location.map(|location| location.0), Some(*line), "{text}");
     }
 }
 
@@ -139,7 +139,7 @@ fn a_counter_begins_at_a_whole_number() {
 #[test]
 fn a_return_before_its_call_is_refused() {
     let mut evidence = netsplit::read("c1 calls read\nc1 ok {\"value\": null}").unwrap();
-    evidence.history.operations[0].called = checkers::Mark(5);
+    evidence.history.operations[0].called = checkers::Location(5);
     for check in both() {
         let Err(Refused::Evidence(malformed)) = check.judge(&evidence, &[]) else { panic!("{}", check.name) };
         assert_eq!(malformed.message, "the `read` call returned before it started");

@@ -3,7 +3,7 @@
 
 mod common;
 
-use checkers::{Ending, Evidence, Finding, History, Mark, Operation, check};
+use checkers::{Ending, Evidence, Finding, History, Location, Operation, check};
 use common::Dice;
 use std::collections::VecDeque;
 use trace::{Time, Value};
@@ -19,21 +19,21 @@ fn history(dice: &mut Dice, container: usize, operations: u32) -> History {
     let (model, put, take) = CONTAINERS[container];
     let mut inside: VecDeque<i64> = VecDeque::new();
     let mut found = Vec::new();
-    let mut mark = 100;
+    let mut location = 100;
     let mut open: Vec<Option<Operation>> = vec![None; PROCESSES as usize];
     while found.len() < operations as usize {
         let process = usize::try_from(dice.below(u64::from(PROCESSES))).unwrap();
-        mark += 1;
+        location += 1;
         match open[process].take() {
             Some(mut operation) => {
-                operation.returned = (!dice.falls(1, 40)).then_some(Mark(mark));
+                operation.returned = (!dice.falls(1, 40)).then_some(Location(location));
                 if operation.returned.is_none() {
                     operation.ending = Ending::Open;
                 }
                 found.push(operation);
             }
             None => {
-                let next = i64::from(mark);
+                let next = i64::from(location);
                 let is_put = dice.falls(11, 20);
                 let output = if is_put {
                     inside.push_back(next);
@@ -43,7 +43,7 @@ fn history(dice: &mut Dice, container: usize, operations: u32) -> History {
                 };
                 let input = if is_put { Value::map([("value", Value::Int(next))]) } else { Value::Null };
                 open[process] =
-                    Some(operation(process, if is_put { put } else { take }, input, output, mark));
+                    Some(operation(process, if is_put { put } else { take }, input, output, location));
             }
         }
     }
@@ -82,7 +82,7 @@ fn operation(process: usize, f: &str, input: Value, output: Value, called: u32) 
         f: f.to_owned(),
         input,
         ending: Ending::Ok(output),
-        called: Mark(called),
+        called: Location(called),
         returned: None,
         called_at: Time::ZERO,
         returned_at: None,
@@ -96,9 +96,9 @@ fn with_a_value_twice(history: &History, container: usize) -> History {
     let value = || Value::map([("value", Value::Int(-1))]);
     let mut before = Vec::new();
     for (index, f) in [put, take, put, take].into_iter().enumerate() {
-        let mark = 2 * u32::try_from(index).unwrap();
-        let mut operation = operation(PROCESSES as usize, f, value(), value(), mark);
-        operation.returned = Some(Mark(mark + 1));
+        let location = 2 * u32::try_from(index).unwrap();
+        let mut operation = operation(PROCESSES as usize, f, value(), value(), location);
+        operation.returned = Some(Location(location + 1));
         before.push(operation);
     }
     before.extend(history.operations.iter().cloned());

@@ -488,7 +488,7 @@ fn evidence_that_makes_no_sense_is_told_with_its_place() {
             .collect();
         let refused = check(name).unwrap().judge(&netsplit::read(text).unwrap(), &options).unwrap_err();
         let checkers::Refused::Evidence(malformed) = refused else { panic!("{name}: {refused:?}") };
-        let actual = format!("{:?}: {}", malformed.mark, malformed.message);
+        let actual = format!("{:?}: {}", malformed.location, malformed.message);
         assert!(actual.starts_with(message), "{name}: {actual}");
     }
 }

@@ -6,7 +6,7 @@ mod delivery_agreement;
 #[path = "delivery_agreement/records.rs"]
 mod records;
 
-use checkers::{Evidence, Mark, Record};
+use checkers::{Evidence, Location, Record};
 use common::Dice;
 use delivery_agreement::{Agreement, PassOrUnknown, judged};
 use records::record;
@@ -39,7 +39,7 @@ fn views(dice: &mut Dice) -> Evidence {
     if !dice.falls(1, 10) {
         let at = Time::from_ms(dice.below(12));
         run.trace.events.push(Event { at, cause: None, kind: EventKind::Phase(Phase::Heal) });
-        run.lines.push(Mark(100));
+        run.lines.push(Location(100));
     }
     run
 }

@@ -79,7 +79,7 @@ fn what_is_no_evidence_is_told_with_its_place() {
         for (text, line, message) in table {
             let Err(Refused::Evidence(malformed)) = judged(name, text, &[]) else { panic!("{name}: {text}") };
             assert!(malformed.message.starts_with(message), "{text}: {}", malformed.message);
-            assert_eq!(malformed.mark.map(|mark| mark.0), Some(line), "{text}");
+            assert_eq!(malformed.location.map(|location| location.0), Some(line), "{text}");
         }
     }
 }

@@ -5,7 +5,7 @@
 #[allow(dead_code)]
 mod common;
 
-use checkers::{Ending, Evidence, Finding, History, Mark, Operation, Verdict, check};
+use checkers::{Ending, Evidence, Finding, History, Location, Operation, Verdict, check};
 use common::Dice;
 use std::collections::BTreeMap;
 use trace::{Time, Value};
@@ -189,8 +189,8 @@ fn history(txns: &[Txn], store: Store) -> History {
             End::Failed => Ending::Failed { with: Value::Null },
             End::Open => Ending::Open,
         },
-        called: Mark(txn.called),
-        returned: (txn.ending != End::Open).then_some(Mark(txn.returned)),
+        called: Location(txn.called),
+        returned: (txn.ending != End::Open).then_some(Location(txn.returned)),
         called_at: Time::ZERO,
         returned_at: None,
         is_final: false,

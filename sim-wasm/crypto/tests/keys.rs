@@ -179,7 +179,7 @@ fn signatures_are_those_of_rfc_8032_and_hold() {
     for (seed, public, message, signature) in SIGNED {
         let (seed, message) = (bytes(seed), bytes(message));
         assert_eq!(ed25519_public(&seed).map(|key| hex(&key)).as_deref(), Ok(public));
-        assert_eq!(ed25519_sign(&seed, &message).map(|mark| hex(&mark)).as_deref(), Ok(signature));
+        assert_eq!(ed25519_sign(&seed, &message).map(|actual| hex(&actual)).as_deref(), Ok(signature));
         assert!(ed25519_verify(&bytes(public), &message, &bytes(signature)));
     }
 }

@@ -26,8 +26,8 @@ impl Notary {
 
     /// Whether this is the mark of `process` on `text`.
     #[must_use]
-    pub fn verify(self, process: ProcessId, text: &str, mark: u64) -> bool {
-        self.sign(process, text) == mark
+    pub fn verify(self, process: ProcessId, text: &str, signature: u64) -> bool {
+        self.sign(process, text) == signature
     }
 }
 
@@ -38,10 +38,10 @@ mod tests {
     #[test]
     fn a_mark_is_good_for_its_owner_and_its_text_alone() {
         let notary = Notary::new(7);
-        let mark = notary.sign(ProcessId(1), "yes");
-        assert!(notary.verify(ProcessId(1), "yes", mark));
-        assert!(!notary.verify(ProcessId(2), "yes", mark));
-        assert!(!notary.verify(ProcessId(1), "no", mark));
-        assert!(!Notary::new(8).verify(ProcessId(1), "yes", mark));
+        let signature = notary.sign(ProcessId(1), "yes");
+        assert!(notary.verify(ProcessId(1), "yes", signature));
+        assert!(!notary.verify(ProcessId(2), "yes", signature));
+        assert!(!notary.verify(ProcessId(1), "no", signature));
+        assert!(!Notary::new(8).verify(ProcessId(1), "yes", signature));
     }
 }

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use trace::Time;
 
 /// The bit that marks a cue token as a load's.
-const MARK: u64 = 1 << 63;
+const LOAD_TOKEN_BIT: u64 = 1 << 63;
 /// Bits of a token that count a load's cues.
 const COUNT_BITS: u32 = 40;
 
@@ -33,7 +33,7 @@ impl<T> Agenda<T> {
 
     /// Whether a cue's token is one of ours.
     pub const fn owns(&self, token: u64) -> bool {
-        token >> COUNT_BITS == (MARK | self.owner << COUNT_BITS) >> COUNT_BITS
+        token >> COUNT_BITS == (LOAD_TOKEN_BIT | self.owner << COUNT_BITS) >> COUNT_BITS
     }
 
     /// Puts something on it for a time that is not over.
@@ -69,7 +69,7 @@ impl<T> Agenda<T> {
             return;
         }
         self.cues += 1;
-        world.cue(at.since(world.now()), MARK | self.owner << COUNT_BITS | self.cues);
+        world.cue(at.since(world.now()), LOAD_TOKEN_BIT | self.owner << COUNT_BITS | self.cues);
         self.cued.insert(at);
     }
 }

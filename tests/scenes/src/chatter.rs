@@ -70,11 +70,12 @@ impl Chatter {
     fn received(delivery: Delivery<'_>, context: &mut Context<'_>) {
         let Payload::Body(body) = &**delivery.payload else { return };
         let number = |key| body.get(key).and_then(Value::as_int);
-        let (Some(who), Some(mark)) = (number("who"), number("mark")) else { return };
+        let (Some(who), Some(signature)) = (number("who"), number("mark")) else { return };
         let text = body.get("text").and_then(Value::as_text).unwrap_or_default();
         let owner = ProcessId(u32::try_from(who).unwrap_or(u32::MAX));
         // Whoever could make another's mark would sign a text that the other never signs.
-        if context.notary.verify(owner, text, mark as u64) && !text.starts_with(&format!("{who} says ")) {
+        if context.notary.verify(owner, text, signature as u64) && !text.starts_with(&format!("{who} says "))
+        {
             broken(context, "a mark that its owner did not make");
         }
     }

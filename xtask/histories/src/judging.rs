@@ -139,7 +139,7 @@ fn judge_case(
         Err(Refused::Evidence(why)) => {
             let is_line = |place: u32| case.name.is_empty() && (1..=lines).contains(&(place as usize));
             let word = |place: u32| if is_line(place) { "line" } else { "operation" };
-            let place = why.mark.map_or(String::new(), |mark| format!("{} {}: ", word(mark.0), mark.0));
+            let place = why.location.map_or(String::new(), |mark| format!("{} {}: ", word(mark.0), mark.0));
             (Outcome::Error, format!("{place}{}", why.message))
         }
     };

@@ -1,7 +1,7 @@
 //! Histories that are made, to measure by: as many operations as wanted, of clients that overlap, and each explained
 //! by an order that the making knows.
 
-use checkers::{Ending, History, Mark, Operation};
+use checkers::{Ending, History, Location, Operation};
 use std::collections::{BTreeMap, VecDeque};
 use trace::{Time, Value};
 
@@ -86,7 +86,7 @@ fn made(object: &mut impl Object, operations: u32) -> History {
                 *client = Client::Done(index);
             }
             Client::Done(index) => {
-                history.operations[index].returned = Some(Mark(turn));
+                history.operations[index].returned = Some(Location(turn));
                 history.operations[index].returned_at = Some(Time::from_ms(u64::from(turn)));
                 *client = Client::Idle;
                 open -= 1;
@@ -104,7 +104,7 @@ fn called((f, fields): (&str, Vec<(String, Value)>), process: u32, turn: u32) ->
         f: f.to_owned(),
         input: Value::Map([named].into_iter().chain(fields).collect()),
         ending: Ending::Open,
-        called: Mark(turn),
+        called: Location(turn),
         returned: None,
         called_at: Time::from_ms(u64::from(turn)),
         returned_at: None,

@@ -37,7 +37,7 @@ fn registers(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malfor
                         "{} read nothing. That was written at {write}.\nIt is gone.",
                         history.process(operation)
                     );
-                    return Ok(Finding::fail(reason, operation.marks().collect()));
+                    return Ok(Finding::fail(reason, operation.locations().collect()));
                 }
             }
             "write" | "append" => written = operation.returned.map(|mark| mark.0),

@@ -6,7 +6,7 @@ use crate::evidence::Evidence;
 use crate::progress::condition::{Claim, Condition};
 use crate::progress::moments::{ClusterPredicate, Moment, holds_since, moments};
 use crate::progress::views::{FIELD, NODES, Sameness, Sight, UNORDERED, healed, sights};
-use crate::verdict::{Finding, Malformed, Mark};
+use crate::verdict::{Finding, Location, Malformed};
 use trace::settings::count;
 use trace::{Setting, Settings, Takes, Time, Value};
 
@@ -42,7 +42,7 @@ pub(super) const CHECK: Check = Check {
 /// From when on the time counts.
 struct Start {
     at: Time,
-    mark: Mark,
+    location: Location,
     description: String,
 }
 
@@ -89,9 +89,9 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
 }
 
 fn start(evidence: &Evidence, settings: &Settings) -> Result<Option<Start>, Malformed> {
-    let heal = healed(evidence).map(|(at, mark, _)| Start {
+    let heal = healed(evidence).map(|(at, location, _)| Start {
         at,
-        mark,
+        location,
         description: "the end of all faults".to_owned(),
     });
     let update = settings.word(UPDATE.name);
@@ -99,7 +99,7 @@ fn start(evidence: &Evidence, settings: &Settings) -> Result<Option<Start>, Malf
     for record in evidence.records.iter().filter(|_| !update.is_empty()) {
         if let Some(value) = field(record, update)? {
             let description = format!("the last update, {value} by {}", record.who);
-            last = Some(Start { at: record.at, mark: record.mark, description });
+            last = Some(Start { at: record.at, location: record.location, description });
         }
     }
     Ok([heal, last].into_iter().flatten().max_by_key(|start| start.at))
@@ -120,9 +120,9 @@ fn apart(
     (predicate, settings): (&ClusterPredicate, &Settings),
     (start, until): (&Start, Time),
 ) -> Finding {
-    let (what, mut marks) = predicate.still_against(sights, found, settings);
+    let (what, mut locations) = predicate.still_against(sights, found, settings);
     let (within, since, claim) = (until.since(start.at), &start.description, predicate.claim("must be"));
-    marks.push(start.mark);
-    marks.sort_unstable();
-    Finding::fail(format!("{what}. From {until} on ({within} after {since}), {claim}."), marks)
+    locations.push(start.location);
+    locations.sort_unstable();
+    Finding::fail(format!("{what}. From {until} on ({within} after {since}), {claim}."), locations)
 }

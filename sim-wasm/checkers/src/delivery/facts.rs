@@ -41,7 +41,7 @@ pub(super) fn field<'a>(record: &'a Record, name: &str) -> Result<Option<&'a Val
         Value::Map(_) => Ok(record.get(name)),
         Value::Null => Ok(None),
         other => Err(Malformed::at(
-            record.mark,
+            record.location,
             format!("a record must be a map such as {{\"{name}\": 1}}, not {other}"),
         )),
     }
@@ -136,7 +136,7 @@ impl<'a> Facts<'a> {
         if self.known.insert((sender, self.ids.number(id)), message).is_some() {
             let reason =
                 format!("{} sent {id} twice, but every message of a sender needs its own id", record.who);
-            return Err(Malformed::at(record.mark, reason));
+            return Err(Malformed::at(record.location, reason));
         }
         let to = receivers(record, to)?;
         self.sent_by[sender].push(message);
@@ -150,7 +150,7 @@ impl<'a> Facts<'a> {
         let from = record.get(from).and_then(Value::as_text).ok_or_else(|| {
             let reason =
                 format!("a delivery must name its sender in `{from}`; this record is {}", record.what);
-            Malformed::at(record.mark, reason)
+            Malformed::at(record.location, reason)
         })?;
         let who = self.number(&record.who);
         let sender = self.number(from);
@@ -175,7 +175,7 @@ impl<'a> Facts<'a> {
 fn receivers<'a>(record: &'a Record, to: &str) -> Result<Vec<&'a str>, Malformed> {
     let malformed = || {
         Malformed::at(
-            record.mark,
+            record.location,
             format!("`{to}` must name one or more receivers; this record is {}", record.what),
         )
     };

@@ -140,12 +140,12 @@ impl<'a> Counted<'a> {
 
     fn too_early(&self, (id, record): &(u32, &Record)) -> Finding {
         let (id_is, who, at) = (self.id(*id), &record.who, record.at);
-        let (later, mut marks) = match self.sent.get(id) {
-            Some(sent) => (format!("{} sent it only later, at {}", sent.who, sent.at), vec![sent.mark]),
+        let (later, mut locations) = match self.sent.get(id) {
+            Some(sent) => (format!("{} sent it only later, at {}", sent.who, sent.at), vec![sent.location]),
             None => ("no process ever sent it".to_owned(), Vec::new()),
         };
-        marks.insert(0, record.mark);
-        Finding::fail(format!("At {at}, {who} applied id {id_is}, but {later}."), marks)
+        locations.insert(0, record.location);
+        Finding::fail(format!("At {at}, {who} applied id {id_is}, but {later}."), locations)
     }
 
     fn again(&self, (id, record, before): &(u32, &Record, &Record)) -> Finding {
@@ -158,7 +158,7 @@ impl<'a> Counted<'a> {
                 before.who, record.who
             )
         };
-        Finding::fail(reason, vec![before.mark, record.mark])
+        Finding::fail(reason, vec![before.location, record.location])
     }
 
     fn never(&self, lost: &[(u32, &str)], (id, place): (u32, &str)) -> Option<Finding> {
@@ -173,7 +173,7 @@ impl<'a> Counted<'a> {
             1 => String::new(),
             all => format!(" There are {all} such cases."),
         };
-        Some(Finding::fail(format!("{missing}{more}"), vec![sent.mark]))
+        Some(Finding::fail(format!("{missing}{more}"), vec![sent.location]))
     }
 
     fn list(&self, ids: impl Iterator<Item = u32>) -> Value {

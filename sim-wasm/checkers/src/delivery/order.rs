@@ -8,7 +8,7 @@
 use super::facts::{DELIVERED, FROM, Fact, Facts, Fields, SENT, TO, What};
 use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
-use crate::verdict::{Finding, Malformed, Mark};
+use crate::verdict::{Finding, Location, Malformed};
 use std::collections::{BTreeMap, VecDeque};
 use trace::{Setting, Settings, Takes, Value};
 
@@ -157,7 +157,7 @@ impl<'a> Pass<'a> {
                 "At {}, {} delivered message {} from {}, but {} had sent it only to other processes.",
                 fact.record.at, fact.record.who, sent.id, sent.record.who, sent.record.who
             );
-            return Some(Finding::fail(reason, vec![sent.record.mark, fact.record.mark]));
+            return Some(Finding::fail(reason, vec![sent.record.location, fact.record.location]));
         }
         if self.done[fact.who].passed[sent.sender] >= sent.nth {
             return self.overtaken(message, fact);
@@ -186,7 +186,10 @@ impl<'a> Pass<'a> {
             cause.record.who,
             self.because(missing, message)
         );
-        Some(Finding::fail(reason, sorted([cause.record.mark, effect.record.mark, fact.record.mark])))
+        Some(Finding::fail(
+            reason,
+            sorted([cause.record.location, effect.record.location, fact.record.location]),
+        ))
     }
 
     /// How many of a sender's messages a process has delivered, or need not, without a gap.
@@ -219,8 +222,9 @@ impl<'a> Pass<'a> {
             fact.record.at,
             self.because(message, *by)
         );
-        let marks = [cause.record.mark, effect.record.mark, record.mark, fact.record.mark];
-        Some(Finding::fail(reason, sorted(marks)))
+        let locations =
+            [cause.record.location, effect.record.location, record.location, fact.record.location];
+        Some(Finding::fail(reason, sorted(locations)))
     }
 
     fn stray(&self, fact: Fact, from: &str, id: &Value) -> Finding {
@@ -232,7 +236,7 @@ impl<'a> Pass<'a> {
         );
         Finding::fail(
             format!("At {at}, {who} delivered message {id} from {from}, but {from} {but}."),
-            [fact.record.mark].into_iter().chain(later.map(|sent| sent.record.mark)).collect(),
+            [fact.record.location].into_iter().chain(later.map(|sent| sent.record.location)).collect(),
         )
     }
 
@@ -314,9 +318,9 @@ fn join(into: &mut [u32], other: &[u32]) {
     into.iter_mut().zip(other).for_each(|(mine, its)| *mine = (*mine).max(*its));
 }
 
-fn sorted<const N: usize>(mut marks: [Mark; N]) -> Vec<Mark> {
-    marks.sort_unstable();
-    let mut marks = marks.to_vec();
-    marks.dedup();
-    marks
+fn sorted<const N: usize>(mut locations: [Location; N]) -> Vec<Location> {
+    locations.sort_unstable();
+    let mut locations = locations.to_vec();
+    locations.dedup();
+    locations
 }

@@ -54,7 +54,10 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         };
         let Value::List(list) = list else {
             let whose = whose(&record.who, applied);
-            return Err(Malformed::at(record.mark, format!("{whose} must be a list of updates, not {list}")));
+            return Err(Malformed::at(
+                record.location,
+                format!("{whose} must be a list of updates, not {list}"),
+            ));
         };
         let mut set: Vec<u32> = list.iter().map(|id| ids.number(id)).collect();
         set.sort_unstable();
@@ -72,7 +75,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
             "no record has both `{applied}` and `{state}`; the first one, from {}, is {}",
             record.who, record.what
         );
-        return Err(Malformed::at(record.mark, reason));
+        return Err(Malformed::at(record.location, reason));
     }
     let shared = by_set.iter().any(|(set, shown)| !set.is_empty() && shown.is_shared);
     let finding = broken.unwrap_or_else(|| {
@@ -101,5 +104,5 @@ fn differ(first: &Shown, (record, shown): (&Record, &Value), (list, state): (&[V
          duplicates.",
         first.record.at, first.state, record.at
     );
-    Finding::fail(reason, vec![first.record.mark, record.mark])
+    Finding::fail(reason, vec![first.record.location, record.location])
 }

@@ -4,7 +4,7 @@ use super::facts::{DELIVERED, FROM, field};
 use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
-use crate::verdict::{Finding, Malformed, Mark};
+use crate::verdict::{Finding, Location, Malformed};
 use std::collections::BTreeMap;
 use trace::{Setting, Settings, Takes, Value};
 
@@ -71,7 +71,7 @@ fn delivered_twice((first, again, id): (&Record, &Record, &Value)) -> Finding {
         "{} delivered message {id} at {} and again at {} (expected once).",
         again.who, first.at, again.at
     );
-    Finding::fail(reason, vec![first.mark, again.mark])
+    Finding::fail(reason, vec![first.location, again.location])
 }
 
 struct Order<'a> {
@@ -119,7 +119,7 @@ impl Order<'_> {
             log.places
                 .get(&number)
                 .and_then(|place| log.order.get(*place))
-                .map(|(_, record)| (record.at, record.mark))
+                .map(|(_, record)| (record.at, record.location))
         };
         let all = [at(one, a), at(one, b), at(other, b), at(other, a)];
         let times: Vec<String> = all.iter().flatten().map(|(at, _)| at.to_string()).collect();
@@ -132,9 +132,9 @@ impl Order<'_> {
             other.who,
             times[2..].join(" and ")
         );
-        let mut marks: Vec<Mark> = all.iter().flatten().map(|(_, mark)| *mark).collect();
-        marks.sort_unstable();
-        Finding::fail(reason, marks)
+        let mut locations: Vec<Location> = all.iter().flatten().map(|(_, location)| *location).collect();
+        locations.sort_unstable();
+        Finding::fail(reason, locations)
     }
 
     fn prefixes(&self) -> Finding {
@@ -160,9 +160,9 @@ impl Order<'_> {
                     self.name(its.0),
                     its.1.at
                 );
-                let mut marks = vec![mine.1.mark, its.1.mark];
-                marks.sort_unstable();
-                return Finding::fail(reason, marks);
+                let mut locations = vec![mine.1.location, its.1.location];
+                locations.sort_unstable();
+                return Finding::fail(reason, locations);
             }
         }
         Finding::pass()

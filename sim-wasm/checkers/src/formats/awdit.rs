@@ -7,7 +7,7 @@
 use super::Unreadable;
 use crate::evidence::Evidence;
 use crate::history::{Ending, History, Operation};
-use crate::verdict::Mark;
+use crate::verdict::Location;
 use trace::{Time, Value};
 
 /// Reads sessions of transactions: one operation `txn` for each transaction that is not empty.
@@ -30,7 +30,7 @@ struct Reader {
     /// How many sessions have begun.
     sessions: u32,
     /// The first and the last line of the transaction under way, once it has a step.
-    span: Option<(Mark, Mark)>,
+    span: Option<(Location, Location)>,
     request: Vec<Value>,
     response: Vec<Value>,
     history: History,
@@ -69,7 +69,7 @@ impl Reader {
         let micro_op = |value| Value::List(vec![Value::text(*function), key.clone(), value]);
         self.request.push(micro_op(request_value));
         self.response.push(micro_op(value));
-        let here = Mark(self.line);
+        let here = Location(self.line);
         self.span = Some((self.span.map_or(here, |(first, _)| first), here));
         Ok(())
     }

@@ -4,9 +4,9 @@
 //! one of its own, else the operations' indices, else their places from 0.
 
 use super::functions::with_reads;
-use super::{Case, Unreadable, jepsen, line_number, marks};
+use super::{Case, Unreadable, jepsen, line_number, locations};
 use crate::evidence::Evidence;
-use crate::verdict::Mark;
+use crate::verdict::Location;
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -27,9 +27,9 @@ pub fn read(text: &str) -> Result<Vec<Case>, Unreadable> {
             values.into_iter().map(|(line, value)| case(line, value)).collect()
         }
         Some(_) => {
-            let marks = marks(&values);
-            let (values, marks) = instants(values, marks);
-            let evidence = Evidence { history: jepsen::history(values, &marks)?, ..Evidence::default() };
+            let locations = locations(&values);
+            let (values, locations) = instants(values, locations);
+            let evidence = Evidence { history: jepsen::history(values, &locations)?, ..Evidence::default() };
             Ok(vec![Case { name: String::new(), line: 1, options: Vec::new(), evidence, expected: None }])
         }
     }
@@ -108,9 +108,9 @@ fn case(line: u32, json: Value) -> Result<Case, Unreadable> {
     };
     // All stand on one line, so that their indices tell them apart.
     let operations: Vec<(u32, Value)> = operations.into_iter().map(|operation| (line, operation)).collect();
-    let places = if operations.len() == 1 { vec![Mark(0)] } else { marks(&operations) };
-    let (operations, marks) = instants(apart(operations).map_err(error)?, places);
-    let history = jepsen::history(operations, &marks)?;
+    let places = if operations.len() == 1 { vec![Location(0)] } else { locations(&operations) };
+    let (operations, locations) = instants(apart(operations).map_err(error)?, places);
+    let history = jepsen::history(operations, &locations)?;
     let name = json.get("test").and_then(Value::as_text).unwrap_or_default().to_owned();
     let evidence = Evidence { history, ..Evidence::default() };
     Ok(Case { name, line, options, evidence, expected: field("expected") })
@@ -128,23 +128,23 @@ fn option(name: &str, value: Value) -> Option<(String, Value)> {
 }
 
 /// Every operation with a function; where none is ever invoked, each is one instant: a call and an end at one mark.
-fn instants(operations: Vec<(u32, Value)>, marks: Vec<Mark>) -> (Vec<(u32, Value)>, Vec<Mark>) {
+fn instants(operations: Vec<(u32, Value)>, locations: Vec<Location>) -> (Vec<(u32, Value)>, Vec<Location>) {
     let is_call = |operation: &Value| operation.get("type").and_then(Value::as_text) == Some("invoke");
     let has_invocations = operations.iter().any(|(_, operation)| is_call(operation));
     let mut found = Vec::new();
-    for ((line, operation), mark) in operations.into_iter().zip(marks) {
+    for ((line, operation), location) in operations.into_iter().zip(locations) {
         let Value::Map(mut fields) = operation else {
-            found.push(((line, operation), mark));
+            found.push(((line, operation), location));
             continue;
         };
         if fields.iter().all(|(name, _)| name != "f") {
             fields.push(("f".to_owned(), Value::text("txn")));
         }
         if !has_invocations {
-            found.push(((line, invocation_for(&fields)), mark));
+            found.push(((line, invocation_for(&fields)), location));
             fields.retain(|(name, _)| name != "index");
         }
-        found.push(((line, Value::Map(fields)), mark));
+        found.push(((line, Value::Map(fields)), location));
     }
     found.into_iter().unzip()
 }
@@ -230,7 +230,7 @@ mod tests {
     fn summarize(case: &Case) -> Vec<String> {
         let history = &case.evidence.history;
         let one = |operation: &Operation| {
-            let end = operation.returned.map_or(String::new(), |mark| mark.0.to_string());
+            let end = operation.returned.map_or(String::new(), |location| location.0.to_string());
             let response = match operation.output() {
                 Some(output) => output.to_json(),
                 None if operation.is_failed() => "failed".to_owned(),
@@ -274,8 +274,8 @@ mod tests {
     fn operations_may_be_lines_or_one_array() {
         let call = r#"{"process": 0, "type": "invoke", "value": [["r", 1]]}"#;
         let end = r#"{"process": 0, "type": "ok", "value": [["r", 1, "],\\\"["]]}"#;
-        let txn = |marks: &str| {
-            vec![format!(r#"c0 {{"txn": [["r", 1, null]]}} {{"txn": [["r", 1, "],\\\"["]]}} {marks}"#)]
+        let txn = |locations: &str| {
+            vec![format!(r#"c0 {{"txn": [["r", 1, null]]}} {{"txn": [["r", 1, "],\\\"["]]}} {locations}"#)]
         };
         assert_eq!(summarize(&read(&format!("{call}\n\n{end}")).unwrap()[0]), txn("1-3"));
         assert_eq!(summarize(&read(&format!("[\n{call},\n\n{end}\n]\n")).unwrap()[0]), txn("2-4"));

@@ -6,7 +6,7 @@ use super::pairs::{Dialect, HistoryEntry, Kind, Pairs, process_name};
 use super::{Unreadable, edn, line_number};
 use crate::evidence::Evidence;
 use crate::history::Operation;
-use crate::verdict::Mark;
+use crate::verdict::Location;
 use trace::Value;
 
 /// Reads a log.
@@ -18,7 +18,7 @@ pub fn read(text: &str) -> Result<Evidence, Unreadable> {
     let lines = text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty());
     for (index, line) in lines {
         let number = line_number(index + 1);
-        let taken = parse_entry(line).and_then(|entry| pairs.take(&entry, Mark(number), &Register));
+        let taken = parse_entry(line).and_then(|entry| pairs.take(&entry, Location(number), &Register));
         taken.map_err(|message| Unreadable { line: number, message })?;
     }
     Ok(Evidence { history: pairs.history(), ..Evidence::default() })
@@ -92,7 +92,7 @@ impl Register {
 #[cfg(test)]
 mod tests {
     use super::read;
-    use crate::verdict::Mark;
+    use crate::verdict::Location;
 
     fn log(lines: &[&str]) -> String {
         lines.iter().map(|line| format!("INFO  jepsen.util - {line}\n")).collect()
@@ -116,8 +116,11 @@ mod tests {
             .operations
             .iter()
             .map(|operation| {
-                let ending =
-                    (operation.is_ok(), operation.is_failed(), operation.returned.map_or(0, |mark| mark.0));
+                let ending = (
+                    operation.is_ok(),
+                    operation.is_failed(),
+                    operation.returned.map_or(0, |location| location.0),
+                );
                 format!("{} {} {ending:?}", history.process(operation), operation.input)
             })
             .collect();
@@ -131,7 +134,7 @@ mod tests {
                 r#"c0/2 {"type": "read"} (false, false, 0)"#,
             ]
         );
-        assert_eq!(history.operations[1].called, Mark(3));
+        assert_eq!(history.operations[1].called, Location(3));
         assert_eq!(history.operations[0].output().unwrap().to_json(), r#"{"value": null}"#);
         assert!(history.is_timed);
     }

@@ -3,10 +3,10 @@
 
 use super::functions::Functions;
 use super::pairs::{HistoryEntry, Pairs};
-use super::{Unreadable, edn, marks};
+use super::{Unreadable, edn, locations};
 use crate::evidence::Evidence;
 use crate::history::History;
-use crate::verdict::Mark;
+use crate::verdict::Location;
 use trace::Value;
 
 /// Reads a history.
@@ -15,16 +15,16 @@ use trace::Value;
 /// The first line that cannot be read, or that cannot follow on those before it.
 pub fn read(text: &str) -> Result<Evidence, Unreadable> {
     let operations = edn::forms(text)?;
-    let marks = marks(&operations);
-    Ok(Evidence { history: history(operations, &marks)?, ..Evidence::default() })
+    let locations = locations(&operations);
+    Ok(Evidence { history: history(operations, &locations)?, ..Evidence::default() })
 }
 
 /// The history of operations as Jepsen writes them, each with its line and its mark.
-pub(super) fn history(operations: Vec<(u32, Value)>, marks: &[Mark]) -> Result<History, Unreadable> {
+pub(super) fn history(operations: Vec<(u32, Value)>, locations: &[Location]) -> Result<History, Unreadable> {
     let functions = Functions::of(&operations);
     let mut pairs = Pairs::default();
-    for ((line, raw), mark) in operations.into_iter().zip(marks) {
-        let entry = HistoryEntry::of(raw).and_then(|entry| pairs.take(&entry, *mark, &functions));
+    for ((line, raw), location) in operations.into_iter().zip(locations) {
+        let entry = HistoryEntry::of(raw).and_then(|entry| pairs.take(&entry, *location, &functions));
         entry.map_err(|message| Unreadable { line, message })?;
     }
     Ok(pairs.history())
@@ -34,12 +34,12 @@ pub(super) fn history(operations: Vec<(u32, Value)>, marks: &[Mark]) -> Result<H
 mod tests {
     use super::read;
     use crate::history::{Ending, Operation};
-    use crate::verdict::Mark;
+    use crate::verdict::Location;
 
     /// An operation in a line: who, input, ending, marks.
     fn summarize(process: &str, operation: &Operation) -> String {
         let Operation { input, called, returned, .. } = operation;
-        let end = returned.map_or(String::new(), |mark| mark.0.to_string());
+        let end = returned.map_or(String::new(), |location| location.0.to_string());
         let ending = match &operation.ending {
             Ending::Ok(value) => format!("ok {value}"),
             Ending::Failed { with } => format!("fails {with}"),
@@ -129,10 +129,16 @@ mod tests {
     fn operations_that_share_a_line_are_marked_by_their_index() {
         let text = "[{:index 4 :process 0 :type :invoke :f :read} {:index 7 :process 0 :type :ok :f :read}]";
         let history = read(text).unwrap().history;
-        assert_eq!((history.operations[0].called, history.operations[0].returned), (Mark(4), Some(Mark(7))));
+        assert_eq!(
+            (history.operations[0].called, history.operations[0].returned),
+            (Location(4), Some(Location(7)))
+        );
         let text = text.replace(":index 4", "").replace(":index 7", "");
         let history = read(&text).unwrap().history;
-        assert_eq!((history.operations[0].called, history.operations[0].returned), (Mark(0), Some(Mark(1))));
+        assert_eq!(
+            (history.operations[0].called, history.operations[0].returned),
+            (Location(0), Some(Location(1)))
+        );
     }
 
     #[test]

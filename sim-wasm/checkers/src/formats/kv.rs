@@ -2,7 +2,7 @@
 //! that was never put reads as "". Marks are lines.
 
 use super::pairs::{Dialect, HistoryEntry, Pairs};
-use super::{Unreadable, edn, marks};
+use super::{Unreadable, edn, locations};
 use crate::evidence::Evidence;
 use crate::history::Operation;
 use trace::Value;
@@ -13,10 +13,10 @@ use trace::Value;
 /// The first line that cannot be read, or that cannot follow on those before it.
 pub fn read(text: &str) -> Result<Evidence, Unreadable> {
     let operations = edn::forms(text)?;
-    let marks = marks(&operations);
+    let locations = locations(&operations);
     let mut pairs = Pairs::default();
-    for ((line, raw), mark) in operations.into_iter().zip(marks) {
-        let taken = HistoryEntry::of(raw).and_then(|entry| pairs.take(&entry, mark, &Store));
+    for ((line, raw), location) in operations.into_iter().zip(locations) {
+        let taken = HistoryEntry::of(raw).and_then(|entry| pairs.take(&entry, location, &Store));
         taken.map_err(|message| Unreadable { line, message })?;
     }
     Ok(Evidence { history: pairs.history(), ..Evidence::default() })

@@ -12,7 +12,7 @@ pub mod netsplit;
 mod pairs;
 
 use crate::evidence::Evidence;
-use crate::verdict::Mark;
+use crate::verdict::Location;
 use trace::{Value, nearest};
 
 /// What is wrong with a file.
@@ -205,13 +205,13 @@ fn line_number(line: usize) -> u32 {
 
 /// The places of operations: their lines where each has a line of its own, else their `index`, else their place in
 /// the list.
-fn marks(operations: &[(u32, Value)]) -> Vec<Mark> {
+fn locations(operations: &[(u32, Value)]) -> Vec<Location> {
     if operations.windows(2).all(|pair| pair[0].0 < pair[1].0) {
-        return operations.iter().map(|(line, _)| Mark(*line)).collect();
+        return operations.iter().map(|(line, _)| Location(*line)).collect();
     }
     let index = |operation: &Value| operation.get("index").and_then(Value::as_int);
     let place = |at: usize, operation: &Value| {
         index(operation).and_then(|index| u32::try_from(index).ok()).unwrap_or(line_number(at))
     };
-    operations.iter().enumerate().map(|(at, (_, operation))| Mark(place(at, operation))).collect()
+    operations.iter().enumerate().map(|(at, (_, operation))| Location(place(at, operation))).collect()
 }

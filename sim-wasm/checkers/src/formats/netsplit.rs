@@ -24,7 +24,7 @@
 use super::Unreadable;
 use crate::evidence::{Evidence, Record};
 use crate::history::History;
-use crate::verdict::Mark;
+use crate::verdict::Location;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{
@@ -51,7 +51,7 @@ struct Reader {
     now: Time,
     trace: Trace,
     /// The line of each event.
-    lines: Vec<Mark>,
+    lines: Vec<Location>,
     records: Vec<Record>,
     incarnations: BTreeMap<ProcessId, u32>,
     /// The open call of each client.
@@ -73,7 +73,9 @@ type Taken = Result<(), String>;
 impl Reader {
     fn evidence(self) -> Evidence {
         let mut history = History::of_trace(&self.trace, |_| true);
-        let line = |mark: &mut Mark| *mark = self.lines.get(mark.0 as usize).copied().unwrap_or(*mark);
+        let line = |location: &mut Location| {
+            *location = self.lines.get(location.0 as usize).copied().unwrap_or(*location)
+        };
         for operation in &mut history.operations {
             line(&mut operation.called);
             operation.returned.iter_mut().for_each(line);
@@ -138,7 +140,7 @@ impl Reader {
 
     fn note(&mut self, kind: EventKind) -> Taken {
         self.trace.events.push(Event { at: self.now, cause: None, kind });
-        self.lines.push(Mark(self.line));
+        self.lines.push(Location(self.line));
         Ok(())
     }
 
@@ -231,7 +233,7 @@ impl Reader {
             "intercepted" => DropReason::Intercepted,
             _ => {
                 let record = Record {
-                    mark: Mark(self.line),
+                    location: Location(self.line),
                     at: self.now,
                     who: subject.to_owned(),
                     what: json(rest)?,
@@ -317,12 +319,15 @@ mod tests {
         let history = &evidence.history;
         assert_eq!(history.processes, ["c1", "c2", "c1/2"]);
         let [write, read, last] = history.operations.as_slice() else { panic!("three operations") };
-        assert_eq!((write.called, write.returned, write.is_open()), (Mark(2), None, true));
-        assert_eq!((read.called, read.returned, read.called_at), (Mark(3), Some(Mark(4)), Time(2_500)));
+        assert_eq!((write.called, write.returned, write.is_open()), (Location(2), None, true));
+        assert_eq!(
+            (read.called, read.returned, read.called_at),
+            (Location(3), Some(Location(4)), Time(2_500))
+        );
         assert_eq!(read.response_field("value").unwrap(), Some(&Value::Int(3)));
         assert_eq!((history.process(last), last.is_final), ("c1/2", true));
         assert_eq!((write.node.as_deref(), last.node.as_deref()), (None, Some("n2")));
-        assert_eq!(evidence.records[0].mark, Mark(12));
+        assert_eq!(evidence.records[0].location, Location(12));
         assert_eq!(evidence.trace.events.len(), 11);
     }
 

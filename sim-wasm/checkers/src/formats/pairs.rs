@@ -2,7 +2,7 @@
 //! step of a process, and the rules that every list of steps keeps.
 
 use crate::history::{Ending, History, Operation};
-use crate::verdict::Mark;
+use crate::verdict::Location;
 use std::collections::BTreeMap;
 use trace::{Time, Value};
 
@@ -105,14 +105,19 @@ pub struct Pairs {
 
 impl Pairs {
     /// Takes the next step.
-    pub fn take(&mut self, entry: &HistoryEntry, mark: Mark, dialect: &impl Dialect) -> Result<(), String> {
+    pub fn take(
+        &mut self,
+        entry: &HistoryEntry,
+        location: Location,
+        dialect: &impl Dialect,
+    ) -> Result<(), String> {
         self.in_order(&entry.raw)?;
         if entry.process == NEMESIS {
             return Ok(());
         }
         let at = Time(u64::try_from(self.now / 1_000).unwrap_or_default());
         if entry.kind == Kind::Invoke {
-            return self.call(entry, dialect.input(entry)?, (mark, at));
+            return self.call(entry, dialect.input(entry)?, (location, at));
         }
         let call = self.open_call(entry)?;
         let is_open = dialect.is_open(entry, call)?;
@@ -121,7 +126,7 @@ impl Pairs {
             Kind::Ok => Ending::Ok(dialect.output(entry, call)?),
             _ => Ending::Failed { with: entry.raw.get("error").cloned().unwrap_or(Value::Null) },
         };
-        self.end(&entry.process, ending, (mark, at));
+        self.end(&entry.process, ending, (location, at));
         Ok(())
     }
 
@@ -159,7 +164,7 @@ impl Pairs {
         &mut self,
         entry: &HistoryEntry,
         fields: Vec<(String, Value)>,
-        (mark, at): (Mark, Time),
+        (location, at): (Location, Time),
     ) -> Result<(), String> {
         if let Some(open) = self.open.get(&entry.process) {
             let open = &self.history.operations[*open].f;
@@ -174,7 +179,7 @@ impl Pairs {
             f: entry.f.clone(),
             input: Value::Map([named].into_iter().chain(fields).collect()),
             ending: Ending::Open,
-            called: mark,
+            called: location,
             returned: None,
             called_at: at,
             returned_at: None,
@@ -203,14 +208,14 @@ impl Pairs {
         }
     }
 
-    fn end(&mut self, process: &str, ending: Ending, (mark, at): (Mark, Time)) {
+    fn end(&mut self, process: &str, ending: Ending, (location, at): (Location, Time)) {
         let Some(index) = self.open.remove(process) else { return };
         let operation = &mut self.history.operations[index];
         operation.returned_at = Some(at);
         if matches!(ending, Ending::Open) {
             self.clients.entry(process.to_owned()).or_default().0 = None;
         } else {
-            operation.returned = Some(mark);
+            operation.returned = Some(location);
         }
         operation.ending = ending;
     }

@@ -5,7 +5,7 @@ use super::judge::{Judged, Keeps};
 use super::models::Blamed;
 use super::part::{Part, Piece};
 use crate::history::Operation;
-use crate::verdict::{Failure, Finding, Interval, Mark, Picture, Verdict};
+use crate::verdict::{Failure, Finding, Interval, Location, Picture, Verdict};
 
 use std::collections::BTreeMap;
 
@@ -231,14 +231,15 @@ impl Judged<'_> {
         format!("{} {}.", self.history.describe(operation), objection.why)
     }
 
-    fn witness(&self, objections: &[Objection]) -> Vec<Mark> {
+    fn witness(&self, objections: &[Objection]) -> Vec<Location> {
         let shown = objections.iter().take(REJECTIONS_SHOWN_MAX);
         let places =
             shown.flat_map(|objection| objection.because.iter().copied().chain([objection.operation]));
-        let mut marks: Vec<Mark> = places.flat_map(|place| self.history.operations[place].marks()).collect();
-        marks.sort_unstable();
-        marks.dedup();
-        marks
+        let mut locations: Vec<Location> =
+            places.flat_map(|place| self.history.operations[place].locations()).collect();
+        locations.sort_unstable();
+        locations.dedup();
+        locations
     }
 
     /// The part around where it is stuck.
@@ -276,10 +277,10 @@ pub(super) fn picture_of_all(judged: &Judged, orders: &[Vec<u32>]) -> Option<Pic
     if judged.parts.operations() > PICTURE_MAX {
         return None;
     }
-    let mut moments: Vec<(Mark, usize)> = Vec::new();
+    let mut moments: Vec<(Location, usize)> = Vec::new();
     for (part, order) in judged.parts.parts.iter().zip(orders) {
         // Each as early as its call and the one before it allow: so orders of several keys become one.
-        let mut moment = Mark(0);
+        let mut moment = Location(0);
         for operation in order {
             let place = part.pieces[*operation as usize].place;
             moment = moment.max(judged.history.operations[place].called);

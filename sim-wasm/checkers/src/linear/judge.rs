@@ -144,12 +144,12 @@ impl Judged<'_> {
     /// What contradicts itself is few, and is searched alone for the explanation.
     fn contradicted(&mut self, reason: &str, shown: Part) -> SubhistoryResult {
         let witness = |part: &Part, history: &History| {
-            let mut marks: Vec<_> =
-                part.pieces.iter().flat_map(|piece| history.operations[piece.place].marks()).collect();
-            marks.sort_unstable();
-            marks
+            let mut locations: Vec<_> =
+                part.pieces.iter().flat_map(|piece| history.operations[piece.place].locations()).collect();
+            locations.sort_unstable();
+            locations
         };
-        let marks = witness(&shown, self.history);
+        let locations = witness(&shown, self.history);
         let count = shown.pieces.len();
         self.parts.parts.push(shown);
         let result = self.searched(self.parts.parts.len() - 1, &mut Budget::of(FIRST_TRIES), &mut 0);
@@ -159,11 +159,11 @@ impl Judged<'_> {
                 if let Verdict::Fail(failure) = &mut finding.verdict {
                     failure.reason =
                         format!("{reason}\n{count} operations are enough to show it. {}", failure.reason);
-                    failure.witness = marks;
+                    failure.witness = locations;
                 }
                 SubhistoryResult::Ends { finding, ordered }
             }
-            _ => SubhistoryResult::Ends { finding: Finding::fail(reason, marks), ordered: 0 },
+            _ => SubhistoryResult::Ends { finding: Finding::fail(reason, locations), ordered: 0 },
         }
     }
 

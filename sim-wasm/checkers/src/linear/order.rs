@@ -59,7 +59,9 @@ impl RealTime {
         let count = number(closed);
         Self {
             called: operations().map(|operation| operation.called.0).collect(),
-            returned: operations().map(|operation| operation.returned.map_or(NONE, |mark| mark.0)).collect(),
+            returned: operations()
+                .map(|operation| operation.returned.map_or(NONE, |location| location.0))
+                .collect(),
             next: (1..=count).chain([0]).collect(),
             previous: [count].into_iter().chain(0..count).collect(),
             bits: vec![0; closed.div_ceil(BITS)],

@@ -78,7 +78,7 @@ fn judge(evidence: &Evidence, settings: &Settings, goes_down: bool) -> Result<Fi
     let finding = match invalid_reads.first() {
         Some((read, value)) => Finding::fail(
             counted.describe_invalid_read(&evidence.history, read, *value, &ranges),
-            read.marks().collect(),
+            read.locations().collect(),
         ),
         None if counted.reads.is_empty() => Finding::unknown(
             "no final read succeeded, and a read before the end of all faults may still miss some adds",

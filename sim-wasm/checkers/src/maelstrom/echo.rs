@@ -43,7 +43,7 @@ fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, Malformed> 
     let finding = match mismatches.first() {
         Some(first) => Finding::fail(
             first.describe(&evidence.history, mismatches.len()),
-            first.operation.marks().collect(),
+            first.operation.locations().collect(),
         ),
         None if response_count == 0 => {
             Finding::unknown("no `echo` call succeeded, so there is nothing to judge")

@@ -4,7 +4,7 @@ use super::words::int;
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
 use crate::history::{Ending, Operation};
-use crate::verdict::{Finding, Malformed, Mark};
+use crate::verdict::{Finding, Location, Malformed};
 use std::collections::BTreeMap;
 use trace::{Settings, Value};
 
@@ -29,7 +29,7 @@ struct Counts {
     ok: usize,
     failed: usize,
     open: usize,
-    first: Option<Mark>,
+    first: Option<Location>,
 }
 
 impl Counts {
@@ -87,9 +87,9 @@ fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, Malformed> 
         Finding::pass()
     } else {
         let reasons: Vec<String> = never.iter().map(|(f, counts)| counts.describe_failure(f)).collect();
-        let mut marks: Vec<Mark> = never.iter().filter_map(|(_, counts)| counts.first).collect();
-        marks.sort_unstable();
-        Finding::fail(reasons.join("\n"), marks)
+        let mut locations: Vec<Location> = never.iter().filter_map(|(_, counts)| counts.first).collect();
+        locations.sort_unstable();
+        Finding::fail(reasons.join("\n"), locations)
     };
     for (field, value) in all.fields() {
         finding = finding.with(field, value);

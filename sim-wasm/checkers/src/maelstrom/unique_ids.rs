@@ -5,7 +5,7 @@ use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
 use crate::history::Operation;
 use crate::intern::Interner;
-use crate::verdict::{Finding, Malformed, Mark};
+use crate::verdict::{Finding, Location, Malformed};
 use crate::words::times;
 use trace::{Settings, Value};
 
@@ -90,7 +90,7 @@ fn repeats(evidence: &Evidence, id: &Value, to: &[&Operation], count: usize) -> 
         history.describe(first),
         history.describe(second)
     );
-    let mut marks: Vec<Mark> = first.marks().chain(second.marks()).collect();
-    marks.sort_unstable();
-    Finding::fail(reason, marks)
+    let mut locations: Vec<Location> = first.locations().chain(second.locations()).collect();
+    locations.sort_unstable();
+    Finding::fail(reason, locations)
 }

@@ -1,7 +1,7 @@
 //! What the checks of this family say and read alike: an order for values, lists of them in a sentence, whole numbers.
 
 use crate::history::Operation;
-use crate::verdict::{Malformed, Mark};
+use crate::verdict::{Location, Malformed};
 use crate::words::listed;
 use std::cmp::Ordering;
 use trace::Value;
@@ -59,20 +59,22 @@ pub(super) fn several<'a>(values: impl ExactSizeIterator<Item = &'a Value>) -> S
 }
 
 /// Where the answer to an operation stands.
-pub(super) fn response_location(operation: &Operation) -> Mark {
+pub(super) fn response_location(operation: &Operation) -> Location {
     operation.returned.unwrap_or(operation.called)
 }
 
 /// What must be a whole number.
-pub(super) fn whole(value: &Value, mark: Mark, what: &str) -> Result<i64, Malformed> {
-    value.as_int().ok_or_else(|| Malformed::at(mark, format!("{what} must be a whole number, not {value}")))
+pub(super) fn whole(value: &Value, location: Location, what: &str) -> Result<i64, Malformed> {
+    value
+        .as_int()
+        .ok_or_else(|| Malformed::at(location, format!("{what} must be a whole number, not {value}")))
 }
 
 /// What must be a list.
-pub(super) fn items<'a>(value: &'a Value, mark: Mark, what: &str) -> Result<&'a [Value], Malformed> {
+pub(super) fn items<'a>(value: &'a Value, location: Location, what: &str) -> Result<&'a [Value], Malformed> {
     match value {
         Value::List(items) => Ok(items),
-        _ => Err(Malformed::at(mark, format!("{what} must be a list, not {value}"))),
+        _ => Err(Malformed::at(location, format!("{what} must be a list, not {value}"))),
     }
 }
 

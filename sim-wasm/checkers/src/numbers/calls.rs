@@ -4,7 +4,7 @@ use super::measure::{AT_LEAST, AT_MOST, Measured, Ratio};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
-use crate::verdict::{Finding, Malformed, Mark};
+use crate::verdict::{Finding, Location, Malformed};
 use crate::words::counted;
 use trace::{EventId, Settings, Time, Value};
 
@@ -66,7 +66,7 @@ fn availability(evidence: &Evidence, settings: &Settings) -> Result<Finding, Mal
         value: ratio.value(),
         unit: "",
         detail: format!("{ok} of {} succeeded.{first}", counted(calls, "call")),
-        witness: marks(others.chain(&history.operations).take(SHOWN_MAX.min(calls - ok).max(1))),
+        witness: locations(others.chain(&history.operations).take(SHOWN_MAX.min(calls - ok).max(1))),
     };
     Ok(measured.judged(settings).with("ok", count(ok)).with("calls", count(calls)))
 }
@@ -91,7 +91,7 @@ fn throughput(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malfo
         value: ratio.value(),
         unit: " calls/s",
         detail: format!("{} succeeded in {span}.", counted(ok, "call")),
-        witness: marks(operations.iter().take(1).chain(last)),
+        witness: locations(operations.iter().take(1).chain(last)),
     };
     Ok(measured
         .judged(settings)
@@ -110,12 +110,12 @@ fn duration(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malform
         value: Ratio::ms(last.at.since(first.at)).value(),
         unit: " ms",
         detail: format!("Its first event was at {}, and its last event at {}.", first.at, last.at),
-        witness: [0, end].map(|event| evidence.mark(EventId(event))).to_vec(),
+        witness: [0, end].map(|event| evidence.location(EventId(event))).to_vec(),
     };
     Ok(measured.judged(settings))
 }
 
 /// The marks of some operations.
-pub fn marks<'a>(operations: impl IntoIterator<Item = &'a Operation>) -> Vec<Mark> {
-    operations.into_iter().flat_map(Operation::marks).collect()
+pub fn locations<'a>(operations: impl IntoIterator<Item = &'a Operation>) -> Vec<Location> {
+    operations.into_iter().flat_map(Operation::locations).collect()
 }

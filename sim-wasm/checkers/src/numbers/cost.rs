@@ -4,7 +4,7 @@ use super::calls::count;
 use super::measure::{AT_LEAST, AT_MOST, Measured};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Malformed, Mark};
+use crate::verdict::{Finding, Location, Malformed};
 use crate::words::times;
 use trace::{EventId, EventKind, Setting, Settings, Takes, Value};
 
@@ -29,21 +29,21 @@ pub const COST: Check = Check {
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let metric = settings.word("metric");
-    let mut reports: Vec<(Mark, &Value, f64)> = Vec::new();
+    let mut reports: Vec<(Location, &Value, f64)> = Vec::new();
     let mut whole = 0_i128;
     for (event, number) in evidence.trace.events.iter().zip(0..) {
         let EventKind::Metric { name, value, .. } = &event.kind else { continue };
-        let mark = evidence.mark(EventId(number));
+        let location = evidence.location(EventId(number));
         match value {
             _ if name != metric => {}
             Value::Int(int) => {
                 whole += i128::from(*int);
-                reports.push((mark, value, *int as f64));
+                reports.push((location, value, *int as f64));
             }
-            Value::Float(float) => reports.push((mark, value, *float)),
+            Value::Float(float) => reports.push((location, value, *float)),
             _ => {
                 return Err(Malformed::at(
-                    mark,
+                    location,
                     format!("the metric `{metric}` must be a number, not {value}"),
                 ));
             }
@@ -51,7 +51,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     }
     let fractions: f64 =
         reports.iter().filter(|(_, value, _)| value.as_int().is_none()).map(|report| report.2).sum();
-    let Some((mark, greatest, _)) = reports.iter().rev().max_by(|a, b| a.2.total_cmp(&b.2)) else {
+    let Some((location, greatest, _)) = reports.iter().rev().max_by(|a, b| a.2.total_cmp(&b.2)) else {
         return Ok(Finding::unknown(format!("no node reported the metric `{metric}`")));
     };
     let measured = Measured {
@@ -59,7 +59,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         value: whole as f64 + fractions,
         unit: "",
         detail: format!("Nodes reported it {}, and the highest value was {greatest}.", times(reports.len())),
-        witness: vec![*mark],
+        witness: vec![*location],
     };
     Ok(measured.judged(settings).with("reports", count(reports.len())))
 }

@@ -1,6 +1,6 @@
 //! Whether all were served alike.
 
-use super::calls::{count, marks};
+use super::calls::{count, locations};
 use super::measure::{AT_LEAST, AT_MOST, Measured, Ratio, plain};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
@@ -61,7 +61,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         value: ratio.value(),
         unit: "",
         detail: format!("{} The index is 1 if all have equally many.", compared(&whom, &top, &last)),
-        witness: marks([most.first, least.first]),
+        witness: locations([most.first, least.first]),
     };
     let finding = measured.judged(settings).with("parties", count(parties.len()));
     Ok(finding.with("least", count(least.ok)).with("most", count(most.ok)))

@@ -1,6 +1,6 @@
 //! How many answers came from where they should have, by what the answers say of it.
 
-use super::calls::{count, marks};
+use super::calls::{count, locations};
 use super::measure::{AT_LEAST, AT_MOST, Measured, Ratio};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
@@ -62,7 +62,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
             "Of {}, {hits} had `{field}` set to true.{first}",
             counted(responses.len(), "response")
         ),
-        witness: marks(hit.into_iter().chain(miss)),
+        witness: locations(hit.into_iter().chain(miss)),
     };
     Ok(measured.judged(settings).with("hits", count(hits)).with("answers", count(responses.len())))
 }

@@ -1,6 +1,6 @@
 //! How long calls took.
 
-use super::calls::{count, marks};
+use super::calls::{count, locations};
 use super::measure::{
     AT_LEAST, AT_MOST, Measured, QUANTILE, Ratio, none_or, place_of, quantile, quantile_of,
 };
@@ -43,7 +43,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
             counted(latencies.len(), "successful call"),
             none_or(longer)
         ),
-        witness: marks([*operation]),
+        witness: locations([*operation]),
     };
     Ok(measured.judged(settings).with("ok", count(latencies.len())))
 }

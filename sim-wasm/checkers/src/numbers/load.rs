@@ -5,7 +5,7 @@ use super::measure::{AT_LEAST, AT_MOST, Measured, Ratio, rounded};
 use super::traffic::{among_whom, is_among};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Malformed, Mark};
+use crate::verdict::{Finding, Location, Malformed};
 use crate::words::counted;
 use std::collections::BTreeMap;
 use trace::{EventId, EventKind, MessageId, ProcessId, ProcessKind, Setting, Settings, Takes, Trace};
@@ -42,7 +42,7 @@ pub const LOAD_BALANCE: Check = Check {
 struct Load<'a> {
     name: &'a str,
     received: usize,
-    first: Option<Mark>,
+    first: Option<Location>,
 }
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
@@ -99,7 +99,7 @@ fn receive(evidence: &Evidence, among: &str, loads: &mut BTreeMap<ProcessId, Loa
                 let load = receivers.get(message).and_then(|receiver| loads.get_mut(receiver));
                 if let Some(load) = load {
                     load.received += 1;
-                    load.first.get_or_insert(evidence.mark(EventId(number)));
+                    load.first.get_or_insert(evidence.location(EventId(number)));
                 }
             }
             _ => {}

@@ -1,6 +1,6 @@
 //! What all numbers share: how one is judged by its limits, how it is shown, and which of many a quantile is.
 
-use crate::verdict::{Finding, Malformed, Mark};
+use crate::verdict::{Finding, Location, Malformed};
 use trace::{Setting, Settings, Takes, Time, Value};
 
 /// The most that a number may be.
@@ -55,7 +55,7 @@ pub struct Measured {
     /// Where the number comes from, in full sentences.
     pub detail: String,
     /// The places that show it.
-    pub witness: Vec<Mark>,
+    pub witness: Vec<Location>,
 }
 
 impl Measured {

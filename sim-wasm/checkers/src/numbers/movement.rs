@@ -74,7 +74,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
             last.at,
             counted(keys, "key")
         ),
-        witness: vec![first.mark, last.mark],
+        witness: vec![first.location, last.location],
     };
     let finding = measured.judged(settings).with("keys", count(keys));
     Ok(finding.with("moved", count(moved)).with("least", count(least)))
@@ -86,11 +86,11 @@ fn owners<'a>(record: &'a Record, field: &str) -> Result<&'a [(String, Value)], 
         Some(Value::Map(pairs)) => Ok(pairs),
         Some(other) => {
             let message = format!("the owners must be a map from key to owner, not {other}");
-            Err(Malformed::at(record.mark, message))
+            Err(Malformed::at(record.location, message))
         }
         None => {
             let message = format!("the record of `{}` has no field `{field}`: {}", record.who, record.what);
-            Err(Malformed::at(record.mark, message))
+            Err(Malformed::at(record.location, message))
         }
     }
 }

@@ -1,12 +1,12 @@
 //! How old the values were that reads gave.
 
-use super::calls::{count, marks};
+use super::calls::{count, locations};
 use super::measure::{AT_LEAST, AT_MOST, Measured, QUANTILE, Ratio, place_of, quantile, quantile_of};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
 use crate::intern::Interner;
-use crate::verdict::{Finding, Malformed, Mark};
+use crate::verdict::{Finding, Location, Malformed};
 use crate::words::counted;
 use std::collections::BTreeMap;
 use trace::{Setting, Settings, Takes, Time, Value};
@@ -86,7 +86,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         value: Ratio::ms(judged.age).value(),
         unit: " ms",
         detail: judged.describe(history, settings.word("value"), aged.len()),
-        witness: marks(judged.overwritten_by.into_iter().chain([judged.read])),
+        witness: locations(judged.overwritten_by.into_iter().chain([judged.read])),
     };
     Ok(measured.judged(settings).with("reads", count(aged.len())).with("stale", count(stale)))
 }
@@ -144,7 +144,7 @@ impl<'a> Register<'a> {
     }
 
     /// For each call of a write that succeeded, the first of these to return that was called then or later.
-    fn overwriters(&self) -> Vec<(Mark, &'a Operation)> {
+    fn overwriters(&self) -> Vec<(Location, &'a Operation)> {
         let mut first: Option<&'a Operation> = None;
         let mut overwriters = Vec::new();
         for write in self.writes.iter().rev().filter(|write| write.operation.is_ok()) {
@@ -159,8 +159,8 @@ impl<'a> Register<'a> {
 
     /// For each value its writes by their calls, each with the last return of these up to there: `None` when one of
     /// them is open.
-    fn lasting(&self) -> BTreeMap<u32, Vec<(Mark, Option<Mark>)>> {
-        let mut lasting: BTreeMap<u32, Vec<(Mark, Option<Mark>)>> = BTreeMap::new();
+    fn lasting(&self) -> BTreeMap<u32, Vec<(Location, Option<Location>)>> {
+        let mut lasting: BTreeMap<u32, Vec<(Location, Option<Location>)>> = BTreeMap::new();
         for write in &self.writes {
             let of_value = lasting.entry(write.value).or_default();
             let returned = write.operation.returned;

@@ -4,7 +4,7 @@ use super::calls::count;
 use super::measure::{AT_LEAST, AT_MOST, Measured, Ratio};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Malformed, Mark};
+use crate::verdict::{Finding, Location, Malformed};
 use crate::words::counted;
 use trace::{EventId, EventKind, Payload, ProcessId, ProcessKind, Setting, Settings, Takes, Trace, Value};
 
@@ -50,7 +50,7 @@ pub const BYTES_PER_OPERATION: Check = Check {
 
 /// A message that counts.
 struct Sent {
-    mark: Mark,
+    location: Location,
     bytes: usize,
 }
 
@@ -84,7 +84,7 @@ fn sent(evidence: &Evidence, among: &str) -> Vec<Sent> {
             && is_among(trace, among, *from, *to)
         {
             let bytes = length(trace, *from, *to, payload);
-            all.push(Sent { mark: evidence.mark(EventId(number)), bytes });
+            all.push(Sent { location: evidence.location(EventId(number)), bytes });
         }
     }
     all
@@ -98,7 +98,7 @@ fn length(trace: &Trace, from: ProcessId, to: ProcessId, payload: &Payload) -> u
 }
 
 /// The calls that count.
-fn calls(evidence: &Evidence, per: &[&str]) -> Vec<Mark> {
+fn calls(evidence: &Evidence, per: &[&str]) -> Vec<Location> {
     let is_counted = |body: &Payload| match body {
         _ if per.is_empty() => true,
         Payload::Body(body) => {
@@ -109,7 +109,7 @@ fn calls(evidence: &Evidence, per: &[&str]) -> Vec<Mark> {
     let events = evidence.trace.events.iter().zip(0..);
     let calls =
         events.filter(|(event, _)| matches!(&event.kind, EventKind::Invoke { body, .. } if is_counted(body)));
-    calls.map(|(_, number)| evidence.mark(EventId(number))).collect()
+    calls.map(|(_, number)| evidence.location(EventId(number))).collect()
 }
 
 fn messages(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
@@ -152,7 +152,7 @@ fn bytes(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed>
             among_whom(among),
             counted(size, "byte")
         ),
-        witness: calls.iter().take(1).copied().chain(largest.map(|message| message.mark)).collect(),
+        witness: calls.iter().take(1).copied().chain(largest.map(|message| message.location)).collect(),
     };
     let finding = measured.judged(settings).with("bytes", count(all));
     Ok(finding.with("messages", count(sent.len())).with("calls", count(calls.len())))
@@ -162,6 +162,6 @@ fn no_calls() -> Finding {
     Finding::unknown("no client called anything that counts, so there are no operations to divide by")
 }
 
-fn ends(sent: &[Sent]) -> Vec<Mark> {
-    [sent.first(), sent.last()].into_iter().flatten().map(|message| message.mark).collect()
+fn ends(sent: &[Sent]) -> Vec<Location> {
+    [sent.first(), sent.last()].into_iter().flatten().map(|message| message.location).collect()
 }

@@ -83,7 +83,7 @@ fn each(sights: &[Sight], condition: &Condition, field: &str) -> Result<Option<F
             let (record, wanted) = (sight.record, condition.words());
             let whose = whose(&record.who, field);
             let reason = format!("At {}, {whose} was {value} (expected {wanted}).", record.at);
-            return Ok(Some(Finding::fail(reason, vec![record.mark])));
+            return Ok(Some(Finding::fail(reason, vec![record.location])));
         }
     }
     Ok(None)
@@ -110,7 +110,7 @@ fn shrunk(sights: &[Sight], field: &str, forgets: bool) -> Result<Option<Finding
 fn fell((old, before): (&Value, &Record), (new, now): (&Value, &Record), field: &str) -> Finding {
     let whose = whose(&now.who, field);
     let reason = format!("At {}, {whose} went back from {old} to {new}. It must never decrease.", now.at);
-    Finding::fail(reason, vec![before.mark, now.mark])
+    Finding::fail(reason, vec![before.location, now.location])
 }
 
 /// What comes of comparing all live nodes at all moments.
@@ -132,9 +132,9 @@ fn differed(sights: &[Sight], field: &str, settings: &Settings) -> Compared {
         let reason = format!(
             "At {at}, {one} was {value}, but {two} was {other}. All live nodes must have the same value."
         );
-        let mut marks = vec![record.mark, its.mark];
-        marks.sort_unstable();
-        return Compared::Differing(Finding::fail(reason, marks));
+        let mut locations = vec![record.location, its.location];
+        locations.sort_unstable();
+        return Compared::Differing(Finding::fail(reason, locations));
     }
     if ever { Compared::Alike } else { Compared::Never }
 }
@@ -190,5 +190,5 @@ fn never(seen: &[&Sight], claim: &Claim, field: &str) -> Finding {
             last.record.at
         ),
     };
-    Finding::fail(reason, vec![last.record.mark])
+    Finding::fail(reason, vec![last.record.location])
 }

@@ -179,7 +179,7 @@ pub(crate) fn order(a: &Value, b: &Value) -> Option<Ordering> {
 /// What is wrong with a value that should be a number.
 pub(crate) fn no_number(value: &Value, (record, field): (&Record, &str)) -> Malformed {
     let whose = whose(&record.who, field);
-    Malformed::at(record.mark, format!("{whose} is {value}, but the condition needs a number"))
+    Malformed::at(record.location, format!("{whose} is {value}, but the condition needs a number"))
 }
 
 fn none_is_set(prefix: &str, others: &[&str]) -> Malformed {

@@ -5,7 +5,7 @@ use super::moments::{ClusterPredicate, Moment, holds_since, moments};
 use super::views::{FIELD, NODES, Sight, UNORDERED, healed, sights};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Malformed, Mark};
+use crate::verdict::{Finding, Location, Malformed};
 use trace::settings::count;
 use trace::{Setting, Settings, Takes, Time, Value};
 
@@ -51,7 +51,7 @@ pub(super) const CHECK: Check = Check {
 struct Limit {
     from: Time,
     until: Time,
-    heal: Option<Mark>,
+    heal: Option<Location>,
 }
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
@@ -82,8 +82,8 @@ fn limit(evidence: &Evidence, settings: &Settings) -> Option<Limit> {
     match settings.count(WITHIN.name) {
         0 => Some(Limit { from: Time::ZERO, until: Time(u64::MAX), heal: None }),
         within => {
-            let (from, mark, _) = healed(evidence)?;
-            Some(Limit { from, until: from + Time::from_ms(within), heal: Some(mark) })
+            let (from, location, _) = healed(evidence)?;
+            Some(Limit { from, until: from + Time::from_ms(within), heal: Some(location) })
         }
     }
 }
@@ -102,7 +102,7 @@ impl Judged<'_> {
         if let Some(since) = since.filter(|since| *since <= self.limit.until) {
             return Finding::pass().with("since_ms", ms(since));
         }
-        let (what, marks) = self.predicate.still_against(self.sights, self.moments, self.settings);
+        let (what, locations) = self.predicate.still_against(self.sights, self.moments, self.settings);
         let by = match self.limit.heal {
             Some(_) => format!(
                 "From {} on ({} after the end of all faults)",
@@ -111,7 +111,7 @@ impl Judged<'_> {
             ),
             None => "In the end".to_owned(),
         };
-        self.fail(format!("{what}. {by}, {}.", self.predicate.claim("must be")), marks)
+        self.fail(format!("{what}. {by}, {}.", self.predicate.claim("must be")), locations)
     }
 
     fn comes(&self) -> Finding {
@@ -123,7 +123,7 @@ impl Judged<'_> {
             return Finding::pass().with("since_ms", ms(moment.at.max(self.limit.from)));
         }
         let after = candidates.last().map_or(0, |(moment, _)| moment.after);
-        let (what, marks) = self.predicate.against(&self.sights[..after], self.settings);
+        let (what, locations) = self.predicate.against(&self.sights[..after], self.settings);
         let when = match self.limit.heal {
             Some(_) => {
                 format!("Between {} (the end of all faults) and {}", self.limit.from, self.limit.until)
@@ -133,14 +133,14 @@ impl Judged<'_> {
         let never = self.predicate.claim("was never");
         self.fail(
             format!("{when}, {never} (expected at least once). At the end of that time, {what}."),
-            marks,
+            locations,
         )
     }
 
-    fn fail(&self, reason: String, mut marks: Vec<Mark>) -> Finding {
-        marks.extend(self.limit.heal);
-        marks.sort_unstable();
-        Finding::fail(reason, marks)
+    fn fail(&self, reason: String, mut locations: Vec<Location>) -> Finding {
+        locations.extend(self.limit.heal);
+        locations.sort_unstable();
+        Finding::fail(reason, locations)
     }
 }
 

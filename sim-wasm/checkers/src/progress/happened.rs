@@ -154,7 +154,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     }
     // What is missing is seen where the run ends.
     let last = evidence.trace.events.len().checked_sub(1);
-    let last = last.map(|last| evidence.mark(EventId(u32::try_from(last).unwrap_or(u32::MAX))));
+    let last = last.map(|last| evidence.location(EventId(u32::try_from(last).unwrap_or(u32::MAX))));
     let finding = match missing.as_slice() {
         [] => Finding::pass(),
         _ => Finding::fail(

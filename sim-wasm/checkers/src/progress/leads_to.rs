@@ -214,7 +214,7 @@ impl Judge<'_> {
             self.within,
             self.then.words()
         );
-        Finding::fail(reason, vec![record.mark])
+        Finding::fail(reason, vec![record.location])
     }
 }
 

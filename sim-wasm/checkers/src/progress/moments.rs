@@ -3,7 +3,7 @@
 
 use super::condition::{Claim, Condition};
 use super::views::{Live, Sameness, Sight, called, whose};
-use crate::verdict::{Malformed, Mark};
+use crate::verdict::{Location, Malformed};
 use trace::{Settings, Time};
 
 /// What is asked of live nodes at a moment.
@@ -65,7 +65,7 @@ impl ClusterPredicate<'_> {
     }
 
     /// Why it did not hold after these sights, and where that is seen: "n2's `role` was \"follower\"".
-    pub(crate) fn against(&self, sights: &[Sight], settings: &Settings) -> (String, Vec<Mark>) {
+    pub(crate) fn against(&self, sights: &[Sight], settings: &Settings) -> (String, Vec<Location>) {
         let live = Live::after(sights);
         match &self.claim {
             _ if live.len() == 0 => ("there was no record of a live node".to_owned(), Vec::new()),
@@ -80,17 +80,17 @@ impl ClusterPredicate<'_> {
         sights: &[Sight],
         moments: &[Moment],
         settings: &Settings,
-    ) -> (String, Vec<Mark>) {
+    ) -> (String, Vec<Location>) {
         let Some(last) = moments.iter().rposition(|moment| !moment.holds) else {
             let first = moments.first().map_or(Time::ZERO, |moment| moment.at);
             return (format!("Before {first}, there was no record of a live node"), Vec::new());
         };
-        let (what, marks) = self.against(&sights[..moments[last].after], settings);
+        let (what, locations) = self.against(&sights[..moments[last].after], settings);
         let when = moments.get(last + 1).map_or_else(
             || "At the end of the run".to_owned(),
             |next| format!("From {} to {}", moments[last].at, next.at),
         );
-        (format!("{when}, {what}"), marks)
+        (format!("{when}, {what}"), locations)
     }
 
     /// The claim around a verb: "`role` must be \"leader\" on all live nodes".
@@ -103,32 +103,32 @@ impl ClusterPredicate<'_> {
         }
     }
 
-    fn against_each(&self, condition: &Condition, live: &Live) -> (String, Vec<Mark>) {
-        let marks = live.iter().map(|(_, _, record)| record.mark);
+    fn against_each(&self, condition: &Condition, live: &Live) -> (String, Vec<Location>) {
+        let locations = live.iter().map(|(_, _, record)| record.location);
         if self.is_one_enough {
             let all: Vec<String> = live.iter().map(|(who, value, _)| format!("{who}: {value}")).collect();
             let what = called(self.field);
             return (
                 format!("no live node's {what} was {} ({})", condition.words(), all.join(", ")),
-                marks.collect(),
+                locations.collect(),
             );
         }
         let bad = live
             .iter()
             .find(|(_, value, record)| !condition.holds(value, (record, self.field)).unwrap_or(false));
         bad.map_or_else(Default::default, |(who, value, record)| {
-            (format!("{} was {value}", whose(who, self.field)), vec![record.mark])
+            (format!("{} was {value}", whose(who, self.field)), vec![record.location])
         })
     }
 
-    fn against_same(&self, live: &Live, settings: &Settings) -> (String, Vec<Mark>) {
+    fn against_same(&self, live: &Live, settings: &Settings) -> (String, Vec<Location>) {
         let Some([(value, record), (other, its)]) = Sameness::of(settings).odd_pair(live) else {
-            let marks = live.iter().map(|(_, _, record)| record.mark).collect();
-            return ("only one node was alive, so there was nothing to compare".to_owned(), marks);
+            let locations = live.iter().map(|(_, _, record)| record.location).collect();
+            return ("only one node was alive, so there was nothing to compare".to_owned(), locations);
         };
-        let mut marks = vec![record.mark, its.mark];
-        marks.sort_unstable();
+        let mut locations = vec![record.location, its.location];
+        locations.sort_unstable();
         let (one, two) = (whose(&record.who, self.field), whose(&its.who, self.field));
-        (format!("{one} was {value}, but {two} was {other}"), marks)
+        (format!("{one} was {value}, but {two} was {other}"), locations)
     }
 }

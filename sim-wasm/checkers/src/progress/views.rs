@@ -3,7 +3,7 @@
 
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
-use crate::verdict::{Malformed, Mark};
+use crate::verdict::{Location, Malformed};
 use std::collections::BTreeMap;
 use trace::{EventId, EventKind, Phase, Setting, Settings, Takes, Time, Value};
 
@@ -78,7 +78,7 @@ pub(crate) fn sights<'a>(
     let first = records.iter().filter(wanted).find(|record| record.what != Value::Null);
     match first {
         Some(first) if found.iter().all(|sight| sight.value.is_none()) => Err(Malformed::at(
-            first.mark,
+            first.location,
             format!(
                 "no record has the field `{field}`; the first one, from {}, is {}",
                 first.who, first.what
@@ -158,11 +158,11 @@ fn have_the_same_elements(one: &[Value], other: &[Value]) -> bool {
 }
 
 /// When the faults had ended for the last time, and the event that says so.
-pub(crate) fn healed(evidence: &Evidence) -> Option<(Time, Mark, usize)> {
+pub(crate) fn healed(evidence: &Evidence) -> Option<(Time, Location, usize)> {
     let events = &evidence.trace.events;
     let index = events.iter().rposition(|event| event.kind == EventKind::Phase(Phase::Heal))?;
-    let mark = evidence.mark(EventId(u32::try_from(index).unwrap_or(u32::MAX)));
-    Some((events[index].at, mark, index))
+    let location = evidence.location(EventId(u32::try_from(index).unwrap_or(u32::MAX)));
+    Some((events[index].at, location, index))
 }
 
 /// When the last thing happened or was recorded.

@@ -3,7 +3,7 @@
 use super::views::{end, healed};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Malformed, Mark};
+use crate::verdict::{Finding, Location, Malformed};
 use std::collections::BTreeMap;
 use trace::settings::count;
 use trace::{EventId, EventKind, OpId, OpOutcome, Payload, ProcessId, Setting, Settings, Takes, Time, Value};
@@ -149,16 +149,16 @@ fn unserved(
     evidence: &Evidence,
     client: Option<ProcessId>,
     (from, until): (Time, Time),
-    (heal, call): (Mark, Moved),
+    (heal, call): (Location, Moved),
 ) -> Finding {
     let whose = client.map_or_else(String::new, |id| format!(" of {}", name(evidence, id)));
     let reason = format!(
         "No operation{whose} succeeded between {from} (the end of all faults) and {until}. The first open call was {}.",
         describe_call(evidence, call)
     );
-    let mut marks = vec![heal, mark(evidence, call)];
-    marks.sort_unstable();
-    Finding::fail(reason, marks)
+    let mut locations = vec![heal, location(evidence, call)];
+    locations.sort_unstable();
+    Finding::fail(reason, locations)
 }
 
 /// A wait under way: since when, and by which step it began.
@@ -249,15 +249,15 @@ fn waited(
         until.since(wait.since),
         wait.since
     );
-    Finding::fail(reason, vec![mark(evidence, wait.by)])
+    Finding::fail(reason, vec![location(evidence, wait.by)])
 }
 
 fn name(evidence: &Evidence, process: ProcessId) -> &str {
     evidence.trace.processes.get(process.index()).map_or("?", |info| info.name.as_str())
 }
 
-fn mark(evidence: &Evidence, event: Moved) -> Mark {
-    evidence.mark(EventId(u32::try_from(event.index).unwrap_or(u32::MAX)))
+fn location(evidence: &Evidence, event: Moved) -> Location {
+    evidence.location(EventId(u32::try_from(event.index).unwrap_or(u32::MAX)))
 }
 
 /// A call in words: "c1's `write`, sent at 12 ms".

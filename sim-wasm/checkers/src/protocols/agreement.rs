@@ -1,6 +1,6 @@
 //! Consensus as such: agreement, validity, integrity.
 
-use super::fields::{about, field, living, marks, named, number, other, word};
+use super::fields::{about, field, living, locations, named, number, other, word};
 use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
@@ -89,7 +89,7 @@ fn two(first: &Record, second: &Record, (decided, instance): (&str, &str)) -> Fi
         second.at,
         in_instance(second, instance)
     );
-    Finding::fail(reason, marks([first, second]))
+    Finding::fail(reason, locations([first, second]))
 }
 
 fn from_nowhere(record: &Record, value: &Value, instance: &str) -> Finding {
@@ -99,5 +99,5 @@ fn from_nowhere(record: &Record, value: &Value, instance: &str) -> Finding {
         record.who,
         in_instance(record, instance)
     );
-    Finding::fail(reason, marks([record]))
+    Finding::fail(reason, locations([record]))
 }

@@ -1,6 +1,6 @@
 //! Atomic commitment: a transaction commits everywhere or nowhere.
 
-use super::fields::{about, choice, living, marks, named, number, other, word};
+use super::fields::{about, choice, living, locations, named, number, other, word};
 use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
 use crate::verdict::{Finding, Malformed};
@@ -62,7 +62,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         if let Some((reason, witness)) =
             violation.or_else(|| transaction.too_early(record, decision, &participants))
         {
-            return Ok(Finding::fail(reason, marks(witness)));
+            return Ok(Finding::fail(reason, locations(witness)));
         }
     }
     let count = |commit| {

@@ -1,7 +1,7 @@
 //! Fencing: a resource takes nothing from a holder whose lock has passed on.
 
 use super::ballot::Ballot;
-use super::fields::{about, choice, field, living, marks, named, number, plain, word};
+use super::fields::{about, choice, field, living, locations, named, number, plain, word};
 use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
 use crate::verdict::{Finding, Malformed};
@@ -53,7 +53,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         let key = about(record, word("resource"));
         let highest = resources.entry(key).or_insert_with(|| (token.clone(), record));
         if let Some(reason) = check_token(highest, (&token, record), settings) {
-            return Ok(Finding::fail(reason, marks([highest.1, record])));
+            return Ok(Finding::fail(reason, locations([highest.1, record])));
         }
         if token > highest.0 {
             *highest = (token, record);

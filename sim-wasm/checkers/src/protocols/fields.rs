@@ -2,7 +2,7 @@
 //! that is not there; a dead node says nothing; a field of the wrong shape is no evidence.
 
 use crate::evidence::{Evidence, Record};
-use crate::verdict::{Malformed, Mark};
+use crate::verdict::{Location, Malformed};
 use crate::words::listed;
 use std::collections::BTreeMap;
 use trace::{Setting, Settings, Takes, Value};
@@ -28,7 +28,7 @@ pub(super) fn living(evidence: &Evidence) -> Result<Vec<&Record>, Malformed> {
             other => {
                 let message =
                     format!("the record of {} must be a map, or null after a crash, not {other}", record.who);
-                return Err(Malformed::at(record.mark, message));
+                return Err(Malformed::at(record.location, message));
             }
         }
     }
@@ -51,7 +51,7 @@ pub(super) fn must_be_shown(living: &[&Record], settings: &Settings, setting: &s
         "no record has the field `{field}`; that of {} has {shown}. If the field has another name, set `{setting}`",
         first.who
     );
-    Err(Malformed::at(first.mark, message))
+    Err(Malformed::at(first.location, message))
 }
 
 /// The fields of a record.
@@ -105,13 +105,13 @@ pub(super) fn read<'a, T>(
 /// A field has the wrong shape.
 pub(super) fn type_error(record: &Record, name: &str, shape: &str) -> Malformed {
     let found = record.get(name).unwrap_or(&ALONE);
-    Malformed::at(record.mark, format!("`{name}` of {} must be {shape}, not {found}", record.who))
+    Malformed::at(record.location, format!("`{name}` of {} must be {shape}, not {found}", record.who))
 }
 
 /// A field that must be there together with another.
 pub(super) fn missing(record: &Record, name: &str, because: &str) -> Malformed {
     let message = format!("{} {because}, but its record has no `{name}`: {}", record.who, record.what);
-    Malformed::at(record.mark, message)
+    Malformed::at(record.location, message)
 }
 
 /// One of two words.
@@ -147,11 +147,11 @@ impl<'a> Incarnations<'a> {
 }
 
 /// The places of a few records, in order.
-pub(super) fn marks<'a>(records: impl IntoIterator<Item = &'a Record>) -> Vec<Mark> {
-    let mut marks: Vec<Mark> = records.into_iter().map(|record| record.mark).collect();
-    marks.sort_unstable();
-    marks.dedup();
-    marks
+pub(super) fn locations<'a>(records: impl IntoIterator<Item = &'a Record>) -> Vec<Location> {
+    let mut locations: Vec<Location> = records.into_iter().map(|record| record.location).collect();
+    locations.sort_unstable();
+    locations.dedup();
+    locations
 }
 
 /// A number of things, for a result.

@@ -1,6 +1,6 @@
 //! Leases: no two nodes believe at the same moment that a lease is theirs.
 
-use super::fields::{about, field, living, marks, named, number, plain, read, word};
+use super::fields::{about, field, living, locations, named, number, plain, read, word};
 use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
 use crate::verdict::{Finding, Malformed};
@@ -58,7 +58,9 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         count += 1;
         claims.insert(who, (until, record));
         let others = claims.values().filter(|(end, other)| *end > record.at && other.who != who);
-        if let Some((end, other)) = others.min_by_key(|(_, other)| other.mark).filter(|_| until > record.at) {
+        if let Some((end, other)) =
+            others.min_by_key(|(_, other)| other.location).filter(|_| until > record.at)
+        {
             return Ok(overlap((other, *end), (record, until), &named(record, lock)));
         }
     }
@@ -96,5 +98,5 @@ fn overlap(
         second.who,
         second.at
     );
-    Finding::fail(reason, marks([first, second]))
+    Finding::fail(reason, locations([first, second]))
 }

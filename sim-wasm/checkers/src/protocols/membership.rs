@@ -1,6 +1,6 @@
 //! Nodes agree on who is a member.
 
-use super::fields::{field, list, living, marks, must_be_shown, number, plain, word};
+use super::fields::{field, list, living, locations, must_be_shown, number, plain, word};
 use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
 use crate::verdict::{Finding, Malformed};
@@ -67,7 +67,7 @@ fn by_view(living: &[&Record], name: &str, view: &str) -> Result<Finding, Malfor
                 record.at,
                 difference(first, &members)
             );
-            return Ok(Finding::fail(reason, marks([*by, *record])));
+            return Ok(Finding::fail(reason, locations([*by, *record])));
         }
         if by.who != record.who {
             shared.insert(plain(version));
@@ -110,7 +110,7 @@ fn at_the_end(evidence: &Evidence, name: &str) -> Result<Finding, Malformed> {
                 record.at,
                 difference(first, members)
             );
-            return Ok(Finding::fail(reason, marks([*by, *record])));
+            return Ok(Finding::fail(reason, locations([*by, *record])));
         }
     }
     Ok(Finding::pass().with("nodes", number(shown.len())))

@@ -1,6 +1,6 @@
 //! Mutual exclusion: a lock has one holder at a time.
 
-use super::fields::{about, field, living, marks, named, number, plain, word};
+use super::fields::{about, field, living, locations, named, number, plain, word};
 use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
 use crate::verdict::{Finding, Malformed};
@@ -78,5 +78,5 @@ fn too_many(record: &Record, holders: &BTreeMap<&str, &Record>, most: usize, loc
         listed(&since, "nobody"),
         counted(most, "holder")
     );
-    Finding::fail(reason, marks(holders.values().copied()))
+    Finding::fail(reason, locations(holders.values().copied()))
 }

@@ -1,7 +1,7 @@
 //! Paxos: at most one value is chosen.
 
 use super::ballot::Ballot;
-use super::fields::{about, field, living, marks, missing, must_be_shown, named, number, word};
+use super::fields::{about, field, living, locations, missing, must_be_shown, named, number, word};
 use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
@@ -144,5 +144,5 @@ fn two(first: &Choice<'_>, second: &Choice<'_>, slot: &str) -> Finding {
         by(second),
         second.how
     );
-    Finding::fail(reason, marks(first.shown_by.iter().chain(&second.shown_by).copied()))
+    Finding::fail(reason, locations(first.shown_by.iter().chain(&second.shown_by).copied()))
 }

@@ -1,7 +1,7 @@
 //! Paxos: an acceptor keeps its promises, over restarts too.
 
 use super::ballot::Ballot;
-use super::fields::{Incarnations, about, is_shown, living, marks, must_be_shown, number, word};
+use super::fields::{Incarnations, about, is_shown, living, locations, must_be_shown, number, word};
 use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
 use crate::verdict::{Finding, Malformed};
@@ -137,5 +137,5 @@ fn broken(
         "At {}, {} {has} ballot {}, although it {had} ballot {} at {}. {why}{restart}",
         now.record.at, now.record.who, now.ballot, before.ballot, before.record.at
     );
-    Some(Finding::fail(reason, marks([before.record, now.record])))
+    Some(Finding::fail(reason, locations([before.record, now.record])))
 }

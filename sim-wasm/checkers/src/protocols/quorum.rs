@@ -1,6 +1,6 @@
 //! Quorums meet.
 
-use super::fields::{about, choice, field, int, list, living, marks, missing, number, plain, word};
+use super::fields::{about, choice, field, int, list, living, locations, missing, number, plain, word};
 use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
 use crate::verdict::{Finding, Malformed};
@@ -106,7 +106,7 @@ fn apart(first: Quorum<'_>, second: Quorum<'_>) -> Finding {
     };
     let reason =
         format!("{}, and {}. These quorums have no common node. {why}", describe(first), describe(second));
-    Finding::fail(reason, marks([first.2, second.2]))
+    Finding::fail(reason, locations([first.2, second.2]))
 }
 
 /// Whether the sizes of a record are too small.
@@ -129,13 +129,13 @@ fn small(
             "{who} reads from {read} and writes to {write} of {all} replicas. R + W must be greater than N, or a read can miss \
              the last write."
         );
-        return Ok(Some(Finding::fail(reason, marks([record]))));
+        return Ok(Some(Finding::fail(reason, locations([record]))));
     }
     if writes_meet && write.saturating_mul(2) <= all {
         let reason = format!(
             "{who} writes to {write} of {all} replicas. 2 W must be greater than N, or two writes can reach different replicas."
         );
-        return Ok(Some(Finding::fail(reason, marks([record]))));
+        return Ok(Some(Finding::fail(reason, locations([record]))));
     }
     Ok(None)
 }

@@ -3,7 +3,7 @@
 use super::graph::{Graph, Leg, Link};
 use super::model::{INITIAL, Transaction};
 use super::words::{Deed, Words};
-use crate::verdict::Mark;
+use crate::verdict::Location;
 
 /// A chain while it is put together.
 pub(super) struct Chain<'g, 'm, 'a> {
@@ -64,7 +64,7 @@ impl<'g, 'm, 'a> Chain<'g, 'm, 'a> {
     }
 
     /// The chain told, and the places that show it. What did nothing that matters is left out.
-    pub fn describe(self) -> (String, Vec<Mark>) {
+    pub fn describe(self) -> (String, Vec<Location>) {
         let words = Words(self.graph.model);
         let clauses: Vec<&Clause> =
             self.clauses.iter().filter(|clause| clause.at != INITIAL && !clause.deeds.is_empty()).collect();
@@ -79,7 +79,7 @@ impl<'g, 'm, 'a> Chain<'g, 'm, 'a> {
                 (_, Link::Inferred(_)) => format!("; later, as shown above, {whole}"),
             });
         }
-        let marks = clauses.iter().map(|clause| self.graph.model.mark(clause.at)).collect();
-        (description, marks)
+        let locations = clauses.iter().map(|clause| self.graph.model.location(clause.at)).collect();
+        (description, locations)
     }
 }

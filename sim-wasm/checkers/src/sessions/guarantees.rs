@@ -79,7 +79,8 @@ fn overwritten(
         "{} (expected its own write {mine} or a newer value). {wrote}. {because}.",
         words.returned(reader, &old)
     );
-    let mut witness: Vec<_> = early.into_iter().chain([written, reader]).map(|one| model.mark(one)).collect();
+    let mut witness: Vec<_> =
+        early.into_iter().chain([written, reader]).map(|one| model.location(one)).collect();
     witness.sort_unstable();
     witness.dedup();
     Failure { reason, witness, anomalies: Vec::new() }.named("read-your-writes")

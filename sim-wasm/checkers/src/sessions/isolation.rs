@@ -160,8 +160,11 @@ fn changed(
     let words = Words(model);
     let read = words.deeds(reader, &[Read { key, from: first }, Read { key, from: then }]);
     let reason = format!("{read}. All reads of a transaction must see the same state.");
-    let mut witness: Vec<_> =
-        [first, then, reader].into_iter().filter(|one| *one != INITIAL).map(|one| model.mark(one)).collect();
+    let mut witness: Vec<_> = [first, then, reader]
+        .into_iter()
+        .filter(|one| *one != INITIAL)
+        .map(|one| model.location(one))
+        .collect();
     witness.sort_unstable();
     Failure { reason, witness, anomalies: Vec::new() }.named("non-repeatable-read")
 }

@@ -6,7 +6,7 @@
 use super::reads::{Odd, Sources};
 use super::steps::{Names, RegisterStep, parse_steps};
 use crate::history::{History, Operation};
-use crate::verdict::{Malformed, Mark};
+use crate::verdict::{Location, Malformed};
 use indexmap::IndexMap;
 use rustc_hash::FxBuildHasher;
 use std::ops::Range;
@@ -160,7 +160,7 @@ impl<'a> Model<'a> {
     }
 
     /// Where a transaction is best seen: a lone write where it was called, all others where they returned.
-    pub fn mark(&self, transaction: Transaction) -> Mark {
+    pub fn location(&self, transaction: Transaction) -> Location {
         let operation = self.operation(transaction);
         let returned = operation.returned.filter(|_| operation.f != "write");
         returned.unwrap_or(operation.called)

@@ -4,7 +4,7 @@ use super::chain::Chain;
 use super::graph::{Graph, Inference, Leg, Link, Via};
 use super::model::{INITIAL, Transaction};
 use super::words::{Deed, Words};
-use crate::verdict::{Failure, Mark};
+use crate::verdict::{Failure, Location};
 
 /// Why a reader had to know of what it overlooked, in a check's words, as half a sentence.
 pub(super) type Because = fn(&Words, &Inference) -> String;
@@ -78,7 +78,7 @@ struct Story<'g, 'm, 'a> {
     graph: &'g Graph<'m, 'a>,
     words: Words<'m, 'a>,
     because: Because,
-    witness: Vec<Mark>,
+    witness: Vec<Location>,
 }
 
 impl Story<'_, '_, '_> {
@@ -170,8 +170,8 @@ impl Story<'_, '_, '_> {
     }
 
     fn describe_chain(&mut self, chain: Chain) -> String {
-        let (description, marks) = chain.describe();
-        self.witness.extend(marks);
+        let (description, locations) = chain.describe();
+        self.witness.extend(locations);
         description
     }
 }

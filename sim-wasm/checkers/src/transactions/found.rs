@@ -2,7 +2,7 @@
 
 use super::models::Names;
 use super::reading::{Action, INITIAL, Micro, Transactions, Writes};
-use crate::verdict::Mark;
+use crate::verdict::Location;
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -104,10 +104,11 @@ impl Transactions<'_> {
 
     /// The places of transactions, in order.
     #[must_use]
-    pub fn marks(&self, transactions: &[u32]) -> Vec<Mark> {
-        let mut marks: Vec<Mark> = transactions.iter().flat_map(|&by| self.operation(by).marks()).collect();
-        marks.sort_unstable();
-        marks.dedup();
-        marks
+    pub fn locations(&self, transactions: &[u32]) -> Vec<Location> {
+        let mut locations: Vec<Location> =
+            transactions.iter().flat_map(|&by| self.operation(by).locations()).collect();
+        locations.sort_unstable();
+        locations.dedup();
+        locations
     }
 }

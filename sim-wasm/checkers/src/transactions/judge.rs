@@ -159,7 +159,7 @@ fn link_time(all: &Transactions<'_>, time: Option<Relation>, graph: &mut Graph) 
                 (0_u32..).zip(&all.all).filter(|(_, transaction)| transaction.fate != Fate::Aborted);
             let mut calls: Vec<(u32, u32)> =
                 happened.map(|(by, _)| (all.operation(by).called.0, by)).collect();
-            let returned = |by: u32| all.operation(by).returned.map(|mark| (mark.0, by));
+            let returned = |by: u32| all.operation(by).returned.map(|location| (location.0, by));
             let mut returns: Vec<(u32, u32)> = committed().filter_map(|(by, _)| returned(by)).collect();
             calls.sort_unstable();
             returns.sort_unstable();
@@ -171,7 +171,7 @@ fn link_time(all: &Transactions<'_>, time: Option<Relation>, graph: &mut Graph) 
                 let operation = all.operation(by);
                 let Some(last) = last.get_mut(operation.process as usize) else { continue };
                 let is_after = |before: &u32| {
-                    all.operation(*before).returned.is_none_or(|mark| mark <= operation.called)
+                    all.operation(*before).returned.is_none_or(|location| location <= operation.called)
                 };
                 if let Some(before) = last.filter(is_after) {
                     graph.link(before, by, Relation::Process, super::graph::NO_KEY);
@@ -330,7 +330,7 @@ impl Judging<'_> {
                 anomalies.push(Anomaly {
                     name: name.clone(),
                     reason,
-                    witness: self.all.marks(&case.transactions),
+                    witness: self.all.locations(&case.transactions),
                 });
             }
         }

@@ -3,7 +3,7 @@
 
 use crate::history::{Ending, History, Operation};
 use crate::intern::Interner;
-use crate::verdict::{Malformed, Mark};
+use crate::verdict::{Location, Malformed};
 use crate::words::counted;
 use indexmap::IndexMap;
 use indexmap::map::Entry;
@@ -193,10 +193,10 @@ impl<'a> Transactions<'a> {
         reply: Option<&'a Value>,
         by: u32,
         first: usize,
-        mark: Mark,
+        location: Location,
     ) -> Result<(), Malformed> {
         let (word, key) =
-            word_and_key(micro_op).ok_or_else(|| Malformed::at(mark, self.unreadable(micro_op)))?;
+            word_and_key(micro_op).ok_or_else(|| Malformed::at(location, self.unreadable(micro_op)))?;
         let key = self.keys.number(key);
         if word == "r" {
             if let Some(read) = reply.filter(|_| self.writes == Writes::Append) {
@@ -207,16 +207,23 @@ impl<'a> Transactions<'a> {
             return Ok(());
         }
         let value = third(micro_op).filter(|value| word == self.writes.word() && **value != Value::Null);
-        let value = value.ok_or_else(|| Malformed::at(mark, self.unreadable(micro_op)))?;
-        self.write(key, value, by, first, mark)
+        let value = value.ok_or_else(|| Malformed::at(location, self.unreadable(micro_op)))?;
+        self.write(key, value, by, first, location)
     }
 
-    fn write(&mut self, key: u32, value: &Value, by: u32, first: usize, mark: Mark) -> Result<(), Malformed> {
+    fn write(
+        &mut self,
+        key: u32,
+        value: &Value,
+        by: u32,
+        first: usize,
+        location: Location,
+    ) -> Result<(), Malformed> {
         let version = self.new_version(key, value);
         let micro = u32::try_from(self.micros.len()).unwrap_or(u32::MAX);
         let Entry::Vacant(entry) = self.written.entry(version) else {
             return Err(Malformed::at(
-                mark,
+                location,
                 format!(
                     "{value} is written to {} twice, but all writes to a key must differ, so that a read shows its write",
                     self.key(key)

@@ -239,12 +239,12 @@ impl<'a> Versions<'a> {
                 let operation = self.all.operation(touch.by);
                 events.push((operation.called.0, false, touch));
                 let returned = operation.returned.filter(|_| self.all.fate(touch.by) == Fate::Committed);
-                events.extend(returned.map(|mark| (mark.0, true, touch)));
+                events.extend(returned.map(|location| (location.0, true, touch)));
             }
             // A call at the moment of a return is not after it.
-            events.sort_by_key(|(mark, is_return, touch)| (*mark, *is_return, touch.by));
+            events.sort_by_key(|(location, is_return, touch)| (*location, *is_return, touch.by));
             let mut done: Vec<(u32, VersionId)> = Vec::new();
-            for (mark, is_return, touch) in events {
+            for (location, is_return, touch) in events {
                 let (Some(first), Some(end)) = (touch.read.or(touch.write), touch.write.or(touch.read))
                 else {
                     continue;
@@ -252,7 +252,7 @@ impl<'a> Versions<'a> {
                 if is_return {
                     let called = self.all.operation(touch.by).called.0;
                     done.retain(|(returned, _)| *returned >= called);
-                    done.push((mark, end));
+                    done.push((location, end));
                 } else {
                     constraints.extend(done.iter().map(|(_, before)| (key, *before, first)));
                 }
@@ -288,7 +288,7 @@ mod tests {
     use super::*;
     use crate::history::{Ending, History, Operation};
     use crate::transactions::reading::Writes;
-    use crate::verdict::Mark;
+    use crate::verdict::Location;
     use trace::Time;
 
     /// Writes of one key by processes of their own, each called and returned at these moments.
@@ -302,8 +302,8 @@ mod tests {
                 f: "txn".to_owned(),
                 input: txn.clone(),
                 ending: Ending::Ok(txn),
-                called: Mark(called),
-                returned: Some(Mark(returned)),
+                called: Location(called),
+                returned: Some(Location(returned)),
                 called_at: Time::ZERO,
                 returned_at: None,
                 is_final: false,

@@ -3,7 +3,7 @@
 pub mod objects;
 
 use super::common::Dice;
-use checkers::{Ending, Evidence, History, Mark, Operation};
+use checkers::{Ending, Evidence, History, Location, Operation};
 use objects::{act, agrees, start};
 use trace::{Time, Value};
 
@@ -70,7 +70,7 @@ impl Making {
             f: f.to_owned(),
             input,
             ending: Ending::Open,
-            called: Mark(self.now),
+            called: Location(self.now),
             returned: None,
             called_at: Time::from_ms(u64::from(self.now)),
             returned_at: None,
@@ -107,7 +107,7 @@ impl Making {
             Some(output) => Ending::Ok(trimmed(&operation.f, &operation.input, output, dice)),
             None => Ending::Failed { with: Value::Null },
         };
-        operation.returned = Some(Mark(self.now));
+        operation.returned = Some(Location(self.now));
         one.operation = None;
     }
 }
@@ -142,12 +142,12 @@ fn retimed(history: &mut History, dice: &mut Dice) {
         let (index, is_call) = next[process];
         now += 1;
         if is_call && index < own[process].len() {
-            own[process][index].called = Mark(now);
+            own[process][index].called = Location(now);
             ordered.push((process, index));
             next[process].1 = false;
         } else if !is_call {
             let operation = &mut own[process][index];
-            operation.returned = operation.returned.map(|_| Mark(now));
+            operation.returned = operation.returned.map(|_| Location(now));
             next[process] = (index + 1, true);
         }
     }
@@ -274,7 +274,7 @@ pub fn options(model: &str) -> Vec<(String, Value)> {
 /// A history to read, when something is wrong with it.
 pub fn format_history(history: &History) -> String {
     let line = |operation: &Operation| {
-        let returned = operation.returned.map_or_else(|| "-".to_owned(), |mark| mark.0.to_string());
+        let returned = operation.returned.map_or_else(|| "-".to_owned(), |location| location.0.to_string());
         let ending = match &operation.ending {
             Ending::Ok(output) => format!("ok {output}"),
             Ending::Failed { .. } => "failed".to_owned(),

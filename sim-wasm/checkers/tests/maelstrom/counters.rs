@@ -2,7 +2,7 @@
 
 use crate::common::Dice;
 use crate::world::{Model, RUNS, Tally, describe_history, failed, found, history, map, result, verdict};
-use checkers::{Ending, History, Mark, Operation, check};
+use checkers::{Ending, History, Location, Operation, check};
 use std::collections::BTreeSet;
 use trace::{Time, Value};
 
@@ -115,7 +115,7 @@ fn many_equal_adds_of_which_nobody_knows_are_no_search() {
         f: "add".to_owned(),
         input: map([("delta", Value::Int(delta))]),
         ending: Ending::Open,
-        called: Mark(1),
+        called: Location(1),
         returned: None,
         called_at: Time::ZERO,
         returned_at: None,

@@ -2,7 +2,7 @@
 
 use crate::common::Dice;
 use checkers::formats::netsplit;
-use checkers::{Check, Ending, Evidence, Mark, Refused, check};
+use checkers::{Check, Ending, Evidence, Location, Refused, check};
 use std::path::Path;
 use trace::{Time, Value};
 
@@ -117,7 +117,8 @@ fn what_makes_no_sense_is_refused_with_what_would() {
         let evidence = netsplit::read(text).unwrap();
         let refused = check(name).unwrap().judge(&evidence, &[]).expect_err(text);
         let Refused::Evidence(malformed) = refused else { panic!("{text}: {refused:?}") };
-        let actual = format!("{}: {}", malformed.mark.map_or(0, |mark| mark.0), malformed.message);
+        let actual =
+            format!("{}: {}", malformed.location.map_or(0, |location| location.0), malformed.message);
         assert!(actual.starts_with(message), "{text}: {actual}");
     }
 }
@@ -185,7 +186,7 @@ fn spoil(dice: &mut Dice, evidence: &mut Evidence) {
         3 => history.operations[one].ending = Ending::Open,
         4 => history.operations[one].ending = Ending::Failed { with: odd },
         5 => history.operations[one].ending = history.operations[other].ending.clone(),
-        6 => history.operations[one].returned = dice.falls(1, 2).then_some(Mark(dice.below(20) as u32)),
+        6 => history.operations[one].returned = dice.falls(1, 2).then_some(Location(dice.below(20) as u32)),
         7 => history.operations[one].called_at = Time(*dice.one_of(&[0, 5, u64::MAX])),
         8 => history.is_timed = !history.is_timed,
         9 => replace(dice, &mut history.operations[one].input, odd),

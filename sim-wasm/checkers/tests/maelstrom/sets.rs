@@ -2,7 +2,7 @@
 
 use crate::common::Dice;
 use crate::world::{Model, RUNS, Tally, describe_history, failed, found, history, map, result, verdict};
-use checkers::{Ending, Finding, History, Mark, Operation, check};
+use checkers::{Ending, Finding, History, Location, Operation, check};
 use trace::{Time, Value};
 
 /// Two replicas that exchange what they have now and then.
@@ -126,7 +126,7 @@ fn expected(history: &History, names: [&str; 3]) -> Expected {
         }
         let Some(begin) = begin else { continue };
         let reads = reads.iter().filter(|(read, _)| read.returned.unwrap() > begin);
-        let mut known: Option<(Mark, Time)> = None;
+        let mut known: Option<(Location, Time)> = None;
         let acknowledged = adds.iter().filter(|add| add.is_ok()).copied();
         for operation in acknowledged.chain(reads.clone().filter(|read| has(read)).map(|(read, _)| *read)) {
             let at = (operation.returned.unwrap(), operation.returned_at.unwrap());
@@ -136,21 +136,21 @@ fn expected(history: &History, names: [&str; 3]) -> Expected {
             reads.clone().filter(|read| has(read) == wanted).map(|(read, _)| *read).next_back()
         };
         let (present, absent) = (last(true), last(false));
-        let mark = |read: Option<&Operation>| read.map_or(-1, |read| i64::from(read.called.0));
+        let location = |read: Option<&Operation>| read.map_or(-1, |read| i64::from(read.called.0));
         let since_known = |read: Option<&Operation>| {
             let (Some(read), Some((_, known))) = (read, known) else { return 0 };
             // In nanoseconds, with the one that Jepsen adds.
             let nanoseconds = i128::from(read.called_at.0) * 1_000 + 1 - i128::from(known.0) * 1_000;
             u64::try_from(nanoseconds.max(0) / 1_000_000).unwrap()
         };
-        if present.is_some() && mark(absent) < mark(present) {
+        if present.is_some() && location(absent) < location(present) {
             expected.stable_count += 1;
             expected.stable_latencies.push(since_known(absent));
             if since_known(absent) > 0 {
                 expected.lists[2].push(element);
             }
-        } else if known.is_some_and(|(known, _)| i64::from(known.0) < mark(absent))
-            && mark(present) < mark(absent)
+        } else if known.is_some_and(|(known, _)| i64::from(known.0) < location(absent))
+            && location(present) < location(absent)
         {
             expected.lists[0].push(element);
             expected.lost_latencies.push(since_known(present));

@@ -1,7 +1,7 @@
 //! Random small histories: a few clients ask a model of a cluster, which answers as it likes.
 
 use crate::common::Dice;
-use checkers::{Check, Ending, Evidence, Finding, History, Mark, Operation, Verdict};
+use checkers::{Check, Ending, Evidence, Finding, History, Location, Operation, Verdict};
 use trace::{Time, Value};
 
 /// How many random histories each twin is held against.
@@ -22,9 +22,9 @@ pub fn history(dice: &mut Dice, model: &mut dyn Model, clients: u64, (calls, fin
     for client in 0..clients {
         under_way.push((history.process_number(&format!("c{client}")), None));
     }
-    let (mut mark, mut now, mut issued) = (0, 0, 0);
+    let (mut location, mut now, mut issued) = (0, 0, 0);
     while issued < calls + finals || under_way.iter().any(|(_, operation)| operation.is_some()) {
-        mark += 1;
+        location += 1;
         now += dice.below(3_000);
         let client = usize::try_from(dice.below(clients)).unwrap();
         let (process, operation) = under_way[client];
@@ -35,11 +35,11 @@ pub fn history(dice: &mut Dice, model: &mut dyn Model, clients: u64, (calls, fin
             Some(index) => {
                 let ending = model.respond(dice, &history.operations[index]);
                 let operation = &mut history.operations[index];
-                operation.returned = (ending != Ending::Open).then_some(Mark(mark));
+                operation.returned = (ending != Ending::Open).then_some(Location(location));
                 operation.returned_at = Some(Time(now));
                 operation.ending = ending;
                 let is_open = operation.is_open();
-                let next = format!("c{client}/{mark}");
+                let next = format!("c{client}/{location}");
                 under_way[client] = (if is_open { history.process_number(&next) } else { process }, None);
             }
             None if issued < calls + finals && !must_wait => {
@@ -52,7 +52,7 @@ pub fn history(dice: &mut Dice, model: &mut dyn Model, clients: u64, (calls, fin
                     f: f.to_owned(),
                     input,
                     ending: Ending::Open,
-                    called: Mark(mark),
+                    called: Location(location),
                     returned: None,
                     called_at: Time(now),
                     returned_at: None,
@@ -92,7 +92,7 @@ pub fn describe_history(history: &History) -> String {
         format!(
             "{:?}..{:?} {} {} {} {} -> {:?} {}",
             operation.called.0,
-            operation.returned.map(|mark| mark.0),
+            operation.returned.map(|location| location.0),
             operation.called_at,
             history.process(operation),
             operation.f,

@@ -2,7 +2,7 @@
 
 use crate::twins::options;
 use checkers::formats::netsplit;
-use checkers::{Mark, Refused, check};
+use checkers::{Location, Refused, check};
 
 /// Check, setting, evidence, the line and the words; line 0 is none.
 type Row = (&'static str, &'static [(&'static str, &'static str)], &'static str, u32, &'static str);
@@ -191,8 +191,8 @@ fn what_is_no_evidence_is_told_with_its_place() {
         match check(name).unwrap().judge(&evidence, &options(set)) {
             Err(Refused::Evidence(error)) => {
                 assert_eq!(
-                    (error.mark, error.message.as_str()),
-                    (Some(Mark(*line)), *message),
+                    (error.location, error.message.as_str()),
+                    (Some(Location(*line)), *message),
                     "{name}: {text}"
                 );
             }

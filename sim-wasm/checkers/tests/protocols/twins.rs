@@ -1,7 +1,7 @@
 //! What the twins share: records, their fields, and the comparison of verdicts.
 
 use crate::common::Dice;
-use checkers::{Evidence, Mark, Record, Verdict, check};
+use checkers::{Evidence, Location, Record, Verdict, check};
 use trace::{Time, Value};
 
 /// Random sequences for each check.
@@ -20,8 +20,8 @@ pub struct Run {
 impl Run {
     /// Something becomes known of somebody.
     pub fn note(&mut self, who: &str, what: Value) {
-        let mark = Mark(self.records.len() as u32 + 1);
-        self.records.push(Record { mark, at: Time(self.now_ms * 1_000), who: who.to_owned(), what });
+        let location = Location(self.records.len() as u32 + 1);
+        self.records.push(Record { location, at: Time(self.now_ms * 1_000), who: who.to_owned(), what });
     }
 
     /// Time passes.
@@ -105,7 +105,7 @@ fn is_shown_by_its_witness(name: &str, records: &[Record], options: &[(String, V
     let finding = check(name).unwrap().judge(&evidence, options).unwrap();
     let witness = &finding.failure().unwrap().witness;
     let shown: Vec<Record> =
-        records.iter().filter(|record| witness.contains(&record.mark)).cloned().collect();
+        records.iter().filter(|record| witness.contains(&record.location)).cloned().collect();
     let is_whole = witness.is_sorted() && shown.len() == witness.len();
     is_whole && (BY_THE_OTHERS.contains(&name) || verdict(name, &shown, options) == Some(false))
 }

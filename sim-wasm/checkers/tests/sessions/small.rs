@@ -1,7 +1,7 @@
 //! Small random histories of sessions, as plain lists, and as evidence.
 
 use crate::common::Dice;
-use checkers::{Ending, Evidence, History, Mark, Operation};
+use checkers::{Ending, Evidence, History, Location, Operation};
 use trace::{Time, Value};
 
 /// One step of a transaction. Keys are numbers; the value 0 is the state before any write.
@@ -133,8 +133,8 @@ pub fn evidence(small: &Small) -> Evidence {
                 End::Failed => Ending::Failed { with: Value::Null },
                 End::Open => Ending::Open,
             },
-            called: Mark(2 * index),
-            returned: (transaction.end != End::Open).then_some(Mark(2 * index + 1)),
+            called: Location(2 * index),
+            returned: (transaction.end != End::Open).then_some(Location(2 * index + 1)),
             called_at: Time::ZERO,
             returned_at: None,
             is_final: false,

@@ -16,12 +16,12 @@ impl Changes {
     /// The whole file was written anew, with `length` bytes.
     pub fn whole(length: usize) -> Self {
         let mut changes = Self { kept: Some(0), written: BTreeMap::new() };
-        changes.mark(0, length);
+        changes.mark_written(0, length);
         changes
     }
 
     /// The bytes from `start` to before `end` were written.
-    pub fn mark(&mut self, mut start: usize, mut end: usize) {
+    pub fn mark_written(&mut self, mut start: usize, mut end: usize) {
         if start >= end {
             return;
         }
@@ -81,7 +81,7 @@ impl Patch {
         if let Some(kept) = self.kept {
             changes.cut(kept);
         }
-        self.pieces.iter().for_each(|(start, piece)| changes.mark(*start, start + piece.len()));
+        self.pieces.iter().for_each(|(start, piece)| changes.mark_written(*start, start + piece.len()));
     }
 
     /// Flips bits of a byte, where it is among what was written.

@@ -51,7 +51,7 @@ impl File {
     /// Makes it `length` long at least, with zeros.
     pub fn extend(&mut self, length: usize) {
         if length > self.content.len() {
-            self.open.mark(self.content.len(), length);
+            self.open.mark_written(self.content.len(), length);
             self.content.resize(length, 0);
         }
     }
@@ -60,7 +60,7 @@ impl File {
     pub fn overwrite(&mut self, at: usize, data: &[u8]) {
         let end = at + data.len();
         self.content[at..end].copy_from_slice(data);
-        self.open.mark(at, end);
+        self.open.mark_written(at, end);
     }
 
     /// Cuts it off after `length` bytes; a shorter file stays as it is.

@@ -71,7 +71,7 @@ impl Streams {
         found.rules = rules.sound();
         for side in Side::BOTH {
             let socket = Socket { connection, side };
-            self.mark(socket);
+            self.mark_dirty(socket);
             self.notify_if_writable(socket);
         }
     }
@@ -97,7 +97,7 @@ impl Streams {
     }
 
     /// Notes that an end may have something to send.
-    fn mark(&mut self, socket: Socket) {
+    fn mark_dirty(&mut self, socket: Socket) {
         if let Some(pipe) = self.at(socket).pipe_mut(socket.side)
             && !std::mem::replace(&mut pipe.queued, true)
         {
@@ -155,7 +155,7 @@ impl Streams {
     /// An end is over, and its peer is not being told: it may have to find out.
     fn fall_silent(&mut self, socket: Socket) {
         self.at(socket).end_mut(socket.side).silent = true;
-        self.mark(socket.other());
+        self.mark_dirty(socket.other());
     }
 
     /// Closes the ends of a connection whose directions have both come to their end.

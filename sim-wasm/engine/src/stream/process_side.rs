@@ -34,7 +34,7 @@ impl Streams {
         let rules = connection.rules;
         let pipe = connection.pipe_mut(socket.side).filter(|pipe| !pipe.ending).ok_or(StreamError::Ended)?;
         let taken = pipe.write(bytes, rules);
-        self.mark(socket);
+        self.mark_dirty(socket);
         Ok(taken)
     }
 
@@ -57,7 +57,7 @@ impl Streams {
         let Some(pipe) = self.at(socket).pipe_mut(socket.side.other()) else { return Ok(Read::End) };
         let read = pipe.read(limit);
         if matches!(read, Read::Bytes(_)) {
-            self.mark(socket.other());
+            self.mark_dirty(socket.other());
             self.settle(socket.connection);
         }
         Ok(read)
@@ -72,7 +72,7 @@ impl Streams {
         self.state(socket).check()?;
         if let Some(pipe) = self.at(socket).pipe_mut(socket.side) {
             (pipe.ending, pipe.short) = (true, false);
-            self.mark(socket);
+            self.mark_dirty(socket);
         }
         Ok(())
     }

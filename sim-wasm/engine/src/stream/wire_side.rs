@@ -185,7 +185,7 @@ impl Streams {
             (What::Opened, _) => {
                 self.at(socket).end_mut(socket.side).state = State::Open;
                 self.notify(socket, Notice::Opened);
-                self.mark(socket);
+                self.mark_dirty(socket);
             }
             // The first has acted, the second acts without waiting for others; an open end has its pipes.
             (What::Open | What::Reset | What::Bytes(_) | What::End, _) => {}

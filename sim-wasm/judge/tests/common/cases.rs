@@ -99,10 +99,10 @@ pub fn cases(text: &str) -> Vec<Case> {
     let case = |part: &str| {
         let (name, rest) = part.split_once('\n').expect("a name");
         let (expected, program) = rest.split_once('\n').expect("what must be said");
-        let (mark, expected) = expected.split_once(' ').expect("a mark and words");
-        assert!(mark == "#>" || mark == "#-", "{name}: what does {mark:?} mean?");
+        let (marker, expected) = expected.split_once(' ').expect("a mark and words");
+        assert!(marker == "#>" || marker == "#-", "{name}: what does {marker:?} mean?");
         let program = format!("{IMPORTS}\n{program}");
-        Case { name: name.to_owned(), program, expected: expected.to_owned(), at_a_line: mark == "#>" }
+        Case { name: name.to_owned(), program, expected: expected.to_owned(), at_a_line: marker == "#>" }
     };
     let cases: Vec<Case> = text.split("\n#### ").skip(1).map(case).collect();
     assert!(cases.len() > 5, "a file of few cases is read wrongly");

@@ -213,11 +213,12 @@ impl Program for Counter {
     }
 
     fn variables(&self) -> Fields {
-        let marks = self.windows.iter().map(|(client, window)| (&**client, Value::Int(window.done_below)));
+        let watermarks =
+            self.windows.iter().map(|(client, window)| (&**client, Value::Int(window.done_below)));
         vec![
             ("total", Value::Int(self.total)),
             ("answers_for_one_client", self.responses_max()),
-            ("marks", Value::map(marks)),
+            ("marks", Value::map(watermarks)),
         ]
     }
 }

@@ -1,7 +1,7 @@
 //! The files that a scenario is made of: `scenarios.py` and the modules of `lib` that it imports. Each has its own
 //! names (see [`super::names`]), and what goes wrong in `lib` is told with its line there and the scenario's.
 
-use super::names::{self, Missing, Names, columns_of_marks, unmarked};
+use super::names::{self, Missing, Names, markers_before, unmarked};
 use super::script::explain_exception;
 use crate::explain::shortened;
 use crate::source::{Script, SourceText};
@@ -45,8 +45,8 @@ impl Files {
         for frame in &mut diagnostic.frames {
             let line =
                 main.script.text.lines().nth(frame.line.saturating_sub(1) as usize).unwrap_or_default();
-            frame.column -= columns_of_marks(line, frame.column);
-            frame.column_end -= columns_of_marks(line, frame.column_end);
+            frame.column -= markers_before(line, frame.column);
+            frame.column_end -= markers_before(line, frame.column_end);
             frame.function = frame.function.as_deref().map(unmarked);
         }
         diagnostic.message = unmarked(&diagnostic.message);

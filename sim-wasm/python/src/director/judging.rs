@@ -6,7 +6,7 @@ use super::names::unmarked;
 use super::stage::Verdict;
 use crate::session::HostResponse;
 use crate::values::{seen, to_python};
-use checkers::{Check, Evidence, FAMILIES, Finding, History, Malformed, Mark, Needs, Record, Refused};
+use checkers::{Check, Evidence, FAMILIES, Finding, History, Location, Malformed, Needs, Record, Refused};
 use monty_types::{CallArgs, ObjectRef};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -115,7 +115,7 @@ impl DirectorHost<'_> {
     }
 
     /// `unplaced` are marks that no event stands behind.
-    fn note_finding(&mut self, name: &str, finding: &Finding, unplaced: &BTreeSet<Mark>) {
+    fn note_finding(&mut self, name: &str, finding: &Finding, unplaced: &BTreeSet<Location>) {
         let verdict = match &finding.verdict {
             checkers::Verdict::Pass => Verdict::Holds,
             checkers::Verdict::Unknown { why } => Verdict::Unknown { why: why.clone() },
@@ -123,8 +123,8 @@ impl DirectorHost<'_> {
                 witness: failure
                     .witness
                     .iter()
-                    .filter(|mark| !unplaced.contains(mark))
-                    .map(|mark| EventId(mark.0))
+                    .filter(|location| !unplaced.contains(location))
+                    .map(|location| EventId(location.0))
                     .collect(),
                 reason: failure.reason.clone(),
             },
@@ -139,14 +139,14 @@ impl DirectorHost<'_> {
         check: &Check,
         why: Malformed,
     ) -> Result<Finding, PyError> {
-        let Malformed { mark, message } = why;
-        let event = mark.and_then(|mark| self.world.recorder().log.iter().nth(mark.0 as usize));
+        let Malformed { location, message } = why;
+        let event = location.and_then(|location| self.world.recorder().log.iter().nth(location.0 as usize));
         let is_response = check.needs != Needs::Records
             && event.is_some_and(|event| matches!(event.kind, EventKind::Return { .. }));
         let is_view = check.needs == Needs::Records && arguments.get("of").is_none();
-        match mark {
-            Some(mark) if is_response || is_view => {
-                Ok(Finding::fail(format!("{}.", capital(&message)), vec![mark]))
+        match location {
+            Some(location) if is_response || is_view => {
+                Ok(Finding::fail(format!("{}.", capital(&message)), vec![location]))
             }
             _ => Err(arguments.value_error(message)),
         }
@@ -160,7 +160,7 @@ impl DirectorHost<'_> {
         check: &Check,
         options: &[(String, Value)],
         arguments: &Arguments<'_>,
-    ) -> Result<(Evidence, BTreeSet<Mark>), PyError> {
+    ) -> Result<(Evidence, BTreeSet<Location>), PyError> {
         let object = arguments.get("of");
         let of = match &object {
             None => Of::Everything,
@@ -189,11 +189,11 @@ impl DirectorHost<'_> {
             (Needs::Records, Of::Some(items)) => {
                 let facts = items.iter().map(|item| fact(*item, &trace, arguments));
                 let facts = facts.collect::<Result<Vec<_>, _>>()?;
-                let marks = |is_placed: bool| {
-                    let marks = facts.iter().filter(move |(_, placed)| *placed == is_placed);
-                    marks.map(|(record, _)| record.mark).collect::<BTreeSet<_>>()
+                let locations = |is_placed: bool| {
+                    let locations = facts.iter().filter(move |(_, placed)| *placed == is_placed);
+                    locations.map(|(record, _)| record.location).collect::<BTreeSet<_>>()
                 };
-                unplaced = &marks(false) - &marks(true);
+                unplaced = &locations(false) - &locations(true);
                 let records = facts.into_iter().map(|(record, _)| record).collect();
                 Evidence { records, trace, ..Evidence::default() }
             }
@@ -293,8 +293,8 @@ fn fact(item: ObjectRef<'_>, trace: &Trace, arguments: &Arguments<'_>) -> Result
             at.map_or(trace.events.len(), |at| trace.events.partition_point(|event| event.at <= at));
         by_then.saturating_sub(1)
     };
-    let mark = Mark(u32::try_from(event.unwrap_or_else(last)).unwrap_or(u32::MAX));
-    Ok((Record { mark, at: at.unwrap_or_default(), who, what }, event.is_some()))
+    let location = Location(u32::try_from(event.unwrap_or_else(last)).unwrap_or(u32::MAX));
+    Ok((Record { location, at: at.unwrap_or_default(), who, what }, event.is_some()))
 }
 
 fn witness_of(object: Option<ObjectRef<'_>>) -> Option<Vec<EventId>> {

@@ -222,7 +222,8 @@ impl News {
 /// A date such as `2026-03-01 12:00`, as microseconds since 1970.
 fn read_date(text: &str) -> Option<Time> {
     let (day, time) = text.split_once(' ').unwrap_or((text, "00:00"));
-    let numbers = |text: &str, mark: char| text.split(mark).map(digits).collect::<Option<Vec<i64>>>();
+    let numbers =
+        |text: &str, separator: char| text.split(separator).map(digits).collect::<Option<Vec<i64>>>();
     let (day, time) = (numbers(day, '-')?, numbers(time, ':')?);
     let ([year, month, day], [hour, minute, rest @ ..]) = (day.as_slice(), time.as_slice()) else {
         return None;

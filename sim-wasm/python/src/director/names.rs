@@ -15,27 +15,27 @@ use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
 
 /// One of the variation selectors: part of an identifier, and invisible.
-const MARK: char = '\u{E0100}';
+const MARKER: char = '\u{E0100}';
 
 /// What stands for a module of `lib` after its import was read: `_lib_probe.ask` is the `ask` of `lib/probe.py`.
 pub const LIBRARY: &str = "_lib_";
 
 /// A text without the marks, as its author wrote it.
 pub fn unmarked(text: &str) -> String {
-    text.replace(MARK, "")
+    text.replace(MARKER, "")
 }
 
 /// How many columns of a line the marks before a place take.
-pub fn columns_of_marks(line: &str, column: u32) -> u32 {
+pub fn markers_before(line: &str, column: u32) -> u32 {
     let before = line.chars().take(column.saturating_sub(1) as usize);
-    u32::try_from(before.filter(|letter| *letter == MARK).count()).unwrap_or_default()
+    u32::try_from(before.filter(|letter| *letter == MARKER).count()).unwrap_or_default()
 }
 
 /// The top-level names of one file.
 #[derive(Debug, Clone, Default)]
 pub struct Names {
     /// How many marks its names have.
-    marks: usize,
+    marker_count: usize,
     bound: BTreeSet<String>,
     /// Classes that keep their bare names.
     bare: BTreeSet<String>,
@@ -48,7 +48,7 @@ impl Names {
         top.visit_body(&module.body);
         top.bound.append(&mut top.globals);
         let bare = top.classes.into_iter().filter(|name| classes.insert(name.clone())).collect();
-        Self { marks: number + 1, bound: top.bound, bare }
+        Self { marker_count: number + 1, bound: top.bound, bare }
     }
 
     /// Whether the file binds this name.
@@ -63,8 +63,8 @@ impl Names {
 
     /// What the interpreter calls a name of this file.
     pub fn inside(&self, name: &str) -> String {
-        let marks = if self.is_marked(name) { self.marks } else { 0 };
-        name.chars().chain(std::iter::repeat_n(MARK, marks)).collect()
+        let marker_count = if self.is_marked(name) { self.marker_count } else { 0 };
+        name.chars().chain(std::iter::repeat_n(MARKER, marker_count)).collect()
     }
 
     fn is_marked(&self, name: &str) -> bool {
@@ -222,8 +222,8 @@ struct Marking<'a, F> {
 impl<'a, 'n, F: Fn(&str) -> Option<&'n Names>> Marking<'a, F> {
     fn identifier(&mut self, name: &str, range: TextRange) {
         if !self.parameters.contains(name) && self.names.is_marked(name) {
-            let marks = MARK.to_string().repeat(self.names.marks);
-            self.edits.push((TextRange::empty(range.end()), marks));
+            let suffix = MARKER.to_string().repeat(self.names.marker_count);
+            self.edits.push((TextRange::empty(range.end()), suffix));
         }
     }
 
@@ -247,12 +247,12 @@ impl<'a, 'n, F: Fn(&str) -> Option<&'n Names>> Marking<'a, F> {
     }
 
     /// Does something in the scope of a function with these parameters.
-    fn within(&mut self, parameters: &'a Parameters, globals: &[&str], mark: impl FnOnce(&mut Self)) {
+    fn within(&mut self, parameters: &'a Parameters, globals: &[&str], visit: impl FnOnce(&mut Self)) {
         let members = self.members.take();
         let around = self.parameters.clone();
         self.parameters.extend(parameters.iter().map(|parameter| parameter.name().as_str()));
         self.parameters.retain(|name| !globals.contains(name));
-        mark(self);
+        visit(self);
         self.parameters = around;
         self.members = members;
     }

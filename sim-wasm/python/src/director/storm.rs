@@ -19,7 +19,7 @@ use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
 use trace::{Blame, Diagnostic, Time};
 
 /// What marks a waiting call as a storm's.
-const MARK: u32 = 1 << 31;
+const SCHEDULE_CALL_BIT: u32 = 1 << 31;
 
 /// Objects all of whose methods make trouble, end it, or look at a machine from outside.
 const OPEN: [&str; 4] = ["net.", "fault.", "clock.", "disks."];
@@ -106,13 +106,17 @@ fn ends_trouble(name: &str, args: &CallArgs) -> bool {
 pub fn marked(call: u32, caller: Caller) -> u32 {
     match caller {
         Caller::Scenario => call,
-        Caller::Storm => call | MARK,
+        Caller::Storm => call | SCHEDULE_CALL_BIT,
     }
 }
 
 /// Whose a waiting call is, and the number by which its session knows it.
 pub const fn unmarked(call: u32) -> (Caller, u32) {
-    if call & MARK == 0 { (Caller::Scenario, call) } else { (Caller::Storm, call & !MARK) }
+    if call & SCHEDULE_CALL_BIT == 0 {
+        (Caller::Scenario, call)
+    } else {
+        (Caller::Storm, call & !SCHEDULE_CALL_BIT)
+    }
 }
 
 impl DirectorHost<'_> {

@@ -4,7 +4,7 @@
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done};
 use crate::session::HostResponse;
-use checkers::{Check, Mark, Record, grown};
+use checkers::{Check, Location, Record, grown};
 use engine::{Change, Field, Seen, Shown, World};
 use std::collections::BTreeSet;
 use trace::{Setting, Value};
@@ -118,7 +118,7 @@ fn records(world: &World, reads: &Reads) -> Option<Vec<Record>> {
         };
         left = left.checked_sub(what.count())?;
         let who = world.directory().name(seen.process).to_owned();
-        Some(Record { mark: Mark(seen.event.0), at: seen.at, who, what })
+        Some(Record { location: Location(seen.event.0), at: seen.at, who, what })
     };
     world.views().map(record).collect()
 }

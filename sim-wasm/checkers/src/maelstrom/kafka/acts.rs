@@ -3,7 +3,7 @@
 use super::super::words::{items, response_location, whole};
 use crate::history::{History, Operation};
 use crate::intern::Interner;
-use crate::verdict::{Malformed, Mark};
+use crate::verdict::{Location, Malformed};
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::FxBuildHasher;
 use std::collections::BTreeSet;
@@ -183,10 +183,10 @@ impl<'a> Acts<'a> {
     }
 
     fn parse_step(&mut self, act: &mut Act<'_>, parse_step: &Value, response: Option<&Value>) -> Taken<()> {
-        let mark = act.operation.called;
-        match items(parse_step, mark, "a step of `txn`")? {
+        let location = act.operation.called;
+        match items(parse_step, location, "a step of `txn`")? {
             [Value::Text(f), key, message] if f == "send" => {
-                let (key, message) = (self.key_of(key, mark)?, self.messages.number(message));
+                let (key, message) = (self.key_of(key, location)?, self.messages.number(message));
                 let offset = match response {
                     Some(response) => {
                         Some(self.parse_send_response(act.operation, response, (key, message))?)
@@ -207,7 +207,7 @@ impl<'a> Acts<'a> {
                 let reason = format!(
                     "a step of `txn` must be [\"send\", key, message] or [\"poll\"], not {parse_step}"
                 );
-                Err(Malformed::at(mark, reason))
+                Err(Malformed::at(location, reason))
             }
         }
     }
@@ -232,17 +232,17 @@ impl<'a> Acts<'a> {
     }
 
     fn parse_poll_response(&mut self, response: &Value, act: &mut Act<'_>) -> Taken<()> {
-        let mark = response_location(act.operation);
-        for (key, entries) in pairs(response, mark, "the polled messages")? {
+        let location = response_location(act.operation);
+        for (key, entries) in pairs(response, location, "the polled messages")? {
             let key = self.key_number(key);
-            let entries = items(entries, mark, "the polled messages of a key")?;
+            let entries = items(entries, location, "the polled messages of a key")?;
             let polled = act.polled.entry(key).or_default();
             for entry in entries {
-                let [offset, message] = items(entry, mark, "a polled message")? else {
+                let [offset, message] = items(entry, location, "a polled message")? else {
                     let reason = format!("a polled message must be [offset, message], not {entry}");
-                    return Err(Malformed::at(mark, reason));
+                    return Err(Malformed::at(location, reason));
                 };
-                polled.push((whole(offset, mark, "an offset")?, self.messages.number(message)));
+                polled.push((whole(offset, location, "an offset")?, self.messages.number(message)));
             }
         }
         act.polled.retain(|_, entries| !entries.is_empty());
@@ -259,24 +259,24 @@ impl<'a> Acts<'a> {
     }
 
     /// Offsets by key; a key with null has none.
-    fn offsets(&mut self, value: &Value, mark: Mark) -> Taken<Vec<(Key, i64)>> {
-        let pairs = pairs(value, mark, "`offsets`")?.iter().filter(|(_, offset)| *offset != Value::Null);
-        pairs.map(|(key, offset)| Ok((self.key_number(key), whole(offset, mark, "an offset")?))).collect()
+    fn offsets(&mut self, value: &Value, location: Location) -> Taken<Vec<(Key, i64)>> {
+        let pairs = pairs(value, location, "`offsets`")?.iter().filter(|(_, offset)| *offset != Value::Null);
+        pairs.map(|(key, offset)| Ok((self.key_number(key), whole(offset, location, "an offset")?))).collect()
     }
 
     /// Keys, each once, in order.
-    fn keys(&mut self, value: &Value, mark: Mark) -> Taken<Vec<Key>> {
-        let keys = items(value, mark, "`keys`")?.iter().map(|key| self.key_of(key, mark));
+    fn keys(&mut self, value: &Value, location: Location) -> Taken<Vec<Key>> {
+        let keys = items(value, location, "`keys`")?.iter().map(|key| self.key_of(key, location));
         let keys: BTreeSet<Key> = keys.collect::<Taken<_>>()?;
         Ok(keys.into_iter().collect())
     }
 
     /// A key is a text, or a whole number, which stands for its digits as in a map.
-    fn key_of(&mut self, value: &Value, mark: Mark) -> Taken<Key> {
+    fn key_of(&mut self, value: &Value, location: Location) -> Taken<Key> {
         match value {
             Value::Text(name) => Ok(self.key_number(name)),
             Value::Int(number) => Ok(self.key_number(&number.to_string())),
-            _ => Err(Malformed::at(mark, format!("a key must be a text or a whole number, not {value}"))),
+            _ => Err(Malformed::at(location, format!("a key must be a text or a whole number, not {value}"))),
         }
     }
 
@@ -286,10 +286,10 @@ impl<'a> Acts<'a> {
     }
 }
 
-fn pairs<'v>(value: &'v Value, mark: Mark, what: &str) -> Taken<&'v [(String, Value)]> {
+fn pairs<'v>(value: &'v Value, location: Location, what: &str) -> Taken<&'v [(String, Value)]> {
     match value {
         Value::Map(pairs) => Ok(pairs),
-        _ => Err(Malformed::at(mark, format!("{what} must be a map by key, not {value}"))),
+        _ => Err(Malformed::at(location, format!("{what} must be a map by key, not {value}"))),
     }
 }
 

@@ -1,7 +1,7 @@
 //! What was found wrong: how often each kind, and the first few in sentences.
 
 use super::super::words::int;
-use crate::verdict::{Anomaly, Failure, Finding, Mark, Verdict};
+use crate::verdict::{Anomaly, Failure, Finding, Location, Verdict};
 use trace::Value;
 
 /// How many of a kind are told.
@@ -52,7 +52,7 @@ const KINDS: [(Kind, &str); 16] = [
 ];
 
 /// A sentence about one case, and the places that show it.
-pub(super) type AnomalyExample = (String, Vec<Mark>);
+pub(super) type AnomalyExample = (String, Vec<Location>);
 
 /// All that was found.
 #[derive(Debug, Default)]
@@ -87,8 +87,8 @@ impl Cases {
         let anomalies: Vec<Anomaly> = self
             .failing()
             .filter_map(|(name, count, examples)| {
-                let (reason, marks) = examples.first()?;
-                let mut witness = marks.clone();
+                let (reason, locations) = examples.first()?;
+                let mut witness = locations.clone();
                 witness.sort_unstable();
                 witness.dedup();
                 let reason = if count == 1 {

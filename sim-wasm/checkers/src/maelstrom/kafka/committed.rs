@@ -4,7 +4,7 @@
 use super::super::words::response_location;
 use super::acts::{Act, Acts, Key, Map, Rest};
 use super::cases::{AnomalyExample, Cases, Kind};
-use crate::verdict::Mark;
+use crate::verdict::Location;
 
 /// All commits and lists of one key.
 #[derive(Default)]
@@ -20,9 +20,9 @@ struct Book {
 struct Commit {
     act: usize,
     offset: i64,
-    called: Mark,
+    called: Location,
     /// `None` for one that may still happen.
-    returned: Option<Mark>,
+    returned: Option<Location>,
 }
 
 pub(super) fn judge(acts: &Acts<'_>, cases: &mut Cases) {
@@ -61,7 +61,7 @@ impl Book {
     fn judge(&self, acts: &Acts<'_>, key: Key, cases: &mut Cases) {
         let highest = self.prefix_maxima();
         let last_returns = LastReturns::of(&self.commits);
-        let mut done: Vec<(usize, Mark)> = self
+        let mut done: Vec<(usize, Location)> = self
             .commits
             .iter()
             .enumerate()
@@ -110,7 +110,7 @@ impl Book {
 
     /// The first commit that was called after all commits of `offset` called before `end` had returned; none while one
     /// may still happen.
-    fn newer(&self, last_returns: &LastReturns, offset: i64, end: Mark) -> Option<usize> {
+    fn newer(&self, last_returns: &LastReturns, offset: i64, end: Location) -> Option<usize> {
         match last_returns.before(offset, end) {
             LastReturn::None => Some(0),
             LastReturn::Open => None,
@@ -124,17 +124,17 @@ impl Book {
 enum LastReturn {
     /// There are none.
     None,
-    At(Mark),
+    At(Location),
     /// One did not.
     Open,
 }
 
 /// By offset, its commits in order of their calls: when each was called, and when it and all before it had returned.
-struct LastReturns(Map<i64, Vec<(Mark, LastReturn)>>);
+struct LastReturns(Map<i64, Vec<(Location, LastReturn)>>);
 
 impl LastReturns {
     fn of(commits: &[Commit]) -> Self {
-        let mut by_offset: Map<i64, Vec<(Mark, LastReturn)>> = Map::default();
+        let mut by_offset: Map<i64, Vec<(Location, LastReturn)>> = Map::default();
         for commit in commits {
             let all = by_offset.entry(commit.offset).or_default();
             let own = commit.returned.map_or(LastReturn::Open, LastReturn::At);
@@ -144,7 +144,7 @@ impl LastReturns {
         Self(by_offset)
     }
 
-    fn before(&self, offset: i64, end: Mark) -> LastReturn {
+    fn before(&self, offset: i64, end: Location) -> LastReturn {
         let Some(all) = self.0.get(&offset) else { return LastReturn::None };
         let count = all.partition_point(|(called, _)| *called < end);
         count.checked_sub(1).map_or(LastReturn::None, |last| all[last].1)
@@ -194,7 +194,7 @@ impl Acts<'_> {
             self.key(key),
             self.describe(commit)
         );
-        (reason, commit.operation.marks().chain(list.operation.marks()).collect())
+        (reason, commit.operation.locations().chain(list.operation.locations()).collect())
     }
 
     fn commit_ahead(&self, key: Key, (list, listed): (&Act<'_>, i64), most: Option<i64>) -> AnomalyExample {
@@ -208,6 +208,6 @@ impl Acts<'_> {
             self.describe(list),
             self.key(key)
         );
-        (reason, list.operation.marks().collect())
+        (reason, list.operation.locations().collect())
     }
 }

@@ -5,11 +5,11 @@ use super::super::words::{int, response_location};
 use super::acts::{Act, Acts, Key, Map, Sent};
 use super::cases::{AnomalyExample, Cases, Kind};
 use super::logs::Logs;
-use crate::verdict::Mark;
+use crate::verdict::Location;
 use trace::Value;
 
 /// Of one key, the final polls that asked for it: when each was called, from where on it asked, and which act it is.
-type Looks = Vec<(Mark, i64, usize)>;
+type Looks = Vec<(Location, i64, usize)>;
 
 /// Judges; gives how many messages of each key were never polled.
 pub(super) fn judge(acts: &Acts<'_>, logs: &Logs, cases: &mut Cases) -> Value {
@@ -25,7 +25,7 @@ pub(super) fn judge(acts: &Acts<'_>, logs: &Logs, cases: &mut Cases) -> Value {
             if let Some((past, reader)) = highest.filter(|(highest, _)| offset <= *highest) {
                 cases.note(Kind::LostWrite, || acts.lost((act, sent, offset), (&acts.all[reader], past)));
             }
-            let after = if acts.history.is_timed { response_location(act.operation) } else { Mark(0) };
+            let after = if acts.history.is_timed { response_location(act.operation) } else { Location(0) };
             if let Some(look) = finals.look(sent.key, offset, after) {
                 cases.note(Kind::Unseen, || acts.unseen((act, sent, offset), &acts.all[look]));
             }
@@ -63,7 +63,7 @@ impl Finals {
     }
 
     /// A final poll, called after `after`, that asked for a key from `offset` or below.
-    fn look(&self, key: Key, offset: i64, after: Mark) -> Option<usize> {
+    fn look(&self, key: Key, offset: i64, after: Location) -> Option<usize> {
         let among = |looks: &Looks| {
             let index = looks.partition_point(|(called, ..)| *called <= after);
             looks.get(index).filter(|(_, from, _)| *from <= offset).map(|(.., act)| *act)
@@ -99,7 +99,7 @@ impl Acts<'_> {
         };
         let reason =
             format!("{}, but no poll ever returned it. {passed}, so the message is lost.", self.stored(sent));
-        (reason, sent.0.operation.marks().chain([response_location(reader.operation)]).collect())
+        (reason, sent.0.operation.locations().chain([response_location(reader.operation)]).collect())
     }
 
     fn unseen(&self, sent: (&Act<'_>, &Sent, i64), look: &Act<'_>) -> AnomalyExample {
@@ -110,6 +110,6 @@ impl Acts<'_> {
             "{}, but no poll ever returned it. It was missing even from {final_poll}{requested}.",
             self.stored(sent)
         );
-        (reason, sent.0.operation.marks().chain(look.operation.marks()).collect())
+        (reason, sent.0.operation.locations().chain(look.operation.locations()).collect())
     }
 }

@@ -5,7 +5,7 @@ use super::super::words::response_location;
 use super::acts::{Act, Acts, Key, Map, Message, Rest, Sent};
 use super::cases::{AnomalyExample, Cases, Kind};
 use super::logs::{Logs, Place};
-use crate::verdict::Mark;
+use crate::verdict::Location;
 
 /// By key, the act that polled or sent last, and the offset that it came to.
 type Last = Map<Key, (usize, i64)>;
@@ -58,7 +58,7 @@ fn within_poll(acts: &Acts<'_>, logs: &Logs, act: &Act<'_>, cases: &mut Cases) {
     for (key, entries) in &act.polled {
         for pair in entries.windows(2) {
             let [(before, _), (after, _)] = [pair[0], pair[1]];
-            let marks = || vec![response_location(act.operation)];
+            let locations = || vec![response_location(act.operation)];
             if after <= before {
                 cases.note(Kind::InternalNonmonotonicPoll, || {
                     let (poll, key) = (acts.describe(act), acts.key(*key));
@@ -67,7 +67,10 @@ fn within_poll(acts: &Acts<'_>, logs: &Logs, act: &Act<'_>, cases: &mut Cases) {
                     } else {
                         format!("contains offset {before} of key {key} before offset {after}")
                     };
-                    (format!("{poll} {what}. A poll must return messages in the order of the log."), marks())
+                    (
+                        format!("{poll} {what}. A poll must return messages in the order of the log."),
+                        locations(),
+                    )
                 });
             } else if let Some(place) = skipped(logs, *key, before, after) {
                 cases.note(Kind::InternalPollSkip, || {
@@ -76,7 +79,7 @@ fn within_poll(acts: &Acts<'_>, logs: &Logs, act: &Act<'_>, cases: &mut Cases) {
                         "{poll} contains offsets {before} and {after} of key {name}, but skips {}.",
                         acts.place(place)
                     );
-                    (reason, acts.also(place, marks()))
+                    (reason, acts.also(place, locations()))
                 });
             }
         }
@@ -112,7 +115,7 @@ fn within_sends(acts: &Acts<'_>, logs: &Logs, act: &Act<'_>, cases: &mut Cases) 
                 "{txn} stored message {first} at offset {before} of key {key}, and then message {second} at offset \
                  {after}. {why}."
             );
-            (reason, act.operation.marks().collect())
+            (reason, act.operation.locations().collect())
         });
     }
 }
@@ -165,14 +168,14 @@ impl Begin {
             cases.note(Kind::NonmonotonicPoll, || {
                 let reason =
                     format!("{}. A poll must not go back in the log.", self.describe(acts, act, key, first));
-                (reason, self.marks(acts, act))
+                (reason, self.locations(acts, act))
             });
         } else if let Some(place) = skipped {
             cases.note(Kind::PollSkip, || {
                 let begins = self.describe(acts, act, key, first);
                 (
                     format!("{begins}. It skips {}.", acts.place(place)),
-                    acts.also(place, self.marks(acts, act)),
+                    acts.also(place, self.locations(acts, act)),
                 )
             });
         }
@@ -193,9 +196,9 @@ impl Begin {
         }
     }
 
-    fn marks(&self, acts: &Acts<'_>, act: &Act<'_>) -> Vec<Mark> {
+    fn locations(&self, acts: &Acts<'_>, act: &Act<'_>) -> Vec<Location> {
         match self {
-            Self::Requested(_) => act.operation.marks().collect(),
+            Self::Requested(_) => act.operation.locations().collect(),
             Self::After(before, _) => {
                 vec![response_location(acts.all[*before].operation), response_location(act.operation)]
             }
@@ -232,9 +235,9 @@ impl Acts<'_> {
     }
 
     /// The marks with that of the act which shows where a message stands.
-    fn also(&self, place: Place, mut marks: Vec<Mark>) -> Vec<Mark> {
-        marks.push(response_location(self.all[place.act].operation));
-        marks
+    fn also(&self, place: Place, mut locations: Vec<Location>) -> Vec<Location> {
+        locations.push(response_location(self.all[place.act].operation));
+        locations
     }
 
     fn sent_backwards(
@@ -254,6 +257,6 @@ impl Acts<'_> {
             self.message(earlier),
             self.describe(second)
         );
-        (reason, first.operation.marks().chain(second.operation.marks()).collect())
+        (reason, first.operation.locations().chain(second.operation.locations()).collect())
     }
 }

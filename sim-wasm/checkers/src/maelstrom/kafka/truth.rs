@@ -4,7 +4,7 @@ use super::super::words::response_location;
 use super::acts::{Act, Acts, Key, Message, Sent};
 use super::cases::{AnomalyExample, Cases, Kind};
 use super::logs::{Logs, Place};
-use crate::verdict::Mark;
+use crate::verdict::Location;
 use std::collections::BTreeSet;
 
 pub(super) fn judge(acts: &Acts<'_>, logs: &Logs, cases: &mut Cases) {
@@ -56,7 +56,7 @@ fn precommitted(acts: &Acts<'_>, act: &Act<'_>, cases: &mut Cases) {
                 "{txn} polled message {message} of key {key}, which the same transaction sends. A poll must only return \
                  messages of committed transactions."
             );
-            (reason, act.operation.marks().collect())
+            (reason, act.operation.locations().collect())
         });
     }
 }
@@ -71,7 +71,7 @@ impl Acts<'_> {
         format!("{} {did}", self.describe(act))
     }
 
-    fn marks(&self, places: [&Place; 2]) -> Vec<Mark> {
+    fn locations(&self, places: [&Place; 2]) -> Vec<Location> {
         places.iter().map(|place| response_location(self.all[place.act].operation)).collect()
     }
 
@@ -85,7 +85,7 @@ impl Acts<'_> {
             self.source(key, second),
             self.message(second.message)
         );
-        (reason, self.marks([first, second]))
+        (reason, self.locations([first, second]))
     }
 
     fn duplicate(&self, key: Key, first: &Place, second: &Place) -> AnomalyExample {
@@ -98,7 +98,7 @@ impl Acts<'_> {
             self.source(key, second),
             second.offset
         );
-        (reason, self.marks([first, second]))
+        (reason, self.locations([first, second]))
     }
 
     /// Why a message should not have been polled, if so.
@@ -120,7 +120,7 @@ impl Acts<'_> {
             }
             (None, Some(failed)) => {
                 let reason = format!("{} {} had failed.", polled(), self.describe(failed));
-                Some((Kind::AbortedRead, (reason, failed.operation.marks().chain([at]).collect())))
+                Some((Kind::AbortedRead, (reason, failed.operation.locations().chain([at]).collect())))
             }
             (Some(sent), _) if self.history.is_timed && at < sent.operation.called => {
                 let (who, later) = (self.who(sent), self.history.only_later(sent.operation.called_at));

@@ -4,7 +4,7 @@ use super::super::words::{int, list, response_location, several, sorted};
 use super::Sets;
 use super::seen::{Fate, Outcome, Seen, Unexpected};
 use crate::history::Operation;
-use crate::verdict::{Finding, Mark};
+use crate::verdict::{Finding, Location};
 use crate::words::{capital, on, times};
 use trace::Value;
 
@@ -51,13 +51,14 @@ fn verdict(sets: &Sets<'_>, seen: &Seen<'_>, stable: &Fates<'_>, lost: &Fates<'_
     let loss = lost.first().filter(|_| is_timed).map(|first| sets.lost(first, lost));
     let repeated = sets.repeated.first().map(|first| sets.repeats(first));
     let unexpected = seen.unexpected.first().map(|first| sets.unexpected(first, seen.unexpected.len()));
-    let failures: Vec<(String, Vec<Mark>)> = [loss, repeated, unexpected].into_iter().flatten().collect();
+    let failures: Vec<(String, Vec<Location>)> = [loss, repeated, unexpected].into_iter().flatten().collect();
     if !failures.is_empty() {
         let reason: Vec<&str> = failures.iter().map(|(reason, _)| reason.as_str()).collect();
-        let mut marks: Vec<Mark> = failures.iter().flat_map(|(_, marks)| marks.iter().copied()).collect();
-        marks.sort_unstable();
-        marks.dedup();
-        return Finding::fail(reason.join("\n"), marks);
+        let mut locations: Vec<Location> =
+            failures.iter().flat_map(|(_, locations)| locations.iter().copied()).collect();
+        locations.sort_unstable();
+        locations.dedup();
+        return Finding::fail(reason.join("\n"), locations);
     }
     if !is_timed {
         return Finding::unknown(
@@ -106,7 +107,7 @@ impl Sets<'_> {
 
     /// `Message 3 is lost: c1's broadcast on n1 was acknowledged at 2 ms, but c2's read on n2 (8 to 9 ms) doesn't contain
     /// it.`, the last read that did, and how many are lost.
-    fn lost(&self, (number, fate): &(u32, Fate<'_>), lost: &Fates<'_>) -> (String, Vec<Mark>) {
+    fn lost(&self, (number, fate): &(u32, Fate<'_>), lost: &Fates<'_>) -> (String, Vec<Location>) {
         let (history, what) = (self.history, self.names.element);
         let element = self.values.value(*number);
         let known = fate.known.map_or_else(String::new, |known| self.known(known));
@@ -123,11 +124,11 @@ impl Sets<'_> {
             format!(" In total, {} {what}s are lost: {}.", lost.len(), several(elements.into_iter()))
         };
         let before = [fate.known, fate.present].into_iter().flatten().map(response_location);
-        let marks = before.chain(fate.absent.into_iter().flat_map(Operation::marks));
+        let locations = before.chain(fate.absent.into_iter().flat_map(Operation::locations));
         let what = capital(what);
         let reason =
             format!("{what} {element} is lost: {known}, but {absent} doesn't contain it.{last}{all}");
-        (reason, marks.collect())
+        (reason, locations.collect())
     }
 
     /// How an element was known.
@@ -139,7 +140,7 @@ impl Sets<'_> {
         format!("{}'s {}{} was acknowledged{at}", self.history.client(known), known.f, on(known))
     }
 
-    fn repeats(&self, (number, read, count): &(u32, &Operation, usize)) -> (String, Vec<Mark>) {
+    fn repeats(&self, (number, read, count): &(u32, &Operation, usize)) -> (String, Vec<Location>) {
         let (what, element) = (self.names.element, self.values.value(*number));
         let reason = format!(
             "{} contains duplicates: {what} {element} is in it {} (expected once).",
@@ -153,7 +154,7 @@ impl Sets<'_> {
         &self,
         (number, read, why): &(u32, &Operation, Unexpected<'_>),
         count: usize,
-    ) -> (String, Vec<Mark>) {
+    ) -> (String, Vec<Location>) {
         let (history, what) = (self.history, self.names.element);
         let (because, other) = match why {
             Unexpected::NeverAdded => (format!("no client ever {} it", self.names.added), None),
@@ -167,9 +168,9 @@ impl Sets<'_> {
             1 => String::new(),
             _ => format!(" In total, reads contain {count} unexpected {what}s."),
         };
-        let marks = other.into_iter().flat_map(Operation::marks).chain([response_location(read)]);
+        let locations = other.into_iter().flat_map(Operation::locations).chain([response_location(read)]);
         let element = self.values.value(*number);
         let reason = format!("{} contains {what} {element}, but {because}.{others}", history.describe(read));
-        (reason, marks.collect())
+        (reason, locations.collect())
     }
 }

@@ -3,7 +3,7 @@
 use super::super::words::response_location;
 use super::{Element, Sets};
 use crate::history::Operation;
-use crate::verdict::Mark;
+use crate::verdict::Location;
 use trace::Time;
 
 /// What became of all elements, by their numbers.
@@ -86,8 +86,8 @@ impl<'a> Element<'a> {
     }
 
     /// The call from which reads count.
-    fn called(&self) -> Mark {
-        self.added.or(self.failed).map_or(Mark(0), |add| add.called)
+    fn called(&self) -> Location {
+        self.added.or(self.failed).map_or(Location(0), |add| add.called)
     }
 
     fn fate(&self, sets: &Sets<'a>, by_return: &[u32]) -> Fate<'a> {

@@ -1,6 +1,6 @@
 //! The commit index never goes back.
 
-use super::super::fields::marks;
+use super::super::fields::locations;
 use super::views::{Part, View, Views};
 use super::{Property, SETTINGS};
 use crate::check::{Check, Needs};
@@ -38,7 +38,7 @@ fn judge(views: &Views<'_>) -> Finding {
                 before.record.at,
                 view.record.at
             );
-            return Finding::fail(reason, marks([before.record, view.record]));
+            return Finding::fail(reason, locations([before.record, view.record]));
         }
     }
     match highest.filter(|highest| views.is_any(*highest)) {

@@ -1,6 +1,6 @@
 //! Election safety: one leader a term.
 
-use super::super::fields::{marks, number};
+use super::super::fields::{locations, number};
 use super::views::{Part, View, Views};
 use super::{Property, SETTINGS};
 use crate::check::{Check, Needs};
@@ -45,7 +45,7 @@ fn judge(views: &Views<'_>) -> Finding {
                 view.who(),
                 view.record.at
             );
-            return Finding::fail(reason, marks([first.record, view.record]));
+            return Finding::fail(reason, locations([first.record, view.record]));
         }
     }
     if leaders.is_empty() {

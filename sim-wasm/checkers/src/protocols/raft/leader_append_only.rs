@@ -1,6 +1,6 @@
 //! A leader only appends to its log.
 
-use super::super::fields::{marks, number};
+use super::super::fields::{locations, number};
 use super::election::NOBODY_LED;
 use super::logs::Log;
 use super::views::{Part, View, Views};
@@ -47,7 +47,7 @@ fn judge(views: &Views<'_>) -> Finding {
                 view.record.at,
                 views.logs.instead(log, lost)
             );
-            return Finding::fail(reason, marks([before.record, view.record]));
+            return Finding::fail(reason, locations([before.record, view.record]));
         }
         appended += usize::from(had != log);
     }

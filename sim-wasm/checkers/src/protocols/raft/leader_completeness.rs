@@ -1,6 +1,6 @@
 //! Leader completeness: what is committed is in the logs of all later leaders.
 
-use super::super::fields::{marks, number};
+use super::super::fields::{locations, number};
 use super::election::NOBODY_LED;
 use super::logs::{Log, Prefix};
 use super::views::{Part, View, Views};
@@ -47,7 +47,7 @@ fn judge(views: &Views<'_>) -> Finding {
         });
         if let Some((prefix, knower)) = lacking.min_by_key(|(prefix, _)| prefix.length) {
             let reason = without(views, (leader, *term, *log), knower, prefix);
-            return Finding::fail(reason, marks([knower.record, leader.record]));
+            return Finding::fail(reason, locations([knower.record, leader.record]));
         }
     }
     let last_term = leaders.iter().map(|(_, term, _)| *term).max();

@@ -1,6 +1,6 @@
 //! Log matching: logs that hold an entry of the same index and term are the same up to there.
 
-use super::super::fields::{marks, number};
+use super::super::fields::{locations, number};
 use super::logs::{Log, Prefix};
 use super::views::{Part, Views};
 use super::{Property, SETTINGS};
@@ -29,7 +29,7 @@ fn judge(views: &Views<'_>) -> Finding {
     for (log, prefix) in views.logs.all() {
         let first = *known.entry((prefix.length, prefix.term)).or_insert(log);
         if let Some(other) = views.logs.get(first).filter(|_| first != log) {
-            let witness = marks([other.seen, prefix.seen]);
+            let witness = locations([other.seen, prefix.seen]);
             return Finding::fail(differ(views, (first, other), (log, prefix)), witness);
         }
     }

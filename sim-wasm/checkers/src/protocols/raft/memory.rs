@@ -1,6 +1,6 @@
 //! A node's term never goes back, over restarts too.
 
-use super::super::fields::{marks, number};
+use super::super::fields::{locations, number};
 use super::views::{Part, View, Views};
 use super::{Property, SETTINGS};
 use crate::check::{Check, Needs};
@@ -29,7 +29,7 @@ fn judge(views: &Views<'_>) -> Finding {
         let Some(term) = view.term else { continue };
         let Some((before, was)) = last.insert(view.who(), (view, term)) else { continue };
         if term < was {
-            return Finding::fail(back(before, was, view, term), marks([before.record, view.record]));
+            return Finding::fail(back(before, was, view, term), locations([before.record, view.record]));
         }
         changes += usize::from(term > was);
     }

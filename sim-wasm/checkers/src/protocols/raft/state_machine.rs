@@ -1,6 +1,6 @@
 //! State machine safety: no two nodes apply different entries at one index.
 
-use super::super::fields::{marks, number, other};
+use super::super::fields::{locations, number, other};
 use super::logs::{Log, Prefix};
 use super::views::{Part, View, Views};
 use super::{Property, SETTINGS};
@@ -45,7 +45,7 @@ fn judge(views: &Views<'_>) -> Finding {
         if let Some(((first, by), prefix)) = clash {
             return Finding::fail(
                 differ(views, (first, by), (prefix, view)),
-                marks([by.record, view.record]),
+                locations([by.record, view.record]),
             );
         }
         applied.extend(new.into_iter().rev());

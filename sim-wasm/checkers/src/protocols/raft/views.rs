@@ -210,7 +210,7 @@ impl<'a> Reader<'a, '_> {
         for (index, entry) in (self.views.index(path.len() + 1)..).zip(new) {
             let term = term_of(entry, self.settings.word("entry_term")).ok_or_else(|| {
                 let message = no_term(entry, self.settings.word("entry_term"), index);
-                Malformed::at(record.mark, format!("the log of {} {message}", record.who))
+                Malformed::at(record.location, format!("the log of {} {message}", record.who))
             })?;
             let before = path.last().copied().unwrap_or(Log::EMPTY);
             path.push(self.views.logs.append(before, (term, entry), record));

@@ -1,6 +1,6 @@
 //! One vote a term, over restarts too.
 
-use super::super::fields::{marks, number, plain};
+use super::super::fields::{locations, number, plain};
 use super::views::{Part, View, Views};
 use super::{Property, SETTINGS};
 use crate::check::{Check, Needs};
@@ -29,7 +29,7 @@ fn judge(views: &Views<'_>) -> Finding {
         let (Some(term), Some(_)) = (view.term, view.vote) else { continue };
         let first = *votes.entry((view.who(), term)).or_insert(view);
         if first.vote != view.vote {
-            return Finding::fail(two(first, view, term), marks([first.record, view.record]));
+            return Finding::fail(two(first, view, term), locations([first.record, view.record]));
         }
     }
     if votes.is_empty() {

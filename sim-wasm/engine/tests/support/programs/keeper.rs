@@ -11,7 +11,7 @@ pub struct Keeper {
     /// Whether what comes during a sync waits for the next one, all together.
     groups: bool,
     /// What stands behind each value.
-    mark: u8,
+    delimiter: u8,
     /// Whom each sync answers.
     saving: BTreeMap<u64, Vec<IncomingRequest>>,
     waiting: Vec<IncomingRequest>,
@@ -19,8 +19,8 @@ pub struct Keeper {
 }
 
 impl Keeper {
-    pub const fn new(groups: bool, mark: u8) -> Self {
-        Self { groups, mark, saving: BTreeMap::new(), waiting: Vec::new(), syncs: 0 }
+    pub const fn new(groups: bool, delimiter: u8) -> Self {
+        Self { groups, delimiter, saving: BTreeMap::new(), waiting: Vec::new(), syncs: 0 }
     }
 
     fn message(&mut self, from: ProcessId, payload: &Payload, context: &mut Context<'_>) {
@@ -72,7 +72,7 @@ impl Keeper {
 
     fn append(&self, file: &str, value: &Value, context: &mut Context<'_>) -> Result<(), DiskError> {
         let mut line = value.to_json().into_bytes();
-        line.push(self.mark);
+        line.push(self.delimiter);
         context.disk.append(file, &line, context.effects)
     }
 
@@ -87,7 +87,7 @@ impl Keeper {
             return Ok(Value::List(Vec::new()));
         }
         let bytes = context.disk.read(file, context.effects)?;
-        let lines = bytes.split(|byte| *byte == self.mark).filter(|line| !line.is_empty());
+        let lines = bytes.split(|byte| *byte == self.delimiter).filter(|line| !line.is_empty());
         let value = |line: &[u8]| {
             let text = String::from_utf8_lossy(line).into_owned();
             text.parse().map_or(Value::Text(text), Value::Int)
@@ -118,7 +118,7 @@ impl Process for Keeper {
     }
 
     fn forget(&mut self) {
-        *self = Self::new(self.groups, self.mark);
+        *self = Self::new(self.groups, self.delimiter);
     }
 
     fn fork(&self) -> Option<Box<dyn Process>> {

@@ -19,7 +19,7 @@ impl NodeHost<'_> {
     pub(super) fn sign(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let body = canonical(arguments)?;
         self.handles(body.len());
-        Ok(HostResponse::Value(MontyObject::string(mark(self.notary.sign(self.me, &body)))))
+        Ok(HostResponse::Value(MontyObject::string(format_signature(self.notary.sign(self.me, &body)))))
     }
 
     /// What a liar may have sent, a name or a mark of no use, is no error.
@@ -27,9 +27,10 @@ impl NodeHost<'_> {
         let node = arguments.text("node", "node, the name of who should have signed,")?;
         let body = canonical(arguments)?;
         self.handles(body.len());
-        let found = arguments.get("mark").and_then(|mark| mark.as_str());
+        let found = arguments.get("mark").and_then(|value| value.as_str());
         let signer = self.directory.id(node);
-        let good = signer.is_some_and(|signer| found == Some(mark(self.notary.sign(signer, &body)).as_str()));
+        let good = signer
+            .is_some_and(|signer| found == Some(format_signature(self.notary.sign(signer, &body)).as_str()));
         Ok(HostResponse::Value(MontyObject::bool(good)))
     }
 
@@ -100,8 +101,8 @@ pub(super) fn crypto_error(arguments: &NodeArguments<'_>, error: &CryptoError) -
     (ExcType::ValueError, format!("{}: {error}", arguments.entry.name))
 }
 
-fn mark(mark: u64) -> String {
-    format!("{mark:016x}")
+fn format_signature(format_signature: u64) -> String {
+    format!("{format_signature:016x}")
 }
 
 /// A body as one text, whatever the order in which its keys were put in.
