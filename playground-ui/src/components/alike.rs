@@ -1,7 +1,7 @@
 //! Sentences for whoever fails as known mistakes fail. They are offered and not thrust upon anybody: finding out alone is
 //! worth more, as long as it is not hopeless.
 
-use crate::pages::task::{Report, Runs, Stage};
+use crate::pages::task::{Report, RunStatus, Runs};
 use crate::strings::task::alike as say;
 use std::rc::Rc;
 use tracks::{Sighting, Task, likely};
@@ -37,7 +37,7 @@ pub fn Alike(props: &AlikeProps) -> Html {
 
 /// The runs that failed, once all of them are over: while some are under way another mistake may look likelier.
 fn failed(runs: &Runs) -> Vec<Report> {
-    let is_over = matches!(runs.stage, Stage::Over { passed: false, .. });
+    let is_over = matches!(runs.status, RunStatus::Over { passed: false, .. });
     let is_own = runs.order.as_ref().is_some_and(|order| order.is_own());
     let reports = runs.tried.iter().filter_map(|tried| tried.report.as_ref());
     reports.filter(|report| is_over && is_own && !report.passed()).cloned().collect()

@@ -7,7 +7,7 @@ use super::notice::{Grade, Notice};
 use super::scenario::{Scenario, ScenarioBefore};
 use crate::editor::EditorLink;
 use crate::hooks::Bench;
-use crate::pages::task::{Action, Order, Runs, Stage, Status};
+use crate::pages::task::{Action, Order, RunStatus, Runs, Status};
 use crate::route::Route;
 use crate::strings::frame;
 use crate::strings::task::{self, company, ends, results as say, run};
@@ -38,7 +38,7 @@ pub struct ResultsProps {
 #[component]
 pub fn Results(props: &ResultsProps) -> Html {
     let runs = &props.bench.state.runs;
-    let before = runs.stage == Stage::Idle;
+    let before = runs.status == RunStatus::Idle;
     html! {
         <section class="pane results" aria-label={say::TITLE} data-test="results">
             <header key="head" class="pane-head">
@@ -59,8 +59,8 @@ pub fn Results(props: &ResultsProps) -> Html {
 }
 
 fn announcement(runs: &Runs) -> String {
-    match runs.stage {
-        Stage::Over { end: End::Done, .. } if runs.unloadable.is_empty() => say::announcement(
+    match runs.status {
+        RunStatus::Over { end: End::Done, .. } if runs.unloadable.is_empty() => say::announcement(
             runs.count(Status::Passed),
             runs.count(Status::Failed),
             runs.count(Status::Unknown),
@@ -143,7 +143,7 @@ fn Scenarios(props: &ResultsProps) -> Html {
 fn Notices(props: &ResultsProps) -> Html {
     let state = &props.bench.state;
     let runs = &state.runs;
-    let passed = matches!(runs.stage, Stage::Over { end: End::Done, passed: true });
+    let passed = matches!(runs.status, RunStatus::Over { end: End::Done, passed: true });
     let own = runs.order.as_ref().is_some_and(Order::is_own);
     let wait = {
         let dispatch = state.dispatcher();
@@ -161,7 +161,7 @@ fn Notices(props: &ResultsProps) -> Html {
                     </p>
                 </Notice>
             }
-            if let Stage::Over { end, .. } = &runs.stage {
+            if let RunStatus::Over { end, .. } = &runs.status {
                 <Ending key="ending" end={end.clone()} seed={runs.order.as_ref().map_or(0, |order| order.seed)} />
             }
             <Alike key="alike" task={Rc::clone(&props.task)} runs={runs.clone()} />

@@ -3,7 +3,7 @@
 use super::company::CompanyChoice;
 use super::icon::{Icon, Sign};
 use crate::hooks::Bench;
-use crate::pages::task::{Action, Stage, Status};
+use crate::pages::task::{Action, RunStatus, Status};
 use crate::strings::task::run as say;
 use crate::supervisor::End;
 use web_sys::HtmlInputElement;
@@ -111,20 +111,20 @@ fn random_seed() -> u64 {
 fn Meter(props: &PartProps) -> Html {
     let runs = &props.bench.state.runs;
     let changed = props.bench.state.is_changed();
-    let (class, message) = match &runs.stage {
-        Stage::Idle => ("meter", say::IDLE.to_owned()),
-        Stage::Requested => ("meter is-busy", say::LOADING.to_owned()),
-        Stage::Running { done, of } => ("meter is-busy", say::progress(*done, *of)),
-        Stage::Over { .. } if changed => ("meter", say::CHANGED.to_owned()),
-        Stage::Over { end: End::Done, passed: true } => ("meter is-passed", say::PASSED.to_owned()),
-        Stage::Over { .. } => match runs.count(Status::Failed) + runs.count(Status::Unknown) {
+    let (class, message) = match &runs.status {
+        RunStatus::Idle => ("meter", say::IDLE.to_owned()),
+        RunStatus::Requested => ("meter is-busy", say::LOADING.to_owned()),
+        RunStatus::Running { done, of } => ("meter is-busy", say::progress(*done, *of)),
+        RunStatus::Over { .. } if changed => ("meter", say::CHANGED.to_owned()),
+        RunStatus::Over { end: End::Done, passed: true } => ("meter is-passed", say::PASSED.to_owned()),
+        RunStatus::Over { .. } => match runs.count(Status::Failed) + runs.count(Status::Unknown) {
             0 => ("meter", String::new()),
             count => ("meter is-failed", say::failed(count)),
         },
     };
-    let (done, of) = match runs.stage {
-        Stage::Running { done, of } => (done, of.max(1)),
-        Stage::Idle | Stage::Requested | Stage::Over { .. } => (0, 1),
+    let (done, of) = match runs.status {
+        RunStatus::Running { done, of } => (done, of.max(1)),
+        RunStatus::Idle | RunStatus::Requested | RunStatus::Over { .. } => (0, 1),
     };
     html! {
         <div {class} data-test="meter">

@@ -18,7 +18,7 @@ use trace::{Digest, Payload, ProcessId, ProcessKind, Statistics, Time, Value};
 const RUNS: u64 = 1_000;
 
 /// What is left of a run from where it stands.
-fn to_the_end(mut run: Engine<scenes::Stage>) -> Played {
+fn to_the_end(mut run: Engine<scenes::PlanDirector>) -> Played {
     let ended = run.run();
     finished(run, ended, Vec::new())
 }
@@ -29,7 +29,7 @@ fn same(one: &Played, other: &Played) -> bool {
 }
 
 /// A plan's run, stopped at a random event that comes before its end; `None` when that is too short.
-fn stopped(plan: &Plan, straight: &Played, dice: &mut Dice) -> Option<(Engine<scenes::Stage>, u64)> {
+fn stopped(plan: &Plan, straight: &Played, dice: &mut Dice) -> Option<(Engine<scenes::PlanDirector>, u64)> {
     let at = dice.below(straight.statistics.events.max(1));
     let mut run = engine(plan);
     (run.run_to(at) == Ended::Paused).then_some((run, at))

@@ -33,7 +33,7 @@ pub use draws::Draws;
 pub use errors::{ERRORS, ErrorCode, MALFORMED_REPLY, TIMEOUT, is_definite};
 pub use keys::{Keys, Shift};
 pub use ledger::Ledger;
-pub use load::{Load, Stage};
+pub use load::{Load, LoadPhase};
 pub use named::{Info, WORKLOADS, named};
 pub use operation::{Counts, Kind, Operation};
 pub use pace::{Arrivals, Busy, Pace, Rate, Turns};

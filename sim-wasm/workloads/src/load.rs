@@ -16,7 +16,7 @@ mod requests;
 
 /// Where a load stands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Stage {
+pub enum LoadPhase {
     /// Every client sends its set-up request.
     SettingUp,
     /// Operations begin.
@@ -55,7 +55,7 @@ pub struct Load {
     clients: Vec<Client>,
     /// How many of them are clients.
     real: usize,
-    stage: Stage,
+    phase: LoadPhase,
     /// When operations began to begin.
     began: Time,
     gaps: Option<Gaps>,
@@ -195,7 +195,7 @@ impl Load {
             node_names,
             real: clients.len(),
             clients,
-            stage: Stage::SettingUp,
+            phase: LoadPhase::SettingUp,
             began: world.now(),
             gaps,
             planned_ns: 0,
@@ -225,14 +225,14 @@ impl Load {
 
     /// Ends the run before its time limit. Operations under way go on to their ends.
     pub fn stop(&mut self, world: &mut World) {
-        if self.stage == Stage::Running {
+        if self.phase == LoadPhase::Running {
             self.limit(world);
         }
     }
 
     /// Makes the final requests, once all operations have ended. `false` when they have not.
     pub fn finish(&mut self, world: &mut World) -> bool {
-        let may = self.stage == Stage::Drained;
+        let may = self.phase == LoadPhase::Drained;
         if may {
             self.finals(world);
         }
@@ -241,14 +241,14 @@ impl Load {
 
     /// Where it stands.
     #[must_use]
-    pub const fn stage(&self) -> Stage {
-        self.stage
+    pub const fn phase(&self) -> LoadPhase {
+        self.phase
     }
 
     /// Whether all is over.
     #[must_use]
     pub const fn is_done(&self) -> bool {
-        matches!(self.stage, Stage::Done)
+        matches!(self.phase, LoadPhase::Done)
     }
 
     /// Every operation so far, in order of beginning, the set-up apart.

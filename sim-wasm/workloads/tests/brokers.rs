@@ -5,17 +5,17 @@ mod support;
 use engine::{Cue, Director, Engine, Latency, Limits, Process, Random, World};
 use std::collections::BTreeMap;
 use support::broker::Broker;
-use support::stage::Stage;
+use support::cluster::LoadedCluster;
 use trace::{ProcessId, ProcessKind, Time, Value};
 use workloads::{Kind, Ledger, Load, Plan, Rate, Retries, ServiceTime, named};
 
-fn kafka(seed: u64) -> support::stage::Run {
+fn kafka(seed: u64) -> support::cluster::Run {
     let plan = Plan::maelstrom(Rate::per_second(100), Time::from_ms(60_000));
     let program = || Box::new(Broker::default()) as Box<dyn Process>;
-    let mut stage = Stage::with_options(1, Box::new(program), "kafka", &[], plan);
-    stage.clients = 4;
-    stage.client_latency = Latency::Constant(Time::from_ms(1));
-    stage.run(seed)
+    let mut cluster = LoadedCluster::with_options(1, Box::new(program), "kafka", &[], plan);
+    cluster.clients = 4;
+    cluster.client_latency = Latency::Constant(Time::from_ms(1));
+    cluster.run(seed)
 }
 
 #[test]

@@ -5,10 +5,10 @@
 mod support;
 
 use engine::{Latency, Process};
+use support::cluster::{LoadedCluster, Run};
 use support::flood::{Flood, Forwarding};
 use support::receiver::{CLIENT, Receiver};
 use support::set_full::{entries, fates, quantiles};
-use support::stage::{Run, Stage};
 use trace::{Time, Value};
 use workloads::{Kind, Pace, Plan, Rate, Turns};
 
@@ -23,8 +23,14 @@ fn plan() -> Plan {
     plan
 }
 
-fn stage(nodes: usize, topology: &str, program: Program) -> Stage {
-    Stage::with_options(nodes, Box::new(program), "broadcast", &[("topology", Value::text(topology))], plan())
+fn cluster(nodes: usize, topology: &str, program: Program) -> LoadedCluster {
+    LoadedCluster::with_options(
+        nodes,
+        Box::new(program),
+        "broadcast",
+        &[("topology", Value::text(topology))],
+        plan(),
+    )
 }
 
 // ---- messages an operation -----------------------------------------------------------------------
@@ -104,13 +110,13 @@ impl Cost {
             Forwarding::ToAll => || Box::new(Flood::new(Forwarding::ToAll)),
             Forwarding::IsSkipped => || Box::new(Flood::new(Forwarding::IsSkipped)),
         };
-        let mut stage = stage(self.nodes, self.topology, program);
-        stage.latency = Latency::Constant(Time::from_ms(1));
+        let mut cluster = cluster(self.nodes, self.topology, program);
+        cluster.latency = Latency::Constant(Time::from_ms(1));
         // Long runs say nothing more about a broadcast's cost, and this one sends most.
         if self.topology == "total" {
-            stage.plan.time_limit = Time::from_ms(2_000);
+            cluster.plan.time_limit = Time::from_ms(2_000);
         }
-        stage.run(seed)
+        cluster.run(seed)
     }
 }
 
@@ -136,7 +142,7 @@ fn a_broadcast_costs_exactly_what_the_edges_say() {
 /// topology.
 fn shares(nodes: usize) -> (f64, f64) {
     let shares = (0..SEEDS).map(|seed| {
-        let run = stage(nodes, "tree2", || Box::new(flood())).run(seed);
+        let run = cluster(nodes, "tree2", || Box::new(flood())).run(seed);
         broadcasts(&run) as f64 / run.load().operations().len() as f64
     });
     shares.fold((1.0, 0.0), |(low, high), share| (share.min(low), share.max(high)))
@@ -178,9 +184,9 @@ fn measured(
     seeds: u64,
 ) -> Vec<[u64; 4]> {
     let of_seed = |seed| {
-        let mut stage = stage(25, topology, program);
-        (stage.latency, stage.client_latency) = (latency, client);
-        let mut engine = stage.engine(seed);
+        let mut cluster = cluster(25, topology, program);
+        (cluster.latency, cluster.client_latency) = (latency, client);
+        let mut engine = cluster.engine(seed);
         engine.world.keep_events(false);
         engine.run();
         let load = engine.director.load.expect("a run begins its load");

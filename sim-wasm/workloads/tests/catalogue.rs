@@ -3,7 +3,7 @@
 mod support;
 
 use engine::Ended;
-use support::stage::Stage;
+use support::cluster::LoadedCluster;
 use support::stub::Habit;
 use trace::Takes;
 use trace::{Time, Value};
@@ -17,9 +17,9 @@ fn every_workload_runs_ten_seconds_on_a_node_that_means_nothing() {
         let think = engine::Latency::Constant(Time::from_ms(50));
         let closed = Plan { pace: workloads::Pace::Closed { think }, ending, ..Plan::closed(time_limit) };
         for plan in [Plan::maelstrom(Rate::per_second(50), time_limit), closed] {
-            let mut stage = Stage::of_stubs(3, Habit::Responds, info.name, plan);
-            stage.clients = 6;
-            let run = stage.run(2);
+            let mut cluster = LoadedCluster::of_stubs(3, Habit::Responds, info.name, plan);
+            cluster.clients = 6;
+            let run = cluster.run(2);
             assert_eq!(run.ended, Ended::Done, "{}", info.name);
             let operations = run.load().operations();
             assert!(operations.len() > 100, "{}: {}", info.name, operations.len());
@@ -48,7 +48,7 @@ fn every_workload_bears_a_cluster_that_never_answers_and_one_that_always_fails()
     for info in WORKLOADS {
         for habit in [Habit::IsSilent, Habit::Fails(11), Habit::Fails(13)] {
             let plan = Plan::maelstrom(Rate::per_second(50), Time::from_ms(3_000));
-            let run = Stage::of_stubs(2, habit, info.name, plan).run(2);
+            let run = LoadedCluster::of_stubs(2, habit, info.name, plan).run(2);
             assert_eq!(run.ended, Ended::Done, "{}", info.name);
             assert!(run.load().operations().iter().all(|operation| !operation.is_ok()));
         }
@@ -110,8 +110,9 @@ fn the_ends_of_every_range_run() {
                 let value = Value::Int(value as i64);
                 let plan = Plan::maelstrom(Rate::per_second(50), Time::from_ms(500));
                 let stub = support::stub::Stub::new(info.name, Habit::Responds);
-                let program: support::stage::Program = Box::new(move || Box::new(stub.clone()));
-                let run = Stage::with_options(2, program, info.name, &[(setting.name, value)], plan).run(1);
+                let program: support::cluster::Program = Box::new(move || Box::new(stub.clone()));
+                let run =
+                    LoadedCluster::with_options(2, program, info.name, &[(setting.name, value)], plan).run(1);
                 assert!(!run.load().operations().is_empty(), "{} {}", info.name, setting.name);
                 assert!(matches!(run.ended, Ended::Done | Ended::Limit(_)), "{:?}", run.ended);
             }

@@ -4,8 +4,8 @@ mod support;
 
 use engine::{Ended, Latency};
 use std::sync::Arc;
+use support::cluster::LoadedCluster;
 use support::plans::{SECOND, assert_ends, closed, echo, every, ms, open, staggered};
-use support::stage::Stage;
 use support::stub::Habit;
 use trace::{Digest, EventKind, Payload, Phase, Time, Value};
 use workloads::{Arrivals, Busy, Ending, Kind, Operation, Pace, Plan};
@@ -56,9 +56,9 @@ fn rotating_turns_give_every_client_its_share() {
 
 #[test]
 fn a_closed_loop_keeps_every_client_at_it() {
-    let mut stage = echo(2, Habit::Responds, closed(SECOND));
-    (stage.clients, stage.client_latency) = (4, Latency::Constant(ms(10)));
-    let run = stage.run(1);
+    let mut cluster = echo(2, Habit::Responds, closed(SECOND));
+    (cluster.clients, cluster.client_latency) = (4, Latency::Constant(ms(10)));
+    let run = cluster.run(1);
     assert_ends(&run);
     // A round trip of 20 ms, four clients, one second: 50 rounds.
     assert_eq!(run.load().operations().len(), 200);
@@ -76,10 +76,10 @@ fn a_closed_loop_without_any_latency_does_not_stop_the_clock() {
 fn clients_in_a_closed_loop_think() {
     let mut plan = closed(SECOND);
     plan.pace = Pace::Closed { think: Latency::Constant(ms(90)) };
-    let mut stage = echo(1, Habit::Responds, plan);
-    stage.client_latency = Latency::Constant(ms(5));
+    let mut cluster = echo(1, Habit::Responds, plan);
+    cluster.client_latency = Latency::Constant(ms(5));
     let invoked: Vec<Time> =
-        stage.run(1).load().operations().iter().map(|operation| operation.invoked).collect();
+        cluster.run(1).load().operations().iter().map(|operation| operation.invoked).collect();
     assert_eq!(invoked, (0..10).map(|round| ms(90 + 100 * round)).collect::<Vec<_>>());
 }
 
@@ -110,9 +110,9 @@ fn what_waits_for_a_client_keeps_the_time_of_its_arrival() {
 #[test]
 fn nothing_begins_after_the_time_limit() {
     for plan in [every(1_000, SECOND), closed(SECOND)] {
-        let mut stage = echo(3, Habit::Responds, plan);
-        stage.client_latency = Latency::Constant(ms(7));
-        let run = stage.run(1);
+        let mut cluster = echo(3, Habit::Responds, plan);
+        cluster.client_latency = Latency::Constant(ms(7));
+        let run = cluster.run(1);
         assert_ends(&run);
         let last = run.load().operations().iter().map(|operation| operation.invoked).max().unwrap();
         // A round trip of 14 ms in the closed loop.
@@ -131,7 +131,7 @@ fn so_many_operations_begin_and_no_more() {
 
 #[test]
 fn a_rate_of_nothing_idles_till_the_limit() {
-    let run = Stage::of_stubs(3, Habit::Responds, "broadcast", every(0, ms(4_000))).run(1);
+    let run = LoadedCluster::of_stubs(3, Habit::Responds, "broadcast", every(0, ms(4_000))).run(1);
     assert_ends(&run);
     assert!(run.load().operations().iter().all(|operation| operation.kind == Kind::Final));
     assert_eq!(run.engine.world.now(), ms(14_000));
@@ -141,9 +141,10 @@ fn a_rate_of_nothing_idles_till_the_limit() {
 
 #[test]
 fn every_client_sets_its_node_up_before_anything_is_asked() {
-    let mut stage = Stage::of_stubs(3, Habit::DelaysFirst(1, ms(40)), "broadcast", every(10, SECOND));
-    stage.clients = 5;
-    let run = stage.run(1);
+    let mut cluster =
+        LoadedCluster::of_stubs(3, Habit::DelaysFirst(1, ms(40)), "broadcast", every(10, SECOND));
+    cluster.clients = 5;
+    let run = cluster.run(1);
     let set_up = run.load().set_up_requests();
     assert_eq!(set_up.len(), 5);
     assert!(
@@ -160,9 +161,9 @@ fn every_client_sets_its_node_up_before_anything_is_asked() {
 
 #[test]
 fn final_reads_come_from_every_client_after_a_rest() {
-    let mut stage = Stage::of_stubs(3, Habit::Responds, "g-set", every(10, SECOND));
-    stage.clients = 7;
-    let run = stage.run(1);
+    let mut cluster = LoadedCluster::of_stubs(3, Habit::Responds, "g-set", every(10, SECOND));
+    cluster.clients = 7;
+    let run = cluster.run(1);
     assert_ends(&run);
     let finals: Vec<&Operation> = run.load().operations().iter().filter(|o| o.kind == Kind::Final).collect();
     let clients: Vec<_> = finals.iter().map(|operation| operation.client).collect();
@@ -191,15 +192,15 @@ fn a_workload_without_final_requests_ends_with_its_last_operation() {
 #[test]
 fn by_hand_the_director_says_when_the_end_begins() {
     let plan = Plan { ending: Ending::ByHand, ..every(10, SECOND) };
-    let mut engine = Stage::of_stubs(3, Habit::Responds, "g-set", plan).engine(1);
+    let mut engine = LoadedCluster::of_stubs(3, Habit::Responds, "g-set", plan).engine(1);
     engine.run_to(20);
     let load = engine.director.load.as_mut().unwrap();
-    assert_eq!(load.stage(), workloads::Stage::Running);
+    assert_eq!(load.phase(), workloads::LoadPhase::Running);
     assert!(!load.finish(&mut engine.world), "operations are still to come");
     load.stop(&mut engine.world);
     assert_eq!(engine.run(), Ended::Quiet);
     let load = engine.director.load.as_mut().unwrap();
-    assert_eq!(load.stage(), workloads::Stage::Drained);
+    assert_eq!(load.phase(), workloads::LoadPhase::Drained);
     assert!(load.operations().len() < 10, "it was stopped before the time limit");
     assert!(load.finish(&mut engine.world));
     assert_eq!(engine.run(), Ended::Done);
@@ -226,9 +227,10 @@ fn what_is_anothers_is_left_alone() {
 #[test]
 fn the_same_seed_gives_the_same_bytes_and_another_seed_others() {
     let digest = |seed| {
-        let mut stage = Stage::of_stubs(3, Habit::Responds, "txn-list-append", staggered(50, SECOND));
-        stage.client_latency = Latency::Exponential(ms(20));
-        Digest::of(stage.run(seed).trace())
+        let mut cluster =
+            LoadedCluster::of_stubs(3, Habit::Responds, "txn-list-append", staggered(50, SECOND));
+        cluster.client_latency = Latency::Exponential(ms(20));
+        Digest::of(cluster.run(seed).trace())
     };
     assert_eq!(digest(4), digest(4));
     assert_ne!(digest(4), digest(5));
@@ -237,9 +239,9 @@ fn the_same_seed_gives_the_same_bytes_and_another_seed_others() {
 #[test]
 fn what_is_asked_does_not_depend_on_what_is_answered() {
     let requests_with = |habit| {
-        let mut stage = Stage::of_stubs(2, habit, "cache", staggered(20, ms(3_000)));
-        stage.clients = 100;
-        let run = stage.run(9);
+        let mut cluster = LoadedCluster::of_stubs(2, habit, "cache", staggered(20, ms(3_000)));
+        cluster.clients = 100;
+        let run = cluster.run(9);
         let summary = |operation: &Operation| (operation.due, operation.request.clone());
         run.load().operations().iter().map(summary).collect::<Vec<_>>()
     };
@@ -253,9 +255,9 @@ fn what_is_asked_does_not_depend_on_what_is_answered() {
 fn a_load_taken_up_from_its_middle_goes_on_as_it_would_have() {
     for workload in ["kafka", "lin-kv", "lock", "job", "queue"] {
         let engine = || {
-            let mut stage = Stage::of_stubs(2, Habit::Responds, workload, staggered(50, ms(2_000)));
-            (stage.clients, stage.client_latency) = (8, Latency::Exponential(ms(30)));
-            stage.engine(7)
+            let mut cluster = LoadedCluster::of_stubs(2, Habit::Responds, workload, staggered(50, ms(2_000)));
+            (cluster.clients, cluster.client_latency) = (8, Latency::Exponential(ms(30)));
+            cluster.engine(7)
         };
         let mut first = engine();
         first.run_to(200);

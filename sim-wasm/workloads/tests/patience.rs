@@ -3,8 +3,8 @@
 mod support;
 
 use std::collections::BTreeSet;
+use support::cluster::{LoadedCluster, Run};
 use support::plans::{SECOND, assert_ends, echo, every, ms, open};
-use support::stage::{Run, Stage};
 use support::stub::Habit;
 use trace::{EventKind, OpOutcome, Payload, Value};
 use workloads::{Arrivals, Busy, MALFORMED_REPLY, Plan, Retries};
@@ -13,7 +13,7 @@ use workloads::{Arrivals, Busy, MALFORMED_REPLY, Plan, Retries};
 
 #[test]
 fn silence_leaves_it_open_what_happened_unless_nothing_could() {
-    let run = Stage::of_stubs(2, Habit::IsSilent, "broadcast", every(5, ms(20_000))).run(3);
+    let run = LoadedCluster::of_stubs(2, Habit::IsSilent, "broadcast", every(5, ms(20_000))).run(3);
     assert_ends(&run);
     let mut seen = BTreeSet::new();
     for operation in run.load().operations() {

@@ -5,14 +5,14 @@ mod chance;
 mod chatter;
 mod deeds;
 pub mod dice;
+mod director;
 pub mod plan;
 pub mod play;
-mod stage;
 mod talks;
 mod troubles;
 
 pub use chatter::{BROKEN, Chatter};
-pub use stage::Stage;
+pub use director::PlanDirector;
 
 /// The files that processes use.
 pub const FILES: [&str; 3] = ["log", "a", "b"];

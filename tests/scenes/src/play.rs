@@ -1,7 +1,7 @@
 //! Plays a plan; and what is left of the run.
 
+use crate::director::PlanDirector;
 use crate::plan::Plan;
-use crate::stage::Stage;
 use engine::{Choice, Chooser, Ended, Engine, Limits, Random, Recording, Side, World};
 use std::collections::BTreeMap;
 use std::sync::mpsc;
@@ -38,21 +38,21 @@ pub fn play(plan: &Plan) -> Played {
 pub fn play_with(plan: &Plan, chooser: impl Chooser + Clone + 'static) -> Played {
     let (sender, choices) = mpsc::channel();
     let chooser = Box::new(Recording { chooser, choices: sender });
-    let mut engine = Engine::new(World::new(chooser, Limits::default()), Stage::new(plan));
+    let mut engine = Engine::new(World::new(chooser, Limits::default()), PlanDirector::new(plan));
     let ended = engine.run();
     finished(engine, ended, choices.try_iter().collect())
 }
 
 /// A run of a plan that has not begun.
 #[must_use]
-pub fn engine(plan: &Plan) -> Engine<Stage> {
+pub fn engine(plan: &Plan) -> Engine<PlanDirector> {
     let chooser = Box::new(Random { seed: plan.seed });
-    Engine::new(World::new(chooser, Limits::default()), Stage::new(plan))
+    Engine::new(World::new(chooser, Limits::default()), PlanDirector::new(plan))
 }
 
 /// What is left of a run that came to its end.
 #[must_use]
-pub fn finished(engine: Engine<Stage>, ended: Ended, choices: Vec<Choice>) -> Played {
+pub fn finished(engine: Engine<PlanDirector>, ended: Ended, choices: Vec<Choice>) -> Played {
     let Engine { world, director, .. } = engine;
     let now = world.now();
     let flows = flows(&world);

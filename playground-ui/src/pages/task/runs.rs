@@ -14,7 +14,7 @@ pub const SEEDS_A_RUN: u32 = 3;
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Runs {
     /// Where the run is.
-    pub stage: Stage,
+    pub status: RunStatus,
     /// Nothing was heard for a while, and the learner has not said that waiting is fine.
     pub slow: bool,
     /// The scenarios, with what came out of them.
@@ -30,7 +30,7 @@ pub struct Runs {
 
 /// Where a run is.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub enum Stage {
+pub enum RunStatus {
     /// Nothing was run yet.
     #[default]
     Idle,
@@ -154,7 +154,7 @@ impl Status {
 impl Runs {
     /// Whether something is running or about to.
     pub const fn is_busy(&self) -> bool {
-        matches!(self.stage, Stage::Requested | Stage::Running { .. })
+        matches!(self.status, RunStatus::Requested | RunStatus::Running { .. })
     }
 
     /// Scenarios of a status.
@@ -188,7 +188,7 @@ impl Runs {
 
     /// A run was asked for.
     pub fn start(&mut self, order: Order) {
-        self.stage = Stage::Requested;
+        self.status = RunStatus::Requested;
         self.slow = false;
         self.unloadable.clear();
         self.order = Some(order);
@@ -234,7 +234,7 @@ impl Runs {
         match response {
             Response::Progress { scenario, done, of, .. } => {
                 self.settle_current();
-                self.stage = Stage::Running { done, of };
+                self.status = RunStatus::Running { done, of };
                 let tried = self.tried_mut(&scenario);
                 if tried.seeds_passed == 0 {
                     tried.status = Status::Running;
@@ -244,7 +244,7 @@ impl Runs {
             Response::Report(report) => self.reported(Report::from(*report)),
             Response::Judged { passed } => {
                 self.settle_current();
-                self.stage = Stage::Over { end: End::Done, passed };
+                self.status = RunStatus::Over { end: End::Done, passed };
             }
             Response::Unloadable { diagnostics } => self.unloadable = diagnostics,
             Response::Ready { .. }
@@ -299,8 +299,8 @@ impl Runs {
     fn over(&mut self, end: End) {
         self.slow = false;
         self.current = None;
-        let passed = matches!(self.stage, Stage::Over { passed: true, .. });
-        self.stage = Stage::Over { end, passed };
+        let passed = matches!(self.status, RunStatus::Over { passed: true, .. });
+        self.status = RunStatus::Over { end, passed };
         for tried in &mut self.tried {
             if matches!(tried.status, Status::Waiting | Status::Running) {
                 (tried.status, tried.report) = (Status::NotRun, None);

@@ -69,7 +69,7 @@ fn seeds_without_a_report_have_passed() {
     );
     assert_eq!(statuses(&runs), [Status::Passed, Status::Passed]);
     assert_eq!(runs.tried.iter().map(|tried| tried.seeds_passed).collect::<Vec<_>>(), [2, 2]);
-    assert_eq!(runs.stage, Stage::Over { end: End::Done, passed: true });
+    assert_eq!(runs.status, RunStatus::Over { end: End::Done, passed: true });
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn stopping_keeps_what_was_there_and_says_what_was_not() {
         Some(End::Stopped),
     );
     assert_eq!(statuses(&runs), [Status::Failed, Status::NotRun]);
-    assert_eq!(runs.stage, Stage::Over { end: End::Stopped, passed: false });
+    assert_eq!(runs.status, RunStatus::Over { end: End::Stopped, passed: false });
     assert!(!runs.is_busy());
 }
 

@@ -3,7 +3,7 @@
 
 use super::looking::{Inspected, Look, Looking};
 use super::report::Report;
-use super::runs::{Order, Runs, SEEDS_A_RUN, Stage};
+use super::runs::{Order, RunStatus, Runs, SEEDS_A_RUN};
 use crate::store::{Draft, Progress};
 use crate::supervisor::News;
 use std::rc::Rc;
@@ -231,7 +231,7 @@ impl State {
             None => self.looking = Looking::default(),
         }
         let own = self.runs.order.as_ref().is_some_and(Order::is_own);
-        let solved = own && matches!(self.runs.stage, Stage::Over { passed: true, .. });
+        let solved = own && matches!(self.runs.status, RunStatus::Over { passed: true, .. });
         self.progress = self.progress.with_run(if solved { SEEDS_A_RUN } else { 0 });
     }
 

@@ -12,13 +12,13 @@ use trace::{ConnectionId, DiskOp, OpId, OpOutcome, Payload, ProcessId, ProcessKi
 
 /// Does each act at its time; its clients wait for answers.
 #[derive(Debug, Default)]
-pub struct Stage {
+pub struct GoldenDirector {
     acts: Vec<Act>,
     last_request_id: i64,
     open: BTreeMap<i64, OpId>,
 }
 
-impl Stage {
+impl GoldenDirector {
     pub fn new(acts: &[Act]) -> Self {
         Self { acts: acts.to_vec(), ..Self::default() }
     }
@@ -74,7 +74,7 @@ impl Stage {
     }
 }
 
-impl Director for Stage {
+impl Director for GoldenDirector {
     fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
         match cue {
             Cue::Start => {

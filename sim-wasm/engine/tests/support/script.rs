@@ -13,7 +13,7 @@
 //! at 90 end
 //! ```
 
-use super::acts::Stage;
+use super::acts::GoldenDirector;
 use engine::{Engine, Limits, Random, World};
 use trace::{EventId, Time, Trace};
 
@@ -69,7 +69,7 @@ impl Script {
     /// Runs it.
     pub fn run(&self) -> Trace {
         let chooser = Box::new(Random { seed: self.seed });
-        let mut engine = Engine::new(World::new(chooser, Limits::default()), Stage::new(&self.acts));
+        let mut engine = Engine::new(World::new(chooser, Limits::default()), GoldenDirector::new(&self.acts));
         engine.run();
         engine.world.into_recorder().trace
     }

@@ -157,8 +157,8 @@ pub fn play_beside(
     let client = world.join("c1", ProcessKind::Client, None).unwrap();
     let mut acts = acts.to_vec();
     acts.sort_by_key(|(at_ms, _)| *at_ms);
-    let stage = Stage { nodes: nodes.clone(), client, acts, rest_ms, played: Played::default() };
-    let mut engine = Engine::new(world, stage);
+    let director = ClusterDirector { nodes: nodes.clone(), client, acts, rest_ms, played: Played::default() };
+    let mut engine = Engine::new(world, director);
     assert_eq!(engine.run(), Ended::Done);
     let Engine { world, director, .. } = engine;
     let mut played = director.played;
@@ -190,7 +190,7 @@ fn between(nodes: &[ProcessId], trace: &Trace) -> Vec<Sent> {
     found
 }
 
-struct Stage {
+struct ClusterDirector {
     nodes: Vec<ProcessId>,
     client: ProcessId,
     acts: Vec<(u64, Act)>,
@@ -198,7 +198,7 @@ struct Stage {
     played: Played,
 }
 
-impl Stage {
+impl ClusterDirector {
     fn act(&mut self, act: Act, world: &mut World) {
         let node = |place: usize| self.nodes[place];
         let chance = |(chance, of)| Some((Chance { chance, of }, Scope::Nodes));
@@ -227,7 +227,7 @@ impl Stage {
     }
 }
 
-impl Director for Stage {
+impl Director for ClusterDirector {
     fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
         match cue {
             Cue::Start => {

@@ -3,7 +3,7 @@
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done, in_ms, number, word};
 use super::messages;
-use super::stage::Waits;
+use super::state::Waits;
 use crate::session::HostResponse;
 use crate::values::to_python;
 use monty_types::{CallArgs, ExcType, MontyObject};
@@ -66,7 +66,7 @@ impl DirectorHost<'_> {
             return Err(arguments.wants("body", "a dict"));
         };
         let now = self.world.now();
-        let calls = &mut self.stage.calls;
+        let calls = &mut self.state.calls;
         calls.last_response.1 = if calls.last_response.0 == now { calls.last_response.1 + 1 } else { 0 };
         let last = calls.msg_ids.entry(client).or_default();
         *last += 1;
@@ -76,7 +76,7 @@ impl DirectorHost<'_> {
         let payload = Arc::new(Payload::Body(Value::Map(pairs)));
         let (op, event) = self.world.invoke(client, node, Arc::clone(&payload));
         self.world.send(client, node, payload);
-        let calls = &mut self.stage.calls;
+        let calls = &mut self.state.calls;
         calls.next_number += 1;
         let number_of_op = calls.next_number;
         calls.numbers.insert((client, msg_id), number_of_op);
@@ -94,7 +94,7 @@ impl DirectorHost<'_> {
 
     pub(super) fn await_response(&mut self, call: u32, args: &CallArgs) -> Done {
         let number = args.arg(0).and_then(|number| number.as_int()).unwrap_or_default();
-        let Some(request) = self.stage.calls.pending.get_mut(&number) else {
+        let Some(request) = self.state.calls.pending.get_mut(&number) else {
             return Err((ExcType::RuntimeError, "this call has ended".to_owned()));
         };
         request.call = Some(call);
@@ -106,8 +106,8 @@ impl DirectorHost<'_> {
     // ---- being answered ----------------------------------------------------------------------
 
     pub(super) fn expire(&mut self, number: i64) {
-        let Some(request) = self.stage.calls.pending.remove(&number) else { return };
-        self.stage.calls.numbers.remove(&(request.client, request.msg_id));
+        let Some(request) = self.state.calls.pending.remove(&number) else { return };
+        self.state.calls.numbers.remove(&(request.client, request.msg_id));
         let event = self.world.complete(request.op, OpOutcome::Unknown { code: 0 });
         self.settle(request.call, MontyObject::none(), event);
     }
@@ -116,7 +116,7 @@ impl DirectorHost<'_> {
         let at = in_ms(self.world.now());
         let response = MontyObject::tuple([body, number(event), at]);
         if let Some(call) = call {
-            self.stage.respond(call, HostResponse::Value(response));
+            self.state.respond(call, HostResponse::Value(response));
         }
     }
 
@@ -130,23 +130,23 @@ impl DirectorHost<'_> {
     ) {
         let body = body_of(payload);
         let in_reply_to = body.as_ref().and_then(|body| body.get("in_reply_to")).and_then(Value::as_int);
-        let open = in_reply_to.and_then(|msg_id| self.stage.calls.numbers.get(&(at, msg_id)).copied());
+        let open = in_reply_to.and_then(|msg_id| self.state.calls.numbers.get(&(at, msg_id)).copied());
         let message = messages::delivered(self.world, from, to, payload, event);
-        self.stage.calls.received.entry(at).or_default().push(message.clone());
+        self.state.calls.received.entry(at).or_default().push(message.clone());
         if let (Some(number), Some(body)) = (open.filter(|_| at == to), body)
-            && self.stage.calls.pending.get(&number).is_some_and(|request| request.node == from)
+            && self.state.calls.pending.get(&number).is_some_and(|request| request.node == from)
         {
             return self.complete_request(number, &body);
         }
         if self.world.kind(at) == Some(ProcessKind::Service) {
             let job = MontyObject::tuple([self.name_of(at), message]);
-            self.stage.act(job);
+            self.state.act(job);
         }
     }
 
     fn complete_request(&mut self, number: i64, body: &Value) {
-        self.stage.calls.last_response.0 = self.world.now();
-        let Some(request) = self.stage.calls.pending.remove(&number) else { return };
+        self.state.calls.last_response.0 = self.world.now();
+        let Some(request) = self.state.calls.pending.remove(&number) else { return };
         let payload = Arc::new(Payload::Body(body.clone()));
         let code = body.get("code").and_then(Value::as_int).unwrap_or_default();
         let is_error = body.get("type").and_then(Value::as_text) == Some("error");
@@ -155,7 +155,7 @@ impl DirectorHost<'_> {
             (true, true) => OpOutcome::Refused { code, body: payload },
             (true, false) => OpOutcome::Unknown { code },
         };
-        self.stage.calls.numbers.remove(&(request.client, request.msg_id));
+        self.state.calls.numbers.remove(&(request.client, request.msg_id));
         let returned = self.world.complete(request.op, outcome);
         self.settle(request.call, to_python(body), returned);
     }
@@ -187,11 +187,11 @@ impl DirectorHost<'_> {
             None => Payload::Body(arguments.value("body")?),
         };
         let payload = Arc::new(payload);
-        let is_own = self.stage.roles.is_actor(from) || self.world.kind(from) == Some(ProcessKind::Client);
+        let is_own = self.state.roles.is_actor(from) || self.world.kind(from) == Some(ProcessKind::Client);
         if self.world.forward(from, to, Arc::clone(&payload)).is_some() {
             return Ok(HostResponse::none());
         }
-        if !is_own && !self.stage.roles.middles.contains(&(from, to)) {
+        if !is_own && !self.state.roles.middles.contains(&(from, to)) {
             let message =
                 "is no actor: in its name only somebody in the middle of its link forwards (net.through)";
             return Err(arguments.value_error(format!("{} {message}", arguments.text("src")?)));
@@ -202,7 +202,7 @@ impl DirectorHost<'_> {
 
     pub(super) fn received(&self, arguments: &Arguments<'_>) -> Done {
         let who = self.owner(arguments)?;
-        let all = self.stage.calls.received.get(&who).cloned().unwrap_or_default();
+        let all = self.state.calls.received.get(&who).cloned().unwrap_or_default();
         Ok(HostResponse::Value(MontyObject::list(all)))
     }
 
@@ -211,7 +211,7 @@ impl DirectorHost<'_> {
     pub(super) fn join_client(&mut self, arguments: &Arguments<'_>) -> Done {
         let name = match arguments.maybe_text("name")? {
             Some(name) => name.to_owned(),
-            None => self.stage.roles.next_client(self.world),
+            None => self.state.roles.next_client(self.world),
         };
         match self.world.join(&name, ProcessKind::Client, None) {
             Some(_) => Ok(HostResponse::Value(MontyObject::string(name))),
@@ -224,7 +224,7 @@ impl DirectorHost<'_> {
         let joined = self.world.join(&name, ProcessKind::Service, None);
         let actor =
             joined.ok_or_else(|| (ExcType::ValueError, format!("actor: {}", self.why_not_joined(&name))))?;
-        self.stage.roles.add_actor(actor);
+        self.state.roles.add_actor(actor);
         Ok(HostResponse::Value(MontyObject::string(name)))
     }
 

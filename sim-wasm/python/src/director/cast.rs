@@ -80,8 +80,8 @@ impl DirectorHost<'_> {
             })?,
         };
         let (latency, clients) = (arguments.latency("latency")?, arguments.latency("clients")?);
-        self.stage.roles.rules = Some(rules(arguments)?);
-        self.stage.roles.cores = arguments.count("cores", 1, 1_000)?.unwrap_or(1);
+        self.state.roles.rules = Some(rules(arguments)?);
+        self.state.roles.cores = arguments.count("cores", 1, 1_000)?.unwrap_or(1);
         let (everybodys, programs) = (arguments.maybe_text("program")?, programs(arguments)?);
         let mut joined = Vec::new();
         if let Some(latency) = latency {
@@ -91,7 +91,7 @@ impl DirectorHost<'_> {
             self.world.set_client_latency(latency);
         }
         for _ in 0..nodes {
-            let name = next_name("n", &mut self.stage.roles.nodes, self.world);
+            let name = next_name("n", &mut self.state.roles.nodes, self.world);
             let program =
                 programs.iter().find(|(node, _)| *node == name).map(|(_, program)| program.as_str());
             joined.push(self.add_node(arguments, &name, program.or(everybodys))?);
@@ -108,7 +108,7 @@ impl DirectorHost<'_> {
     pub(super) fn join(&mut self, arguments: &Arguments<'_>) -> Done {
         let name = match arguments.maybe_text("name")? {
             Some(name) => name.to_owned(),
-            None => next_name("n", &mut self.stage.roles.nodes, self.world),
+            None => next_name("n", &mut self.state.roles.nodes, self.world),
         };
         let node = self.add_node(arguments, &name, arguments.maybe_text("program")?)?;
         Ok(HostResponse::Value(self.name_of(node)))
@@ -121,7 +121,7 @@ impl DirectorHost<'_> {
         name: &str,
         program: Option<&str>,
     ) -> Result<ProcessId, PyError> {
-        let rules = self.stage.roles.rules.clone();
+        let rules = self.state.roles.rules.clone();
         let rules = rules.ok_or_else(|| {
             arguments.value_error("there is no cluster yet to join: begin with cluster(nodes=3)")
         })?;
@@ -142,9 +142,9 @@ impl DirectorHost<'_> {
         let process = self.played(arguments, part)?;
         let joined = self.world.join(name, ProcessKind::Node, Some(process));
         let node = joined.ok_or_else(|| arguments.value_error(self.why_not_joined(name)))?;
-        self.stage.roles.rules_of.insert(node, (rules.clone(), program.map(str::to_owned)));
-        if self.stage.roles.cores > 1 {
-            self.world.set_cores(node, self.stage.roles.cores as usize);
+        self.state.roles.rules_of.insert(node, (rules.clone(), program.map(str::to_owned)));
+        if self.state.roles.cores > 1 {
+            self.world.set_cores(node, self.state.roles.cores as usize);
         }
         Ok(node)
     }
@@ -157,7 +157,7 @@ impl DirectorHost<'_> {
             Part::Refused(why) if why.blame == Blame::Scenario => Err(arguments.value_error(why.message)),
             Part::Refused(why) => {
                 self.world.diagnose(*why);
-                self.stage.broken = true;
+                self.state.broken = true;
                 Err((ExcType::RuntimeError, "the program cannot be run".to_owned()))
             }
         }
@@ -183,7 +183,7 @@ impl DirectorHost<'_> {
         node: ProcessId,
         program: &str,
     ) -> Result<(), PyError> {
-        let Some((rules, named)) = self.stage.roles.rules_of.get_mut(&node) else {
+        let Some((rules, named)) = self.state.roles.rules_of.get_mut(&node) else {
             return Err(arguments.value_error("only nodes can be given another program"));
         };
         let rules = rules.clone();
@@ -205,7 +205,7 @@ impl DirectorHost<'_> {
         let node = self.target(arguments)?;
         let old = arguments.text("name")?;
         let new = arguments.maybe_text("as_")?.unwrap_or(old).to_owned();
-        let Some((rules, program)) = self.stage.roles.rules_of.get(&node).cloned() else {
+        let Some((rules, program)) = self.state.roles.rules_of.get(&node).cloned() else {
             return Err(arguments.value_error(format!("{old} is no node: only nodes are replaced")));
         };
         if new != old && self.world.directory().id(&new).is_some() {

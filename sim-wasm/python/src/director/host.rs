@@ -4,7 +4,7 @@
 use super::arguments::{Arguments, PyError};
 use super::names::unmarked;
 use super::powers::power;
-use super::stage::{Stage, Waits};
+use super::state::{ScenarioState, Waits};
 use super::storm::{Caller, marked};
 use super::{Cast, Declared};
 use crate::session::{Host, HostResponse};
@@ -14,7 +14,7 @@ use trace::{Diagnostic, EventId, Phase, ProcessId, ProcessKind, Time};
 
 /// The host of one stretch of a scenario.
 pub struct DirectorHost<'a> {
-    pub stage: &'a mut Stage,
+    pub state: &'a mut ScenarioState,
     pub world: &'a mut World,
     pub cast: &'a mut dyn Cast,
     caller: Caller,
@@ -22,8 +22,13 @@ pub struct DirectorHost<'a> {
 
 impl<'a> DirectorHost<'a> {
     /// The host of what `caller` asks.
-    pub fn new(stage: &'a mut Stage, world: &'a mut World, cast: &'a mut dyn Cast, caller: Caller) -> Self {
-        Self { stage, world, cast, caller }
+    pub fn new(
+        state: &'a mut ScenarioState,
+        world: &'a mut World,
+        cast: &'a mut dyn Cast,
+        caller: Caller,
+    ) -> Self {
+        Self { state, world, cast, caller }
     }
 }
 
@@ -36,7 +41,7 @@ impl Host for DirectorHost<'_> {
             && self.caller == Caller::Scenario
             && name != "_sim_next"
         {
-            self.stage.awaits(id);
+            self.state.awaits(id);
         }
         response.unwrap_or_else(|(kind, message)| HostResponse::Raise(kind, message))
     }
@@ -62,7 +67,7 @@ impl Host for DirectorHost<'_> {
     }
 
     fn admit_call(&mut self) -> bool {
-        self.stage.admit_call()
+        self.state.admit_call()
     }
 }
 
@@ -74,12 +79,12 @@ impl DirectorHost<'_> {
         }
         match name {
             "_sim_next" => {
-                self.stage.is_free(id);
+                self.state.is_free(id);
                 Ok(HostResponse::Wait)
             }
             "_sim_declare" => self.declare(args),
             "_sim_done" => {
-                self.stage.done = true;
+                self.state.done = true;
                 Ok(HostResponse::none())
             }
             "_sim_recover" => Ok(self.recover()),
@@ -91,15 +96,15 @@ impl DirectorHost<'_> {
             "_sim_note_check" => self.note_check(args),
             "_sim_answer" => self.await_response(id, args),
             "_sim_begin_work" => {
-                self.stage.act(MontyObject::int(number_of(args)));
+                self.state.act(MontyObject::int(number_of(args)));
                 Ok(HostResponse::none())
             }
             "_sim_await_work" => {
-                self.stage.awaits_work(number_of(args), id);
+                self.state.awaits_work(number_of(args), id);
                 Ok(HostResponse::Wait)
             }
             "_sim_end_work" => {
-                self.stage.work_ends(number_of(args));
+                self.state.work_ends(number_of(args));
                 Ok(HostResponse::none())
             }
             _ => match power(name) {
@@ -116,7 +121,7 @@ impl DirectorHost<'_> {
         let seeds = args.arg(3).and_then(|seeds| seeds.as_int()).and_then(|seeds| u32::try_from(seeds).ok());
         // The name of a function, which the file it is in has marked.
         let name = unmarked(&word(args.arg(0), "a scenario's name")?);
-        self.stage.declared.push(Declared {
+        self.state.declared.push(Declared {
             name: name.clone(),
             title: word(args.arg(1), "a scenario's title")?,
             checks,
@@ -129,7 +134,7 @@ impl DirectorHost<'_> {
 
     /// Notes what has happened; answers become ready.
     pub fn cue(&mut self, cue: Cue<'_>) {
-        self.stage.is_cued();
+        self.state.is_cued();
         match cue {
             Cue::Start => {}
             Cue::Time { token } => self.time_has_come(token),
@@ -143,16 +148,16 @@ impl DirectorHost<'_> {
     }
 
     fn time_has_come(&mut self, token: u64) {
-        match self.stage.waits.remove(&token) {
-            Some(Waits::Sleep { call }) => self.stage.respond(call, HostResponse::none()),
+        match self.state.waits.remove(&token) {
+            Some(Waits::Sleep { call }) => self.state.respond(call, HostResponse::none()),
             Some(Waits::Deadline { number }) => self.expire(number),
             Some(Waits::Moment { call, until }) => {
-                self.stage.waits.retain(|token, _| Some(*token) != until);
-                self.stage.respond(call, HostResponse::Value(MontyObject::bool(true)));
+                self.state.waits.retain(|token, _| Some(*token) != until);
+                self.state.respond(call, HostResponse::Value(MontyObject::bool(true)));
             }
             Some(Waits::MomentOver { moment }) => {
-                if let Some(Waits::Moment { call, .. }) = self.stage.waits.remove(&moment) {
-                    self.stage.respond(call, HostResponse::Value(MontyObject::bool(false)));
+                if let Some(Waits::Moment { call, .. }) = self.state.waits.remove(&moment) {
+                    self.state.respond(call, HostResponse::Value(MontyObject::bool(false)));
                 }
             }
             Some(Waits::Stream { call }) => self.stream_waited(call),
@@ -162,7 +167,7 @@ impl DirectorHost<'_> {
     }
 
     pub(super) fn wake_after(&mut self, after: Time, waits: Waits) -> u64 {
-        let token = self.stage.token(waits);
+        let token = self.state.token(waits);
         self.world.cue(after, token);
         token
     }
@@ -176,7 +181,7 @@ impl DirectorHost<'_> {
     pub(super) fn begin_heal(&mut self, arguments: &Arguments<'_>) -> Done {
         let settle = arguments.ms("settle")?.unwrap_or(Time::from_ms(2_000));
         self.world.heal();
-        self.stage.cuts.clear();
+        self.state.cuts.clear();
         self.world.set_phase(Phase::Heal);
         Ok(HostResponse::Value(in_ms(settle)))
     }
@@ -238,7 +243,7 @@ impl DirectorHost<'_> {
     /// As [`Self::target`], for what acts on a machine: it must have one.
     pub(super) fn machine(&self, arguments: &Arguments<'_>) -> Result<ProcessId, PyError> {
         let process = self.target(arguments)?;
-        if self.stage.roles.is_actor(process) {
+        if self.state.roles.is_actor(process) {
             return Err(arguments.value_error(format!(
                 "{} is an actor of the scenario: it has no machine",
                 arguments.text("name")?

@@ -3,7 +3,7 @@
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done, word};
 use super::names::unmarked;
-use super::stage::Verdict;
+use super::state::Verdict;
 use crate::session::HostResponse;
 use crate::values::{seen, to_python};
 use checkers::{Check, Evidence, FAMILIES, Finding, History, Location, Malformed, Needs, Record, Refused};
@@ -73,10 +73,10 @@ impl DirectorHost<'_> {
             unit: arguments.maybe_text("unit")?.unwrap_or_default().to_owned(),
             at_most: arguments.get("at_most").map(|_| finite("at_most")).transpose()?,
         };
-        if self.stage.figures.len() >= FIGURES_MAX {
+        if self.state.figures.len() >= FIGURES_MAX {
             return Err(arguments.value_error(format!("a run has {FIGURES_MAX} figures at the most")));
         }
-        self.stage.figures.push(figure);
+        self.state.figures.push(figure);
         Ok(HostResponse::none())
     }
 
@@ -96,7 +96,7 @@ impl DirectorHost<'_> {
 
     /// The first failure of a check stands; else that nobody can say.
     fn note_verdict(&mut self, name: &str, mut verdict: Verdict) {
-        let known = self.stage.verdicts.get(name);
+        let known = self.state.verdicts.get(name);
         let stays = matches!(
             (known, &verdict),
             (Some(Verdict::Failed { .. }), _)
@@ -111,7 +111,7 @@ impl DirectorHost<'_> {
             witness.dedup();
             self.world.violation(name, message);
         }
-        self.stage.verdicts.insert(name.to_owned(), verdict);
+        self.state.verdicts.insert(name.to_owned(), verdict);
     }
 
     /// `unplaced` are marks that no event stands behind.

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use trace::{EventId, OpId, OpOutcome, Payload, ProcessId, ProcessKind, Time, Value};
 use workloads::{
-    Arrivals, Busy, Ending, Kind, Load, Operation, Pace, Plan, Rate, Retries, Stage, Turns, named,
+    Arrivals, Busy, Ending, Kind, Load, LoadPhase, Operation, Pace, Plan, Rate, Retries, Turns, named,
 };
 
 /// The loads of a run, in order of beginning.
@@ -28,7 +28,7 @@ struct Held {
     /// Whether it ends by itself, as Maelstrom's do.
     ends_itself: bool,
     /// Who waits for which stage of it.
-    waiting: Vec<(u32, Stage)>,
+    waiting: Vec<(u32, LoadPhase)>,
 }
 
 /// What a load that is still under way may number, at most.
@@ -38,8 +38,8 @@ impl Loads {
     /// Behind which number the next workload of a kind has to begin, for no value to come twice.
     fn numbered(&self, name: &str) -> u64 {
         let same = self.held.iter().filter(|held| held.name == name);
-        let last = same.map(|held| match held.load.stage() {
-            Stage::SettingUp | Stage::Running => {
+        let last = same.map(|held| match held.load.phase() {
+            LoadPhase::SettingUp | LoadPhase::Running => {
                 (held.load.numbered() / NUMBERS_MAX + 1).saturating_mul(NUMBERS_MAX)
             }
             _ => held.load.numbered(),
@@ -64,7 +64,7 @@ impl DirectorHost<'_> {
         let name = arguments.owner.and_then(|name| name.as_str()).unwrap_or_default();
         let options = arguments.options(from_python)?;
         let mut workload = named(name, &options).map_err(|why| arguments.value_error(why))?;
-        workload.number_after(self.stage.loads.numbered(name));
+        workload.number_after(self.state.loads.numbered(name));
         let plan = plan(arguments)?;
         let nodes = self.several(arguments, "nodes")?;
         if nodes.is_empty() {
@@ -72,33 +72,33 @@ impl DirectorHost<'_> {
         }
         let few = u32::try_from(nodes.len()).unwrap_or(CLIENTS_MAX);
         let count = arguments.count("clients", 1, CLIENTS_MAX)?.unwrap_or(few);
-        let number = self.stage.loads.held.len();
+        let number = self.state.loads.held.len();
         if number >= LOADS_MAX {
             return Err(arguments.value_error(format!("a run has {LOADS_MAX} workloads at the most")));
         }
         let mut clients = Vec::new();
         for _ in 0..count {
-            let client = self.stage.roles.next_client(self.world);
+            let client = self.state.roles.next_client(self.world);
             let joined = self.world.join(&client, ProcessKind::Client, None);
             clients.push(joined.ok_or_else(|| arguments.value_error(self.why_not_joined(&client)))?);
         }
         let ends_itself = plan.ending != Ending::ByHand;
         let index = u16::try_from(number).expect("there are fewer than 65,536");
         let load = Load::begin(self.world, index, workload, plan, clients, nodes);
-        self.stage.loads.held.push(Held { name: name.to_owned(), load, ends_itself, waiting: Vec::new() });
+        self.state.loads.held.push(Held { name: name.to_owned(), load, ends_itself, waiting: Vec::new() });
         Ok(HostResponse::Value(MontyObject::int(number as i64)))
     }
 
     /// A node was replaced by another one of its name: clients find that one.
     pub(super) fn load_finds(&mut self, old: ProcessId, new: ProcessId) {
-        self.stage.loads.held.iter_mut().for_each(|held| held.load.replace_node(old, new));
+        self.state.loads.held.iter_mut().for_each(|held| held.load.replace_node(old, new));
     }
 
     // ---- what is theirs ------------------------------------------------------------------------
 
     /// A time came that the scenario did not wait for itself.
     pub(super) fn load_wakes(&mut self, token: u64) {
-        let mut loads = self.stage.loads.held.iter_mut();
+        let mut loads = self.state.loads.held.iter_mut();
         if loads.any(|held| held.load.on_time(token, self.world)) {
             self.settle_loads();
         }
@@ -106,7 +106,7 @@ impl DirectorHost<'_> {
 
     /// A message came to a client; tells whether that client is a load's.
     pub(super) fn load_takes(&mut self, client: ProcessId, payload: &Arc<Payload>) -> bool {
-        let mut loads = self.stage.loads.held.iter_mut();
+        let mut loads = self.state.loads.held.iter_mut();
         let taken = loads.any(|held| held.load.on_message(client, payload, self.world));
         if taken {
             self.settle_loads();
@@ -117,15 +117,15 @@ impl DirectorHost<'_> {
     /// Answers those who wait for what has come about.
     fn settle_loads(&mut self) {
         let mut ready = Vec::new();
-        for held in &mut self.stage.loads.held {
-            let stage = held.load.stage();
+        for held in &mut self.state.loads.held {
+            let phase = held.load.phase();
             held.waiting.retain(|(call, wanted)| {
-                let come = stage >= *wanted;
+                let come = phase >= *wanted;
                 ready.extend(come.then_some(*call));
                 !come
             });
         }
-        ready.into_iter().for_each(|call| self.stage.respond(call, HostResponse::none()));
+        ready.into_iter().for_each(|call| self.state.respond(call, HostResponse::none()));
     }
 
     // ---- calls ---------------------------------------------------------------------------------
@@ -138,14 +138,14 @@ impl DirectorHost<'_> {
     ) -> Result<T, PyError> {
         let number = arguments.owner.and_then(|number| number.as_int());
         let number = number.and_then(|number| usize::try_from(number).ok());
-        let held = number.and_then(|number| self.stage.loads.held.get_mut(number));
+        let held = number.and_then(|number| self.state.loads.held.get_mut(number));
         let held = held.ok_or_else(|| arguments.value_error("this is no workload: w = workload.echo()"))?;
         Ok(act(held, self.world))
     }
 
     pub(super) fn run_load(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
         self.with_load(arguments, |held, _| {
-            let wanted = if held.ends_itself { Stage::Done } else { Stage::Drained };
+            let wanted = if held.ends_itself { LoadPhase::Done } else { LoadPhase::Drained };
             held.waiting.push((call, wanted));
         })?;
         self.settle_loads();
@@ -154,10 +154,10 @@ impl DirectorHost<'_> {
 
     pub(super) fn finish_load(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
         let may = self.with_load(arguments, |held, world| {
-            let may = held.load.stage() >= Stage::Drained;
+            let may = held.load.phase() >= LoadPhase::Drained;
             if may {
                 held.load.finish(world);
-                held.waiting.push((call, Stage::Done));
+                held.waiting.push((call, LoadPhase::Done));
             }
             may
         })?;
@@ -187,7 +187,7 @@ impl DirectorHost<'_> {
         arguments: &Arguments<'_>,
     ) -> Result<(BTreeSet<OpId>, BTreeSet<EventId>), PyError> {
         let number = number.as_int().and_then(|number| usize::try_from(number).ok());
-        let held = number.and_then(|number| self.stage.loads.held.get(number));
+        let held = number.and_then(|number| self.state.loads.held.get(number));
         let held = held
             .ok_or_else(|| arguments.wants("of", "a workload, a list of operations, or a list of facts"))?;
         let operations = held.load.operations();

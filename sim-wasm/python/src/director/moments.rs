@@ -3,7 +3,7 @@
 use super::arguments::{Arguments, PyError};
 use super::faults::{disk_op, disk_ops};
 use super::host::{DirectorHost, Done};
-use super::stage::Waits;
+use super::state::Waits;
 use crate::session::HostResponse;
 use engine::{Moment, Then};
 use trace::DiskOp;
@@ -36,11 +36,11 @@ impl DirectorHost<'_> {
         let nth = arguments.count("nth", 1, u32::MAX)?.unwrap_or(1);
         let receivers = arguments.flag("receivers", false)?;
         let timeout = arguments.ms("timeout")?;
-        let token = self.stage.token(Waits::Moment { call, until: None });
+        let token = self.state.token(Waits::Moment { call, until: None });
         self.world.watch(moment, nth, receivers, false, Then::Cue(token));
         if let Some(timeout) = timeout {
             let over = self.wake_after(timeout, Waits::MomentOver { moment: token });
-            self.stage.waits.insert(token, Waits::Moment { call, until: Some(over) });
+            self.state.waits.insert(token, Waits::Moment { call, until: Some(over) });
         }
         Ok(HostResponse::Wait)
     }

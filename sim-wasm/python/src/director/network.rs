@@ -159,19 +159,19 @@ impl DirectorHost<'_> {
 
     /// A cut's number, for its mending.
     fn kept(&mut self, faults: Vec<FaultId>) -> HostResponse {
-        self.stage.next_cut += 1;
-        self.stage.cuts.insert(self.stage.next_cut, faults);
-        HostResponse::Value(MontyObject::int(self.stage.next_cut))
+        self.state.next_cut += 1;
+        self.state.cuts.insert(self.state.next_cut, faults);
+        HostResponse::Value(MontyObject::int(self.state.next_cut))
     }
 
     pub(super) fn mend(&mut self, arguments: &Arguments<'_>) -> Done {
         let cut = arguments.get("cut").and_then(|cut| cut.as_int());
-        match cut.and_then(|cut| self.stage.cuts.remove(&cut)) {
+        match cut.and_then(|cut| self.state.cuts.remove(&cut)) {
             Some(faults) => {
                 faults.into_iter().for_each(|fault| self.world.mend(fault));
                 Ok(HostResponse::none())
             }
-            None if cut.is_some_and(|cut| (1..=self.stage.next_cut).contains(&cut)) => {
+            None if cut.is_some_and(|cut| (1..=self.state.next_cut).contains(&cut)) => {
                 Err(arguments.value_error("this cut is mended already"))
             }
             None => {
@@ -183,7 +183,7 @@ impl DirectorHost<'_> {
 
     pub(super) fn mend_all(&mut self) -> Done {
         self.world.mend_network();
-        self.stage.cuts.clear();
+        self.state.cuts.clear();
         Ok(HostResponse::none())
     }
 
@@ -210,7 +210,7 @@ impl DirectorHost<'_> {
 
     pub(super) fn through(&mut self, arguments: &Arguments<'_>) -> Done {
         let (links, cut) = self.third_party(arguments, World::intercept_link)?;
-        self.stage.roles.middles.extend(links);
+        self.state.roles.middles.extend(links);
         Ok(cut)
     }
 

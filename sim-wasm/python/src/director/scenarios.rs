@@ -5,7 +5,7 @@ use super::files::Files;
 use super::host::DirectorHost;
 use super::powers::objects;
 use super::script::BRAKE;
-use super::stage::Stage;
+use super::state::ScenarioState;
 use super::storm::Caller;
 use crate::node::Rules;
 use crate::session::Session;
@@ -57,15 +57,15 @@ impl Scenarios {
     /// # Errors
     /// The exception that its top level raised.
     pub fn declared(&self) -> Result<Vec<Declared>, Diagnostic> {
-        let mut stage = Stage::default();
+        let mut state = ScenarioState::default();
         let mut world = World::new(Box::new(engine::Random { seed: 0 }), engine::Limits::default());
         let mut session = Session::new(0, BRAKE);
         let mut nobody = Nobody;
-        let mut host = DirectorHost::new(&mut stage, &mut world, &mut nobody, Caller::Scenario);
+        let mut host = DirectorHost::new(&mut state, &mut world, &mut nobody, Caller::Scenario);
         let mut fed = Vec::new();
         self.load(&mut session, &mut host, &mut fed)
             .map_err(|exception| self.files.explain(&exception, &fed))?;
-        Ok(stage.declared)
+        Ok(state.declared)
     }
 
     /// Feeds everything up to the scenario file; notes what tracebacks call each file.

@@ -4,7 +4,7 @@ use super::cast::Cast;
 use super::host::DirectorHost;
 use super::powers::{methods, object_of};
 use super::scenarios::{Declared, Scenarios};
-use super::stage::{Stage, Verdict, Waits};
+use super::state::{ScenarioState, Verdict, Waits};
 use super::storm::{self, Caller, blown_out, unmarked};
 use crate::explain;
 use crate::session::{Brake, HostResponse, Session, TOO_MANY_CALLS};
@@ -26,7 +26,7 @@ pub struct ScriptDirector {
     scenarios: Scenarios,
     name: String,
     session: Session,
-    stage: Stage,
+    state: ScenarioState,
     cast: Box<dyn Cast>,
     /// What tracebacks call the scenario's files.
     fed: Vec<String>,
@@ -44,7 +44,7 @@ impl ScriptDirector {
             scenarios,
             name: name.to_owned(),
             session: Session::new(0, BRAKE),
-            stage: Stage::default(),
+            state: ScenarioState::default(),
             cast,
             fed: Vec::new(),
             storm: None,
@@ -55,37 +55,37 @@ impl ScriptDirector {
     /// What was checked so far: by check, how it stands.
     #[must_use]
     pub const fn verdicts(&self) -> &BTreeMap<String, Verdict> {
-        &self.stage.verdicts
+        &self.state.verdicts
     }
 
     /// What was measured to be seen.
     #[must_use]
     pub fn figures(&self) -> &[Figure] {
-        &self.stage.figures
+        &self.state.figures
     }
 
     /// What the file declares.
     #[must_use]
     pub fn declared(&self) -> &[Declared] {
-        &self.stage.declared
+        &self.state.declared
     }
 
     /// Whether the scenario came to its own end.
     #[must_use]
     pub const fn is_done(&self) -> bool {
-        self.stage.done
+        self.state.done
     }
 
     /// Whether it could not go on: a diagnostic says why.
     #[must_use]
     pub const fn is_broken(&self) -> bool {
-        self.stage.broken
+        self.state.broken
     }
 
     /// Whether it waits for a moment of the run, which may never come.
     #[must_use]
     pub fn awaits_moment(&self) -> bool {
-        self.stage.waits.values().any(|waits| matches!(waits, Waits::Moment { .. }))
+        self.state.waits.values().any(|waits| matches!(waits, Waits::Moment { .. }))
     }
 
     /// The line at which the scenario still waited when its run was ended, where that tells something.
@@ -96,11 +96,11 @@ impl ScriptDirector {
 
     fn begin(&mut self, world: &mut World) -> Result<(), MontyException> {
         self.session = Session::new(world.choose(u64::MAX), BRAKE);
-        let mut host = DirectorHost::new(&mut self.stage, world, &mut *self.cast, Caller::Scenario);
+        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::Scenario);
         self.scenarios.load(&mut self.session, &mut host, &mut self.fed)?;
-        if !host.stage.declared.iter().any(|declared| declared.name == self.name) {
+        if !host.state.declared.iter().any(|declared| declared.name == self.name) {
             let known: Vec<&str> =
-                host.stage.declared.iter().map(|declared| declared.name.as_str()).collect();
+                host.state.declared.iter().map(|declared| declared.name.as_str()).collect();
             let message =
                 format!("there is no scenario {:?} in the file; there is {}", self.name, known.join(", "));
             return Err(MontyException::new(ExcType::ValueError, Some(message)));
@@ -112,22 +112,22 @@ impl ScriptDirector {
         if matches!(cue, Cue::Start) {
             self.begin(world)?;
         } else {
-            DirectorHost::new(&mut self.stage, world, &mut *self.cast, Caller::Scenario).cue(cue);
+            DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::Scenario).cue(cue);
         }
         self.pump(world)
     }
 
     fn pump(&mut self, world: &mut World) -> Result<(), MontyException> {
         loop {
-            if std::mem::take(&mut self.stage.weather.begins) {
+            if std::mem::take(&mut self.state.weather.begins) {
                 self.begin_storm(world);
             }
-            if self.stage.done || self.stage.broken {
+            if self.state.done || self.state.broken {
                 return Ok(());
             }
-            let Some((call, response)) = self.stage.next_response() else { return Ok(()) };
+            let Some((call, response)) = self.state.next_response() else { return Ok(()) };
             let (caller, call) = unmarked(call);
-            let mut host = DirectorHost::new(&mut self.stage, world, &mut *self.cast, caller);
+            let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, caller);
             match caller {
                 Caller::Scenario => self.session.resolve(call, response, &mut host)?,
                 Caller::Storm => self.storm_goes_on(call, response, world),
@@ -139,7 +139,7 @@ impl ScriptDirector {
 
     fn begin_storm(&mut self, world: &mut World) {
         let seed = world.choose(u64::MAX);
-        let mut host = DirectorHost::new(&mut self.stage, world, &mut *self.cast, Caller::Storm);
+        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::Storm);
         let Some(script) = &self.scenarios.storm else {
             host.storm_over();
             return;
@@ -152,7 +152,7 @@ impl ScriptDirector {
 
     /// A storm whose time is over is not answered any more.
     fn storm_goes_on(&mut self, call: u32, response: HostResponse, world: &mut World) {
-        let mut host = DirectorHost::new(&mut self.stage, world, &mut *self.cast, Caller::Storm);
+        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::Storm);
         let Some((session, file)) = self.storm.as_mut().filter(|_| host.storm_rages()) else { return };
         if let Err(exception) = session.resolve(call, response, &mut host) {
             let file = file.clone();
@@ -164,13 +164,13 @@ impl ScriptDirector {
         if let Some(script) = &self.scenarios.storm {
             world.diagnose(blown_out(exception, script, file));
         }
-        self.stage.broken = true;
+        self.state.broken = true;
     }
 
     /// The lines at which the scenario waits. It does not go on after this: only an exception has lines.
     fn waits_at(&mut self, world: &mut World) -> Vec<Frame> {
-        let Some(call) = self.stage.last_pending() else { return Vec::new() };
-        let mut host = DirectorHost::new(&mut self.stage, world, &mut *self.cast, Caller::Scenario);
+        let Some(call) = self.state.last_pending() else { return Vec::new() };
+        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::Scenario);
         let stop = HostResponse::Raise(ExcType::KeyboardInterrupt, String::new());
         match self.session.resolve(call, stop, &mut host) {
             Ok(()) => Vec::new(),
@@ -182,9 +182,9 @@ impl ScriptDirector {
     fn breaks(&mut self, why: Diagnostic, world: &mut World) -> bool {
         // The end of a done scenario may tear down workers that still wait; a program that cannot be run
         // has been told why.
-        if !self.stage.done && !self.stage.broken {
+        if !self.state.done && !self.state.broken {
             world.diagnose(why);
-            self.stage.broken = true;
+            self.state.broken = true;
         }
         false
     }
@@ -193,7 +193,7 @@ impl ScriptDirector {
 impl Director for ScriptDirector {
     fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
         if matches!(cue, Cue::Time { .. })
-            && let Err(why) = self.stage.woken(world.now())
+            && let Err(why) = self.state.woken(world.now())
         {
             let frames = self.waits_at(world);
             return self.breaks(Diagnostic { frames, ..stopped(why) }, world);
@@ -202,21 +202,21 @@ impl Director for ScriptDirector {
             let why = self.scenarios.files.explain(&exception, &self.fed);
             return self.breaks(why, world);
         }
-        !self.stage.done && !self.stage.broken
+        !self.state.done && !self.state.broken
     }
 
     fn cut_short(&mut self, ended: &Ended, world: &mut World) {
-        if self.stage.done || self.stage.broken {
+        if self.state.done || self.state.broken {
             return;
         }
-        self.stage.act(MontyObject::string("unheard"));
+        self.state.act(MontyObject::string("unheard"));
         if let Err(exception) = self.pump(world) {
             let why = self.scenarios.files.explain(&exception, &self.fed);
             self.breaks(why, world);
             return;
         }
         let frames = self.waits_at(world);
-        if *ended == Ended::Aborted && self.stage.calls.stand_still() {
+        if *ended == Ended::Aborted && self.state.calls.stand_still() {
             world.withdraw_end();
             self.breaks(
                 Diagnostic { frames, advice: Some(LET_TIME_PASS.to_owned()), ..stopped(LIVELOCK_MESSAGE) },
@@ -232,7 +232,7 @@ impl Director for ScriptDirector {
             scenarios: self.scenarios.clone(),
             name: self.name.clone(),
             session: self.session.fork()?,
-            stage: self.stage.clone(),
+            state: self.state.clone(),
             cast: self.cast.fork()?,
             fed: self.fed.clone(),
             storm: match &self.storm {

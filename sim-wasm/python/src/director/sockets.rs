@@ -2,7 +2,7 @@
 
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done};
-use super::stage::Waits;
+use super::state::Waits;
 use crate::session::HostResponse;
 use engine::{Notice, Read, Socket, StreamError, StreamRules};
 use monty_types::unstable::{MontyNode, node};
@@ -57,7 +57,7 @@ impl DirectorHost<'_> {
         let limit = arguments.count("limit", 1, READ_MAX)?.unwrap_or(64 * 1024) as usize;
         let timeout = arguments.ms("timeout")?;
         if let Some(response) = self.read_now(socket, limit) {
-            return self.stage.at_once(call, response);
+            return self.state.at_once(call, response);
         }
         self.refuse_second(arguments, socket, |what| matches!(what, ForWhat::Bytes { .. }))?;
         self.wait_for(call, socket, ForWhat::Bytes { limit }, timeout);
@@ -78,7 +78,7 @@ impl DirectorHost<'_> {
         let socket = self.socket(arguments)?;
         let timeout = arguments.ms("timeout")?;
         if self.has_room(socket).map_err(broken)? {
-            return self.stage.at_once(call, HostResponse::none());
+            return self.state.at_once(call, HostResponse::none());
         }
         self.refuse_second(arguments, socket, |what| what == ForWhat::Room)?;
         self.wait_for(call, socket, ForWhat::Room, timeout);
@@ -105,7 +105,7 @@ impl DirectorHost<'_> {
 
     fn socket(&self, arguments: &Arguments<'_>) -> Result<Socket, PyError> {
         let held = arguments.owner.and_then(|number| number.as_int());
-        let socket = held.and_then(|number| self.stage.sockets.held.get(&number).copied());
+        let socket = held.and_then(|number| self.state.sockets.held.get(&number).copied());
         socket.ok_or_else(|| arguments.value_error("this is no connection: conn = await c.connect(\"n1\")"))
     }
 
@@ -115,7 +115,7 @@ impl DirectorHost<'_> {
         socket: Socket,
         like: fn(ForWhat) -> bool,
     ) -> Result<(), PyError> {
-        let waits = self.stage.sockets.waiting.values().any(|one| one.socket == socket && like(one.for_what));
+        let waits = self.state.sockets.waiting.values().any(|one| one.socket == socket && like(one.for_what));
         if waits {
             Err(arguments.value_error("somebody already waits for this: one at a time"))
         } else {
@@ -136,20 +136,20 @@ impl DirectorHost<'_> {
 
     fn wait_for(&mut self, call: u32, socket: Socket, for_what: ForWhat, timeout: Option<Time>) {
         let until = timeout.map(|timeout| self.wake_after(timeout, Waits::Stream { call }));
-        self.stage.sockets.waiting.insert(call, Waiting { socket, for_what, until });
+        self.state.sockets.waiting.insert(call, Waiting { socket, for_what, until });
     }
 
     /// A waiting call has its answer.
     fn settle_stream(&mut self, call: u32, response: HostResponse) {
-        if let Some(until) = self.stage.sockets.waiting.remove(&call).and_then(|waiting| waiting.until) {
-            self.stage.waits.remove(&until);
+        if let Some(until) = self.state.sockets.waiting.remove(&call).and_then(|waiting| waiting.until) {
+            self.state.waits.remove(&until);
         }
-        self.stage.respond(call, response);
+        self.state.respond(call, response);
     }
 
     /// A waiting call's patience has come to its end.
     pub(super) fn stream_waited(&mut self, call: u32) {
-        let Some(waiting) = self.stage.sockets.waiting.get(&call).cloned() else { return };
+        let Some(waiting) = self.state.sockets.waiting.get(&call).cloned() else { return };
         let message = match waiting.for_what {
             ForWhat::Open => {
                 // Nobody will take what opens later.
@@ -168,7 +168,7 @@ impl DirectorHost<'_> {
             Notice::Accepted => {}
             Notice::Opened => {
                 if let Some((call, _)) = self.waiter(socket, |what| what == ForWhat::Open) {
-                    let sockets = &mut self.stage.sockets;
+                    let sockets = &mut self.state.sockets;
                     sockets.next += 1;
                     sockets.held.insert(sockets.next, socket);
                     let number = MontyObject::int(sockets.next);
@@ -197,7 +197,7 @@ impl DirectorHost<'_> {
     }
 
     fn waiter(&self, socket: Socket, like: impl Fn(ForWhat) -> bool) -> Option<(u32, ForWhat)> {
-        let mut waiting = self.stage.sockets.waiting.iter();
+        let mut waiting = self.state.sockets.waiting.iter();
         let found = waiting.find(|(_, one)| one.socket == socket && like(one.for_what));
         found.map(|(call, one)| (*call, one.for_what))
     }

@@ -11,7 +11,7 @@ use super::powers::objects;
 use super::reading::dict;
 use super::scenarios::PRELUDE;
 use super::script::explain_exception;
-use super::stage::Waits;
+use super::state::Waits;
 use crate::explain;
 use crate::session::{Brake, HostResponse, Session};
 use crate::source::Script;
@@ -122,13 +122,13 @@ pub const fn unmarked(call: u32) -> (Caller, u32) {
 impl DirectorHost<'_> {
     /// The scenario lets the storm loose, and waits for its end.
     pub(super) fn run_storm(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
-        if self.stage.weather.waiting.is_some() || self.stage.weather.begins {
+        if self.state.weather.waiting.is_some() || self.state.weather.begins {
             return Err(arguments.value_error("it rages already"));
         }
         let until = arguments.ms("until")?.unwrap_or(UNTIL);
         let token = self.wake_after(until, Waits::StormOver);
-        self.stage.weather.waiting = Some((call, token));
-        self.stage.weather.begins = true;
+        self.state.weather.waiting = Some((call, token));
+        self.state.weather.begins = true;
         Ok(HostResponse::Wait)
     }
 
@@ -136,20 +136,20 @@ impl DirectorHost<'_> {
         let action = |action: &Action| {
             dict([("name", MontyObject::string(action.name.as_str())), ("at", in_ms(action.at))])
         };
-        Ok(HostResponse::Value(MontyObject::list(self.stage.weather.actions.iter().map(action))))
+        Ok(HostResponse::Value(MontyObject::list(self.state.weather.actions.iter().map(action))))
     }
 
     /// It has ended, or may go on no longer.
     pub(super) fn storm_over(&mut self) {
-        if let Some((call, token)) = self.stage.weather.waiting.take() {
-            self.stage.waits.remove(&token);
-            self.stage.respond(call, HostResponse::none());
+        if let Some((call, token)) = self.state.weather.waiting.take() {
+            self.state.waits.remove(&token);
+            self.state.respond(call, HostResponse::none());
         }
     }
 
     /// Whether the storm still rages.
     pub(super) const fn storm_rages(&self) -> bool {
-        self.stage.weather.waiting.is_some()
+        self.state.weather.waiting.is_some()
     }
 
     /// Whether a storm may make this call; what does harm is noted.
@@ -167,8 +167,8 @@ impl DirectorHost<'_> {
             return Err((ExcType::RuntimeError, message.to_owned()));
         }
         let harms = !MILD.contains(&name) && !WAITS.contains(&name) && !ends_trouble(name, args);
-        if harms && self.stage.weather.actions.len() < ACTIONS_MAX {
-            self.stage.weather.actions.push(Action { name: name.to_owned(), at: self.world.now() });
+        if harms && self.state.weather.actions.len() < ACTIONS_MAX {
+            self.state.weather.actions.push(Action { name: name.to_owned(), at: self.world.now() });
         }
         Ok(())
     }

@@ -31,7 +31,7 @@ impl DirectorHost<'_> {
         let fields: Option<Vec<String>> =
             fields.iter().map(|name| name.as_str().map(str::to_owned)).collect();
         self.world.keep_views(&named, &fields.ok_or_else(|| arguments.wants("fields", wanted))?);
-        self.stage.watches = true;
+        self.state.watches = true;
         Ok(HostResponse::none())
     }
 
@@ -42,7 +42,7 @@ impl DirectorHost<'_> {
         options: &[(String, Value)],
         arguments: &Arguments<'_>,
     ) -> Result<Vec<Record>, PyError> {
-        if !self.stage.watches {
+        if !self.state.watches {
             return Err(arguments.value_error("no views were written down: call watch() after cluster(...)"));
         }
         self.world.compare_views();

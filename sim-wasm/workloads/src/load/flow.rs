@@ -1,8 +1,8 @@
 //! How a load goes from set-up to its end: when operations begin and who takes them.
 
 use super::{
-    Client, Doing, FINALS_MAX, GAP_MIN, Kind, Load, Part, Stage, Task, UNDER_WAY_MAX, WAITING_MAX, caller,
-    drawing,
+    Client, Doing, FINALS_MAX, GAP_MIN, Kind, Load, LoadPhase, Part, Task, UNDER_WAY_MAX, WAITING_MAX,
+    caller, drawing,
 };
 use crate::pace::{Busy, Pace, Turns};
 use crate::plan::Ending;
@@ -40,10 +40,10 @@ impl Load {
     }
 
     pub(super) fn open_when_set_up(&mut self, world: &mut World) {
-        if self.stage != Stage::SettingUp || !self.clients.iter().all(Client::is_free) {
+        if self.phase != LoadPhase::SettingUp || !self.clients.iter().all(Client::is_free) {
             return;
         }
-        self.stage = Stage::Running;
+        self.phase = LoadPhase::Running;
         self.began = world.now();
         self.agenda.add(world, self.began + self.plan.time_limit, Task::Limit);
         match self.gaps.clone() {
@@ -77,7 +77,7 @@ impl Load {
 
     fn arrive(&mut self, world: &mut World) {
         let Pace::Open { busy, .. } = self.plan.pace else { return };
-        if self.stage != Stage::Running {
+        if self.phase != LoadPhase::Running {
             return;
         }
         self.counts.arrived += 1;
@@ -187,22 +187,22 @@ impl Load {
 
     /// A client is free again; `index` is the operation that it ended.
     pub(super) fn freed(&mut self, client: usize, index: usize, world: &mut World) {
-        match (self.stage, self.plan.pace) {
-            (Stage::Running, Pace::Closed { .. }) => {
+        match (self.phase, self.plan.pace) {
+            (LoadPhase::Running, Pace::Closed { .. }) => {
                 let took_none = self.operations[index].invoked == world.now();
                 let at_least = if took_none { GAP_MIN } else { Time::ZERO };
                 self.think(client, index + self.clients.len(), at_least, world);
             }
-            (Stage::Running, Pace::Open { .. }) if !self.waiting.is_empty() => self.serve_waiting(world),
-            (Stage::Draining, _) => self.drain(world),
+            (LoadPhase::Running, Pace::Open { .. }) if !self.waiting.is_empty() => self.serve_waiting(world),
+            (LoadPhase::Draining, _) => self.drain(world),
             _ => {}
         }
     }
 
     /// No operation begins from now on.
     pub(super) fn limit(&mut self, world: &mut World) {
-        if self.stage == Stage::Running {
-            self.stage = Stage::Draining;
+        if self.phase == LoadPhase::Running {
+            self.phase = LoadPhase::Draining;
             self.counts.expired += self.waiting.len() as u64;
             self.waiting.clear();
             self.wake_thinkers();
@@ -220,17 +220,17 @@ impl Load {
     }
 
     fn drain(&mut self, world: &mut World) {
-        if self.stage != Stage::Draining || !self.clients.iter().all(Client::is_free) {
+        if self.phase != LoadPhase::Draining || !self.clients.iter().all(Client::is_free) {
             return;
         }
-        self.stage = Stage::Drained;
+        self.phase = LoadPhase::Drained;
         if let Ending::Maelstrom { recovery } = self.plan.ending {
             if self.workload.has_finals() {
                 world.heal();
                 world.set_phase(Phase::Heal);
                 self.agenda.add(world, world.now() + recovery, Task::Recovered);
             } else {
-                self.stage = Stage::Done;
+                self.phase = LoadPhase::Done;
             }
         }
     }
@@ -238,7 +238,7 @@ impl Load {
     // ---- the end -------------------------------------------------------------------------------
 
     pub(super) fn finals(&mut self, world: &mut World) {
-        self.stage = Stage::Finishing;
+        self.phase = LoadPhase::Finishing;
         self.finals_until = world.now() + self.workload.finals_within();
         for client in 0..self.real {
             self.next_final(client, world);
@@ -279,8 +279,8 @@ impl Load {
     }
 
     pub(super) fn end_when_free(&mut self) {
-        if self.stage == Stage::Finishing && self.clients.iter().all(Client::is_free) {
-            self.stage = Stage::Done;
+        if self.phase == LoadPhase::Finishing && self.clients.iter().all(Client::is_free) {
+            self.phase = LoadPhase::Done;
         }
     }
 }

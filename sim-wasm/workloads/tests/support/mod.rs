@@ -4,9 +4,9 @@
 #![allow(dead_code, reason = "each test file uses a part of this")]
 
 pub mod broker;
+pub mod cluster;
 pub mod flood;
 pub mod plans;
 pub mod receiver;
 pub mod set_full;
-pub mod stage;
 pub mod stub;

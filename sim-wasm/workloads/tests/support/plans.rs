@@ -1,6 +1,6 @@
 //! Short words for plans and clusters.
 
-use super::stage::{Run, Stage};
+use super::cluster::{LoadedCluster, Run};
 use super::stub::Habit;
 use engine::Ended;
 use trace::Time;
@@ -34,8 +34,8 @@ pub fn closed(time_limit: Time) -> Plan {
 }
 
 /// Stubs with a client each.
-pub fn echo(nodes: usize, habit: Habit, plan: Plan) -> Stage {
-    Stage::of_stubs(nodes, habit, "echo", plan)
+pub fn echo(nodes: usize, habit: Habit, plan: Plan) -> LoadedCluster {
+    LoadedCluster::of_stubs(nodes, habit, "echo", plan)
 }
 
 /// That the run ended by itself, and every operation with it.

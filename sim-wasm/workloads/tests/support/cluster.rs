@@ -9,7 +9,7 @@ use workloads::{Load, Plan, Workload, named};
 pub type Program = Box<dyn Fn() -> Box<dyn Process> + Send>;
 
 /// A cluster and its load.
-pub struct Stage {
+pub struct LoadedCluster {
     pub nodes: usize,
     pub clients: usize,
     pub program: Program,
@@ -22,7 +22,7 @@ pub struct Stage {
     pub load: Option<Load>,
 }
 
-impl Stage {
+impl LoadedCluster {
     /// `nodes` nodes with a client each, without latency.
     pub fn new(nodes: usize, program: Program, workload: &str, plan: Plan) -> Self {
         Self::with_options(nodes, program, workload, &[], plan)
@@ -81,7 +81,7 @@ impl Stage {
     }
 }
 
-impl Director for Stage {
+impl Director for LoadedCluster {
     fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
         match (cue, &mut self.load) {
             // Clients ask when the nodes have started.
@@ -103,7 +103,7 @@ impl Director for Stage {
 /// A run that ended.
 pub struct Run {
     pub ended: Ended,
-    pub engine: Engine<Stage>,
+    pub engine: Engine<LoadedCluster>,
     trace: Trace,
 }
 

@@ -50,7 +50,7 @@ pub(super) enum Waits {
 
 /// All that a scenario is made of, the interpreter apart.
 #[derive(Debug, Default, Clone)]
-pub struct Stage {
+pub struct ScenarioState {
     pub declared: Vec<Declared>,
     pub verdicts: BTreeMap<String, Verdict>,
     pub done: bool,
@@ -80,7 +80,7 @@ pub struct Stage {
     cues_at_once: u32,
 }
 
-impl Stage {
+impl ScenarioState {
     /// A waiting call that can be answered now.
     pub fn next_response(&mut self) -> Option<(u32, HostResponse)> {
         if let Some(ready) = self.ready.pop_front() {

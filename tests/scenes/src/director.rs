@@ -28,7 +28,7 @@ const WAITED: u64 = u64::MAX;
 
 /// The director.
 #[derive(Debug, Clone)]
-pub struct Stage {
+pub struct PlanDirector {
     plan: Arc<Plan>,
     acts: Vec<(Time, Act)>,
     cuts: BTreeMap<usize, FaultId>,
@@ -37,7 +37,7 @@ pub struct Stage {
     pub(crate) begun: BTreeMap<usize, usize>,
 }
 
-impl Stage {
+impl PlanDirector {
     /// A director who has not begun.
     #[must_use]
     pub fn new(plan: &Plan) -> Self {
@@ -225,7 +225,7 @@ impl Stage {
     }
 }
 
-impl Director for Stage {
+impl Director for PlanDirector {
     fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
         match cue {
             Cue::Start => self.open(world),
