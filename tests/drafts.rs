@@ -14,18 +14,18 @@ fn programs_of_the_first_release_still_pass() {
     for task in tasks {
         let draft = tests.join("drafts").join(format!("{}.py", task.id));
         let Ok(program) = fs::read_to_string(draft) else { continue };
-        let exam = task.exam();
-        let scenarios = list(&exam).unwrap();
-        jobs.extend(scenarios.into_iter().map(|scenario| (exam.clone(), program.clone(), scenario.name)));
+        let spec = task.spec();
+        let scenarios = list(&spec).unwrap();
+        jobs.extend(scenarios.into_iter().map(|scenario| (spec.clone(), program.clone(), scenario.name)));
     }
     assert!(jobs.len() >= 31, "{} runs are fewer than one for each draft", jobs.len());
-    let failures = in_parallel(&jobs, |(exam, program, scenario)| {
-        let report = run(exam, program, scenario, 1).map_err(|why| format!("{why:?}"));
+    let failures = in_parallel(&jobs, |(spec, program, scenario)| {
+        let report = run(spec, program, scenario, 1).map_err(|why| format!("{why:?}"));
         let why =
             report.and_then(
                 |report| if report.passed() { Ok(()) } else { Err(xtask::report::why_failed(&report)) },
             );
-        why.err().map(|why| format!("{}, {scenario}: {why}", exam.task))
+        why.err().map(|why| format!("{}, {scenario}: {why}", spec.task))
     });
     let failures: Vec<String> = failures.into_iter().flatten().collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
@@ -40,8 +40,8 @@ fn a_run_that_the_first_release_recorded_replays_to_the_byte() {
     let survey = tracks::survey(&tests.join("../tracks"));
     let mut tasks = survey.tracks.iter().flat_map(|track| &track.tasks);
     let task = tasks.find(|task| task.id == recorded.task).unwrap();
-    let exam = xtask::release1::exam(&task.exam()).unwrap();
-    let report = judge::replay(&exam, &program, &recorded).unwrap();
+    let spec = xtask::release1::spec(&task.spec()).unwrap();
+    let report = judge::replay(&spec, &program, &recorded).unwrap();
     assert!(report.passed());
     assert_eq!(report.digest.to_string(), recorded.trace);
 }

@@ -3,7 +3,7 @@
 use crate::sighting::Sighting;
 use crate::source;
 use serde::{Deserialize, Serialize};
-use trace::wire::{Company, Exam, GivenFile, Submission};
+use trace::wire::{Company, GivenFile, Submission, TaskSpec};
 
 /// What error messages call the reference solution.
 const SOLUTION_FILE: &str = "solution.py";
@@ -161,8 +161,8 @@ pub struct Mistake {
 impl Task {
     /// What a judge needs of the task.
     #[must_use]
-    pub fn exam(&self) -> Exam {
-        Exam {
+    pub fn spec(&self) -> TaskSpec {
+        TaskSpec {
             task: self.id.clone(),
             scenarios: self.scenarios.clone(),
             library: self.library.clone(),
@@ -176,27 +176,27 @@ impl Task {
 
     /// The same for one of the task's mistakes, which holds only what differs from the solution.
     #[must_use]
-    pub fn exam_of_mistakes(&self) -> Exam {
-        let mut exam = self.exam();
-        exam.given.push(GivenFile { name: SOLUTION_FILE.to_owned(), text: self.solution.clone() });
-        exam
+    pub fn spec_for_mistakes(&self) -> TaskSpec {
+        let mut spec = self.spec();
+        spec.given.push(GivenFile { name: SOLUTION_FILE.to_owned(), text: self.solution.clone() });
+        spec
     }
 
     /// The same with the reference solution running these functions in the learner's place.
     #[must_use]
-    pub fn exam_with_reference(&self, functions: &[String]) -> Exam {
+    pub fn spec_with_reference(&self, functions: &[String]) -> TaskSpec {
         let others: Vec<&str> = self
             .functions
             .iter()
             .filter(|function| !functions.contains(function))
             .map(String::as_str)
             .collect();
-        let mut exam = self.exam();
+        let mut spec = self.spec();
         if !functions.is_empty() {
             let text = source::without(&self.solution, &others);
-            exam.given.push(GivenFile { name: SOLUTION_FILE.to_owned(), text });
-            exam.replaced = functions.to_vec();
+            spec.given.push(GivenFile { name: SOLUTION_FILE.to_owned(), text });
+            spec.replaced = functions.to_vec();
         }
-        exam
+        spec
     }
 }

@@ -5,7 +5,7 @@ use crate::judging::{in_parallel, list, run};
 use crate::{files, table::table};
 use serde::Serialize;
 use std::path::Path;
-use trace::wire::Exam;
+use trace::wire::TaskSpec;
 use tracks::Task;
 
 /// One run by its digest.
@@ -46,12 +46,12 @@ fn cells(row: &Row) -> Vec<String> {
 /// # Errors
 /// When a solution cannot be run.
 pub fn rows(tasks: &[&Task], count: usize) -> Result<Vec<Row>, String> {
-    let mut scenarios: Vec<(&Task, Exam, String)> = Vec::new();
+    let mut scenarios: Vec<(&Task, TaskSpec, String)> = Vec::new();
     for task in tasks {
-        let exam = task.exam();
+        let spec = task.spec();
         let listed =
-            list(&exam).map_err(|_| format!("{}/scenarios.py cannot be loaded: verify it", task.id))?;
-        scenarios.extend(listed.into_iter().map(|scenario| (*task, exam.clone(), scenario.name)));
+            list(&spec).map_err(|_| format!("{}/scenarios.py cannot be loaded: verify it", task.id))?;
+        scenarios.extend(listed.into_iter().map(|scenario| (*task, spec.clone(), scenario.name)));
     }
     if scenarios.is_empty() {
         return Err("there is no task that could be run".to_owned());
@@ -59,13 +59,13 @@ pub fn rows(tasks: &[&Task], count: usize) -> Result<Vec<Row>, String> {
     let seeds = 1..=count.div_ceil(scenarios.len()) as u64;
     let jobs: Vec<_> =
         seeds.flat_map(|seed| scenarios.iter().map(move |scenario| (seed, scenario))).collect();
-    in_parallel(&jobs, |(seed, (task, exam, scenario))| row(task, exam, scenario, *seed))
+    in_parallel(&jobs, |(seed, (task, spec, scenario))| row(task, spec, scenario, *seed))
         .into_iter()
         .collect()
 }
 
-fn row(task: &Task, exam: &Exam, scenario: &str, seed: u64) -> Result<Row, String> {
-    let report = run(exam, &task.solution, scenario, seed)
+fn row(task: &Task, spec: &TaskSpec, scenario: &str, seed: u64) -> Result<Row, String> {
+    let report = run(spec, &task.solution, scenario, seed)
         .map_err(|_| format!("{}/solution.py cannot be loaded: verify it", task.id))?;
     Ok(Row { task: task.id.clone(), scenario: scenario.to_owned(), seed, digest: report.digest.to_string() })
 }

@@ -8,7 +8,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, RwLock};
 use std::time::Duration;
-use trace::wire::{Exam, ScenarioInfo};
+use trace::wire::{ScenarioInfo, TaskSpec};
 use trace::{Blame, Diagnostic, ScenarioReport, Severity};
 
 /// Stack of a thread that judges: reserved, not used, so that deep programs meet the interpreter's
@@ -25,16 +25,21 @@ static SIDE_BY_SIDE: RwLock<()> = RwLock::new(());
 ///
 /// # Errors
 /// When they cannot be loaded.
-pub fn list(exam: &Exam) -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> {
-    guarded(|| judge::list(exam))
+pub fn list(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> {
+    guarded(|| judge::list(spec))
 }
 
 /// Judges a program under one scenario and seed.
 ///
 /// # Errors
 /// When the program or the scenarios cannot be loaded.
-pub fn run(exam: &Exam, program: &str, scenario: &str, seed: u64) -> Result<ScenarioReport, Vec<Diagnostic>> {
-    guarded(|| judge::run(exam, program, scenario, seed))
+pub fn run(
+    spec: &TaskSpec,
+    program: &str,
+    scenario: &str,
+    seed: u64,
+) -> Result<ScenarioReport, Vec<Diagnostic>> {
+    guarded(|| judge::run(spec, program, scenario, seed))
 }
 
 /// As [`run`], and the storm that the program met.
@@ -42,20 +47,20 @@ pub fn run(exam: &Exam, program: &str, scenario: &str, seed: u64) -> Result<Scen
 /// # Errors
 /// As [`run`].
 pub fn record(
-    exam: &Exam,
+    spec: &TaskSpec,
     program: &str,
     scenario: &str,
     seed: u64,
 ) -> Result<(ScenarioReport, Recorded), Vec<Diagnostic>> {
-    guarded(|| judge::record(exam, program, scenario, seed))
+    guarded(|| judge::record(spec, program, scenario, seed))
 }
 
 /// Judges a program in a storm that was kept.
 ///
 /// # Errors
 /// As [`run`].
-pub fn replay(exam: &Exam, program: &str, storm: &Recorded) -> Result<ScenarioReport, Vec<Diagnostic>> {
-    guarded(|| judge::replay(exam, program, storm))
+pub fn replay(spec: &TaskSpec, program: &str, storm: &Recorded) -> Result<ScenarioReport, Vec<Diagnostic>> {
+    guarded(|| judge::replay(spec, program, storm))
 }
 
 fn guarded<T>(judge: impl Fn() -> Result<T, Vec<Diagnostic>>) -> Result<T, Vec<Diagnostic>> {

@@ -12,7 +12,7 @@ use indexmap::IndexMap;
 use python::{Mutant, function_names, mutants};
 use std::path::{Path, PathBuf};
 use trace::Digest;
-use trace::wire::Exam;
+use trace::wire::TaskSpec;
 use tracks::{MUTANTS_FILE, Task};
 
 /// The seeds of each scenario: as many as one press of Run tries.
@@ -74,12 +74,12 @@ pub fn command(options: &MutateOptions) -> Result<bool, String> {
 
 fn of_task(root: &Path, task: &Task) -> Result<(Vec<String>, bool), String> {
     let explained = explained(root, task)?;
-    let exam = task.exam();
-    let runs = runs(&exam)?;
+    let spec = task.spec();
+    let runs = runs(&spec)?;
     let solution: Vec<Option<Digest>> =
-        in_parallel(&runs, |(scenario, seed)| digest(&exam, &task.solution, scenario, *seed).ok());
+        in_parallel(&runs, |(scenario, seed)| digest(&spec, &task.solution, scenario, *seed).ok());
     let all = mutants_of(task);
-    let fates = in_parallel(&all, |mutant| fate(&exam, mutant, &runs, &solution));
+    let fates = in_parallel(&all, |mutant| fate(&spec, mutant, &runs, &solution));
     let count = |fate| fates.iter().filter(|one| **one == fate).count();
     let survivors = || all.iter().zip(&fates).filter(|(_, fate)| **fate == Fate::Survived);
     let open: Vec<_> =
@@ -159,23 +159,23 @@ fn mutants_of(task: &Task) -> Vec<Mutant> {
     mutants(&task.solution, &learners)
 }
 
-fn runs(exam: &Exam) -> Result<Vec<(String, u64)>, String> {
+fn runs(spec: &TaskSpec) -> Result<Vec<(String, u64)>, String> {
     let scenarios =
-        list(exam).map_err(|why| why.first().map(|why| why.message.clone()).unwrap_or_default())?;
+        list(spec).map_err(|why| why.first().map(|why| why.message.clone()).unwrap_or_default())?;
     let each = |seed| scenarios.iter().map(move |scenario| (scenario.name.clone(), seed));
     Ok((1..=SEEDS).flat_map(each).collect())
 }
 
 /// The digest of a run that passed.
-fn digest(exam: &Exam, program: &str, scenario: &str, seed: u64) -> Result<Digest, ()> {
-    let report = run(exam, program, scenario, seed).map_err(|_| ())?;
+fn digest(spec: &TaskSpec, program: &str, scenario: &str, seed: u64) -> Result<Digest, ()> {
+    let report = run(spec, program, scenario, seed).map_err(|_| ())?;
     if report.passed() { Ok(report.digest) } else { Err(()) }
 }
 
-fn fate(exam: &Exam, mutant: &Mutant, runs: &[(String, u64)], solution: &[Option<Digest>]) -> Fate {
+fn fate(spec: &TaskSpec, mutant: &Mutant, runs: &[(String, u64)], solution: &[Option<Digest>]) -> Fate {
     let mut fate = Fate::Same;
     for ((scenario, seed), right) in runs.iter().zip(solution) {
-        match digest(exam, &mutant.source, scenario, *seed) {
+        match digest(spec, &mutant.source, scenario, *seed) {
             Err(()) => return Fate::Caught,
             Ok(digest) if Some(digest) != *right => fate = Fate::Survived,
             Ok(_) => {}

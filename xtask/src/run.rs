@@ -2,7 +2,7 @@
 
 use crate::{files, judging, release1, report};
 use std::path::{Path, PathBuf};
-use trace::wire::{Exam, ScenarioInfo};
+use trace::wire::{ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, ScenarioReport};
 
 /// What to run.
@@ -35,31 +35,31 @@ pub fn command(options: &RunOptions) -> Result<bool, String> {
     let task = files::task(&survey, &options.task)?;
     // A mistake holds only what differs from the solution.
     let is_mistake = options.program.parent().is_some_and(|folder| folder.ends_with("mistakes"));
-    let exam = if is_mistake { task.exam_of_mistakes() } else { task.exam() };
+    let spec = if is_mistake { task.spec_for_mistakes() } else { task.spec() };
     let program = files::read(&options.program)?;
     if let Some(storm) = &options.storm {
-        return play_storm(&exam, &program, storm, options.trace);
+        return play_storm(&spec, &program, storm, options.trace);
     }
-    let (exam, scenarios) = chosen(exam, options.scenario.as_deref())?;
+    let (spec, scenarios) = chosen(spec, options.scenario.as_deref())?;
     if let Some(file) = &options.record {
         return match scenarios.as_slice() {
-            [only] => record_storm(&exam, &program, &only.name, options, file),
+            [only] => record_storm(&spec, &program, &only.name, options, file),
             _ => Err("--record keeps the choices of one run. Name its scenario with --scenario.".to_owned()),
         };
     }
-    let passed = alone(|| judge_all(&exam, &program, &scenarios, options));
+    let passed = alone(|| judge_all(&spec, &program, &scenarios, options));
     println!("{} passed, {} failed", passed, scenarios.len() - passed);
     Ok(passed == scenarios.len())
 }
 
 fn record_storm(
-    exam: &Exam,
+    spec: &TaskSpec,
     program: &str,
     scenario: &str,
     options: &RunOptions,
     file: &Path,
 ) -> Result<bool, String> {
-    let (report, storm) = alone(|| judging::record(exam, program, scenario, options.seed))
+    let (report, storm) = alone(|| judging::record(spec, program, scenario, options.seed))
         .map_err(|why| format_diagnostics(&why))?;
     files::write(file, storm.to_text())?;
     println!("{}", format_run(&report, options.trace));
@@ -67,19 +67,19 @@ fn record_storm(
     Ok(report.passed())
 }
 
-fn play_storm(exam: &Exam, program: &str, file: &Path, trace: bool) -> Result<bool, String> {
+fn play_storm(spec: &TaskSpec, program: &str, file: &Path, trace: bool) -> Result<bool, String> {
     let storm = judge::Recorded::from_text(&files::read(file)?)?;
-    if storm.task != exam.task {
+    if storm.task != spec.task {
         return Err(format!(
             "{} has the choices of a run of {}, so it can't be used for {}.",
             file.display(),
             storm.task,
-            exam.task
+            spec.task
         ));
     }
-    let exam =
-        if storm.sources.is_none() { release1::exam(exam) } else { None }.unwrap_or_else(|| exam.clone());
-    let report = alone(|| judging::replay(&exam, program, &storm)).map_err(|why| format_diagnostics(&why))?;
+    let spec =
+        if storm.sources.is_none() { release1::spec(spec) } else { None }.unwrap_or_else(|| spec.clone());
+    let report = alone(|| judging::replay(&spec, program, &storm)).map_err(|why| format_diagnostics(&why))?;
     println!("{}", format_run(&report, trace));
     let same = report.digest.to_string() == storm.trace;
     println!(
@@ -105,17 +105,17 @@ fn alone<T: Send>(work: impl Fn() -> T + Sync) -> T {
 }
 
 /// The scenarios to run with the task that they belong to: that of the first release for one that has gone since.
-fn chosen(exam: Exam, only: Option<&str>) -> Result<(Exam, Vec<ScenarioInfo>), String> {
-    let scenarios = list(&exam)?;
-    let Some(only) = only else { return Ok((exam, scenarios)) };
+fn chosen(spec: TaskSpec, only: Option<&str>) -> Result<(TaskSpec, Vec<ScenarioInfo>), String> {
+    let scenarios = list(&spec)?;
+    let Some(only) = only else { return Ok((spec, scenarios)) };
     let names: Vec<String> = scenarios.iter().map(|scenario| scenario.name.clone()).collect();
     let named = |scenarios: Vec<ScenarioInfo>| {
         scenarios.into_iter().find(|scenario| scenario.name == only).map(|scenario| vec![scenario])
     };
     if let Some(found) = named(scenarios) {
-        return Ok((exam, found));
+        return Ok((spec, found));
     }
-    if let Some(old) = release1::exam(&exam)
+    if let Some(old) = release1::spec(&spec)
         && let Some(found) = named(list(&old)?)
     {
         println!("{only} is a scenario of the first release; the task now has {}", names.join(", "));
@@ -124,15 +124,15 @@ fn chosen(exam: Exam, only: Option<&str>) -> Result<(Exam, Vec<ScenarioInfo>), S
     Err(format!("There is no scenario called {only:?}. The scenarios are {}.", names.join(", ")))
 }
 
-fn list(exam: &Exam) -> Result<Vec<ScenarioInfo>, String> {
-    judging::list(exam).map_err(|why| format!("scenarios.py can't be loaded:\n{}", format_diagnostics(&why)))
+fn list(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, String> {
+    judging::list(spec).map_err(|why| format!("scenarios.py can't be loaded:\n{}", format_diagnostics(&why)))
 }
 
 /// Runs the program in each scenario, and tells how many it passed.
-fn judge_all(exam: &Exam, program: &str, scenarios: &[ScenarioInfo], options: &RunOptions) -> usize {
+fn judge_all(spec: &TaskSpec, program: &str, scenarios: &[ScenarioInfo], options: &RunOptions) -> usize {
     let mut passed = 0;
     for scenario in scenarios {
-        match judging::run(exam, program, &scenario.name, options.seed) {
+        match judging::run(spec, program, &scenario.name, options.seed) {
             Ok(judged) => {
                 println!("{}", format_run(&judged, options.trace));
                 passed += usize::from(judged.passed());

@@ -7,7 +7,7 @@ use crate::supervisor::{JobId, News, Supervisor};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::EventId;
-use trace::wire::{Exam, Request};
+use trace::wire::{Request, TaskSpec};
 use tracks::Task;
 use yew::prelude::*;
 
@@ -73,10 +73,10 @@ fn use_listing(
     dispatch: UseReducerDispatcher<State>,
     jobs: Rc<RefCell<Jobs>>,
 ) {
-    let exam = task.exam();
+    let spec = task.spec();
     use_effect_with((), move |()| {
         if let Some(supervisor) = &supervisor {
-            let job = request_scenario_list(supervisor, exam, dispatch);
+            let job = request_scenario_list(supervisor, spec, dispatch);
             jobs.borrow_mut().others.push(job);
         }
         move || {
@@ -92,11 +92,11 @@ fn use_listing(
 
 fn request_scenario_list(
     supervisor: &Supervisor,
-    exam: Exam,
+    spec: TaskSpec,
     dispatch: UseReducerDispatcher<State>,
 ) -> JobId {
     let news = Callback::from(move |news| dispatch.dispatch(Action::Listing(news)));
-    supervisor.submit(&Request::List { exam }, news)
+    supervisor.submit(&Request::List { spec }, news)
 }
 
 /// Keeps draft and progress whenever they change.
@@ -132,11 +132,11 @@ fn run_callback(
         }
         if state.runs.tried.is_empty() {
             // The simulator may have been out of reach when the page was opened.
-            let job = request_scenario_list(supervisor, task.exam(), state.dispatcher());
+            let job = request_scenario_list(supervisor, task.spec(), state.dispatcher());
             jobs.borrow_mut().others.push(job);
         }
         let request = Request::Judge {
-            exam: order.exam(&task),
+            spec: order.spec(&task),
             program: order.program.to_string(),
             scenarios: Vec::new(),
             seed: order.seed,
@@ -173,7 +173,7 @@ fn inspect_callback(
         }
         state.dispatch(Action::Look(Look::Inspect(event)));
         let request = Request::Inspect {
-            exam: order.exam(&task),
+            spec: order.spec(&task),
             program: order.program.to_string(),
             scenario: shown.report.scenario.clone(),
             seed: shown.report.seed,

@@ -5,7 +5,7 @@ use modules::{Role, module, modules};
 use python::{Cast, Part, ProvidedNodes, Rules, ScriptNodes};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use trace::wire::{Company, Exam};
+use trace::wire::{Company, TaskSpec};
 use trace::{Blame, Diagnostic, Severity, Value};
 
 /// Names that are read to the end when they are listed.
@@ -25,11 +25,11 @@ pub struct Players {
 
 impl Players {
     /// The learner's script plays every node that no module plays.
-    pub fn new(submission: Option<ScriptNodes>, exam: &Exam) -> Self {
+    pub fn new(submission: Option<ScriptNodes>, spec: &TaskSpec) -> Self {
         Self {
             submission: submission.map(Arc::new),
-            company: exam.company.clone(),
-            library: exam.library.clone().into(),
+            company: spec.company.clone(),
+            library: spec.library.clone().into(),
             provided: BTreeMap::new(),
         }
     }

@@ -4,7 +4,7 @@
 use crate::run::{prepare, variables};
 use engine::{Engine, Random, Tape};
 use python::ScriptDirector;
-use trace::wire::Exam;
+use trace::wire::TaskSpec;
 use trace::{Diagnostic, Variable};
 
 /// Events between two copies: copying a node costs about as much as some fifty of its steps.
@@ -16,7 +16,7 @@ pub type Variables = Vec<(String, Vec<Variable>)>;
 /// One run of one program.
 #[derive(Debug)]
 pub struct Film {
-    exam: Exam,
+    spec: TaskSpec,
     program: String,
     scenario: String,
     seed: u64,
@@ -28,15 +28,20 @@ impl Film {
     ///
     /// # Errors
     /// As [`crate::run`].
-    pub fn new(exam: Exam, program: String, scenario: String, seed: u64) -> Result<Self, Vec<Diagnostic>> {
-        let engine = prepare(&exam, &program, &scenario, Box::new(Random { seed }))?;
-        Ok(Self { exam, program, scenario, seed, tape: Tape::new(engine, EVERY) })
+    pub fn new(
+        spec: TaskSpec,
+        program: String,
+        scenario: String,
+        seed: u64,
+    ) -> Result<Self, Vec<Diagnostic>> {
+        let engine = prepare(&spec, &program, &scenario, Box::new(Random { seed }))?;
+        Ok(Self { spec, program, scenario, seed, tape: Tape::new(engine, EVERY) })
     }
 
     /// Whether this is that run.
     #[must_use]
-    pub fn shows(&self, exam: &Exam, program: &str, scenario: &str, seed: u64) -> bool {
-        (self.exam == *exam, self.program.as_str(), self.scenario.as_str(), self.seed)
+    pub fn shows(&self, spec: &TaskSpec, program: &str, scenario: &str, seed: u64) -> bool {
+        (self.spec == *spec, self.program.as_str(), self.scenario.as_str(), self.seed)
             == (true, program, scenario, seed)
     }
 
@@ -56,7 +61,7 @@ impl Film {
         }
         // What cannot be copied is lived again from the beginning.
         let chooser = Box::new(Random { seed: self.seed });
-        let mut engine = prepare(&self.exam, &self.program, &self.scenario, chooser)?;
+        let mut engine = prepare(&self.spec, &self.program, &self.scenario, chooser)?;
         engine.run_to(events);
         Ok(engine)
     }

@@ -2,14 +2,14 @@
 
 use python::{Declared, Scenarios};
 use trace::Diagnostic;
-use trace::wire::{Exam, ScenarioInfo};
+use trace::wire::{ScenarioInfo, TaskSpec};
 
 /// The scenarios of a task, in the order of its file.
 ///
 /// # Errors
 /// What keeps the file from being loaded.
-pub fn list(exam: &Exam) -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> {
-    let scenarios = Scenarios::parse(&exam.scenarios, &exam.library).map_err(|error| vec![error])?;
+pub fn list(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> {
+    let scenarios = Scenarios::parse(&spec.scenarios, &spec.library).map_err(|error| vec![error])?;
     let declared = scenarios.declared().map_err(|error| vec![error])?;
     Ok(declared.iter().map(info).collect())
 }

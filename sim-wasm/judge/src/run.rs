@@ -5,15 +5,20 @@ use crate::film::Variables;
 use crate::verdict::verdicts;
 use engine::{Chooser, Ended, Engine, Limits, Random, World};
 use python::{Program, Scenarios, Script, ScriptDirector, ScriptNodes};
-use trace::wire::{Exam, Submission};
+use trace::wire::{Submission, TaskSpec};
 use trace::{Blame, Diagnostic, Digest, ScenarioReport, Severity};
 
 /// Runs a program through a scenario and judges what happened.
 ///
 /// # Errors
 /// What keeps the program or the scenario from being loaded; anything later is in the report.
-pub fn run(exam: &Exam, program: &str, scenario: &str, seed: u64) -> Result<ScenarioReport, Vec<Diagnostic>> {
-    let mut engine = prepare(exam, program, scenario, Box::new(Random { seed }))?;
+pub fn run(
+    spec: &TaskSpec,
+    program: &str,
+    scenario: &str,
+    seed: u64,
+) -> Result<ScenarioReport, Vec<Diagnostic>> {
+    let mut engine = prepare(spec, program, scenario, Box::new(Random { seed }))?;
     let ended = engine.run();
     Ok(report(engine, &ended, scenario, seed))
 }
@@ -26,21 +31,21 @@ pub(crate) fn variables(mut engine: Engine<ScriptDirector>) -> Variables {
 }
 
 pub(crate) fn prepare(
-    exam: &Exam,
+    spec: &TaskSpec,
     program: &str,
     scenario: &str,
     chooser: Box<dyn Chooser>,
 ) -> Result<Engine<ScriptDirector>, Vec<Diagnostic>> {
     let complain = |error| vec![error];
-    let scenarios = Scenarios::parse(&exam.scenarios, &exam.library).map_err(complain)?;
-    let (scenarios, nodes) = match exam.submission {
+    let scenarios = Scenarios::parse(&spec.scenarios, &spec.library).map_err(complain)?;
+    let (scenarios, nodes) = match spec.submission {
         Submission::Node => {
-            let program = Program::new(&exam.given, &exam.replaced, program).map_err(complain)?;
+            let program = Program::new(&spec.given, &spec.replaced, program).map_err(complain)?;
             (scenarios, Some(ScriptNodes::new(program)))
         }
         Submission::Storm => (scenarios.with_storm(Script::storm(program).map_err(complain)?), None),
     };
-    let cast = Box::new(Players::new(nodes, exam));
+    let cast = Box::new(Players::new(nodes, spec));
     let director = ScriptDirector::new(scenarios, scenario, cast);
     Ok(Engine::new(World::new(chooser, Limits::default()), director))
 }

@@ -5,7 +5,7 @@ use crate::run::{prepare, report};
 use engine::{Choice, Random, Recording, Storm};
 use serde::{Deserialize, Serialize};
 use std::sync::mpsc;
-use trace::wire::Exam;
+use trace::wire::TaskSpec;
 use trace::{Diagnostic, Digest, ScenarioReport};
 
 /// What a file that holds a storm begins with, so that it is not taken for anything else.
@@ -86,25 +86,25 @@ impl Recorded {
 /// # Errors
 /// As [`crate::run`].
 pub fn record(
-    exam: &Exam,
+    spec: &TaskSpec,
     program: &str,
     scenario: &str,
     seed: u64,
 ) -> Result<(ScenarioReport, Recorded), Vec<Diagnostic>> {
     let (sender, made) = mpsc::channel();
     let chooser = Recording { chooser: Random { seed }, choices: sender };
-    let mut engine = prepare(exam, program, scenario, Box::new(chooser))?;
+    let mut engine = prepare(spec, program, scenario, Box::new(chooser))?;
     let ended = engine.run();
     let report = report(engine, &ended, scenario, seed);
     let choices: Vec<Choice> = made.try_iter().collect();
     let recorded = Recorded {
         kind: KIND.to_owned(),
-        task: exam.task.clone(),
+        task: spec.task.clone(),
         scenario: scenario.to_owned(),
         program: Digest::of_text(program).to_string(),
         trace: report.digest.to_string(),
         storm: Storm { seed, choices },
-        sources: Some(Sources { scenarios: exam.scenarios.clone(), library: exam.library.clone() }),
+        sources: Some(Sources { scenarios: spec.scenarios.clone(), library: spec.library.clone() }),
     };
     Ok((report, recorded))
 }
@@ -114,13 +114,17 @@ pub fn record(
 ///
 /// # Errors
 /// As [`crate::run`].
-pub fn replay(exam: &Exam, program: &str, recorded: &Recorded) -> Result<ScenarioReport, Vec<Diagnostic>> {
+pub fn replay(
+    spec: &TaskSpec,
+    program: &str,
+    recorded: &Recorded,
+) -> Result<ScenarioReport, Vec<Diagnostic>> {
     let chooser = Box::new(recorded.storm.chooser());
-    let mut exam = exam.clone();
+    let mut spec = spec.clone();
     if let Some(Sources { scenarios, library }) = recorded.sources.clone() {
-        (exam.scenarios, exam.library) = (scenarios, library);
+        (spec.scenarios, spec.library) = (scenarios, library);
     }
-    let mut engine = prepare(&exam, program, &recorded.scenario, chooser)?;
+    let mut engine = prepare(&spec, program, &recorded.scenario, chooser)?;
     let ended = engine.run();
     Ok(report(engine, &ended, &recorded.scenario, recorded.storm.seed))
 }

@@ -4,7 +4,7 @@
 mod common;
 
 use common::first_error;
-use trace::wire::{Exam, GivenFile};
+use trace::wire::{GivenFile, TaskSpec};
 use trace::{Diagnostic, ScenarioReport, Severity};
 
 const SCENARIOS: &str = r#"
@@ -39,22 +39,22 @@ def tick():
 
 const ADD: &str = "def add(delta):\n    global total\n    total += delta\n    return total\n";
 
-fn exam() -> Exam {
+fn spec() -> TaskSpec {
     let given = vec![GivenFile { name: "sum.py".to_owned(), text: GIVEN.to_owned() }];
-    Exam { given, ..common::exam(SCENARIOS) }
+    TaskSpec { given, ..common::spec(SCENARIOS) }
 }
 
-fn run(exam: &Exam, program: &str) -> ScenarioReport {
-    judge::run(exam, program, "adds", 1).expect("the program loads")
+fn run(spec: &TaskSpec, program: &str) -> ScenarioReport {
+    judge::run(spec, program, "adds", 1).expect("the program loads")
 }
 
 fn error(program: &str) -> Diagnostic {
-    first_error(&run(&exam(), program).diagnostics).expect("a diagnostic").clone()
+    first_error(&run(&spec(), program).diagnostics).expect("a diagnostic").clone()
 }
 
 #[test]
 fn the_learner_writes_only_the_function() {
-    let report = run(&exam(), ADD);
+    let report = run(&spec(), ADD);
     assert!(report.passed(), "{:#?} {:#?}", report.checks, report.diagnostics);
 }
 
@@ -96,10 +96,10 @@ fn a_loop_without_end_is_found_in_the_learners_function() {
 
 #[test]
 fn a_function_can_be_run_by_the_reference() {
-    let mut exam = exam();
-    exam.given.push(GivenFile { name: "solution.py".to_owned(), text: ADD.to_owned() });
-    exam.replaced = vec!["add".to_owned()];
-    assert!(run(&exam, "def add(delta):\n    return None\n").passed());
-    exam.replaced.clear();
-    assert!(!run(&exam, "def add(delta):\n    return None\n").passed());
+    let mut spec = spec();
+    spec.given.push(GivenFile { name: "solution.py".to_owned(), text: ADD.to_owned() });
+    spec.replaced = vec!["add".to_owned()];
+    assert!(run(&spec, "def add(delta):\n    return None\n").passed());
+    spec.replaced.clear();
+    assert!(!run(&spec, "def add(delta):\n    return None\n").passed());
 }

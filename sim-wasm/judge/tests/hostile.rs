@@ -7,7 +7,7 @@ mod common;
 use common::cases::{
     Case, MACHINE, SCENARIO, a_good_program_passes, arm, cases, try_case, try_each, try_each_alone,
 };
-use common::exam;
+use common::spec;
 use std::sync::PoisonError;
 
 #[test]
@@ -105,7 +105,7 @@ fn sources() -> Vec<(&'static str, String, &'static str)> {
 #[test]
 fn what_is_looked_at_is_cut_too() {
     let program = "v = [1]\nfor i in range(60):\n    v = [v, v]\nw = 'x' * 10000000\nf = lambda: v\n";
-    let nodes = judge::Film::new(exam(SCENARIO), program.to_owned(), "visit".to_owned(), 1)
+    let nodes = judge::Film::new(spec(SCENARIO), program.to_owned(), "visit".to_owned(), 1)
         .and_then(|mut film| film.variables(5))
         .expect("it loads");
     let shown: Vec<usize> = nodes[0].1.iter().map(|variable| variable.value.to_json().len()).collect();

@@ -7,8 +7,8 @@ mod support;
 use std::sync::mpsc;
 use std::thread::Builder;
 use std::time::Duration;
-use support::{NODE, exam, play};
-use trace::wire::Exam;
+use support::{NODE, play, spec};
+use trace::wire::TaskSpec;
 use trace::{Blame, ScenarioReport, Severity};
 
 /// Limits of memory bind only under the interpreter's own allocator, as in the page's worker.
@@ -264,8 +264,8 @@ fn patiently<T: Send + 'static>(what: &str, work: impl FnOnce() -> T + Send + 's
     receiver.recv_timeout(PATIENCE).unwrap_or_else(|why| panic!("{what}: {why}"))
 }
 
-fn run(exam: Exam, what: &str) -> ScenarioReport {
-    patiently(what, move || judge::run(&exam, NODE, "play", 1)).expect("the scenario loads")
+fn run(spec: TaskSpec, what: &str) -> ScenarioReport {
+    patiently(what, move || judge::run(&spec, NODE, "play", 1)).expect("the scenario loads")
 }
 
 #[test]
@@ -273,10 +273,10 @@ fn every_wrong_call_is_answered_at_its_line_with_what_is_wanted() {
     assert!(INVALID_CALLS.len() >= 50);
     let mut unhelpful = Vec::new();
     for (call, words) in INVALID_CALLS {
-        let exam = exam(&format!("{BEFORE}\n{call}"));
+        let spec = spec(&format!("{BEFORE}\n{call}"));
         // The call is the last line but one: `activity` comes behind it.
-        let line = exam.scenarios.lines().count() - 1;
-        let report = run(exam, call);
+        let line = spec.scenarios.lines().count() - 1;
+        let report = run(spec, call);
         let diagnostic = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
         let is_reported = diagnostic.is_some_and(|diagnostic| {
             diagnostic.message.contains(words)
@@ -305,7 +305,7 @@ fn fatal(report: &ScenarioReport) -> String {
 
 #[test]
 fn a_moment_that_never_comes_ends_with_the_run() {
-    let report = run(exam("cluster(nodes=1)\nawait moment(sent='never')"), "a moment without end");
+    let report = run(spec("cluster(nodes=1)\nawait moment(sent='never')"), "a moment without end");
     assert!(fatal(&report).contains("ran out of events"), "{}", fatal(&report));
     assert!(fatal(&report).contains("something that may never happen"), "{}", fatal(&report));
     assert!(!report.passed());
@@ -322,7 +322,7 @@ fn scenarios_without_end_are_stopped() {
         ("x = ['x']\nwhile True:\n    x = x + x", "ran out of memory"),
     ];
     for (body, words) in cases {
-        let report = run(exam(body), body);
+        let report = run(spec(body), body);
         assert!(fatal(&report).contains(words), "{body}: {}", fatal(&report));
         assert!(!report.passed());
     }
@@ -330,7 +330,7 @@ fn scenarios_without_end_are_stopped() {
 
 #[test]
 fn a_top_level_without_end_is_stopped_before_anything_runs() {
-    let endless = Exam { scenarios: "while True:\n    pass\n".to_owned(), ..exam("pass") };
+    let endless = TaskSpec { scenarios: "while True:\n    pass\n".to_owned(), ..spec("pass") };
     let again = endless.clone();
     let errors = patiently("listing", move || judge::list(&endless)).expect_err("it does not come to an end");
     assert!(errors[0].message.contains("does not come to an end"), "{errors:?}");
@@ -341,15 +341,15 @@ fn a_top_level_without_end_is_stopped_before_anything_runs() {
 #[test]
 fn an_actor_that_raises_and_an_unknown_scenario_are_told() {
     let report = run(
-        exam(
+        spec(
             "def broken(msg):\n    return msg['nope']\nactor('spy', broken)\nclient().send('spy', {'type': 'x'})\nawait sleep(10)",
         ),
         "an actor that raises",
     );
     assert!(fatal(&report).contains("KeyError"), "{}", fatal(&report));
     for name in ["nope", "a\"b", ""] {
-        let exam = exam("pass");
-        let report = patiently(name, move || judge::run(&exam, NODE, name, 1)).expect("the file loads");
+        let spec = spec("pass");
+        let report = patiently(name, move || judge::run(&spec, NODE, name, 1)).expect("the file loads");
         assert!(fatal(&report).contains("there is no scenario"), "{}", fatal(&report));
     }
 }
@@ -365,8 +365,8 @@ fn misspelt_imports_and_wrong_sources_are_told_before_anything_runs() {
         ("def f(:\n    pass\n", "SyntaxError"),
     ];
     for (scenarios, words) in cases {
-        let exam = Exam { scenarios: scenarios.to_owned(), ..exam("pass") };
-        let errors = judge::list(&exam).expect_err("it cannot be loaded");
+        let spec = TaskSpec { scenarios: scenarios.to_owned(), ..spec("pass") };
+        let errors = judge::list(&spec).expect_err("it cannot be loaded");
         assert!(errors[0].message.contains(words), "{scenarios}: {errors:?}");
     }
 }

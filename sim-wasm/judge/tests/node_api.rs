@@ -3,7 +3,7 @@
 mod common;
 
 use common::going::{SCENARIO, SHOUTS, error_and_line, passes, passes_in, program};
-use common::{exam, first_error, listed, outcome};
+use common::{first_error, listed, outcome, spec};
 use trace::EventKind;
 
 // ---- time ---------------------------------------------------------------------------------------
@@ -121,11 +121,11 @@ fn a_view_reads_the_disk_and_changes_nothing() {
     let scenario = scenario.replace("import scenario,", "import scenario, view,");
     let above = "@node.view\ndef look():\n    return {\"lines\": disk.read_lines(\"log\")}\n";
     let reads = program(above, "disk.append(\"log\", \"a\\n\")");
-    let report = judge::run(&exam(&scenario), &reads, "go", 1).unwrap();
+    let report = judge::run(&spec(&scenario), &reads, "go", 1).unwrap();
     assert!(report.passed(), "{:?}\n{}", report.checks, listed(&report.diagnostics));
     let writes =
         reads.replace("    return {\"lines\"", "    disk.write(\"log\", \"b\")\n    return {\"lines\"");
-    let report = judge::run(&exam(&scenario), &writes, "go", 1).unwrap();
+    let report = judge::run(&spec(&scenario), &writes, "go", 1).unwrap();
     let diagnostic = first_error(&report.diagnostics).unwrap();
     assert_eq!(diagnostic.message, "RuntimeError: disk.write: a view can only read state");
     assert_eq!(diagnostic.frames.last().map(|frame| frame.code.as_str()), Some("disk.write(\"log\", \"b\")"));
@@ -182,7 +182,7 @@ fn names_with_a_dot_can_be_withheld() {
     ];
     for (name, program, line) in cases {
         let scenario = SCENARIO.replace("nodes=2,", &format!("nodes=2, without=[\"{name}\"],"));
-        let report = judge::run(&exam(&scenario), &program, "go", 1).unwrap();
+        let report = judge::run(&spec(&scenario), &program, "go", 1).unwrap();
         let diagnostic = first_error(&report.diagnostics).unwrap_or_else(|| panic!("{name}"));
         assert!(
             diagnostic.message.contains(&format!("`{name}` isn't available in this task")),
@@ -201,7 +201,7 @@ fn names_with_a_dot_can_be_withheld() {
     }
     for name in ["connect", "sign", "fold", "crypto", "interval"] {
         let scenario = SCENARIO.replace("nodes=2,", &format!("nodes=2, without=[\"{name}\"],"));
-        let report = judge::run(&exam(&scenario), &program("", "pass"), "go", 1).unwrap();
+        let report = judge::run(&spec(&scenario), &program("", "pass"), "go", 1).unwrap();
         assert_eq!(report.diagnostics[0].message, format!("`{name}` isn't available in this task"));
     }
 }
@@ -216,7 +216,7 @@ fn the_example_of_the_reference_page_runs() {
     let scenario = SCENARIO
         .replace("{\"type\": \"go\"}", "{\"type\": \"add\", \"delta\": 2}")
         .replace("go_ok", "add_ok");
-    let report = judge::run(&exam(&scenario), example, "twice", 1).unwrap();
+    let report = judge::run(&spec(&scenario), example, "twice", 1).unwrap();
     assert!(report.passed() && report.diagnostics.is_empty(), "{}", listed(&report.diagnostics));
     assert!(outcome(&report, "went").is_pass());
     let total = |kind: &EventKind| matches!(kind, EventKind::Log { text, .. } if text == "total is now 4");

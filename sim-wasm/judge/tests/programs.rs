@@ -4,7 +4,7 @@
 mod common;
 
 use common::outcome;
-use trace::wire::Exam;
+use trace::wire::TaskSpec;
 use trace::{Diagnostic, EventKind, Outcome, ScenarioReport, Severity, Value};
 
 const SCENARIOS: &str = r#"
@@ -55,12 +55,12 @@ def look():
     return {"total": total}
 "#;
 
-fn exam() -> Exam {
-    common::exam(SCENARIOS)
+fn spec() -> TaskSpec {
+    common::spec(SCENARIOS)
 }
 
 fn run(program: &str) -> ScenarioReport {
-    judge::run(&exam(), program, "lossy", 1).expect("the program loads")
+    judge::run(&spec(), program, "lossy", 1).expect("the program loads")
 }
 
 /// The program with `step` in place of the body of its `add`.
@@ -80,8 +80,8 @@ fn a_good_program_passes_and_its_run_is_the_same_twice() {
     let (once, twice) = (run(GOOD), run(GOOD));
     assert!(once.passed(), "{:#?} {:#?}", once.checks, once.diagnostics);
     assert_eq!(once.digest, twice.digest);
-    assert_ne!(once.digest, judge::run(&exam(), GOOD, "lossy", 2).unwrap().digest);
-    assert!(judge::run(&exam(), GOOD, "crash", 1).unwrap().passed());
+    assert_ne!(once.digest, judge::run(&spec(), GOOD, "lossy", 2).unwrap().digest);
+    assert!(judge::run(&spec(), GOOD, "crash", 1).unwrap().passed());
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn the_empty_program_fails_with_a_witness() {
 
 #[test]
 fn scenarios_are_listed_without_running() {
-    let listed = judge::list(&exam()).unwrap();
+    let listed = judge::list(&spec()).unwrap();
     assert_eq!(listed[0].title, "Three nodes answer under loss");
     assert_eq!(listed[0].checks, ["answered", "same", "activity"]);
 }
@@ -141,7 +141,7 @@ fn a_spinning_top_level_is_stopped() {
 
 #[test]
 fn a_syntax_error_is_told_before_anything_runs() {
-    let errors = judge::run(&exam(), "def add(msg)\n    pass\n", "lossy", 1).unwrap_err();
+    let errors = judge::run(&spec(), "def add(msg)\n    pass\n", "lossy", 1).unwrap_err();
     assert_eq!(errors[0].line(), Some(1));
     assert_eq!(errors[0].advice.as_deref(), Some("A line that opens a block ends with a colon."));
 }
@@ -204,7 +204,7 @@ fn sixty_four_waiting_steps_do_not_stop_the_next_message() {
 
 /// The variables of every node of one run just after an event.
 fn look(event: u32) -> judge::Variables {
-    let film = judge::Film::new(exam(), GOOD.to_owned(), "lossy".to_owned(), 1);
+    let film = judge::Film::new(spec(), GOOD.to_owned(), "lossy".to_owned(), 1);
     film.and_then(|mut film| film.variables(event)).unwrap()
 }
 
@@ -226,8 +226,8 @@ fn every_top_level_variable_can_be_read_at_any_event() {
 #[test]
 fn what_a_task_withholds_cannot_be_imported() {
     let scenarios = SCENARIOS.replace("clients=exponential(5))", "without=[\"rpc\"])");
-    let exam = Exam { scenarios, ..exam() };
-    let report = judge::run(&exam, "from sim import node, rpc\n", "lossy", 1).unwrap();
+    let spec = TaskSpec { scenarios, ..spec() };
+    let report = judge::run(&spec, "from sim import node, rpc\n", "lossy", 1).unwrap();
     assert_eq!(report.diagnostics[0].message, "`rpc` isn't available in this task");
     assert!(!report.passed());
 }
@@ -246,15 +246,15 @@ async def add(msg):
     await disk.sync("wal")
     reply(msg, {"type": "add_ok", "total": 0})
 "#;
-    assert!(judge::run(&exam(), program, "crash", 1).unwrap().passed());
+    assert!(judge::run(&spec(), program, "crash", 1).unwrap().passed());
     let unsynced = program.replace("    await disk.sync(\"wal\")\n", "");
-    assert!(!judge::run(&exam(), &unsynced, "crash", 1).unwrap().passed());
+    assert!(!judge::run(&spec(), &unsynced, "crash", 1).unwrap().passed());
 }
 
 #[test]
 fn an_authors_mistake_is_told_to_the_author() {
-    let exam = Exam { scenarios: SCENARIOS.replace("net.loss(1, 3)", "net.loss(5, 3)"), ..exam() };
-    let report = judge::run(&exam, GOOD, "lossy", 1).unwrap();
+    let spec = TaskSpec { scenarios: SCENARIOS.replace("net.loss(1, 3)", "net.loss(5, 3)"), ..spec() };
+    let report = judge::run(&spec, GOOD, "lossy", 1).unwrap();
     let diagnostic =
         report.diagnostics.iter().find(|diagnostic| diagnostic.blame == trace::Blame::Scenario).unwrap();
     assert!(diagnostic.message.contains("a chance is two whole numbers"), "{diagnostic:?}");

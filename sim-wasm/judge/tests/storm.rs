@@ -2,7 +2,7 @@
 //! be written down, and met by another program.
 
 use judge::Recorded;
-use trace::wire::Exam;
+use trace::wire::TaskSpec;
 
 const SCENARIOS: &str = r#"
 from sim import activity, check, client, cluster, exponential, fault, heal, net, scenario, sleep
@@ -51,24 +51,24 @@ def thanks(msg):
     pass
 "#;
 
-fn exam() -> Exam {
-    Exam { task: "test/rally".to_owned(), scenarios: SCENARIOS.to_owned(), ..Exam::default() }
+fn spec() -> TaskSpec {
+    TaskSpec { task: "test/rally".to_owned(), scenarios: SCENARIOS.to_owned(), ..TaskSpec::default() }
 }
 
 fn recorded(seed: u64) -> (trace::ScenarioReport, Recorded) {
-    judge::record(&exam(), PLAYER, "rally", seed).expect("it loads")
+    judge::record(&spec(), PLAYER, "rally", seed).expect("it loads")
 }
 
 #[test]
 fn the_choices_alone_give_the_same_run() {
     for seed in 1..=5 {
         let (report, mut storm) = recorded(seed);
-        let straight = judge::run(&exam(), PLAYER, "rally", seed).expect("it loads");
+        let straight = judge::run(&spec(), PLAYER, "rally", seed).expect("it loads");
         assert_eq!(report.digest, straight.digest, "listening to the choices changes nothing");
         assert!(storm.storm.choices.len() > 100);
         // Another seed behind the list would be seen wherever the list said nothing.
         storm.storm.seed += 1_000;
-        let again = judge::replay(&exam(), PLAYER, &storm).expect("it loads");
+        let again = judge::replay(&spec(), PLAYER, &storm).expect("it loads");
         assert_eq!(again.digest, straight.digest, "seed {seed}");
     }
 }
@@ -78,7 +78,7 @@ fn a_storm_without_one_of_its_choices_is_another_run() {
     let (report, mut storm) = recorded(1);
     storm.storm.seed += 1_000;
     storm.storm.choices.drain(10..40);
-    let other = judge::replay(&exam(), PLAYER, &storm).expect("it loads");
+    let other = judge::replay(&spec(), PLAYER, &storm).expect("it loads");
     assert_ne!(other.digest, report.digest);
 }
 
@@ -87,7 +87,7 @@ fn another_program_meets_the_same_weather() {
     let (report, storm) = recorded(3);
     let louder = PLAYER.replace("hits += 1", "hits += 1\n    log('hit')");
     let other =
-        judge::replay(&exam(), &louder.replace("send, every", "send, every, log"), &storm).expect("it loads");
+        judge::replay(&spec(), &louder.replace("send, every", "send, every, log"), &storm).expect("it loads");
     assert_ne!(other.digest, report.digest, "the program shows");
     let numbers = |report: &trace::ScenarioReport| {
         let of = &report.statistics;

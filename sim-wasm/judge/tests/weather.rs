@@ -1,7 +1,7 @@
 //! Storms that learners write: they break modules, may do no more than make weather, and are told what is wrong with
 //! them by their own lines. And clusters in which modules play the nodes, all of them or every second one.
 
-use trace::wire::{Company, Exam, Submission};
+use trace::wire::{Company, Submission, TaskSpec};
 use trace::{Blame, Outcome, ScenarioReport};
 
 const SCENARIOS: &str = r#"
@@ -41,12 +41,18 @@ async def storm():
         fault.restart('n1')
 ";
 
-fn exam(submission: Submission, company: Company) -> Exam {
-    Exam { task: "test/test".into(), scenarios: SCENARIOS.into(), submission, company, ..Exam::default() }
+fn spec(submission: Submission, company: Company) -> TaskSpec {
+    TaskSpec {
+        task: "test/test".into(),
+        scenarios: SCENARIOS.into(),
+        submission,
+        company,
+        ..TaskSpec::default()
+    }
 }
 
 fn blow(storm: &str) -> ScenarioReport {
-    judge::run(&exam(Submission::Storm, Company::Nobody), storm, "blow", 1).expect("the storm loads")
+    judge::run(&spec(Submission::Storm, Company::Nobody), storm, "blow", 1).expect("the storm loads")
 }
 
 fn failed(report: &ScenarioReport) -> Vec<&str> {
@@ -126,8 +132,8 @@ fn what_is_wrong_with_a_storm_is_told_to_its_author_with_the_line() {
     assert_eq!(diagnostic.blame, Blame::Program);
     let nameless = blow("def rain():\n    pass\n");
     assert_eq!(nameless.diagnostics[0].message, "this program has no storm");
-    let exam = exam(Submission::Storm, Company::Nobody);
-    let refused = judge::run(&exam, "from sim import check\n", "blow", 1).expect_err("no storm may judge");
+    let spec = spec(Submission::Storm, Company::Nobody);
+    let refused = judge::run(&spec, "from sim import check\n", "blow", 1).expect_err("no storm may judge");
     assert_eq!(refused[0].message, "`sim` has no `check`");
 }
 
@@ -148,8 +154,8 @@ async def ask():
 fn a_module_plays_all_nodes_or_every_second_one() {
     let silent = "from sim import node\n";
     let play = |company| {
-        let exam = Exam { scenarios: ECHOES.into(), ..exam(Submission::Node, company) };
-        judge::run(&exam, silent, "ask", 1).expect("it loads")
+        let spec = TaskSpec { scenarios: ECHOES.into(), ..spec(Submission::Node, company) };
+        judge::run(&spec, silent, "ask", 1).expect("it loads")
     };
     assert!(play(Company::All("echo".into())).passed());
     let half = play(Company::Half("echo".into()));

@@ -1,6 +1,6 @@
 //! The modules that take time, in a run: a queue that falls behind, and a driver that does not wait for it.
 
-use trace::wire::Exam;
+use trace::wire::TaskSpec;
 
 fn play(body: &str) {
     let body: String = body.lines().map(|line| format!("    {line}\n")).collect();
@@ -9,8 +9,8 @@ fn play(body: &str) {
          def works(ok, says):\n    check('works', ok, says)\n\n\n\
          @scenario('Load meets a queue', checks=['works'])\nasync def play():\n    cluster(nodes=1)\n{body}    activity(True)\n"
     );
-    let exam = Exam { task: "test/world".into(), scenarios, ..Exam::default() };
-    let report = judge::run(&exam, "from sim import node\n", "play", 1).expect("the scenario loads");
+    let spec = TaskSpec { task: "test/world".into(), scenarios, ..TaskSpec::default() };
+    let report = judge::run(&spec, "from sim import node\n", "play", 1).expect("the scenario loads");
     assert!(report.passed(), "{:?} {:?}", report.checks, report.diagnostics);
 }
 

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 /// What the worker needs of a task to judge a program for it: its sources, nothing for eyes.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct Exam {
+pub struct TaskSpec {
     /// `<track>/<task>`.
     pub task: String,
     /// The text of `scenarios.py`.
@@ -78,13 +78,13 @@ pub enum Request {
     /// List the scenarios and what each claims, without running any. Answer: [`Response::Listed`].
     List {
         /// The task.
-        exam: Exam,
+        spec: TaskSpec,
     },
     /// Judge a program. Answers: [`Response::Progress`] and [`Response::Report`] for each scenario and
     /// seed, then [`Response::Judged`].
     Judge {
         /// The task.
-        exam: Exam,
+        spec: TaskSpec,
         /// The learner's source.
         program: String,
         /// The scenarios to run, by name; all of them when empty.
@@ -98,7 +98,7 @@ pub enum Request {
     /// [`Response::Report`], [`Response::Storm`].
     Record {
         /// The task.
-        exam: Exam,
+        spec: TaskSpec,
         /// The learner's source.
         program: String,
         /// The scenario, by name.
@@ -109,7 +109,7 @@ pub enum Request {
     /// Play a storm on a program. Answers: [`Response::Report`], [`Response::Judged`].
     Replay {
         /// The task.
-        exam: Exam,
+        spec: TaskSpec,
         /// The learner's source.
         program: String,
         /// The storm, as [`Response::Storm`] told it.
@@ -119,7 +119,7 @@ pub enum Request {
     /// [`Response::Inspected`].
     Inspect {
         /// The task.
-        exam: Exam,
+        spec: TaskSpec,
         /// The learner's source.
         program: String,
         /// The scenario, by name.

@@ -1,7 +1,7 @@
 //! One request and its answers. Apart from the shell so that it is tested without a browser.
 
 use judge::Film;
-use trace::wire::{Exam, Request, Response, ScenarioInfo};
+use trace::wire::{Request, Response, ScenarioInfo, TaskSpec};
 use trace::{Blame, Diagnostic, ScenarioReport, Severity};
 
 /// Where answers go.
@@ -24,27 +24,27 @@ impl Session {
 
     fn try_handle(&mut self, request: Request, post: &mut Post<'_>) -> Result<(), Vec<Diagnostic>> {
         match request {
-            Request::List { exam } => post(Response::Listed { scenarios: judge::list(&exam)? }),
-            Request::Judge { exam, program, scenarios, seed, seeds } => {
-                judge_all(&Order { exam, program, seed, seeds }, &scenarios, post);
+            Request::List { spec } => post(Response::Listed { scenarios: judge::list(&spec)? }),
+            Request::Judge { spec, program, scenarios, seed, seeds } => {
+                judge_all(&Order { spec, program, seed, seeds }, &scenarios, post);
             }
-            Request::Record { exam, program, scenario, seed } => {
-                let (report, storm) = judge::record(&exam, &program, &scenario, seed)?;
+            Request::Record { spec, program, scenario, seed } => {
+                let (report, storm) = judge::record(&spec, &program, &scenario, seed)?;
                 post(Response::Report(Box::new(report)));
                 post(Response::Storm { text: storm.to_text() });
             }
-            Request::Replay { exam, program, storm } => {
+            Request::Replay { spec, program, storm } => {
                 let storm = judge::Recorded::from_text(&storm).map_err(|why| vec![no_storm(why)])?;
-                let report = judge::replay(&exam, &program, &storm)?;
+                let report = judge::replay(&spec, &program, &storm)?;
                 let passed = report.passed();
                 post(Response::Report(Box::new(report)));
                 post(Response::Judged { passed });
             }
-            Request::Inspect { exam, program, scenario, seed, event } => {
-                let film = self.film.take().filter(|film| film.shows(&exam, &program, &scenario, seed));
+            Request::Inspect { spec, program, scenario, seed, event } => {
+                let film = self.film.take().filter(|film| film.shows(&spec, &program, &scenario, seed));
                 let mut film = match film {
                     Some(film) => film,
-                    None => Film::new(exam, program, scenario, seed)?,
+                    None => Film::new(spec, program, scenario, seed)?,
                 };
                 post(Response::Inspected { nodes: film.variables(event)? });
                 self.film = Some(film);
@@ -68,7 +68,7 @@ fn no_storm(message: String) -> Diagnostic {
 }
 
 struct Order {
-    exam: Exam,
+    spec: TaskSpec,
     program: String,
     seed: u64,
     seeds: u32,
@@ -77,7 +77,7 @@ struct Order {
 /// Every scenario under the first seed, so that all of them are soon seen; then every scenario that
 /// still stands under the further seeds.
 fn judge_all(order: &Order, wanted: &[String], post: &mut Post<'_>) {
-    let listed = match judge::list(&order.exam) {
+    let listed = match judge::list(&order.spec) {
         Ok(listed) => listed,
         Err(diagnostics) => return post(Response::Unloadable { diagnostics }),
     };
@@ -122,7 +122,7 @@ fn run(
     post: &mut Post<'_>,
 ) -> Option<bool> {
     post(Response::Progress { scenario: scenario.to_owned(), seed, done, of });
-    match judge::run(&order.exam, &order.program, scenario, seed) {
+    match judge::run(&order.spec, &order.program, scenario, seed) {
         Ok(report) => {
             let passed = ScenarioReport::passed(&report);
             if always_report || !passed {

@@ -30,8 +30,8 @@ def echo(msg):
     reply(msg, {"type": "echo_ok", "echo": msg["body"]["echo"]})
 "#;
 
-fn exam() -> Exam {
-    Exam { task: "test/test".to_owned(), scenarios: SCENARIOS.to_owned(), ..Exam::default() }
+fn spec() -> TaskSpec {
+    TaskSpec { task: "test/test".to_owned(), scenarios: SCENARIOS.to_owned(), ..TaskSpec::default() }
 }
 
 fn heard(request: Request) -> Vec<Response> {
@@ -42,7 +42,7 @@ fn heard(request: Request) -> Vec<Response> {
 
 fn judge(program: &str, scenarios: &[&str], seeds: u32) -> Vec<Response> {
     let scenarios = scenarios.iter().map(|name| (*name).to_owned()).collect();
-    heard(Request::Judge { exam: exam(), program: program.to_owned(), scenarios, seed: 1, seeds })
+    heard(Request::Judge { spec: spec(), program: program.to_owned(), scenarios, seed: 1, seeds })
 }
 
 /// Answers as short words, for reading.
@@ -92,7 +92,7 @@ fn a_program_that_cannot_be_loaded_ends_everything() {
 
 #[test]
 fn scenarios_are_listed_without_running() {
-    let [Response::Listed { scenarios }] = &heard(Request::List { exam: exam() })[..] else {
+    let [Response::Listed { scenarios }] = &heard(Request::List { spec: spec() })[..] else {
         panic!("one list")
     };
     assert_eq!(scenarios.iter().map(|info| info.name.as_str()).collect::<Vec<_>>(), ["calm", "coin"]);
@@ -106,12 +106,12 @@ fn no_scenario_of_that_name_is_no_pass() {
 #[test]
 fn a_storm_comes_back_and_meets_another_program() {
     let program = GOOD.to_owned();
-    let heard_first = heard(Request::Record { exam: exam(), program, scenario: "coin".to_owned(), seed: 5 });
+    let heard_first = heard(Request::Record { spec: spec(), program, scenario: "coin".to_owned(), seed: 5 });
     let [Response::Report(first), Response::Storm { text }] = &heard_first[..] else {
         panic!("{heard_first:?}")
     };
     let replay = |program: &str, storm: &str| {
-        heard(Request::Replay { exam: exam(), program: program.to_owned(), storm: storm.to_owned() })
+        heard(Request::Replay { spec: spec(), program: program.to_owned(), storm: storm.to_owned() })
     };
     let again = replay(GOOD, text);
     let [Response::Report(second), Response::Judged { passed }] = &again[..] else { panic!("{again:?}") };
@@ -125,7 +125,7 @@ fn looks_into_one_run_agree_however_they_jump() {
     let look = |session: &mut Session, event: u32| {
         let (program, scenario) = (GOOD.to_owned(), "calm".to_owned());
         let mut responses = Vec::new();
-        let request = Request::Inspect { exam: exam(), program, scenario, seed: 1, event };
+        let request = Request::Inspect { spec: spec(), program, scenario, seed: 1, event };
         session.handle(request, &mut |response| responses.push(response));
         responses
     };

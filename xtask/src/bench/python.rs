@@ -3,7 +3,7 @@
 use crate::bench::Row;
 use crate::judging;
 use crate::stopwatch::Stopwatch;
-use trace::wire::{Exam, Request};
+use trace::wire::{Request, TaskSpec};
 
 /// What the page must reach in one worker.
 const BUDGET: f64 = 30_000.0;
@@ -52,19 +52,19 @@ pub fn row() -> Result<Row, String> {
     })
 }
 
-fn exam() -> Exam {
-    Exam { task: "bench/rally".to_owned(), scenarios: SCENARIO.to_owned(), ..Exam::default() }
+fn spec() -> TaskSpec {
+    TaskSpec { task: "bench/rally".to_owned(), scenarios: SCENARIO.to_owned(), ..TaskSpec::default() }
 }
 
 /// The same rally as the page would ask a worker for it.
 pub fn request() -> Request {
-    Request::Judge { exam: exam(), program: PROGRAM.to_owned(), scenarios: Vec::new(), seed: 1, seeds: 1 }
+    Request::Judge { spec: spec(), program: PROGRAM.to_owned(), scenarios: Vec::new(), seed: 1, seeds: 1 }
 }
 
 fn handlers_per_second() -> Result<f64, String> {
-    let exam = exam();
+    let spec = spec();
     let watch = Stopwatch::start();
-    let report = judging::run(&exam, PROGRAM, "rally", 1).map_err(|why| {
+    let report = judging::run(&spec, PROGRAM, "rally", 1).map_err(|why| {
         let message = why.first().map(|first| first.message.clone()).unwrap_or_default();
         format!("the rally cannot be loaded: {message}")
     })?;

@@ -6,7 +6,7 @@
 
 use serde::Deserialize;
 use std::collections::BTreeMap;
-use trace::wire::Exam;
+use trace::wire::TaskSpec;
 
 const PACKED: &[u8] = include_bytes!("scenarios.json.z");
 
@@ -27,22 +27,22 @@ struct OldTask {
 /// # Panics
 /// Never: the packed text is part of this program, and a test reads it.
 #[must_use]
-pub fn exam(exam: &Exam) -> Option<Exam> {
+pub fn spec(spec: &TaskSpec) -> Option<TaskSpec> {
     let json = miniz_oxide::inflate::decompress_to_vec_zlib(PACKED).expect("it was packed whole");
     let release: Release = serde_json::from_slice(&json).expect("it is JSON of this shape");
-    let task = release.tasks.get(&exam.task)?;
+    let task = release.tasks.get(&spec.task)?;
     let library = task.library.iter().map(|name| (name.clone(), release.library[name].clone())).collect();
-    Some(Exam { scenarios: task.scenarios.clone(), library, ..exam.clone() })
+    Some(TaskSpec { scenarios: task.scenarios.clone(), library, ..spec.clone() })
 }
 
 #[cfg(test)]
 mod tests {
-    use super::exam;
-    use trace::wire::Exam;
+    use super::spec;
+    use trace::wire::TaskSpec;
 
     #[test]
     fn every_task_of_the_first_release_has_its_scenarios() {
-        let of = |task: &str| exam(&Exam { task: task.to_owned(), ..Exam::default() });
+        let of = |task: &str| spec(&TaskSpec { task: task.to_owned(), ..TaskSpec::default() });
         let flood = of("03-gossip/flood").expect("a task of the first release");
         assert!(flood.scenarios.contains("async def hundred_values()"));
         assert!(flood.library.iter().any(|(name, text)| name == "spread" && text.contains("LINKS")));

@@ -23,7 +23,7 @@ use selection::{belongs, chosen};
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
-use trace::wire::{Company, Exam, ScenarioInfo};
+use trace::wire::{Company, ScenarioInfo, TaskSpec};
 use tracks::{AuthorError, Survey, Task};
 use verdict::{TaskVerdict, Verdict, task_verdict};
 
@@ -103,15 +103,15 @@ fn prepare<'a>(
 ) -> Result<Vec<(Subject<'a>, Option<Problem>)>, String> {
     let tasks = chosen(survey, options)?;
     let seeds = seeds_of(&tasks, options)?;
-    let exams: Vec<Exam> = tasks.iter().map(|task| task.exam()).collect();
+    let exams: Vec<TaskSpec> = tasks.iter().map(|task| task.spec()).collect();
     let listed = in_parallel(&exams, list);
     let mut prepared = Vec::new();
-    for (((task, exam), seeds), listed) in tasks.iter().zip(exams).zip(seeds).zip(listed) {
+    for (((task, spec), seeds), listed) in tasks.iter().zip(exams).zip(seeds).zip(listed) {
         let problem = listed.as_ref().err().map(|why| probe::unloadable(task, "scenarios.py", why));
         let subject = Subject {
             task,
-            exam,
-            mistakes: task.exam_of_mistakes(),
+            spec,
+            mistakes: task.spec_for_mistakes(),
             scenarios: listed.unwrap_or_default(),
             seeds: u64::from(seeds),
             is_solution_alone: options.solutions,

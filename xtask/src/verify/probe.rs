@@ -11,7 +11,7 @@ use crate::verify::stub::Stub;
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
-use trace::wire::{Company, Exam, ScenarioInfo, Submission};
+use trace::wire::{Company, ScenarioInfo, Submission, TaskSpec};
 use trace::{Blame, Diagnostic, Outcome, ScenarioReport, Severity};
 use tracks::{ACTIVITY, Mistake, Sighting, Task};
 
@@ -21,9 +21,9 @@ pub struct Subject<'a> {
     /// The task.
     pub task: &'a Task,
     /// What the judge needs of it.
-    pub exam: Exam,
+    pub spec: TaskSpec,
     /// The same for its mistakes.
-    pub mistakes: Exam,
+    pub mistakes: TaskSpec,
     /// Its scenarios.
     pub scenarios: Vec<ScenarioInfo>,
     /// How many seeds the solution must pass on.
@@ -116,16 +116,21 @@ type Judged = Result<ScenarioReport, Vec<Diagnostic>>;
 
 impl Probe<'_> {
     fn run(&mut self, name: &str, program: &str, scenario: &str, seed: u64) -> Judged {
-        self.run_exam(&self.subject.exam, name, (program, scenario, seed))
+        self.run_with_spec(&self.subject.spec, name, (program, scenario, seed))
     }
 
     fn run_mistake(&mut self, name: &str, mistake: &Mistake, scenario: &str, seed: u64) -> Judged {
-        self.run_exam(&self.subject.mistakes, name, (&mistake.program, scenario, seed))
+        self.run_with_spec(&self.subject.mistakes, name, (&mistake.program, scenario, seed))
     }
 
-    fn run_exam(&mut self, exam: &Exam, name: &str, (program, scenario, seed): (&str, &str, u64)) -> Judged {
+    fn run_with_spec(
+        &mut self,
+        spec: &TaskSpec,
+        name: &str,
+        (program, scenario, seed): (&str, &str, u64),
+    ) -> Judged {
         let clock = CpuClock::start();
-        let judged = judging::run(exam, program, scenario, seed);
+        let judged = judging::run(spec, program, scenario, seed);
         let slowest = Slowest { took: clock.elapsed(), what: format!("{name} in {scenario}"), seed };
         self.finding.runs += 1;
         self.finding.spent += slowest.took;
@@ -245,10 +250,10 @@ impl Probe<'_> {
     }
 
     fn beside(&mut self, company: &Company, scenario: &str, seeds: u64) {
-        let exam = Exam { company: company.clone(), ..self.subject.exam.clone() };
+        let spec = TaskSpec { company: company.clone(), ..self.subject.spec.clone() };
         let name = format!("{company:?}");
         for seed in 1..=seeds {
-            let judged = self.run_exam(&exam, &name, (&self.subject.task.solution, scenario, seed));
+            let judged = self.run_with_spec(&spec, &name, (&self.subject.task.solution, scenario, seed));
             let reason = match judged {
                 Ok(report) if report.passed() => continue,
                 Ok(report) => report::why_failed(&report),

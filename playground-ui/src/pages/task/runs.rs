@@ -3,7 +3,7 @@
 use super::report::Report;
 use crate::supervisor::{End, News};
 use std::rc::Rc;
-use trace::wire::{Company, Exam, Response, ScenarioInfo};
+use trace::wire::{Company, Response, ScenarioInfo, TaskSpec};
 use trace::{Blame, Diagnostic, Figure, Outcome, ScenarioReport, Severity};
 use tracks::Task;
 
@@ -72,8 +72,8 @@ impl Order {
     }
 
     /// What the judge needs to run it.
-    pub fn exam(&self, task: &Task) -> Exam {
-        Exam { company: self.company.clone(), ..task.exam_with_reference(&self.reference) }
+    pub fn spec(&self, task: &Task) -> TaskSpec {
+        TaskSpec { company: self.company.clone(), ..task.spec_with_reference(&self.reference) }
     }
 }
 

@@ -9,7 +9,7 @@
 //! its text, before which everything of `sim` is imported
 //! ```
 
-use super::{exam, listed};
+use super::{listed, spec};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::sync::{Once, PoisonError, RwLock};
@@ -86,7 +86,7 @@ struct Judged {
 }
 
 fn judged(program: &str) -> Judged {
-    match judge::run(&exam(SCENARIO), program, "visit", 1) {
+    match judge::run(&spec(SCENARIO), program, "visit", 1) {
         Ok(report) => {
             Judged { passed: report.passed(), digest: Some(report.digest), diagnostics: report.diagnostics }
         }

@@ -1,7 +1,7 @@
 //! Programs that use what `sim` offers a node, and say themselves, by `assert`, what should have come of
 //! it: how they are run.
 
-use super::{exam, first_error, listed};
+use super::{first_error, listed, spec};
 use std::fmt::Write as _;
 use trace::ScenarioReport;
 
@@ -55,7 +55,7 @@ pub fn program(above: &str, go: &str) -> String {
 
 /// Its report.
 pub fn run(program: &str, scenario: &str) -> ScenarioReport {
-    judge::run(&exam(SCENARIO), program, scenario, 1).expect("the program loads")
+    judge::run(&spec(SCENARIO), program, scenario, 1).expect("the program loads")
 }
 
 /// Runs it, and wants it to get to its end without a complaint.

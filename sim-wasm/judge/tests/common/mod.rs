@@ -7,12 +7,12 @@ pub mod cases;
 pub mod going;
 pub mod play;
 
-use trace::wire::Exam;
+use trace::wire::TaskSpec;
 use trace::{Diagnostic, Outcome, ScenarioReport, Severity};
 
 /// A task that consists of scenarios.
-pub fn exam(scenarios: &str) -> Exam {
-    Exam { task: "test/test".into(), scenarios: scenarios.into(), ..Exam::default() }
+pub fn spec(scenarios: &str) -> TaskSpec {
+    TaskSpec { task: "test/test".into(), scenarios: scenarios.into(), ..TaskSpec::default() }
 }
 
 /// What came of a check.

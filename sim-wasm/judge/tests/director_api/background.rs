@@ -1,16 +1,16 @@
 //! Work in the background: `load = start(...)`, then faults, then `await load`.
 
-use crate::support::{NODE, exam, play};
+use crate::support::{NODE, play, spec};
 use trace::{Diagnostic, Severity};
 
 /// What ended a run, and the line of the scenario that it names.
 fn fatal_error_and_line(body: &str) -> (Diagnostic, String) {
-    let exam = exam(body);
-    let report = judge::run(&exam, NODE, "play", 1).expect("the scenario loads");
+    let spec = spec(body);
+    let report = judge::run(&spec, NODE, "play", 1).expect("the scenario loads");
     assert!(!report.passed());
     let diagnostic = report.diagnostics.into_iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
     let diagnostic = diagnostic.expect("the run was ended");
-    let line = diagnostic.line().and_then(|line| exam.scenarios.lines().nth(line as usize - 1));
+    let line = diagnostic.line().and_then(|line| spec.scenarios.lines().nth(line as usize - 1));
     let line = line.unwrap_or_default().trim().to_owned();
     (diagnostic, line)
 }

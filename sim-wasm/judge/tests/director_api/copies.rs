@@ -1,7 +1,7 @@
 //! A run with a Python scenario and Python nodes is copied in its middle, and the copy goes on as the
 //! run itself does.
 
-use crate::support::{NODE, exam};
+use crate::support::{NODE, spec};
 use engine::{Ended, Engine, Limits, Random, Tape, World};
 use python::{Cast, Part, Program, Rules, Scenarios, ScriptDirector, ScriptNodes};
 use std::sync::Arc;
@@ -54,7 +54,7 @@ works(view("n1") is not None, f"{view('n1')}")
 
 fn engine(seed: u64) -> Engine<ScriptDirector> {
     let nodes = ScriptNodes::new(Program::single(NODE).unwrap());
-    let scenarios = Scenarios::parse(&exam(STORM).scenarios, &[]).unwrap();
+    let scenarios = Scenarios::parse(&spec(STORM).scenarios, &[]).unwrap();
     let director = ScriptDirector::new(scenarios, "play", Box::new(Nodes(Arc::new(nodes))));
     Engine::new(World::new(Box::new(Random { seed }), Limits::default()), director)
 }

@@ -1,7 +1,7 @@
 //! Modules of `lib`: each file has its own names, and an exception names its line in `lib` and the scenario's.
 
 use crate::support::NODE;
-use trace::wire::Exam;
+use trace::wire::TaskSpec;
 use trace::{Blame, Diagnostic, ScenarioReport, Severity};
 
 /// Two functions, of which the second calls the first, and a few names that scenarios like to use as well.
@@ -48,9 +48,14 @@ def ask():
     return [who(), asked(), LIMIT]
 "#;
 
-fn exam(scenario: &str) -> Exam {
+fn spec(scenario: &str) -> TaskSpec {
     let library = [("probe", PROBE), ("other", OTHER)].map(|(name, text)| (name.into(), text.into()));
-    Exam { task: "test/test".into(), scenarios: scenario.into(), library: library.into(), ..Exam::default() }
+    TaskSpec {
+        task: "test/test".into(),
+        scenarios: scenario.into(),
+        library: library.into(),
+        ..TaskSpec::default()
+    }
 }
 
 fn run(top: &str, body: &str) -> (ScenarioReport, String) {
@@ -60,7 +65,7 @@ fn run(top: &str, body: &str) -> (ScenarioReport, String) {
          @scenario(\"It works\", checks=[\"works\"])\nasync def play():\n{body}    activity(True)\n",
         top.trim()
     );
-    let report = judge::run(&exam(&text), NODE, "play", 1).expect("the scenario loads");
+    let report = judge::run(&spec(&text), NODE, "play", 1).expect("the scenario loads");
     (report, text)
 }
 
@@ -159,7 +164,7 @@ fn a_name_that_is_not_there_is_told_with_its_line() {
         ("from lib.probe import *\n", "`import *` doesn't work", Some(1)),
     ];
     for (text, words, line) in cases {
-        let errors = judge::list(&exam(text)).expect_err("it cannot be loaded");
+        let errors = judge::list(&spec(text)).expect_err("it cannot be loaded");
         assert!(errors[0].message.contains(words) && errors[0].line() == line, "{errors:?}");
     }
 }
@@ -184,8 +189,8 @@ fn a_function_of_a_module_that_fails_names_both_lines() {
         ("x = 1\ny = (\n", ", in lib/probe.py line 3"),
     ] {
         let library = vec![("probe".to_owned(), text.to_owned())];
-        let exam = Exam { library, ..exam("import json\nfrom lib.probe import x\n") };
-        let errors = judge::list(&exam).expect_err("it cannot be loaded");
+        let spec = TaskSpec { library, ..spec("import json\nfrom lib.probe import x\n") };
+        let errors = judge::list(&spec).expect_err("it cannot be loaded");
         assert!(errors[0].message.ends_with(expected) && errors[0].line() == Some(2), "{errors:?}");
     }
 }
@@ -227,16 +232,16 @@ async def play():
 async def missing():
     cluster(nodes=1, program="lib/none.py")
 "#;
-    let mut exam = exam(text);
-    exam.library.push(("worker".to_owned(), WORKER.to_owned()));
+    let mut spec = spec(text);
+    spec.library.push(("worker".to_owned(), WORKER.to_owned()));
     let program = "from sim import node, reply\n@node.on(\"echo\")\ndef echo(msg):\n    reply(msg, {\"type\": \"echo_ok\", \"echo\": 1})\n";
-    let report = judge::run(&exam, program, "play", 1).expect("the scenario loads");
+    let report = judge::run(&spec, program, "play", 1).expect("the scenario loads");
     assert!(report.passed(), "{:#?}\n{:#?}", report.checks, report.diagnostics);
     let diagnostic: Vec<_> =
         report.diagnostics.iter().map(|diagnostic| (diagnostic.blame, diagnostic.message.as_str())).collect();
     let expected = "IndexError: list index out of range, in lib/worker.py line 9: `return [][0]`";
     assert_eq!(diagnostic, [(Blame::Scenario, expected)]);
-    let report = judge::run(&exam, program, "missing", 1).expect("the scenario loads");
+    let report = judge::run(&spec, program, "missing", 1).expect("the scenario loads");
     assert!(
         report.diagnostics[0].message.contains("there is no program tracks/lib/none.py"),
         "{:?}",

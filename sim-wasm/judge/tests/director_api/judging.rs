@@ -1,7 +1,7 @@
 //! Checks by name: what they are given, what is noted of what they find, and what is given back.
 
 use crate::support::{play, scenarios};
-use trace::wire::Exam;
+use trace::wire::TaskSpec;
 use trace::{EventKind, Outcome, ScenarioReport};
 
 /// A node that counts, and shows how far it is and in which role.
@@ -27,8 +27,8 @@ def shown():
 /// Plays a scenario that claims the check `safe`, and gives the report.
 fn judged(body: &str) -> ScenarioReport {
     let text = scenarios(body).replace("checks=[\"works\"]", "checks=[\"safe\"]");
-    let exam = Exam { task: "test/test".into(), scenarios: text, ..Exam::default() };
-    judge::run(&exam, COUNTER, "play", 1).expect("the scenario loads")
+    let spec = TaskSpec { task: "test/test".into(), scenarios: text, ..TaskSpec::default() };
+    judge::run(&spec, COUNTER, "play", 1).expect("the scenario loads")
 }
 
 fn safe(report: &ScenarioReport) -> &Outcome {
@@ -218,8 +218,8 @@ async def ask(kind, **fields):
 "#
     );
     let text = scenarios(&body).replace("checks=[\"works\"]", "checks=[\"safe\"]");
-    let exam = Exam { task: "test/test".into(), scenarios: text, ..Exam::default() };
-    let report = judge::run(&exam, KEEPER, "play", 1).expect("the scenario loads");
+    let spec = TaskSpec { task: "test/test".into(), scenarios: text, ..TaskSpec::default() };
+    let report = judge::run(&spec, KEEPER, "play", 1).expect("the scenario loads");
     safe(&report).clone()
 }
 

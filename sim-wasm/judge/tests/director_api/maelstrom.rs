@@ -2,7 +2,7 @@
 
 use crate::support::scenarios;
 use trace::Outcome;
-use trace::wire::Exam;
+use trace::wire::TaskSpec;
 
 /// A workload, its check with its options, a program for one node, and what a mistake changes in it.
 type Case = (&'static str, &'static str, &'static str, (&'static str, &'static str));
@@ -201,9 +201,9 @@ fn outcome(workload: &str, check: &str, program: &str) -> (Outcome, String) {
          found = check.{check}(\"safe\", w)\ncheck.stats(\"alive\", w)\n"
     );
     let text = scenarios(&body).replace("checks=[\"works\"]", "checks=[\"safe\"]");
-    let exam = Exam { task: "test/test".into(), scenarios: text, ..Exam::default() };
+    let spec = TaskSpec { task: "test/test".into(), scenarios: text, ..TaskSpec::default() };
     let program = format!("from sim import node, reply\n{program}");
-    let report = judge::run(&exam, &program, "play", 1).expect("the scenario loads");
+    let report = judge::run(&spec, &program, "play", 1).expect("the scenario loads");
     let found = report.checks.iter().find(|found| found.name == "safe").expect("it is claimed");
     (found.outcome.clone(), format!("{:?}", report.diagnostics))
 }

@@ -1,6 +1,6 @@
 //! What sets a scene: the cluster's options, services, programs, clients, and the reading of the trace.
 
-use crate::support::{NODE, exam, play};
+use crate::support::{NODE, play, spec};
 use python::{Cast, Part, Program, Rules, Scenarios, ScriptDirector, ScriptNodes};
 use trace::{Blame, Severity, Value};
 
@@ -159,8 +159,8 @@ except ValueError as wrong:
 "#;
     let twice = NODE.replace(r#"msg["body"].get("echo")"#, r#"[msg["body"].get("echo")] * 2"#);
     let nodes = [NODE, &twice].map(|text| ScriptNodes::new(Program::single(text).unwrap()));
-    let exam = exam(body);
-    let scenarios = Scenarios::parse(&exam.scenarios, &[]).unwrap();
+    let spec = spec(body);
+    let scenarios = Scenarios::parse(&spec.scenarios, &[]).unwrap();
     let director = ScriptDirector::new(scenarios, "play", Box::new(Releases(nodes.into())));
     let world = engine::World::new(Box::new(engine::Random { seed: 1 }), engine::Limits::default());
     let mut engine = engine::Engine::new(world, director);
@@ -173,7 +173,7 @@ except ValueError as wrong:
 #[test]
 fn the_example_of_the_page_runs() {
     let scenarios = include_str!("../../../python/src/api/director/example.py").to_owned();
-    let exam = trace::wire::Exam { scenarios, ..exam("pass") };
+    let spec = trace::wire::TaskSpec { scenarios, ..spec("pass") };
     let counter = r#"
 from sim import node, reply, disk
 
@@ -196,6 +196,6 @@ async def add(msg):
 def read(msg):
     reply(msg, {"type": "read_ok", "value": total})
 "#;
-    let report = judge::run(&exam, counter, "crash", 1).expect("the example loads");
+    let report = judge::run(&spec, counter, "crash", 1).expect("the example loads");
     assert!(report.passed(), "{:#?} {:#?}", report.checks, report.diagnostics);
 }

@@ -1,6 +1,6 @@
 //! Connections of a scenario's clients, to a process in Rust that gives every byte back.
 
-use crate::support::exam;
+use crate::support::spec;
 use engine::{Context, Engine, Input, Limits, Notice, Process, Random, Read, Socket, World};
 use python::{Cast, Part, Rules, Scenarios, ScriptDirector, Verdict};
 use std::collections::{BTreeMap, BTreeSet};
@@ -76,7 +76,7 @@ impl Cast for Mirrors {
 }
 
 fn play(body: &str) -> Vec<Event> {
-    let scenarios = Scenarios::parse(&exam(body).scenarios, &[]).unwrap();
+    let scenarios = Scenarios::parse(&spec(body).scenarios, &[]).unwrap();
     let director = ScriptDirector::new(scenarios, "play", Box::new(Mirrors));
     let mut engine = Engine::new(World::new(Box::new(Random { seed: 1 }), Limits::default()), director);
     let ended = engine.run();

@@ -1,6 +1,6 @@
 //! Playing a scenario given as text on the node of `node.py`.
 
-use trace::wire::Exam;
+use trace::wire::TaskSpec;
 use trace::{EventKind, FaultKind, ScenarioReport, Severity};
 
 /// The node that does what it is told.
@@ -25,13 +25,13 @@ async def play():
 }
 
 /// What an exam with this scenario is.
-pub fn exam(body: &str) -> Exam {
-    Exam { task: "test/test".into(), scenarios: scenarios(body), ..Exam::default() }
+pub fn spec(body: &str) -> TaskSpec {
+    TaskSpec { task: "test/test".into(), scenarios: scenarios(body), ..TaskSpec::default() }
 }
 
 /// Plays a scenario that must work.
 pub fn play(body: &str) -> ScenarioReport {
-    let report = judge::run(&exam(body), NODE, "play", 1).expect("the scenario loads");
+    let report = judge::run(&spec(body), NODE, "play", 1).expect("the scenario loads");
     let errors: Vec<_> =
         report.diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Fatal).collect();
     assert!(report.passed() && errors.is_empty(), "{body}\n{:#?}\n{errors:#?}", report.checks);
