@@ -1,13 +1,13 @@
-//! The pass over a trace from which a [`Picture`] comes.
+//! The pass over a trace from which a [`TraceIndex`] comes.
 
-use crate::{Absence, Away, Fate, Flight, FlightKind, Operation, PhaseSpan, Picture};
+use crate::{Absence, Away, Fate, Flight, FlightKind, Operation, PhaseSpan, TraceIndex};
 use std::collections::BTreeMap;
 use trace::{ConnectionId, EventId, EventKind, FaultId, OpOutcome, Phase, ProcessId, Trace};
 
 /// A picture in the making.
 pub(crate) struct Builder<'a> {
     pub trace: &'a Trace,
-    pub picture: Picture,
+    pub trace_index: TraceIndex,
     /// Which flight asks for a connection that is not answered yet.
     pub pending_connects: BTreeMap<ConnectionId, usize>,
     flying: BTreeMap<(u32, u32), usize>,
@@ -18,10 +18,10 @@ pub(crate) struct Builder<'a> {
 }
 
 impl<'a> Builder<'a> {
-    pub const fn new(trace: &'a Trace, picture: Picture) -> Self {
+    pub const fn new(trace: &'a Trace, trace_index: TraceIndex) -> Self {
         Self {
             trace,
-            picture,
+            trace_index,
             pending_connects: BTreeMap::new(),
             flying: BTreeMap::new(),
             levels: BTreeMap::new(),
@@ -30,15 +30,15 @@ impl<'a> Builder<'a> {
         }
     }
 
-    pub fn finish(mut self) -> Picture {
+    pub fn finish(mut self) -> TraceIndex {
         self.settle_faults();
-        self.picture
+        self.trace_index
     }
 
     pub fn event(&mut self, id: EventId, kind: &EventKind) {
         match kind {
             EventKind::Send { message, from, to, .. } => {
-                self.picture.sends.push(id);
+                self.trace_index.sends.push(id);
                 self.take_off(message.0, Flight::new(0, *from, *to, id));
             }
             EventKind::Copy { message, copy } => self.copy(id, message.0, *copy),
@@ -59,32 +59,32 @@ impl<'a> Builder<'a> {
             EventKind::Resume { process } => self.come_back(id, *process),
             EventKind::Start { process, .. } => {
                 self.come_back(id, *process);
-                self.picture.moments.push(id);
+                self.trace_index.moments.push(id);
             }
             EventKind::Stream { connection, what } => self.stream(id, *connection, what),
             EventKind::Disk { .. } | EventKind::Synced { .. } => {
-                self.picture.uses_disks = true;
-                self.picture.moments.push(id);
+                self.trace_index.uses_disks = true;
+                self.trace_index.moments.push(id);
             }
             EventKind::Timer { .. }
             | EventKind::Log { .. }
             | EventKind::Metric { .. }
-            | EventKind::Trouble { .. } => self.picture.moments.push(id),
-            EventKind::Violation { .. } => self.picture.violations.push(id),
+            | EventKind::Trouble { .. } => self.trace_index.moments.push(id),
+            EventKind::Violation { .. } => self.trace_index.violations.push(id),
         }
     }
 
     fn take_off(&mut self, message: u32, flight: Flight) {
-        self.flying.insert((message, flight.copy), self.picture.flights.len());
-        self.picture.flights.push(flight);
+        self.flying.insert((message, flight.copy), self.trace_index.flights.len());
+        self.trace_index.flights.push(flight);
     }
 
     fn copy(&mut self, id: EventId, message: u32, copy: u32) {
         let is_own = |flight: &Flight, sent| flight.kind == FlightKind::Message && flight.sent == sent;
         // A copy's sender and receiver are the message's own, whose flight may have ended already.
-        let own = self.picture.sends.get(message as usize).copied();
+        let own = self.trace_index.sends.get(message as usize).copied();
         let known =
-            own.and_then(|sent| self.picture.flights.iter().rev().find(|flight| is_own(flight, sent)));
+            own.and_then(|sent| self.trace_index.flights.iter().rev().find(|flight| is_own(flight, sent)));
         if let Some(Flight { from, to, .. }) = known.copied() {
             self.take_off(message, Flight::new(copy, from, to, id));
         }
@@ -92,22 +92,28 @@ impl<'a> Builder<'a> {
 
     fn land(&mut self, id: EventId, key: (u32, u32), fate: Fate) {
         if let Some(index) = self.flying.remove(&key) {
-            let flight = &mut self.picture.flights[index];
+            let flight = &mut self.trace_index.flights[index];
             (flight.ended, flight.fate) = (id, fate);
         }
     }
 
     fn invoke(&mut self, id: EventId, client: ProcessId) {
         let level = take_free(self.levels.entry(client.0).or_default());
-        let row = self.picture.row(client);
-        if let Some(lane) = self.picture.lanes.get_mut(row) {
+        let row = self.trace_index.row(client);
+        if let Some(lane) = self.trace_index.lanes.get_mut(row) {
             lane.levels = lane.levels.max(level + 1);
         }
-        self.picture.operations.push(Operation { client, invoked: id, returned: None, done: None, level });
+        self.trace_index.operations.push(Operation {
+            client,
+            invoked: id,
+            returned: None,
+            done: None,
+            level,
+        });
     }
 
     fn end_operation(&mut self, id: EventId, index: usize, outcome: &OpOutcome) {
-        let Some(operation) = self.picture.operations.get_mut(index) else { return };
+        let Some(operation) = self.trace_index.operations.get_mut(index) else { return };
         operation.returned = Some(id);
         operation.done = match outcome {
             OpOutcome::Ok(_) => Some(true),
@@ -122,16 +128,16 @@ impl<'a> Builder<'a> {
     }
 
     fn phase(&mut self, id: EventId, phase: Phase) {
-        if let Some(last) = self.picture.phases.last_mut() {
+        if let Some(last) = self.trace_index.phases.last_mut() {
             last.to = Some(id);
         }
-        self.picture.phases.push(PhaseSpan { from: id, to: None, phase });
+        self.trace_index.phases.push(PhaseSpan { from: id, to: None, phase });
     }
 
     fn go(&mut self, id: EventId, process: ProcessId, why: Away) {
         self.come_back(id, process);
-        self.away.insert(process.0, self.picture.absences.len());
-        self.picture.absences.push(Absence { process, from: id, to: None, why });
+        self.away.insert(process.0, self.trace_index.absences.len());
+        self.trace_index.absences.push(Absence { process, from: id, to: None, why });
         if why != Away::Paused {
             self.end_connections(id, process);
         }
@@ -139,7 +145,7 @@ impl<'a> Builder<'a> {
 
     fn come_back(&mut self, id: EventId, process: ProcessId) {
         if let Some(index) = self.away.remove(&process.0) {
-            self.picture.absences[index].to = Some(id);
+            self.trace_index.absences[index].to = Some(id);
         }
     }
 }

@@ -73,29 +73,29 @@ impl Builder<'_> {
                 self.end_half(id, connection);
             }
             StreamEvent::Reset { to } => self.reset(id, connection, *to),
-            StreamEvent::Heard { .. } => self.picture.moments.push(id),
+            StreamEvent::Heard { .. } => self.trace_index.moments.push(id),
         }
     }
 
     /// A process is no more, and with it its ends.
     pub(crate) fn end_connections(&mut self, id: EventId, process: ProcessId) {
-        for connection in &mut self.picture.connections {
+        for connection in &mut self.trace_index.connections {
             connection.end_of(process, id);
         }
     }
 
     fn connect(&mut self, id: EventId, connection: ConnectionId, from: ProcessId, to: ProcessId) {
-        self.picture.links.insert(connection, self.picture.connections.len());
-        self.picture.connections.push(Connection::new(connection, from, to, id));
-        self.pending_connects.insert(connection, self.picture.flights.len());
+        self.trace_index.links.insert(connection, self.trace_index.connections.len());
+        self.trace_index.connections.push(Connection::new(connection, from, to, id));
+        self.pending_connects.insert(connection, self.trace_index.flights.len());
         let request = Flight { kind: FlightKind::Connect, ..Flight::new(0, from, to, id) };
-        self.picture.flights.push(request);
+        self.trace_index.flights.push(request);
     }
 
     fn accept(&mut self, id: EventId, connection: ConnectionId) {
         match self.known(connection) {
             Some(found) => found.accepted = Some(id),
-            None => self.picture.moments.push(id),
+            None => self.trace_index.moments.push(id),
         }
         self.finish_connect(id, connection, Fate::Delivered);
     }
@@ -103,7 +103,7 @@ impl Builder<'_> {
     fn refuse(&mut self, id: EventId, connection: ConnectionId) {
         match self.known(connection) {
             Some(found) => found.end(0, id),
-            None => self.picture.moments.push(id),
+            None => self.trace_index.moments.push(id),
         }
         self.finish_connect(id, connection, Fate::Refused);
     }
@@ -111,7 +111,7 @@ impl Builder<'_> {
     /// The asking for a connection came to its end.
     fn finish_connect(&mut self, id: EventId, connection: ConnectionId, fate: Fate) {
         if let Some(index) = self.pending_connects.remove(&connection) {
-            let flight = &mut self.picture.flights[index];
+            let flight = &mut self.trace_index.flights[index];
             (flight.ended, flight.fate) = (id, fate);
         }
     }
@@ -122,9 +122,9 @@ impl Builder<'_> {
             (Some(from), Some(sent)) => {
                 let flight =
                     Flight { ended: id, fate: Fate::Delivered, kind, ..Flight::new(0, from, to, sent) };
-                self.picture.flights.push(flight);
+                self.trace_index.flights.push(flight);
             }
-            _ => self.picture.moments.push(id),
+            _ => self.trace_index.moments.push(id),
         }
     }
 
@@ -140,8 +140,8 @@ impl Builder<'_> {
     /// A reset comes from the other side, or from the process's own machine, which has tried in vain; then
     /// nothing is known of the other side, and nothing flew.
     fn reset(&mut self, id: EventId, connection: ConnectionId, to: ProcessId) {
-        let cause = self.cause(id).and_then(|cause| self.picture.who(self.trace, cause));
-        let Some(found) = self.known(connection) else { return self.picture.moments.push(id) };
+        let cause = self.cause(id).and_then(|cause| self.trace_index.who(self.trace, cause));
+        let Some(found) = self.known(connection) else { return self.trace_index.moments.push(id) };
         let other = found.other(to);
         found.end_of(to, id);
         let flew = cause == Some(other) && other != to;
@@ -152,12 +152,12 @@ impl Builder<'_> {
             return self.piece(id, connection, to, FlightKind::Reset);
         }
         self.finish_connect(id, connection, Fate::TimedOut);
-        self.picture.moments.push(id);
+        self.trace_index.moments.push(id);
     }
 
     fn known(&mut self, connection: ConnectionId) -> Option<&mut Connection> {
-        let index = self.picture.links.get(&connection)?;
-        self.picture.connections.get_mut(*index)
+        let index = self.trace_index.links.get(&connection)?;
+        self.trace_index.connections.get_mut(*index)
     }
 
     fn cause(&self, id: EventId) -> Option<EventId> {

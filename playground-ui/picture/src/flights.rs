@@ -20,7 +20,7 @@ const LOST_SHARE: f64 = 0.55;
 /// Draws the messages of a frame.
 pub fn draw(pen: &mut Pen<'_>) {
     let visible: Vec<Flight> =
-        pen.picture.flights.iter().filter(|flight| is_visible(pen, flight)).copied().collect();
+        pen.trace_index.flights.iter().filter(|flight| is_visible(pen, flight)).copied().collect();
     let (lit, plain): (Vec<_>, Vec<_>) = visible.iter().partition(|flight| is_lit(pen, flight));
     // Names of lit messages come first, so that they get the room.
     for flight in &lit {
@@ -44,7 +44,7 @@ pub fn draw(pen: &mut Pen<'_>) {
 pub fn cross_of(pen: &Pen<'_>, event: EventId) -> Option<(f64, f64)> {
     let is_loss =
         |flight: &&Flight| flight.ended == event && matches!(flight.fate, Fate::Dropped(_) | Fate::Refused);
-    pen.picture.flights.iter().find(is_loss).map(|flight| ends(pen, flight).1)
+    pen.trace_index.flights.iter().find(is_loss).map(|flight| ends(pen, flight).1)
 }
 
 fn is_visible(pen: &Pen<'_>, flight: &Flight) -> bool {
@@ -59,7 +59,7 @@ fn is_lit(pen: &Pen<'_>, flight: &Flight) -> bool {
 
 /// Both ends of a flight, in pixels.
 fn ends(pen: &Pen<'_>, flight: &Flight) -> ((f64, f64), (f64, f64)) {
-    let lane = |process| pen.grid.lane(pen.picture.row(process));
+    let lane = |process| pen.grid.lane(pen.trace_index.row(process));
     let from = (pen.x(flight.sent), lane(flight.from));
     let mut to = (pen.x(flight.ended), lane(flight.to));
     match flight.fate {
@@ -118,7 +118,10 @@ fn look(pen: &Pen<'_>, flight: &Flight) -> (StrokeKind, Tip) {
 /// Whether a client is at one of its ends.
 fn is_request(pen: &Pen<'_>, flight: &Flight) -> bool {
     [flight.from, flight.to].into_iter().any(|process| {
-        pen.picture.lanes.get(pen.picture.row(process)).is_some_and(|lane| lane.kind == ProcessKind::Client)
+        pen.trace_index
+            .lanes
+            .get(pen.trace_index.row(process))
+            .is_some_and(|lane| lane.kind == ProcessKind::Client)
     })
 }
 
@@ -174,7 +177,7 @@ fn type_of(pen: &Pen<'_>, flight: &Flight) -> Option<String> {
     let payload = match &sent.kind {
         EventKind::Send { payload, .. } => payload,
         EventKind::Copy { message, .. } => {
-            let own = pen.picture.send_of(*message)?;
+            let own = pen.trace_index.send_of(*message)?;
             match &pen.trace.events.get(own.index())?.kind {
                 EventKind::Send { payload, .. } => payload,
                 _ => return None,

@@ -1,7 +1,7 @@
 //! Where the rows of a drawing are: the axis, the phases and the faults of the network above, one lane
 //! a process below, each with its own faults under it.
 
-use crate::Picture;
+use crate::TraceIndex;
 use trace::ProcessKind;
 
 /// Height of the axis with its times, in pixels.
@@ -35,10 +35,10 @@ pub struct Grid {
 impl Grid {
     /// The rows of a picture.
     #[must_use]
-    pub fn of(picture: &Picture) -> Self {
-        let phases = !picture.phases.is_empty();
-        let top = AXIS + if phases { STRIP } else { 0.0 } + STRIP * picture.fault_rows as f64 + 4.0;
-        let gap = match picture.lanes.len() {
+    pub fn of(trace_index: &TraceIndex) -> Self {
+        let phases = !trace_index.phases.is_empty();
+        let top = AXIS + if phases { STRIP } else { 0.0 } + STRIP * trace_index.fault_rows as f64 + 4.0;
+        let gap = match trace_index.lanes.len() {
             0..=3 => 92.0,
             4..=5 => 66.0,
             6..=8 => 44.0,
@@ -47,8 +47,8 @@ impl Grid {
         };
         let (mut y, mut below) = (top - gap * 0.3, 0.0);
         let mut kind = ProcessKind::Client;
-        let mut lanes = Vec::with_capacity(picture.lanes.len());
-        for lane in &picture.lanes {
+        let mut lanes = Vec::with_capacity(trace_index.lanes.len());
+        for lane in &trace_index.lanes {
             let group = if lane.kind == kind || lanes.is_empty() { 0.0 } else { gap * 0.25 };
             y += gap + below + group + LEVEL * lane.levels.min(LEVELS_MAX) as f64;
             kind = lane.kind;

@@ -11,7 +11,7 @@ use trace::{
 
 /// A run, ready to be drawn.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Picture {
+pub struct TraceIndex {
     /// The processes from top to bottom: clients, nodes, services.
     pub lanes: Vec<Lane>,
     /// The way of every copy of every message and of every piece of a connection. Messages are in order
@@ -162,7 +162,7 @@ pub struct PhaseSpan {
     pub phase: Phase,
 }
 
-impl Picture {
+impl TraceIndex {
     /// Reads a trace.
     #[must_use]
     pub fn of(trace: &Trace) -> Self {

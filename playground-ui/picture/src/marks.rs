@@ -15,7 +15,7 @@ pub fn draw(pen: &mut Pen<'_>) {
 }
 
 fn moments(pen: &mut Pen<'_>) {
-    for event in &pen.picture.moments {
+    for event in &pen.trace_index.moments {
         let point = pen.point(*event);
         if !pen.is_visible(point.0) {
             continue;
@@ -87,7 +87,7 @@ fn piece(pen: &mut Pen<'_>, (x, y): (f64, f64), what: &StreamEvent) {
 }
 
 fn violations(pen: &mut Pen<'_>) {
-    for event in &pen.picture.violations {
+    for event in &pen.trace_index.violations {
         let x = pen.x(*event);
         if pen.is_visible(x) {
             let (top, bottom) = (pen.grid.top, pen.grid.height);

@@ -2,7 +2,7 @@
 //! failed, and which part the diagram shows.
 
 use crate::path::Path;
-use crate::{Away, Axis, Extent, Picture, View};
+use crate::{Away, Axis, Extent, TraceIndex, View};
 use trace::{EventId, Trace};
 
 /// The strip.
@@ -28,7 +28,7 @@ const COLUMN: f64 = 3.0;
 #[must_use]
 pub fn overview(
     trace: &Trace,
-    picture: &Picture,
+    trace_index: &TraceIndex,
     view: &View,
     witness: &[EventId],
     (width, height): (f64, f64),
@@ -37,7 +37,7 @@ pub fn overview(
     let x = |event: EventId| whole.share(view.axis.position(trace, event)) * width;
     let span = |from: EventId, to: Option<EventId>| (x(from), to.map_or(width, x));
     let until = |at| whole.share(view.axis.position_at(trace, at)) * width;
-    let faults = picture.faults.iter().map(|fault| {
+    let faults = trace_index.faults.iter().map(|fault| {
         let right = match fault.extent {
             Extent::Open => width,
             Extent::To(end) => x(end),
@@ -47,24 +47,24 @@ pub fn overview(
         (x(fault.from), right)
     });
     // Who left for good is no trouble that lasts.
-    let away = picture.absences.iter().filter(|absence| absence.why != Away::Left);
+    let away = trace_index.absences.iter().filter(|absence| absence.why != Away::Left);
     let absences = away.map(|absence| span(absence.from, absence.to));
     let edge = |position| (whole.share(position) * width).clamp(0.0, width);
     Overview {
         density: density(trace, &whole, (width, height)),
         faults: faults.chain(absences).collect(),
-        troubles: troubles(trace, picture).map(x).collect(),
+        troubles: troubles(trace, trace_index).map(x).collect(),
         witness: witness.iter().map(|event| x(*event)).collect(),
         window: (edge(view.from), edge(view.to)),
     }
 }
 
-fn troubles<'a>(trace: &'a Trace, picture: &'a Picture) -> impl Iterator<Item = EventId> + 'a {
+fn troubles<'a>(trace: &'a Trace, trace_index: &'a TraceIndex) -> impl Iterator<Item = EventId> + 'a {
     let is_trouble = |event: &&EventId| {
         let kind = trace.events.get(event.index()).map(|event| &event.kind);
         matches!(kind, Some(trace::EventKind::Trouble { .. }))
     };
-    picture.violations.iter().chain(picture.moments.iter().filter(is_trouble)).copied()
+    trace_index.violations.iter().chain(trace_index.moments.iter().filter(is_trouble)).copied()
 }
 
 fn density(trace: &Trace, whole: &View, (width, height): (f64, f64)) -> String {

@@ -8,14 +8,14 @@ use crate::path::Path;
 use crate::scene::{
     BarKind, BarShape, Frame, LaneShape, PhaseShape, Scene, StripShape, Stroke, StrokeKind, Tick,
 };
-use crate::{Away, Extent, Picture};
+use crate::{Away, Extent, TraceIndex};
 use std::collections::BTreeMap;
 use trace::{EventId, Time, Trace};
 
 /// A frame in the making.
 pub(crate) struct Pen<'a> {
     pub trace: &'a Trace,
-    pub picture: &'a Picture,
+    pub trace_index: &'a TraceIndex,
     pub frame: &'a Frame<'a>,
     pub grid: Grid,
     pub scene: Scene,
@@ -28,12 +28,12 @@ pub(crate) struct Pen<'a> {
 const TICK_GAP: f64 = 96.0;
 
 impl<'a> Pen<'a> {
-    pub fn new(trace: &'a Trace, picture: &'a Picture, frame: &'a Frame<'a>) -> Self {
-        let grid = Grid::of(picture);
+    pub fn new(trace: &'a Trace, trace_index: &'a TraceIndex, frame: &'a Frame<'a>) -> Self {
+        let grid = Grid::of(trace_index);
         let scene = Scene { height: grid.height, top: grid.top, ..Scene::default() };
         Self {
             trace,
-            picture,
+            trace_index,
             frame,
             grid,
             scene,
@@ -57,7 +57,7 @@ impl<'a> Pen<'a> {
 
     /// Where an event is.
     pub fn point(&self, event: EventId) -> (f64, f64) {
-        let row = self.picture.who(self.trace, event).map(|process| self.picture.row(process));
+        let row = self.trace_index.who(self.trace, event).map(|process| self.trace_index.row(process));
         (self.x(event), row.map_or(self.grid.top - 2.0, |row| self.grid.lane(row)))
     }
 
@@ -99,7 +99,7 @@ impl<'a> Pen<'a> {
 
     pub fn phases(&mut self) {
         let (top, height) = self.grid.phases();
-        for span in &self.picture.phases {
+        for span in &self.trace_index.phases {
             if let Some((left, right)) = self.stretch(span.from, span.to) {
                 self.scene.phases.push(PhaseShape { area: [left, right, top, height], phase: span.phase });
                 self.hits.push(Hit::at((self.x(span.from), top + height / 2.0), span.from));
@@ -108,10 +108,10 @@ impl<'a> Pen<'a> {
     }
 
     pub fn faults(&mut self) {
-        for (fault, span) in self.picture.faults.iter().enumerate() {
+        for (fault, span) in self.trace_index.faults.iter().enumerate() {
             let (top, height) = match span.lane {
                 None => self.grid.faults(span.row),
-                Some(process) => self.grid.lane_faults(self.picture.row(process), span.row),
+                Some(process) => self.grid.lane_faults(self.trace_index.row(process), span.row),
             };
             let (middle, left) = (top + height / 2.0, self.x(span.from));
             let last = span.to.unwrap_or(span.from);
@@ -146,7 +146,7 @@ impl<'a> Pen<'a> {
             kind: lane.kind,
             name: lane.name.clone(),
         };
-        self.scene.lanes = self.picture.lanes.iter().zip(&self.grid.lanes).map(shape).collect();
+        self.scene.lanes = self.trace_index.lanes.iter().zip(&self.grid.lanes).map(shape).collect();
     }
 
     pub fn bars(&mut self) {
@@ -157,9 +157,9 @@ impl<'a> Pen<'a> {
 
     /// A band along a lane for each connection that is open there; many of them are a darker band.
     fn connections(&mut self) {
-        for (process, from, to) in self.picture.connections.iter().flat_map(crate::Connection::spans) {
+        for (process, from, to) in self.trace_index.connections.iter().flat_map(crate::Connection::spans) {
             if let Some((left, right)) = self.stretch(from, to) {
-                let y = self.grid.lane(self.picture.row(process));
+                let y = self.grid.lane(self.trace_index.row(process));
                 let kind = BarKind::Connected;
                 self.scene.bars.push(BarShape { area: [left, right, y - 3.0, 6.0], kind });
                 self.hits.push(Hit {
@@ -173,9 +173,9 @@ impl<'a> Pen<'a> {
     }
 
     fn absences(&mut self) {
-        for absence in &self.picture.absences {
+        for absence in &self.trace_index.absences {
             if let Some((left, right)) = self.stretch(absence.from, absence.to) {
-                let y = self.grid.lane(self.picture.row(absence.process));
+                let y = self.grid.lane(self.trace_index.row(absence.process));
                 let kind = if absence.why == Away::Paused { BarKind::Paused } else { BarKind::Down };
                 self.scene.bars.push(BarShape { area: [left, right, y - 7.0, 14.0], kind });
                 let last = absence.to.unwrap_or(absence.from);
@@ -190,9 +190,9 @@ impl<'a> Pen<'a> {
     }
 
     fn operations(&mut self) {
-        for operation in &self.picture.operations {
+        for operation in &self.trace_index.operations {
             if let Some((left, right)) = self.stretch(operation.invoked, operation.returned) {
-                let top = self.grid.operation(self.picture.row(operation.client), operation.level);
+                let top = self.grid.operation(self.trace_index.row(operation.client), operation.level);
                 // Of what nobody knows there is less to be seen.
                 let (kind, height) = match (operation.returned, operation.done) {
                     (Some(_), Some(true)) => (BarKind::Done, 3.0),

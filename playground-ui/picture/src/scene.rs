@@ -5,7 +5,7 @@
 use crate::hit::{Hit, nearest};
 use crate::labels::Label;
 use crate::pen::Pen;
-use crate::{Picture, View};
+use crate::{TraceIndex, View};
 use crate::{flights, marks};
 use trace::{EventId, Phase, ProcessId, ProcessKind, Time, Trace};
 
@@ -73,7 +73,7 @@ pub struct PhaseShape {
 pub struct StripShape {
     /// Left edge, right edge, top, height.
     pub area: [f64; 4],
-    /// Which: a position in [`Picture::faults`].
+    /// Which: a position in [`TraceIndex::faults`].
     pub fault: usize,
 }
 
@@ -198,8 +198,8 @@ impl Scene {
 
 /// Draws a frame.
 #[must_use]
-pub fn draw(trace: &Trace, picture: &Picture, frame: &Frame<'_>) -> Scene {
-    let mut pen = Pen::new(trace, picture, frame);
+pub fn draw(trace: &Trace, trace_index: &TraceIndex, frame: &Frame<'_>) -> Scene {
+    let mut pen = Pen::new(trace, trace_index, frame);
     pen.ticks();
     pen.phases();
     pen.faults();

@@ -41,26 +41,33 @@ type Place = (Time, EventId);
 
 impl Builder<'_> {
     pub(crate) fn begin_fault(&mut self, id: EventId, fault: FaultId, kind: &FaultKind) {
-        self.picture.fault_starts.insert(fault, id);
+        self.trace_index.fault_starts.insert(fault, id);
         // A process that is away is drawn on its own lane, from its kill or pause.
         if matches!(kind, FaultKind::Down { .. } | FaultKind::Paused { .. }) {
             return;
         }
-        self.faults.insert(fault, self.picture.faults.len());
+        self.faults.insert(fault, self.trace_index.faults.len());
         let (kind, lane) = (kind.clone(), sufferer(kind));
-        self.picture.faults.push(FaultSpan { from: id, to: None, extent: Extent::Open, kind, lane, row: 0 });
+        self.trace_index.faults.push(FaultSpan {
+            from: id,
+            to: None,
+            extent: Extent::Open,
+            kind,
+            lane,
+            row: 0,
+        });
     }
 
     pub(crate) fn end_fault(&mut self, id: EventId, fault: FaultId) {
         if let Some(index) = self.faults.remove(&fault) {
-            self.picture.faults[index].to = Some(id);
+            self.trace_index.faults[index].to = Some(id);
         }
     }
 
     /// Gives every fault its extent and the lowest row that is free when it begins.
     pub(crate) fn settle_faults(&mut self) {
         let mut rows: BTreeMap<Option<ProcessId>, Vec<Option<Place>>> = BTreeMap::new();
-        for index in 0..self.picture.faults.len() {
+        for index in 0..self.trace_index.faults.len() {
             let (from, extent) = self.extent(index);
             let behind = match extent {
                 Extent::Open => None,
@@ -69,18 +76,18 @@ impl Builder<'_> {
                 // What happens at the same instant stands below it.
                 Extent::Instant => Some((from.0, EventId(u32::MAX))),
             };
-            let span = &mut self.picture.faults[index];
+            let span = &mut self.trace_index.faults[index];
             let taken = rows.entry(span.lane).or_default();
             (span.extent, span.row) = (extent, take_row(taken, from, behind));
         }
-        self.picture.fault_rows = rows.remove(&None).map_or(0, |rows| rows.len());
-        for lane in &mut self.picture.lanes {
+        self.trace_index.fault_rows = rows.remove(&None).map_or(0, |rows| rows.len());
+        for lane in &mut self.trace_index.lanes {
             lane.faults = rows.get(&Some(lane.process)).map_or(0, Vec::len);
         }
     }
 
     fn extent(&self, index: usize) -> (Place, Extent) {
-        let span = &self.picture.faults[index];
+        let span = &self.trace_index.faults[index];
         let began = self.at(span.from);
         let extent = match (&span.kind, span.to) {
             (FaultKind::ClockSmear { over, .. }, _) if *over > Time::ZERO => Extent::Until(began + *over),

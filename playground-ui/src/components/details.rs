@@ -118,7 +118,7 @@ fn Variables(props: &DetailsProps) -> Html {
     let Some(id) = looking.event else { return Html::default() };
     let who = props
         .shown
-        .picture
+        .trace_index
         .who(&props.shown.report.trace, id)
         .map(|who| props.shown.describer().name(who).to_owned());
     match &looking.inspected {

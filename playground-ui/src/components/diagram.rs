@@ -91,7 +91,7 @@ fn use_scene(looking: &Looking, width: f64) -> Rc<Scene> {
         let (Some(shown), Some(view)) = (shown, view) else { return Scene::default() };
         let witness = witness.as_deref().unwrap_or_default();
         let frame = Frame { width: *width, view: *view, selected: *selected, witness };
-        draw(&shown.report.trace, &shown.picture, &frame)
+        draw(&shown.report.trace, &shown.trace_index, &frame)
     })
 }
 

@@ -4,7 +4,7 @@
 use super::icon::{Icon, Sign};
 use crate::pages::task::{Look, Move, Shown};
 use crate::strings::task::view as say;
-use picture::{Away, Axis, Extent, Picture};
+use picture::{Away, Axis, Extent, TraceIndex};
 use yew::prelude::*;
 
 /// What the buttons need.
@@ -60,20 +60,20 @@ pub struct LegendProps {
 /// What the signs mean: each drawn as it is in the diagram.
 #[component]
 pub fn Legend(props: &LegendProps) -> Html {
-    let picture = props.shown.as_ref().map(|shown| &*shown.picture);
-    let has = |what: fn(&Picture) -> bool| picture.is_some_and(what);
+    let trace_index = props.shown.as_ref().map(|shown| &*shown.trace_index);
+    let has = |what: fn(&TraceIndex) -> bool| trace_index.is_some_and(what);
     html! {
         <ul class="legend scene" aria-label={say::LEGEND}>
             { always() }
-            if has(|picture| !picture.connections.is_empty()) { { of_connections() } }
-            if has(|picture| picture.uses_disks) { { of_disks() } }
-            if has(|picture| picture.absences.iter().any(|absence| absence.why == Away::Left)) {
+            if has(|trace_index| !trace_index.connections.is_empty()) { { of_connections() } }
+            if has(|trace_index| trace_index.uses_disks) { { of_disks() } }
+            if has(|trace_index| trace_index.absences.iter().any(|absence| absence.why == Away::Left)) {
                 { sign(say::LEGEND_LEFT, stroke("stroke is-leave", "M13 1v10")) }
             }
-            if has(|picture| picture.faults.iter().any(|fault| fault.extent != Extent::Instant)) {
+            if has(|trace_index| trace_index.faults.iter().any(|fault| fault.extent != Extent::Instant)) {
                 { sign(say::LEGEND_FAULT, html! { <g class="fault is-lane"><rect x="1" y="2" width="24" height="8" /></g> }) }
             }
-            if has(|picture| picture.faults.iter().any(|fault| fault.extent == Extent::Instant)) {
+            if has(|trace_index| trace_index.faults.iter().any(|fault| fault.extent == Extent::Instant)) {
                 { sign(say::LEGEND_STRIKE, stroke("stroke is-strike", "M14.5 0l-5.500 7h3.500l-1 5 5.500-7.500h-3.500z")) }
             }
         </ul>

@@ -30,7 +30,7 @@ pub fn OverviewStrip(props: &OverviewProps) -> Html {
     let strip = use_memo(needed, |(shown, view, witness, width)| {
         let (Some(shown), Some(view)) = (shown, view) else { return Overview::default() };
         let witness = witness.as_deref().unwrap_or_default();
-        overview(&shown.report.trace, &shown.picture, view, witness, (*width, HEIGHT))
+        overview(&shown.report.trace, &shown.trace_index, view, witness, (*width, HEIGHT))
     });
     let press = {
         let dispatch = props.bench.state.dispatcher();

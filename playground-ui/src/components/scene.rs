@@ -93,7 +93,7 @@ fn phase(shape: &PhaseShape) -> Html {
 }
 
 fn fault(props: &SceneProps, strip: &StripShape) -> Html {
-    let Some(span) = props.shown.picture.faults.get(strip.fault) else { return Html::default() };
+    let Some(span) = props.shown.trace_index.faults.get(strip.fault) else { return Html::default() };
     let class = match (span.lane, is_cut(props, strip)) {
         (Some(_), _) => "fault is-lane",
         (None, true) => "fault is-cut",
@@ -115,7 +115,12 @@ fn titled(class: &'static str, [left, right, top, height]: [f64; 4], name: Strin
 }
 
 fn is_cut(props: &SceneProps, strip: &StripShape) -> bool {
-    props.shown.picture.faults.get(strip.fault).is_some_and(|span| matches!(span.kind, FaultKind::Cut { .. }))
+    props
+        .shown
+        .trace_index
+        .faults
+        .get(strip.fault)
+        .is_some_and(|span| matches!(span.kind, FaultKind::Cut { .. }))
 }
 
 /// While a link is cut the lanes are shaded.

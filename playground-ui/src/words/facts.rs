@@ -27,7 +27,7 @@ impl EventDescriber<'_> {
 
     fn stream_facts(&self, connection: ConnectionId, what: &StreamEvent) -> Vec<Fact> {
         let mut facts = vec![(say::CONNECTION, connection.0.to_string())];
-        if let Some(found) = self.picture.connection(connection) {
+        if let Some(found) = self.trace_index.connection(connection) {
             facts.push((say::INITIATOR, self.name(found.from).to_owned()));
             facts.push((say::RESPONDER, self.name(found.to).to_owned()));
         }
@@ -38,7 +38,7 @@ impl EventDescriber<'_> {
     }
 
     fn fault_facts(&self, fault: FaultId) -> Vec<Fact> {
-        let Some(kind) = self.picture.fault(self.trace, fault) else { return Vec::new() };
+        let Some(kind) = self.trace_index.fault(self.trace, fault) else { return Vec::new() };
         let mut facts = vec![(say::KNOWN_AS, faults::name_of(kind).to_owned())];
         facts.extend(self.of_kind(kind));
         facts.push((say::LASTS, self.duration(fault, kind)));
@@ -76,7 +76,7 @@ impl EventDescriber<'_> {
     /// How long a fault acts.
     fn duration(&self, fault: FaultId, kind: &FaultKind) -> String {
         let at = |event: Option<EventId>| self.event(event?).map(|event| event.at);
-        let began = at(self.picture.fault_start(fault)).unwrap_or_default();
+        let began = at(self.trace_index.fault_start(fault)).unwrap_or_default();
         let ended = match kind {
             FaultKind::ClockSmear { over, .. } => Some(began + *over),
             _ => at(self.fault_end(fault)),

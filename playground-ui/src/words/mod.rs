@@ -14,7 +14,7 @@ pub use family::Family;
 pub use pretty::pretty;
 
 use crate::strings::events as say;
-use picture::Picture;
+use picture::TraceIndex;
 use trace::{Event, EventId, EventKind, MessageId, OpOutcome, Payload, ProcessId, StreamEvent, Trace};
 
 /// An event as a row.
@@ -32,7 +32,7 @@ pub struct EventDescriber<'a> {
     /// The run.
     pub trace: &'a Trace,
     /// Its index.
-    pub picture: &'a Picture,
+    pub trace_index: &'a TraceIndex,
 }
 
 impl<'a> EventDescriber<'a> {
@@ -48,7 +48,7 @@ impl<'a> EventDescriber<'a> {
 
     /// The sending of a message: from, to, what.
     pub fn sent(&self, message: MessageId) -> Option<(ProcessId, ProcessId, &'a Payload)> {
-        match &self.event(self.picture.send_of(message)?)?.kind {
+        match &self.event(self.trace_index.send_of(message)?)?.kind {
             EventKind::Send { from, to, payload, .. } => Some((*from, *to, payload)),
             _ => None,
         }
@@ -79,7 +79,7 @@ impl<'a> EventDescriber<'a> {
 
     /// An event in words.
     pub fn line(&self, id: EventId) -> Line {
-        let who = self.picture.who(self.trace, id).map(|process| self.name(process));
+        let who = self.trace_index.who(self.trace, id).map(|process| self.name(process));
         let who = who.unwrap_or(match self.event(id).map(|event| &event.kind) {
             Some(EventKind::Phase(_)) => say::SCENARIO,
             Some(EventKind::Violation { .. }) => say::CHECK,

@@ -10,7 +10,7 @@ impl EventDescriber<'_> {
     pub fn other_end(&self, id: EventId) -> Option<EventId> {
         let other = match &self.event(id)?.kind {
             EventKind::FaultStart { fault, .. } => self.fault_end(*fault),
-            EventKind::FaultEnd { fault } => self.picture.fault_start(*fault),
+            EventKind::FaultEnd { fault } => self.trace_index.fault_start(*fault),
             EventKind::Disk { process, op: DiskOp::Sync, file, .. } => self.sync(id, *process, file, true),
             EventKind::Synced { process, file, .. } => self.sync(id, *process, file, false),
             _ => self.end_of_flight(id).or_else(|| self.end_of_operation(id)),
@@ -25,7 +25,7 @@ impl EventDescriber<'_> {
 
     fn end_of_flight(&self, id: EventId) -> Option<EventId> {
         let whole = |kind| matches!(kind, FlightKind::Message | FlightKind::Connect);
-        let mut flights = self.picture.flights.iter().filter(|flight| whole(flight.kind));
+        let mut flights = self.trace_index.flights.iter().filter(|flight| whole(flight.kind));
         let flight = flights.find(|flight| flight.sent == id || flight.ended == id)?;
         Some(if flight.sent == id { flight.ended } else { flight.sent })
     }
@@ -33,7 +33,7 @@ impl EventDescriber<'_> {
     fn end_of_operation(&self, id: EventId) -> Option<EventId> {
         let is_own =
             |operation: &&picture::Operation| operation.invoked == id || operation.returned == Some(id);
-        let operation = self.picture.operations.iter().find(is_own)?;
+        let operation = self.trace_index.operations.iter().find(is_own)?;
         if operation.invoked == id { operation.returned } else { Some(operation.invoked) }
     }
 

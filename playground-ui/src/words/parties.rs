@@ -17,14 +17,14 @@ impl EventDescriber<'_> {
             Some(EventKind::Stream { connection, what }) => self.parties_of_stream(*connection, what),
             Some(EventKind::FaultStart { kind, .. }) => parties_of_fault(kind),
             Some(EventKind::FaultEnd { fault }) => {
-                self.picture.fault(self.trace, *fault).map_or_else(Vec::new, parties_of_fault)
+                self.trace_index.fault(self.trace, *fault).map_or_else(Vec::new, parties_of_fault)
             }
-            _ => self.picture.who(self.trace, id).into_iter().collect(),
+            _ => self.trace_index.who(self.trace, id).into_iter().collect(),
         }
     }
 
     fn parties_of_stream(&self, connection: ConnectionId, what: &StreamEvent) -> Vec<ProcessId> {
-        let both = || self.picture.connection(connection).map(|found| vec![found.from, found.to]);
+        let both = || self.trace_index.connection(connection).map(|found| vec![found.from, found.to]);
         match what {
             StreamEvent::Connect { from, to } => vec![*from, *to],
             StreamEvent::Accept | StreamEvent::Refuse => both().unwrap_or_default(),

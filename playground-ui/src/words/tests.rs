@@ -34,8 +34,8 @@ fn sent_and_arrived() -> Trace {
 #[test]
 fn an_arrival_is_its_receivers_and_concerns_both() {
     let trace = sent_and_arrived();
-    let picture = Picture::of(&trace);
-    let describer = EventDescriber { trace: &trace, picture: &picture };
+    let trace_index = TraceIndex::of(&trace);
+    let describer = EventDescriber { trace: &trace, trace_index: &trace_index };
     assert_eq!(describer.line(EventId(0)).who, "c1");
     assert_eq!(describer.line(EventId(1)).who, "n1");
     assert_eq!(describer.parties(EventId(1)), [C1, N1]);
@@ -45,16 +45,16 @@ fn an_arrival_is_its_receivers_and_concerns_both() {
 #[test]
 fn an_arrival_carries_what_was_sent() {
     let trace = sent_and_arrived();
-    let picture = Picture::of(&trace);
-    let describer = EventDescriber { trace: &trace, picture: &picture };
+    let trace_index = TraceIndex::of(&trace);
+    let describer = EventDescriber { trace: &trace, trace_index: &trace_index };
     assert_eq!(describer.payload(EventId(1)), describer.payload(EventId(0)));
     assert!(describer.payload(EventId(2)).is_none());
 }
 
 #[test]
 fn events_and_processes_that_are_not_there_have_no_words() {
-    let (trace, picture) = (Trace::default(), Picture::default());
-    let describer = EventDescriber { trace: &trace, picture: &picture };
+    let (trace, trace_index) = (Trace::default(), TraceIndex::default());
+    let describer = EventDescriber { trace: &trace, trace_index: &trace_index };
     assert_eq!(describer.line(EventId(7)).what, "");
     assert_eq!(describer.name(ProcessId(7)), "?");
 }
@@ -73,8 +73,8 @@ fn short_values_stay_on_a_line_and_long_ones_open() {
 
 /// What the details say of an event, as lines.
 fn facts(trace: &Trace, event: u32) -> Vec<String> {
-    let picture = Picture::of(trace);
-    let facts = EventDescriber { trace, picture: &picture }.facts(EventId(event));
+    let trace_index = TraceIndex::of(trace);
+    let facts = EventDescriber { trace, trace_index: &trace_index }.facts(EventId(event));
     facts.into_iter().map(|(name, value)| format!("{name}: {value}")).collect()
 }
 
@@ -117,8 +117,8 @@ fn every_kind_has_a_family_that_the_filter_lists() {
 #[test]
 fn what_happens_to_a_connection_concerns_both_its_ends() {
     let trace = connected();
-    let picture = Picture::of(&trace);
-    let describer = EventDescriber { trace: &trace, picture: &picture };
+    let trace_index = TraceIndex::of(&trace);
+    let describer = EventDescriber { trace: &trace, trace_index: &trace_index };
     for event in [0, 1, 2] {
         assert_eq!(describer.parties(EventId(event)), [C1, N1]);
     }
@@ -132,8 +132,8 @@ fn the_details_of_a_piece_name_its_connection_and_hold_its_bytes() {
     let trace = connected();
     let wanted = ["Connection: 3", "Opened by: c1", "Opened to: n1", "Bytes: 5"];
     assert_eq!(facts(&trace, 2), wanted);
-    let picture = Picture::of(&trace);
-    let describer = EventDescriber { trace: &trace, picture: &picture };
+    let trace_index = TraceIndex::of(&trace);
+    let describer = EventDescriber { trace: &trace, trace_index: &trace_index };
     assert_eq!(describer.bytes(EventId(2)), Some("GET /"));
     assert_eq!(describer.other_end(EventId(0)), Some(EventId(1)));
     assert_eq!(describer.other_end(EventId(5)), Some(EventId(4)));
@@ -161,8 +161,8 @@ fn a_sync_finds_its_end_among_those_of_other_files_and_steps() {
         run(vec![timer(), sync("a"), sync("b"), timer(), sync("b"), done("a"), done("b"), done("b")]);
     let causes = [None, Some(0), Some(0), None, Some(3), Some(0), Some(0), Some(3)];
     trace.events.iter_mut().zip(causes).for_each(|(event, cause)| event.cause = cause.map(EventId));
-    let picture = Picture::of(&trace);
-    let describer = EventDescriber { trace: &trace, picture: &picture };
+    let trace_index = TraceIndex::of(&trace);
+    let describer = EventDescriber { trace: &trace, trace_index: &trace_index };
     let other = |event| describer.other_end(EventId(event)).map(|other| other.0);
     assert_eq!([1, 2, 4].map(other), [Some(5), Some(6), Some(7)]);
     assert_eq!([5, 6, 7].map(other), [Some(1), Some(2), Some(4)]);
@@ -218,8 +218,8 @@ fn a_fault_lasts_an_instant_or_to_the_end_or_as_long_as_a_clock_is_moved() {
 fn a_fault_concerns_whom_it_is_with_and_its_ends_lead_to_each_other() {
     let of = |kind| {
         let trace = with_fault(kind);
-        let picture = Picture::of(&trace);
-        let describer = EventDescriber { trace: &trace, picture: &picture };
+        let trace_index = TraceIndex::of(&trace);
+        let describer = EventDescriber { trace: &trace, trace_index: &trace_index };
         assert_eq!(describer.parties(EventId(0)), describer.parties(EventId(1)));
         let others = [0, 1].map(|event| describer.other_end(EventId(event)));
         assert_eq!(others, [Some(EventId(1)), Some(EventId(0))]);
@@ -234,8 +234,8 @@ fn a_fault_concerns_whom_it_is_with_and_its_ends_lead_to_each_other() {
 #[test]
 fn bars_have_room_for_a_few_words() {
     let trace = run(Vec::new());
-    let picture = Picture::of(&trace);
-    let describer = EventDescriber { trace: &trace, picture: &picture };
+    let trace_index = TraceIndex::of(&trace);
+    let describer = EventDescriber { trace: &trace, trace_index: &trace_index };
     let disk = |what| FaultKind::Disk { process: N1, what };
     let words = [
         (FaultKind::Falsification { chance: 1, of: 3 }, "1 in 3 altered"),

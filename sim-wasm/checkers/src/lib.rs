@@ -30,4 +30,4 @@ pub use check::{Check, FAMILIES, Family, Needs, OF_HISTORIES, Refused, check, ch
 pub use evidence::{Evidence, Record, grown};
 pub use history::{Ending, History, Operation};
 pub use intern::Interner;
-pub use verdict::{Anomaly, Failure, Finding, Interval, Location, Malformed, Picture, Verdict};
+pub use verdict::{Anomaly, Failure, Finding, HistoryDiagram, Interval, Location, Malformed, Verdict};

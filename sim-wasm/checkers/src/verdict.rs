@@ -35,7 +35,7 @@ pub struct Finding {
     /// The numbers and names it came by, as (field, value); each check documents its own.
     pub results: Vec<(String, Value)>,
     /// What a picture of the history needs, where the check has one.
-    pub picture: Option<Picture>,
+    pub diagram: Option<HistoryDiagram>,
 }
 
 /// Whether a check held.
@@ -76,7 +76,7 @@ pub struct Anomaly {
 
 /// A history as intervals with points in them, for a picture.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Picture {
+pub struct HistoryDiagram {
     /// One for each operation, in order of their calls.
     pub intervals: Vec<Interval>,
 }
@@ -120,7 +120,7 @@ impl Finding {
     /// A verdict alone.
     #[must_use]
     pub const fn of(verdict: Verdict) -> Self {
-        Self { verdict, results: Vec::new(), picture: None }
+        Self { verdict, results: Vec::new(), diagram: None }
     }
 
     /// The same with one more result.
@@ -171,12 +171,13 @@ impl Finding {
                 ("witness", locations(&anomaly.witness)),
             ])
         };
-        let intervals =
-            |picture: &Picture| Value::List(picture.intervals.iter().map(Interval::as_value).collect());
+        let intervals = |diagram: &HistoryDiagram| {
+            Value::List(diagram.intervals.iter().map(Interval::as_value).collect())
+        };
         Value::map([
             ("witness", locations(witness)),
             ("anomalies", Value::List(anomalies.iter().map(anomaly).collect())),
-            ("picture", self.picture.as_ref().map_or(Value::Null, intervals)),
+            ("picture", self.diagram.as_ref().map_or(Value::Null, intervals)),
         ])
     }
 }

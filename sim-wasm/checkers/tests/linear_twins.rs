@@ -60,9 +60,9 @@ fn follows(
     finding: &Finding,
     in_real_time: bool,
 ) -> Result<(), &'static str> {
-    let picture = finding.picture.as_ref().ok_or("no picture")?;
+    let diagram = finding.diagram.as_ref().ok_or("no picture")?;
     let mut points: Vec<(u32, &Operation)> = Vec::new();
-    for interval in &picture.intervals {
+    for interval in &diagram.intervals {
         let is_it = |operation: &&Operation| {
             operation.called == interval.called && history.process(operation) == interval.process
         };

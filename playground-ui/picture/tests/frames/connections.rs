@@ -37,7 +37,7 @@ fn conversation() -> Trace {
 }
 
 fn flights(trace: &Trace) -> Vec<(FlightKind, u32, u32, Fate)> {
-    let flights = Picture::of(trace).flights;
+    let flights = TraceIndex::of(trace).flights;
     flights.iter().map(|flight| (flight.kind, flight.sent.0, flight.ended.0, flight.fate)).collect()
 }
 
@@ -52,7 +52,7 @@ fn every_piece_flies_from_what_its_sender_was_handling_to_its_arrival() {
     ];
     assert_eq!(flights(&conversation()), wanted);
     let ends: Vec<_> =
-        Picture::of(&conversation()).flights.iter().map(|flight| (flight.from, flight.to)).collect();
+        TraceIndex::of(&conversation()).flights.iter().map(|flight| (flight.from, flight.to)).collect();
     assert_eq!(ends, [(N1, N2), (N1, N2), (N1, N2), (N2, N1), (N2, N1)]);
 }
 
@@ -109,10 +109,10 @@ fn an_open_connection_is_a_band_on_both_lanes_until_both_directions_have_ended()
 fn a_refusal_is_a_cross_where_it_was_said() {
     let story = vec![(0, connect()), (40, event(StreamEvent::Refuse)), (100, timer(N1))];
     let trace = run(story);
-    let picture = Picture::of(&trace);
+    let trace_index = TraceIndex::of(&trace);
     assert_eq!(flights(&trace), [(FlightKind::Connect, 0, 1, Fate::Refused)]);
-    assert_eq!(picture.connections[0].ended, [Some(EventId(1)), None]);
-    assert_eq!(picture.who(&trace, EventId(1)), Some(N2), "the one who was asked says no");
+    assert_eq!(trace_index.connections[0].ended, [Some(EventId(1)), None]);
+    assert_eq!(trace_index.who(&trace, EventId(1)), Some(N2), "the one who was asked says no");
     let scene = whole(&trace, Some(1), &[]);
     assert!(!data(&scene, StrokeKind::Break).is_empty() && data(&scene, StrokeKind::PieceHead).is_empty());
     assert_eq!(scene.bars.iter().filter(|bar| bar.kind == BarKind::Connected).count(), 1);
@@ -152,7 +152,7 @@ fn broken_by(process: ProcessId) -> Trace {
 fn a_reset_from_the_other_side_flies_and_ends_both_ends() {
     let trace = broken_by(N2);
     assert_eq!(flights(&trace)[1], (FlightKind::Reset, 2, 3, Fate::Delivered));
-    assert_eq!(Picture::of(&trace).connections[0].ended, [Some(EventId(3)); 2]);
+    assert_eq!(TraceIndex::of(&trace).connections[0].ended, [Some(EventId(3)); 2]);
     assert!(!data(&whole(&trace, None, &[]), StrokeKind::Break).is_empty());
 }
 
@@ -160,8 +160,8 @@ fn a_reset_from_the_other_side_flies_and_ends_both_ends() {
 fn a_reset_by_the_own_machine_ends_one_end_and_leaves_the_other_half_open() {
     let trace = broken_by(N1);
     assert_eq!(flights(&trace).len(), 1);
-    let picture = Picture::of(&trace);
-    assert_eq!(picture.connections[0].ended, [Some(EventId(3)), None]);
+    let trace_index = TraceIndex::of(&trace);
+    assert_eq!(trace_index.connections[0].ended, [Some(EventId(3)), None]);
     let scene = whole(&trace, None, &[]);
     let y = scene.lanes[1].y;
     assert!(points(data(&scene, StrokeKind::Break)).iter().all(|point| (point.1 - y).abs() < 5.0));
@@ -176,11 +176,11 @@ fn a_dead_process_has_no_open_ends() {
     {
         let story =
             vec![(0, connect()), (10, event(StreamEvent::Accept)), (50, termination), (100, timer(N1))];
-        assert_eq!(Picture::of(&run(story)).connections[0].ended, [None, Some(EventId(2))]);
+        assert_eq!(TraceIndex::of(&run(story)).connections[0].ended, [None, Some(EventId(2))]);
     }
     let paused =
         vec![(0, connect()), (10, event(StreamEvent::Accept)), (50, EventKind::Pause { process: N2 })];
-    assert_eq!(Picture::of(&run(paused)).connections[0].ended, [None, None]);
+    assert_eq!(TraceIndex::of(&run(paused)).connections[0].ended, [None, None]);
 }
 
 #[test]
@@ -193,7 +193,7 @@ fn what_has_no_cause_or_no_connection_is_a_mark_on_its_lane() {
     let x = 1_000.0 * 52.04 / 104.04;
     assert_eq!(scene.nearest(x, scene.lanes[2].y, 2.0), Some(EventId(2)));
     let unheard = run(vec![(50, arrive(N2, "x")), (60, event(StreamEvent::Accept)), (100, timer(N1))]);
-    assert_eq!(Picture::of(&unheard).moments.len(), 3);
+    assert_eq!(TraceIndex::of(&unheard).moments.len(), 3);
     assert!(!data(&whole(&unheard, None, &[]), StrokeKind::PieceHead).is_empty());
 }
 
@@ -206,7 +206,7 @@ fn a_process_can_be_connected_to_itself() {
         (60, None, event(StreamEvent::Reset { to: N1 })),
         (100, None, timer(N1)),
     ]);
-    let picture = Picture::of(&trace);
-    assert_eq!((picture.flights[1].from, picture.flights[1].to), (N1, N1));
-    assert_eq!(picture.connections[0].ended, [Some(EventId(3)); 2]);
+    let trace_index = TraceIndex::of(&trace);
+    assert_eq!((trace_index.flights[1].from, trace_index.flights[1].to), (N1, N1));
+    assert_eq!(trace_index.connections[0].ended, [Some(EventId(3)); 2]);
 }

@@ -59,12 +59,12 @@ fn is_below(scene: &Scene, strip: &StripShape, lane: usize) -> bool {
 fn a_fault_of_a_process_is_a_span_under_its_lane() {
     for kind in lasting() {
         let trace = run(vec![(20, begin(0, kind.clone())), (60, end(0)), last()]);
-        let (picture, scene) = (Picture::of(&trace), whole(&trace, None, &[]));
-        assert_eq!((picture.fault_rows, picture.lanes[1].faults), (0, 1), "{kind:?}");
+        let (trace_index, scene) = (TraceIndex::of(&trace), whole(&trace, None, &[]));
+        assert_eq!((trace_index.fault_rows, trace_index.lanes[1].faults), (0, 1), "{kind:?}");
         let strip = scene.strips[0];
         assert!(is_below(&scene, &strip, 1), "{kind:?}: {strip:?}");
         assert!((strip.area[1] - strip.area[0]) > 300.0, "{kind:?}: 40 of 100 ms");
-        assert_eq!(picture.who(&trace, EventId(1)), Some(N1), "the end of {kind:?} is the process's too");
+        assert_eq!(trace_index.who(&trace, EventId(1)), Some(N1), "the end of {kind:?} is the process's too");
         let middle = strip.area[2] + strip.area[3] / 2.0;
         assert_eq!(scene.nearest(strip.area[0] + 5.0, middle, 5.0), Some(EventId(0)));
     }
@@ -74,10 +74,10 @@ fn a_fault_of_a_process_is_a_span_under_its_lane() {
 fn a_fault_of_the_network_is_a_span_above_the_lanes() {
     for kind in of_the_network() {
         let trace = run(vec![(20, begin(0, kind.clone())), (60, end(0)), last()]);
-        let (picture, scene) = (Picture::of(&trace), whole(&trace, None, &[]));
-        assert_eq!((picture.fault_rows, picture.faults[0].lane), (1, None), "{kind:?}");
+        let (trace_index, scene) = (TraceIndex::of(&trace), whole(&trace, None, &[]));
+        assert_eq!((trace_index.fault_rows, trace_index.faults[0].lane), (1, None), "{kind:?}");
         assert!(scene.strips[0].area[2] < scene.top, "{kind:?}");
-        assert_eq!(picture.who(&trace, EventId(0)), None);
+        assert_eq!(trace_index.who(&trace, EventId(0)), None);
     }
 }
 
@@ -85,11 +85,12 @@ fn a_fault_of_the_network_is_a_span_above_the_lanes() {
 fn what_is_over_in_an_instant_is_a_mark_that_can_be_hit() {
     for kind in instant() {
         let trace = run(vec![(50, begin(0, kind.clone())), (50, end(0)), last()]);
-        assert_eq!(Picture::of(&trace).faults[0].extent, Extent::Instant, "{kind:?}");
+        assert_eq!(TraceIndex::of(&trace).faults[0].extent, Extent::Instant, "{kind:?}");
         for axis in [Axis::Time, Axis::Order] {
-            let picture = Picture::of(&trace);
+            let trace_index = TraceIndex::of(&trace);
             let view = View::whole(&trace, axis);
-            let scene = draw(&trace, &picture, &Frame { width: 1_000.0, view, selected: None, witness: &[] });
+            let scene =
+                draw(&trace, &trace_index, &Frame { width: 1_000.0, view, selected: None, witness: &[] });
             let bolt = points(data(&scene, StrokeKind::Strike));
             assert!(scene.strips.is_empty() && bolt.len() == 6, "{kind:?}, {axis:?}");
             let (x, y) = (bolt[0].0 - 1.5, bolt[0].1 + 7.0);
@@ -103,8 +104,8 @@ fn what_is_over_in_an_instant_is_a_mark_that_can_be_hit() {
 fn an_instant_in_the_overview_is_where_it_was() {
     let kind = FaultKind::ClockJump { process: N1, by: 5_000 };
     let trace = run(vec![(50, begin(0, kind)), (50, end(0)), last()]);
-    let (picture, view) = (Picture::of(&trace), View::whole(&trace, Axis::Time));
-    let strip = overview(&trace, &picture, &view, &[], (300.0, 30.0));
+    let (trace_index, view) = (TraceIndex::of(&trace), View::whole(&trace, Axis::Time));
+    let strip = overview(&trace, &trace_index, &view, &[], (300.0, 30.0));
     let (left, right) = strip.faults[0];
     assert!(left == right && (left - 150.0).abs() < 5.0, "{left} to {right}");
 }
@@ -115,9 +116,9 @@ fn a_smeared_clock_is_a_span_for_as_long_as_it_takes() {
     let drift = FaultKind::ClockDrift { process: N1, ppm: 5 };
     let story = vec![(20, begin(0, kind)), (20, end(0)), (50, begin(1, drift)), (70, end(1)), last()];
     let trace = run(story);
-    let picture = Picture::of(&trace);
-    assert_eq!(picture.faults[0].extent, Extent::Until(Time::from_ms(60)));
-    assert_eq!(picture.faults.iter().map(|fault| fault.row).collect::<Vec<_>>(), [0, 1]);
+    let trace_index = TraceIndex::of(&trace);
+    assert_eq!(trace_index.faults[0].extent, Extent::Until(Time::from_ms(60)));
+    assert_eq!(trace_index.faults.iter().map(|fault| fault.row).collect::<Vec<_>>(), [0, 1]);
     let scene = whole(&trace, None, &[]);
     let [left, right, ..] = scene.strips[0].area;
     // 40 ms of a run of 100 ms, with a margin of a 50th at both of its ends, on 1,000 pixels.
@@ -138,9 +139,9 @@ fn faults_of_one_process_take_rows_of_their_own_and_the_lanes_make_room() {
         last(),
     ];
     let trace = run(story);
-    let picture = Picture::of(&trace);
-    assert_eq!(picture.faults.iter().map(|fault| fault.row).collect::<Vec<_>>(), [0, 0, 1, 2, 1]);
-    assert_eq!(picture.lanes.iter().map(|lane| lane.faults).collect::<Vec<_>>(), [0, 3, 1]);
+    let trace_index = TraceIndex::of(&trace);
+    assert_eq!(trace_index.faults.iter().map(|fault| fault.row).collect::<Vec<_>>(), [0, 0, 1, 2, 1]);
+    assert_eq!(trace_index.lanes.iter().map(|lane| lane.faults).collect::<Vec<_>>(), [0, 3, 1]);
     let scene = whole(&trace, None, &[]);
     let bare = whole(&run(vec![last()]), None, &[]);
     let gap = |scene: &Scene| scene.lanes[2].y - scene.lanes[1].y;
@@ -152,7 +153,7 @@ fn faults_of_one_process_take_rows_of_their_own_and_the_lanes_make_room() {
 fn a_process_that_is_down_has_no_strip_and_its_fault_is_still_its_own() {
     let down = FaultKind::Down { process: N2 };
     let trace = run(vec![(10, begin(0, down)), (60, end(0)), last()]);
-    let picture = Picture::of(&trace);
-    assert!(picture.faults.is_empty() && picture.lanes.iter().all(|lane| lane.faults == 0));
-    assert_eq!([0, 1].map(|event| picture.who(&trace, EventId(event))), [Some(N2), Some(N2)]);
+    let trace_index = TraceIndex::of(&trace);
+    assert!(trace_index.faults.is_empty() && trace_index.lanes.iter().all(|lane| lane.faults == 0));
+    assert_eq!([0, 1].map(|event| trace_index.who(&trace, EventId(event))), [Some(N2), Some(N2)]);
 }

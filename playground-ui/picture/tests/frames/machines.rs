@@ -31,15 +31,15 @@ fn a_node_that_left_is_away_to_the_end_of_the_run() {
         (100, EventKind::Timer { process: N1 }),
     ];
     let trace = run(story);
-    let picture = Picture::of(&trace);
-    let away: Vec<_> = picture.absences.iter().map(|away| (away.why, away.to.map(|to| to.0))).collect();
+    let trace_index = TraceIndex::of(&trace);
+    let away: Vec<_> = trace_index.absences.iter().map(|away| (away.why, away.to.map(|to| to.0))).collect();
     assert_eq!(away, [(Away::Killed, Some(1)), (Away::Left, None)]);
     let scene = whole(&trace, None, &[]);
     let (left, right) = bars(&scene, BarKind::Down)[1];
     assert!(left < 600.0 && right >= 1_000.0, "{left} to {right}");
     assert_eq!(data(&scene, StrokeKind::Leave).matches('M').count(), 1);
     let view = View::whole(&trace, Axis::Time);
-    let strip = overview(&trace, &picture, &view, &[], (300.0, 30.0));
+    let strip = overview(&trace, &trace_index, &view, &[], (300.0, 30.0));
     assert_eq!(strip.faults.len(), 1, "leaving is no trouble that lasts");
 }
 
@@ -56,7 +56,7 @@ fn disk_operations_hang_below_the_lane_and_leave_the_arrow_to_the_message() {
         (100, EventKind::Timer { process: N1 }),
     ];
     let trace = run(story);
-    assert!(Picture::of(&trace).uses_disks && !Picture::of(&run(vec![])).uses_disks);
+    assert!(TraceIndex::of(&trace).uses_disks && !TraceIndex::of(&run(vec![])).uses_disks);
     let scene = whole(&trace, None, &[]);
     let y = scene.lanes[2].y;
     for kind in [StrokeKind::Disk, StrokeKind::Synced, StrokeKind::SyncFailed] {

@@ -4,7 +4,7 @@ mod connections;
 mod faults;
 mod machines;
 
-use picture::{Axis, Fate, Frame, Picture, Scene, StrokeKind, View, draw, overview};
+use picture::{Axis, Fate, Frame, Scene, StrokeKind, TraceIndex, View, draw, overview};
 use std::sync::Arc;
 use trace::{
     DropReason, Event, EventId, EventKind, FaultId, FaultKind, MessageId, OpId, OpOutcome, Payload, Phase,
@@ -45,9 +45,9 @@ fn lose(id: u32, why: DropReason) -> EventKind {
 }
 
 fn whole(trace: &Trace, selected: Option<u32>, witness: &[EventId]) -> Scene {
-    let picture = Picture::of(trace);
+    let trace_index = TraceIndex::of(trace);
     let view = View::whole(trace, Axis::Time);
-    draw(trace, &picture, &Frame { width: 1_000.0, view, selected: selected.map(EventId), witness })
+    draw(trace, &trace_index, &Frame { width: 1_000.0, view, selected: selected.map(EventId), witness })
 }
 
 fn data(scene: &Scene, kind: StrokeKind) -> &str {
@@ -136,7 +136,7 @@ fn what_is_taken_on_the_way_ends_between_the_lanes_and_what_is_stopped_at_the_re
 fn each_copy_flies_by_itself() {
     let copy = EventKind::Copy { message: MessageId(0), copy: 1 };
     let trace = run(vec![(0, send(0, N1, N2)), (0, copy), (40, deliver(0, 1)), (90, deliver(0, 0))]);
-    let flights = Picture::of(&trace).flights;
+    let flights = TraceIndex::of(&trace).flights;
     let ways: Vec<_> = flights.iter().map(|flight| (flight.copy, flight.sent.0, flight.ended.0)).collect();
     assert_eq!(ways, [(0, 0, 3), (1, 1, 2)]);
     assert!(flights.iter().all(|flight| flight.fate == Fate::Delivered && flight.to == N2));
@@ -152,10 +152,11 @@ fn a_killed_node_is_away_until_it_starts_again() {
         (60, EventKind::FaultEnd { fault: FaultId(0) }),
         (100, EventKind::Timer { process: N1 }),
     ];
-    let picture = Picture::of(&run(story));
-    let away: Vec<_> = picture.absences.iter().map(|away| (away.from.0, away.to.map(|to| to.0))).collect();
+    let trace_index = TraceIndex::of(&run(story));
+    let away: Vec<_> =
+        trace_index.absences.iter().map(|away| (away.from.0, away.to.map(|to| to.0))).collect();
     assert_eq!(away, [(1, Some(3))]);
-    assert_eq!(picture.fault_rows, 0, "what is drawn on a lane takes no row above");
+    assert_eq!(trace_index.fault_rows, 0, "what is drawn on a lane takes no row above");
 }
 
 #[test]
@@ -167,9 +168,9 @@ fn faults_at_the_same_time_take_rows_of_their_own() {
         (20, EventKind::FaultEnd { fault: FaultId(0) }),
         (30, EventKind::FaultStart { fault: FaultId(2), kind: loss(3) }),
     ];
-    let picture = Picture::of(&run(story));
-    assert_eq!(picture.faults.iter().map(|fault| fault.row).collect::<Vec<_>>(), [0, 1, 0]);
-    assert_eq!(picture.fault_rows, 2);
+    let trace_index = TraceIndex::of(&run(story));
+    assert_eq!(trace_index.faults.iter().map(|fault| fault.row).collect::<Vec<_>>(), [0, 1, 0]);
+    assert_eq!(trace_index.fault_rows, 2);
 }
 
 #[test]
@@ -183,10 +184,10 @@ fn operations_that_overlap_are_stacked() {
         (6, invoke(2)),
         (9, returned(1, OpOutcome::Unknown { code: 0 })),
     ];
-    let picture = Picture::of(&run(story));
-    assert_eq!(picture.operations.iter().map(|op| op.level).collect::<Vec<_>>(), [0, 1, 0]);
-    assert_eq!(picture.operations.iter().map(|op| op.done).collect::<Vec<_>>(), [Some(true), None, None]);
-    assert_eq!(picture.lanes[0].levels, 2);
+    let trace_index = TraceIndex::of(&run(story));
+    assert_eq!(trace_index.operations.iter().map(|op| op.level).collect::<Vec<_>>(), [0, 1, 0]);
+    assert_eq!(trace_index.operations.iter().map(|op| op.done).collect::<Vec<_>>(), [Some(true), None, None]);
+    assert_eq!(trace_index.lanes[0].levels, 2);
 }
 
 #[test]
@@ -214,10 +215,10 @@ fn a_window_draws_only_what_it_shows() {
         [(at, send(id, N1, N2)), (at + 5, deliver(id, 0))]
     });
     let trace = run(story.collect());
-    let picture = Picture::of(&trace);
+    let trace_index = TraceIndex::of(&trace);
     let view = View::around(&trace, Axis::Time, EventId(2_000));
     let frame = Frame { width: 1_000.0, view, selected: None, witness: &[] };
-    let scene = draw(&trace, &picture, &frame);
+    let scene = draw(&trace, &trace_index, &frame);
     let arrows = data(&scene, StrokeKind::Message).matches('M').count();
     assert!((20..40).contains(&arrows), "{arrows} arrows for a window of 48 events");
     assert_eq!(scene.hidden, 0);
@@ -238,9 +239,9 @@ fn too_many_messages_are_thinned_out_and_counted() {
 fn the_overview_shows_the_window_and_the_troubles() {
     let trouble = EventKind::Trouble { process: N1, message: "KeyError".to_owned(), line: Some(3) };
     let trace = run(vec![(0, send(0, N1, N2)), (50, trouble), (100, deliver(0, 0))]);
-    let picture = Picture::of(&trace);
+    let trace_index = TraceIndex::of(&trace);
     let view = View::whole(&trace, Axis::Time).zoomed(0.5, 0.0);
-    let strip = overview(&trace, &picture, &view, &[EventId(2)], (300.0, 30.0));
+    let strip = overview(&trace, &trace_index, &view, &[EventId(2)], (300.0, 30.0));
     assert_eq!((strip.troubles.len(), strip.witness.len()), (1, 1));
     assert!(
         strip.window.0 < 4.0 && (strip.window.1 - 150.0).abs() < 5.0,

@@ -3,7 +3,7 @@
 
 use super::report::Report;
 use crate::words::{EventDescriber, Family};
-use picture::{Axis, Picture, View};
+use picture::{Axis, TraceIndex, View};
 use std::rc::Rc;
 use trace::{CheckReport, EventId, Outcome, ProcessId, Variable};
 
@@ -32,7 +32,7 @@ pub struct Shown {
     /// The run.
     pub report: Report,
     /// Its index.
-    pub picture: Rc<Picture>,
+    pub trace_index: Rc<TraceIndex>,
 }
 
 impl PartialEq for Shown {
@@ -44,13 +44,13 @@ impl PartialEq for Shown {
 impl Shown {
     /// A run, with its index made.
     pub fn new(report: Report) -> Self {
-        let picture = Rc::new(Picture::of(&report.trace));
-        Self { report, picture }
+        let trace_index = Rc::new(TraceIndex::of(&report.trace));
+        Self { report, trace_index }
     }
 
     /// What tells it.
     pub fn describer(&self) -> EventDescriber<'_> {
-        EventDescriber { trace: &self.report.trace, picture: &self.picture }
+        EventDescriber { trace: &self.report.trace, trace_index: &self.trace_index }
     }
 }
 

@@ -5,7 +5,7 @@ use super::judge::{Judged, Keeps};
 use super::models::Blamed;
 use super::part::{Part, Piece};
 use crate::history::Operation;
-use crate::verdict::{Failure, Finding, Interval, Location, Picture, Verdict};
+use crate::verdict::{Failure, Finding, HistoryDiagram, Interval, Location, Verdict};
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ const REJECTIONS_SHOWN_MAX: usize = 5;
 const ORDER_SHOWN_MAX: usize = 6;
 
 /// How many operations a picture has at most.
-const PICTURE_MAX: usize = 2_000;
+const DIAGRAM_OPERATIONS_MAX: usize = 2_000;
 
 /// What is told of one that could come next, and cannot.
 struct Objection {
@@ -60,8 +60,8 @@ pub(super) fn stuck(judged: &mut Judged, index: usize, longest: &[u32], next: &[
     };
     let failure =
         Failure { reason: lines.join("\n"), witness: judged.witness(&objections), anomalies: Vec::new() };
-    let picture = judged.picture_of_part(part, longest, &objections);
-    Finding { picture: Some(picture), ..Finding::of(Verdict::Fail(failure)) }
+    let diagram = judged.failure_diagram(part, longest, &objections);
+    Finding { diagram: Some(diagram), ..Finding::of(Verdict::Fail(failure)) }
 }
 
 impl Reached {
@@ -243,7 +243,7 @@ impl Judged<'_> {
     }
 
     /// The part around where it is stuck.
-    fn picture_of_part(&self, part: &Part, longest: &[u32], objections: &[Objection]) -> Picture {
+    fn failure_diagram(&self, part: &Part, longest: &[u32], objections: &[Objection]) -> HistoryDiagram {
         let points =
             longest.iter().zip(0..).map(|(operation, point)| (part.pieces[*operation as usize].place, point));
         let points: BTreeMap<usize, u32> = points.collect();
@@ -251,9 +251,9 @@ impl Judged<'_> {
         pieces.sort_by_key(|piece| piece.place);
         let stuck = objections.first().map_or(0, |objection| objection.operation);
         let at = pieces.partition_point(|piece| piece.place < stuck);
-        let from = at.saturating_sub(PICTURE_MAX / 2);
-        let shown = pieces.iter().skip(from).take(PICTURE_MAX);
-        Picture { intervals: shown.map(|piece| self.interval(*piece, &points, objections)).collect() }
+        let from = at.saturating_sub(DIAGRAM_OPERATIONS_MAX / 2);
+        let shown = pieces.iter().skip(from).take(DIAGRAM_OPERATIONS_MAX);
+        HistoryDiagram { intervals: shown.map(|piece| self.interval(*piece, &points, objections)).collect() }
     }
 
     fn interval(&self, piece: Piece, points: &BTreeMap<usize, u32>, objections: &[Objection]) -> Interval {
@@ -273,8 +273,8 @@ impl Judged<'_> {
 }
 
 /// Everything with its place in one order; nothing when that would be too large.
-pub(super) fn picture_of_all(judged: &Judged, orders: &[Vec<u32>]) -> Option<Picture> {
-    if judged.parts.operations() > PICTURE_MAX {
+pub(super) fn success_diagram(judged: &Judged, orders: &[Vec<u32>]) -> Option<HistoryDiagram> {
+    if judged.parts.operations() > DIAGRAM_OPERATIONS_MAX {
         return None;
     }
     let mut moments: Vec<(Location, usize)> = Vec::new();
@@ -292,5 +292,7 @@ pub(super) fn picture_of_all(judged: &Judged, orders: &[Vec<u32>]) -> Option<Pic
     let mut pieces: Vec<Piece> =
         judged.parts.parts.iter().flat_map(|part| part.pieces.iter().copied()).collect();
     pieces.sort_by_key(|piece| piece.place);
-    Some(Picture { intervals: pieces.iter().map(|piece| judged.interval(*piece, &points, &[])).collect() })
+    Some(HistoryDiagram {
+        intervals: pieces.iter().map(|piece| judged.interval(*piece, &points, &[])).collect(),
+    })
 }

@@ -80,12 +80,12 @@ fn judge_by(history: &History, settings: &Settings, keeps: Keeps, budget: u64) -
             }
         }
     }
-    let picture = orders
+    let diagram = orders
         .into_iter()
         .collect::<Option<Vec<_>>>()
-        .and_then(|orders| explain::picture_of_all(&judged, &orders));
+        .and_then(|orders| explain::success_diagram(&judged, &orders));
     let ordered = judged.parts.closed();
-    Ok(judged.with_results(Finding { picture, ..Finding::pass() }, states, ordered))
+    Ok(judged.with_results(Finding { diagram, ..Finding::pass() }, states, ordered))
 }
 
 /// What is known of a part.
