@@ -218,11 +218,11 @@ impl Reader {
                 TASK_FILES.contains(&name.as_str()) || name == SOLUTION_FILE || name == MUTANTS_FILE
             };
             if !known {
-                let holds = format!(
+                let message = format!(
                     "a task's folder holds {}, {SOLUTION_FILE}, {GIVEN_FOLDER}/ and mistakes/",
                     TASK_FILES.join(", ")
                 );
-                self.stray(&format!("{path}/{name}"), &holds);
+                self.stray(&format!("{path}/{name}"), &message);
             }
         }
     }

@@ -78,8 +78,8 @@ impl Complaints {
         Self { path: path.into(), errors: Vec::new() }
     }
 
-    fn unless(&mut self, holds: bool, rule: Rule, message: &str, fix: &str) {
-        if !holds {
+    fn unless(&mut self, condition: bool, rule: Rule, message: &str, fix: &str) {
+        if !condition {
             self.errors.push(AuthorError::new(rule, &self.path, message, fix));
         }
     }

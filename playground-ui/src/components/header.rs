@@ -60,7 +60,7 @@ fn use_help_shortcut(help: &UseStateHandle<bool>) {
             EventListener::new(&document, "keydown", move |event| {
                 let is_help_key = event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "?");
                 let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-                if is_help_key && target.is_some_and(|target| takes_shortcuts(&target)) {
+                if is_help_key && target.is_some_and(|target| accepts_shortcuts(&target)) {
                     help.set(true);
                 }
             })
@@ -69,7 +69,7 @@ fn use_help_shortcut(help: &UseStateHandle<bool>) {
     });
 }
 
-fn takes_shortcuts(target: &Element) -> bool {
+fn accepts_shortcuts(target: &Element) -> bool {
     let inside = |selector| target.closest(selector).ok().flatten().is_some();
     inside("[data-shortcuts]") && !inside("input, select, textarea")
 }

@@ -3,7 +3,7 @@
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, Malformed};
 use crate::{delivery, linear, maelstrom, numbers, progress, protocols, sessions, transactions};
-use trace::{Setting, Settings, Takes, Value, nearest};
+use trace::{Setting, SettingType, Settings, Value, nearest};
 
 /// Something that can be judged.
 #[derive(Debug, Clone, Copy)]
@@ -66,12 +66,12 @@ pub fn checks() -> impl Iterator<Item = &'static Check> {
 pub const OF_HISTORIES: [Setting; 2] = [
     Setting {
         name: "functions",
-        takes: Takes::Names,
+        value_type: SettingType::Names,
         description: "Which of the program's functions is which of the check's: `{\"put\": \"write\"}`.",
     },
     Setting {
         name: "only",
-        takes: Takes::Words,
+        value_type: SettingType::Words,
         description: "The functions (by the check's names) that are judged; all others are left out.",
     },
 ];

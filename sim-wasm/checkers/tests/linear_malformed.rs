@@ -7,7 +7,7 @@ use checkers::{Check, Evidence, History, Malformed, Refused};
 use common::Dice;
 use std::fs;
 use std::path::Path;
-use trace::{Takes, Value};
+use trace::{SettingType, Value};
 
 /// Mutated histories that are tried.
 const MUTATED: usize = 4_000;
@@ -18,8 +18,9 @@ fn both() -> [&'static Check; 2] {
 
 /// All models, by the check's own table.
 fn models() -> &'static [&'static str] {
-    match both()[0].settings.iter().find(|setting| setting.name == "model").map(|setting| setting.takes) {
-        Some(Takes::Choice { of, .. }) => of,
+    match both()[0].settings.iter().find(|setting| setting.name == "model").map(|setting| setting.value_type)
+    {
+        Some(SettingType::Choice { of, .. }) => of,
         other => panic!("{other:?}"),
     }
 }

@@ -33,7 +33,7 @@ fn agree(check: &str, model: &str) {
             Verdict::Fail(_) => fails += 1,
         }
         if expected.closed > 0 {
-            assert_eq!(finding.is_pass(), expected.holds, "{}", context());
+            assert_eq!(finding.is_pass(), expected.is_valid, "{}", context());
             let number =
                 |name: &str| finding.results.iter().find(|(known, _)| known == name).unwrap().1.as_int();
             if number("parts") == Some(1) {

@@ -260,23 +260,23 @@ impl Serial<'_> {
     }
 
     /// What is after a transaction; nothing when it could not have read what it did.
-    fn after(&self, txn: &Txn, (mut holds, mut installed): State) -> Option<State> {
+    fn after(&self, txn: &Txn, (mut contents, mut installed): State) -> Option<State> {
         let mut last: BTreeMap<usize, i64> = BTreeMap::new();
         for (index, (key, write)) in txn.micro_ops.iter().enumerate() {
             match write {
                 Some(write) => {
                     if self.store == Store::Registers {
-                        holds[*key].clear();
+                        contents[*key].clear();
                     }
-                    holds[*key].push(*write);
+                    contents[*key].push(*write);
                     last.insert(*key, *write);
                 }
-                None if txn.ending == End::Ok && txn.reads[index] != holds[*key] => return None,
+                None if txn.ending == End::Ok && txn.reads[index] != contents[*key] => return None,
                 None => {}
             }
         }
         last.into_iter().for_each(|(key, write)| installed[key].push(write));
-        Some((holds, installed))
+        Some((contents, installed))
     }
 }
 

@@ -21,7 +21,7 @@ fn no_damaged_box_opens() {
 }
 
 #[test]
-fn no_damaged_signature_holds() {
+fn corrupted_signatures_messages_and_keys_fail_verification() {
     let mut dice = Dice(22);
     for trial in 0..TRIALS {
         let (seed, length) = (dice.bytes(32), dice.roll(100));
@@ -29,12 +29,12 @@ fn no_damaged_signature_holds() {
         let public = ed25519_public(&seed).unwrap();
         let signature = ed25519_sign(&seed, &message).unwrap();
         // Signature, message and key in turn.
-        let holds = match trial % 3 {
+        let is_valid = match trial % 3 {
             0 => ed25519_verify(&public, &message, &dice.damaged(&signature)),
             1 => ed25519_verify(&public, &dice.damaged(&message), &signature),
             _ => ed25519_verify(&dice.damaged(&public), &message, &signature),
         };
-        assert!(!holds, "trial {trial}");
+        assert!(!is_valid, "trial {trial}");
         assert!(ed25519_verify(&public, &message, &signature), "trial {trial}");
     }
 }

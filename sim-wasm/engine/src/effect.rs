@@ -146,8 +146,8 @@ impl World {
         if !member.is_alive() {
             return;
         }
-        let takes = member.drive.disk().rules().sync_time;
-        member.disk_free_at = member.disk_free_at.max(now) + takes;
+        let duration = member.drive.disk().rules().sync_time;
+        member.disk_free_at = member.disk_free_at.max(now) + duration;
         let (incarnation, at) = (member.incarnation, member.disk_free_at);
         let ticket = member.drive.disk_mut().begin_sync(&file);
         let synced = Synced { process, incarnation, token, file, ticket, requested_by };

@@ -39,7 +39,7 @@ pub enum Bandwidth {
 
 impl Bandwidth {
     /// How long a message occupies it.
-    fn takes(self, bytes: u64) -> Time {
+    fn transmission_time(self, bytes: u64) -> Time {
         match self {
             Self::Bytes(a_ms) => Time((bytes * 1_000).div_ceil(a_ms.max(1))),
             Self::Messages(a_second) => Time(1_000_000_u64.div_ceil(a_second.max(1))),
@@ -86,7 +86,7 @@ struct Pipe {
 impl Pipe {
     /// When a message that comes now has gone through.
     fn pass(&mut self, now: Time, bytes: u64) -> Time {
-        self.free_at = self.free_at.max(now) + self.bandwidth.takes(bytes);
+        self.free_at = self.free_at.max(now) + self.bandwidth.transmission_time(bytes);
         self.free_at
     }
 

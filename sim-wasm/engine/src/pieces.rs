@@ -120,7 +120,7 @@ impl World {
         }
         let member = &self.members[to.index()];
         let receiver = if member.is_alive() {
-            Receiver::Takes { accepts: member.program.as_ref().is_some_and(|program| program.accepts()) }
+            Receiver::Up { accepts: member.program.as_ref().is_some_and(|program| program.accepts()) }
         } else {
             Receiver::Gone
         };
@@ -136,7 +136,7 @@ impl World {
             return;
         }
         let what = match (&segment.what, receiver) {
-            (What::Open, Receiver::Takes { accepts: true }) => StreamEvent::Accept,
+            (What::Open, Receiver::Up { accepts: true }) => StreamEvent::Accept,
             (What::Open, _) => StreamEvent::Refuse,
             (_, Receiver::Gone) | (What::Opened | What::Refused, _) => return,
             (What::Bytes(data), _) => StreamEvent::Arrive { to, data: data.clone() },

@@ -5,7 +5,7 @@ mod stream;
 
 use engine::{Notice, Read, Receiver, Segment, Side, Socket, StreamError, Streams, What};
 use stream::wire::{
-    ANNA, BORIS, SMALL, TAKES, bytes, connected, departing, departing_whats, flow, read_all, take_notices,
+    ANNA, BORIS, LISTENING, SMALL, bytes, connected, departing, departing_whats, flow, read_all, take_notices,
 };
 
 /// The one segment that departs now.
@@ -25,7 +25,7 @@ fn an_end_comes_after_all_bytes_and_leaves_the_other_direction_open() {
     assert_eq!((streams.end(anna), streams.room(anna)), (Ok(()), 0));
     let [one, two, end] = departing(&mut streams).try_into().expect("two of bytes, and the end");
     assert_eq!((one.number, two.number, end.number, &end.what), (1, 2, 3, &What::End));
-    [one, two, end].into_iter().for_each(|segment| streams.arrive(segment, TAKES));
+    [one, two, end].into_iter().for_each(|segment| streams.arrive(segment, LISTENING));
     assert_eq!(read_all(&mut streams, boris), "abcdef");
     assert_eq!(streams.read(boris, 9), Ok(Read::End));
     streams.write(boris, b"and back").unwrap();
@@ -77,7 +77,7 @@ fn an_end_on_its_way_is_not_yet_over_for_who_sent_it() {
     streams.end(anna).unwrap();
     let end = only(&mut streams);
     assert_eq!(streams.open(ANNA), 1);
-    streams.arrive(end, TAKES);
+    streams.arrive(end, LISTENING);
     assert_eq!((streams.open(ANNA), streams.open(BORIS)), (0, 0));
 }
 
@@ -97,7 +97,7 @@ fn a_reset_throws_away_what_was_not_read_at_both_ends() {
     assert_eq!((reset.number, &reset.what), (2, &What::Reset));
     assert_eq!(streams.read(anna, 9), Err(StreamError::Reset));
     assert_eq!(streams.read(boris, 1), Ok(Read::Bytes(bytes("l"))), "it has not arrived");
-    streams.arrive(reset, TAKES);
+    streams.arrive(reset, LISTENING);
     assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Reset)]);
     assert_eq!(streams.read(boris, 9), Err(StreamError::Reset));
     assert_eq!(streams.write(boris, b"x"), Err(StreamError::Reset));
@@ -113,9 +113,9 @@ fn a_reset_acts_at_once_and_what_it_overtook_comes_to_nothing() {
     let slow = only(&mut streams);
     streams.reset(anna).unwrap();
     let reset = only(&mut streams);
-    streams.arrive(reset, TAKES);
+    streams.arrive(reset, LISTENING);
     assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Reset)]);
-    streams.arrive(slow, TAKES);
+    streams.arrive(slow, LISTENING);
     assert_eq!(streams.read(boris, 9), Err(StreamError::Reset));
     assert_eq!(
         (take_notices(&mut streams), departing(&mut streams)),
@@ -140,14 +140,14 @@ fn a_question_overtaken_by_its_reset_is_answered_and_the_answer_is_reset() {
     let open = only(&mut streams);
     streams.reset(anna).unwrap();
     let reset = only(&mut streams);
-    streams.arrive(reset, TAKES);
-    streams.arrive(open, TAKES);
+    streams.arrive(reset, LISTENING);
+    streams.arrive(open, LISTENING);
     assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Accepted)]);
     let opened = only(&mut streams);
-    streams.arrive(opened, TAKES);
+    streams.arrive(opened, LISTENING);
     let reset = only(&mut streams);
     assert_eq!((&reset.what, reset.from, reset.number), (&What::Reset, Side::Caller, 2));
-    streams.arrive(reset, TAKES);
+    streams.arrive(reset, LISTENING);
     assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Reset)]);
     assert_eq!((streams.open(ANNA), streams.open(BORIS)), (0, 0));
 }
@@ -157,11 +157,11 @@ fn an_answerer_that_resets_before_its_yes_departs_says_no() {
     let mut streams = Streams::default();
     let anna = streams.connect(ANNA, BORIS, SMALL);
     let open = only(&mut streams);
-    streams.arrive(open, TAKES);
+    streams.arrive(open, LISTENING);
     streams.reset(anna.other()).unwrap();
     let reset = only(&mut streams);
     assert_eq!((&reset.what, reset.number), (&What::Reset, 0));
-    streams.arrive(reset, TAKES);
+    streams.arrive(reset, LISTENING);
     assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Accepted), (ANNA, Notice::Refused)]);
 }
 
@@ -186,7 +186,7 @@ fn the_machine_of_a_dead_process_resets_its_connections() {
 
 #[test]
 fn nobody_learns_of_a_silent_death_before_sending_to_the_dead() {
-    for receiver in [Receiver::Gone, TAKES] {
+    for receiver in [Receiver::Gone, LISTENING] {
         let (mut streams, anna, boris) = connected(SMALL);
         streams.died(BORIS, true);
         assert_eq!((departing(&mut streams), take_notices(&mut streams)), (vec![], vec![]));
@@ -196,7 +196,7 @@ fn nobody_learns_of_a_silent_death_before_sending_to_the_dead() {
         streams.arrive(first, receiver);
         let reset = only(&mut streams);
         assert_eq!((&reset.what, reset.from, streams.owner(boris)), (&What::Reset, Side::Answerer, None));
-        streams.arrive(reset, TAKES);
+        streams.arrive(reset, LISTENING);
         assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Reset)]);
         streams.arrive(second, receiver);
         assert_eq!(departing(&mut streams), [], "there is nobody left to be told");
@@ -232,7 +232,7 @@ fn a_writer_that_was_held_up_probes_for_a_reader_whose_reset_was_lost() {
     streams.give_up(&reset);
     let probe = only(&mut streams);
     assert_eq!((probe.from, &probe.what), (Side::Caller, &What::Bytes(vec![2])));
-    streams.arrive(probe, TAKES);
+    streams.arrive(probe, LISTENING);
     flow(&mut streams);
     assert_eq!(streams.read(anna, 9), Err(StreamError::Reset));
 }
@@ -253,7 +253,7 @@ fn a_new_life_answers_a_question_that_was_put_to_the_old_one() {
     let anna = streams.connect(ANNA, BORIS, SMALL);
     let open = only(&mut streams);
     streams.died(BORIS, false);
-    streams.arrive(open, TAKES);
+    streams.arrive(open, LISTENING);
     flow(&mut streams);
     assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Accepted), (ANNA, Notice::Opened)]);
     assert!(streams.is_open(anna));
@@ -266,9 +266,9 @@ fn a_question_that_found_nobody_is_not_answered_by_a_later_life() {
     let open = only(&mut streams);
     streams.arrive(open.clone(), Receiver::Gone);
     let reset = only(&mut streams);
-    streams.arrive(open, TAKES);
+    streams.arrive(open, LISTENING);
     assert_eq!((departing(&mut streams), take_notices(&mut streams)), (vec![], vec![]));
-    streams.arrive(reset, TAKES);
+    streams.arrive(reset, LISTENING);
     assert_eq!((take_notices(&mut streams), streams.is_open(anna)), (vec![(ANNA, Notice::Refused)], false));
 }
 
@@ -307,7 +307,7 @@ fn a_question_that_does_not_get_through_breaks_the_caller() {
     let open = only(&mut streams);
     streams.give_up(&open);
     assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Reset)]);
-    streams.arrive(open, TAKES);
+    streams.arrive(open, LISTENING);
     assert_eq!(
         (take_notices(&mut streams), departing(&mut streams)),
         (vec![], vec![]),
@@ -322,7 +322,7 @@ fn a_caller_does_not_wait_for_an_answer_that_was_given_up() {
         let mut streams = Streams::default();
         streams.connect(ANNA, BORIS, SMALL);
         let open = only(&mut streams);
-        streams.arrive(open, Receiver::Takes { accepts });
+        streams.arrive(open, Receiver::Up { accepts });
         let response = only(&mut streams);
         take_notices(&mut streams);
         streams.give_up(&response);
@@ -340,7 +340,7 @@ fn unheard_reset(writes: bool) -> (Streams, Socket) {
     if writes {
         streams.write(anna, b"x").unwrap();
         let unheard = only(&mut streams);
-        streams.arrive(unheard, TAKES);
+        streams.arrive(unheard, LISTENING);
         let again = only(&mut streams);
         streams.give_up(&again);
     }

@@ -5,7 +5,7 @@ mod stream;
 
 use engine::{Notice, Read, Receiver, Segment, Side, Socket, StreamError, StreamRules, Streams, What};
 use stream::wire::{
-    ANNA, BORIS, SMALL, TAKES, bytes, connected, departing, departing_whats, flow, read_all, take_notices,
+    ANNA, BORIS, LISTENING, SMALL, bytes, connected, departing, departing_whats, flow, read_all, take_notices,
 };
 use trace::ConnectionId;
 
@@ -20,12 +20,12 @@ fn a_connection_stands_when_the_answerer_has_accepted_and_the_caller_has_heard()
     let open = departing(&mut streams).remove(0);
     let expected = Segment { connection: ConnectionId(0), from: Side::Caller, number: 0, what: What::Open };
     assert_eq!((streams.ends(&open), &open), ((ANNA, BORIS), &expected));
-    streams.arrive(open, TAKES);
+    streams.arrive(open, LISTENING);
     assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Accepted)]);
     assert_eq!((streams.owner(anna.other()), streams.peer(anna.other())), (Some(BORIS), Some(ANNA)));
     let opened = departing(&mut streams).remove(0);
     assert_eq!((opened.number, &opened.what, streams.ends(&opened)), (0, &What::Opened, (BORIS, ANNA)));
-    streams.arrive(opened, TAKES);
+    streams.arrive(opened, LISTENING);
     assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Opened)]);
     assert_eq!((streams.open(ANNA), streams.open(BORIS)), (1, 1));
 }
@@ -35,10 +35,10 @@ fn who_does_not_accept_refuses() {
     let mut streams = Streams::default();
     let anna = streams.connect(ANNA, BORIS, SMALL);
     let open = departing(&mut streams).remove(0);
-    streams.arrive(open, Receiver::Takes { accepts: false });
+    streams.arrive(open, Receiver::Up { accepts: false });
     let refused = departing(&mut streams).remove(0);
     assert_eq!(refused.what, What::Refused);
-    streams.arrive(refused, TAKES);
+    streams.arrive(refused, LISTENING);
     assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Refused)]);
     assert_eq!(streams.read(anna, 1), Err(StreamError::Refused));
     assert_eq!(streams.write(anna, b"x"), Err(StreamError::Refused));
@@ -55,7 +55,7 @@ fn a_caller_takes_a_reset_for_a_refusal() {
     streams.arrive(open, Receiver::Gone);
     let reset = departing(&mut streams).remove(0);
     assert_eq!(reset.what, What::Reset);
-    streams.arrive(reset, TAKES);
+    streams.arrive(reset, LISTENING);
     assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Refused)]);
     assert_eq!(streams.read(anna, 1), Err(StreamError::Refused));
 }
@@ -68,9 +68,9 @@ fn what_is_written_while_opening_departs_when_the_connection_stands() {
     assert_eq!(streams.read(anna, 9), Ok(Read::Nothing));
     assert_eq!(departing_whats(&mut streams), [What::Open]);
     let open = Segment { connection: anna.connection, from: Side::Caller, number: 0, what: What::Open };
-    streams.arrive(open, TAKES);
+    streams.arrive(open, LISTENING);
     let opened = departing(&mut streams).remove(0);
-    streams.arrive(opened, TAKES);
+    streams.arrive(opened, LISTENING);
     assert_eq!(departing_whats(&mut streams), [What::Bytes(bytes("hell")), What::Bytes(bytes("o"))]);
 }
 
@@ -79,14 +79,14 @@ fn the_answerer_may_speak_first_and_its_bytes_wait_for_its_yes() {
     let mut streams = Streams::default();
     let anna = streams.connect(ANNA, BORIS, SMALL);
     let open = departing(&mut streams).remove(0);
-    streams.arrive(open, TAKES);
+    streams.arrive(open, LISTENING);
     streams.write(anna.other(), b"hi").unwrap();
     let [opened, hi] = departing(&mut streams).try_into().expect("two segments");
     take_notices(&mut streams);
-    streams.arrive(hi, TAKES);
+    streams.arrive(hi, LISTENING);
     assert_eq!(take_notices(&mut streams), []);
     assert_eq!(streams.read(anna, 9), Ok(Read::Nothing));
-    streams.arrive(opened, TAKES);
+    streams.arrive(opened, LISTENING);
     assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Opened), (ANNA, Notice::Readable)]);
     assert_eq!(streams.read(anna, 9), Ok(Read::Bytes(bytes("hi"))));
 }
@@ -132,7 +132,7 @@ fn bytes_keep_their_order_and_lose_the_borders_of_writes() {
     }
     let [first, second] = departing(&mut streams).try_into().expect("six bytes in fours");
     assert_eq!((&first.what, &second.what), (&What::Bytes(bytes("abcd")), &What::Bytes(bytes("ef"))));
-    [first, second].into_iter().for_each(|segment| streams.arrive(segment, TAKES));
+    [first, second].into_iter().for_each(|segment| streams.arrive(segment, LISTENING));
     assert_eq!(streams.read(boris, 5), Ok(Read::Bytes(bytes("abcde"))));
     assert_eq!(streams.read(boris, 5), Ok(Read::Bytes(bytes("f"))));
     assert_eq!(streams.read(boris, 5), Ok(Read::Nothing));
@@ -174,12 +174,12 @@ fn what_comes_early_is_held_and_what_comes_twice_is_dropped() {
     streams.end(anna).unwrap();
     let [one, two, three, end] = departing(&mut streams).try_into().expect("three of bytes, and the end");
     for segment in [&end, &three, &two, &three] {
-        streams.arrive(segment.clone(), TAKES);
+        streams.arrive(segment.clone(), LISTENING);
         assert_eq!(streams.read(boris, 99), Ok(Read::Nothing));
     }
-    streams.arrive(one.clone(), TAKES);
+    streams.arrive(one.clone(), LISTENING);
     for segment in [one, two, three, end] {
-        streams.arrive(segment, TAKES);
+        streams.arrive(segment, LISTENING);
     }
     assert_eq!(streams.read(boris, 99), Ok(Read::Bytes(bytes("abcdefghij"))));
     assert_eq!(streams.read(boris, 99), Ok(Read::End));
@@ -213,7 +213,7 @@ fn what_is_on_the_way_fills_the_receive_buffer_too() {
     assert_eq!(on_the_way.len(), 3, "4, 4 and 2 bytes");
     streams.write(anna, &[2; 5]).unwrap();
     assert_eq!(departing(&mut streams), []);
-    on_the_way.into_iter().for_each(|segment| streams.arrive(segment, TAKES));
+    on_the_way.into_iter().for_each(|segment| streams.arrive(segment, LISTENING));
     assert_eq!(departing(&mut streams), [], "what has arrived is not yet read");
     streams.read(boris, 10).unwrap();
     assert_eq!(departing_whats(&mut streams), [What::Bytes(vec![2; 4]), What::Bytes(vec![2; 1])]);
@@ -237,7 +237,7 @@ fn a_writer_is_told_of_room_only_if_a_write_took_less_than_all() {
 fn new_rules_hold_for_what_is_not_yet_cut() {
     let (mut streams, anna, boris) = connected(SMALL);
     streams.write(anna, &[1; 10]).unwrap();
-    departing(&mut streams).into_iter().for_each(|segment| streams.arrive(segment, TAKES));
+    departing(&mut streams).into_iter().for_each(|segment| streams.arrive(segment, LISTENING));
     streams.write(anna, &[2; 10]).unwrap();
     assert_eq!(departing(&mut streams), []);
     streams
@@ -298,9 +298,9 @@ fn nobody_is_told_of_what_is_held_back() {
     let (mut streams, anna, boris) = connected(SMALL);
     streams.write(anna, b"abcdefgh").unwrap();
     let [first, second] = departing(&mut streams).try_into().expect("twice four bytes");
-    streams.arrive(second, TAKES);
+    streams.arrive(second, LISTENING);
     assert_eq!(take_notices(&mut streams), []);
-    streams.arrive(first, TAKES);
+    streams.arrive(first, LISTENING);
     assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Readable)]);
     assert_eq!(read_all(&mut streams, boris), "abcdefgh");
 }

@@ -94,7 +94,7 @@ fn name(entry: &Entry) -> &'static str {
         Entry::Died { silent: false, .. } => "a death",
         Entry::Died { silent: true, .. } => "a silent death",
         Entry::Departed(segment) => departure(&segment.what),
-        Entry::Arrived { receiver: Receiver::Takes { .. }, .. } => "an arrival",
+        Entry::Arrived { receiver: Receiver::Up { .. }, .. } => "an arrival",
         Entry::Arrived { receiver: Receiver::Gone, .. } => "an arrival at nobody",
         Entry::GaveUp { .. } => "giving up",
         Entry::Notify { notice, .. } => notice_name(*notice),

@@ -44,7 +44,7 @@ fn describe(module: &Module, text: &mut String) {
             text,
             "| `{}` | `{}` | {} |",
             setting.name,
-            setting.takes.default(),
+            setting.value_type.default(),
             setting.description
         );
     }

@@ -32,6 +32,6 @@ pub use id::{ConnectionId, EventId, MessageId, OpId, ProcessId};
 pub use nearest::{distance, nearest};
 pub use outcome::{CheckReport, Outcome};
 pub use report::{Blame, Diagnostic, Figure, Frame, ScenarioReport, Severity, Statistics, Variable};
-pub use settings::{Setting, Settings, Takes, count};
+pub use settings::{Setting, SettingType, Settings, count};
 pub use time::Time;
 pub use value::{Value, ValueError};

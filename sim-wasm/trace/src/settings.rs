@@ -10,14 +10,14 @@ pub struct Setting {
     /// Its name.
     pub name: &'static str,
     /// What it takes, and what it is when nothing is said.
-    pub takes: Takes,
+    pub value_type: SettingType,
     /// What it means, with its unit.
     pub description: &'static str,
 }
 
 /// What a setting takes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Takes {
+pub enum SettingType {
     /// A whole number.
     Count {
         /// When nothing is said.
@@ -54,7 +54,7 @@ pub enum Takes {
     Anything,
 }
 
-impl Takes {
+impl SettingType {
     /// What it is when nothing is said.
     #[must_use]
     pub fn default(&self) -> Value {
@@ -105,7 +105,7 @@ pub const fn count(
     (least, most): (u64, u64),
     description: &'static str,
 ) -> Setting {
-    Setting { name, takes: Takes::Count { default, least, most }, description }
+    Setting { name, value_type: SettingType::Count { default, least, most }, description }
 }
 
 /// What was set about one thing, defaults where nothing was.
@@ -119,12 +119,12 @@ impl Settings {
     /// A sentence that names what is wrong, and what was probably meant.
     pub fn read(whose: &str, table: &[Setting], options: &[(String, Value)]) -> Result<Self, String> {
         let mut settings: BTreeMap<_, _> =
-            table.iter().map(|setting| (setting.name, setting.takes.default())).collect();
+            table.iter().map(|setting| (setting.name, setting.value_type.default())).collect();
         for (name, value) in options {
             let Some(setting) = table.iter().find(|setting| setting.name == name) else {
                 return Err(unknown(whose, name, table));
             };
-            if let Some(error) = setting.takes.refuses(value) {
+            if let Some(error) = setting.value_type.refuses(value) {
                 return Err(format!("{whose}: {name}={value}: {error}"));
             }
             settings.insert(setting.name, value.clone());
@@ -211,14 +211,14 @@ mod tests {
         count("keys", 3, (1, 9), "Keys."),
         Setting {
             name: "model",
-            takes: Takes::Choice { default: "set", of: &["set", "queue"] },
+            value_type: SettingType::Choice { default: "set", of: &["set", "queue"] },
             description: "Model.",
         },
-        Setting { name: "strict", takes: Takes::Flag { default: true }, description: "Strict." },
-        Setting { name: "at_most", takes: Takes::Limit, description: "At most." },
-        Setting { name: "only", takes: Takes::Words, description: "Only." },
-        Setting { name: "names", takes: Takes::Names, description: "Names." },
-        Setting { name: "field", takes: Takes::Word { default: "term" }, description: "Field." },
+        Setting { name: "strict", value_type: SettingType::Flag { default: true }, description: "Strict." },
+        Setting { name: "at_most", value_type: SettingType::Limit, description: "At most." },
+        Setting { name: "only", value_type: SettingType::Words, description: "Only." },
+        Setting { name: "names", value_type: SettingType::Names, description: "Names." },
+        Setting { name: "field", value_type: SettingType::Word { default: "term" }, description: "Field." },
     ];
 
     fn read(name: &str, json: &str) -> Result<Settings, String> {

@@ -23,7 +23,7 @@ pub struct Field {
     /// Its key.
     pub name: &'static str,
     /// What stands under it.
-    pub holds: Holds,
+    pub field_type: FieldType,
     /// Whether it may be missing.
     pub is_optional: bool,
     /// What it means, with its unit.
@@ -32,7 +32,7 @@ pub struct Field {
 
 /// What a field may hold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Holds {
+pub enum FieldType {
     /// Any JSON value.
     Any,
     /// A whole number.
@@ -48,19 +48,19 @@ pub enum Holds {
 }
 
 /// A field that must be there.
-pub(crate) const fn field(name: &'static str, holds: Holds, description: &'static str) -> Field {
-    Field { name, holds, is_optional: false, description }
+pub(crate) const fn field(name: &'static str, field_type: FieldType, description: &'static str) -> Field {
+    Field { name, field_type, is_optional: false, description }
 }
 
 /// A field that may be missing.
-pub(crate) const fn optional(name: &'static str, holds: Holds, description: &'static str) -> Field {
-    Field { name, holds, is_optional: true, description }
+pub(crate) const fn optional(name: &'static str, field_type: FieldType, description: &'static str) -> Field {
+    Field { name, field_type, is_optional: true, description }
 }
 
 /// Keys that every answer may have.
 const ENVELOPE: [&str; 3] = ["type", "in_reply_to", "msg_id"];
 
-impl Holds {
+impl FieldType {
     /// Whether `value` is one of these.
     #[must_use]
     pub const fn admits(self, value: &Value) -> bool {
@@ -113,22 +113,22 @@ impl Field {
         match reply.get(self.name) {
             None if self.is_optional => None,
             None => Some(format!("\"{}\" is missing", self.name)),
-            Some(value) if self.holds.admits(value) => None,
-            Some(_) => Some(format!("\"{}\" must be {}", self.name, self.holds.description())),
+            Some(value) if self.field_type.admits(value) => None,
+            Some(_) => Some(format!("\"{}\" must be {}", self.name, self.field_type.description())),
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Holds, Rpc, field, optional};
+    use super::{FieldType, Rpc, field, optional};
     use trace::Value;
 
     const READ: Rpc = Rpc {
         name: "read",
         description: "Reads.",
         request: &[],
-        reply: &[field("value", Holds::Int, "it"), optional("version", Holds::Int, "its version")],
+        reply: &[field("value", FieldType::Int, "it"), optional("version", FieldType::Int, "its version")],
     };
 
     fn refuses(reply: &str) -> Option<String> {

@@ -5,9 +5,9 @@ mod support;
 use engine::Ended;
 use support::cluster::LoadedCluster;
 use support::stub::Habit;
-use trace::Takes;
+use trace::SettingType;
 use trace::{Time, Value};
-use workloads::{Holds, Info, Operation, Plan, Rate, WORKLOADS, named};
+use workloads::{FieldType, Info, Operation, Plan, Rate, WORKLOADS, named};
 
 #[test]
 fn every_workload_runs_ten_seconds_on_a_node_that_means_nothing() {
@@ -38,8 +38,8 @@ fn assert_matches_schema(info: &Info, operation: &Operation) {
     assert_eq!(names, rpc.request.iter().map(|field| field.name).collect::<Vec<_>>(), "{}", info.name);
     for field in rpc.request {
         let value = operation.request.get(field.name).unwrap();
-        assert!(field.holds.admits(value), "{} {}: {value}", info.name, field.name);
-        assert!(field.holds == Holds::Any || *value != Value::Null);
+        assert!(field.field_type.admits(value), "{} {}: {value}", info.name, field.name);
+        assert!(field.field_type == FieldType::Any || *value != Value::Null);
     }
 }
 
@@ -95,7 +95,7 @@ fn the_table_says_something_about_everything_once() {
 fn a_default_is_among_what_is_taken() {
     for info in WORKLOADS {
         for setting in info.settings {
-            let options = [(setting.name.to_owned(), setting.takes.default())];
+            let options = [(setting.name.to_owned(), setting.value_type.default())];
             assert!(named(info.name, &options).is_ok(), "{} {}", info.name, setting.name);
         }
     }
@@ -105,7 +105,7 @@ fn a_default_is_among_what_is_taken() {
 fn the_ends_of_every_range_run() {
     for info in WORKLOADS {
         for setting in info.settings {
-            let Takes::Count { least, most, .. } = setting.takes else { continue };
+            let SettingType::Count { least, most, .. } = setting.value_type else { continue };
             for value in [least, most] {
                 let value = Value::Int(value as i64);
                 let plan = Plan::maelstrom(Rate::per_second(50), Time::from_ms(500));

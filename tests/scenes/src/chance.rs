@@ -74,14 +74,14 @@ fn members(dice: &mut Dice) -> Vec<(Time, Member)> {
 
 fn member(dice: &mut Dice, kind: ProcessKind) -> Member {
     let plain = Member::plain(kind);
-    let takes = |dice: &mut Dice| Time(if dice.once_in(6) { 100 * dice.below(8) } else { 0 });
+    let io_time = |dice: &mut Dice| Time(if dice.once_in(6) { 100 * dice.below(8) } else { 0 });
     let crash = *dice.pick(&[Crash::Lost, Crash::Lost, Crash::Kept, Crash::Torn]);
     Member {
         skills: skills(dice),
         disk: engine::DiskRules {
             capacity: if dice.once_in(6) { 60 } else { plain.disk.capacity },
-            read_time: takes(dice),
-            write_time: takes(dice),
+            read_time: io_time(dice),
+            write_time: io_time(dice),
             sync_time: Time(GRID * dice.below(4)),
             crash,
             ..plain.disk

@@ -86,7 +86,7 @@ impl Talks {
     pub fn read(&mut self, socket: Socket, amount: usize, streams: &mut Streams) -> StreamCheck {
         let Some(talk) = self.talks.get_mut(&socket) else { return Ok(()) };
         match streams.read(socket, amount) {
-            Ok(Read::Bytes(bytes)) => bytes.into_iter().try_for_each(|byte| talk.takes(byte, socket)),
+            Ok(Read::Bytes(bytes)) => bytes.into_iter().try_for_each(|byte| talk.check_byte(byte, socket)),
             Ok(Read::End) => {
                 let written = streams.flow(socket.connection, socket.side.other()).map(|flow| flow.written);
                 if talk.complete && written == Some(talk.read) {
@@ -105,7 +105,7 @@ impl Talks {
 }
 
 impl Talk {
-    fn takes(&mut self, read: u8, socket: Socket) -> StreamCheck {
+    fn check_byte(&mut self, read: u8, socket: Socket) -> StreamCheck {
         if self.complete {
             return Err("a connection gave a byte behind the last one");
         }
@@ -135,7 +135,7 @@ mod tests {
     fn bytes_that_are_missing_doubled_or_too_many_are_noticed() {
         let read = |bytes: &[u8]| {
             let mut talk = Talk::default();
-            bytes.iter().try_for_each(|byte| talk.takes(*byte, SOCKET))
+            bytes.iter().try_for_each(|byte| talk.check_byte(*byte, SOCKET))
         };
         let [a, b, c] = [0, 1, 2].map(expected);
         assert_eq!(read(&[a, b, c, LAST]), Ok(()));

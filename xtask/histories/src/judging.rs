@@ -111,8 +111,8 @@ pub(crate) fn cases(format: Option<Format>, name: &str, bytes: &[u8]) -> Result<
 /// What is set for a case: what it brings itself, then what was asked. What it brings is meant for the checks that take
 /// it; another takes none of it.
 pub(crate) fn settings(check: &Check, case: &Case, overrides: &[(String, Value)]) -> Vec<(String, Value)> {
-    let takes = |name: &str| check.all_settings().iter().any(|setting| setting.name == name);
-    let is_meant = case.options.iter().any(|(name, _)| takes(name));
+    let accepts = |name: &str| check.all_settings().iter().any(|setting| setting.name == name);
+    let is_meant = case.options.iter().any(|(name, _)| accepts(name));
     let brought =
         case.options.iter().filter(|(name, _)| is_meant && overrides.iter().all(|(set, _)| set != name));
     brought.chain(overrides).cloned().collect()

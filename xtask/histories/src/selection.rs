@@ -3,7 +3,7 @@
 use crate::Checks;
 use checkers::Check;
 use checkers::formats::Format;
-use trace::{Takes, Value, nearest};
+use trace::{SettingType, Value, nearest};
 
 /// A check, and what is set about it.
 #[derive(Debug, Clone)]
@@ -47,9 +47,9 @@ fn find<'a>(checks: Checks<'a>, name: &str) -> Option<&'a Check> {
 
 fn models(checks: Checks<'_>) -> Vec<&'static str> {
     let settings = find(checks, MODELLED).map_or(&[][..], |check| check.settings);
-    let models = settings.iter().find(|setting| setting.name == "model").map(|setting| setting.takes);
+    let models = settings.iter().find(|setting| setting.name == "model").map(|setting| setting.value_type);
     match models {
-        Some(Takes::Choice { of, .. }) => of.to_vec(),
+        Some(SettingType::Choice { of, .. }) => of.to_vec(),
         _ => Vec::new(),
     }
 }

@@ -6,15 +6,16 @@ use histories::command::{CommandOutput, run};
 use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 const MODEL: Setting = Setting {
     name: "model",
-    takes: Takes::Choice { default: "register", of: &["register", "cas-register"] },
+    value_type: SettingType::Choice { default: "register", of: &["register", "cas-register"] },
     description: "The object.",
 };
-const MODELS: Setting = Setting { name: "models", takes: Takes::Words, description: "Models." };
-const ANOMALIES: Setting = Setting { name: "anomalies", takes: Takes::Words, description: "Anomalies." };
+const MODELS: Setting = Setting { name: "models", value_type: SettingType::Words, description: "Models." };
+const ANOMALIES: Setting =
+    Setting { name: "anomalies", value_type: SettingType::Words, description: "Anomalies." };
 
 const fn made_up(
     name: &'static str,

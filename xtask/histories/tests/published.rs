@@ -29,8 +29,8 @@ fn rows(path: &Path) -> Vec<Vec<String>> {
     text.lines().skip(1).map(|line| line.split('\t').map(str::to_owned).collect()).collect()
 }
 
-fn verdict(holds: bool) -> Outcome {
-    if holds { Outcome::Pass } else { Outcome::Fail }
+fn verdict(is_valid: bool) -> Outcome {
+    if is_valid { Outcome::Pass } else { Outcome::Fail }
 }
 
 #[test]
@@ -40,13 +40,13 @@ fn the_linearizability_files_have_the_published_verdicts() {
     assert!(rows.len() > 50, "{} files", rows.len());
     let (mut good, mut bad) = (0, 0);
     for row in rows {
-        let [file, model, _, holds] = row.as_slice() else { panic!("{row:?}") };
+        let [file, model, _, is_valid] = row.as_slice() else { panic!("{row:?}") };
         let model = model.trim_start_matches('"').split([',', ' ']).next().unwrap();
         let (name, bytes) = read(&folder.join(file));
         let lines = judge(model, &[], None, &name, &bytes);
         let [Line { verdict: found, reason, .. }] = lines.as_slice() else { panic!("{lines:?}") };
-        assert_eq!(*found, verdict(holds == "true"), "{file}: {reason}");
-        if holds == "true" { good += 1 } else { bad += 1 }
+        assert_eq!(*found, verdict(is_valid == "true"), "{file}: {reason}");
+        if is_valid == "true" { good += 1 } else { bad += 1 }
     }
     assert!(good > 10 && bad > 10, "{good} good, {bad} bad");
 }
@@ -110,7 +110,7 @@ fn the_transaction_cases_have_the_published_verdicts() {
         for (line, case) in lines.iter().zip(&cases) {
             let expected = case.expected.as_ref();
             let wanted = match expected.and_then(|expected| expected.get("valid?")) {
-                Some(Value::Bool(holds)) => verdict(*holds),
+                Some(Value::Bool(is_valid)) => verdict(*is_valid),
                 _ => Outcome::Unknown,
             };
             assert_eq!(line.verdict, wanted, "{name}:{}: {}", line.case, line.reason);

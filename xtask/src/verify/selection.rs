@@ -33,7 +33,7 @@ impl Shard {
         }
     }
 
-    const fn takes(self, position: usize) -> bool {
+    const fn contains(self, position: usize) -> bool {
         position % self.of == self.index - 1
     }
 }
@@ -60,7 +60,7 @@ pub fn chosen<'a>(survey: &'a Survey, options: &VerifyOptions) -> Result<Vec<&'a
         let must = must_be_proven(survey, &options.root);
         tasks = sample(tasks, size, &commit, must);
     }
-    let mine = tasks.into_iter().enumerate().filter(|(position, _)| options.shard.takes(*position));
+    let mine = tasks.into_iter().enumerate().filter(|(position, _)| options.shard.contains(*position));
     Ok(mine.map(|(_, task)| task).collect())
 }
 
@@ -104,7 +104,7 @@ mod tests {
     fn shards_share_the_tasks_out() {
         let shards = [1, 2, 3].map(|index| Shard { index, of: 3 });
         for position in 0..10 {
-            assert_eq!(shards.iter().filter(|shard| shard.takes(position)).count(), 1);
+            assert_eq!(shards.iter().filter(|shard| shard.contains(position)).count(), 1);
         }
     }
 

@@ -152,7 +152,7 @@ fn check_names(subject: &Subject<'_>) -> Vec<Problem> {
 /// Some scenario must test a distributed system under difficult conditions, and nodes that fail must recover in one.
 fn conditions(subject: &Subject<'_>, findings: &[Finding]) -> Vec<Problem> {
     let facts: Vec<Facts> = findings.iter().filter_map(|finding| finding.facts).collect();
-    let any = |holds: fn(&Facts) -> bool| facts.iter().any(holds);
+    let any = |predicate: fn(&Facts) -> bool| facts.iter().any(predicate);
     let mut problems = Vec::new();
     let is_difficult =
         |facts: &Facts| facts.is_difficult() || (facts.is_distributed && skews_clocks(subject));

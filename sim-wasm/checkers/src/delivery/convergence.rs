@@ -8,17 +8,17 @@ use crate::progress::moments::{ClusterPredicate, Moment, holds_since, moments};
 use crate::progress::views::{FIELD, NODES, Sameness, Sight, UNORDERED, healed, sights};
 use crate::verdict::{Finding, Location, Malformed};
 use trace::settings::count;
-use trace::{Setting, Settings, Takes, Time, Value};
+use trace::{Setting, SettingType, Settings, Time, Value};
 
 const WITHIN: Setting = count("within", 1_000, (0, 1_000_000_000), "How long it may take, in ms.");
 const TO: Setting = Setting {
     name: "to",
-    takes: Takes::Anything,
+    value_type: SettingType::Anything,
     description: "The value that all nodes must have in the end. Without it, any value will do.",
 };
 const UPDATE: Setting = Setting {
     name: "update",
-    takes: Takes::Word { default: "" },
+    value_type: SettingType::Word { default: "" },
     description: "The field that marks a record as an update, such as `sent`. The time then counts from the last update. Without it, \
            the time counts from the end of all faults.",
 };

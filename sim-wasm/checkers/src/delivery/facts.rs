@@ -4,30 +4,30 @@ use crate::evidence::Record;
 use crate::intern::Interner;
 use crate::verdict::Malformed;
 use std::collections::BTreeMap;
-use trace::{Setting, Takes, Value};
+use trace::{Setting, SettingType, Value};
 
 /// The field of a sending.
 pub(super) const SENT: Setting = Setting {
     name: "sent",
-    takes: Takes::Word { default: "sent" },
+    value_type: SettingType::Word { default: "sent" },
     description: "The record field with the id that the process sent.",
 };
 /// The field of a delivery.
 pub(super) const DELIVERED: Setting = Setting {
     name: "delivered",
-    takes: Takes::Word { default: "delivered" },
+    value_type: SettingType::Word { default: "delivered" },
     description: "The record field with the id of the message that the process delivered to its program.",
 };
 /// The field of a delivery's sender.
 pub(super) const FROM: Setting = Setting {
     name: "from",
-    takes: Takes::Word { default: "from" },
+    value_type: SettingType::Word { default: "from" },
     description: "The field of a delivery that names the message's sender.",
 };
 /// The field of a sending's receivers.
 pub(super) const TO: Setting = Setting {
     name: "to",
-    takes: Takes::Word { default: "to" },
+    value_type: SettingType::Word { default: "to" },
     description: "The field of a sent message that names its receiver or a list of receivers. Without it, the message is for all \
            processes.",
 };

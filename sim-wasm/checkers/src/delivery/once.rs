@@ -6,21 +6,21 @@ use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
 use crate::verdict::{Finding, Malformed};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 const APPLIED: Setting = Setting {
     name: "applied",
-    takes: Takes::Word { default: "applied" },
+    value_type: SettingType::Word { default: "applied" },
     description: "The record field with the id that the process applied.",
 };
 const PER_NODE: Setting = Setting {
     name: "per_node",
-    takes: Takes::Flag { default: false },
+    value_type: SettingType::Flag { default: false },
     description: "Whether to judge each node on its own, as for replicas. If not, the check judges all nodes together.",
 };
 const NODES: Setting = Setting {
     name: "nodes",
-    takes: Takes::Words,
+    value_type: SettingType::Words,
     description: "With `per_node`: the nodes that must apply every id. If the list is empty, these are all nodes that applied \
            anything.",
 };

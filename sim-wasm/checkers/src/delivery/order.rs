@@ -10,11 +10,11 @@ use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
 use crate::verdict::{Finding, Location, Malformed};
 use std::collections::{BTreeMap, VecDeque};
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 const GAPS: Setting = Setting {
     name: "gaps",
-    takes: Takes::Flag { default: true },
+    value_type: SettingType::Flag { default: true },
     description: "Whether a receiver may skip a message and deliver the next one. If not, it must first deliver all earlier messages \
            that are for it, except its own.",
 };

@@ -6,16 +6,16 @@ use crate::intern::Interner;
 use crate::progress::views::{NODES, Sameness, UNORDERED, find, sights, whose};
 use crate::verdict::{Finding, Malformed};
 use std::collections::BTreeMap;
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 const APPLIED: Setting = Setting {
     name: "applied",
-    takes: Takes::Word { default: "applied" },
+    value_type: SettingType::Word { default: "applied" },
     description: "The field of a view that lists the updates that the node has applied. Order and duplicates don't matter.",
 };
 const STATE: Setting = Setting {
     name: "state",
-    takes: Takes::Word { default: "state" },
+    value_type: SettingType::Word { default: "state" },
     description: "The field of a view with the state that follows from these updates.",
 };
 

@@ -6,11 +6,11 @@ use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
 use crate::verdict::{Finding, Location, Malformed};
 use std::collections::BTreeMap;
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 const PREFIX: Setting = Setting {
     name: "prefix",
-    takes: Takes::Flag { default: false },
+    value_type: SettingType::Flag { default: false },
     description: "Whether nodes may not skip messages either: of the deliveries of two nodes, one sequence must be a prefix of the \
            other.",
 };

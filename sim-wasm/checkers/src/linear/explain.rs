@@ -144,7 +144,7 @@ impl Judged<'_> {
             let start = if self.has_mixed_keys() {
                 String::new()
             } else {
-                format!(": at the start, {}", self.holds(key, reached))
+                format!(": at the start, {}", self.describe_state(key, reached))
             };
             return format!("No operation can come first{start}.");
         }
@@ -158,13 +158,13 @@ impl Judged<'_> {
             order.join(", then ")
         );
         if !self.has_mixed_keys() {
-            text += &format!(" After that, {}.", self.holds(key, reached));
+            text += &format!(" After that, {}.", self.describe_state(key, reached));
         }
         text
     }
 
-    fn holds(&self, key: usize, reached: &Reached) -> String {
-        format!("{} {}", self.name(key), self.model.holds(reached.states[key]))
+    fn describe_state(&self, key: usize, reached: &Reached) -> String {
+        format!("{} {}", self.name(key), self.model.describe_state(reached.states[key]))
     }
 
     fn objection(&self, piece: Piece, reached: &Reached) -> Objection {

@@ -74,7 +74,7 @@ fn judge(evidence: &Evidence, settings: &Settings, goes_down: bool) -> Result<Fi
         Err(spent) => return Ok(Finding::unknown(spent.why()).with("final_reads", Value::List(final_reads))),
     };
     let invalid_reads: Vec<&(&Operation, i64)> =
-        counted.reads.iter().filter(|(_, value)| !holds(&ranges, i128::from(*value))).collect();
+        counted.reads.iter().filter(|(_, value)| !contains(&ranges, i128::from(*value))).collect();
     let finding = match invalid_reads.first() {
         Some((read, value)) => Finding::fail(
             counted.describe_invalid_read(&evidence.history, read, *value, &ranges),
@@ -105,7 +105,7 @@ fn held(sum: i128) -> Value {
     Value::Int(i64::try_from(sum).unwrap_or(limit))
 }
 
-fn holds(ranges: &Ranges, sum: i128) -> bool {
+fn contains(ranges: &Ranges, sum: i128) -> bool {
     let after = ranges.partition_point(|(low, _)| *low <= sum);
     after.checked_sub(1).is_some_and(|index| sum <= ranges[index].1)
 }

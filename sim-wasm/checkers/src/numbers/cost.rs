@@ -6,7 +6,7 @@ use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, Location, Malformed};
 use crate::words::times;
-use trace::{EventId, EventKind, Setting, Settings, Takes, Value};
+use trace::{EventId, EventKind, Setting, SettingType, Settings, Value};
 
 pub const COST: Check = Check {
     name: "cost",
@@ -16,7 +16,7 @@ pub const COST: Check = Check {
         AT_LEAST,
         Setting {
             name: "metric",
-            takes: Takes::Word { default: "cost" },
+            value_type: SettingType::Word { default: "cost" },
             description: "The name of the metric.",
         },
     ],

@@ -8,7 +8,7 @@ use crate::history::{History, Operation};
 use crate::intern::Interner;
 use crate::verdict::{Finding, Malformed};
 use crate::words::counted;
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 pub const FAIRNESS: Check = Check {
     name: "fairness",
@@ -18,7 +18,7 @@ pub const FAIRNESS: Check = Check {
         AT_LEAST,
         Setting {
             name: "by",
-            takes: Takes::Word { default: "" },
+            value_type: SettingType::Word { default: "" },
             description: "The request field that groups the calls, such as `tenant`. Without it, the check compares clients.",
         },
     ],

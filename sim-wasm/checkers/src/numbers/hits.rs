@@ -7,7 +7,7 @@ use crate::evidence::Evidence;
 use crate::history::Operation;
 use crate::verdict::{Finding, Malformed};
 use crate::words::counted;
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 pub const HIT_RATE: Check = Check {
     name: "hit_rate",
@@ -17,7 +17,7 @@ pub const HIT_RATE: Check = Check {
         AT_LEAST,
         Setting {
             name: "field",
-            takes: Takes::Word { default: "hit" },
+            value_type: SettingType::Word { default: "hit" },
             description: "The response field that is true for a hit and false for a miss.",
         },
     ],

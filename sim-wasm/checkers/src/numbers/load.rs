@@ -8,7 +8,7 @@ use crate::evidence::Evidence;
 use crate::verdict::{Finding, Location, Malformed};
 use crate::words::counted;
 use std::collections::BTreeMap;
-use trace::{EventId, EventKind, MessageId, ProcessId, ProcessKind, Setting, Settings, Takes, Trace};
+use trace::{EventId, EventKind, MessageId, ProcessId, ProcessKind, Setting, SettingType, Settings, Trace};
 
 pub const LOAD_BALANCE: Check = Check {
     name: "load_balance",
@@ -18,13 +18,13 @@ pub const LOAD_BALANCE: Check = Check {
         AT_LEAST,
         Setting {
             name: "among",
-            takes: Takes::Choice { default: "all", of: &["servers", "clients", "all"] },
+            value_type: SettingType::Choice { default: "all", of: &["servers", "clients", "all"] },
             description: "Which messages count: \"servers\" for those from nodes and services, \"clients\" for those from clients, or \
                    \"all\".",
         },
         Setting {
             name: "nodes",
-            takes: Takes::Words,
+            value_type: SettingType::Words,
             description: "The nodes to compare. If the list is empty, the check compares all nodes.",
         },
     ],

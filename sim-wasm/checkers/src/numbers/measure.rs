@@ -1,20 +1,26 @@
 //! What all numbers share: how one is judged by its limits, how it is shown, and which of many a quantile is.
 
 use crate::verdict::{Finding, Location, Malformed};
-use trace::{Setting, Settings, Takes, Time, Value};
+use trace::{Setting, SettingType, Settings, Time, Value};
 
 /// The most that a number may be.
-pub const AT_MOST: Setting =
-    Setting { name: "at_most", takes: Takes::Limit, description: "The highest value that passes." };
+pub const AT_MOST: Setting = Setting {
+    name: "at_most",
+    value_type: SettingType::Limit,
+    description: "The highest value that passes.",
+};
 
 /// The least that a number may be.
-pub const AT_LEAST: Setting =
-    Setting { name: "at_least", takes: Takes::Limit, description: "The lowest value that passes." };
+pub const AT_LEAST: Setting = Setting {
+    name: "at_least",
+    value_type: SettingType::Limit,
+    description: "The lowest value that passes.",
+};
 
 /// Which of many numbers is judged.
 pub const QUANTILE: Setting = Setting {
     name: "quantile",
-    takes: Takes::Limit,
+    value_type: SettingType::Limit,
     description: "Which of the measured values to judge, from 0 to 1: 0.5 is the median, 1 the maximum. Without it, the check \
            judges the maximum. Of n sorted values, quantile p is the one at index min(n - 1, floor(n * p)), as in Maelstrom.",
 };

@@ -8,7 +8,7 @@ use crate::intern::Interner;
 use crate::verdict::{Finding, Malformed};
 use crate::words::counted;
 use std::collections::BTreeMap;
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 pub const MOVEMENT: Check = Check {
     name: "movement",
@@ -18,17 +18,17 @@ pub const MOVEMENT: Check = Check {
         AT_LEAST,
         Setting {
             name: "who",
-            takes: Takes::Word { default: "owners" },
+            value_type: SettingType::Word { default: "owners" },
             description: "The name under which the records of the owners are kept.",
         },
         Setting {
             name: "field",
-            takes: Takes::Word { default: "" },
+            value_type: SettingType::Word { default: "" },
             description: "The record field that holds the map from key to owner. Without it, the whole record is the map.",
         },
         Setting {
             name: "of",
-            takes: Takes::Choice { default: "keys", of: &["keys", "excess"] },
+            value_type: SettingType::Choice { default: "keys", of: &["keys", "excess"] },
             description: "What to measure: \"keys\" for the share of keys that moved, or \"excess\" for the share that moved without need.",
         },
     ],

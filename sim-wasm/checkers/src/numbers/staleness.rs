@@ -9,7 +9,7 @@ use crate::intern::Interner;
 use crate::verdict::{Finding, Location, Malformed};
 use crate::words::counted;
 use std::collections::BTreeMap;
-use trace::{Setting, Settings, Takes, Time, Value};
+use trace::{Setting, SettingType, Settings, Time, Value};
 
 const FUNCTIONS: [&str; 3] = ["read", "write", "cas"];
 
@@ -22,12 +22,12 @@ pub const STALENESS: Check = Check {
         QUANTILE,
         Setting {
             name: "key",
-            takes: Takes::Word { default: "key" },
+            value_type: SettingType::Word { default: "key" },
             description: "The request field that names the register. All calls without it use the same register.",
         },
         Setting {
             name: "value",
-            takes: Takes::Word { default: "value" },
+            value_type: SettingType::Word { default: "value" },
             description: "The field that holds the value, in the request of a write and in the response to a read.",
         },
     ],

@@ -6,19 +6,21 @@ use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, Location, Malformed};
 use crate::words::counted;
-use trace::{EventId, EventKind, Payload, ProcessId, ProcessKind, Setting, Settings, Takes, Trace, Value};
+use trace::{
+    EventId, EventKind, Payload, ProcessId, ProcessKind, Setting, SettingType, Settings, Trace, Value,
+};
 
 /// Which messages count.
 pub const AMONG: Setting = Setting {
     name: "among",
-    takes: Takes::Choice { default: "servers", of: &["servers", "clients", "all"] },
+    value_type: SettingType::Choice { default: "servers", of: &["servers", "clients", "all"] },
     description: "Which messages count: \"servers\" for those between nodes and services, \"clients\" for those from or to a client, or \
            \"all\".",
 };
 
 const PER: Setting = Setting {
     name: "per",
-    takes: Takes::Words,
+    value_type: SettingType::Words,
     description: "The functions whose calls count as operations. If the list is empty, all calls count.",
 };
 

@@ -8,12 +8,12 @@ use crate::evidence::{Evidence, Record};
 use crate::verdict::{Finding, Malformed};
 use crate::words::counted;
 use std::collections::BTreeMap;
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 /// Whether a death may set a number back.
 const FORGETS: Setting = Setting {
     name: "forgets",
-    takes: Takes::Flag { default: false },
+    value_type: SettingType::Flag { default: false },
     description: "With `grows`: whether the value may decrease when a node restarts, because the node lost its memory.",
 };
 

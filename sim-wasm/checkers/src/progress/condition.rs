@@ -5,39 +5,42 @@ use crate::evidence::Record;
 use crate::verdict::Malformed;
 use crate::words::either;
 use std::cmp::Ordering;
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 /// The settings of a condition on one value.
-pub(crate) const IS: Setting =
-    Setting { name: "is", takes: Takes::Anything, description: "Condition: the field has this value." };
+pub(crate) const IS: Setting = Setting {
+    name: "is",
+    value_type: SettingType::Anything,
+    description: "Condition: the field has this value.",
+};
 /// One of some values.
 pub(crate) const ONE_OF: Setting = Setting {
     name: "one_of",
-    takes: Takes::Anything,
+    value_type: SettingType::Anything,
     description: "Condition: the field has one of the values in this list.",
 };
 /// A lower bound.
 pub(crate) const AT_LEAST: Setting = Setting {
     name: "at_least",
-    takes: Takes::Limit,
+    value_type: SettingType::Limit,
     description: "Condition: the field is a number, and at least this one. You can combine it with `at_most`.",
 };
 /// An upper bound.
 pub(crate) const AT_MOST: Setting = Setting {
     name: "at_most",
-    takes: Takes::Limit,
+    value_type: SettingType::Limit,
     description: "Condition: the field is a number, and at most this one. You can combine it with `at_least`.",
 };
 /// A number that never goes back.
 pub(crate) const GROWS: Setting = Setting {
     name: "grows",
-    takes: Takes::Flag { default: false },
+    value_type: SettingType::Flag { default: false },
     description: "Condition: the field is a number that never decreases on a node.",
 };
 /// Agreement.
 pub(crate) const SAME: Setting = Setting {
     name: "same",
-    takes: Takes::Flag { default: false },
+    value_type: SettingType::Flag { default: false },
     description: "Condition: the field has the same value on all live nodes.",
 };
 

@@ -7,7 +7,7 @@ use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, Location, Malformed};
 use trace::settings::count;
-use trace::{Setting, Settings, Takes, Time, Value};
+use trace::{Setting, SettingType, Settings, Time, Value};
 
 const WITHIN: Setting = count(
     "within",
@@ -19,13 +19,13 @@ const WITHIN: Setting = count(
 
 const WHO: Setting = Setting {
     name: "who",
-    takes: Takes::Choice { default: "all", of: &["all", "some"] },
+    value_type: SettingType::Choice { default: "all", of: &["all", "some"] },
     description: "Whether the condition must hold on all live nodes, or on at least one.",
 };
 
 const STAYS: Setting = Setting {
     name: "stays",
-    takes: Takes::Flag { default: true },
+    value_type: SettingType::Flag { default: true },
     description: "Whether the condition must then hold until the end of the run. If not, it must hold at one moment at least (with \
            `within`: after all faults have ended).",
 };

@@ -5,7 +5,7 @@ use crate::evidence::Evidence;
 use crate::verdict::{Finding, Malformed};
 use crate::words;
 use trace::settings::count;
-use trace::{EventId, EventKind, FaultKind, OpOutcome, Setting, Settings, Takes, Value};
+use trace::{EventId, EventKind, FaultKind, OpOutcome, Setting, SettingType, Settings, Value};
 
 const MANY: (u64, u64) = (0, 1_000_000_000);
 
@@ -104,7 +104,7 @@ const COUNTED: [Counted; 15] = [
 
 const LOG_TEXT: Setting = Setting {
     name: "says",
-    takes: Takes::Word { default: "" },
+    value_type: SettingType::Word { default: "" },
     description: "A text that at least one log line of a process must contain. If it is empty, no line is needed.",
 };
 

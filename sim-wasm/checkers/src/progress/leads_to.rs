@@ -8,33 +8,33 @@ use crate::verdict::{Finding, Malformed};
 use crate::words::counted;
 use std::collections::BTreeMap;
 use trace::settings::count;
-use trace::{Setting, Settings, Takes, Time, Value};
+use trace::{Setting, SettingType, Settings, Time, Value};
 
 const PREFIX: &str = "then_";
 
 const THEN_FIELD: Setting = Setting {
     name: "then_field",
-    takes: Takes::Word { default: "" },
+    value_type: SettingType::Word { default: "" },
     description: "The field of the second condition. If it is empty, it is the same field.",
 };
 const THEN_IS: Setting = Setting {
     name: "then_is",
-    takes: Takes::Anything,
+    value_type: SettingType::Anything,
     description: "Second condition: the field has this value.",
 };
 const THEN_ONE_OF: Setting = Setting {
     name: "then_one_of",
-    takes: Takes::Anything,
+    value_type: SettingType::Anything,
     description: "Second condition: the field has one of the values in this list.",
 };
 const THEN_AT_LEAST: Setting = Setting {
     name: "then_at_least",
-    takes: Takes::Limit,
+    value_type: SettingType::Limit,
     description: "Second condition: the field is a number, and at least this one.",
 };
 const THEN_AT_MOST: Setting = Setting {
     name: "then_at_most",
-    takes: Takes::Limit,
+    value_type: SettingType::Limit,
     description: "Second condition: the field is a number, and at most this one.",
 };
 const WITHIN: Setting = count(
@@ -45,7 +45,7 @@ const WITHIN: Setting = count(
 );
 const ON: Setting = Setting {
     name: "on",
-    takes: Takes::Choice { default: "same", of: &["same", "any"] },
+    value_type: SettingType::Choice { default: "same", of: &["same", "any"] },
     description: "Whether the second condition must hold on the same node, or on any node.",
 };
 
@@ -88,7 +88,7 @@ pub(super) const CHECK: Check = Check {
 #[derive(Default)]
 struct Follows {
     /// Places among the records from which on it holds, each with the time.
-    holds: Vec<(usize, Time)>,
+    starts: Vec<(usize, Time)>,
     /// Places at which it ceases to hold, or the node to live.
     ceases: Vec<usize>,
     deaths: Vec<(usize, Time)>,
@@ -169,7 +169,7 @@ impl Judge<'_> {
             };
             if holds {
                 holding.insert(who, ());
-                follows.holds.push((sight.index, at));
+                follows.starts.push((sight.index, at));
             } else if holding.remove(who).is_some() && (!self.is_any || holding.is_empty()) {
                 follows.ceases.push(sight.index);
             }
@@ -181,8 +181,8 @@ impl Judge<'_> {
         let (from, until) = (sight.record.at, sight.record.at + self.within);
         let open = if until > self.end { Outcome::Open } else { Outcome::Broken };
         let Some(follows) = follows else { return open };
-        let next = follows.holds.partition_point(|(index, _)| *index <= sight.index);
-        let last = next.checked_sub(1).and_then(|last| follows.holds.get(last));
+        let next = follows.starts.partition_point(|(index, _)| *index <= sight.index);
+        let last = next.checked_sub(1).and_then(|last| follows.starts.get(last));
         let ceased = |(start, _): &&(usize, Time)| {
             let later = follows.ceases.partition_point(|index| index <= start);
             follows.ceases.get(later).is_some_and(|index| *index <= sight.index)
@@ -190,7 +190,7 @@ impl Judge<'_> {
         if last.filter(|last| !ceased(last)).is_some() {
             return Outcome::Followed(Time::ZERO);
         }
-        let next = follows.holds.get(next).filter(|(_, at)| *at <= until);
+        let next = follows.starts.get(next).filter(|(_, at)| *at <= until);
         let crash = follows.deaths.partition_point(|(index, _)| *index <= sight.index);
         let crash = follows.deaths.get(crash).filter(|(_, at)| !self.is_any && *at <= until);
         match (next, crash) {

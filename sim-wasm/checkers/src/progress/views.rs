@@ -5,12 +5,12 @@ use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
 use crate::verdict::{Location, Malformed};
 use std::collections::BTreeMap;
-use trace::{EventId, EventKind, Phase, Setting, Settings, Takes, Time, Value};
+use trace::{EventId, EventKind, Phase, Setting, SettingType, Settings, Time, Value};
 
 /// Which field of a view is judged.
 pub(crate) const FIELD: Setting = Setting {
     name: "field",
-    takes: Takes::Word { default: "" },
+    value_type: SettingType::Word { default: "" },
     description: "The field of each view to judge. Use dots for nested fields: `log.length`, `log.0.term`. If it is empty, the check \
            judges the whole view.",
 };
@@ -18,14 +18,14 @@ pub(crate) const FIELD: Setting = Setting {
 /// Whose views are judged.
 pub(crate) const NODES: Setting = Setting {
     name: "nodes",
-    takes: Takes::Words,
+    value_type: SettingType::Words,
     description: "The nodes to judge. If the list is empty, the check judges all nodes.",
 };
 
 /// How lists are compared.
 pub(crate) const UNORDERED: Setting = Setting {
     name: "unordered",
-    takes: Takes::Flag { default: false },
+    value_type: SettingType::Flag { default: false },
     description: "Whether two lists are equal if they have the same elements in a different order.",
 };
 

@@ -6,7 +6,9 @@ use crate::evidence::Evidence;
 use crate::verdict::{Finding, Location, Malformed};
 use std::collections::BTreeMap;
 use trace::settings::count;
-use trace::{EventId, EventKind, OpId, OpOutcome, Payload, ProcessId, Setting, Settings, Takes, Time, Value};
+use trace::{
+    EventId, EventKind, OpId, OpOutcome, Payload, ProcessId, Setting, SettingType, Settings, Time, Value,
+};
 
 const WITHIN: Setting = count(
     "within",
@@ -17,17 +19,17 @@ const WITHIN: Setting = count(
 const GAP: Setting = count("gap", 1_000, (1, 1_000_000_000), "The longest allowed wait, in ms.");
 const EACH_CLIENT: Setting = Setting {
     name: "each_client",
-    takes: Takes::Flag { default: false },
+    value_type: SettingType::Flag { default: false },
     description: "Whether every client needs a successful response, or one for any client is enough.",
 };
 const SINCE: Setting = Setting {
     name: "since",
-    takes: Takes::Choice { default: "heal", of: &["heal", "start"] },
+    value_type: SettingType::Choice { default: "heal", of: &["heal", "start"] },
     description: "From when on waits count: from the end of all faults (phase `heal`), or from the start of the run.",
 };
 const REFUSALS: Setting = Setting {
     name: "refusals",
-    takes: Takes::Flag { default: false },
+    value_type: SettingType::Flag { default: false },
     description: "Whether the response that an operation failed (such as a `cas` from the wrong value) also ends a wait.",
 };
 

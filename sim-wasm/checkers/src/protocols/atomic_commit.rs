@@ -5,7 +5,7 @@ use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
 use crate::verdict::{Finding, Malformed};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Setting, Settings, Takes};
+use trace::{Setting, SettingType, Settings};
 
 pub(super) const CHECK: Check = Check {
     name: "atomic_commit",
@@ -20,7 +20,7 @@ pub(super) const CHECK: Check = Check {
         word("transaction", "transaction", "The field that names the transaction, if there are several."),
         Setting {
             name: "participants",
-            takes: Takes::Words,
+            value_type: SettingType::Words,
             description: "The nodes whose yes a commit needs. If the list is empty, a commit only needs that no node votes no.",
         },
     ],
@@ -58,7 +58,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         let decision = choice(record, word("decision"), (word("commit"), word("abort")))?;
         let key = about(record, word("transaction"));
         let transaction = transactions.entry(key).or_insert_with(|| Transaction::of(record, settings));
-        let violation = transaction.takes(record, vote, decision);
+        let violation = transaction.apply_record(record, vote, decision);
         if let Some((reason, witness)) =
             violation.or_else(|| transaction.too_early(record, decision, &participants))
         {
@@ -88,7 +88,7 @@ impl<'a> Transaction<'a> {
         Self { name, ..Self::default() }
     }
 
-    fn takes(
+    fn apply_record(
         &mut self,
         record: &'a Record,
         vote: Option<bool>,

@@ -5,7 +5,7 @@ use crate::evidence::{Evidence, Record};
 use crate::verdict::{Location, Malformed};
 use crate::words::listed;
 use std::collections::BTreeMap;
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 /// Fields of a record that a sentence names.
 const KEYS_MAX: usize = 12;
@@ -15,7 +15,7 @@ const ALONE: Value = Value::Null;
 
 /// The setting for the name of a field, or for a word in it.
 pub(super) const fn word(name: &'static str, default: &'static str, description: &'static str) -> Setting {
-    Setting { name, takes: Takes::Word { default }, description }
+    Setting { name, value_type: SettingType::Word { default }, description }
 }
 
 /// The records of nodes that live; a dead node's memory is `null`.

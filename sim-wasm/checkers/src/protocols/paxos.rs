@@ -9,7 +9,7 @@ use crate::verdict::{Finding, Malformed};
 use crate::words::listed;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::settings::count;
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 /// The largest quorum that may be asked for.
 const QUORUM_MAX: u64 = 1_000;
@@ -32,7 +32,7 @@ pub(super) const CHECK: Check = Check {
         word("slot", "slot", "The field that names the instance of Paxos, if there are several."),
         Setting {
             name: "members",
-            takes: Takes::Words,
+            value_type: SettingType::Words,
             description: "The acceptors. If the list is empty, these are all nodes that have a record.",
         },
         count(

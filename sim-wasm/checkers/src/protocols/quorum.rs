@@ -6,7 +6,7 @@ use crate::evidence::{Evidence, Record};
 use crate::verdict::{Finding, Malformed};
 use crate::words::listed;
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Setting, Settings, Takes};
+use trace::{Setting, SettingType, Settings};
 
 pub(super) const CHECK: Check = Check {
     name: "quorum",
@@ -22,7 +22,7 @@ pub(super) const CHECK: Check = Check {
         word("n", "N", "The field with the number of replicas."),
         Setting {
             name: "writes_meet",
-            takes: Takes::Flag { default: true },
+            value_type: SettingType::Flag { default: true },
             description: "Whether any two write quorums must overlap too.",
         },
     ],

@@ -6,14 +6,18 @@ use super::words::Words;
 use crate::budget::{Budget, Spent};
 use crate::evidence::Evidence;
 use crate::verdict::{Anomaly, Failure, Finding, Malformed, Verdict};
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 /// What may be set about every check of this family.
 pub(super) const SETTINGS: &[Setting] = &[
-    Setting { name: "initial", takes: Takes::Anything, description: "The initial value of every key." },
+    Setting {
+        name: "initial",
+        value_type: SettingType::Anything,
+        description: "The initial value of every key.",
+    },
     Setting {
         name: "budget",
-        takes: Takes::Count { default: 200_000_000, least: 1, most: 1_000_000_000_000 },
+        value_type: SettingType::Count { default: 200_000_000, least: 1, most: 1_000_000_000_000 },
         description: "The most steps that the search may take.",
     },
 ];

@@ -9,7 +9,7 @@ use super::reading::{Fate, Transactions};
 use crate::budget::Budget;
 use crate::verdict::{Anomaly, Failure, Finding, Malformed, Verdict};
 use crate::words::listed;
-use trace::{Setting, Settings, Takes, Value, settings::count};
+use trace::{Setting, SettingType, Settings, Value, settings::count};
 
 /// What may be set about both.
 pub const SETTINGS: [Setting; 4] = [MODELS, ANOMALIES, BUDGET, CYCLES_MAX];
@@ -17,7 +17,7 @@ pub const SETTINGS: [Setting; 4] = [MODELS, ANOMALIES, BUDGET, CYCLES_MAX];
 /// The models.
 pub const MODELS: Setting = Setting {
     name: "models",
-    takes: Takes::Words,
+    value_type: SettingType::Words,
     description: "The consistency models that must hold, such as `serializable` or Adya's `PL-3`. Without models and anomalies, the \
            check uses `strict-serializable`.",
 };
@@ -25,7 +25,7 @@ pub const MODELS: Setting = Setting {
 /// The anomalies.
 pub const ANOMALIES: Setting = Setting {
     name: "anomalies",
-    takes: Takes::Words,
+    value_type: SettingType::Words,
     description: "Anomalies that must not happen, such as `G1a`, or groups of them, such as `G1`. You can use them instead of models, or \
            in addition.",
 };

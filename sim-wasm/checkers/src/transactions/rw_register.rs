@@ -10,7 +10,7 @@ use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, Malformed};
 use std::collections::BTreeMap;
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 /// The check.
 pub const CHECK: Check = Check {
@@ -34,11 +34,11 @@ pub const CHECK: Check = Check {
 };
 
 const fn flag(name: &'static str, description: &'static str) -> Setting {
-    Setting { name, takes: Takes::Flag { default: false }, description }
+    Setting { name, value_type: SettingType::Flag { default: false }, description }
 }
 
 const fn anything(name: &'static str, description: &'static str) -> Setting {
-    Setting { name, takes: Takes::Anything, description }
+    Setting { name, value_type: SettingType::Anything, description }
 }
 
 const SETTINGS: [Setting; 10] = [

@@ -184,7 +184,7 @@ fn other(value: &mut Value, stays_a_number: bool, dice: &mut Dice) {
 
 /// What brute force finds: whether an order explains all, and how many that happened an order can explain.
 pub struct Judged {
-    pub holds: bool,
+    pub is_valid: bool,
     pub longest: usize,
     pub closed: usize,
 }
@@ -197,7 +197,7 @@ pub fn judged(model: &str, history: &History, in_real_time: bool) -> Judged {
     let mut force = Force { model, history, operations, in_real_time, longest: 0 };
     let mut taken = vec![false; force.operations.len()];
     force.go_on(&mut taken, &[], 0);
-    Judged { holds: force.longest == closed, longest: force.longest, closed }
+    Judged { is_valid: force.longest == closed, longest: force.longest, closed }
 }
 
 struct Force<'a> {

@@ -26,14 +26,14 @@ fn holders(dice: &mut Dice) -> Vec<Record> {
         let mut pairs = lock(dice, locks);
         let key = pairs.first().map_or_else(String::new, |(_, name)| name.to_json());
         let is_free = held.iter().all(|(lock, holder)| *lock != key || *holder == who);
-        let takes = if dice.falls(chaos, 20) { dice.falls(1, 2) } else { is_free && dice.falls(2, 3) };
+        let acquires = if dice.falls(chaos, 20) { dice.falls(1, 2) } else { is_free && dice.falls(2, 3) };
         held.retain(|(lock, holder)| *lock != key || *holder != who);
-        if takes {
+        if acquires {
             held.push((key, who));
         }
         let event = if dice.falls(1, 10) {
             "asked"
-        } else if takes {
+        } else if acquires {
             "acquired"
         } else {
             "released"

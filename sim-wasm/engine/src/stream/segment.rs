@@ -65,7 +65,7 @@ pub enum What {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Receiver {
     /// A process that runs, or one that stands still: segments reach its machine all the same.
-    Takes {
+    Up {
         /// Whether it accepts connections; asked for [`What::Open`] alone.
         accepts: bool,
     },

@@ -15,7 +15,7 @@ impl Streams {
     /// choice has.
     pub fn depart(&mut self, choose: &mut dyn FnMut(ConnectionId, Side, u64, u64) -> u64) -> Option<Segment> {
         while let Some((socket, what)) = self.control.pop_front() {
-            if self.still_holds(socket, &what) {
+            if self.is_still_valid(socket, &what) {
                 return Some(self.numbered(socket, what));
             }
         }
@@ -59,8 +59,8 @@ impl Streams {
         let socket = Socket { connection: segment.connection, side: segment.from.other() };
         match (segment.what, receiver) {
             (What::Reset, _) => self.was_reset(socket),
-            (What::Open, Receiver::Takes { accepts }) => self.was_called(socket, segment.number, accepts),
-            (what, Receiver::Takes { .. }) => self.take(socket, segment.number, what),
+            (What::Open, Receiver::Up { accepts }) => self.was_called(socket, segment.number, accepts),
+            (what, Receiver::Up { .. }) => self.take(socket, segment.number, what),
             (What::Refused, Receiver::Gone) => {}
             (_, Receiver::Gone) => self.found_nobody(socket),
         }
@@ -92,7 +92,7 @@ impl Streams {
     }
 
     /// Whether a segment is still to be sent for its end, which may have changed since.
-    fn still_holds(&self, socket: Socket, what: &What) -> bool {
+    fn is_still_valid(&self, socket: Socket, what: &What) -> bool {
         match what {
             What::Open => self.state(socket) == State::Opening,
             What::Opened => self.state(socket) == State::Open,

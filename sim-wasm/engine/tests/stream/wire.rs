@@ -7,7 +7,7 @@ pub const ANNA: ProcessId = ProcessId(0);
 pub const BORIS: ProcessId = ProcessId(1);
 
 /// Someone who runs and accepts.
-pub const TAKES: Receiver = Receiver::Takes { accepts: true };
+pub const LISTENING: Receiver = Receiver::Up { accepts: true };
 
 /// Buffers of ten bytes, cut into segments of four.
 pub const SMALL: StreamRules =
@@ -35,7 +35,7 @@ pub fn flow(streams: &mut Streams) {
         if segments.is_empty() {
             return;
         }
-        segments.into_iter().for_each(|segment| streams.arrive(segment, TAKES));
+        segments.into_iter().for_each(|segment| streams.arrive(segment, LISTENING));
     }
 }
 

@@ -67,12 +67,12 @@ impl Store {
             (Operation::Cas { from, to, .. }, Some(value)) if from == value => {
                 Ok((done("cas_ok", None), Some(to)))
             }
-            (Operation::Cas { from, .. }, Some(value)) => Err(self.holds_another(command, from, value)),
+            (Operation::Cas { from, .. }, Some(value)) => Err(self.mismatch_error(command, from, value)),
             (Operation::Read | Operation::Cas { .. }, None) => Err(self.no_key(command)),
         }
     }
 
-    fn holds_another(self, command: &KvCommand<'_>, from: &Value, value: &Value) -> Refusal {
+    fn mismatch_error(self, command: &KvCommand<'_>, from: &Value, value: &Value) -> Refusal {
         let (key, value, from) = (shown(command.name), shown(value), shown(from));
         let text = format!("key {key} holds {value}{}, and not {from}: nothing was changed", self.place);
         Refusal { code: Code::PreconditionFailed, text }

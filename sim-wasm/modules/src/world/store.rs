@@ -16,7 +16,7 @@
 use crate::kit::{Fields, Message, NodeContext, Program, Runs};
 use crate::{Module, Role};
 use std::collections::BTreeMap;
-use trace::{Setting, Takes, Value};
+use trace::{Setting, SettingType, Value};
 
 /// The module.
 pub const MODULE: Module = Module {
@@ -29,7 +29,7 @@ pub const MODULE: Module = Module {
     role: Role::Service,
     settings: &[Setting {
         name: "cells",
-        takes: Takes::Anything,
+        value_type: SettingType::Anything,
         description: "the first entries, as `{key: [value, version]}`",
     }],
     make: |settings| {

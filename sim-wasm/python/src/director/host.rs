@@ -139,7 +139,7 @@ impl DirectorHost<'_> {
             Cue::Start => {}
             Cue::Time { token } => self.time_has_come(token),
             Cue::Message { client, from, to, payload, event, .. } => {
-                if !self.load_takes(client, payload) {
+                if !self.deliver_to_load(client, payload) {
                     self.arrive(client, (from, to), payload, event);
                 }
             }

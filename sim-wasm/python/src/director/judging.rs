@@ -82,8 +82,8 @@ impl DirectorHost<'_> {
 
     pub(super) fn note_check(&mut self, args: &CallArgs) -> Done {
         let name = word(args.arg(0), "a check's name")?;
-        let holds = args.arg(1).is_some_and(|ok| ok.is_truthy());
-        let verdict = if holds {
+        let passed = args.arg(1).is_some_and(|ok| ok.is_truthy());
+        let verdict = if passed {
             Verdict::Holds
         } else {
             let message = unmarked(&word(args.arg(2), "what a check says")?);
@@ -335,7 +335,7 @@ fn render_check(check: &Check, text: &mut String) {
         text.push_str("\n| option | default | meaning |\n| --- | --- | --- |\n");
     }
     for setting in check.settings {
-        let default = setting.takes.default();
+        let default = setting.value_type.default();
         let _ = writeln!(text, "| `{}` | `{default}` | {} |", as_argument(setting.name), setting.description);
     }
 }

@@ -105,7 +105,7 @@ impl DirectorHost<'_> {
     }
 
     /// A message came to a client; tells whether that client is a load's.
-    pub(super) fn load_takes(&mut self, client: ProcessId, payload: &Arc<Payload>) -> bool {
+    pub(super) fn deliver_to_load(&mut self, client: ProcessId, payload: &Arc<Payload>) -> bool {
         let mut loads = self.state.loads.held.iter_mut();
         let taken = loads.any(|held| held.load.on_message(client, payload, self.world));
         if taken {
@@ -338,7 +338,7 @@ pub fn render_workloads() -> String {
             text.push_str("\n| option | unless said | what it is |\n| --- | --- | --- |\n");
         }
         for setting in workload.settings {
-            let default: Value = setting.takes.default();
+            let default: Value = setting.value_type.default();
             let _ = writeln!(text, "| `{}` | `{default}` | {} |", setting.name, setting.description);
         }
     }

@@ -66,7 +66,7 @@ impl Reads {
     fn of(check: &Check, options: &[(String, Value)]) -> Self {
         let value = |setting: &Setting| {
             let option = options.iter().find(|(name, _)| name == setting.name);
-            option.map_or_else(|| setting.takes.default(), |(_, value)| value.clone())
+            option.map_or_else(|| setting.value_type.default(), |(_, value)| value.clone())
         };
         let mut words = Vec::new();
         check.settings.iter().for_each(|setting| add_words(&value(setting), &mut words));

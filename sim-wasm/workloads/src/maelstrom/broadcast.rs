@@ -2,11 +2,11 @@
 
 use crate::draws::Draws;
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field};
+use crate::rpc::{FieldType, Rpc, field};
 use crate::topology::{TOPOLOGIES, Topology};
 use crate::workload::{Caller, PlannedRequest, Workload, body, int};
 use trace::Value;
-use trace::{Setting, Takes};
+use trace::{Setting, SettingType};
 
 pub const INFO: Info = Info {
     name: "broadcast",
@@ -14,7 +14,7 @@ pub const INFO: Info = Info {
            numbers 0, 1, 2, ..., and half read the values of a node. At the end every client reads once more.",
     settings: &[Setting {
         name: "topology",
-        takes: Takes::Choice { default: "grid", of: &TOPOLOGIES },
+        value_type: SettingType::Choice { default: "grid", of: &TOPOLOGIES },
         description: "which nodes are neighbours; tree means tree2",
     }],
     rpcs: RPCS,
@@ -29,20 +29,24 @@ const RPCS: &[Rpc] = &[
     Rpc {
         name: "topology",
         description: "Sends the neighbours of each node. A node with several clients receives it several times.",
-        request: &[field("topology", Holds::Map, "for each node's name, a list of its neighbours' names")],
+        request: &[field(
+            "topology",
+            FieldType::Map,
+            "for each node's name, a list of its neighbours' names",
+        )],
         reply: &[],
     },
     Rpc {
         name: "broadcast",
         description: "Asks the node to spread a value to all nodes.",
-        request: &[field("message", Holds::Any, "the value, a number that no other broadcast uses")],
+        request: &[field("message", FieldType::Any, "the value, a number that no other broadcast uses")],
         reply: &[],
     },
     Rpc {
         name: "read",
         description: "Requests all values that the node has.",
         request: &[],
-        reply: &[field("messages", Holds::List, "the values, in any order")],
+        reply: &[field("messages", FieldType::List, "the values, in any order")],
     },
 ];
 

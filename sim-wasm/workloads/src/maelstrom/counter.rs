@@ -2,7 +2,7 @@
 
 use crate::draws::Draws;
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field};
+use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{Caller, PlannedRequest, Workload, body};
 use trace::Value;
 
@@ -28,14 +28,18 @@ const RPCS: &[Rpc] = &[
     Rpc {
         name: "add",
         description: "Adds to the counter.",
-        request: &[field("delta", Holds::Int, "the number to add; only pn-counter uses negative numbers")],
+        request: &[field(
+            "delta",
+            FieldType::Int,
+            "the number to add; only pn-counter uses negative numbers",
+        )],
         reply: &[],
     },
     Rpc {
         name: "read",
         description: "Requests the value of the counter.",
         request: &[],
-        reply: &[field("value", Holds::Int, "the sum of all additions that the node knows")],
+        reply: &[field("value", FieldType::Int, "the sum of all additions that the node knows")],
     },
 ];
 

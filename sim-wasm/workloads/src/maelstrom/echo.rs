@@ -2,7 +2,7 @@
 
 use crate::draws::Draws;
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field};
+use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{Caller, Workload, body};
 use trace::Value;
 
@@ -18,8 +18,8 @@ pub const INFO: Info = Info {
 const RPCS: &[Rpc] = &[Rpc {
     name: "echo",
     description: "Requests the same value back.",
-    request: &[field("echo", Holds::Any, "the value to send back, a string")],
-    reply: &[field("echo", Holds::Any, "the same value")],
+    request: &[field("echo", FieldType::Any, "the value to send back, a string")],
+    reply: &[field("echo", FieldType::Any, "the same value")],
 }];
 
 /// How many texts there are.

@@ -2,7 +2,7 @@
 
 use crate::draws::Draws;
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field};
+use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{Caller, PlannedRequest, Workload, body, int};
 use trace::Value;
 
@@ -19,14 +19,14 @@ const RPCS: &[Rpc] = &[
     Rpc {
         name: "add",
         description: "Adds an element.",
-        request: &[field("element", Holds::Any, "the element, a number that no other add uses")],
+        request: &[field("element", FieldType::Any, "the element, a number that no other add uses")],
         reply: &[],
     },
     Rpc {
         name: "read",
         description: "Requests all elements.",
         request: &[],
-        reply: &[field("value", Holds::List, "the elements, in any order")],
+        reply: &[field("value", FieldType::List, "the elements, in any order")],
     },
 ];
 

@@ -6,7 +6,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::pool::{KeyPool, Touch};
-use crate::rpc::{Holds, Rpc, field};
+use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body, type_of};
 use std::collections::BTreeMap;
 use trace::settings::count;
@@ -61,31 +61,31 @@ const RPCS: &[Rpc] = &[
         name: "send",
         description: "Appends a message to the log of a key.",
         request: &[
-            field("key", Holds::Text, "the key"),
-            field("msg", Holds::Any, "the message, a number that no other message of this key uses"),
+            field("key", FieldType::Text, "the key"),
+            field("msg", FieldType::Any, "the message, a number that no other message of this key uses"),
         ],
-        reply: &[field("offset", Holds::Int, "the position in the log")],
+        reply: &[field("offset", FieldType::Int, "the position in the log")],
     },
     Rpc {
         name: "poll",
         description: "Requests messages of some keys, starting at the given offsets. The node decides how many it \
                returns.",
-        request: &[field("offsets", Holds::Map, "for each key, the first offset to return")],
-        reply: &[field("msgs", Holds::Map, "for each key, a list of [offset, message], in order")],
+        request: &[field("offsets", FieldType::Map, "for each key, the first offset to return")],
+        reply: &[field("msgs", FieldType::Map, "for each key, a list of [offset, message], in order")],
     },
     Rpc {
         name: "commit_offsets",
         description: "Commits offsets: the messages up to them are processed.",
-        request: &[field("offsets", Holds::Map, "for each key, the last processed offset")],
+        request: &[field("offsets", FieldType::Map, "for each key, the last processed offset")],
         reply: &[],
     },
     Rpc {
         name: "list_committed_offsets",
         description: "Requests the committed offsets. The client continues from there.",
-        request: &[field("keys", Holds::List, "the keys")],
+        request: &[field("keys", FieldType::List, "the keys")],
         reply: &[field(
             "offsets",
-            Holds::Map,
+            FieldType::Map,
             "for each key, its last committed offset; keys without one are left out",
         )],
     },

@@ -2,7 +2,7 @@
 
 use crate::draws::Draws;
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field};
+use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{Caller, Workload, body, int};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::settings::count;
@@ -45,15 +45,15 @@ const RPCS: &[Rpc] = &[
     Rpc {
         name: "read",
         description: "Requests the value of a key. Error 20 (key does not exist) if there is none.",
-        request: &[field("key", Holds::Any, "the key, a number")],
-        reply: &[field("value", Holds::Any, "the value")],
+        request: &[field("key", FieldType::Any, "the key, a number")],
+        reply: &[field("value", FieldType::Any, "the value")],
     },
     Rpc {
         name: "write",
         description: "Sets the value of a key.",
         request: &[
-            field("key", Holds::Any, "the key, a number"),
-            field("value", Holds::Any, "the new value"),
+            field("key", FieldType::Any, "the key, a number"),
+            field("value", FieldType::Any, "the new value"),
         ],
         reply: &[],
     },
@@ -62,9 +62,9 @@ const RPCS: &[Rpc] = &[
         description: "Sets the value of a key if the current value is `from`. Otherwise error 20 (key does not \
                exist) or 22 (precondition failed).",
         request: &[
-            field("key", Holds::Any, "the key, a number"),
-            field("from", Holds::Any, "the expected current value"),
-            field("to", Holds::Any, "the new value"),
+            field("key", FieldType::Any, "the key, a number"),
+            field("from", FieldType::Any, "the expected current value"),
+            field("to", FieldType::Any, "the new value"),
         ],
         reply: &[],
     },

@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::pool::{KeyPool, Touch};
-use crate::rpc::{Holds, Rpc, field};
+use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{Caller, Workload, body, int};
 use trace::Value;
 use trace::{Setting, settings::count};
@@ -18,8 +18,8 @@ pub const LIST_APPEND: Info = Info {
         description: "Executes all operations as one transaction. An operation is [\"r\", key, null] or \
                [\"append\", key, number]. In the response, the null of each read is replaced with the list \
                of the key, if it has one.",
-        request: &[field("txn", Holds::List, "the operations, in order")],
-        reply: &[field("txn", Holds::List, "the operations with their results")],
+        request: &[field("txn", FieldType::List, "the operations, in order")],
+        reply: &[field("txn", FieldType::List, "the operations with their results")],
     }],
     build: |settings| Txn::build("append", &LIST_APPEND, settings),
 };
@@ -34,8 +34,8 @@ pub const RW_REGISTER: Info = Info {
         description: "Executes all operations as one transaction. An operation is [\"r\", key, null] or [\"w\", \
                key, number]. In the response, the null of each read is replaced with the value of the key, \
                if it has one.",
-        request: &[field("txn", Holds::List, "the operations, in order")],
-        reply: &[field("txn", Holds::List, "the operations with their results")],
+        request: &[field("txn", FieldType::List, "the operations, in order")],
+        reply: &[field("txn", FieldType::List, "the operations with their results")],
     }],
     build: |settings| Txn::build("w", &RW_REGISTER, settings),
 };

@@ -2,7 +2,7 @@
 
 use crate::draws::Draws;
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field};
+use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{Caller, Workload, body};
 use trace::Value;
 
@@ -18,7 +18,7 @@ const RPCS: &[Rpc] = &[Rpc {
     name: "generate",
     description: "Requests a new ID.",
     request: &[],
-    reply: &[field("id", Holds::Any, "the ID, of any type")],
+    reply: &[field("id", FieldType::Any, "the ID, of any type")],
 }];
 
 #[derive(Debug, Clone)]

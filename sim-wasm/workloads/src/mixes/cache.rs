@@ -4,7 +4,7 @@
 use crate::draws::Draws;
 use crate::keys::{Keys, Shift};
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field, optional};
+use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::workload::{Caller, Workload, body, int};
 use trace::Value;
 use trace::settings::count;
@@ -56,22 +56,22 @@ const RPCS: &[Rpc] = &[
         description: "Requests the value of a key.",
         request: &[field(
             "key",
-            Holds::Text,
+            FieldType::Text,
             "the key: k0 is the most popular one at first; s0, s1, ... belong to a scan",
         )],
         reply: &[
-            field("value", Holds::Any, "the value, or null if there is none"),
-            optional("version", Holds::Int, "the version, if the node keeps versions"),
+            field("value", FieldType::Any, "the value, or null if there is none"),
+            optional("version", FieldType::Int, "the version, if the node keeps versions"),
         ],
     },
     Rpc {
         name: "put",
         description: "Sets the value of a key.",
         request: &[
-            field("key", Holds::Text, "the key"),
-            field("value", Holds::Any, "the value, a number that no other put uses"),
+            field("key", FieldType::Text, "the key"),
+            field("value", FieldType::Any, "the value, a number that no other put uses"),
         ],
-        reply: &[optional("version", Holds::Int, "the version, if the node keeps versions")],
+        reply: &[optional("version", FieldType::Int, "the version, if the node keeps versions")],
     },
 ];
 

@@ -2,7 +2,7 @@
 
 use crate::draws::Draws;
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field};
+use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{Caller, PlannedRequest, Workload, body};
 use trace::Value;
 
@@ -19,10 +19,10 @@ const RPCS: &[Rpc] = &[Rpc {
     description: "Requests the leader that the node knows.",
     request: &[],
     reply: &[
-        field("leader", Holds::Any, "the leader's name, or null if the node knows no leader"),
+        field("leader", FieldType::Any, "the leader's name, or null if the node knows no leader"),
         field(
             "term",
-            Holds::Int,
+            FieldType::Int,
             "the term of this leader: each term has at most one leader, and terms never decrease",
         ),
     ],

@@ -2,7 +2,7 @@
 
 use crate::draws::Draws;
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field, optional};
+use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::workload::{Caller, PlannedRequest, Workload, body, int};
 use trace::Value;
 use trace::settings::count;
@@ -41,7 +41,7 @@ const RPCS: &[Rpc] = &[
     Rpc {
         name: "create",
         description: "Creates an empty file. Error 21 (key already exists) if the file exists.",
-        request: &[field("path", Holds::Text, "/folder-0/file-0 and so on")],
+        request: &[field("path", FieldType::Text, "/folder-0/file-0 and so on")],
         reply: &[],
     },
     Rpc {
@@ -49,20 +49,20 @@ const RPCS: &[Rpc] = &[
         description: "Appends a whole record at a position that the node chooses. Error 20 (key does not exist) if \
                there is no such file.",
         request: &[
-            field("path", Holds::Text, "the file"),
-            field("data", Holds::Text, "the record: its number in <>, padded with dots, and a newline"),
+            field("path", FieldType::Text, "the file"),
+            field("data", FieldType::Text, "the record: its number in <>, padded with dots, and a newline"),
         ],
-        reply: &[optional("offset", Holds::Int, "the position in bytes from the beginning")],
+        reply: &[optional("offset", FieldType::Int, "the position in bytes from the beginning")],
     },
     Rpc {
         name: "read",
         description: "Requests the text of a file, starting at an offset. Error 20 (key does not exist) if there is \
                no such file.",
         request: &[
-            field("path", Holds::Text, "the file"),
-            field("offset", Holds::Int, "the first position, in bytes from the beginning"),
+            field("path", FieldType::Text, "the file"),
+            field("offset", FieldType::Int, "the first position, in bytes from the beginning"),
         ],
-        reply: &[field("data", Holds::Text, "the text up to the end of the file")],
+        reply: &[field("data", FieldType::Text, "the text up to the end of the file")],
     },
 ];
 

@@ -2,7 +2,7 @@
 
 use crate::draws::Draws;
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field, optional};
+use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body, type_of};
 use engine::Latency;
 use std::collections::BTreeMap;
@@ -46,19 +46,19 @@ const RPCS: &[Rpc] = &[
         name: "submit",
         description: "Submits a job. A job that is submitted again is still one job.",
         request: &[
-            field("job", Holds::Text, "the ID: job-0 and so on"),
-            field("tenant", Holds::Text, "the tenant: tenant-0 and so on"),
-            field("work_ms", Holds::Int, "the amount of work, in milliseconds of one worker"),
+            field("job", FieldType::Text, "the ID: job-0 and so on"),
+            field("tenant", FieldType::Text, "the tenant: tenant-0 and so on"),
+            field("work_ms", FieldType::Int, "the amount of work, in milliseconds of one worker"),
         ],
         reply: &[],
     },
     Rpc {
         name: "status",
         description: "Requests the state of a job. Error 20 (key does not exist) if there is no such job.",
-        request: &[field("job", Holds::Text, "its name")],
+        request: &[field("job", FieldType::Text, "its name")],
         reply: &[
-            field("state", Holds::Text, "waiting, running, done or failed; the last two are final"),
-            optional("result", Holds::Any, "the result, once the job is done"),
+            field("state", FieldType::Text, "waiting, running, done or failed; the last two are final"),
+            optional("result", FieldType::Any, "the result, once the job is done"),
         ],
     },
 ];

@@ -2,7 +2,7 @@
 
 use crate::draws::Draws;
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field};
+use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body, type_of};
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
@@ -43,17 +43,17 @@ const RPCS: &[Rpc] = &[
         name: "acquire",
         description: "Acquires a lock. Error 22 (precondition failed) if another client holds it.",
         request: &[
-            field("lock", Holds::Text, "its name"),
-            field("owner", Holds::Text, "the owner: the name of the client and its session"),
+            field("lock", FieldType::Text, "its name"),
+            field("owner", FieldType::Text, "the owner: the name of the client and its session"),
             field(
                 "lease_ms",
-                Holds::Int,
+                FieldType::Int,
                 "length of the lease in milliseconds; afterwards the lock is free again",
             ),
         ],
         reply: &[field(
             "token",
-            Holds::Int,
+            FieldType::Int,
             "the fencing token, higher than all earlier tokens of this lock",
         )],
     },
@@ -62,9 +62,9 @@ const RPCS: &[Rpc] = &[
         description: "Releases a lock. Error 22 (precondition failed) if this owner no longer holds it with this \
                token.",
         request: &[
-            field("lock", Holds::Text, "its name"),
-            field("owner", Holds::Text, "the owner"),
-            field("token", Holds::Int, "the token from the response to acquire"),
+            field("lock", FieldType::Text, "its name"),
+            field("owner", FieldType::Text, "the owner"),
+            field("token", FieldType::Int, "the token from the response to acquire"),
         ],
         reply: &[],
     },

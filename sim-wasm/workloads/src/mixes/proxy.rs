@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::keys::Keys;
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field};
+use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{Caller, Workload, body};
 use trace::Value;
 use trace::settings::count;
@@ -42,20 +42,20 @@ const RPCS: &[Rpc] = &[Rpc {
     name: "request",
     description: "An HTTP request, as a browser sends it. A response with any status below 600 counts as successful.",
     request: &[
-        field("method", Holds::Text, "GET or POST"),
-        field("path", Holds::Text, "/pages/0 (the most popular page) and so on; /orders for a POST"),
+        field("method", FieldType::Text, "GET or POST"),
+        field("path", FieldType::Text, "/pages/0 (the most popular page) and so on; /orders for a POST"),
         field(
             "headers",
-            Holds::Map,
+            FieldType::Map,
             "request-id (new for each request), user, and for a POST idempotency-key (the same in repeated \
             posts)",
         ),
-        field("text", Holds::Text, "the body of a POST; empty for a GET"),
+        field("text", FieldType::Text, "the body of a POST; empty for a GET"),
     ],
     reply: &[
-        field("status", Holds::Int, "the HTTP status, such as 200"),
-        field("headers", Holds::Map, "the headers of the response"),
-        field("text", Holds::Text, "the page, or the result of the order"),
+        field("status", FieldType::Int, "the HTTP status, such as 200"),
+        field("headers", FieldType::Map, "the headers of the response"),
+        field("text", FieldType::Text, "the page, or the result of the order"),
     ],
 }];
 

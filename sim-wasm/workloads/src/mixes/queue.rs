@@ -2,7 +2,7 @@
 
 use crate::draws::Draws;
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field, optional};
+use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body, type_of};
 use std::collections::BTreeSet;
 use trace::settings::count;
@@ -44,23 +44,27 @@ const RPCS: &[Rpc] = &[
     Rpc {
         name: "enqueue",
         description: "Puts a value into the queue.",
-        request: &[field("value", Holds::Any, "the value, a number that no other value uses")],
+        request: &[field("value", FieldType::Any, "the value, a number that no other value uses")],
         reply: &[],
     },
     Rpc {
         name: "dequeue",
         description: "Takes the next value out of the queue, or leases it until it is acknowledged.",
-        request: &[field("wait_ms", Holds::Int, "how long to wait if the queue is empty, in milliseconds")],
+        request: &[field(
+            "wait_ms",
+            FieldType::Int,
+            "how long to wait if the queue is empty, in milliseconds",
+        )],
         reply: &[
-            field("value", Holds::Any, "the value, or null if there was none in time"),
-            optional("receipt", Holds::Any, "the receipt for ack, if the value is only leased"),
+            field("value", FieldType::Any, "the value, or null if there was none in time"),
+            optional("receipt", FieldType::Any, "the receipt for ack, if the value is only leased"),
         ],
     },
     Rpc {
         name: "ack",
         description: "Acknowledges a value, so that no other client receives it. Error 20 (key does not exist) if \
                the receipt is no longer valid.",
-        request: &[field("receipt", Holds::Any, "the receipt that came with the value")],
+        request: &[field("receipt", FieldType::Any, "the receipt that came with the value")],
         reply: &[],
     },
 ];

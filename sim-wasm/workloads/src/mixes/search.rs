@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::keys::Keys;
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field, optional};
+use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::workload::{Caller, Workload, body, int};
 use trace::Value;
 use trace::settings::count;
@@ -39,27 +39,27 @@ const RPCS: &[Rpc] = &[
         name: "index",
         description: "Adds a document, or replaces the one with the same ID.",
         request: &[
-            field("id", Holds::Text, "d0 and so on"),
-            field("text", Holds::Text, "words with single spaces between them"),
+            field("id", FieldType::Text, "d0 and so on"),
+            field("text", FieldType::Text, "words with single spaces between them"),
         ],
-        reply: &[optional("version", Holds::Int, "the version, if the node keeps versions")],
+        reply: &[optional("version", FieldType::Int, "the version, if the node keeps versions")],
     },
     Rpc {
         name: "delete",
         description: "Deletes a document. This succeeds even if there is no such document.",
-        request: &[field("id", Holds::Text, "its name")],
-        reply: &[optional("version", Holds::Int, "the deleted version, if the node keeps versions")],
+        request: &[field("id", FieldType::Text, "its name")],
+        reply: &[optional("version", FieldType::Int, "the deleted version, if the node keeps versions")],
     },
     Rpc {
         name: "query",
         description: "Searches for documents that contain all the words.",
         request: &[
-            field("words", Holds::List, "one to three different words"),
-            field("size", Holds::Int, "largest number of hits"),
+            field("words", FieldType::List, "one to three different words"),
+            field("size", FieldType::Int, "largest number of hits"),
         ],
         reply: &[
-            field("hits", Holds::List, "the IDs of the documents, the best one first"),
-            optional("total", Holds::Int, "number of documents that contain the words"),
+            field("hits", FieldType::List, "the IDs of the documents, the best one first"),
+            optional("total", FieldType::Int, "number of documents that contain the words"),
         ],
     },
 ];

@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::keys::Keys;
 use crate::named::Info;
-use crate::rpc::{Holds, Rpc, field, optional};
+use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body};
 use engine::Latency;
 use std::collections::{BTreeMap, BTreeSet};
@@ -54,22 +54,26 @@ const RPCS: &[Rpc] = &[
         name: "publish",
         description: "Adds an event to the stream.",
         request: &[
-            field("key", Holds::Text, "k0 (the most popular key) and so on"),
-            field("event", Holds::Any, "the event, a number that no other event uses"),
-            field("at_ms", Holds::Int, "when it happened, in milliseconds of simulated time"),
+            field("key", FieldType::Text, "k0 (the most popular key) and so on"),
+            field("event", FieldType::Any, "the event, a number that no other event uses"),
+            field("at_ms", FieldType::Int, "when it happened, in milliseconds of simulated time"),
         ],
-        reply: &[optional("offset", Holds::Int, "the position in the stream")],
+        reply: &[optional("offset", FieldType::Int, "the position in the stream")],
     },
     Rpc {
         name: "fetch",
         description: "Requests events, starting at an offset.",
         request: &[
-            field("from", Holds::Int, "the first offset to return; 0 at the start"),
-            field("most", Holds::Int, "largest number of events"),
+            field("from", FieldType::Int, "the first offset to return; 0 at the start"),
+            field("most", FieldType::Int, "largest number of events"),
         ],
         reply: &[
-            field("events", Holds::List, "[offset, key, event, at_ms] for each event, in order of offset"),
-            field("next", Holds::Int, "the offset for the next request"),
+            field(
+                "events",
+                FieldType::List,
+                "[offset, key, event, at_ms] for each event, in order of offset",
+            ),
+            field("next", FieldType::Int, "the offset for the next request"),
         ],
     },
 ];

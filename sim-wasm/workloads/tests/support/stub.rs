@@ -5,7 +5,7 @@ use engine::{Context, Effect, Input, Process};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{Payload, ProcessId, Time, Value};
-use workloads::{Field, Holds, Rpc, WORKLOADS};
+use workloads::{Field, FieldType, Rpc, WORKLOADS};
 
 /// What it does with a request.
 #[derive(Debug, Clone)]
@@ -51,13 +51,13 @@ impl Stub {
 
 /// The request's own field of that name, or else as little as fits.
 fn something(field: &Field, request: &Value) -> Value {
-    let least = match field.holds {
-        Holds::Any => Value::Null,
-        Holds::Int => Value::Int(0),
-        Holds::Bool => Value::Bool(false),
-        Holds::Text => Value::text(""),
-        Holds::List => Value::List(Vec::new()),
-        Holds::Map => Value::Map(Vec::new()),
+    let least = match field.field_type {
+        FieldType::Any => Value::Null,
+        FieldType::Int => Value::Int(0),
+        FieldType::Bool => Value::Bool(false),
+        FieldType::Text => Value::text(""),
+        FieldType::List => Value::List(Vec::new()),
+        FieldType::Map => Value::Map(Vec::new()),
     };
     request.get(field.name).cloned().unwrap_or(least)
 }

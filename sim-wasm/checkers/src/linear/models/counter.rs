@@ -99,17 +99,17 @@ impl Model for Counter {
         named("counter", key)
     }
 
-    fn holds(&self, state: u32) -> String {
+    fn describe_state(&self, state: u32) -> String {
         format!("was at {}", self.sums.get(state))
     }
 
     fn objection(&self, state: u32, call: u32, name: &str) -> String {
-        let holds = self.holds(state);
+        let state_text = self.describe_state(state);
         match self.calls.get(call) {
-            Call::Read(value) => format!("returned {value}, but {name} {holds}"),
+            Call::Read(value) => format!("returned {value}, but {name} {state_text}"),
             Call::Add(delta, Some(actual)) => {
                 let sum = self.sums.get(state) + i128::from(*delta);
-                format!("of {delta} returned {actual} (expected {sum}, because {name} {holds})")
+                format!("of {delta} returned {actual} (expected {sum}, because {name} {state_text})")
             }
             Call::Add(delta, None) => format!("added {delta} to {name}"),
         }

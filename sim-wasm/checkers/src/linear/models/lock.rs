@@ -74,7 +74,7 @@ impl Model for Lock {
         named("lock", key)
     }
 
-    fn holds(&self, state: u32) -> String {
+    fn describe_state(&self, state: u32) -> String {
         match state.checked_sub(1) {
             None => "was free".to_owned(),
             Some(owner) => format!("was held by {}", self.owner(owner)),
@@ -151,12 +151,12 @@ impl Model for Semaphore {
         named("semaphore", key)
     }
 
-    fn holds(&self, state: u32) -> String {
+    fn describe_state(&self, state: u32) -> String {
         format!("had {} of {} free", self.permits - state, counted(self.permits, "permit"))
     }
 
     fn objection(&self, state: u32, call: u32, name: &str) -> String {
         let did = if call == ACQUIRE { "acquired" } else { "released" };
-        format!("{did} a permit, but {name} {}", self.holds(state))
+        format!("{did} a permit, but {name} {}", self.describe_state(state))
     }
 }

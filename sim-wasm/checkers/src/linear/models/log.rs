@@ -155,14 +155,14 @@ impl Model for Log {
         named("log", key)
     }
 
-    fn holds(&self, state: u32) -> String {
+    fn describe_state(&self, state: u32) -> String {
         let mut values: Vec<u32> = self.backwards(state).collect();
         values.reverse();
         if values.is_empty() { "was empty".to_owned() } else { format!("held {}", self.list(&values)) }
     }
 
     fn objection(&self, state: u32, call: u32, name: &str) -> String {
-        let holds = self.holds(state);
+        let state_text = self.describe_state(state);
         match self.calls.get(call) {
             Call::Append { value, offset } => {
                 let (text, next) = (self.format_value(*value), self.length(state));
@@ -177,7 +177,7 @@ impl Model for Log {
                 format!("returned {} for offset {offset}, but {name} held {there} there", describe(*value))
             }
             Call::ReadFrom { offset, values } => {
-                format!("returned {} from offset {offset} on, but {name} {holds}", self.list(values))
+                format!("returned {} from offset {offset} on, but {name} {state_text}", self.list(values))
             }
         }
     }

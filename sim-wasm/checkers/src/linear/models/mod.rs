@@ -13,7 +13,7 @@ mod together;
 use super::special::Container;
 use crate::history::Operation;
 use crate::verdict::Malformed;
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 
 pub(super) use together::Together;
 
@@ -21,7 +21,7 @@ pub(super) use together::Together;
 pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: "model",
-        takes: Takes::Choice {
+        value_type: SettingType::Choice {
             default: "cas-register",
             of: &[
                 "register",
@@ -41,30 +41,30 @@ pub(super) const SETTINGS: &[Setting] = &[
     },
     Setting {
         name: "initial",
-        takes: Takes::Anything,
+        value_type: SettingType::Anything,
         description: "The initial value of a register, a key or a counter. Without it, a register holds null, a key holds the value of \
                `absent`, and a counter starts at 0.",
     },
     Setting {
         name: "absent",
-        takes: Takes::Anything,
+        value_type: SettingType::Anything,
         description: "The value that `get` of the model `kv` returns for a missing key: null, or \"\" for stores that don't distinguish \
                the two.",
     },
     Setting {
         name: "appends",
-        takes: Takes::Choice { default: "text", of: &["text", "list"] },
+        value_type: SettingType::Choice { default: "text", of: &["text", "list"] },
         description: "What `append` of the model `kv` does with a text: \"text\" adds it to the end of a text, \"list\" adds it to a \
                list as a new item. Other values are always added as an item.",
     },
     Setting {
         name: "permits",
-        takes: Takes::Count { default: 1, least: 1, most: 1_000_000 },
+        value_type: SettingType::Count { default: 1, least: 1, most: 1_000_000 },
         description: "How many permits a semaphore has.",
     },
     Setting {
         name: "budget",
-        takes: Takes::Count { default: 2_000_000, least: 1, most: 1_000_000_000 },
+        value_type: SettingType::Count { default: 2_000_000, least: 1, most: 1_000_000_000 },
         description: "The most steps that the search may take. One step tries one operation.",
     },
 ];
@@ -123,7 +123,7 @@ pub(super) trait Model: StateMachine {
     fn name(&self, key: Option<&Value>) -> String;
 
     /// The rest of that sentence: what it held.
-    fn holds(&self, state: u32) -> String;
+    fn describe_state(&self, state: u32) -> String;
 
     /// Why a call cannot come next, as a sentence whose subject is the call: `returned 4, but ...`.
     fn objection(&self, state: u32, call: u32, name: &str) -> String;

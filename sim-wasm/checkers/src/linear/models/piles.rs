@@ -194,7 +194,7 @@ impl Model for Pile {
         named(self.kind.name, key)
     }
 
-    fn holds(&self, state: u32) -> String {
+    fn describe_state(&self, state: u32) -> String {
         let items = self.states.get(state);
         let text = listed(items.iter().rev().map(|item| self.values.value(*item)));
         match items.len() {

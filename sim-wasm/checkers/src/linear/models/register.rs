@@ -194,27 +194,31 @@ impl Model for Register {
         }
     }
 
-    fn holds(&self, state: u32) -> String {
+    fn describe_state(&self, state: u32) -> String {
         format!("held {}", self.format_value(state))
     }
 
     fn objection(&self, state: u32, call: u32, name: &str) -> String {
-        let holds = self.holds(state);
+        let state_text = self.describe_state(state);
         match *self.calls.get(call) {
             Call::Read(value) => {
-                format!("returned {}, but {name} {holds}{}", self.format_value(value), self.unwritten(value))
+                format!(
+                    "returned {}, but {name} {state_text}{}",
+                    self.format_value(value),
+                    self.unwritten(value)
+                )
             }
             Call::Cas { from, to, .. } => {
                 let unwritten = self.unwritten(from);
                 format!(
-                    "changed {} to {}, but {name} {holds}{unwritten}",
+                    "changed {} to {}, but {name} {state_text}{unwritten}",
                     self.format_value(from),
                     self.format_value(to)
                 )
             }
             Call::Append(item) => {
                 format!(
-                    "appended {}, but {name} {holds}, which can't be appended to",
+                    "appended {}, but {name} {state_text}, which can't be appended to",
                     self.format_value(item)
                 )
             }

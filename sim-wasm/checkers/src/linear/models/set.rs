@@ -125,7 +125,7 @@ impl Set {
             (true, _) => has,
             (false, false) => format!("{lacks} and {has}"),
         };
-        format!("returned {text}, but {name} {}: {why}", self.holds(state))
+        format!("returned {text}, but {name} {}: {why}", self.describe_state(state))
     }
 }
 
@@ -211,7 +211,7 @@ impl Model for Set {
         named("set", key)
     }
 
-    fn holds(&self, state: u32) -> String {
+    fn describe_state(&self, state: u32) -> String {
         let members = self.members(state);
         if members.is_empty() {
             "was empty".to_owned()

@@ -20,7 +20,7 @@ use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
 use crate::verdict::{Anomaly, Failure, Finding, Malformed, Verdict};
 use trace::settings::count;
-use trace::{Setting, Settings, Takes, Value};
+use trace::{Setting, SettingType, Settings, Value};
 use views::{Part, Views};
 
 /// The checks of Raft.
@@ -58,7 +58,7 @@ const SETTINGS: &[Setting] = &[
     count("first", 1, (0, 1), "The index of the first log entry: 1 as in the paper, or 0."),
     Setting {
         name: "durable",
-        takes: Takes::Flag { default: false },
+        value_type: SettingType::Flag { default: false },
         description: "Whether nodes save the commit index to disk. Then it must not decrease after a restart either.",
     },
 ];

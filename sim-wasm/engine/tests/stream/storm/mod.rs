@@ -299,7 +299,7 @@ impl Storm {
         let (_, to) = self.streams.ends(&self.flights[index].segment);
         let accepts = !(self.weather.refuses && self.once_in(2));
         let receiver = match self.machines[to.index()] {
-            Machine::Runs => Receiver::Takes { accepts },
+            Machine::Runs => Receiver::Up { accepts },
             Machine::Crashed | Machine::Dark => Receiver::Gone,
         };
         let flight = &mut self.flights[index];

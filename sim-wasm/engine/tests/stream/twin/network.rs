@@ -56,18 +56,18 @@ impl Twin {
                 }
                 _ => self.fall(socket, ModelEndpointState::Reset, Notice::Reset),
             },
-            (What::Open, Receiver::Takes { accepts }) if self.state(socket) == ModelEndpointState::Absent => {
+            (What::Open, Receiver::Up { accepts }) if self.state(socket) == ModelEndpointState::Absent => {
                 self.called(socket, accepts);
                 self.out(sender).arrive(number);
             }
-            (What::Open, Receiver::Takes { .. }) | (What::Refused, Receiver::Gone) => {}
+            (What::Open, Receiver::Up { .. }) | (What::Refused, Receiver::Gone) => {}
             (_, Receiver::Gone) => self.expect_reset(socket),
-            (_, Receiver::Takes { .. }) if self.is_open(socket) => {
+            (_, Receiver::Up { .. }) if self.is_open(socket) => {
                 self.out(sender).arrive(number);
                 self.opened(socket);
             }
-            (_, Receiver::Takes { .. }) if self.spent(socket) => {}
-            (_, Receiver::Takes { .. }) => self.expect_reset(socket),
+            (_, Receiver::Up { .. }) if self.spent(socket) => {}
+            (_, Receiver::Up { .. }) => self.expect_reset(socket),
         }
     }
 

@@ -12,7 +12,7 @@ const EPOCH: i64 = 1_704_067_200_000_000;
 
 #[derive(Debug, Clone, Default)]
 pub struct Clerk {
-    holds: Vec<Value>,
+    values: Vec<Value>,
     /// Its peers, as they were when it began.
     known: Vec<ProcessId>,
     working: BTreeMap<u64, IncomingRequest>,
@@ -23,7 +23,7 @@ impl Clerk {
     fn message(&mut self, request: IncomingRequest, context: &mut Context<'_>) {
         let value = request.value.clone();
         match request.kind.as_str() {
-            "put" | "note" => self.holds.push(value),
+            "put" | "note" => self.values.push(value),
             "tell" => self.replicate(&peers(context), value, context),
             "greet" => self.replicate(&self.known.clone(), value, context),
             "pass" => self.pass(value, context),
@@ -43,7 +43,7 @@ impl Clerk {
         let clock = context.clock.0 as i64 - EPOCH;
         let uncertainty = context.uncertainty.0 as i64;
         match request.kind.as_str() {
-            "read" => vec![("holds", Value::List(self.holds.clone()))],
+            "read" => vec![("holds", Value::List(self.values.clone()))],
             "clock" => vec![("clock", Value::Int(clock))],
             "interval" => vec![
                 ("earliest", Value::Int(clock - uncertainty)),
@@ -55,7 +55,7 @@ impl Clerk {
 
     fn replicate(&mut self, whom: &[ProcessId], value: Value, context: &mut Context<'_>) {
         whom.iter().for_each(|peer| send_value(*peer, "note", &value, context));
-        self.holds.push(value);
+        self.values.push(value);
     }
 
     /// Hands a value to the next member, who hands it on.
@@ -64,7 +64,7 @@ impl Clerk {
         if let Some(next) = peers(context).into_iter().find(|node| *node > me) {
             send_value(next, "pass", &value, context);
         }
-        self.holds.push(value);
+        self.values.push(value);
     }
 
     /// Computes for as many milliseconds as it is told, then answers.

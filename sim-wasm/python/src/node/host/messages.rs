@@ -15,7 +15,7 @@ use trace::{Payload, ProcessId, Severity, Time, Value};
 const NAME_CHARS_MAX: usize = 80;
 
 /// Reading a byte of a message from the interpreter's values takes as long as handling so many of a file.
-const TAKES_AS_LONG_AS: usize = 4;
+const MESSAGE_COST_FACTOR: usize = 4;
 
 impl NodeHost<'_> {
     pub(super) fn send(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
@@ -56,7 +56,7 @@ impl NodeHost<'_> {
         };
         let body =
             from_python(body).map_err(|why| (ExcType::TypeError, format!("a message cannot hold {why}")))?;
-        self.handles(TAKES_AS_LONG_AS * body.footprint());
+        self.handles(MESSAGE_COST_FACTOR * body.footprint());
         let to = self.directory.id(name).ok_or_else(|| (ExcType::ValueError, self.nobody(name)))?;
         Ok((to, body))
     }
