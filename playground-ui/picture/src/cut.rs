@@ -18,11 +18,12 @@ pub enum CutShape {
 pub fn shape_of_cut(links: &[(ProcessId, ProcessId)]) -> CutShape {
     let cut: BTreeSet<_> = links.iter().copied().collect();
     let mut groups: Vec<Vec<ProcessId>> = Vec::new();
-    for member in links.iter().flat_map(|(a, b)| [*a, *b]).collect::<BTreeSet<_>>() {
-        let hears = |other: &ProcessId| !cut.contains(&(member, *other)) && !cut.contains(&(*other, member));
+    for process in links.iter().flat_map(|(a, b)| [*a, *b]).collect::<BTreeSet<_>>() {
+        let hears =
+            |other: &ProcessId| !cut.contains(&(process, *other)) && !cut.contains(&(*other, process));
         match groups.iter_mut().find(|group| group.iter().all(hears)) {
-            Some(group) => group.push(member),
-            None => groups.push(vec![member]),
+            Some(group) => group.push(process),
+            None => groups.push(vec![process]),
         }
     }
     if groups.len() > 1 && is_partition(&groups, &cut) {

@@ -22,7 +22,7 @@ impl World {
         for effect in effects.drain(..) {
             self.effect(process, event, effect);
             // The dead do nothing more.
-            if self.aborted || !self.members[process.index()].is_alive() {
+            if self.aborted || !self.processes[process.index()].is_alive() {
                 break;
             }
         }
@@ -33,18 +33,18 @@ impl World {
             Effect::Send { to, payload } => self.send_checked(process, event, (process, to), payload),
             Effect::SendAs { from, to, payload } => self.send_checked(process, event, (from, to), payload),
             Effect::SetTimer { token, after } => {
-                let at = self.now + self.members[process.index()].clock.until(after);
+                let at = self.now + self.processes[process.index()].clock.until(after);
                 self.set_timer(process, token, at, event);
             }
             Effect::CancelTimer { token } => self.cancel_timer(process, token),
             Effect::Work { token, cost } => {
                 let now = self.now;
-                let at = self.members[process.index()].cores.book(now, cost);
+                let at = self.processes[process.index()].cores.book(now, cost);
                 self.set_timer(process, token, at, event);
             }
             Effect::Sync { file, token } => self.sync(process, token, file, event),
             Effect::Disk { op, file, bytes } => {
-                self.members[process.index()].drive.commit_operation();
+                self.processes[process.index()].drive.commit_operation();
                 self.disk_did(process, op, file, bytes);
             }
             Effect::Log(text) => self.log_line(process, event, text),
@@ -69,20 +69,20 @@ impl World {
 
     fn set_timer(&mut self, process: ProcessId, token: u64, at: Time, set_by: EventId) {
         self.cancel_timer(process, token);
-        let incarnation = self.members[process.index()].incarnation;
+        let incarnation = self.processes[process.index()].incarnation;
         let ticket = self.queue.push(at, Planned::Timer { process, incarnation, token, set_by });
-        self.members[process.index()].timers.insert(token, ticket);
+        self.processes[process.index()].timers.insert(token, ticket);
     }
 
     fn cancel_timer(&mut self, process: ProcessId, token: u64) {
-        let member = &mut self.members[process.index()];
-        if let Some(ticket) = member.timers.remove(&token) {
+        let entry = &mut self.processes[process.index()];
+        if let Some(ticket) = entry.timers.remove(&token) {
             self.queue.cancel(ticket);
-        } else if !member.inbox.is_empty() {
+        } else if !entry.inbox.is_empty() {
             // It came while its process was held up, and has not been handled yet.
             let is_it =
                 |planned: &Planned| matches!(planned, Planned::Timer { token: other, .. } if *other == token);
-            member.inbox.retain(|planned| !is_it(planned));
+            entry.inbox.retain(|planned| !is_it(planned));
         }
     }
 
@@ -107,17 +107,17 @@ impl World {
         }
         if !self.watches.is_empty() {
             self.seen(Seen::Sent { from, to, payload: &payload }, true);
-            if !self.members[process.index()].is_alive() {
+            if !self.processes[process.index()].is_alive() {
                 return;
             }
         }
-        if self.members[process.index()].liar.is_none() {
+        if self.processes[process.index()].liar.is_none() {
             self.put_on_wire(from, to, payload, from != process);
             return;
         }
         for (name, payload) in self.lie(from, to, payload) {
             // One of its lies may be the moment of its death.
-            if self.members[process.index()].is_alive() {
+            if self.processes[process.index()].is_alive() {
                 self.put_on_wire(name, to, payload, from != process);
             }
         }
@@ -138,18 +138,18 @@ impl World {
     /// Plans the end of a sync: a disk does one after the other.
     fn sync(&mut self, process: ProcessId, token: u64, file: String, requested_by: EventId) {
         self.disk_did(process, DiskOp::Sync, file.clone(), 0);
-        if !self.members[process.index()].is_alive() {
+        if !self.processes[process.index()].is_alive() {
             return;
         }
         let now = self.now;
-        let member = &mut self.members[process.index()];
-        if !member.is_alive() {
+        let entry = &mut self.processes[process.index()];
+        if !entry.is_alive() {
             return;
         }
-        let duration = member.drive.disk().rules().sync_time;
-        member.disk_free_at = member.disk_free_at.max(now) + duration;
-        let (incarnation, at) = (member.incarnation, member.disk_free_at);
-        let ticket = member.drive.disk_mut().begin_sync(&file);
+        let duration = entry.drive.disk().rules().sync_time;
+        entry.disk_free_at = entry.disk_free_at.max(now) + duration;
+        let (incarnation, at) = (entry.incarnation, entry.disk_free_at);
+        let ticket = entry.drive.disk_mut().begin_sync(&file);
         let synced = Synced { process, incarnation, token, file, ticket, requested_by };
         self.queue.push(at, Planned::Synced(Box::new(synced)));
     }

@@ -201,14 +201,14 @@ impl World {
 
     /// Kills a process in a certain way.
     pub fn kill_with(&mut self, process: ProcessId, mode: CrashMode) {
-        let state = self.members[process.index()].state;
+        let state = self.processes[process.index()].state;
         if matches!(state, ProcessState::Dead | ProcessState::Gone) {
             return;
         }
         self.resume(process);
         let fault = self.start_fault(FaultKind::Down { process });
         self.recorder.note(self.now, || EventKind::Kill { process });
-        self.members[process.index()].fault = Some(fault);
+        self.processes[process.index()].fault = Some(fault);
         self.end_incarnation(process, mode.silent);
         if mode.erases {
             self.erase_disk(process);
@@ -222,29 +222,29 @@ impl World {
     }
 
     pub(crate) fn end_incarnation(&mut self, process: ProcessId, silent: bool) {
-        let member = &mut self.members[process.index()];
-        member.state = ProcessState::Dead;
-        member.died_silently = silent;
-        member.stalled_until = Time::ZERO;
-        member.disk_free_at = Time::ZERO;
-        member.awakens = false;
-        member.pauses_at_start = false;
-        member.cores.clear();
-        member.crashes += 1;
-        let (who, crash, mut made) = (u64::from(process.0), member.crashes, 0);
+        let entry = &mut self.processes[process.index()];
+        entry.state = ProcessState::Dead;
+        entry.died_silently = silent;
+        entry.stalled_until = Time::ZERO;
+        entry.disk_free_at = Time::ZERO;
+        entry.awakens = false;
+        entry.pauses_at_start = false;
+        entry.cores.clear();
+        entry.crashes += 1;
+        let (who, crash, mut made) = (u64::from(process.0), entry.crashes, 0);
         let chooser = &mut self.chooser;
-        member.drive.crash(&mut |options| {
+        entry.drive.crash(&mut |options| {
             made += 1;
             chooser.choose(Draw { stream: Stream::Crash, who, count: (crash << 32) | made }, options.max(1))
         });
-        for ticket in std::mem::take(&mut member.timers).into_values() {
+        for ticket in std::mem::take(&mut entry.timers).into_values() {
             self.queue.cancel(ticket);
         }
-        if let Some(program) = &mut member.program {
+        if let Some(program) = &mut entry.program {
             program.forget();
         }
         // Copies that waited for it find it dead.
-        for planned in std::mem::take(&mut self.members[process.index()].inbox) {
+        for planned in std::mem::take(&mut self.processes[process.index()].inbox) {
             if matches!(planned, Planned::Arrive(_)) {
                 self.queue.push(self.now, planned);
             }
@@ -257,13 +257,13 @@ impl World {
 
     /// Starts a process that is dead again, as soon as time goes on.
     pub fn restart(&mut self, process: ProcessId) {
-        let member = &mut self.members[process.index()];
-        if member.state != ProcessState::Dead {
+        let entry = &mut self.processes[process.index()];
+        if entry.state != ProcessState::Dead {
             return;
         }
-        member.state = ProcessState::Starting;
-        member.incarnation += 1;
-        let (incarnation, fault) = (member.incarnation, member.fault.take());
+        entry.state = ProcessState::Starting;
+        entry.incarnation += 1;
+        let (incarnation, fault) = (entry.incarnation, entry.fault.take());
         if let Some(fault) = fault {
             self.end_fault(fault);
         }
@@ -272,27 +272,27 @@ impl World {
 
     /// Makes a process stand still; one that has not begun, as soon as it has.
     pub fn pause(&mut self, process: ProcessId) {
-        let member = &mut self.members[process.index()];
-        member.pauses_at_start |= member.state == ProcessState::Starting;
-        if member.state != ProcessState::Running {
+        let entry = &mut self.processes[process.index()];
+        entry.pauses_at_start |= entry.state == ProcessState::Starting;
+        if entry.state != ProcessState::Running {
             return;
         }
         let fault = self.start_fault(FaultKind::Paused { process });
         self.recorder.note(self.now, || EventKind::Pause { process });
-        let member = &mut self.members[process.index()];
-        member.state = ProcessState::Paused;
-        member.fault = Some(fault);
+        let entry = &mut self.processes[process.index()];
+        entry.state = ProcessState::Paused;
+        entry.fault = Some(fault);
     }
 
     /// Lets a paused process go on: what waited comes at once, in order.
     pub fn resume(&mut self, process: ProcessId) {
-        let member = &mut self.members[process.index()];
-        member.pauses_at_start = false;
-        if member.state != ProcessState::Paused {
+        let entry = &mut self.processes[process.index()];
+        entry.pauses_at_start = false;
+        if entry.state != ProcessState::Paused {
             return;
         }
-        member.state = ProcessState::Running;
-        if let Some(fault) = member.fault.take() {
+        entry.state = ProcessState::Running;
+        if let Some(fault) = entry.fault.take() {
             self.end_fault(fault);
         }
         self.recorder.note(self.now, || EventKind::Resume { process });
@@ -301,12 +301,12 @@ impl World {
 
     /// Lets a process lie from now on; `None` makes it honest again.
     pub fn set_lies(&mut self, process: ProcessId, lies: Option<Lies>) {
-        if let Some(liar) = self.members[process.index()].liar.take() {
+        if let Some(liar) = self.processes[process.index()].liar.take() {
             self.end_fault(liar.fault);
         }
         if let Some(lies) = lies {
             let fault = self.start_fault(FaultKind::Byzantine { process });
-            self.members[process.index()].liar = Some(Liar::new(fault, lies));
+            self.processes[process.index()].liar = Some(Liar::new(fault, lies));
         }
     }
 
@@ -316,7 +316,7 @@ impl World {
         self.mend_network();
         self.set_authenticated(true);
         self.clear_deaths();
-        for index in 0..self.members.len() {
+        for index in 0..self.processes.len() {
             let process = ProcessId(u32::try_from(index).expect("processes are few"));
             self.end_troubles(process);
             self.resume(process);

@@ -12,20 +12,20 @@ impl World {
 
     /// Moves a process's wall clock at once, by so many microseconds.
     pub fn jump_clock(&mut self, process: ProcessId, by: i64) {
-        self.members[process.index()].clock.jump(by);
+        self.processes[process.index()].clock.jump(by);
         self.flash(FaultKind::ClockJump { process, by });
     }
 
     /// Sets how far a process's wall clock is off at the beginning, without a word: not a fault that
     /// happens, but one that was there.
     pub fn skew_clock(&mut self, process: ProcessId, by: i64) {
-        self.members[process.index()].clock.jump(by);
+        self.processes[process.index()].clock.jump(by);
     }
 
     /// Moves a process's wall clock evenly over a while.
     pub fn smear_clock(&mut self, process: ProcessId, by: i64, over: Time) {
         let now = self.now;
-        self.members[process.index()].clock.smear(now, by, over);
+        self.processes[process.index()].clock.smear(now, by, over);
         self.flash(FaultKind::ClockSmear { process, by, over });
     }
 
@@ -34,7 +34,7 @@ impl World {
     pub fn set_drift(&mut self, process: ProcessId, ppm: i32) {
         let (now, ppm) = (self.now, ppm.max(Clock::PPM_MIN));
         self.end_trouble(process, "drift");
-        self.members[process.index()].clock.set_drift(now, ppm);
+        self.processes[process.index()].clock.set_drift(now, ppm);
         if ppm != 0 {
             self.begin_trouble(process, "drift", FaultKind::ClockDrift { process, ppm });
         }
@@ -43,20 +43,20 @@ impl World {
     /// Tells a process how far from true time its wall clock is at the most. Whether that holds is for
     /// whoever sets the clock.
     pub fn set_uncertainty(&mut self, process: ProcessId, uncertainty: Time) {
-        self.members[process.index()].clock.uncertainty = uncertainty;
+        self.processes[process.index()].clock.uncertainty = uncertainty;
     }
 
     // ---- the cores -----------------------------------------------------------------------------
 
     /// How many cores a process has. What they were doing is forgotten.
     pub fn set_cores(&mut self, process: ProcessId, cores: usize) {
-        self.members[process.index()].cores = Cores::new(cores);
+        self.processes[process.index()].cores = Cores::new(cores);
     }
 
     /// Lets a process compute at this many percent of its speed; 100 ends it.
     pub fn set_speed(&mut self, process: ProcessId, percent: u32) {
         self.end_trouble(process, "speed");
-        self.members[process.index()].cores.set_percent(percent);
+        self.processes[process.index()].cores.set_percent(percent);
         if percent != 100 {
             self.begin_trouble(process, "speed", FaultKind::Slow { process, percent });
         }
@@ -77,7 +77,7 @@ impl World {
 
     /// Changes what the disk of a process is like.
     pub fn change_disk(&mut self, process: ProcessId, change: impl FnOnce(&mut DiskRules)) {
-        change(self.members[process.index()].drive.disk_mut().rules_mut());
+        change(self.processes[process.index()].drive.disk_mut().rules_mut());
     }
 
     /// What becomes of a process's unsynced writes when it crashes.
@@ -88,13 +88,13 @@ impl World {
     /// Leaves no room on a process's disk, or as much as there is by its rules.
     pub fn set_disk_full(&mut self, process: ProcessId, full: bool) {
         self.end_trouble(process, "full");
-        let member = &mut self.members[process.index()];
-        if let Some(capacity) = member.capacity.take() {
-            member.drive.disk_mut().set_capacity(capacity);
+        let entry = &mut self.processes[process.index()];
+        if let Some(capacity) = entry.capacity.take() {
+            entry.drive.disk_mut().set_capacity(capacity);
         }
         if full {
-            member.capacity = Some(member.drive.disk().rules().capacity);
-            member.drive.disk_mut().set_capacity(0);
+            entry.capacity = Some(entry.drive.disk().rules().capacity);
+            entry.drive.disk_mut().set_capacity(0);
             self.begin_trouble(process, "full", FaultKind::Disk { process, what: DiskFault::Full });
         }
     }
@@ -103,7 +103,7 @@ impl World {
     pub fn set_unreadable(&mut self, process: ProcessId, file: &str, unreadable: bool) -> bool {
         let name = format!("unreadable {file}");
         self.end_trouble(process, &name);
-        let done = self.members[process.index()].drive.disk_mut().set_unreadable(file, unreadable).is_ok();
+        let done = self.processes[process.index()].drive.disk_mut().set_unreadable(file, unreadable).is_ok();
         if done && unreadable {
             let what = DiskFault::Unreadable { file: file.to_owned() };
             self.begin_trouble(process, &name, FaultKind::Disk { process, what });
@@ -113,7 +113,7 @@ impl World {
 
     /// Turns one bit of a file over. Tells whether there was such a place.
     pub fn rot(&mut self, process: ProcessId, file: &str, at: usize, bit: u8) -> bool {
-        let done = self.members[process.index()].drive.disk_mut().rot(file, at, bit).is_ok();
+        let done = self.processes[process.index()].drive.disk_mut().rot(file, at, bit).is_ok();
         if done {
             let what = DiskFault::Rot { file: file.to_owned(), at: at as u64 };
             self.flash(FaultKind::Disk { process, what });
@@ -123,20 +123,20 @@ impl World {
 
     /// Lets the next sync of a file fail: what it covered is lost.
     pub fn fail_next_sync(&mut self, process: ProcessId, file: &str) {
-        self.members[process.index()].drive.disk_mut().fail_next_sync(file);
+        self.processes[process.index()].drive.disk_mut().fail_next_sync(file);
         let what = DiskFault::SyncFails { file: file.to_owned() };
         self.flash(FaultKind::Disk { process, what });
     }
 
     /// Lets the next write land so many sectors further on (or back) in its file.
     pub fn misdirect_next_write(&mut self, process: ProcessId, sectors: i64) {
-        self.members[process.index()].drive.disk_mut().misdirect_next_write(sectors);
+        self.processes[process.index()].drive.disk_mut().misdirect_next_write(sectors);
         self.flash(FaultKind::Disk { process, what: DiskFault::Misdirected });
     }
 
     /// Empties a process's disk.
     pub fn erase_disk(&mut self, process: ProcessId) {
-        self.members[process.index()].drive.disk_mut().erase();
+        self.processes[process.index()].drive.disk_mut().erase();
         self.flash(FaultKind::Disk { process, what: DiskFault::Erased });
     }
 
@@ -150,25 +150,25 @@ impl World {
         after: bool,
         mode: CrashMode,
     ) {
-        self.members[process.index()].drive.trap(op, file, nth, after, mode);
+        self.processes[process.index()].drive.trap(op, file, nth, after, mode);
     }
 
     // ---- beginning and ending ------------------------------------------------------------------
 
     fn begin_trouble(&mut self, process: ProcessId, name: &str, kind: FaultKind) {
         let fault = self.start_fault(kind);
-        self.members[process.index()].troubles.insert(name.to_owned(), fault);
+        self.processes[process.index()].troubles.insert(name.to_owned(), fault);
     }
 
     fn end_trouble(&mut self, process: ProcessId, name: &str) {
-        if let Some(fault) = self.members[process.index()].troubles.remove(name) {
+        if let Some(fault) = self.processes[process.index()].troubles.remove(name) {
             self.end_fault(fault);
         }
     }
 
     /// Ends whatever is wrong with a process's machine.
     pub(crate) fn end_troubles(&mut self, process: ProcessId) {
-        let names: Vec<String> = self.members[process.index()].troubles.keys().cloned().collect();
+        let names: Vec<String> = self.processes[process.index()].troubles.keys().cloned().collect();
         for name in names {
             match name.as_str() {
                 "drift" => self.set_drift(process, 0),

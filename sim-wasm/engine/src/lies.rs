@@ -60,10 +60,10 @@ impl World {
         let others: Vec<ProcessId> =
             self.directory.nodes.iter().copied().filter(|node| *node != from && *node != to).collect();
         let borrows = self.network.unauthenticated.is_some() && !others.is_empty();
-        let member = &mut self.members[from.index()];
-        let Some(liar) = &member.liar else { return vec![(from, payload)] };
-        member.byzantine_sends += 1;
-        let (lies, count) = (liar.lies, member.byzantine_sends);
+        let entry = &mut self.processes[from.index()];
+        let Some(liar) = &entry.liar else { return vec![(from, payload)] };
+        entry.byzantine_sends += 1;
+        let (lies, count) = (liar.lies, entry.byzantine_sends);
         let heard = &liar.heard;
         let mut made = 0;
         let chooser = &mut self.chooser;

@@ -49,7 +49,7 @@ impl World {
             self.launch(segment);
         }
         while let Some((process, socket, notice)) = self.streams.next_notice() {
-            let (incarnation, cause) = (self.members[process.index()].incarnation, self.recorder.cause);
+            let (incarnation, cause) = (self.processes[process.index()].incarnation, self.recorder.cause);
             let pending = PendingNotice { process, incarnation, socket, notice, cause };
             self.queue.push(self.now, Planned::Notice(Box::new(pending)));
         }
@@ -82,7 +82,7 @@ impl World {
 
     /// How long a piece travels: as a message over the same link would.
     fn travel(&mut self, segment: &Segment, from: ProcessId, to: ProcessId, tries: u32) -> Time {
-        let client = [from, to].iter().any(|end| self.members[end.index()].kind == ProcessKind::Client);
+        let client = [from, to].iter().any(|end| self.processes[end.index()].kind == ProcessKind::Client);
         let rules = self.network.rules(from, to);
         let everywhere = if client { self.network.client_latency } else { self.network.latency };
         let draw = self.segment_draw(Stream::Segment, segment, tries);
@@ -95,7 +95,7 @@ impl World {
     }
 
     fn is_lost(&mut self, piece: &Piece, from: ProcessId, to: ProcessId) -> bool {
-        let inside = [from, to].iter().all(|end| self.members[end.index()].kind == ProcessKind::Node);
+        let inside = [from, to].iter().all(|end| self.processes[end.index()].kind == ProcessKind::Node);
         let link = self.network.rules(from, to);
         let rule = self.network.loss.filter(|rule| (rule.scope == Scope::All || inside) && !link.reliable);
         let everywhere = rule.is_some_and(|rule| self.hits(rule.chance, piece, piece.tries));
@@ -111,16 +111,16 @@ impl World {
     pub(crate) fn piece(&mut self, piece: Piece) {
         let (from, to) = self.streams.ends(&piece.segment);
         self.recorder.cause = piece.sent;
-        let member = &self.members[to.index()];
-        let unreachable = member.state == ProcessState::Starting
-            || (member.state == ProcessState::Dead && member.died_silently)
+        let entry = &self.processes[to.index()];
+        let unreachable = entry.state == ProcessState::Starting
+            || (entry.state == ProcessState::Dead && entry.died_silently)
             || self.network.is_cut(from, to);
         if unreachable || self.is_lost(&piece, from, to) {
             return self.retry(piece);
         }
-        let member = &self.members[to.index()];
-        let receiver = if member.is_alive() {
-            Receiver::Up { accepts: member.program.as_ref().is_some_and(|program| program.accepts()) }
+        let entry = &self.processes[to.index()];
+        let receiver = if entry.is_alive() {
+            Receiver::Up { accepts: entry.program.as_ref().is_some_and(|program| program.accepts()) }
         } else {
             Receiver::Gone
         };
@@ -170,11 +170,11 @@ impl World {
 
     /// A process hears of a connection, now or when it can.
     pub(crate) fn notice(&mut self, pending: PendingNotice) -> Option<OwnedCue> {
-        let member = &self.members[pending.process.index()];
-        if member.incarnation != pending.incarnation || !member.is_alive() {
+        let entry = &self.processes[pending.process.index()];
+        if entry.incarnation != pending.incarnation || !entry.is_alive() {
             return None;
         }
-        if member.is_held_up() || !member.inbox.is_empty() {
+        if entry.is_held_up() || !entry.inbox.is_empty() {
             self.hold(pending.process, Planned::Notice(Box::new(pending)));
             return None;
         }
@@ -184,7 +184,7 @@ impl World {
     pub(crate) fn deliver_notice(&mut self, pending: PendingNotice) -> Option<OwnedCue> {
         let PendingNotice { process, socket, notice, cause, .. } = pending;
         self.recorder.cause = cause;
-        if self.members[process.index()].program.is_none() {
+        if self.processes[process.index()].program.is_none() {
             return Some(OwnedCue::Stream { client: process, socket, notice });
         }
         let (connection, what) = (socket.connection, StreamEvent::Heard { by: process });

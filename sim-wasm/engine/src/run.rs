@@ -62,14 +62,14 @@ impl World {
 
     fn start(&mut self, process: ProcessId, incarnation: u32) {
         let now = self.now;
-        let member = &mut self.members[process.index()];
-        if member.incarnation != incarnation || member.state != ProcessState::Starting {
+        let entry = &mut self.processes[process.index()];
+        if entry.incarnation != incarnation || entry.state != ProcessState::Starting {
             return;
         }
-        member.state = ProcessState::Running;
-        member.program = member.next_program.take().or(member.program.take());
-        member.started_at = member.clock.monotonic(now);
-        let pauses = std::mem::take(&mut member.pauses_at_start);
+        entry.state = ProcessState::Running;
+        entry.program = entry.next_program.take().or(entry.program.take());
+        entry.started_at = entry.clock.monotonic(now);
+        let pauses = std::mem::take(&mut entry.pauses_at_start);
         let event = self.recorder.note(now, || EventKind::Start { process, incarnation });
         self.handle(process, Input::Start, event);
         self.seen(Seen::Started { process }, false);
@@ -81,11 +81,11 @@ impl World {
     /// Whether an event of a process can be handled now. If not, it waits until it can, unless that life is
     /// over.
     fn reaches(&mut self, process: ProcessId, incarnation: u32, planned: impl FnOnce() -> Planned) -> bool {
-        let member = &self.members[process.index()];
-        if member.incarnation != incarnation || !member.is_alive() {
+        let entry = &self.processes[process.index()];
+        if entry.incarnation != incarnation || !entry.is_alive() {
             return false;
         }
-        if member.is_held_up() || !member.inbox.is_empty() {
+        if entry.is_held_up() || !entry.inbox.is_empty() {
             self.hold(process, planned());
             return false;
         }
@@ -93,8 +93,8 @@ impl World {
     }
 
     fn timer(&mut self, process: ProcessId, incarnation: u32, token: u64, set_by: EventId) {
-        if self.members[process.index()].incarnation == incarnation {
-            self.members[process.index()].timers.remove(&token);
+        if self.processes[process.index()].incarnation == incarnation {
+            self.processes[process.index()].timers.remove(&token);
         }
         if self.reaches(process, incarnation, || Planned::Timer { process, incarnation, token, set_by }) {
             self.fire(process, token, set_by);
@@ -109,12 +109,12 @@ impl World {
 
     fn synced(&mut self, synced: Synced) {
         let process = synced.process;
-        let member = &mut self.members[process.index()];
-        if member.incarnation != synced.incarnation || !member.is_alive() {
+        let entry = &mut self.processes[process.index()];
+        if entry.incarnation != synced.incarnation || !entry.is_alive() {
             return;
         }
         // What the disk does goes on while its process stands still; only the news of it waits.
-        let ok = member.drive.disk_mut().end_sync(synced.ticket);
+        let ok = entry.drive.disk_mut().end_sync(synced.ticket);
         let file = synced.file.clone();
         self.recorder.cause = Some(synced.requested_by);
         let event = self.recorder.note(self.now, || EventKind::Synced { process, file, ok });
@@ -126,14 +126,14 @@ impl World {
     }
 
     fn wanted(&mut self, wanted: Wanted) {
-        let member = &mut self.members[wanted.process.index()];
-        if member.incarnation != wanted.incarnation || !member.is_alive() {
+        let entry = &mut self.processes[wanted.process.index()];
+        if entry.incarnation != wanted.incarnation || !entry.is_alive() {
             return;
         }
-        member.stalled_until = Time::ZERO;
-        if member.state == ProcessState::Paused {
+        entry.stalled_until = Time::ZERO;
+        if entry.state == ProcessState::Paused {
             // Its disk is done, but it cannot go on; nothing comes before the rest of its step.
-            member.inbox.push_front(Planned::Effects(Box::new(wanted)));
+            entry.inbox.push_front(Planned::Effects(Box::new(wanted)));
             return;
         }
         let Wanted { process, event, mut effects, .. } = wanted;
@@ -147,30 +147,30 @@ impl World {
 
     /// Keeps an event for a process that cannot handle it yet.
     pub(crate) fn hold(&mut self, process: ProcessId, planned: Planned) {
-        self.members[process.index()].inbox.push_back(planned);
+        self.processes[process.index()].inbox.push_back(planned);
         self.plan_awakening(process);
     }
 
     /// Sees to it that a process looks at what waits for it, as soon as it can.
     pub(crate) fn plan_awakening(&mut self, process: ProcessId) {
-        let member = &mut self.members[process.index()];
-        if member.awakens || member.state != ProcessState::Running || member.inbox.is_empty() {
+        let entry = &mut self.processes[process.index()];
+        if entry.awakens || entry.state != ProcessState::Running || entry.inbox.is_empty() {
             return;
         }
-        member.awakens = true;
-        let (at, incarnation) = (member.stalled_until.max(self.now), member.incarnation);
+        entry.awakens = true;
+        let (at, incarnation) = (entry.stalled_until.max(self.now), entry.incarnation);
         self.queue.push(at, Planned::Awake { process, incarnation });
     }
 
     /// A process handles the first thing that waited for it.
     fn awake(&mut self, process: ProcessId, incarnation: u32) -> Option<OwnedCue> {
-        let member = &mut self.members[process.index()];
-        if member.incarnation != incarnation {
+        let entry = &mut self.processes[process.index()];
+        if entry.incarnation != incarnation {
             return None;
         }
-        member.awakens = false;
-        let free = member.is_alive() && !member.is_held_up();
-        let first = if free { member.inbox.pop_front() } else { None };
+        entry.awakens = false;
+        let free = entry.is_alive() && !entry.is_held_up();
+        let first = if free { entry.inbox.pop_front() } else { None };
         let cue = match first {
             Some(Planned::Arrive(arrival)) if self.is_unreadable(&arrival) => {
                 self.drop_copy(&arrival, trace::DropReason::Damaged);
@@ -212,7 +212,7 @@ impl World {
     fn handle_and_look(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
         self.handle_unseen(process, input, event);
         // A step that its disk holds up is over later.
-        if self.members[process.index()].stalled_until <= self.now {
+        if self.processes[process.index()].stalled_until <= self.now {
             self.note_view(process, event);
         }
     }
@@ -222,11 +222,11 @@ impl World {
         self.recorder.cause = Some(event);
         let mut effects = std::mem::take(&mut self.effects);
         let may_die = self.may_die_of_a_moment(process);
-        self.members[process.index()].drive.begin_handler(may_die);
+        self.processes[process.index()].drive.begin_handler(may_die);
         self.give(process, input, &mut effects);
-        let member = &mut self.members[process.index()];
-        member.drive.end_handler();
-        let cost = member.drive.take_cost();
+        let entry = &mut self.processes[process.index()];
+        entry.drive.end_handler();
+        let cost = entry.drive.take_cost();
         if cost == Time::ZERO {
             self.carry_out(process, event, &mut effects);
             effects.clear();
@@ -234,8 +234,8 @@ impl World {
             self.tend_streams();
             return;
         }
-        let (incarnation, done) = (member.incarnation, self.now + cost);
-        member.stalled_until = done;
+        let (incarnation, done) = (entry.incarnation, self.now + cost);
+        entry.stalled_until = done;
         self.queue.push(done, Planned::Effects(Box::new(Wanted { process, incarnation, event, effects })));
     }
 }

@@ -282,7 +282,7 @@ impl World {
     }
 
     fn everybody(&self) -> Vec<ProcessId> {
-        (0..self.members.len()).filter_map(|index| u32::try_from(index).ok()).map(ProcessId).collect()
+        (0..self.processes.len()).filter_map(|index| u32::try_from(index).ok()).map(ProcessId).collect()
     }
 }
 

@@ -160,7 +160,7 @@ impl World {
     /// Forgets every planned death and every moment waited for with it.
     pub(crate) fn clear_deaths(&mut self) {
         self.watches.retain(|watch| matches!(watch.then, Then::Cue(_)));
-        self.members.iter_mut().for_each(|member| member.drive.clear_traps());
+        self.processes.iter_mut().for_each(|entry| entry.drive.clear_traps());
     }
 
     /// Whether a moment that is waited for kills this process.

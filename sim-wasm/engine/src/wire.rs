@@ -68,7 +68,7 @@ impl World {
     }
 
     fn slot(&mut self, from: ProcessId, to: ProcessId) -> Slot {
-        let kinds = (self.members[from.index()].kind, self.members[to.index()].kind);
+        let kinds = (self.processes[from.index()].kind, self.processes[to.index()].kind);
         let inside = kinds == (ProcessKind::Node, ProcessKind::Node);
         let client = kinds.0 == ProcessKind::Client || kinds.1 == ProcessKind::Client;
         self.network.next_slot(from, to, inside, client)
@@ -106,14 +106,14 @@ impl World {
 
     /// A copy is where it should arrive: what keeps it from doing so is found out here.
     pub(crate) fn arrive(&mut self, arrival: Arrival) -> Option<OwnedCue> {
-        let member = &self.members[arrival.to.index()];
+        let entry = &self.processes[arrival.to.index()];
         let why = match arrival.fate {
             Doom::Lost => DropReason::Loss,
             Doom::Overflows => DropReason::Overflow,
             _ if self.network.is_cut(arrival.from, arrival.to) => DropReason::Cut,
             Doom::None if self.is_intercepted(&arrival) => return self.intercept(&arrival),
-            _ if !member.is_alive() => DropReason::ReceiverDown,
-            _ if member.is_held_up() || !member.inbox.is_empty() => {
+            _ if !entry.is_alive() => DropReason::ReceiverDown,
+            _ if entry.is_held_up() || !entry.inbox.is_empty() => {
                 self.hold(arrival.to, Planned::Arrive(arrival));
                 return None;
             }
@@ -127,7 +127,10 @@ impl World {
     pub(crate) fn is_unreadable(&self, arrival: &Arrival) -> bool {
         let is_text = matches!(*arrival.payload, Payload::Text(_));
         is_text
-            && self.members[arrival.to.index()].program.as_ref().is_some_and(|program| !program.reads_text())
+            && self.processes[arrival.to.index()]
+                .program
+                .as_ref()
+                .is_some_and(|program| !program.reads_text())
     }
 
     pub(crate) fn drop_copy(&mut self, arrival: &Arrival, why: DropReason) -> EventId {
@@ -142,7 +145,7 @@ impl World {
         let (from, to) = (arrival.from, arrival.to);
         if !self.watches.is_empty() {
             self.seen(Seen::Delivered { from, to, payload: &arrival.payload }, true);
-            if !self.members[to.index()].is_alive() {
+            if !self.processes[to.index()].is_alive() {
                 self.drop_copy(&arrival, DropReason::ReceiverDown);
                 return None;
             }
@@ -155,11 +158,11 @@ impl World {
             copy: u32::from(copy),
             altered: altered.then(|| Arc::clone(&payload)),
         });
-        let member = &mut self.members[to.index()];
-        if let Some(liar) = &mut member.liar {
+        let entry = &mut self.processes[to.index()];
+        if let Some(liar) = &mut entry.liar {
             liar.hears(from, &payload);
         }
-        if member.program.is_none() {
+        if entry.program.is_none() {
             self.recorder.cause = Some(event);
             self.seen(Seen::Delivered { from, to, payload: &payload }, false);
             return Some(OwnedCue::Message { client: to, from, to, message, payload, event });
@@ -206,11 +209,11 @@ impl World {
 
     /// Gives a message to somebody whom it was not meant for, now or when that one can handle it.
     pub(crate) fn third_party(&mut self, overheard: Overheard) -> Option<OwnedCue> {
-        let member = &self.members[overheard.by.index()];
-        if !member.is_alive() {
+        let entry = &self.processes[overheard.by.index()];
+        if !entry.is_alive() {
             return None;
         }
-        if member.is_held_up() || !member.inbox.is_empty() {
+        if entry.is_held_up() || !entry.inbox.is_empty() {
             self.hold(overheard.by, Planned::Overheard(Box::new(overheard)));
             return None;
         }
@@ -219,7 +222,7 @@ impl World {
 
     pub(crate) fn deliver_to_eavesdropper(&mut self, overheard: Overheard) -> Option<OwnedCue> {
         let Overheard { by, message, from, to, payload, event, taken } = overheard;
-        if self.members[by.index()].program.is_none() {
+        if self.processes[by.index()].program.is_none() {
             self.recorder.cause = Some(event);
             return Some(OwnedCue::Message { client: by, from, to, message, payload, event });
         }
@@ -233,7 +236,7 @@ impl World {
     /// Whether a process may send in another's name.
     pub(crate) fn may_send_as(&self, process: ProcessId, from: ProcessId, to: ProcessId) -> bool {
         let in_the_middle = self.network.middles.get(&(from, to)).is_some_and(|middle| middle.by == process);
-        let liar = self.members[process.index()].liar.is_some() && self.network.unauthenticated.is_some();
+        let liar = self.processes[process.index()].liar.is_some() && self.network.unauthenticated.is_some();
         process == from || in_the_middle || liar
     }
 

@@ -42,7 +42,7 @@ pub enum ProcessState {
 }
 
 /// One process.
-pub(crate) struct Member {
+pub(crate) struct ProcessEntry {
     pub kind: ProcessKind,
     pub program: Option<Box<dyn Process>>,
     /// What it runs from its next life on.
@@ -81,7 +81,7 @@ pub(crate) struct Member {
     pub crashes: u64,
 }
 
-impl Member {
+impl ProcessEntry {
     /// Whether it has begun and not been killed.
     pub const fn is_alive(&self) -> bool {
         matches!(self.state, ProcessState::Running | ProcessState::Paused)
@@ -97,7 +97,7 @@ impl Member {
 pub struct World {
     pub(crate) now: Time,
     pub(crate) queue: Queue<Planned>,
-    pub(crate) members: Vec<Member>,
+    pub(crate) processes: Vec<ProcessEntry>,
     pub(crate) network: Network,
     pub(crate) streams: Streams,
     /// When the last piece of a connection arrives, by connection and sending side.
@@ -138,7 +138,7 @@ impl World {
         Self {
             now: Time::ZERO,
             queue: Queue::default(),
-            members: Vec::new(),
+            processes: Vec::new(),
             network: Network::default(),
             streams: Streams::default(),
             last_pieces: BTreeMap::new(),
@@ -173,7 +173,7 @@ impl World {
     #[must_use]
     pub fn fork(&self) -> Option<Self> {
         Some(Self {
-            members: self.members.iter().map(Member::fork).collect::<Option<_>>()?,
+            processes: self.processes.iter().map(ProcessEntry::fork).collect::<Option<_>>()?,
             queue: self.queue.clone(),
             network: self.network.clone(),
             streams: self.streams.clone(),
@@ -242,19 +242,19 @@ impl World {
     /// Whether a process runs; `None` when there is no such process.
     #[must_use]
     pub fn state(&self, process: ProcessId) -> Option<ProcessState> {
-        self.members.get(process.index()).map(|member| member.state)
+        self.processes.get(process.index()).map(|entry| entry.state)
     }
 
     /// What a process is; `None` when there is no such process.
     #[must_use]
     pub fn kind(&self, process: ProcessId) -> Option<ProcessKind> {
-        self.members.get(process.index()).map(|member| member.kind)
+        self.processes.get(process.index()).map(|entry| entry.kind)
     }
 
     /// A process's disk; `None` when there is no such process.
     #[must_use]
     pub fn disk(&self, process: ProcessId) -> Option<&Disk> {
-        self.members.get(process.index()).map(|member| member.drive.disk())
+        self.processes.get(process.index()).map(|entry| entry.drive.disk())
     }
 
     /// The connections of the run.
@@ -266,7 +266,7 @@ impl World {
     /// What the wall clock of a process shows, in microseconds since 1970.
     #[must_use]
     pub fn wall_clock(&self, process: ProcessId) -> Option<Time> {
-        self.members.get(process.index()).map(|member| member.clock.wall(self.now, self.epoch))
+        self.processes.get(process.index()).map(|entry| entry.clock.wall(self.now, self.epoch))
     }
 
     /// The variables of a process that is not dead.
@@ -285,11 +285,11 @@ impl World {
         process: ProcessId,
         look: impl FnOnce(&mut dyn Process, &mut Context<'_>) -> T,
     ) -> Option<T> {
-        self.members.get(process.index()).filter(|member| member.is_alive())?;
+        self.processes.get(process.index()).filter(|entry| entry.is_alive())?;
         let mut effects = Vec::new();
         let seen = self.with_program(process, 0, &mut effects, look)?;
         // A look costs the process nothing.
-        self.members[process.index()].drive.take_cost();
+        self.processes[process.index()].drive.take_cost();
         for effect in effects {
             if let Effect::Trouble(mut diagnostic) = effect {
                 diagnostic.process = Some(process);
@@ -307,22 +307,22 @@ impl World {
         effects: &mut Vec<Effect>,
         call: impl FnOnce(&mut dyn Process, &mut Context<'_>) -> T,
     ) -> Option<T> {
-        let member = &mut self.members[process.index()];
-        let program = member.program.as_mut()?;
+        let entry = &mut self.processes[process.index()];
+        let program = entry.program.as_mut()?;
         let mut context = Context {
             me: process,
-            incarnation: member.incarnation,
-            now: member.clock.monotonic(self.now).since(member.started_at),
-            clock: member.clock.wall(self.now, self.epoch),
-            uncertainty: member.clock.uncertainty,
+            incarnation: entry.incarnation,
+            now: entry.clock.monotonic(self.now).since(entry.started_at),
+            clock: entry.clock.wall(self.now, self.epoch),
+            uncertainty: entry.clock.uncertainty,
             seed,
             directory: &self.directory,
-            disk: &mut member.drive,
+            disk: &mut entry.drive,
             streams: &mut self.streams,
             notary: self.notary,
             effects,
             chooser: &mut *self.chooser,
-            choices: &mut member.choices,
+            choices: &mut entry.choices,
         };
         Some(call(&mut **program, &mut context))
     }
@@ -343,7 +343,7 @@ impl World {
         kind: ProcessKind,
         program: Option<Box<dyn Process>>,
     ) -> Option<ProcessId> {
-        if self.members.len() >= self.limits.processes_max {
+        if self.processes.len() >= self.limits.processes_max {
             return None;
         }
         let id = self.directory.add(name)?;
@@ -352,7 +352,7 @@ impl World {
             self.directory.nodes.push(id);
         }
         let starts = program.is_some();
-        self.members.push(Member {
+        self.processes.push(ProcessEntry {
             kind,
             program,
             next_program: None,
@@ -377,7 +377,7 @@ impl World {
             choices: 0,
             crashes: 0,
         });
-        self.network.grow(self.members.len());
+        self.network.grow(self.processes.len());
         if starts {
             self.queue.push(self.now, Planned::Start { process: id, incarnation: 1 });
         }
@@ -386,21 +386,21 @@ impl World {
 
     /// Takes a process out for good: it is dead, and its name is free for another.
     pub fn leave(&mut self, process: ProcessId) {
-        if self.members[process.index()].state == ProcessState::Gone {
+        if self.processes[process.index()].state == ProcessState::Gone {
             return;
         }
         self.end_incarnation(process, false);
-        if let Some(fault) = self.members[process.index()].fault.take() {
+        if let Some(fault) = self.processes[process.index()].fault.take() {
             self.end_fault(fault);
         }
         self.recorder.note(self.now, || EventKind::Leave { process });
-        self.members[process.index()].state = ProcessState::Gone;
+        self.processes[process.index()].state = ProcessState::Gone;
         self.directory.remove(process);
     }
 
     /// Gives a process another program for its next life: another release on the disk it had.
     pub fn install(&mut self, process: ProcessId, program: Box<dyn Process>) {
-        self.members[process.index()].next_program = Some(program);
+        self.processes[process.index()].next_program = Some(program);
     }
 
     /// Says who is next to whom; without it everybody is everybody's neighbour.
@@ -447,7 +447,7 @@ impl World {
 
     /// Where the random numbers of the present life of a process start.
     fn process_seed(&mut self, process: ProcessId) -> u64 {
-        let incarnation = self.members[process.index()].incarnation;
+        let incarnation = self.processes[process.index()].incarnation;
         let draw =
             Draw { stream: Stream::ProcessSeed, who: u64::from(process.0), count: u64::from(incarnation) };
         self.draw(draw, u64::MAX)
@@ -481,7 +481,7 @@ impl World {
     }
 }
 
-impl Member {
+impl ProcessEntry {
     fn fork(&self) -> Option<Self> {
         let fork = |program: &Option<Box<dyn Process>>| match program {
             Some(program) => program.fork().map(Some),
@@ -503,6 +503,12 @@ impl Member {
 
 impl std::fmt::Debug for World {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "World at {} with {} processes, {} planned", self.now, self.members.len(), self.queue.len())
+        write!(
+            f,
+            "World at {} with {} processes, {} planned",
+            self.now,
+            self.processes.len(),
+            self.queue.len()
+        )
     }
 }

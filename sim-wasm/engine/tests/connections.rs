@@ -19,7 +19,7 @@ fn plan(seed: u64, what: What, until: Time) -> Plan {
     let mut plan = Plan::random(seed);
     plan.ends_at = None;
     plan.troubles.insert(0, Trouble { from: Time::ZERO, until: Some(until), what });
-    plan.members.iter_mut().for_each(|(_, member)| member.skills.accepts = true);
+    plan.processes.iter_mut().for_each(|(_, spec)| spec.skills.accepts = true);
     plan
 }
 
@@ -60,7 +60,7 @@ fn bytes_that_are_read_are_a_prefix_of_those_written_under_loss() {
 #[test]
 fn bytes_that_are_read_are_a_prefix_of_those_written_under_cuts() {
     let cut = |dice: &mut Dice, plan: &Plan| {
-        let everybody: Vec<ProcessId> = (0..).map(ProcessId).take(plan.members.len()).collect();
+        let everybody: Vec<ProcessId> = (0..).map(ProcessId).take(plan.processes.len()).collect();
         let links = (0..4).map(|_| (*dice.pick(&everybody), *dice.pick(&everybody))).collect();
         let (on, off) = (Time(1 + dice.below(2_000)), Time(1 + dice.below(2_000)));
         (What::Flapping(links, on, off), Time::from_ms(1_000))

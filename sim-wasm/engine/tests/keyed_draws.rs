@@ -6,7 +6,7 @@ mod support;
 use engine::{Choice, Draw, Latency, Random, Replay, Scope, Stream};
 use std::collections::BTreeMap;
 use support::dice::Dice;
-use support::plan::{Law, Member, Plan, Trouble, What};
+use support::plan::{Law, Plan, ProcessPlan, Trouble, What};
 use support::play::{Played, play, play_with};
 use trace::{ProcessId, ProcessKind, Time};
 
@@ -91,7 +91,7 @@ fn under_one_law(mut plan: Plan) -> Plan {
 
 /// A steady client on top, so that something is still going on after the fault.
 fn with_traffic(mut plan: Plan) -> Plan {
-    let client = plan.members.iter().position(|(_, member)| member.kind == ProcessKind::Client);
+    let client = plan.processes.iter().position(|(_, spec)| spec.kind == ProcessKind::Client);
     let client = ProcessId(client.expect("there is a client") as u32);
     plan.requests.extend((0..40).map(|n| (Time(n * 500), client, ProcessId((n % 2) as u32))));
     plan
@@ -165,11 +165,11 @@ fn the_choices_of_a_run_make_the_same_run_again() {
 fn clockwork(seed: u64, what: What) -> Plan {
     let mut dice = Dice::new(seed);
     let clients = [ProcessId(0), ProcessId(1), ProcessId(2)];
-    let member = Member::plain(ProcessKind::Client);
+    let spec = ProcessPlan::plain(ProcessKind::Client);
     let request = |dice: &mut Dice, at| (Time::from_ms(at), *dice.pick(&clients), *dice.pick(&clients));
     Plan {
         seed,
-        members: vec![(Time::ZERO, member); clients.len()],
+        processes: vec![(Time::ZERO, spec); clients.len()],
         laws: vec![(Time::ZERO, Law::Clients(Latency::Exponential(Time::from_ms(5))))],
         troubles: vec![Trouble { from: Time::from_ms(20), until: Some(Time::from_ms(60)), what }],
         requests: (0..100).map(|at| request(&mut dice, at)).collect(),

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use support::breaches;
 use support::mutate::{find, id, inserted, moved, receiver, removed, replaced, sending};
 use support::observer::{Rule, Terms, observe, observe_trace};
-use support::plan::{Law, Member, Plan};
+use support::plan::{Law, Plan, ProcessPlan};
 use support::play::{Played, play};
 use trace::{DropReason, EventKind, FaultId, FaultKind, MessageId, Payload, Phase, ProcessId, Time, Trace};
 
@@ -94,8 +94,8 @@ fn good_runs() -> impl Iterator<Item = (Plan, Played)> {
     let laws = vec![(Time::ZERO, Law::Inside(constant(2))), (Time::ZERO, Law::Clients(constant(1)))];
     let runs = (0..).map(move |seed| {
         let mut plan = Plan { laws: laws.clone(), ..Plan::random(seed) };
-        for (_, member) in &mut plan.members {
-            member.disk = Member::plain(member.kind).disk;
+        for (_, spec) in &mut plan.processes {
+            spec.disk = ProcessPlan::plain(spec.kind).disk;
         }
         let played = play(&plan);
         (plan, played)

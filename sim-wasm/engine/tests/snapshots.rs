@@ -60,7 +60,7 @@ fn copies_do_not_disturb_each_other() {
         let Some((mut run, at)) = stopped(&plan, &straight, &mut dice) else { continue };
         let (mut one, two) = (run.fork().expect("it can be copied"), run.fork().expect("as above"));
         // One is ruined: whoever lives is killed, everything is cut off.
-        for process in (0..plan.members.len() as u32).map(ProcessId) {
+        for process in (0..plan.processes.len() as u32).map(ProcessId) {
             if one.world.state(process).is_some() {
                 one.world.kill(process);
                 one.world.jump_clock(process, 1_000);

@@ -1,7 +1,7 @@
 //! Scenarios made by chance: who takes part, what links are like, what goes wrong and when.
 
 use crate::dice::Dice;
-use crate::plan::{Law, Member, Plan, Skills, Trouble, What};
+use crate::plan::{Law, Plan, ProcessPlan, Skills, Trouble, What};
 use crate::troubles::{chance, what};
 use engine::{Bandwidth, Crash, Latency, StreamRules};
 use trace::{ProcessId, ProcessKind, Time};
@@ -25,10 +25,10 @@ pub struct Cast {
 }
 
 impl Cast {
-    fn of(members: &[(Time, Member)]) -> Self {
-        let everybody: Vec<ProcessId> = (0..).map(ProcessId).take(members.len()).collect();
+    fn of(processes: &[(Time, ProcessPlan)]) -> Self {
+        let everybody: Vec<ProcessId> = (0..).map(ProcessId).take(processes.len()).collect();
         let of = |kind| {
-            let has = |id: &ProcessId| members[id.index()].1.kind == kind;
+            let has = |id: &ProcessId| processes[id.index()].1.kind == kind;
             everybody.iter().copied().filter(has).collect::<Vec<_>>()
         };
         Self { nodes: of(ProcessKind::Node), clients: of(ProcessKind::Client), everybody }
@@ -40,8 +40,8 @@ impl Plan {
     #[must_use]
     pub fn random(seed: u64) -> Self {
         let mut dice = Dice::new(seed);
-        let members = members(&mut dice);
-        let cast = Cast::of(&members);
+        let processes = random_processes(&mut dice);
+        let cast = Cast::of(&processes);
         Self {
             seed,
             laws: laws(&mut dice, &cast.everybody),
@@ -51,7 +51,7 @@ impl Plan {
                 .collect(),
             heals_at: dice.once_in(3).then(|| moment(&mut dice)),
             ends_at: dice.once_in(2).then(|| moment(&mut dice)),
-            members,
+            processes,
             forgetful: false,
         }
     }
@@ -59,24 +59,24 @@ impl Plan {
 
 /// Two to five nodes, one or two clients, sometimes a service; sometimes one comes late, and sometimes
 /// it takes the name of one who leaves.
-fn members(dice: &mut Dice) -> Vec<(Time, Member)> {
+fn random_processes(dice: &mut Dice) -> Vec<(Time, ProcessPlan)> {
     let mut kinds = vec![ProcessKind::Node; 2 + dice.below(4) as usize];
     kinds.extend(vec![ProcessKind::Client; 1 + dice.below(2) as usize]);
     kinds.extend(dice.once_in(4).then_some(ProcessKind::Service));
-    let mut members: Vec<(Time, Member)> =
-        kinds.into_iter().map(|kind| (Time::ZERO, member(dice, kind))).collect();
+    let mut processes: Vec<(Time, ProcessPlan)> =
+        kinds.into_iter().map(|kind| (Time::ZERO, random_process(dice, kind))).collect();
     if dice.once_in(3) {
         let instead_of = dice.once_in(2).then_some(ProcessId(0));
-        members.push((moment(dice), Member { instead_of, ..member(dice, ProcessKind::Node) }));
+        processes.push((moment(dice), ProcessPlan { instead_of, ..random_process(dice, ProcessKind::Node) }));
     }
-    members
+    processes
 }
 
-fn member(dice: &mut Dice, kind: ProcessKind) -> Member {
-    let plain = Member::plain(kind);
+fn random_process(dice: &mut Dice, kind: ProcessKind) -> ProcessPlan {
+    let plain = ProcessPlan::plain(kind);
     let io_time = |dice: &mut Dice| Time(if dice.once_in(6) { 100 * dice.below(8) } else { 0 });
     let crash = *dice.pick(&[Crash::Lost, Crash::Lost, Crash::Kept, Crash::Torn]);
-    Member {
+    ProcessPlan {
         skills: skills(dice),
         disk: engine::DiskRules {
             capacity: if dice.once_in(6) { 60 } else { plain.disk.capacity },

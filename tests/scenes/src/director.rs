@@ -42,7 +42,7 @@ impl PlanDirector {
     #[must_use]
     pub fn new(plan: &Plan) -> Self {
         let mut acts: Vec<(Time, Act)> = Vec::new();
-        acts.extend(plan.members.iter().enumerate().map(|(member, (at, _))| (*at, Act::Join(member))));
+        acts.extend(plan.processes.iter().enumerate().map(|(index, (at, _))| (*at, Act::Join(index))));
         acts.extend(plan.laws.iter().map(|(at, law)| (*at, Act::Decree(*law))));
         for (index, trouble) in plan.troubles.iter().enumerate() {
             acts.push((trouble.from, Act::Begin(index)));
@@ -69,7 +69,7 @@ impl PlanDirector {
 
     fn act(&mut self, act: Act, world: &mut World) {
         match act {
-            Act::Join(member) => self.join(member, world),
+            Act::Join(index) => self.join(index, world),
             Act::Decree(law) => decree(law, world),
             Act::Begin(index) => self.begin(index, world),
             Act::End(index) => self.end(index, world),
@@ -83,19 +83,19 @@ impl PlanDirector {
     }
 
     fn join(&self, index: usize, world: &mut World) {
-        let (_, member) = self.plan.members[index];
-        let is_client = member.kind == ProcessKind::Client;
+        let (_, process) = self.plan.processes[index];
+        let is_client = process.kind == ProcessKind::Client;
         let program: Option<Box<dyn engine::Process>> =
-            if is_client { None } else { Some(Box::new(Chatter::new(member.skills, self.plan.forgetful))) };
-        if let Some(old) = member.instead_of {
+            if is_client { None } else { Some(Box::new(Chatter::new(process.skills, self.plan.forgetful))) };
+        if let Some(old) = process.instead_of {
             world.leave(old);
         }
-        let name = member.instead_of.map_or(index, ProcessId::index);
-        world.set_disk_rules(member.disk);
-        let id = world.join(&format!("p{name}"), member.kind, program);
+        let name = process.instead_of.map_or(index, ProcessId::index);
+        world.set_disk_rules(process.disk);
+        let id = world.join(&format!("p{name}"), process.kind, program);
         let id = id.expect("names are new, or free again, and processes few");
-        world.set_cores(id, member.cores);
-        world.skew_clock(id, member.skew);
+        world.set_cores(id, process.cores);
+        world.skew_clock(id, process.skew);
     }
 
     fn begin(&mut self, index: usize, world: &mut World) {

@@ -12,7 +12,7 @@ pub struct Plan {
     /// Of the run's choices.
     pub seed: u64,
     /// Who takes part, and when they join: in this order, so a place here is a [`ProcessId`].
-    pub members: Vec<(Time, Member)>,
+    pub processes: Vec<(Time, ProcessPlan)>,
     /// What links are like, from when on; in order of time.
     pub laws: Vec<(Time, Law)>,
     /// What goes wrong.
@@ -29,7 +29,7 @@ pub struct Plan {
 
 /// One process of a scenario.
 #[derive(Debug, Clone, Copy)]
-pub struct Member {
+pub struct ProcessPlan {
     /// What it is.
     pub kind: ProcessKind,
     /// What its program can do.
@@ -57,7 +57,7 @@ pub struct Skills {
     pub bold: bool,
 }
 
-impl Member {
+impl ProcessPlan {
     /// A member with one core, a true clock and a disk that takes no time.
     #[must_use]
     pub fn plain(kind: ProcessKind) -> Self {

@@ -32,7 +32,7 @@ pub(super) const CHECK: Check = Check {
     run,
 };
 
-type Members = BTreeSet<String>;
+type MemberSet = BTreeSet<String>;
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let living = living(evidence)?;
@@ -44,15 +44,17 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     by_view(&living, settings.word("members"), settings.word("view"))
 }
 
-fn members(record: &Record, name: &str) -> Result<Option<Members>, Malformed> {
+fn read_members(record: &Record, name: &str) -> Result<Option<MemberSet>, Malformed> {
     Ok(list(record, name)?.map(|nodes| nodes.iter().map(plain).collect()))
 }
 
 fn by_view(living: &[&Record], name: &str, view: &str) -> Result<Finding, Malformed> {
-    let mut views: BTreeMap<String, (Members, &Record)> = BTreeMap::new();
+    let mut views: BTreeMap<String, (MemberSet, &Record)> = BTreeMap::new();
     let mut shared = BTreeSet::new();
     for record in living {
-        let (Some(version), Some(members)) = (field(record, view), members(record, name)?) else { continue };
+        let (Some(version), Some(members)) = (field(record, view), read_members(record, name)?) else {
+            continue;
+        };
         let (first, by) = views.entry(plain(version)).or_insert_with(|| (members.clone(), record));
         if *first != members {
             let reason = format!(
@@ -80,15 +82,15 @@ fn by_view(living: &[&Record], name: &str, view: &str) -> Result<Finding, Malfor
 }
 
 fn at_the_end(evidence: &Evidence, name: &str) -> Result<Finding, Malformed> {
-    let mut last: BTreeMap<&str, Option<(Members, &Record)>> = BTreeMap::new();
+    let mut last: BTreeMap<&str, Option<(MemberSet, &Record)>> = BTreeMap::new();
     for record in &evidence.records {
         if record.what == Value::Null {
             last.insert(&record.who, None);
-        } else if let Some(members) = members(record, name)? {
+        } else if let Some(members) = read_members(record, name)? {
             last.insert(&record.who, Some((members, record)));
         }
     }
-    let shown: Vec<(Members, &Record)> = last.into_values().flatten().collect();
+    let shown: Vec<(MemberSet, &Record)> = last.into_values().flatten().collect();
     let [(first, by), others @ ..] = shown.as_slice() else {
         return Ok(Finding::unknown("no node was alive at the end, so there is nothing to compare"));
     };
@@ -116,11 +118,11 @@ fn at_the_end(evidence: &Evidence, name: &str) -> Result<Finding, Malformed> {
     Ok(Finding::pass().with("nodes", number(shown.len())))
 }
 
-fn describe_members(members: &Members) -> String {
+fn describe_members(members: &MemberSet) -> String {
     format!("[{}]", members.iter().map(String::as_str).collect::<Vec<_>>().join(", "))
 }
 
-fn difference(one: &Members, other: &Members) -> String {
+fn difference(one: &MemberSet, other: &MemberSet) -> String {
     let names: Vec<&str> = one.symmetric_difference(other).map(String::as_str).collect();
     let is = if names.len() == 1 { "is" } else { "are" };
     format!("{} {is} in only one of these lists.", listed(&names, "nobody"))

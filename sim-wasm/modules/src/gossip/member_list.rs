@@ -38,7 +38,7 @@ pub const MODULE: Module = Module {
            suspicion, or rejoin after a restart, with a higher incarnation number.",
     role: Role::Node,
     settings: &[],
-    make: |_| Box::new(Runs(Probing::with(Members::default()))),
+    make: |_| Box::new(Runs(Probing::with(MemberList::default()))),
 };
 
 const TURN_MS: u64 = 500;
@@ -94,14 +94,14 @@ impl Claim {
 }
 
 #[derive(Debug, Clone, Default)]
-struct Members {
+struct MemberList {
     /// Of whom there was news: the claim, and since when it is believed.
     known: BTreeMap<ProcessId, (Claim, u64)>,
     /// Whose news is still told, and how often it was.
     rumours: BTreeMap<ProcessId, u32>,
 }
 
-impl Members {
+impl MemberList {
     fn claim(&self, node: ProcessId) -> Claim {
         self.known.get(&node).map_or(Claim::FIRST, |(claim, _)| *claim)
     }
@@ -135,7 +135,7 @@ impl Members {
     }
 }
 
-impl Beliefs for Members {
+impl Beliefs for MemberList {
     const TURN_MS: u64 = TURN_MS;
 
     fn fresh(&self) -> Self {

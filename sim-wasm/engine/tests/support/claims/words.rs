@@ -23,14 +23,14 @@ fn messages(trace: &Trace) -> BTreeMap<MessageId, (ProcessId, ProcessId, &Payloa
 }
 
 /// Members of the cluster that have not left.
-fn members(trace: &Trace) -> Vec<ProcessId> {
+fn nodes(trace: &Trace) -> Vec<ProcessId> {
     let left: BTreeSet<ProcessId> = trace
         .events
         .iter()
         .filter_map(|event| if let EventKind::Leave { process } = event.kind { Some(process) } else { None })
         .collect();
-    let nodes = (0..).map(ProcessId).zip(&trace.processes);
-    nodes
+    let processes = (0..).map(ProcessId).zip(&trace.processes);
+    processes
         .filter(|(id, info)| info.kind == ProcessKind::Node && !left.contains(id))
         .map(|(id, _)| id)
         .collect()
@@ -44,18 +44,18 @@ pub fn all_hear_all(trace: &Trace) -> Verdict {
         _ => None,
     });
     let heard: BTreeSet<(ProcessId, ProcessId)> = delivered.collect();
-    let members = members(trace);
+    let nodes = nodes(trace);
     let reached = |from: ProcessId| -> Vec<&str> {
-        members.iter().filter(|to| heard.contains(&(from, **to))).map(|to| name(trace, *to)).collect()
+        nodes.iter().filter(|to| heard.contains(&(from, **to))).map(|to| name(trace, *to)).collect()
     };
     let describe = |from: &ProcessId| {
         let reached = reached(*from);
         let whom = if reached.is_empty() { "nobody".to_owned() } else { reached.join(" ") };
         format!("{} reaches {whom}", name(trace, *from))
     };
-    let all = members.iter().all(|from| reached(*from).len() + 1 >= members.len());
-    let reason = members.iter().map(describe).collect::<Vec<_>>().join("; ");
-    verdict(members.len().saturating_sub(1), (!all).then_some(reason))
+    let all = nodes.iter().all(|from| reached(*from).len() + 1 >= nodes.len());
+    let reason = nodes.iter().map(describe).collect::<Vec<_>>().join("; ");
+    verdict(nodes.len().saturating_sub(1), (!all).then_some(reason))
 }
 
 /// Nobody sends in another's name: whoever handled the event that caused a sending is its sender.

@@ -239,7 +239,7 @@ impl Observer<'_> {
         let vanished = |sent: &Sent| {
             let to = sent.link.1;
             let travels = sent.most.is_none_or(|most| most >= now);
-            let stalls = self.terms.plan.members.get(to.index()).is_some_and(|(_, member)| member.stalls());
+            let stalls = self.terms.plan.processes.get(to.index()).is_some_and(|(_, spec)| spec.stalls());
             let on_its_way = !quiet && (travels || stalls || self.processes.was_freed(to, now));
             let open = sent.settled.iter().filter(|settled| !**settled).count();
             if on_its_way || self.processes.is_paused(to) { 0 } else { open }
