@@ -97,7 +97,7 @@ enum Tip {
 }
 
 /// The line of a flight, and how it ends.
-fn look(pen: &Pen<'_>, flight: &Flight) -> (StrokeKind, Tip) {
+fn arrow_style(pen: &Pen<'_>, flight: &Flight) -> (StrokeKind, Tip) {
     match (flight.kind, flight.fate) {
         (_, Fate::Flying) => (StrokeKind::Flying, Tip::None),
         (_, Fate::Dropped(_) | Fate::TimedOut) => (StrokeKind::Lost, Tip::Cross(StrokeKind::Cross)),
@@ -127,7 +127,7 @@ fn is_request(pen: &Pen<'_>, flight: &Flight) -> bool {
 
 fn arrow(pen: &mut Pen<'_>, flight: &Flight) {
     let (from, to) = ends(pen, flight);
-    let (line, tip) = look(pen, flight);
+    let (line, tip) = arrow_style(pen, flight);
     pen.path(line).line(from, to);
     match tip {
         Tip::Head(kind) => pen.path(kind).head(from, to),

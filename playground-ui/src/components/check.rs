@@ -2,7 +2,7 @@
 //! a button to the events that show it.
 
 use super::icon::{Icon, Sign};
-use crate::hooks::Bench;
+use crate::hooks::TaskController;
 use crate::pages::task::{Action, Report};
 use crate::strings::task::results as say;
 use std::rc::Rc;
@@ -23,7 +23,7 @@ pub struct CheckProps {
     /// The run.
     pub report: Report,
     /// The task's state.
-    pub bench: Bench,
+    pub controller: TaskController,
     /// Brings the run into view.
     pub on_show: Callback<()>,
 }
@@ -69,7 +69,7 @@ fn reason(props: &CheckProps) -> Html {
         }
         Outcome::Fail { reason, .. } => {
             let (dispatch, report, on_show) =
-                (props.bench.state.dispatcher(), props.report.clone(), props.on_show.clone());
+                (props.controller.state.dispatcher(), props.report.clone(), props.on_show.clone());
             let show = Callback::from(move |_: MouseEvent| {
                 dispatch.dispatch(Action::Witness(report.clone(), name.clone()));
                 on_show.emit(());

@@ -1,7 +1,7 @@
 //! Who plays the nodes: the learner's program, a module, or each of them half. Only tasks with modules that speak their
 //! messages have the choice.
 
-use crate::hooks::Bench;
+use crate::hooks::TaskController;
 use crate::pages::task::Action;
 use crate::strings::task::company as say;
 use trace::wire::Company;
@@ -14,7 +14,7 @@ pub struct CompanyProps {
     /// The modules that the task offers.
     pub modules: Vec<String>,
     /// The task's state.
-    pub bench: Bench,
+    pub controller: TaskController,
 }
 
 /// The choice.
@@ -24,9 +24,10 @@ pub fn CompanyChoice(props: &CompanyProps) -> Html {
         return Html::default();
     }
     let choices = choices(&props.modules);
-    let chosen = choices.iter().position(|choice| *choice == props.bench.state.company).unwrap_or_default();
+    let chosen =
+        choices.iter().position(|choice| *choice == props.controller.state.company).unwrap_or_default();
     let choose = {
-        let (dispatch, choices) = (props.bench.state.dispatcher(), choices.clone());
+        let (dispatch, choices) = (props.controller.state.dispatcher(), choices.clone());
         Callback::from(move |event: Event| {
             let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             let choice = usize::try_from(index).ok().and_then(|index| choices.get(index));

@@ -1,8 +1,8 @@
 //! One event, whole: what it carried, why it happened and what came of it, what the node knew.
 
 use super::code::Code;
-use crate::hooks::Bench;
-use crate::pages::task::{Action, Inspected, Look, Shown};
+use crate::hooks::TaskController;
+use crate::pages::task::{Action, Inspected, RunViewAction, Shown};
 use crate::strings::task::view as say;
 use crate::words::{bytes_as_text, pretty};
 use trace::{EventId, EventKind, Payload, StreamEvent, Value, Variable};
@@ -17,7 +17,7 @@ const CONSEQUENCES_MAX: usize = 6;
 #[derive(Properties, PartialEq, Clone)]
 pub struct DetailsProps {
     /// The task's state.
-    pub bench: Bench,
+    pub controller: TaskController,
     /// The run.
     pub shown: Shown,
 }
@@ -25,9 +25,9 @@ pub struct DetailsProps {
 /// The details of the selected event.
 #[component]
 pub fn Details(props: &DetailsProps) -> Html {
-    let looking = &props.bench.state.looking;
+    let run_view = &props.controller.state.run_view;
     let describer = props.shown.describer();
-    let Some((id, event)) = looking.event.and_then(|id| Some((id, describer.event(id)?))) else {
+    let Some((id, event)) = run_view.event.and_then(|id| Some((id, describer.event(id)?))) else {
         return html! { <section class="details is-empty" data-test="details"><p class="quiet">{ say::DETAILS_EMPTY }</p></section> };
     };
     let line = describer.line(id);
@@ -57,8 +57,8 @@ fn link(props: &DetailsProps, name: &'static str, to: EventId) -> Html {
     let line = describer.line(to);
     let at = describer.event(to).map_or(String::new(), |event| event.at.to_string());
     let go = {
-        let dispatch = props.bench.state.dispatcher();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Look(Look::Select(to))))
+        let dispatch = props.controller.state.dispatcher();
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::RunView(RunViewAction::Select(to))))
     };
     html! {
         <li key={format!("{name}{}", to.0)}>
@@ -114,14 +114,14 @@ fn body(props: &DetailsProps, id: EventId) -> Html {
 /// What the nodes knew just after the event.
 #[component]
 fn Variables(props: &DetailsProps) -> Html {
-    let looking = &props.bench.state.looking;
-    let Some(id) = looking.event else { return Html::default() };
+    let run_view = &props.controller.state.run_view;
+    let Some(id) = run_view.event else { return Html::default() };
     let who = props
         .shown
         .trace_index
         .who(&props.shown.report.trace, id)
         .map(|who| props.shown.describer().name(who).to_owned());
-    match &looking.inspected {
+    match &run_view.inspected {
         Inspected::Pending(at) if *at == id => {
             html! { <p class="quiet" role="status">{ say::VARIABLES_LOADING }</p> }
         }
@@ -139,7 +139,7 @@ fn Variables(props: &DetailsProps) -> Html {
             }
         }
         Inspected::No | Inspected::Pending(_) | Inspected::Failed(_) | Inspected::Known(..) => {
-            let on_click = props.bench.inspect.reform(move |_: MouseEvent| id);
+            let on_click = props.controller.inspect.reform(move |_: MouseEvent| id);
             html! {
                 <button type="button" class="button is-small" data-test="variables-button" onclick={on_click}>
                     { say::VARIABLES_SHOW }

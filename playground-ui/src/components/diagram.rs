@@ -3,8 +3,8 @@
 
 use super::diagram_tools::{Legend, Tools};
 use super::scene::SceneView;
-use crate::hooks::{Bench, use_width};
-use crate::pages::task::{Action, Look, Looking, Move, Shown};
+use crate::hooks::{TaskController, use_width};
+use crate::pages::task::{Action, Move, RunViewAction, RunViewState, Shown};
 use crate::strings::task::view as say;
 use gloo::events::{EventListener, EventListenerOptions};
 use picture::{Frame, Scene, draw};
@@ -28,7 +28,7 @@ const PAN_STEP: f64 = 0.2;
 #[derive(Properties, PartialEq)]
 pub struct DiagramProps {
     /// The task's state.
-    pub bench: Bench,
+    pub controller: TaskController,
 }
 
 /// Where a drag began and what it has moved so far.
@@ -45,25 +45,26 @@ struct Drag {
 pub fn Diagram(props: &DiagramProps) -> Html {
     let node = use_node_ref();
     let width = (use_width(&node, 640.0) - GUTTER).max(120.0);
-    let looking = &props.bench.state.looking;
-    let scene = use_scene(looking, width);
-    let dispatch = props.bench.state.dispatcher();
-    let look = Callback::from(move |look: Look| dispatch.dispatch(Action::Look(look)));
+    let run_view = &props.controller.state.run_view;
+    let scene = use_scene(run_view, width);
+    let dispatch = props.controller.state.dispatcher();
+    let on_action =
+        Callback::from(move |on_action: RunViewAction| dispatch.dispatch(Action::RunView(on_action)));
     let hovered = use_state(|| None::<EventId>);
-    use_wheel(&node, width, &look);
-    let keys = keys_callback(looking, &look);
-    let pointer = use_pointer(width, &scene, &look, &hovered);
-    let readout = match (&looking.shown, hovered.or(looking.event)) {
+    use_wheel(&node, width, &on_action);
+    let keys = keys_callback(run_view, &on_action);
+    let pointer = use_pointer(width, &scene, &on_action, &hovered);
+    let readout = match (&run_view.shown, hovered.or(run_view.event)) {
         (Some(shown), Some(event)) => sentence(shown, event),
         _ => String::new(),
     };
     html! {
         <div class="diagram">
-            <Tools key="tools" axis={looking.axis} look={look.clone()} />
+            <Tools key="tools" axis={run_view.axis} on_action={on_action.clone()} />
             <div key="frame" ref={node} class="diagram-frame" tabindex="0" role="application" aria-label={say::DIAGRAM}
                 data-test="diagram" onkeydown={keys} onpointerdown={pointer.down} onpointermove={pointer.moved}
                 onpointerup={pointer.up} onpointerleave={pointer.left}>
-                if let Some(shown) = &looking.shown {
+                if let Some(shown) = &run_view.shown {
                     <SceneView scene={Rc::clone(&scene)} shown={shown.clone()} {width} />
                 }
             </div>
@@ -72,7 +73,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     <span class="quiet">{ say::hidden(scene.hidden) }</span>
                 }
             </p>
-            <Legend key="legend" shown={looking.shown.clone()} />
+            <Legend key="legend" shown={run_view.shown.clone()} />
         </div>
     }
 }
@@ -84,9 +85,9 @@ fn sentence(shown: &Shown, event: EventId) -> String {
 
 /// The visible part of the run as shapes, drawn again only when something of it has changed.
 #[hook]
-fn use_scene(looking: &Looking, width: f64) -> Rc<Scene> {
-    let witness = looking.witness.as_ref().map(|witness| Rc::clone(&witness.events));
-    let needed = (looking.shown.clone(), looking.view, looking.event, witness, width);
+fn use_scene(run_view: &RunViewState, width: f64) -> Rc<Scene> {
+    let witness = run_view.witness.as_ref().map(|witness| Rc::clone(&witness.events));
+    let needed = (run_view.shown.clone(), run_view.view, run_view.event, witness, width);
     use_memo(needed, |(shown, view, selected, witness, width)| {
         let (Some(shown), Some(view)) = (shown, view) else { return Scene::default() };
         let witness = witness.as_deref().unwrap_or_default();
@@ -98,8 +99,8 @@ fn use_scene(looking: &Looking, width: f64) -> Rc<Scene> {
 /// Wheel with Ctrl (a pinch, on a touchpad) zooms, sideways or with Shift it moves; a plain wheel is
 /// the page's, so that nobody gets stuck here while scrolling.
 #[hook]
-fn use_wheel(node: &NodeRef, width: f64, look: &Callback<Look>) {
-    let (node, look) = (node.clone(), look.clone());
+fn use_wheel(node: &NodeRef, width: f64, on_action: &Callback<RunViewAction>) {
+    let (node, on_action) = (node.clone(), on_action.clone());
     use_effect_with(width.to_bits(), move |_| {
         let listener = node.cast::<Element>().map(|element| {
             let left = element.clone();
@@ -109,7 +110,7 @@ fn use_wheel(node: &NodeRef, width: f64, look: &Callback<Look>) {
                 let x = f64::from(event.client_x()) - left.get_bounding_client_rect().left() - GUTTER;
                 if let Some(by) = wheel_move(event, (x / width).clamp(0.0, 1.0), width) {
                     event.prevent_default();
-                    look.emit(Look::Move(by));
+                    on_action.emit(RunViewAction::Move(by));
                 }
             })
         });
@@ -127,26 +128,26 @@ fn wheel_move(event: &WheelEvent, share: f64, width: f64) -> Option<Move> {
     (sideways.abs() > event.delta_y().abs() || event.shift_key()).then(|| Move::Pan(sideways / width))
 }
 
-fn keys_callback(looking: &Looking, look: &Callback<Look>) -> Callback<KeyboardEvent> {
-    let (shown, look, filter) = (looking.shown.clone(), look.clone(), looking.filter.clone());
+fn keys_callback(run_view: &RunViewState, on_action: &Callback<RunViewAction>) -> Callback<KeyboardEvent> {
+    let (shown, on_action, filter) = (run_view.shown.clone(), on_action.clone(), run_view.filter.clone());
     Callback::from(move |event: KeyboardEvent| {
         let Some(shown) = &shown else { return };
-        let step = |by| Look::Step(Rc::new(filter.rows(shown)), by);
+        let step = |by| RunViewAction::Step(Rc::new(filter.rows(shown)), by);
         let done = match event.key().as_str() {
             "ArrowRight" => step(1),
             "ArrowLeft" => step(-1),
-            "+" | "=" => Look::Move(Move::Zoom(ZOOM_STEP, 0.5)),
-            "-" => Look::Move(Move::Zoom(1.0 / ZOOM_STEP, 0.5)),
-            "0" => Look::Move(Move::Whole),
-            "," | "PageUp" => Look::Move(Move::Pan(-PAN_STEP)),
-            "." | "PageDown" => Look::Move(Move::Pan(PAN_STEP)),
-            "Home" => Look::Move(Move::Edge(false)),
-            "End" => Look::Move(Move::Edge(true)),
+            "+" | "=" => RunViewAction::Move(Move::Zoom(ZOOM_STEP, 0.5)),
+            "-" => RunViewAction::Move(Move::Zoom(1.0 / ZOOM_STEP, 0.5)),
+            "0" => RunViewAction::Move(Move::Whole),
+            "," | "PageUp" => RunViewAction::Move(Move::Pan(-PAN_STEP)),
+            "." | "PageDown" => RunViewAction::Move(Move::Pan(PAN_STEP)),
+            "Home" => RunViewAction::Move(Move::Edge(false)),
+            "End" => RunViewAction::Move(Move::Edge(true)),
             _ => return,
         };
         if !event.ctrl_key() && !event.meta_key() && !event.alt_key() {
             event.prevent_default();
-            look.emit(done);
+            on_action.emit(done);
         }
     })
 }
@@ -173,7 +174,7 @@ fn place(event: &PointerEvent) -> (f64, f64) {
 fn use_pointer(
     width: f64,
     scene: &Rc<Scene>,
-    look: &Callback<Look>,
+    on_action: &Callback<RunViewAction>,
     hovered: &UseStateHandle<Option<EventId>>,
 ) -> PointerCallbacks {
     let drag = use_mut_ref(Drag::default);
@@ -185,8 +186,8 @@ fn use_pointer(
         })
     };
     let moved = {
-        let (drag, scene, look, hovered) =
-            (Rc::clone(&drag), Rc::clone(scene), look.clone(), hovered.clone());
+        let (drag, scene, on_action, hovered) =
+            (Rc::clone(&drag), Rc::clone(scene), on_action.clone(), hovered.clone());
         Callback::from(move |event: PointerEvent| {
             let (x, y) = place(&event);
             let mut drag = drag.borrow_mut();
@@ -201,12 +202,12 @@ fn use_pointer(
             if drag.moved {
                 let by = (drag.last_x - x) / width;
                 drag.last_x = x;
-                look.emit(Look::Move(Move::Pan(by)));
+                on_action.emit(RunViewAction::Move(Move::Pan(by)));
             }
         })
     };
     let up = {
-        let (drag, scene, look) = (Rc::clone(&drag), Rc::clone(scene), look.clone());
+        let (drag, scene, on_action) = (Rc::clone(&drag), Rc::clone(scene), on_action.clone());
         Callback::from(move |event: PointerEvent| {
             let clicked = drag.replace(Drag::default());
             let (x, y) = place(&event);
@@ -214,7 +215,7 @@ fn use_pointer(
                 && !clicked.moved
                 && let Some(event) = scene.nearest(x, y, HIT_RADIUS)
             {
-                look.emit(Look::Select(event));
+                on_action.emit(RunViewAction::Select(event));
             }
         })
     };

@@ -2,7 +2,7 @@
 //! by pressing one, and what its signs mean.
 
 use super::icon::{Icon, Sign};
-use crate::pages::task::{Look, Move, Shown};
+use crate::pages::task::{Move, RunViewAction, Shown};
 use crate::strings::task::view as say;
 use picture::{Away, Axis, Extent, TraceIndex};
 use yew::prelude::*;
@@ -13,14 +13,14 @@ pub struct ToolsProps {
     /// What the axis counts.
     pub axis: Axis,
     /// Does things to the view.
-    pub look: Callback<Look>,
+    pub on_action: Callback<RunViewAction>,
 }
 
 /// The buttons.
 #[component]
 pub fn Tools(props: &ToolsProps) -> Html {
     let tool = |name: &'static str, sign: Sign, by: Move| {
-        let press = props.look.reform(move |_: MouseEvent| Look::Move(by));
+        let press = props.on_action.reform(move |_: MouseEvent| RunViewAction::Move(by));
         html! {
             <button key={name} type="button" class="button is-quiet is-square" aria-label={name} title={name} onclick={press}>
                 <Icon {sign} />
@@ -28,7 +28,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
         }
     };
     let axis = |name: &'static str, axis: Axis| {
-        let press = props.look.reform(move |_: MouseEvent| Look::Axis(axis));
+        let press = props.on_action.reform(move |_: MouseEvent| RunViewAction::Axis(axis));
         html! {
             <button key={name} type="button" aria-pressed={(props.axis == axis).to_string()} onclick={press}>{ name }</button>
         }

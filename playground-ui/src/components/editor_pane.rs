@@ -4,7 +4,7 @@ use super::editor::Editor;
 use super::functions::Functions;
 use super::icon::{Icon, Sign};
 use crate::editor::{EditorEvent, EditorLink, EditorMark};
-use crate::hooks::{Bench, Theme};
+use crate::hooks::{TaskController, Theme};
 use crate::pages::task::{Action, Remark};
 use crate::strings::task::editor as say;
 use std::rc::Rc;
@@ -17,7 +17,7 @@ pub struct EditorPaneProps {
     /// The task.
     pub task: Rc<Task>,
     /// Its state.
-    pub bench: Bench,
+    pub controller: TaskController,
     /// The way to the editor.
     pub link: EditorLink,
 }
@@ -25,7 +25,7 @@ pub struct EditorPaneProps {
 /// The program and the given code.
 #[component]
 pub fn EditorPane(props: &EditorPaneProps) -> Html {
-    let Bench { state, run, .. } = &props.bench;
+    let TaskController { state, run, .. } = &props.controller;
     let dark = use_context::<Theme>().is_some_and(|theme| theme.dark);
     let given_editor = use_memo((), |()| EditorLink::default());
     let marks: Vec<EditorMark> =
@@ -43,7 +43,7 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
     html! {
         <section class="pane editor-pane" aria-label={say::TITLE}>
             <EditorBar key="bar" ..props.clone() />
-            <Functions key="functions" task={Rc::clone(&props.task)} bench={props.bench.clone()} link={props.link.clone()} />
+            <Functions key="functions" task={Rc::clone(&props.task)} controller={props.controller.clone()} link={props.link.clone()} />
             <div key="program" class="editor-file" hidden={given.is_some()}>
                 <Editor text={state.draft.text.clone()} label={say::LABEL} {dark} {marks} link={props.link.clone()}
                     {on_event} />
@@ -54,7 +54,7 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
                         marks={Vec::new()} link={(*given_editor).clone()} on_event={on_given_event(props, &file.text)} />
                 </div>
             }
-            <EditorRemark key="remark" bench={props.bench.clone()} />
+            <EditorRemark key="remark" controller={props.controller.clone()} />
         </section>
     }
 }
@@ -65,7 +65,7 @@ fn on_given_event(props: &EditorPaneProps, given: &str) -> Callback<EditorEvent>
     let (props, given) = (props.clone(), given.to_owned());
     Callback::from(move |event| match event {
         EditorEvent::EditFunction(name) => {
-            let program = &props.bench.state.draft.text;
+            let program = &props.controller.state.draft.text;
             let known = source::definition(program, &name);
             let line = if known.is_empty() {
                 let copy = source::function_text(&given, &name).unwrap_or_default();
@@ -78,14 +78,14 @@ fn on_given_event(props: &EditorPaneProps, given: &str) -> Callback<EditorEvent>
             };
             props.link.go_to(u32::try_from(line + 1).unwrap_or(1));
         }
-        EditorEvent::Run => props.bench.run.emit(()),
+        EditorEvent::Run => props.controller.run.emit(()),
         EditorEvent::Edited(_) | EditorEvent::GoTo => {}
     })
 }
 
 #[component]
 fn EditorBar(props: &EditorPaneProps) -> Html {
-    let state = &props.bench.state;
+    let state = &props.controller.state;
     let reset = {
         let (dispatch, link, starter) = (state.dispatcher(), props.link.clone(), props.task.starter.clone());
         Callback::from(move |_: MouseEvent| {
@@ -113,7 +113,7 @@ fn EditorBar(props: &EditorPaneProps) -> Html {
 /// One tab for the program, one for each given file.
 #[component]
 fn FileTabs(props: &EditorPaneProps) -> Html {
-    let state = &props.bench.state;
+    let state = &props.controller.state;
     let tab = |file: Option<usize>, name: String, title: &'static str| {
         let dispatch = state.dispatcher();
         let press = Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::File(file)));
@@ -134,7 +134,7 @@ fn FileTabs(props: &EditorPaneProps) -> Html {
 /// What the editor has to say, below it.
 #[component]
 fn EditorRemark(props: &RemarkProps) -> Html {
-    let state = &props.bench.state;
+    let state = &props.controller.state;
     let (class, message) = match state.remark {
         _ if state.file.is_some() => ("editor-remark", say::GIVEN_TITLE),
         Some(Remark::Reset) => ("editor-remark", say::RESET_DONE),
@@ -146,5 +146,5 @@ fn EditorRemark(props: &RemarkProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct RemarkProps {
-    bench: Bench,
+    controller: TaskController,
 }

@@ -1,8 +1,8 @@
 //! Which events the table shows: of whom, of which kind, with which words.
 
 use super::icon::{Icon, Sign};
-use crate::hooks::Bench;
-use crate::pages::task::{Action, Filter, Look, Shown};
+use crate::hooks::TaskController;
+use crate::pages::task::{Action, Filter, RunViewAction, Shown};
 use crate::strings::task::view as say;
 use crate::words::Family;
 use trace::ProcessId;
@@ -13,7 +13,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct EventFilterProps {
     /// The task's state.
-    pub bench: Bench,
+    pub controller: TaskController,
     /// The run.
     pub shown: Shown,
 }
@@ -21,10 +21,10 @@ pub struct EventFilterProps {
 /// The filter.
 #[component]
 pub fn EventFilter(props: &EventFilterProps) -> Html {
-    let filter = &props.bench.state.looking.filter;
+    let filter = &props.controller.state.run_view.filter;
     let set = {
-        let dispatch = props.bench.state.dispatcher();
-        Callback::from(move |filter| dispatch.dispatch(Action::Look(Look::Filter(filter))))
+        let dispatch = props.controller.state.dispatcher();
+        Callback::from(move |filter| dispatch.dispatch(Action::RunView(RunViewAction::Filter(filter))))
     };
     let who = {
         let (set, filter) = (set.clone(), filter.clone());

@@ -2,8 +2,8 @@
 //! exist, so ten thousand events scroll like forty.
 
 use super::event_filter::EventFilter;
-use crate::hooks::Bench;
-use crate::pages::task::{Action, Look, Shown};
+use crate::hooks::TaskController;
+use crate::pages::task::{Action, RunViewAction, Shown};
 use crate::strings::task::view as say;
 use std::rc::Rc;
 use trace::{EventId, EventKind, StreamEvent, Time};
@@ -21,7 +21,7 @@ const ROWS_PAGE: i64 = 10;
 #[derive(Properties, PartialEq)]
 pub struct EventTableProps {
     /// The task's state.
-    pub bench: Bench,
+    pub controller: TaskController,
     /// The run.
     pub shown: Shown,
 }
@@ -36,8 +36,8 @@ struct Sight {
 /// The table.
 #[component]
 pub fn EventTable(props: &EventTableProps) -> Html {
-    let looking = &props.bench.state.looking;
-    let rows = use_memo((props.shown.clone(), looking.filter.clone()), |(shown, filter)| filter.rows(shown));
+    let run_view = &props.controller.state.run_view;
+    let rows = use_memo((props.shown.clone(), run_view.filter.clone()), |(shown, filter)| filter.rows(shown));
     let (frame, canvas, window) = (use_node_ref(), use_node_ref(), use_node_ref());
     let sight = use_state(|| Sight { first: 0, count: 40 });
     let scrolled = {
@@ -53,17 +53,17 @@ pub fn EventTable(props: &EventTableProps) -> Html {
     let first = sight.first.saturating_sub(ROWS_BEYOND).min(rows.len());
     let behind = (sight.first + sight.count + ROWS_BEYOND).min(rows.len());
     use_layout(&canvas, &window, rows.len(), first);
-    use_following(&frame, looking.event, &rows);
+    use_following(&frame, run_view.event, &rows);
     let total = props.shown.report.trace.events.len();
     html! {
         <div class="events" data-test="events">
-            <EventFilter key="filter" bench={props.bench.clone()} shown={props.shown.clone()} />
+            <EventFilter key="filter" controller={props.controller.clone()} shown={props.shown.clone()} />
             <div key="head" class="events-head" aria-hidden="true">
                 <span>{ say::WHEN }</span><span>{ say::WHO }</span><span>{ say::WHAT }</span>
                 <span class="figure">{ say::shown(rows.len(), total) }</span>
             </div>
             <div key="frame" ref={frame} class="events-frame" role="grid" tabindex="0" aria-label={say::TABLE}
-                aria-rowcount={rows.len().to_string()} aria-activedescendant={looking.event.map(row_id)}
+                aria-rowcount={rows.len().to_string()} aria-activedescendant={run_view.event.map(row_id)}
                 onscroll={scrolled} onkeydown={keys(props, &rows)}>
                 <div ref={canvas} class="events-canvas" role="presentation">
                     <div ref={window} class="events-window" role="rowgroup">
@@ -86,9 +86,9 @@ fn row(props: &EventTableProps, rows: &[EventId], index: usize) -> Html {
     let Some(id) = rows.get(index).copied() else { return Html::default() };
     let describer = props.shown.describer();
     let Some(event) = describer.event(id) else { return Html::default() };
-    let looking = &props.bench.state.looking;
-    let selected = looking.event == Some(id);
-    let witness = looking.witness.as_ref().is_some_and(|witness| witness.events.contains(&id));
+    let run_view = &props.controller.state.run_view;
+    let selected = run_view.event == Some(id);
+    let witness = run_view.witness.as_ref().is_some_and(|witness| witness.events.contains(&id));
     let line = describer.line(id);
     let class = classes!(
         "event",
@@ -97,8 +97,8 @@ fn row(props: &EventTableProps, rows: &[EventId], index: usize) -> Html {
         witness.then_some("is-witness"),
     );
     let select = {
-        let dispatch = props.bench.state.dispatcher();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Look(Look::Select(id))))
+        let dispatch = props.controller.state.dispatcher();
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::RunView(RunViewAction::Select(id))))
     };
     html! {
         <div key={id.0} id={row_id(id)} {class} role="row" aria-rowindex={(index + 1).to_string()}
@@ -189,7 +189,7 @@ fn use_following(frame: &NodeRef, selected: Option<EventId>, rows: &Rc<Vec<Event
 }
 
 fn keys(props: &EventTableProps, rows: &Rc<Vec<EventId>>) -> Callback<KeyboardEvent> {
-    let (dispatch, rows) = (props.bench.state.dispatcher(), Rc::clone(rows));
+    let (dispatch, rows) = (props.controller.state.dispatcher(), Rc::clone(rows));
     Callback::from(move |event: KeyboardEvent| {
         let by = match event.key().as_str() {
             "ArrowDown" => 1,
@@ -201,6 +201,6 @@ fn keys(props: &EventTableProps, rows: &Rc<Vec<EventId>>) -> Callback<KeyboardEv
             _ => return,
         };
         event.prevent_default();
-        dispatch.dispatch(Action::Look(Look::Step(Rc::clone(&rows), by)));
+        dispatch.dispatch(Action::RunView(RunViewAction::Step(Rc::clone(&rows), by)));
     })
 }

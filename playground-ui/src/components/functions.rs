@@ -2,7 +2,7 @@
 //! learner can work on the others first.
 
 use crate::editor::EditorLink;
-use crate::hooks::Bench;
+use crate::hooks::TaskController;
 use crate::pages::task::Action;
 use crate::strings::task::editor as say;
 use std::rc::Rc;
@@ -16,7 +16,7 @@ pub struct FunctionsProps {
     /// The task.
     pub task: Rc<Task>,
     /// Its state.
-    pub bench: Bench,
+    pub controller: TaskController,
     /// The way to the editor.
     pub link: EditorLink,
 }
@@ -26,14 +26,14 @@ pub struct FunctionsProps {
 pub fn Functions(props: &FunctionsProps) -> Html {
     let is_offered = props.task.submission == Submission::Node && props.task.functions.len() > 1;
     let function = |name: &String| {
-        let is_reference = props.bench.state.reference.contains(name);
+        let is_reference = props.controller.state.reference.contains(name);
         let switch = {
-            let (dispatch, name) = (props.bench.state.dispatcher(), name.clone());
+            let (dispatch, name) = (props.controller.state.dispatcher(), name.clone());
             Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Reference(name.clone())))
         };
         let go = {
             let (link, line) =
-                (props.link.clone(), source::definition(&props.bench.state.draft.text, name).start);
+                (props.link.clone(), source::definition(&props.controller.state.draft.text, name).start);
             Callback::from(move |_: MouseEvent| link.go_to(u32::try_from(line + 1).unwrap_or(1)))
         };
         html! {

@@ -6,7 +6,7 @@ use super::copy::CopyButton;
 use super::dialog::Dialog;
 use super::icon::{Icon, Sign};
 use crate::editor::EditorLink;
-use crate::hooks::{Bench, HEADING};
+use crate::hooks::{HEADING, TaskController};
 use crate::markdown;
 use crate::pages::task::{Action, Solution};
 use crate::strings::task::lesson as say;
@@ -21,7 +21,7 @@ pub struct LessonProps {
     /// The task.
     pub task: Rc<Task>,
     /// Its state.
-    pub bench: Bench,
+    pub controller: TaskController,
     /// The way to the editor.
     pub link: EditorLink,
 }
@@ -36,9 +36,9 @@ pub fn Lesson(props: &LessonProps) -> Html {
             <p key="meta" class="lesson-meta">
                 <span>{ home::level_short(task.card.level) }</span>
                 <span>{ home::minutes(task.card.minutes) }</span>
-                if props.bench.state.progress.is_solved() {
+                if props.controller.state.progress.is_solved() {
                     <span class="state is-solved"><Icon sign={Sign::Pass} />
-                        { home::solved_on(props.bench.state.progress.seeds) }</span>
+                        { home::solved_on(props.controller.state.progress.seeds) }</span>
                 }
             </p>
             <h1 key="title" tabindex="-1" id={HEADING}>{ task.card.title.clone() }</h1>
@@ -46,8 +46,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 { for task.concepts.iter().map(|concept| html! { <li key={concept.clone()}>{ concept.clone() }</li> }) }
             </ul>
             <div key="text" class="prose">{ (*text).clone() }</div>
-            <Hints key="hints" task={Rc::clone(task)} bench={props.bench.clone()} link={props.link.clone()} />
-            <SolutionPart key="solution" task={Rc::clone(task)} bench={props.bench.clone()} link={props.link.clone()} />
+            <Hints key="hints" task={Rc::clone(task)} controller={props.controller.clone()} link={props.link.clone()} />
+            <SolutionPart key="solution" task={Rc::clone(task)} controller={props.controller.clone()} link={props.link.clone()} />
             <section key="sources" class="lesson-part" aria-label={say::SOURCES} hidden={task.cites.is_empty()}>
                 <h2>{ say::SOURCES }</h2>
                 <SourceList list={task.cites.clone()} />
@@ -66,12 +66,12 @@ fn without_title(lesson: &str) -> &str {
 
 #[component]
 fn Hints(props: &LessonProps) -> Html {
-    let (hints, shown) = (&props.task.hints, props.bench.state.hints);
+    let (hints, shown) = (&props.task.hints, props.controller.state.hints);
     if hints.is_empty() {
         return Html::default();
     }
     let another = {
-        let dispatch = props.bench.state.dispatcher();
+        let dispatch = props.controller.state.dispatcher();
         Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Hint))
     };
     let hint = |(index, text): (usize, &String)| {
@@ -97,9 +97,9 @@ fn Hints(props: &LessonProps) -> Html {
 
 #[component]
 fn SolutionPart(props: &LessonProps) -> Html {
-    let solution = props.bench.state.solution;
+    let solution = props.controller.state.solution;
     let set = |next: Solution| {
-        let dispatch = props.bench.state.dispatcher();
+        let dispatch = props.controller.state.dispatcher();
         Callback::from(move |()| dispatch.dispatch(Action::Solution(next)))
     };
     let click = |next: Solution| set(next).reform(|_: MouseEvent| ());
@@ -118,7 +118,7 @@ fn SolutionPart(props: &LessonProps) -> Html {
                 <SolutionText key="text" ..props.clone() />
             }
             <Dialog key="ask" title={say::SOLUTION_CONFIRM_TITLE} open={solution == Solution::Confirming} test="solution-dialog"
-                on_close={closing(&props.bench)}>
+                on_close={closing(&props.controller)}>
                 <p>{ say::SOLUTION_WARN }</p>
                 <p class="dialog-buttons">
                     <button type="button" class="button" onclick={click(Solution::Hidden)}>{ frame::CANCEL }</button>
@@ -131,8 +131,8 @@ fn SolutionPart(props: &LessonProps) -> Html {
 }
 
 /// Closing the question without an answer means no; after an answer it means nothing.
-fn closing(bench: &Bench) -> Callback<()> {
-    let (dispatch, solution) = (bench.state.dispatcher(), bench.state.solution);
+fn closing(controller: &TaskController) -> Callback<()> {
+    let (dispatch, solution) = (controller.state.dispatcher(), controller.state.solution);
     Callback::from(move |()| {
         if solution == Solution::Confirming {
             dispatch.dispatch(Action::Solution(Solution::Hidden));
@@ -144,7 +144,7 @@ fn closing(bench: &Bench) -> Callback<()> {
 fn SolutionText(props: &LessonProps) -> Html {
     let take = {
         let (link, solution, dispatch) =
-            (props.link.clone(), props.task.solution.clone(), props.bench.state.dispatcher());
+            (props.link.clone(), props.task.solution.clone(), props.controller.state.dispatcher());
         Callback::from(move |_: MouseEvent| {
             link.replace(&solution);
             dispatch.dispatch(Action::RemarkRead);

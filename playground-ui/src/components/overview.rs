@@ -1,8 +1,8 @@
 //! The whole run in one strip above the diagram, with the window that the diagram shows.
 
 use super::diagram::GUTTER;
-use crate::hooks::{Bench, use_width};
-use crate::pages::task::{Action, Look, Move};
+use crate::hooks::{TaskController, use_width};
+use crate::pages::task::{Action, Move, RunViewAction};
 use crate::strings::task::view as say;
 use picture::{Overview, overview};
 use wasm_bindgen::JsCast as _;
@@ -16,7 +16,7 @@ const HEIGHT: f64 = 34.0;
 #[derive(Properties, PartialEq)]
 pub struct OverviewProps {
     /// The task's state.
-    pub bench: Bench,
+    pub controller: TaskController,
 }
 
 /// The strip. The diagram's keys and buttons do all it does; it is for the pointer.
@@ -24,22 +24,24 @@ pub struct OverviewProps {
 pub fn OverviewStrip(props: &OverviewProps) -> Html {
     let node = use_node_ref();
     let width = (use_width(&node, 640.0) - GUTTER).max(120.0);
-    let looking = &props.bench.state.looking;
-    let witness = looking.witness.as_ref().map(|witness| witness.events.clone());
-    let needed = (looking.shown.clone(), looking.view, witness, width);
+    let run_view = &props.controller.state.run_view;
+    let witness = run_view.witness.as_ref().map(|witness| witness.events.clone());
+    let needed = (run_view.shown.clone(), run_view.view, witness, width);
     let strip = use_memo(needed, |(shown, view, witness, width)| {
         let (Some(shown), Some(view)) = (shown, view) else { return Overview::default() };
         let witness = witness.as_deref().unwrap_or_default();
         overview(&shown.report.trace, &shown.trace_index, view, witness, (*width, HEIGHT))
     });
     let press = {
-        let dispatch = props.bench.state.dispatcher();
+        let dispatch = props.controller.state.dispatcher();
         Callback::from(move |event: PointerEvent| {
             let held = event.buttons() == 1 || event.type_() == "pointerdown";
             let target = event.current_target().and_then(|target| target.dyn_into::<Element>().ok());
             if let (true, Some(target)) = (held, target) {
                 let x = f64::from(event.client_x()) - target.get_bounding_client_rect().left() - GUTTER;
-                dispatch.dispatch(Action::Look(Look::Move(Move::Centre((x / width).clamp(0.0, 1.0)))));
+                dispatch.dispatch(Action::RunView(RunViewAction::Move(Move::Centre(
+                    (x / width).clamp(0.0, 1.0),
+                ))));
             }
         })
     };

@@ -6,7 +6,7 @@ use super::icon::{Icon, Sign};
 use super::notice::{Grade, Notice};
 use super::scenario::{Scenario, ScenarioBefore};
 use crate::editor::EditorLink;
-use crate::hooks::Bench;
+use crate::hooks::TaskController;
 use crate::pages::task::{Action, Order, RunStatus, Runs, Status};
 use crate::route::Route;
 use crate::strings::frame;
@@ -25,7 +25,7 @@ pub struct ResultsProps {
     /// The task.
     pub task: Rc<Task>,
     /// Its state.
-    pub bench: Bench,
+    pub controller: TaskController,
     /// The way to the editor.
     pub link: EditorLink,
     /// Brings the run into view.
@@ -37,7 +37,7 @@ pub struct ResultsProps {
 /// The results.
 #[component]
 pub fn Results(props: &ResultsProps) -> Html {
-    let runs = &props.bench.state.runs;
+    let runs = &props.controller.state.runs;
     let before = runs.status == RunStatus::Idle;
     html! {
         <section class="pane results" aria-label={say::TITLE} data-test="results">
@@ -127,21 +127,21 @@ struct BeforeProps {
 
 #[component]
 fn Scenarios(props: &ResultsProps) -> Html {
-    let shown = props.bench.state.looking.shown.as_ref();
+    let shown = props.controller.state.run_view.shown.as_ref();
     let row = |tried: &crate::pages::task::Tried| {
         let selected = shown.is_some_and(|shown| shown.report.scenario == tried.info.name);
         html! {
             <Scenario key={tried.info.name.clone()} task={Rc::clone(&props.task)} tried={tried.clone()} {selected}
-                bench={props.bench.clone()} link={props.link.clone()} on_show={props.on_show.clone()} />
+                controller={props.controller.clone()} link={props.link.clone()} on_show={props.on_show.clone()} />
         }
     };
-    html! { <ol class="scenarios">{ for props.bench.state.runs.tried.iter().map(row) }</ol> }
+    html! { <ol class="scenarios">{ for props.controller.state.runs.tried.iter().map(row) }</ol> }
 }
 
 /// Whatever concerns the run as a whole.
 #[component]
 fn Notices(props: &ResultsProps) -> Html {
-    let state = &props.bench.state;
+    let state = &props.controller.state;
     let runs = &state.runs;
     let passed = matches!(runs.status, RunStatus::Over { end: End::Done, passed: true });
     let own = runs.order.as_ref().is_some_and(Order::is_own);
@@ -154,7 +154,7 @@ fn Notices(props: &ResultsProps) -> Html {
             if runs.slow {
                 <Notice key="slow" grade={Grade::Warning} title={run::SLOW} test="slow-notice">
                     <p class="notice-buttons">
-                        <button type="button" class="button is-small" onclick={props.bench.stop.reform(|_: MouseEvent| ())}>
+                        <button type="button" class="button is-small" onclick={props.controller.stop.reform(|_: MouseEvent| ())}>
                             { run::STOP }
                         </button>
                         <button type="button" class="button is-small" onclick={wait}>{ run::WAIT }</button>

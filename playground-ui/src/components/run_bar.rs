@@ -2,7 +2,7 @@
 
 use super::company::CompanyChoice;
 use super::icon::{Icon, Sign};
-use crate::hooks::Bench;
+use crate::hooks::TaskController;
 use crate::pages::task::{Action, RunStatus, Status};
 use crate::strings::task::run as say;
 use crate::supervisor::End;
@@ -13,21 +13,21 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct RunBarProps {
     /// The task's state.
-    pub bench: Bench,
+    pub controller: TaskController,
     /// The modules that can play nodes.
     pub modules: Vec<String>,
 }
 
 #[derive(Properties, PartialEq)]
 struct PartProps {
-    bench: Bench,
+    controller: TaskController,
 }
 
 /// The bar. Neither button ever goes away or is switched off in the browser's sense: whoever presses Run
 /// by keyboard keeps the focus there.
 #[component]
 pub fn RunBar(props: &RunBarProps) -> Html {
-    let Bench { state, run, stop, .. } = &props.bench;
+    let TaskController { state, run, stop, .. } = &props.controller;
     let busy = state.runs.is_busy();
     let can_run = state.seed().is_some();
     html! {
@@ -40,16 +40,16 @@ pub fn RunBar(props: &RunBarProps) -> Html {
                 aria-disabled={(!busy).to_string()} onclick={stop.reform(|_: MouseEvent| ())}>
                 <Icon sign={Sign::Stop} /><span>{ say::STOP }</span>
             </button>
-            <CompanyChoice key="company" modules={props.modules.clone()} bench={props.bench.clone()} />
-            <SeedField key="seed" bench={props.bench.clone()} />
-            <Meter key="meter" bench={props.bench.clone()} />
+            <CompanyChoice key="company" modules={props.modules.clone()} controller={props.controller.clone()} />
+            <SeedField key="seed" controller={props.controller.clone()} />
+            <Meter key="meter" controller={props.controller.clone()} />
         </div>
     }
 }
 
 #[component]
 fn SeedField(props: &PartProps) -> Html {
-    let state = &props.bench.state;
+    let state = &props.controller.state;
     let is_invalid = state.seed().is_none();
     let dispatch = state.dispatcher();
     let typed = {
@@ -59,7 +59,7 @@ fn SeedField(props: &PartProps) -> Html {
         })
     };
     let entered = {
-        let run = props.bench.run.clone();
+        let run = props.controller.run.clone();
         Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Enter" {
                 run.emit(());
@@ -109,8 +109,8 @@ fn random_seed() -> u64 {
 /// How far the run is, or how it ended.
 #[component]
 fn Meter(props: &PartProps) -> Html {
-    let runs = &props.bench.state.runs;
-    let changed = props.bench.state.is_changed();
+    let runs = &props.controller.state.runs;
+    let changed = props.controller.state.is_changed();
     let (class, message) = match &runs.status {
         RunStatus::Idle => ("meter", say::IDLE.to_owned()),
         RunStatus::Requested => ("meter is-busy", say::LOADING.to_owned()),

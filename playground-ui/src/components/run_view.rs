@@ -6,8 +6,8 @@ use super::event_table::EventTable;
 use super::icon::{Icon, Sign};
 use super::overview::OverviewStrip;
 use super::statistics::StatisticsLine;
-use crate::hooks::Bench;
-use crate::pages::task::{Action, Look, Looking, Shown, Witness};
+use crate::hooks::TaskController;
+use crate::pages::task::{Action, RunViewAction, RunViewState, Shown, Witness};
 use crate::strings::task::view as say;
 use yew::prelude::*;
 
@@ -15,14 +15,14 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct RunViewProps {
     /// The task's state.
-    pub bench: Bench,
+    pub controller: TaskController,
 }
 
 /// A run, looked at.
 #[component]
 pub fn RunView(props: &RunViewProps) -> Html {
-    let looking = &props.bench.state.looking;
-    let Some(shown) = looking.shown.clone() else {
+    let run_view = &props.controller.state.run_view;
+    let Some(shown) = run_view.shown.clone() else {
         return html! {
             <section class="pane run-view is-empty" aria-label={say::TITLE} data-test="run-view">
                 <h2>{ say::EMPTY }</h2>
@@ -38,15 +38,15 @@ pub fn RunView(props: &RunViewProps) -> Html {
                 <p class="pane-note">{ shown.report.title.clone() }{ ", " }{ say::SEED }{ " " }
                     <span class="figure">{ shown.report.seed }</span></p>
             </header>
-            <div key="bar" class="run-view-bar"><WitnessBar bench={props.bench.clone()} /></div>
+            <div key="bar" class="run-view-bar"><WitnessBar controller={props.controller.clone()} /></div>
             <div key="body" class="run-view-body">
                 <div key="picture" class="run-view-picture">
-                    <OverviewStrip key="overview" bench={props.bench.clone()} />
-                    <Diagram key="diagram" bench={props.bench.clone()} />
+                    <OverviewStrip key="overview" controller={props.controller.clone()} />
+                    <Diagram key="diagram" controller={props.controller.clone()} />
                 </div>
-                <EventTable key="table" bench={props.bench.clone()} shown={shown.clone()} />
+                <EventTable key="table" controller={props.controller.clone()} shown={shown.clone()} />
             </div>
-            <Details key="details" bench={props.bench.clone()} shown={shown.clone()} />
+            <Details key="details" controller={props.controller.clone()} shown={shown.clone()} />
             <StatisticsLine key="statistics" {shown} />
         </section>
     }
@@ -55,15 +55,16 @@ pub fn RunView(props: &RunViewProps) -> Html {
 /// The events that show why a check failed, one by one.
 #[component]
 fn WitnessBar(props: &RunViewProps) -> Html {
-    let Looking { witness: Some(Witness { check, events, at }), shown: Some(Shown { report, .. }), .. } =
-        &props.bench.state.looking
+    let RunViewState {
+        witness: Some(Witness { check, events, at }), shown: Some(Shown { report, .. }), ..
+    } = &props.controller.state.run_view
     else {
         return Html::default();
     };
-    let dispatch = props.bench.state.dispatcher();
-    let look = |look: Look| {
+    let dispatch = props.controller.state.dispatcher();
+    let on_action = |on_action: RunViewAction| {
         let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Look(look.clone())))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::RunView(on_action.clone())))
     };
     let reason =
         report.checks.iter().find(|known| known.name == *check).and_then(|known| match &known.outcome {
@@ -76,10 +77,10 @@ fn WitnessBar(props: &RunViewProps) -> Html {
             <p><code>{ check.clone() }</code>{ " " }{ reason }</p>
             <span class="figure">{ say::witness(at + 1, events.len()) }</span>
             <button type="button" class="button is-small" data-test="witness-previous" disabled={*at == 0}
-                onclick={look(Look::StepWitness(false))}><Icon sign={Sign::Left} />{ say::WITNESS_PREVIOUS }</button>
+                onclick={on_action(RunViewAction::StepWitness(false))}><Icon sign={Sign::Left} />{ say::WITNESS_PREVIOUS }</button>
             <button type="button" class="button is-small" data-test="witness-next" disabled={at + 1 >= events.len()}
-                onclick={look(Look::StepWitness(true))}>{ say::WITNESS_NEXT }<Icon sign={Sign::Right} /></button>
-            <button type="button" class="button is-quiet is-small" onclick={look(Look::CloseWitness)}>
+                onclick={on_action(RunViewAction::StepWitness(true))}>{ say::WITNESS_NEXT }<Icon sign={Sign::Right} /></button>
+            <button type="button" class="button is-quiet is-small" onclick={on_action(RunViewAction::CloseWitness)}>
                 { say::WITNESS_CLOSE }
             </button>
         </div>

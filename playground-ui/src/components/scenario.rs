@@ -5,7 +5,7 @@ use super::diagnostics::Diagnostics;
 use super::icon::{Icon, Sign};
 use super::trade::TradePlot;
 use crate::editor::EditorLink;
-use crate::hooks::Bench;
+use crate::hooks::TaskController;
 use crate::pages::task::{Action, Measured, Report, Status, Tried};
 use crate::strings::task::results as say;
 use std::rc::Rc;
@@ -24,7 +24,7 @@ pub struct ScenarioProps {
     /// Whether its run is the one that is shown.
     pub selected: bool,
     /// The task's state.
-    pub bench: Bench,
+    pub controller: TaskController,
     /// The way to the editor.
     pub link: EditorLink,
     /// Brings the run into view.
@@ -35,12 +35,12 @@ pub struct ScenarioProps {
 #[component]
 pub fn Scenario(props: &ScenarioProps) -> Html {
     let tried = &props.tried;
-    let look = look_of(tried.status);
+    let style = status_style(tried.status);
     let settled = !matches!(tried.status, Status::Waiting | Status::Running);
     let report = tried.report.as_ref().filter(|_| settled);
     let show = {
         let (dispatch, report, on_show) =
-            (props.bench.state.dispatcher(), report.cloned(), props.on_show.clone());
+            (props.controller.state.dispatcher(), report.cloned(), props.on_show.clone());
         Callback::from(move |_: MouseEvent| {
             if let Some(report) = &report {
                 dispatch.dispatch(Action::Show(report.clone()));
@@ -49,13 +49,13 @@ pub fn Scenario(props: &ScenarioProps) -> Html {
         })
     };
     html! {
-        <li class={classes!("scenario", look.class, props.selected.then_some("is-selected"))}
-            data-scenario={tried.info.name.clone()} data-outcome={look.outcome}
+        <li class={classes!("scenario", style.class, props.selected.then_some("is-selected"))}
+            data-scenario={tried.info.name.clone()} data-outcome={style.outcome}
             data-seed={report.map(|report| report.seed.to_string())}
             data-digest={report.map(|report| report.digest.to_string())}>
             <button key="head" type="button" class="scenario-head" aria-disabled={report.is_none().to_string()}
                 aria-pressed={props.selected.to_string()} title={report.map(|_| say::SHOW_RUN)} onclick={show}>
-                <span class="verdict"><Icon sign={look.sign} /><span>{ look.word }</span></span>
+                <span class="verdict"><Icon sign={style.sign} /><span>{ style.word }</span></span>
                 <span class="scenario-title">{ tried.info.title.clone() }</span>
                 <span class="scenario-seeds">{ seeds(tried) }</span>
             </button>
@@ -65,7 +65,7 @@ pub fn Scenario(props: &ScenarioProps) -> Html {
                 <ul key="checks" class="checks" aria-label={results_label(tried)}>
                     { for worst_first(report).into_iter().map(|check| html! {
                         <Check key={check.name.clone()} task={Rc::clone(&props.task)} check={check.clone()}
-                            report={report.clone()} bench={props.bench.clone()} on_show={props.on_show.clone()} />
+                            report={report.clone()} controller={props.controller.clone()} on_show={props.on_show.clone()} />
                     }) }
                 </ul>
                 <TradePlot key="trade" runs={measured(props)} />
@@ -76,7 +76,7 @@ pub fn Scenario(props: &ScenarioProps) -> Html {
 
 /// The figures of this scenario's runs.
 fn measured(props: &ScenarioProps) -> Vec<Measured> {
-    let all = props.bench.state.runs.measured.iter();
+    let all = props.controller.state.runs.measured.iter();
     all.filter(|measured| measured.scenario == props.tried.info.name).cloned().collect()
 }
 
@@ -105,14 +105,14 @@ fn seeds(tried: &Tried) -> String {
 }
 
 /// How a status looks and sounds.
-struct Look {
+struct StatusStyle {
     sign: Sign,
     word: &'static str,
     class: &'static str,
     outcome: &'static str,
 }
 
-const fn look_of(status: Status) -> Look {
+const fn status_style(status: Status) -> StatusStyle {
     let (sign, word, class, outcome) = match status {
         Status::NotRun => (Sign::Waiting, say::NOT_RUN, "is-waiting", "not-run"),
         Status::Waiting => (Sign::Waiting, say::WAITING, "is-waiting", "waiting"),
@@ -121,7 +121,7 @@ const fn look_of(status: Status) -> Look {
         Status::Failed => (Sign::Fail, say::FAIL, "is-fail", "fail"),
         Status::Unknown => (Sign::Unknown, say::UNKNOWN, "is-unknown", "unknown"),
     };
-    Look { sign, word, class, outcome }
+    StatusStyle { sign, word, class, outcome }
 }
 
 /// A scenario before anything has run.

@@ -1,12 +1,12 @@
 //! What components share besides looks: colours, fetched content, sizes, the bench of a task.
 
-mod bench;
+mod controller;
 mod load;
 mod page;
 mod theme;
 mod width;
 
-pub use bench::{Bench, use_bench};
+pub use controller::{TaskController, use_task_controller};
 pub use load::{Load, use_course, use_track};
 pub use page::{HEADING, use_page};
 pub use theme::{Choice, Theme, use_theme_root};

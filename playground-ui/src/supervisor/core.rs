@@ -54,12 +54,12 @@ pub enum Effect {
     /// Give a job to a worker.
     Post(Generation, JobId),
     /// Tell whoever asked.
-    Notify(JobId, News),
+    Notify(JobId, JobUpdate),
 }
 
 /// What whoever asked is told.
 #[derive(Debug, Clone, PartialEq)]
-pub enum News {
+pub enum JobUpdate {
     /// The worker's answer, or a part of it.
     Response(Box<Response>),
     /// It takes long; the learner may stop it or wait.
@@ -165,7 +165,7 @@ impl Core {
     fn proceed(&mut self, now_ms: f64) {
         if let Code::Unusable(end) = self.code.clone() {
             while let Some(job) = self.queue.pop_front() {
-                self.notify(job, News::Over(end.clone()));
+                self.notify(job, JobUpdate::Over(end.clone()));
             }
             return;
         }
@@ -194,8 +194,8 @@ impl Core {
         WorkerSlot { generation, ready: false }
     }
 
-    fn notify(&mut self, job: JobId, news: News) {
-        self.effects.push(Effect::Notify(job, news));
+    fn notify(&mut self, job: JobId, update: JobUpdate) {
+        self.effects.push(Effect::Notify(job, update));
     }
 
     fn is_active(&self, generation: Generation) -> bool {
@@ -208,7 +208,7 @@ impl Core {
             self.replace();
         } else if let Some(index) = self.queue.iter().position(|queued| *queued == job) {
             self.queue.remove(index);
-            self.notify(job, News::Over(End::Stopped));
+            self.notify(job, JobUpdate::Over(End::Stopped));
         }
     }
 
@@ -227,7 +227,7 @@ impl Core {
             work.heard_ms = now_ms;
             work.reported_slow = false;
             let job = work.job;
-            self.notify(job, News::Response(response));
+            self.notify(job, JobUpdate::Response(response));
         }
     }
 
@@ -279,13 +279,13 @@ impl Core {
         } else if silent_ms > SLOW_AFTER_MS && !work.reported_slow {
             work.reported_slow = true;
             let job = work.job;
-            self.notify(job, News::Slow);
+            self.notify(job, JobUpdate::Slow);
         }
     }
 
     fn end_work(&mut self, end: End) {
         if let Some(work) = self.work.take() {
-            self.notify(work.job, News::Over(end));
+            self.notify(work.job, JobUpdate::Over(end));
         }
     }
 

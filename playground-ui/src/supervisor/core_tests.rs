@@ -27,7 +27,7 @@ fn at_work() -> Core {
 }
 
 fn over(job: JobId, end: End) -> Effect {
-    Effect::Notify(job, News::Over(end))
+    Effect::Notify(job, JobUpdate::Over(end))
 }
 
 #[test]
@@ -70,7 +70,7 @@ fn late_words_of_a_killed_worker_are_ignored() {
 fn silence_is_told_once_and_ended_in_the_end() {
     let mut core = at_work();
     assert_eq!(core.handle(2_900.0, Input::Tick), []);
-    assert_eq!(core.handle(3_100.0, Input::Tick), [Effect::Notify(ONE, News::Slow)]);
+    assert_eq!(core.handle(3_100.0, Input::Tick), [Effect::Notify(ONE, JobUpdate::Slow)]);
     assert_eq!(core.handle(9_000.0, Input::Tick), []);
     let effects = core.handle(60_001.0, Input::Tick);
     assert_eq!(effects[..2], [over(ONE, End::TooLong), Effect::Kill(Generation(1))]);

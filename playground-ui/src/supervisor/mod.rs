@@ -6,7 +6,7 @@
 mod core;
 mod worker;
 
-pub use self::core::{End, JobId, News};
+pub use self::core::{End, JobId, JobUpdate};
 pub use worker::in_words;
 
 use self::core::{Core, Effect, Generation, Input};
@@ -16,7 +16,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use trace::wire::Request;
-use worker::{Bench, WorkerHandle};
+use worker::{WorkerCode, WorkerHandle};
 use yew::Callback;
 
 /// How often time is told while something is worked on.
@@ -30,7 +30,7 @@ pub struct Supervisor {
 
 struct Shared {
     core: Core,
-    bench: Option<Rc<Bench>>,
+    code: Option<Rc<WorkerCode>>,
     desks: BTreeMap<u32, WorkerHandle>,
     jobs: BTreeMap<u32, Job>,
     last_job_id: u32,
@@ -40,7 +40,7 @@ struct Shared {
 
 struct Job {
     request: Vec<u8>,
-    news: Callback<News>,
+    on_update: Callback<JobUpdate>,
 }
 
 impl PartialEq for Supervisor {
@@ -54,7 +54,7 @@ impl Supervisor {
     pub fn new() -> Self {
         let shared = Shared {
             core: Core::new(fetch::build_id()),
-            bench: None,
+            code: None,
             desks: BTreeMap::new(),
             jobs: BTreeMap::new(),
             last_job_id: 0,
@@ -69,18 +69,18 @@ impl Supervisor {
         let mut shared = self.shared.borrow_mut();
         if shared.core.is_unusable() {
             shared.core.load_again();
-        } else if shared.loading || shared.bench.is_some() {
+        } else if shared.loading || shared.code.is_some() {
             return;
         }
         shared.loading = true;
         drop(shared);
         let this = self.clone();
         wasm_bindgen_futures::spawn_local(async move {
-            let loaded = Bench::load().await;
+            let loaded = WorkerCode::load().await;
             this.shared.borrow_mut().loading = false;
             match loaded {
-                Ok(bench) => {
-                    this.shared.borrow_mut().bench = Some(Rc::new(bench));
+                Ok(code) => {
+                    this.shared.borrow_mut().code = Some(Rc::new(code));
                     this.happened(Input::Loaded);
                 }
                 Err(why) => this.happened(Input::NotLoaded(why)),
@@ -89,13 +89,13 @@ impl Supervisor {
     }
 
     /// Asks for something; `news` hears of it until it is over.
-    pub fn submit(&self, request: &Request, news: Callback<News>) -> JobId {
+    pub fn submit(&self, request: &Request, on_update: Callback<JobUpdate>) -> JobId {
         let mut shared = self.shared.borrow_mut();
         shared.last_job_id += 1;
         let job = JobId(shared.last_job_id);
         // Plain data with owned strings always encodes; an empty request would be answered as a bug.
         let request = postcard::to_allocvec(request).unwrap_or_default();
-        shared.jobs.insert(job.0, Job { request, news });
+        shared.jobs.insert(job.0, Job { request, on_update });
         drop(shared);
         self.warm_up();
         self.happened(Input::Submit(job));
@@ -133,27 +133,27 @@ impl Supervisor {
                     worker.post(&job.request);
                 }
             }
-            Effect::Notify(job, news) => self.notify(job, news),
+            Effect::Notify(job, update) => self.notify(job, update),
         }
     }
 
     /// The callback may ask again, so nothing may be borrowed while it runs.
-    fn notify(&self, job: JobId, news: News) {
-        let callback = if matches!(news, News::Over(_)) {
-            self.shared.borrow_mut().jobs.remove(&job.0).map(|job| job.news)
+    fn notify(&self, job: JobId, update: JobUpdate) {
+        let callback = if matches!(update, JobUpdate::Over(_)) {
+            self.shared.borrow_mut().jobs.remove(&job.0).map(|job| job.on_update)
         } else {
-            self.shared.borrow().jobs.get(&job.0).map(|job| job.news.clone())
+            self.shared.borrow().jobs.get(&job.0).map(|job| job.on_update.clone())
         };
         if let Some(callback) = callback {
-            callback.emit(news);
+            callback.emit(update);
         }
     }
 
     fn spawn(&self, generation: Generation) {
-        let bench = self.shared.borrow().bench.clone();
+        let code = self.shared.borrow().code.clone();
         let this = self.clone();
         let report = Callback::from(move |input| this.happened(input));
-        match bench.as_ref().map(|bench| WorkerHandle::open(bench, generation, report)) {
+        match code.as_ref().map(|code| WorkerHandle::open(code, generation, report)) {
             Some(Ok(worker)) => {
                 self.shared.borrow_mut().desks.insert(generation.0, worker);
             }

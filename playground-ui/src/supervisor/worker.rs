@@ -37,12 +37,12 @@ self.onmessage = async ({ data: module }) => {
 "#;
 
 /// What every worker is made of.
-pub struct Bench {
+pub struct WorkerCode {
     script: String,
     module: js_sys::WebAssembly::Module,
 }
 
-impl Bench {
+impl WorkerCode {
     /// Fetches the script and the module, and compiles the module.
     pub async fn load() -> Result<Self, String> {
         let bytes = fetch::buffer(MODULE).await?;
@@ -68,8 +68,8 @@ pub struct WorkerHandle {
 
 impl WorkerHandle {
     /// Starts a worker; `report` hears of it until it is terminated.
-    pub fn open(bench: &Bench, generation: Generation, report: Callback<Input>) -> Result<Self, String> {
-        let worker = Worker::new(&bench.script).map_err(|error| in_words(&error))?;
+    pub fn open(code: &WorkerCode, generation: Generation, report: Callback<Input>) -> Result<Self, String> {
+        let worker = Worker::new(&code.script).map_err(|error| in_words(&error))?;
         let hear = {
             let report = report.clone();
             Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
@@ -82,7 +82,7 @@ impl WorkerHandle {
         });
         worker.set_onmessage(Some(hear.as_ref().unchecked_ref()));
         worker.set_onerror(Some(fail.as_ref().unchecked_ref()));
-        worker.post_message(&bench.module).map_err(|error| in_words(&error))?;
+        worker.post_message(&code.module).map_err(|error| in_words(&error))?;
         Ok(Self { worker, _hear: hear, _fail: fail })
     }
 

@@ -5,7 +5,7 @@ use crate::chooser::{Chooser, Draw, Stream};
 use crate::drive::Drive;
 use crate::notary::Notary;
 use crate::stream::{Notice, Socket, Streams};
-use crate::views::Look;
+use crate::views::ViewUpdate;
 use crate::watch::CrashMode;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -46,8 +46,8 @@ pub trait Process: Send {
 
     /// These fields of its view (all, when none is named), or how they changed since the last look. It is looked at after
     /// each thing that it handles: whoever has a large view had better tell what changed.
-    fn look(&mut self, _fields: &[String], context: &mut Context<'_>) -> Look {
-        Look::Whole(self.view(context))
+    fn view_update(&mut self, _fields: &[String], context: &mut Context<'_>) -> ViewUpdate {
+        ViewUpdate::Whole(self.view(context))
     }
 }
 

@@ -201,7 +201,7 @@ impl World {
     /// what the step asked of it.
     pub(crate) fn handle(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
         if self.views.are_kept() {
-            self.handle_and_look(process, input, event);
+            self.run_handler_and_record_view(process, input, event);
         } else {
             self.handle_unseen(process, input, event);
         }
@@ -209,7 +209,7 @@ impl World {
 
     /// Apart from the other, which every step of every run comes by.
     #[cold]
-    fn handle_and_look(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
+    fn run_handler_and_record_view(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
         self.handle_unseen(process, input, event);
         // A step that its disk holds up is over later.
         if self.processes[process.index()].stalled_until <= self.now {

@@ -51,7 +51,7 @@ pub enum Field {
 
 /// What a process shows when it is looked at.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Look {
+pub enum ViewUpdate {
     /// Its view; `None` when it has none.
     Whole(Option<Value>),
     /// What is different from the last look: all of the view at the first.
@@ -140,20 +140,20 @@ fn fields_change(old: &Value, new: Vec<(String, Field)>) -> Option<Change> {
 }
 
 /// What is different about a view; `None` when nothing is.
-fn change(old: Option<&Value>, look: Look) -> Option<Change> {
-    match (old, look) {
-        (None, Look::Whole(None)) => None,
-        (Some(_), Look::Whole(None)) => Some(Change::Gone),
-        (Some(old @ Value::Map(before)), Look::Whole(Some(Value::Map(now)))) => {
+fn change(old: Option<&Value>, update: ViewUpdate) -> Option<Change> {
+    match (old, update) {
+        (None, ViewUpdate::Whole(None)) => None,
+        (Some(_), ViewUpdate::Whole(None)) => Some(Change::Gone),
+        (Some(old @ Value::Map(before)), ViewUpdate::Whole(Some(Value::Map(now)))) => {
             let is_there = |name: &String| now.iter().any(|(known, _)| known == name);
             let gone = before.iter().map(|(name, _)| name).filter(|name| !is_there(name));
             let gone: Vec<_> = gone.map(|name| (name.clone(), Field::Gone)).collect();
             let now = now.into_iter().map(|(name, value)| (name, Field::Whole(value)));
             fields_change(old, gone.into_iter().chain(now).collect())
         }
-        (Some(old), Look::Whole(Some(new))) => (*old != new).then_some(Change::Whole(new)),
-        (Some(old @ Value::Map(_)), Look::Fields(fields)) => fields_change(old, fields),
-        (_, Look::Fields(fields)) => {
+        (Some(old), ViewUpdate::Whole(Some(new))) => (*old != new).then_some(Change::Whole(new)),
+        (Some(old @ Value::Map(_)), ViewUpdate::Fields(fields)) => fields_change(old, fields),
+        (_, ViewUpdate::Fields(fields)) => {
             let all = fields.into_iter().filter_map(|(name, field)| match field {
                 Field::Gone => None,
                 Field::Whole(value) => Some((name, value)),
@@ -161,7 +161,7 @@ fn change(old: Option<&Value>, look: Look) -> Option<Change> {
             });
             Some(Change::Whole(Value::Map(all.collect())))
         }
-        (None, Look::Whole(Some(new))) => Some(Change::Whole(new)),
+        (None, ViewUpdate::Whole(Some(new))) => Some(Change::Whole(new)),
     }
 }
 
@@ -208,11 +208,11 @@ impl Views {
     }
 
     /// Keeps what has changed.
-    fn note(&mut self, (event, at, process): (EventId, Time, ProcessId), mut look: Look) {
-        if let (Look::Whole(Some(Value::Map(pairs))), false) = (&mut look, self.fields.is_empty()) {
+    fn note(&mut self, (event, at, process): (EventId, Time, ProcessId), mut update: ViewUpdate) {
+        if let (ViewUpdate::Whole(Some(Value::Map(pairs))), false) = (&mut update, self.fields.is_empty()) {
             pairs.retain(|(name, _)| self.fields.contains(name));
         }
-        if let Some(change) = change(self.shown.of(process), look) {
+        if let Some(change) = change(self.shown.of(process), update) {
             let seen = Seen { event, at, process, change };
             self.bytes += seen.change.footprint();
             self.shown.take(&seen);
@@ -265,8 +265,8 @@ impl World {
         let event = self.recorder.last();
         for process in self.everybody() {
             if self.views.watches(process) {
-                let look = Look::Whole(self.view(process));
-                self.views.note((event, self.now, process), look);
+                let update = ViewUpdate::Whole(self.view(process));
+                self.views.note((event, self.now, process), update);
             }
         }
     }
@@ -275,9 +275,9 @@ impl World {
     pub(crate) fn note_view(&mut self, process: ProcessId, event: EventId) {
         if self.views.watches(process) {
             let fields = std::mem::take(&mut self.views.fields);
-            let look = self.look(process, |program, context| program.look(&fields, context));
+            let update = self.inspect(process, |program, context| program.view_update(&fields, context));
             self.views.fields = fields;
-            self.views.note((event, self.now, process), look.unwrap_or(Look::Whole(None)));
+            self.views.note((event, self.now, process), update.unwrap_or(ViewUpdate::Whole(None)));
         }
     }
 
@@ -298,10 +298,10 @@ mod tests {
     fn changes(views: &[&str]) -> Vec<Change> {
         let mut all = Views::default();
         for view in views {
-            let look = Look::Whole((!view.is_empty()).then(|| json(view)));
-            let shown = look.clone();
-            all.note((EventId(0), Time::ZERO, ProcessId(0)), look);
-            assert_eq!(Look::Whole(all.shown.of(ProcessId(0)).cloned()), shown);
+            let update = ViewUpdate::Whole((!view.is_empty()).then(|| json(view)));
+            let shown = update.clone();
+            all.note((EventId(0), Time::ZERO, ProcessId(0)), update);
+            assert_eq!(ViewUpdate::Whole(all.shown.of(ProcessId(0)).cloned()), shown);
         }
         all.seen.iter().map(|seen| seen.change.clone()).collect()
     }
@@ -332,10 +332,10 @@ mod tests {
         let mut all = Views::default();
         let field = |kept, more: &[i64]| {
             let more = more.iter().map(|number| Value::Int(*number)).collect();
-            Look::Fields(vec![("log".to_owned(), Field::Grown { kept, more })])
+            ViewUpdate::Fields(vec![("log".to_owned(), Field::Grown { kept, more })])
         };
-        for look in [field(0, &[1, 2, 3]), field(0, &[1, 2, 3]), field(0, &[1, 2, 7]), field(3, &[8])] {
-            all.note((EventId(0), Time::ZERO, ProcessId(0)), look);
+        for update in [field(0, &[1, 2, 3]), field(0, &[1, 2, 3]), field(0, &[1, 2, 7]), field(3, &[8])] {
+            all.note((EventId(0), Time::ZERO, ProcessId(0)), update);
         }
         assert_eq!(all.shown.of(ProcessId(0)), Some(&json(r#"{"log": [1, 2, 7, 8]}"#)));
         assert_eq!(all.seen.len(), 3);

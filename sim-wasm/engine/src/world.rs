@@ -271,23 +271,23 @@ impl World {
 
     /// The variables of a process that is not dead.
     pub fn variables(&mut self, process: ProcessId) -> Vec<Variable> {
-        self.look(process, |program, context| program.variables(context)).unwrap_or_default()
+        self.inspect(process, |program, context| program.variables(context)).unwrap_or_default()
     }
 
     /// The view of a process that is not dead.
     pub fn view(&mut self, process: ProcessId) -> Option<trace::Value> {
-        self.look(process, |program, context| program.view(context)).flatten()
+        self.inspect(process, |program, context| program.view(context)).flatten()
     }
 
     /// Looks into a process. Whatever it wants to happen meanwhile does not, complaints apart.
-    pub(crate) fn look<T>(
+    pub(crate) fn inspect<T>(
         &mut self,
         process: ProcessId,
-        look: impl FnOnce(&mut dyn Process, &mut Context<'_>) -> T,
+        call: impl FnOnce(&mut dyn Process, &mut Context<'_>) -> T,
     ) -> Option<T> {
         self.processes.get(process.index()).filter(|entry| entry.is_alive())?;
         let mut effects = Vec::new();
-        let seen = self.with_program(process, 0, &mut effects, look)?;
+        let seen = self.with_program(process, 0, &mut effects, call)?;
         // A look costs the process nothing.
         self.processes[process.index()].drive.take_cost();
         for effect in effects {

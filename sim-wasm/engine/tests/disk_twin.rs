@@ -78,7 +78,7 @@ fn what_a_crash_cannot_leave_is_refused() {
 }
 
 /// Every list of answers that a crash can be given, one after the other; of many kinds of noise two.
-fn every_crash(disk: &Disk, mut look: impl FnMut(&Disk)) {
+fn every_crash(disk: &Disk, mut visit: impl FnMut(&Disk)) {
     let mut choices: Vec<(u64, u64)> = Vec::new();
     loop {
         let (mut torn, mut used) = (disk.clone(), 0);
@@ -89,7 +89,7 @@ fn every_crash(disk: &Disk, mut look: impl FnMut(&Disk)) {
             used += 1;
             choices[used - 1].0
         });
-        look(&torn);
+        visit(&torn);
         while choices.last().is_some_and(|(choice, options)| choice + 1 == *options) {
             choices.pop();
         }

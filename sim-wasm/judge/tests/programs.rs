@@ -203,7 +203,7 @@ fn sixty_four_waiting_steps_do_not_stop_the_next_message() {
 }
 
 /// The variables of every node of one run just after an event.
-fn look(event: u32) -> judge::Variables {
+fn variables_at(event: u32) -> judge::Variables {
     let film = judge::Film::new(spec(), GOOD.to_owned(), "lossy".to_owned(), 1);
     film.and_then(|mut film| film.variables(event)).unwrap()
 }
@@ -212,14 +212,14 @@ fn look(event: u32) -> judge::Variables {
 fn every_top_level_variable_can_be_read_at_any_event() {
     let report = run(GOOD);
     let last = u32::try_from(report.trace.events.len() - 1).unwrap();
-    let nodes = look(last);
+    let nodes = variables_at(last);
     assert_eq!(nodes.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>(), ["n1", "n2", "n3"]);
     let names: Vec<&str> = nodes[0].1.iter().map(|variable| variable.name.as_str()).collect();
     assert_eq!(names, ["seen", "total"]);
     assert_eq!(nodes[0].1[1].value, Value::Int(10));
     let start =
         report.trace.events.iter().position(|event| matches!(event.kind, EventKind::Deliver { .. })).unwrap();
-    let early = look(u32::try_from(start).unwrap());
+    let early = variables_at(u32::try_from(start).unwrap());
     assert_eq!(early[0].1[1].value, Value::Int(0));
 }
 

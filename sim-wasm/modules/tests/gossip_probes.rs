@@ -7,12 +7,12 @@ use trace::Value;
 
 /// Looks every so many ms from one moment to another.
 fn looks(from_ms: u64, until_ms: u64, every_ms: usize) -> Vec<(u64, Act)> {
-    (from_ms..=until_ms).step_by(every_ms).map(|at_ms| (at_ms, Act::Look)).collect()
+    (from_ms..=until_ms).step_by(every_ms).map(|at_ms| (at_ms, Act::RecordViews)).collect()
 }
 
 /// Whom a node suspects, in a look.
-fn suspects(look: &[Option<Value>], node: usize) -> Option<Vec<&str>> {
-    match look[node].as_ref()?.get("suspects")? {
+fn suspects(views: &[Option<Value>], node: usize) -> Option<Vec<&str>> {
+    match views[node].as_ref()?.get("suspects")? {
         Value::List(names) => Some(names.iter().filter_map(Value::as_text).collect()),
         other => panic!("no list: {other}"),
     }
@@ -22,8 +22,8 @@ fn suspects(look: &[Option<Value>], node: usize) -> Option<Vec<&str>> {
 fn swim_2002_4_3_a_dead_node_is_suspected_by_all_within_two_passes_over_the_others() {
     for seed in 0..20 {
         // 2 x 7 turns of a second, from the last probe that was answered to the end of the one that was not.
-        let mut acts = vec![(3_000, Act::Kill(4)), (17_010, Act::Look)];
-        acts.extend([(17_010, Act::Restart(4)), (31_020, Act::Look)]);
+        let mut acts = vec![(3_000, Act::Kill(4)), (17_010, Act::RecordViews)];
+        acts.extend([(17_010, Act::Restart(4)), (31_020, Act::RecordViews)]);
         let played = play(&["probe-node"; 8], seed, 20, &acts, 0);
         for node in (0..8).filter(|node| *node != 4) {
             assert_eq!(suspects(&played.looks[0], node), Some(vec!["n5"]), "seed {seed}, node {node}");
@@ -39,7 +39,7 @@ fn swim_2002_3_1_a_cut_link_between_two_makes_nobody_suspect_anybody() {
         acts.extend(looks(1_000, 30_000, 500));
         let played = play(&["probe-node"; 8], seed, 20, &acts, 0);
         assert!(played.sent.iter().any(|sent| sent.kind() == "ping" && sent.arrived == 0));
-        let all_clear = |look: &Vec<_>| (0..8).all(|node| suspects(look, node) == Some(vec![]));
+        let all_clear = |views: &Vec<_>| (0..8).all(|node| suspects(views, node) == Some(vec![]));
         assert!(played.looks.iter().all(all_clear), "seed {seed}");
     }
 }
@@ -74,17 +74,20 @@ fn a_helper_says_nothing_of_a_silence() {
 // ---- members -------------------------------------------------------------------------------------
 
 /// What a node believes of another, in a look.
-fn belief(look: &[Option<Value>], node: usize, of: &str) -> (String, i64) {
-    let view = look[node].as_ref().unwrap_or_else(|| panic!("node {node} shows nothing"));
+fn belief(views: &[Option<Value>], node: usize, of: &str) -> (String, i64) {
+    let view = views[node].as_ref().unwrap_or_else(|| panic!("node {node} shows nothing"));
     match view.get("members").and_then(|members| members.get(of)) {
         Some(Value::List(claim)) => (claim[0].as_text().unwrap().to_owned(), claim[1].as_int().unwrap()),
         other => panic!("node {node} shows {other:?} of {of}"),
     }
 }
 
-fn beliefs(played: &Played, look: usize, of: &str, but: &[usize]) -> Vec<(String, i64)> {
-    let nodes = played.looks[look].len();
-    (0..nodes).filter(|node| !but.contains(node)).map(|node| belief(&played.looks[look], node, of)).collect()
+fn beliefs(played: &Played, snapshot: usize, of: &str, but: &[usize]) -> Vec<(String, i64)> {
+    let nodes = played.looks[snapshot].len();
+    (0..nodes)
+        .filter(|node| !but.contains(node))
+        .map(|node| belief(&played.looks[snapshot], node, of))
+        .collect()
 }
 
 fn all_are(state: &str, beliefs: &[(String, i64)]) -> bool {
@@ -95,8 +98,12 @@ fn all_are(state: &str, beliefs: &[(String, i64)]) -> bool {
 fn swim_2002_4_2_who_does_not_answer_an_accusation_is_dead_to_all_and_returns_in_a_new_life() {
     for seed in 0..5 {
         // 30 periods of 500 ms, and 12.
-        let acts =
-            [(1_000, Act::Kill(3)), (16_000, Act::Look), (16_000, Act::Restart(3)), (22_000, Act::Look)];
+        let acts = [
+            (1_000, Act::Kill(3)),
+            (16_000, Act::RecordViews),
+            (16_000, Act::Restart(3)),
+            (22_000, Act::RecordViews),
+        ];
         let played = play(&["member-list"; 6], seed, 20, &acts, 0);
         let dead = beliefs(&played, 0, "n4", &[3]);
         assert!(all_are("dead", &dead), "seed {seed}: {dead:?}");
@@ -115,7 +122,7 @@ fn swim_2002_4_2_an_accused_node_refutes_in_a_greater_life_and_nobody_else_raise
         acts.extend(looks(1_000, 12_000, 500));
         let played = play(&["member-list"; 16], seed, 20, &acts, 0);
         let of_n4: Vec<_> =
-            (0..played.looks.len()).flat_map(|look| beliefs(&played, look, "n4", &[3])).collect();
+            (0..played.looks.len()).flat_map(|snapshot| beliefs(&played, snapshot, "n4", &[3])).collect();
         assert!(
             of_n4.iter().any(|(state, incarnation)| state == "suspect" && *incarnation == 0),
             "seed {seed}"
@@ -125,11 +132,11 @@ fn swim_2002_4_2_an_accused_node_refutes_in_a_greater_life_and_nobody_else_raise
         assert!(last.iter().all(|belief| *belief == last[0]) && last[0].1 > 0, "seed {seed}: {last:?}");
         assert!(all_are("alive", &last), "seed {seed}: {last:?}");
         // A claim of a greater life was made by n4 first.
-        let news = played
+        let refutations = played
             .sent
             .iter()
             .filter(|sent| updates(&sent.body).contains(&("n4".to_owned(), "alive".to_owned(), 1)));
-        assert_eq!(news.min_by_key(|sent| sent.at_ms).map(|sent| sent.from), Some(3), "seed {seed}");
+        assert_eq!(refutations.min_by_key(|sent| sent.at_ms).map(|sent| sent.from), Some(3), "seed {seed}");
     }
 }
 
@@ -189,7 +196,7 @@ fn a_life_is_on_the_disk_before_anything_is_said_in_it() {
         (3_100, Act::Restart(0)),
         (3_200, Act::Kill(0)),
         (3_300, Act::Restart(0)),
-        (9_000, Act::Look),
+        (9_000, Act::RecordViews),
     ];
     let played = play(&["member-list"; 4], 1, 20, &acts, 0);
     let of_n1 = beliefs(&played, 0, "n1", &[]);

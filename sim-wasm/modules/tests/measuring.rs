@@ -56,7 +56,7 @@ fn a_report_before_any_drive_and_a_drive_of_nobody_are_refused() {
 
 #[test]
 fn the_ring_holds_the_last_hundred_messages_in_order() {
-    let played = drive(300, &[(5_000, Act::Look)]);
+    let played = drive(300, &[(5_000, Act::RecordViews)]);
     let view = played.looks[0][0].as_ref().unwrap();
     let Some(Value::List(ring)) = view.get("ring") else { panic!("no ring: {view}") };
     assert_eq!(ring.len(), 100);

@@ -21,8 +21,8 @@ fn codes(responses: &[Value]) -> Vec<Option<i64>> {
 
 /// What the first node shows under a name, look by look.
 fn shown(played: &Played, name: &str) -> Vec<Value> {
-    let first = |look: &Vec<Option<Value>>| look[0].as_ref().and_then(|view| view.get(name)).cloned();
-    played.looks.iter().map(|look| first(look).expect("it shows this")).collect()
+    let first = |views: &Vec<Option<Value>>| views[0].as_ref().and_then(|view| view.get(name)).cloned();
+    played.looks.iter().map(|views| first(views).expect("it shows this")).collect()
 }
 
 #[test]
@@ -151,7 +151,8 @@ fn to_move_a_box_into_itself_moves_nothing() {
 fn radio_shop(after_ms: i64, refuses_one_in: i64, takes_at_ms: &[u64]) -> Played {
     let options = [("after_ms", after_ms), ("refuses_one_in", refuses_one_in)]
         .map(|(name, n)| (name.to_owned(), Value::Int(n)));
-    let mut acts = vec![(0, request(0, r#"{"type": "fill", "stock": {"radio": 1}}"#)), (5_000, Act::Look)];
+    let mut acts =
+        vec![(0, request(0, r#"{"type": "fill", "stock": {"radio": 1}}"#)), (5_000, Act::RecordViews)];
     acts.extend(takes_at_ms.iter().map(|at_ms| (*at_ms, request(0, r#"{"type": "take", "item": "radio"}"#))));
     play_beside(&[("auditor", "auditor", &options)], &["reserving-shop"], 1, 10, &acts, 0)
 }
@@ -215,7 +216,7 @@ fn an_answer_that_comes_late_or_twice_is_told_to_nobody() {
         (0, Act::Double(1, 1)),
         (0, relay("n2", 1, 100, 110)),
         (0, relay("n2", 2, 100, 500)),
-        (900, Act::Look),
+        (900, Act::RecordViews),
     ];
     let played = play(&["rpc-relay"; 2], 1, 10, &acts, 100);
     let responses = responses_of(&played);
@@ -258,7 +259,7 @@ fn each_answer_is_in_the_slot_of_its_own_node() {
 fn a_round_ends_with_its_last_needed_answer_or_at_its_deadline() {
     // Twice 10 ms on the way; with n3 dead there are two answers and no third.
     for (need, open) in [(2, [2, 0, 0]), (3, [3, 1, 0])] {
-        let looks = [1, 21, 201].map(|at_ms| (at_ms, Act::Look));
+        let looks = [1, 21, 201].map(|at_ms| (at_ms, Act::RecordViews));
         let acts: Vec<_> = [(0, Act::Kill(2)), (0, compare(need))].into_iter().chain(looks).collect();
         let played = play(&["scatter-gather"; 4], 1, 10, &acts, 500);
         let expected = [3, open[1], open[2]].map(Value::Int);
@@ -269,7 +270,7 @@ fn a_round_ends_with_its_last_needed_answer_or_at_its_deadline() {
 
 #[test]
 fn a_copy_of_an_answer_counts_for_no_second_node() {
-    let acts = [(0, Act::Kill(2)), (0, Act::Double(1, 1)), (0, compare(3)), (199, Act::Look)];
+    let acts = [(0, Act::Kill(2)), (0, Act::Double(1, 1)), (0, compare(3)), (199, Act::RecordViews)];
     let played = play(&["scatter-gather"; 4], 1, 10, &acts, 500);
     // Each of two shops answers twice or more, and the round still waits for n3.
     assert!(played.of_type("price_ok").iter().map(|sent| sent.arrived).sum::<usize>() >= 4);
@@ -288,7 +289,7 @@ fn pass_on(to: &str, article: i64) -> Act {
 
 #[test]
 fn a_call_is_given_up_by_the_first_sweep_that_finds_it_2000_ms_old() {
-    let looks = [2_499, 2_501, 2_999, 3_001].map(|at_ms| (at_ms, Act::Look));
+    let looks = [2_499, 2_501, 2_999, 3_001].map(|at_ms| (at_ms, Act::RecordViews));
     // At 2,500 ms the calls are 2,400 and 1,999 ms old.
     let acts = [(0, Act::Kill(1)), (100, pass_on("n2", 1)), (501, pass_on("n2", 2))];
     let acts: Vec<_> = acts.into_iter().chain(looks).collect();
@@ -319,7 +320,7 @@ fn an_answer_takes_its_own_call_out_and_its_copy_none() {
         (0, pass_on("n2", 7)),
         (0, pass_on("n3", 7)),
         (19, Act::Cut(2, 0)),
-        (50, Act::Look),
+        (50, Act::RecordViews),
     ];
     let played = play(&["sweep-relay"; 3], 1, 10, &acts, 3_000);
     let responses = responses_of(&played);

@@ -73,7 +73,7 @@ fn a_restart_brings_back_sums_windows_and_answers() {
 fn no_more_is_kept_of_a_client_than_what_it_has_open() {
     let mut acts: Vec<(u64, Act)> =
         (1..=100).map(|seq| (20 * seq as u64, add(1, seq, (seq - 7).max(1)))).collect();
-    acts.push((3_000, Act::Look));
+    acts.push((3_000, Act::RecordViews));
     let played = play(&["windowed-counter"], 1, LINK_MS, &acts, 100);
     let view = json(r#"{"answers_for_one_client": 8, "other_values_for_one_client": 2}"#);
     assert_eq!(played.looks[0], [Some(view)]);
@@ -149,7 +149,7 @@ fn a_number_below_the_last_is_over() {
 
 #[test]
 fn a_front_that_hears_nothing_for_10_s_says_that_nobody_knows_and_asks_less_and_less_often() {
-    let played = shop(1, &[(0, Act::Cut(LEDGER, 0)), (0, buy(0, 1)), (9_990, Act::Look)]);
+    let played = shop(1, &[(0, Act::Cut(LEDGER, 0)), (0, buy(0, 1)), (9_990, Act::RecordViews)]);
     assert_eq!(outcomes(&played), [(None, Some(0))]);
     let attempts_ms: Vec<u64> = played.of_type("charge").iter().map(|sent| sent.at_ms).collect();
     // Waits of 150, 300, 600 and then 1,000 ms, each up to twice as long: 3 + 4 attempts at least, 3 + 9 at most.

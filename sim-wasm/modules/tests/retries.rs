@@ -70,12 +70,17 @@ fn a_no_is_told_as_it_is_when_every_attempt_was_answered() {
 
 #[test]
 fn a_call_ends_at_its_deadline_and_leaves_nothing_open() {
-    let acts = [(0, Act::Cut(0, STORE)), (10, request(0, PUT)), (1_000, Act::Look), (3_011, Act::Look)];
+    let acts = [
+        (0, Act::Cut(0, STORE)),
+        (10, request(0, PUT)),
+        (1_000, Act::RecordViews),
+        (3_011, Act::RecordViews),
+    ];
     let played = errands(LINK_MS, &acts);
     assert_eq!(codes(&played), [Some(0)]);
     // One each 200 ms: 3,000 / 200.
     assert_eq!(attempt_times_ms(&played).len(), 15);
-    let open = |look: usize| played.looks[look][0].as_ref().and_then(|view| number(view, "open"));
+    let open = |snapshot: usize| played.looks[snapshot][0].as_ref().and_then(|view| number(view, "open"));
     // At 10, 210, ..., 810.
     assert_eq!((open(0), open(1)), (Some(5), Some(0)));
 }

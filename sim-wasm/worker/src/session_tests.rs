@@ -122,7 +122,7 @@ fn a_storm_comes_back_and_meets_another_program() {
 
 #[test]
 fn looks_into_one_run_agree_however_they_jump() {
-    let look = |session: &mut Session, event: u32| {
+    let inspect = |session: &mut Session, event: u32| {
         let (program, scenario) = (GOOD.to_owned(), "calm".to_owned());
         let mut responses = Vec::new();
         let request = Request::Inspect { spec: spec(), program, scenario, seed: 1, event };
@@ -131,6 +131,6 @@ fn looks_into_one_run_agree_however_they_jump() {
     };
     let mut session = Session::default();
     for event in [6, 0, 3, 6, 1] {
-        assert_eq!(look(&mut session, event), look(&mut Session::default(), event), "event {event}");
+        assert_eq!(inspect(&mut session, event), inspect(&mut Session::default(), event), "event {event}");
     }
 }

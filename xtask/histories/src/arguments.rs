@@ -59,7 +59,7 @@ pub struct CheckArguments {
 const OPTIONS: [&str; 8] = ["format", "set", "budget", "long", "wasm", "json", "list", "help"];
 
 /// What else is said about `bench`.
-const BENCH: &str = "bench needs one folder: that of the published histories";
+const BENCH_USAGE: &str = "bench needs one folder: that of the published histories";
 
 /// Reads a command line, the program's name apart.
 ///
@@ -71,9 +71,9 @@ pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Command, S
     match parser.next().map_err(to_message)? {
         Some(Word(word)) if word == "check" => parse_check(&mut parser).map_err(to_message),
         Some(Word(word)) if word == "bench" => {
-            let folder = parser.value().map_err(|_| BENCH.to_owned())?;
+            let folder = parser.value().map_err(|_| BENCH_USAGE.to_owned())?;
             let more = parser.next().map_err(to_message)?;
-            more.map_or(Ok(Command::Bench(folder.into())), |_| Err(BENCH.to_owned()))
+            more.map_or(Ok(Command::Bench(folder.into())), |_| Err(BENCH_USAGE.to_owned()))
         }
         None | Some(Short('h') | Long("help")) => Ok(Command::Help),
         Some(other) => Err(format!("{}; the commands are `check` and `bench`", other.unexpected())),

@@ -33,53 +33,53 @@ fn report(witness: Vec<u32>) -> Report {
     })
 }
 
-fn looking(witness: Vec<u32>) -> Looking {
-    let mut looking = Looking::default();
-    looking.show(&report(witness));
-    looking
+fn run_view(witness: Vec<u32>) -> RunViewState {
+    let mut run_view = RunViewState::default();
+    run_view.show(&report(witness));
+    run_view
 }
 
-fn is_in_sight(looking: &Looking, event: u32) -> bool {
-    let (Some(view), Some(shown)) = (looking.view, &looking.shown) else { return false };
-    (0.0..=1.0).contains(&view.share(looking.axis.position(&shown.report.trace, EventId(event))))
+fn is_in_sight(run_view: &RunViewState, event: u32) -> bool {
+    let (Some(view), Some(shown)) = (run_view.view, &run_view.shown) else { return false };
+    (0.0..=1.0).contains(&view.share(run_view.axis.position(&shown.report.trace, EventId(event))))
 }
 
 #[test]
 fn a_failed_run_opens_at_its_first_witness() {
-    let failed = looking(vec![300, 500]);
+    let failed = run_view(vec![300, 500]);
     assert!(failed.event == Some(EventId(300)) && is_in_sight(&failed, 300));
-    let passed = looking(Vec::new());
+    let passed = run_view(Vec::new());
     assert!(passed.event.is_none() && is_in_sight(&passed, 0));
 }
 
 #[test]
 fn witnesses_are_gone_through_one_by_one_and_stay_in_sight() {
-    let mut looking = looking(vec![10, 300, 590]);
-    looking.witness("echoed");
+    let mut run_view = run_view(vec![10, 300, 590]);
+    run_view.witness("echoed");
     let mut seen = Vec::new();
     for _ in 0..4 {
-        let event = looking.event.unwrap();
-        assert!(is_in_sight(&looking, event.0));
+        let event = run_view.event.unwrap();
+        assert!(is_in_sight(&run_view, event.0));
         seen.push(event.0);
-        looking.apply(Look::StepWitness(true));
+        run_view.apply(RunViewAction::StepWitness(true));
     }
     assert_eq!(seen, [10, 300, 590, 590]);
-    looking.apply(Look::StepWitness(false));
-    assert_eq!(looking.event, Some(EventId(300)));
+    run_view.apply(RunViewAction::StepWitness(false));
+    assert_eq!(run_view.event, Some(EventId(300)));
 }
 
 #[test]
 fn a_check_without_witnesses_selects_nothing() {
-    let mut looking = looking(Vec::new());
-    looking.witness("echoed");
-    looking.witness("unheard of");
-    assert_eq!(looking.event, None);
+    let mut run_view = run_view(Vec::new());
+    run_view.witness("echoed");
+    run_view.witness("unheard of");
+    assert_eq!(run_view.event, None);
 }
 
 #[test]
 fn a_filter_lets_through_what_fits_all_its_parts() {
-    let looking = looking(Vec::new());
-    let shown = looking.shown.unwrap();
+    let run_view = run_view(Vec::new());
+    let shown = run_view.shown.unwrap();
     let count = |filter: Filter| filter.rows(&shown).len();
     assert_eq!(count(Filter::default()), 600);
     assert_eq!(count(Filter { process: Some(N1), ..Filter::default() }), 300);
@@ -90,43 +90,43 @@ fn a_filter_lets_through_what_fits_all_its_parts() {
 
 #[test]
 fn stepping_goes_by_the_rows_of_the_table() {
-    let mut looking = looking(Vec::new());
+    let mut run_view = run_view(Vec::new());
     let rows = Rc::new(vec![EventId(3), EventId(6), EventId(9)]);
     let mut step = |by| {
-        looking.apply(Look::Step(Rc::clone(&rows), by));
-        looking.event.map(|event| event.0)
+        run_view.apply(RunViewAction::Step(Rc::clone(&rows), by));
+        run_view.event.map(|event| event.0)
     };
     assert_eq!([step(1), step(1), step(1), step(1)], [Some(3), Some(6), Some(9), Some(9)]);
     assert_eq!(step(i64::from(u32::MAX)), Some(9));
     assert_eq!(step(-i64::from(u32::MAX)), Some(3));
-    looking.select(EventId(7));
-    looking.apply(Look::Step(Rc::clone(&rows), -1));
-    assert_eq!(looking.event, Some(EventId(6)));
+    run_view.select(EventId(7));
+    run_view.apply(RunViewAction::Step(Rc::clone(&rows), -1));
+    assert_eq!(run_view.event, Some(EventId(6)));
 }
 
 #[test]
 fn an_event_that_is_not_there_cannot_be_selected() {
-    let mut looking = looking(Vec::new());
-    looking.select(EventId(600));
-    assert_eq!(looking.event, None);
+    let mut run_view = run_view(Vec::new());
+    run_view.select(EventId(600));
+    assert_eq!(run_view.event, None);
 }
 
 #[test]
 fn the_same_scenario_again_keeps_the_filter() {
-    let mut looking = looking(Vec::new());
+    let mut run_view = run_view(Vec::new());
     let filter = Filter { process: Some(N2), ..Filter::default() };
-    looking.apply(Look::Filter(filter.clone()));
-    looking.show(&report(vec![5]));
-    assert_eq!(looking.filter, filter);
+    run_view.apply(RunViewAction::Filter(filter.clone()));
+    run_view.show(&report(vec![5]));
+    assert_eq!(run_view.filter, filter);
 }
 
 #[test]
 fn variables_are_those_of_the_selected_event() {
-    let mut looking = looking(Vec::new());
-    looking.select(EventId(4));
-    looking.inspected = Inspected::Known(EventId(4), Rc::from([]));
-    looking.select(EventId(4));
-    assert!(matches!(looking.inspected, Inspected::Known(..)));
-    looking.select(EventId(5));
-    assert_eq!(looking.inspected, Inspected::No);
+    let mut run_view = run_view(Vec::new());
+    run_view.select(EventId(4));
+    run_view.inspected = Inspected::Known(EventId(4), Rc::from([]));
+    run_view.select(EventId(4));
+    assert!(matches!(run_view.inspected, Inspected::Known(..)));
+    run_view.select(EventId(5));
+    assert_eq!(run_view.inspected, Inspected::No);
 }

@@ -1,13 +1,13 @@
 //! The page of one task: read, write, run, look.
 
-mod looking;
 mod report;
+mod run_view;
 mod runs;
 mod state;
 mod workbench;
 
-pub use looking::{Filter, Inspected, Look, Looking, Move, Shown, Witness};
 pub use report::Report;
+pub use run_view::{Filter, Inspected, Move, RunViewAction, RunViewState, Shown, Witness};
 pub use runs::{Measured, Order, RunStatus, Runs, SEEDS_A_RUN, Status, Tried};
 pub use state::{Action, Panel, Remark, Solution, State};
 

@@ -1,7 +1,7 @@
 //! What has been run and what came out: the pure part that hears the supervisor's news.
 
 use super::report::Report;
-use crate::supervisor::{End, News};
+use crate::supervisor::{End, JobUpdate};
 use std::rc::Rc;
 use trace::wire::{Company, Response, ScenarioInfo, TaskSpec};
 use trace::{Blame, Diagnostic, Figure, Outcome, ScenarioReport, Severity};
@@ -163,7 +163,7 @@ impl Runs {
     }
 
     /// The first scenario worth looking at: one that does not pass, else the first.
-    pub fn worth_looking(&self) -> Option<&Tried> {
+    pub fn most_relevant(&self) -> Option<&Tried> {
         let bad = |tried: &&Tried| {
             matches!(tried.status, Status::Failed | Status::Unknown) && tried.report.is_some()
         };
@@ -199,14 +199,14 @@ impl Runs {
     }
 
     /// The supervisor has news of the listing.
-    pub fn listing_heard(&mut self, news: News) {
-        match news {
-            News::Response(response) => match *response {
+    pub fn listing_heard(&mut self, update: JobUpdate) {
+        match update {
+            JobUpdate::Response(response) => match *response {
                 Response::Listed { scenarios } => self.list(scenarios),
                 Response::Unloadable { diagnostics } => self.unloadable = diagnostics,
                 _ => {}
             },
-            News::Slow | News::Over(_) => {}
+            JobUpdate::Slow | JobUpdate::Over(_) => {}
         }
     }
 
@@ -219,11 +219,11 @@ impl Runs {
     }
 
     /// The supervisor has news of the run.
-    pub fn run_heard(&mut self, news: News) {
-        match news {
-            News::Slow => self.slow = true,
-            News::Over(end) => self.over(end),
-            News::Response(response) => {
+    pub fn run_heard(&mut self, update: JobUpdate) {
+        match update {
+            JobUpdate::Slow => self.slow = true,
+            JobUpdate::Over(end) => self.over(end),
+            JobUpdate::Response(response) => {
                 self.slow = false;
                 self.handle_response(*response);
             }

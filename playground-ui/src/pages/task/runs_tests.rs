@@ -33,7 +33,7 @@ fn progress(scenario: &str, seed: u64, done: u32) -> Response {
 fn listed() -> Runs {
     let mut runs = Runs::default();
     let scenarios = vec![info("calm"), info("lossy")];
-    runs.listing_heard(News::Response(Box::new(Response::Listed { scenarios })));
+    runs.listing_heard(JobUpdate::Response(Box::new(Response::Listed { scenarios })));
     runs
 }
 
@@ -41,10 +41,10 @@ fn after(responses: Vec<Response>, end: Option<End>) -> Runs {
     let mut runs = listed();
     runs.start(Order { program: Rc::from("pass"), seed: 1, company: Company::Nobody, reference: Vec::new() });
     for response in responses {
-        runs.run_heard(News::Response(Box::new(response)));
+        runs.run_heard(JobUpdate::Response(Box::new(response)));
     }
     if let Some(end) = end {
-        runs.run_heard(News::Over(end));
+        runs.run_heard(JobUpdate::Over(end));
     }
     runs
 }
@@ -86,7 +86,7 @@ fn a_later_seed_that_fails_replaces_the_report() {
     );
     assert_eq!(runs.tried[0].status, Status::Failed);
     assert_eq!(runs.tried[0].report.as_ref().map(|report| report.seed), Some(2));
-    assert_eq!(runs.worth_looking().map(|tried| tried.info.name.as_str()), Some("calm"));
+    assert_eq!(runs.most_relevant().map(|tried| tried.info.name.as_str()), Some("calm"));
 }
 
 #[test]
@@ -127,9 +127,9 @@ fn a_program_that_cannot_be_loaded_runs_nothing() {
 #[test]
 fn silence_is_shown_until_something_is_heard() {
     let mut runs = after(vec![progress("calm", 1, 0)], None);
-    runs.run_heard(News::Slow);
+    runs.run_heard(JobUpdate::Slow);
     assert!(runs.slow);
-    runs.run_heard(News::Response(Box::new(progress("calm", 2, 1))));
+    runs.run_heard(JobUpdate::Response(Box::new(progress("calm", 2, 1))));
     assert!(!runs.slow);
 }
 

@@ -1,11 +1,11 @@
 //! The task page's state: one value, one enum of what can happen to it, one function that says how.
 //! Nothing here touches a browser.
 
-use super::looking::{Inspected, Look, Looking};
 use super::report::Report;
+use super::run_view::{Inspected, RunViewAction, RunViewState};
 use super::runs::{Order, RunStatus, Runs, SEEDS_A_RUN};
 use crate::store::{Draft, Progress};
-use crate::supervisor::News;
+use crate::supervisor::JobUpdate;
 use std::rc::Rc;
 use trace::EventId;
 use trace::wire::{Company, Response};
@@ -29,7 +29,7 @@ pub struct State {
     /// What was run.
     pub runs: Runs,
     /// What is looked at.
-    pub looking: Looking,
+    pub run_view: RunViewState,
     /// The panel a narrow screen shows.
     pub panel: Panel,
     /// How many hints are shown.
@@ -114,17 +114,17 @@ pub enum Action {
     /// Waiting is fine.
     Wait,
     /// News of the listing.
-    Listing(News),
+    Listing(JobUpdate),
     /// News of the run.
-    Running(News),
+    Running(JobUpdate),
     /// News of the variables after an event.
-    Inspecting(EventId, News),
+    Inspecting(EventId, JobUpdate),
     /// A run is to be shown.
     Show(Report),
     /// A failed check's events are to be shown.
     Witness(Report, String),
     /// Something else is looked at.
-    Look(Look),
+    RunView(RunViewAction),
     /// Another panel.
     Panel(Panel),
     /// Another hint.
@@ -144,7 +144,7 @@ impl State {
             reference: Vec::new(),
             file: None,
             runs: Runs::default(),
-            looking: Looking::default(),
+            run_view: RunViewState::default(),
             panel: Panel::default(),
             hints: 0,
             solution: Solution::default(),
@@ -193,22 +193,22 @@ impl State {
                 self.panel = Panel::Results;
             }
             Action::Wait => self.runs.slow = false,
-            Action::Listing(news) => self.runs.listing_heard(news),
-            Action::Running(news) => self.running(news),
-            Action::Inspecting(event, news) => self.inspecting(event, news),
+            Action::Listing(update) => self.runs.listing_heard(update),
+            Action::Running(update) => self.running(update),
+            Action::Inspecting(event, update) => self.inspecting(event, update),
             Action::Panel(panel) => self.panel = panel,
             Action::Hint => self.hints += 1,
             Action::Solution(solution) => self.solution = solution,
             Action::Show(report) => {
-                self.looking.show(&report);
+                self.run_view.show(&report);
                 self.panel = Panel::Run;
             }
             Action::Witness(report, check) => {
-                self.looking.show(&report);
-                self.looking.witness(&check);
+                self.run_view.show(&report);
+                self.run_view.witness(&check);
                 self.panel = Panel::Run;
             }
-            Action::Look(look) => self.looking.apply(look),
+            Action::RunView(action) => self.run_view.apply(action),
         }
     }
 
@@ -219,35 +219,35 @@ impl State {
         }
     }
 
-    fn running(&mut self, news: News) {
-        let over = matches!(news, News::Over(_));
-        self.runs.run_heard(news);
+    fn running(&mut self, update: JobUpdate) {
+        let over = matches!(update, JobUpdate::Over(_));
+        self.runs.run_heard(update);
         if !over {
             return;
         }
-        match self.runs.worth_looking().and_then(|tried| tried.report.as_ref()) {
-            Some(report) => self.looking.show(report),
+        match self.runs.most_relevant().and_then(|tried| tried.report.as_ref()) {
+            Some(report) => self.run_view.show(report),
             // What an earlier program did would only mislead.
-            None => self.looking = Looking::default(),
+            None => self.run_view = RunViewState::default(),
         }
         let own = self.runs.order.as_ref().is_some_and(Order::is_own);
         let solved = own && matches!(self.runs.status, RunStatus::Over { passed: true, .. });
         self.progress = self.progress.with_run(if solved { SEEDS_A_RUN } else { 0 });
     }
 
-    fn inspecting(&mut self, event: EventId, news: News) {
-        if self.looking.inspected != Inspected::Pending(event) {
+    fn inspecting(&mut self, event: EventId, update: JobUpdate) {
+        if self.run_view.inspected != Inspected::Pending(event) {
             return;
         }
-        match news {
-            News::Response(response) => {
-                self.looking.inspected = match *response {
+        match update {
+            JobUpdate::Response(response) => {
+                self.run_view.inspected = match *response {
                     Response::Inspected { nodes } => Inspected::Known(event, nodes.into()),
                     _ => Inspected::Failed(event),
                 };
             }
-            News::Over(_) => self.looking.inspected = Inspected::Failed(event),
-            News::Slow => {}
+            JobUpdate::Over(_) => self.run_view.inspected = Inspected::Failed(event),
+            JobUpdate::Slow => {}
         }
     }
 }

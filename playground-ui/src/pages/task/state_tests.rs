@@ -8,7 +8,7 @@ use trace::wire::ScenarioInfo;
 fn state() -> State {
     let mut state = State::new(Draft { text: "pass".to_owned() }, 7, Progress::default());
     let info = ScenarioInfo { name: "calm".to_owned(), title: "Calm".to_owned(), checks: Vec::new() };
-    state.apply(Action::Listing(News::Response(Box::new(Response::Listed { scenarios: vec![info] }))));
+    state.apply(Action::Listing(JobUpdate::Response(Box::new(Response::Listed { scenarios: vec![info] }))));
     state
 }
 
@@ -47,9 +47,9 @@ fn only_a_whole_run_that_passes_solves_the_task() {
         let mut state = state();
         state.apply(Action::RunRequested(order(&state)));
         if end == End::Done {
-            state.apply(Action::Running(News::Response(Box::new(Response::Judged { passed }))));
+            state.apply(Action::Running(JobUpdate::Response(Box::new(Response::Judged { passed }))));
         }
-        state.apply(Action::Running(News::Over(end)));
+        state.apply(Action::Running(JobUpdate::Over(end)));
         assert!(state.progress.tried);
         state.progress.is_solved()
     };
@@ -63,8 +63,8 @@ fn what_passes_with_modules_among_the_nodes_is_not_solved() {
     let mut state = state();
     state.apply(Action::Company(Company::Half("flood".to_owned())));
     state.apply(Action::RunRequested(order(&state)));
-    state.apply(Action::Running(News::Response(Box::new(Response::Judged { passed: true }))));
-    state.apply(Action::Running(News::Over(End::Done)));
+    state.apply(Action::Running(JobUpdate::Response(Box::new(Response::Judged { passed: true }))));
+    state.apply(Action::Running(JobUpdate::Over(End::Done)));
     assert!(!state.progress.is_solved());
     assert!(!state.is_changed());
     state.apply(Action::Company(Company::Nobody));
@@ -77,8 +77,8 @@ fn what_passes_with_functions_of_the_reference_is_not_solved() {
     let switch = |state: &mut State| state.apply(Action::Reference("gossip".to_owned()));
     switch(&mut state);
     state.apply(Action::RunRequested(order(&state)));
-    state.apply(Action::Running(News::Response(Box::new(Response::Judged { passed: true }))));
-    state.apply(Action::Running(News::Over(End::Done)));
+    state.apply(Action::Running(JobUpdate::Response(Box::new(Response::Judged { passed: true }))));
+    state.apply(Action::Running(JobUpdate::Over(End::Done)));
     assert!(!state.progress.is_solved() && !state.is_changed());
     switch(&mut state);
     assert!(state.is_changed(), "the learner's own function runs next");
@@ -88,7 +88,7 @@ fn what_passes_with_functions_of_the_reference_is_not_solved() {
 fn progress_survives_a_later_failure() {
     let mut state = State::new(Draft::default(), 1, Progress { seeds: 3, tried: true });
     state.apply(Action::RunRequested(order(&state)));
-    state.apply(Action::Running(News::Over(End::TooLong)));
+    state.apply(Action::Running(JobUpdate::Over(End::TooLong)));
     assert!(state.progress.is_solved());
 }
 
@@ -103,10 +103,10 @@ fn running_shows_the_results_on_a_narrow_screen() {
 #[test]
 fn variables_that_come_too_late_are_not_shown() {
     let mut state = state();
-    let known = || News::Response(Box::new(Response::Inspected { nodes: Vec::new() }));
+    let known = || JobUpdate::Response(Box::new(Response::Inspected { nodes: Vec::new() }));
     state.apply(Action::Inspecting(EventId(3), known()));
-    assert_eq!(state.looking.inspected, Inspected::No);
-    state.looking.inspected = Inspected::Pending(EventId(3));
+    assert_eq!(state.run_view.inspected, Inspected::No);
+    state.run_view.inspected = Inspected::Pending(EventId(3));
     state.apply(Action::Inspecting(EventId(3), known()));
-    assert!(matches!(state.looking.inspected, Inspected::Known(EventId(3), _)));
+    assert!(matches!(state.run_view.inspected, Inspected::Known(EventId(3), _)));
 }

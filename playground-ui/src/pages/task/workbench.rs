@@ -4,7 +4,7 @@
 use super::{Action, Panel};
 use crate::components::{EditorPane, Header, Icon, Lesson, Results, RunBar, RunView, Sign, Splitter};
 use crate::editor::EditorLink;
-use crate::hooks::{Bench, use_bench, use_page};
+use crate::hooks::{TaskController, use_page, use_task_controller};
 use crate::route::Route;
 use crate::store;
 use crate::strings::task as say;
@@ -33,13 +33,13 @@ pub struct WorkbenchProps {
 #[component]
 pub fn Workbench(props: &WorkbenchProps) -> Html {
     let WorkbenchProps { track, task } = props;
-    let bench = use_bench(task);
+    let controller = use_task_controller(task);
     let link = use_memo((), |()| EditorLink::default());
     let (frame, run_view, results) = (use_node_ref(), use_node_ref(), use_node_ref());
     let hidden = use_state(|| store::read_text(LESSON_KEY).is_some_and(|text| text == "true"));
     use_page(&task.card.title);
-    use_escape(&bench);
-    use_revealed_results(&bench, &results);
+    use_escape(&controller);
+    use_revealed_results(&controller, &results);
     let toggle = {
         let hidden = hidden.clone();
         Callback::from(move |_: MouseEvent| {
@@ -52,18 +52,18 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
         let run_view = run_view.clone();
         Callback::from(move |()| bring_into_view(&run_view))
     };
-    let panel = bench.state.panel;
+    let panel = controller.state.panel;
     html! {
         <>
             <Header key="header"><Neighbours track={track.clone()} task={Rc::clone(task)} /></Header>
-            <Tabs key="tabs" bench={bench.clone()} />
+            <Tabs key="tabs" controller={controller.clone()} />
             <main key="main" ref={frame.clone()} id="content" class={classes!("bench", hidden.then_some("is-lesson-hidden"))}
                 data-panel={panel.slug()}>
                 <div key="lesson" class="bench-lesson" hidden={*hidden}>
                     <button type="button" class="button is-quiet is-small lesson-toggle" onclick={toggle.clone()}>
                         <Icon sign={Sign::Left} /><span>{ say::lesson::HIDE }</span>
                     </button>
-                    <Lesson task={Rc::clone(task)} bench={bench.clone()} link={(*link).clone()} />
+                    <Lesson task={Rc::clone(task)} controller={controller.clone()} link={(*link).clone()} />
                     <nav class="lesson-next" aria-label={say::UP_NEXT}>{ for next_of(track, task).map(next_link) }</nav>
                 </div>
                 <Splitter key="splitter" frame={frame} />
@@ -74,16 +74,16 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
                         <button type="button" class="button is-quiet lesson-toggle" hidden={!*hidden} onclick={toggle}>
                             <Icon sign={Sign::Book} /><span>{ say::lesson::SHOW }</span>
                         </button>
-                        <RunBar bench={bench.clone()} modules={task.modules.clone()} />
+                        <RunBar controller={controller.clone()} modules={task.modules.clone()} />
                     </div>
                     <div key="desk" class="bench-desk">
-                        <EditorPane key="editor" task={Rc::clone(task)} bench={bench.clone()} link={(*link).clone()} />
+                        <EditorPane key="editor" task={Rc::clone(task)} controller={controller.clone()} link={(*link).clone()} />
                         <div key="results" ref={results} class="bench-results">
-                            <Results task={Rc::clone(task)} bench={bench.clone()} link={(*link).clone()} {on_show}
+                            <Results task={Rc::clone(task)} controller={controller.clone()} link={(*link).clone()} {on_show}
                                 next={next_of(track, task)} />
                         </div>
                     </div>
-                    <div key="run" ref={run_view} class="bench-run"><RunView bench={bench.clone()} /></div>
+                    <div key="run" ref={run_view} class="bench-run"><RunView controller={controller.clone()} /></div>
                 </div>
             </main>
         </>
@@ -93,7 +93,7 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
 /// The panels of a narrow screen. On a wide one all of them are in sight and the tabs are not.
 #[component]
 fn Tabs(props: &TabsProps) -> Html {
-    let state = &props.bench.state;
+    let state = &props.controller.state;
     let tab = |(panel, name): (Panel, &'static str)| {
         let press = {
             let dispatch = state.dispatcher();
@@ -111,7 +111,7 @@ fn Tabs(props: &TabsProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct TabsProps {
-    bench: Bench,
+    controller: TaskController,
 }
 
 /// The tasks before and after this one.
@@ -157,8 +157,8 @@ fn next_link((to, title): (Route, AttrValue)) -> Html {
 
 /// Escape stops a run wherever the focus is.
 #[hook]
-fn use_escape(bench: &Bench) {
-    let (busy, stop) = (bench.state.runs.is_busy(), bench.stop.clone());
+fn use_escape(controller: &TaskController) {
+    let (busy, stop) = (controller.state.runs.is_busy(), controller.stop.clone());
     use_effect_with(busy, move |busy| {
         let document = web_sys::window().and_then(|window| window.document()).filter(|_| *busy);
         let listener = document.map(|document| {
@@ -174,9 +174,9 @@ fn use_escape(bench: &Bench) {
 
 /// Brings the results up when a run begins and they lie below what is seen, as they do on a narrow page.
 #[hook]
-fn use_revealed_results(bench: &Bench, results: &NodeRef) {
+fn use_revealed_results(controller: &TaskController, results: &NodeRef) {
     let results = results.clone();
-    use_effect_with(bench.state.runs.is_busy(), move |busy| {
+    use_effect_with(controller.state.runs.is_busy(), move |busy| {
         let height =
             web_sys::window().and_then(|window| window.inner_height().ok()?.as_f64()).unwrap_or_default();
         let top = results.cast::<Element>().map_or(0.0, |element| element.get_bounding_client_rect().top());

@@ -178,7 +178,7 @@ impl Reading {
     /// A vector time with all that an earlier event knew and that event itself; the same when that is nothing new.
     fn joined(&mut self, time: Option<usize>, own: Option<usize>, earlier: usize) -> Option<usize> {
         let Place { on, time: its } = self.found.places[earlier];
-        let news = |process: usize| {
+        let incoming = |process: usize| {
             let known = its.map_or(0, |its| self.found.known(its, process));
             match on {
                 Some((sender, nth)) if sender == process => known.max(nth),
@@ -186,13 +186,13 @@ impl Reading {
             }
         };
         let mine = |process: usize| time.map_or(0, |time| self.found.known(time, process));
-        let is_new =
-            (0..self.found.processes).any(|process| Some(process) != own && news(process) > mine(process));
+        let is_new = (0..self.found.processes)
+            .any(|process| Some(process) != own && incoming(process) > mine(process));
         if !is_new {
             return time;
         }
         let row: Vec<u32> =
-            (0..self.found.processes).map(|process| news(process).max(mine(process))).collect();
+            (0..self.found.processes).map(|process| incoming(process).max(mine(process))).collect();
         self.found.times.extend(row);
         Some(self.found.times.len() / self.found.processes - 1)
     }

@@ -77,12 +77,12 @@ impl<'a> Search<'a> {
         &mut self,
         time: Option<Relation>,
         known: &[Cycle],
-        is_news: impl Fn(&str) -> bool,
+        is_informative: impl Fn(&str) -> bool,
     ) -> Vec<Cycle> {
         let mut cycles = known.to_vec();
         for wanted in all_wanted(time, false) {
             let name = wanted.name();
-            if !implied(&cycles).contains(&name) && is_news(&name) {
+            if !implied(&cycles).contains(&name) && is_informative(&name) {
                 cycles.extend(self.cycle(wanted));
             }
         }

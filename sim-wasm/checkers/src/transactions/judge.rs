@@ -209,14 +209,14 @@ impl Judging<'_> {
         for (component, cycles) in components.iter_mut().zip(&known) {
             component.unsift();
             let names = self.found.names();
-            let is_news = |name: &str| self.is_news(&names, name);
-            let further = Search::new(component, &mut budget).further(self.time, cycles, is_news);
+            let is_informative = |name: &str| self.is_informative(&names, name);
+            let further = Search::new(component, &mut budget).further(self.time, cycles, is_informative);
             further.iter().for_each(|cycle| self.keep(component, cycle));
         }
     }
 
     /// Whether an anomaly would rule out a model, or fail what is asked, where all those found do not.
-    fn is_news(&self, names: &Names, name: &str) -> bool {
+    fn is_informative(&self, names: &Names, name: &str) -> bool {
         let proscribed = &self.request.proscribed;
         let is_first = proscribed.contains(name) && names.is_disjoint(proscribed);
         is_first || models::rules_out_more(names, name)

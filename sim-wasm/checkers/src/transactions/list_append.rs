@@ -65,7 +65,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let mut found = Found::new(request.cases_max);
     let mut graph = Graph::new(u32::try_from(all.all.len()).unwrap_or(u32::MAX));
     graph.edges.reserve(all.micros.len() * 2);
-    lists.look(&mut found, &mut graph);
+    lists.analyze(&mut found, &mut graph);
     Ok(judge::judge(&all, &request, graph, found, &lists))
 }
 
@@ -75,7 +75,7 @@ struct Lists<'a> {
 }
 
 impl<'a> Lists<'a> {
-    fn look(&self, found: &mut Found, graph: &mut Graph) {
+    fn analyze(&self, found: &mut Found, graph: &mut Graph) {
         for (number, key) in (0_u32..).zip(&self.orders.keys) {
             self.versions(number, key, found);
             self.reads(number, key, found);

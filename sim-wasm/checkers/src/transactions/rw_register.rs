@@ -110,7 +110,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let mut graph = Graph::new(u32::try_from(all.all.len()).unwrap_or(u32::MAX));
     let registers = Registers { all: &all, versions, is_exact, is_closed: !settings.flag("outside_writes") };
     circles.iter().for_each(|circle| registers.circle(circle, &mut found));
-    registers.look(&mut found);
+    registers.check_reads(&mut found);
     registers.link(&mut graph, &is_declared);
     Ok(judge::judge(&all, &request, graph, found, &registers))
 }
@@ -141,7 +141,7 @@ impl Registers<'_> {
         });
     }
 
-    fn look(&self, found: &mut Found) {
+    fn check_reads(&self, found: &mut Found) {
         for (by, transaction) in (0_u32..).zip(&self.all.all) {
             if transaction.fate == Fate::Committed {
                 self.within(by, found);

@@ -176,7 +176,7 @@ impl<'a> Twin<'a> {
             if self.polls.iter().any(|(_, whose, at, _)| whose == key && at >= offset) {
                 *counts.entry("lost-write").or_default() += 1;
             }
-            let is_look = |poll: &&Operation| {
+            let is_covering_poll = |poll: &&Operation| {
                 let requested = match poll.argument("offsets") {
                     Some(requested) => {
                         requested.get(key).is_some_and(|from| from.as_int().unwrap() <= *offset)
@@ -186,7 +186,7 @@ impl<'a> Twin<'a> {
                 let is_later = !self.history.is_timed || poll.called > send.returned.unwrap();
                 poll.f == "poll" && poll.is_final && poll.is_ok() && requested && is_later
             };
-            if self.history.operations.iter().any(|operation| is_look(&operation)) {
+            if self.history.operations.iter().any(|operation| is_covering_poll(&operation)) {
                 *counts.entry("unseen").or_default() += 1;
             }
         }

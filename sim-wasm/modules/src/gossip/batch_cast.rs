@@ -58,13 +58,13 @@ impl BatchCast {
         let batch = message.list("messages");
         context.reply(message, "gossip_ok", [("messages", list(batch.iter().cloned()))]);
         for value in batch {
-            let news = self.values.keep(value);
-            self.pass_on(news, message.from, context);
+            let new_index = self.values.keep(value);
+            self.pass_on(new_index, message.from, context);
         }
     }
 
-    fn pass_on(&mut self, news: Option<usize>, sender: ProcessId, context: &NodeContext<'_, '_>) {
-        let Some(place) = news else { return };
+    fn pass_on(&mut self, new_index: Option<usize>, sender: ProcessId, context: &NodeContext<'_, '_>) {
+        let Some(place) = new_index else { return };
         for neighbour in self.links.all_but(sender, context) {
             self.outboxes.entry(neighbour).or_default().insert(place, None);
         }
@@ -115,8 +115,8 @@ impl Program for BatchCast {
                     let neighbours = self.links.all(context);
                     self.outboxes.retain(|neighbour, _| neighbours.contains(neighbour));
                 }
-                let news = self.values.serve(message, context);
-                self.pass_on(news, message.from, context);
+                let new_index = self.values.serve(message, context);
+                self.pass_on(new_index, message.from, context);
             }
         }
     }

@@ -225,8 +225,8 @@ impl Program for DigestSync {
                 context.refuse(message, 12, "a broadcast has a message, which is a text");
             }
             _ => {
-                let news = self.values.serve(message, context);
-                self.enter(news);
+                let new_index = self.values.serve(message, context);
+                self.enter(new_index);
             }
         }
     }

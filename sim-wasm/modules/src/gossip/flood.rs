@@ -49,11 +49,11 @@ impl Program for Flood {
         if message.kind == "topology" {
             self.links.topology(message, context);
         }
-        let news = match (message.kind, message.get("message")) {
+        let new_index = match (message.kind, message.get("message")) {
             ("gossip", Some(value)) => self.values.keep(value),
             _ => self.values.serve(message, context),
         };
-        let Some(place) = news else { return };
+        let Some(place) = new_index else { return };
         for neighbour in self.links.all_but(message.from, context) {
             context.send(neighbour, "gossip", [("message", self.values.at(place).clone())]);
         }

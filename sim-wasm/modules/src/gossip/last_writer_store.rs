@@ -41,7 +41,7 @@ pub const MODULE: Module = Module {
 pub(super) type Stamp = (i64, String);
 
 /// That the entry of a key became the one with this stamp.
-pub(super) type News = (String, Stamp);
+pub(super) type KeyUpdate = (String, Stamp);
 
 /// The store of one node.
 #[derive(Debug, Clone, Default)]
@@ -55,31 +55,31 @@ pub(super) struct LastWriterStore {
 
 impl LastWriterStore {
     /// Keeps the greater stamp of each key; tells which entries became other ones.
-    pub fn merge(&mut self, entries: &Value) -> Vec<News> {
+    pub fn merge(&mut self, entries: &Value) -> Vec<KeyUpdate> {
         let Value::Map(entries) = entries else { return Vec::new() };
-        let mut news = Vec::new();
+        let mut updates = Vec::new();
         for (key, entry) in entries {
             let Some((stamp, value)) = read_entry(entry) else { continue };
             self.newest_ms = self.newest_ms.max(stamp.0);
             if self.table.get(key).is_none_or(|(held, _)| *held < stamp) {
-                news.push((key.clone(), stamp.clone()));
+                updates.push((key.clone(), stamp.clone()));
                 self.table.insert(key.clone(), (stamp, value));
             }
         }
-        news
+        updates
     }
 
     /// Takes up what this node had written down.
-    pub fn recover(&mut self, context: &mut NodeContext<'_, '_>) -> Vec<News> {
+    pub fn recover(&mut self, context: &mut NodeContext<'_, '_>) -> Vec<KeyUpdate> {
         written_down(context).iter().flat_map(|change| self.merge(change)).collect()
     }
 
     /// A sync has ended: the change that it made durable meets what is here, and is confirmed.
-    pub fn settle(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) -> Vec<News> {
+    pub fn settle(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) -> Vec<KeyUpdate> {
         let Some(change) = self.pending.settle(token, ok) else { return Vec::new() };
-        let news = self.merge(&change.what);
+        let updates = self.merge(&change.what);
         change.confirm(context);
-        news
+        updates
     }
 
     /// The stamp of a key's entry; that of nothing is smaller than any other.

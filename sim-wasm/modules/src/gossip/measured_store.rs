@@ -31,7 +31,7 @@
 //! | `notes` | `notes_ok {notes}`: `{heard: [[at, key, ms, node]], gets: the same, sent: {exchange, exchange_ok}}` |
 //! | `report {notes, at}` | `report_ok {p50, p99, messages, stale}`, from `{node: notes}`; null where there is nothing to measure |
 
-use super::last_writer_store::{LastWriterStore, News, Stamp};
+use super::last_writer_store::{KeyUpdate, LastWriterStore, Stamp};
 use super::measured_report;
 use super::shares::{FRACTION_BITS, WHOLE, ln, ln_ln, share};
 use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
@@ -88,8 +88,8 @@ impl MeasuredStore {
     }
 
     /// Notes what has come.
-    fn hear(&mut self, news: Vec<News>, context: &NodeContext<'_, '_>) {
-        self.heard.extend(news.into_iter().map(|(key, stamp)| note(&key, &stamp, context)));
+    fn hear(&mut self, updates: Vec<KeyUpdate>, context: &NodeContext<'_, '_>) {
+        self.heard.extend(updates.into_iter().map(|(key, stamp)| note(&key, &stamp, context)));
     }
 
     fn get(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
@@ -121,8 +121,8 @@ impl Program for MeasuredStore {
     }
 
     fn start(&mut self, context: &mut NodeContext<'_, '_>) {
-        let news = self.store.recover(context);
-        self.hear(news, context);
+        let updates = self.store.recover(context);
+        self.hear(updates, context);
     }
 
     fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
@@ -132,12 +132,12 @@ impl Program for MeasuredStore {
             ("exchange", Some(table)) => {
                 self.responses_sent += 1;
                 context.reply(message, "exchange_ok", self.store.state());
-                let news = self.store.merge(table);
-                self.hear(news, context);
+                let updates = self.store.merge(table);
+                self.hear(updates, context);
             }
             ("exchange_ok", Some(table)) => {
-                let news = self.store.merge(table);
-                self.hear(news, context);
+                let updates = self.store.merge(table);
+                self.hear(updates, context);
             }
             ("notes", _) => context.reply(message, "notes_ok", [("notes", self.notes())]),
             ("report", _) => measured_report::handle_request(message, context),
@@ -155,8 +155,8 @@ impl Program for MeasuredStore {
     }
 
     fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
-        let news = self.store.settle(token, ok, context);
-        self.hear(news, context);
+        let updates = self.store.settle(token, ok, context);
+        self.hear(updates, context);
     }
 
     fn variables(&self) -> Fields {

@@ -242,8 +242,8 @@ impl<B: Beliefs> Program for Probing<B> {
             "ping" => {
                 // What it tells comes first, so that who is accused can answer at once.
                 self.beliefs.hear(message, context);
-                let news = self.beliefs.take_updates(context);
-                context.reply(message, "ping_ok", news);
+                let updates = self.beliefs.take_updates(context);
+                context.reply(message, "ping_ok", updates);
             }
             "ping_ok" => {
                 self.beliefs.hear(message, context);

@@ -90,13 +90,13 @@ impl Program for RandomCast {
     }
 
     fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let news = match (message.kind, message.get("message")) {
+        let new_index = match (message.kind, message.get("message")) {
             ("gossip", Some(value)) => self.values.keep(value),
             ("expect", _) => return self.expect(message, context),
             ("plan", _) => return plan(message, context),
             _ => self.values.serve(message, context),
         };
-        if let Some(place) = news {
+        if let Some(place) = new_index {
             self.pass_on(place, context);
         }
     }

@@ -108,7 +108,7 @@ impl Program for StubbornFlood {
         if message.kind == "topology" {
             self.topology(message, context);
         }
-        let news = match (message.kind, message.get("message")) {
+        let new_index = match (message.kind, message.get("message")) {
             ("gossip", Some(value)) => {
                 // A known one too: the last confirmation may be lost.
                 context.reply(message, "gossip_ok", [("message", value.clone())]);
@@ -117,7 +117,7 @@ impl Program for StubbornFlood {
             ("gossip_ok", Some(value)) => return self.confirmed(message.from, value, context),
             _ => self.values.serve(message, context),
         };
-        let Some(place) = news else { return };
+        let Some(place) = new_index else { return };
         for neighbour in self.links.all_but(message.from, context) {
             self.bring(Errand::new(neighbour, place), context);
         }

@@ -56,8 +56,8 @@ impl Replica {
     fn merge(&mut self, other: &Self) {
         self.clock = self.clock.max(other.clock);
         for (key, theirs) in &other.values {
-            let is_news = |mine: &Stamped| mine.stamp <= theirs.stamp && mine != theirs;
-            if self.values.get(key).is_none_or(is_news) {
+            let is_outdated = |mine: &Stamped| mine.stamp <= theirs.stamp && mine != theirs;
+            if self.values.get(key).is_none_or(is_outdated) {
                 self.values.insert(key.clone(), theirs.clone());
             }
         }

@@ -27,7 +27,7 @@ pub enum Act {
     Pause(usize),
     Resume(usize),
     /// What all nodes show is noted.
-    Look,
+    RecordViews,
 }
 
 /// A client's request to a node.
@@ -219,7 +219,7 @@ impl ClusterDirector {
             Act::Restart(place) => world.restart(node(place)),
             Act::Pause(place) => world.pause(node(place)),
             Act::Resume(place) => world.resume(node(place)),
-            Act::Look => {
+            Act::RecordViews => {
                 let views = self.nodes.iter().map(|node| world.view(*node)).collect();
                 self.played.looks.push(views);
             }

@@ -66,18 +66,18 @@ impl DirectorHost<'_> {
     // ---- disks ---------------------------------------------------------------------------------
 
     pub(super) fn disk_rules(&mut self, arguments: &Arguments<'_>) -> Done {
-        let news = News::read(arguments)?;
+        let update = DiskRulesUpdate::read(arguments)?;
         let named = arguments.get("names").is_some();
         let mut whose = self.several(arguments, "names")?;
         if !named {
             let mut rules = self.world.disk_rules();
-            news.apply(&mut rules);
+            update.apply(&mut rules);
             self.world.set_disk_rules(rules);
             let count = self.world.directory().names().len();
             let all = (0..count).filter_map(|index| u32::try_from(index).ok()).map(ProcessId);
             whose = all.filter(|process| self.world.kind(*process) != Some(ProcessKind::Client)).collect();
         }
-        whose.into_iter().for_each(|process| self.world.change_disk(process, |rules| news.apply(rules)));
+        whose.into_iter().for_each(|process| self.world.change_disk(process, |rules| update.apply(rules)));
         Ok(HostResponse::none())
     }
 
@@ -180,7 +180,7 @@ impl DirectorHost<'_> {
 }
 
 /// What is to change about disks; `None` stays as it is.
-struct News {
+struct DiskRulesUpdate {
     capacity: Option<usize>,
     sector: Option<usize>,
     page: Option<usize>,
@@ -190,7 +190,7 @@ struct News {
     crash: Option<Crash>,
 }
 
-impl News {
+impl DiskRulesUpdate {
     fn read(arguments: &Arguments<'_>) -> Result<Self, PyError> {
         let most = u32::try_from(DiskRules::CAPACITY_MAX).unwrap_or(u32::MAX);
         let bytes = |name: &str, least| {

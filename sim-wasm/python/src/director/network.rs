@@ -39,8 +39,8 @@ impl DirectorHost<'_> {
 
     pub(super) fn link(&mut self, arguments: &Arguments<'_>) -> Done {
         let (from, to) = (self.named(arguments, "a")?, self.named(arguments, "b")?);
-        let news = News::read(arguments)?;
-        self.world.set_link(from, to, |rules| news.apply(rules));
+        let update = LinkRulesUpdate::read(arguments)?;
+        self.world.set_link(from, to, |rules| update.apply(rules));
         Ok(HostResponse::none())
     }
 
@@ -231,7 +231,7 @@ fn chance_and_scope(arguments: &Arguments<'_>) -> Result<Option<(Chance, Scope)>
 }
 
 /// What is to change about a link; `None` stays as it is.
-struct News {
+struct LinkRulesUpdate {
     latency: Option<Latency>,
     loss: Option<Chance>,
     bandwidth: Option<Bandwidth>,
@@ -246,7 +246,7 @@ struct News {
 /// Bytes that a buffer may have at the most.
 const BUFFER_MAX: u32 = 16 * 1024 * 1024;
 
-impl News {
+impl LinkRulesUpdate {
     fn read(arguments: &Arguments<'_>) -> Result<Self, PyError> {
         let flag = |name: &str| arguments.get(name).map(|_| arguments.flag(name, false)).transpose();
         let names = ["latency", "loss", "bandwidth", "per_second", "queue_bytes", "ordered", "reliable"];

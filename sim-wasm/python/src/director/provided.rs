@@ -4,7 +4,7 @@
 use super::files::of_module;
 use crate::node::{Rules, ScriptNodes};
 use crate::program::Program;
-use engine::{Context, Effect, Input, Look, Process};
+use engine::{Context, Effect, Input, Process, ViewUpdate};
 use trace::{Blame, Diagnostic, Value, Variable};
 
 /// Makes the nodes of a run that play one program of `lib`.
@@ -88,9 +88,9 @@ impl Process for Provided {
         view
     }
 
-    fn look(&mut self, fields: &[String], context: &mut Context<'_>) -> Look {
-        let look = self.node.look(fields, context);
+    fn view_update(&mut self, fields: &[String], context: &mut Context<'_>) -> ViewUpdate {
+        let update = self.node.view_update(fields, context);
         self.blame(context);
-        look
+        update
     }
 }

@@ -93,6 +93,6 @@ impl Past<'_> {
             again.effects.clear();
             core.handle(entry.input(), again)?;
         }
-        if watched == Watched::View { core.look("watch", again) } else { Ok(()) }
+        if watched == Watched::View { core.inspect("watch", again) } else { Ok(()) }
     }
 }

@@ -255,33 +255,37 @@ impl Core {
     ///
     /// # Errors
     /// The exception that ended the program.
-    pub fn look(&mut self, what: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
+    pub fn inspect(&mut self, what: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
         if what != "watch" {
             self.state.looked = Outcomes::default();
         }
-        self.look_for(MontyObject::string(what), context)
+        self.resume_inspector(MontyObject::string(what), context)
     }
 
     /// Lets the looker show how these fields of the view changed since the last time.
     ///
     /// # Errors
     /// The exception that ended the program.
-    pub fn look_for_changes(
+    pub fn inspect_changes(
         &mut self,
         fields: &[String],
         context: &mut Context<'_>,
     ) -> Result<(), MontyException> {
         self.state.looked = Outcomes::default();
         let fields = fields.iter().map(|field| MontyObject::string(field.as_str()));
-        self.look_for(MontyObject::list(fields), context)
+        self.resume_inspector(MontyObject::list(fields), context)
     }
 
-    fn look_for(&mut self, what: MontyObject, context: &mut Context<'_>) -> Result<(), MontyException> {
+    fn resume_inspector(
+        &mut self,
+        what: MontyObject,
+        context: &mut Context<'_>,
+    ) -> Result<(), MontyException> {
         let Some(call) = self.state.looker.take() else { return Ok(()) };
-        (self.state.call_count, self.state.looking) = (0, true);
+        (self.state.call_count, self.state.is_inspecting) = (0, true);
         let looked =
             self.session.resolve(call, HostResponse::Value(what), &mut host(&mut self.state, context));
-        self.state.looking = false;
+        self.state.is_inspecting = false;
         looked
     }
 }

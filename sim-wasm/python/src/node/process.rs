@@ -11,7 +11,7 @@ use super::journal::Journal;
 use super::state::Failed;
 use crate::explain;
 use crate::program::Program;
-use engine::{Context, Effect, Field, Input, Limits, Look, Process};
+use engine::{Context, Effect, Field, Input, Limits, Process, ViewUpdate};
 use monty_types::MontyException;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -170,11 +170,11 @@ impl ScriptProcess {
     fn show(
         &mut self,
         context: &mut Context<'_>,
-        look: impl FnOnce(&mut Core, &mut Context<'_>) -> Result<(), MontyException>,
+        inspect: impl FnOnce(&mut Core, &mut Context<'_>) -> Result<(), MontyException>,
     ) -> Option<Value> {
         let core = self.core.as_mut()?;
         core.state.view = None;
-        let looked = look(core, context);
+        let looked = inspect(core, context);
         let seen = core.state.view.take();
         self.finish(looked, Watched::View, context);
         let effects = std::mem::take(context.effects);
@@ -254,7 +254,7 @@ fn only_complain(effect: Effect) -> Effect {
 
 /// What the prelude shows of a view that is a map: `[field]` is gone, `[field, value]` is new, and of a list
 /// `[field, kept, more]` tells how many items stayed and what follows them.
-fn changes(shown: Option<Value>) -> Look {
+fn changes(shown: Option<Value>) -> ViewUpdate {
     let field = |change: &Value| {
         let Value::List(parts) = change else { return None };
         Some(match parts.as_slice() {
@@ -267,8 +267,8 @@ fn changes(shown: Option<Value>) -> Look {
         })
     };
     match shown.as_ref().and_then(|shown| shown.get("changes")) {
-        Some(Value::List(changes)) => Look::Fields(changes.iter().filter_map(field).collect()),
-        _ => Look::Whole(shown),
+        Some(Value::List(changes)) => ViewUpdate::Fields(changes.iter().filter_map(field).collect()),
+        _ => ViewUpdate::Whole(shown),
     }
 }
 
@@ -334,15 +334,15 @@ impl Process for ScriptProcess {
         let Some(core) = &mut self.core else { return Vec::new() };
         core.state.shown.clear();
         // A look that fails shows what it saw until then.
-        let _ = core.look("variables", context);
+        let _ = core.inspect("variables", context);
         std::mem::take(&mut core.state.shown)
     }
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {
-        self.show(context, |core, context| core.look("view", context))
+        self.show(context, |core, context| core.inspect("view", context))
     }
 
-    fn look(&mut self, fields: &[String], context: &mut Context<'_>) -> Look {
-        changes(self.show(context, |core, context| core.look_for_changes(fields, context)))
+    fn view_update(&mut self, fields: &[String], context: &mut Context<'_>) -> ViewUpdate {
+        changes(self.show(context, |core, context| core.inspect_changes(fields, context)))
     }
 }

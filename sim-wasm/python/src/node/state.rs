@@ -74,7 +74,7 @@ pub struct IncarnationState {
     /// The looker, when it waits.
     pub looker: Option<u32>,
     /// Whether it is looked at, rather than running.
-    pub looking: bool,
+    pub is_inspecting: bool,
     /// Who waits for the answer to which message, and the timer that ends the waiting.
     pub calls: BTreeMap<i64, (u32, u64)>,
     /// Who waits at which mailbox, and the timer that ends the waiting.

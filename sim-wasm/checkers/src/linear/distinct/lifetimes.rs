@@ -33,7 +33,7 @@ impl ValueLifetime {
 }
 
 /// A look for a value.
-pub(super) struct Look {
+pub(super) struct SetLookup {
     pub(super) operation: usize,
     pub(super) value: u32,
     pub(super) is_found: bool,
@@ -45,7 +45,7 @@ pub(super) struct ValueLifetimes {
     pub(super) entries: Vec<ValueLifetime>,
     /// Operations that found it empty.
     pub(super) empties: Vec<(usize, Range<usize>)>,
-    pub(super) looks: Vec<Look>,
+    pub(super) looks: Vec<SetLookup>,
     /// Removals of which nobody knows what they took, and where they were called.
     pub(super) unknown: Vec<(usize, usize)>,
     /// How many places there are: also the gap in which what never left leaves.
@@ -105,7 +105,7 @@ impl ValueLifetimes {
                 What::RemoveUnknown if is_open => self.unknown.push((operation, span.start)),
                 What::Contains(value, is_found) if has_contains => {
                     if !is_open {
-                        self.looks.push(Look { operation, value, is_found, gaps: span.clone() });
+                        self.looks.push(SetLookup { operation, value, is_found, gaps: span.clone() });
                     }
                 }
                 What::RemoveUnknown | What::Contains(..) => {
@@ -122,7 +122,7 @@ impl ValueLifetimes {
     fn join(&mut self, uses: &[Use], spans: &[Range<usize>], values: Values) -> Result<(), Stop> {
         let is_open = |operation: usize| uses[operation].returned == OPEN;
         let seen: IndexMap<u32, (), FxBuildHasher> =
-            self.looks.iter().filter(|look| look.is_found).map(|look| (look.value, ())).collect();
+            self.looks.iter().filter(|lookup| lookup.is_found).map(|lookup| (lookup.value, ())).collect();
         for (value, (insert, remove)) in values {
             let Some(insert) = insert else {
                 if let Some(remove) = remove.filter(|remove| !is_open(*remove)) {

@@ -26,8 +26,8 @@ pub(super) fn judge(acts: &Acts<'_>, logs: &Logs, cases: &mut Cases) -> Value {
                 cases.note(Kind::LostWrite, || acts.lost((act, sent, offset), (&acts.all[reader], past)));
             }
             let after = if acts.history.is_timed { response_location(act.operation) } else { Location(0) };
-            if let Some(look) = finals.look(sent.key, offset, after) {
-                cases.note(Kind::Unseen, || acts.unseen((act, sent, offset), &acts.all[look]));
+            if let Some(poll) = finals.find_covering(sent.key, offset, after) {
+                cases.note(Kind::Unseen, || acts.unseen((act, sent, offset), &acts.all[poll]));
             }
         }
     }
@@ -63,7 +63,7 @@ impl Finals {
     }
 
     /// A final poll, called after `after`, that asked for a key from `offset` or below.
-    fn look(&self, key: Key, offset: i64, after: Location) -> Option<usize> {
+    fn find_covering(&self, key: Key, offset: i64, after: Location) -> Option<usize> {
         let among = |looks: &Looks| {
             let index = looks.partition_point(|(called, ..)| *called <= after);
             looks.get(index).filter(|(_, from, _)| *from <= offset).map(|(.., act)| *act)
@@ -102,14 +102,14 @@ impl Acts<'_> {
         (reason, sent.0.operation.locations().chain([response_location(reader.operation)]).collect())
     }
 
-    fn unseen(&self, sent: (&Act<'_>, &Sent, i64), look: &Act<'_>) -> AnomalyExample {
-        let from = look.start_offsets.as_ref().and_then(|requested| requested.get(&sent.1.key));
+    fn unseen(&self, sent: (&Act<'_>, &Sent, i64), poll: &Act<'_>) -> AnomalyExample {
+        let from = poll.start_offsets.as_ref().and_then(|requested| requested.get(&sent.1.key));
         let requested = from.map_or_else(String::new, |from| format!(", which started at offset {from}"));
-        let final_poll = self.history.describe_as(look.operation, "final poll");
+        let final_poll = self.history.describe_as(poll.operation, "final poll");
         let reason = format!(
             "{}, but no poll ever returned it. It was missing even from {final_poll}{requested}.",
             self.stored(sent)
         );
-        (reason, sent.0.operation.locations().chain(look.operation.locations()).collect())
+        (reason, sent.0.operation.locations().chain(poll.operation.locations()).collect())
     }
 }

@@ -50,7 +50,7 @@ pub enum DiskResponse {
 
 /// All that can be seen of a disk.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Look {
+pub struct DiskState {
     /// By name what its process sees and what is durable.
     pub files: BTreeMap<String, (Vec<u8>, Vec<u8>)>,
     /// The names, in the order in which they are listed.

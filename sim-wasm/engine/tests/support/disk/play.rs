@@ -3,7 +3,7 @@
 use super::bugs::Bug;
 use super::tears::{Fate, explained};
 use super::twin::Twin;
-use super::{Deed, DiskResponse, Look, NAMES, Name};
+use super::{Deed, DiskResponse, DiskState, NAMES, Name};
 use crate::support::dice::Dice;
 use engine::{Crash, Disk, DiskRules, SyncTicket};
 use std::collections::{BTreeMap, BTreeSet};
@@ -73,7 +73,7 @@ struct Player {
 }
 
 impl Player {
-    fn look(&self) -> Look {
+    fn state(&self) -> DiskState {
         let disk = &self.disk;
         let file = |(name, durable): (&str, &[u8])| {
             let content = disk.content(name).expect("it is listed").to_vec();
@@ -81,7 +81,7 @@ impl Player {
             assert_eq!(disk.durable(name), Some(durable));
             (name.to_owned(), (content, durable.to_vec()))
         };
-        Look {
+        DiskState {
             files: disk.durable_files().map(file).collect(),
             list: disk.list().map(str::to_owned).collect(),
             used: disk.used(),
@@ -127,7 +127,7 @@ impl Player {
 }
 
 /// Whether a crash may leave this, as far as the twin knows; the fates of what tore.
-fn judge(twin: &Twin, before: &Look, left: &Look) -> Result<BTreeSet<Fate>, String> {
+fn judge(twin: &Twin, before: &DiskState, left: &DiskState) -> Result<BTreeSet<Fate>, String> {
     let mut fates = BTreeSet::new();
     if left.list != before.list {
         return Err(format!("{:?} became {:?}", before.list, left.list));
@@ -159,10 +159,10 @@ pub fn play(seed: u64, crash: Crash, bug: Bug) -> Result<Fates, String> {
     let mut fates = Fates::new();
     for (at, deed) in story.iter().enumerate() {
         let result = player.does(deed, &mut dice);
-        let left = player.look();
+        let left = player.state();
         let error = |what: String| format!("seed {seed}, {rules:?}, {:?}: {what}", &story[..=at]);
         if *deed == Deed::Crash {
-            let seen = judge(&twin, &twin.look(), &left).map_err(error)?;
+            let seen = judge(&twin, &twin.state(), &left).map_err(error)?;
             seen.into_iter().for_each(|fate| *fates.entry(fate).or_default() += 1);
             twin.adopt(&left);
         } else {
@@ -171,7 +171,7 @@ pub fn play(seed: u64, crash: Crash, bug: Bug) -> Result<Fates, String> {
                 return Err(error(format!("answered {result:?}, not {expected:?}")));
             }
         }
-        let expected = twin.look();
+        let expected = twin.state();
         if left != expected {
             return Err(error(format!("left {left:?}, not {expected:?}")));
         }

@@ -3,7 +3,7 @@
 
 use super::bugs::Bug;
 use super::history::{Change, File, remains};
-use super::{Deed, DiskResponse, Look, NAMES, Name};
+use super::{Deed, DiskResponse, DiskState, NAMES, Name};
 use engine::{Counters, DiskError, DiskRules};
 
 #[derive(Debug, Clone)]
@@ -49,10 +49,10 @@ impl Twin {
         }
     }
 
-    pub fn look(&self) -> Look {
+    pub fn state(&self) -> DiskState {
         let named = |file: &File| file.name.clone().map(|name| (name, (file.content(), file.durable())));
         let files: std::collections::BTreeMap<_, _> = self.files.iter().filter_map(named).collect();
-        Look {
+        DiskState {
             list: files.keys().cloned().collect(),
             files,
             used: self.used(),
@@ -291,7 +291,7 @@ impl Twin {
     }
 
     /// After a crash: what the disk has is what there is.
-    pub fn adopt(&mut self, left: &Look) {
+    pub fn adopt(&mut self, left: &DiskState) {
         for file in &mut self.files {
             let Some((content, _)) = file.name.as_ref().and_then(|name| left.files.get(name)) else {
                 continue;

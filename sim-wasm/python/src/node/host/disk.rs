@@ -59,7 +59,7 @@ impl NodeHost<'_> {
         let name = file(arguments)?;
         let at = arguments.bytes_count("at", "at, a place in the file,")?.unwrap_or(0);
         let length = arguments.bytes_count("length", "length, a number of bytes,")?;
-        if self.state.looking {
+        if self.state.is_inspecting {
             // Whoever looks must leave no trace: no cost, no count, no planned death.
             let mut copy = self.disk.disk().clone();
             return Ok(copy.read_at(name, at, length.unwrap_or(usize::MAX))?.to_vec());

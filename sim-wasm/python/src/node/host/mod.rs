@@ -104,7 +104,7 @@ impl NodeHost<'_> {
         if name.contains('.') && self.state.is_withheld(name) {
             return Err((ExcType::AttributeError, format!("`{name}` isn't available in this task")));
         }
-        if self.state.looking && ACTS.contains(&name) {
+        if self.state.is_inspecting && ACTS.contains(&name) {
             return Err((ExcType::RuntimeError, format!("{name}: a view can only read state")));
         }
         let hidden = usize::from(name.starts_with("conn."));
@@ -264,7 +264,7 @@ impl NodeHost<'_> {
     }
 
     fn outcomes(&mut self) -> &mut Outcomes {
-        if self.state.looking { &mut self.state.looked } else { &mut self.state.outcomes }
+        if self.state.is_inspecting { &mut self.state.looked } else { &mut self.state.outcomes }
     }
 }
 

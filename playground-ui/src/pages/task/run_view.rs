@@ -9,7 +9,7 @@ use trace::{CheckReport, EventId, Outcome, ProcessId, Variable};
 
 /// What is looked at.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Looking {
+pub struct RunViewState {
     /// The run.
     pub shown: Option<Shown>,
     /// The event.
@@ -107,7 +107,7 @@ pub enum Move {
 
 /// What can be done with what is looked at.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Look {
+pub enum RunViewAction {
     /// The next (or previous) event that shows why the check failed.
     StepWitness(bool),
     /// No more of them.
@@ -126,18 +126,18 @@ pub enum Look {
     Filter(Filter),
 }
 
-impl Looking {
+impl RunViewState {
     /// Does one of these things.
-    pub fn apply(&mut self, look: Look) {
-        match look {
-            Look::StepWitness(forward) => self.step_witness(forward),
-            Look::CloseWitness => self.witness = None,
-            Look::Select(event) => self.select(event),
-            Look::Step(rows, by) => self.step(&rows, by),
-            Look::Inspect(event) => self.inspected = Inspected::Pending(event),
-            Look::Move(by) => self.move_view(by),
-            Look::Axis(axis) => self.set_axis(axis),
-            Look::Filter(filter) => self.filter = filter,
+    pub fn apply(&mut self, action: RunViewAction) {
+        match action {
+            RunViewAction::StepWitness(forward) => self.step_witness(forward),
+            RunViewAction::CloseWitness => self.witness = None,
+            RunViewAction::Select(event) => self.select(event),
+            RunViewAction::Step(rows, by) => self.step(&rows, by),
+            RunViewAction::Inspect(event) => self.inspected = Inspected::Pending(event),
+            RunViewAction::Move(by) => self.move_view(by),
+            RunViewAction::Axis(axis) => self.set_axis(axis),
+            RunViewAction::Filter(filter) => self.filter = filter,
         }
     }
 

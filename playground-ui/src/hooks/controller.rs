@@ -1,9 +1,9 @@
 //! A task's state tied to the supervisor and the storage: what the page's buttons do.
 
 use crate::app::Services;
-use crate::pages::task::{Action, Inspected, Look, SEEDS_A_RUN, State};
+use crate::pages::task::{Action, Inspected, RunViewAction, SEEDS_A_RUN, State};
 use crate::store::{Draft, Progress};
-use crate::supervisor::{JobId, News, Supervisor};
+use crate::supervisor::{JobId, JobUpdate, Supervisor};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::EventId;
@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 /// The state and what can be done to it beyond dispatching.
 #[derive(Clone, PartialEq)]
-pub struct Bench {
+pub struct TaskController {
     /// The state.
     pub state: UseReducerHandle<State>,
     /// Runs every scenario.
@@ -36,7 +36,7 @@ const SEED_FIRST: u64 = 1;
 
 /// The bench of a task.
 #[hook]
-pub fn use_bench(task: &Rc<Task>) -> Bench {
+pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
     let supervisor = use_context::<Services>().map(|services| services.supervisor);
     let state = {
         let task = Rc::clone(task);
@@ -56,7 +56,7 @@ pub fn use_bench(task: &Rc<Task>) -> Bench {
         })
     };
     let inspect = inspect_callback(task, supervisor, &state, &jobs);
-    Bench { state, run, stop, inspect }
+    TaskController { state, run, stop, inspect }
 }
 
 fn opened(task: &Task) -> State {
@@ -95,8 +95,8 @@ fn request_scenario_list(
     spec: TaskSpec,
     dispatch: UseReducerDispatcher<State>,
 ) -> JobId {
-    let news = Callback::from(move |news| dispatch.dispatch(Action::Listing(news)));
-    supervisor.submit(&Request::List { spec }, news)
+    let update = Callback::from(move |update| dispatch.dispatch(Action::Listing(update)));
+    supervisor.submit(&Request::List { spec }, update)
 }
 
 /// Keeps draft and progress whenever they change.
@@ -144,13 +144,13 @@ fn run_callback(
         };
         state.dispatch(Action::RunRequested(order));
         let (dispatch, done) = (state.dispatcher(), Rc::clone(&jobs));
-        let news = Callback::from(move |news: News| {
-            if matches!(news, News::Over(_)) {
+        let update = Callback::from(move |update: JobUpdate| {
+            if matches!(update, JobUpdate::Over(_)) {
                 done.borrow_mut().run = None;
             }
-            dispatch.dispatch(Action::Running(news));
+            dispatch.dispatch(Action::Running(update));
         });
-        let job = supervisor.submit(&request, news);
+        let job = supervisor.submit(&request, update);
         jobs.borrow_mut().run = Some(job);
     })
 }
@@ -164,14 +164,14 @@ fn inspect_callback(
     let (task, state, jobs) = (Rc::clone(task), state.clone(), Rc::clone(jobs));
     Callback::from(move |event: EventId| {
         let (Some(supervisor), Some(shown), Some(order)) =
-            (&supervisor, &state.looking.shown, &state.runs.order)
+            (&supervisor, &state.run_view.shown, &state.runs.order)
         else {
             return;
         };
-        if matches!(state.looking.inspected, Inspected::Pending(_)) {
+        if matches!(state.run_view.inspected, Inspected::Pending(_)) {
             return;
         }
-        state.dispatch(Action::Look(Look::Inspect(event)));
+        state.dispatch(Action::RunView(RunViewAction::Inspect(event)));
         let request = Request::Inspect {
             spec: order.spec(&task),
             program: order.program.to_string(),
@@ -180,8 +180,8 @@ fn inspect_callback(
             event: event.0,
         };
         let dispatch = state.dispatcher();
-        let news = Callback::from(move |news| dispatch.dispatch(Action::Inspecting(event, news)));
-        let job = supervisor.submit(&request, news);
+        let update = Callback::from(move |update| dispatch.dispatch(Action::Inspecting(event, update)));
+        let job = supervisor.submit(&request, update);
         jobs.borrow_mut().others.push(job);
     })
 }
