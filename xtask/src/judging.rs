@@ -2,7 +2,7 @@
 //! what the run itself uses, and each on a thread with a stack of known size. A panic becomes a report of our bug.
 
 use crate::stopwatch::{CpuClock, Stopwatch};
-use judge::Recorded;
+use judge::RecordedRun;
 use python::Exhausted;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -51,7 +51,7 @@ pub fn record(
     program: &str,
     scenario: &str,
     seed: u64,
-) -> Result<(ScenarioReport, Recorded), Vec<Diagnostic>> {
+) -> Result<(ScenarioReport, RecordedRun), Vec<Diagnostic>> {
     guarded(|| judge::record(spec, program, scenario, seed))
 }
 
@@ -59,8 +59,12 @@ pub fn record(
 ///
 /// # Errors
 /// As [`run`].
-pub fn replay(spec: &TaskSpec, program: &str, storm: &Recorded) -> Result<ScenarioReport, Vec<Diagnostic>> {
-    guarded(|| judge::replay(spec, program, storm))
+pub fn replay(
+    spec: &TaskSpec,
+    program: &str,
+    recorded: &RecordedRun,
+) -> Result<ScenarioReport, Vec<Diagnostic>> {
+    guarded(|| judge::replay(spec, program, recorded))
 }
 
 fn guarded<T>(judge: impl Fn() -> Result<T, Vec<Diagnostic>>) -> Result<T, Vec<Diagnostic>> {

@@ -23,7 +23,7 @@ pub struct RunOptions {
     /// Where to keep the random choices of the run.
     pub record: Option<PathBuf>,
     /// A file with choices that were kept, to use instead of the seed's.
-    pub storm: Option<PathBuf>,
+    pub replay: Option<PathBuf>,
 }
 
 /// Runs the program and prints a report for each scenario. Tells whether it passed all of them.
@@ -37,13 +37,13 @@ pub fn command(options: &RunOptions) -> Result<bool, String> {
     let is_mistake = options.program.parent().is_some_and(|folder| folder.ends_with("mistakes"));
     let spec = if is_mistake { task.spec_for_mistakes() } else { task.spec() };
     let program = files::read(&options.program)?;
-    if let Some(storm) = &options.storm {
-        return play_storm(&spec, &program, storm, options.trace);
+    if let Some(file) = &options.replay {
+        return replay_run(&spec, &program, file, options.trace);
     }
     let (spec, scenarios) = chosen(spec, options.scenario.as_deref())?;
     if let Some(file) = &options.record {
         return match scenarios.as_slice() {
-            [only] => record_storm(&spec, &program, &only.name, options, file),
+            [only] => record_run(&spec, &program, &only.name, options, file),
             _ => Err("--record keeps the choices of one run. Name its scenario with --scenario.".to_owned()),
         };
     }
@@ -52,36 +52,41 @@ pub fn command(options: &RunOptions) -> Result<bool, String> {
     Ok(passed == scenarios.len())
 }
 
-fn record_storm(
+fn record_run(
     spec: &TaskSpec,
     program: &str,
     scenario: &str,
     options: &RunOptions,
     file: &Path,
 ) -> Result<bool, String> {
-    let (report, storm) = alone(|| judging::record(spec, program, scenario, options.seed))
+    let (report, recorded) = alone(|| judging::record(spec, program, scenario, options.seed))
         .map_err(|why| format_diagnostics(&why))?;
-    files::write(file, storm.to_text())?;
+    files::write(file, recorded.to_text())?;
     println!("{}", format_run(&report, options.trace));
-    println!("The {} random choices of this run are in {}.", storm.storm.choices.len(), file.display());
+    println!(
+        "The {} random choices of this run are in {}.",
+        recorded.recording.choices.len(),
+        file.display()
+    );
     Ok(report.passed())
 }
 
-fn play_storm(spec: &TaskSpec, program: &str, file: &Path, trace: bool) -> Result<bool, String> {
-    let storm = judge::Recorded::from_text(&files::read(file)?)?;
-    if storm.task != spec.task {
+fn replay_run(spec: &TaskSpec, program: &str, file: &Path, trace: bool) -> Result<bool, String> {
+    let recorded = judge::RecordedRun::from_text(&files::read(file)?)?;
+    if recorded.task != spec.task {
         return Err(format!(
             "{} has the choices of a run of {}, so it can't be used for {}.",
             file.display(),
-            storm.task,
+            recorded.task,
             spec.task
         ));
     }
     let spec =
-        if storm.sources.is_none() { release1::spec(spec) } else { None }.unwrap_or_else(|| spec.clone());
-    let report = alone(|| judging::replay(&spec, program, &storm)).map_err(|why| format_diagnostics(&why))?;
+        if recorded.sources.is_none() { release1::spec(spec) } else { None }.unwrap_or_else(|| spec.clone());
+    let report =
+        alone(|| judging::replay(&spec, program, &recorded)).map_err(|why| format_diagnostics(&why))?;
     println!("{}", format_run(&report, trace));
-    let same = report.digest.to_string() == storm.trace;
+    let same = report.digest.to_string() == recorded.trace;
     println!(
         "{}",
         if same {

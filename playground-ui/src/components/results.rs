@@ -99,7 +99,7 @@ fn Before(props: &BeforeProps) -> Html {
     };
     let before = match props.task.submission {
         Submission::Node => say::PROGRAM_INTRO,
-        Submission::Storm => say::FAULT_SCHEDULE_INTRO,
+        Submission::FaultSchedule => say::FAULT_SCHEDULE_INTRO,
     };
     html! {
         <div class="before">

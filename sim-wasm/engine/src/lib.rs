@@ -32,8 +32,8 @@ mod planned;
 mod process;
 mod queue;
 mod record;
+mod recorded_choices;
 mod run;
-mod storm;
 mod stream;
 mod tape;
 mod views;
@@ -55,7 +55,7 @@ pub use notary::Notary;
 pub use partition::{Links, Shape, apart, only};
 pub use process::{Context, Delivery, Directory, Effect, Input, Process};
 pub use record::{Record, Recorder};
-pub use storm::Storm;
+pub use recorded_choices::RecordedChoices;
 pub use stream::{
     Flow, Notice, Read, Receiver, Segment, Side, Socket, StreamError, StreamRules, Streams, What,
 };

@@ -3,7 +3,7 @@
 
 mod support;
 
-use engine::{Choice, Chooser, Random, Replay, Storm};
+use engine::{Choice, Chooser, Random, RecordedChoices, Replay};
 use support::dice::Dice;
 use support::plan::Plan;
 use support::play::{Played, play, play_with};
@@ -16,8 +16,8 @@ const fn other(seed: u64) -> u64 {
     !seed
 }
 
-fn storm(seed: u64, choices: &[Choice]) -> Storm {
-    Storm { seed: other(seed), choices: choices.to_vec() }
+fn record(seed: u64, choices: &[Choice]) -> RecordedChoices {
+    RecordedChoices { seed: other(seed), choices: choices.to_vec() }
 }
 
 fn replayed(plan: &Plan, chooser: impl Chooser + Clone + 'static) -> Played {
@@ -30,12 +30,12 @@ fn a_storm_that_was_written_down_makes_the_same_bytes() {
     for seed in 0..RUNS {
         let plan = Plan::random(seed);
         let played = play(&plan);
-        let storm = storm(seed, &played.choices);
-        let text = serde_json::to_string(&storm).expect("a storm is plain data");
-        let bytes = postcard::to_allocvec(&storm).expect("as above");
-        let from_text: Storm = serde_json::from_str(&text).expect("it was written just now");
-        let from_bytes: Storm = postcard::from_bytes(&bytes).expect("as above");
-        assert_eq!((&from_text, &from_bytes), (&storm, &storm), "seed {seed}");
+        let recorded = record(seed, &played.choices);
+        let text = serde_json::to_string(&recorded).expect("a storm is plain data");
+        let bytes = postcard::to_allocvec(&recorded).expect("as above");
+        let from_text: RecordedChoices = serde_json::from_str(&text).expect("it was written just now");
+        let from_bytes: RecordedChoices = postcard::from_bytes(&bytes).expect("as above");
+        assert_eq!((&from_text, &from_bytes), (&recorded, &recorded), "seed {seed}");
         let again = replayed(&plan, from_text.chooser());
         assert_eq!((again.digest, &again.choices), (played.digest, &played.choices), "seed {seed}: as text");
         let again = replayed(&plan, from_bytes.chooser());

@@ -5,8 +5,8 @@ mod stream;
 
 use engine::{Notice, Read, Receiver, What};
 use std::collections::BTreeMap;
+use stream::fuzzer::random_log;
 use stream::log::Entry;
-use stream::storm::storm;
 use stream::twin::judge;
 
 /// Runs of the big test; `NETSPLIT_RUNS` makes it more, for a long night.
@@ -20,7 +20,7 @@ fn runs() -> u64 {
 fn twenty_thousand_storms_hold_the_rules() {
     let mut seen: BTreeMap<&str, u64> = BTreeMap::new();
     for seed in 0..runs() {
-        let log = storm(seed);
+        let log = random_log(seed);
         let complaints = judge(&log);
         assert!(complaints.is_empty(), "seed {seed}: {complaints:#?}\n{}", format_log(&log));
         log.iter().for_each(|entry| *seen.entry(name(entry)).or_insert(0) += 1);
@@ -35,9 +35,9 @@ fn twenty_thousand_storms_hold_the_rules() {
 #[test]
 fn a_seed_is_a_storm() {
     for seed in 0..500 {
-        assert_eq!(storm(seed), storm(seed));
+        assert_eq!(random_log(seed), random_log(seed));
     }
-    assert_ne!(storm(0), storm(1));
+    assert_ne!(random_log(0), random_log(1));
 }
 
 fn format_log(log: &[Entry]) -> String {

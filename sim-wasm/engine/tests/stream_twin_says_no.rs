@@ -4,8 +4,8 @@
 mod stream;
 
 use engine::{Notice, Read, Segment, StreamError, StreamRules, What};
+use stream::fuzzer::random_log;
 use stream::log::Entry;
-use stream::storm::storm;
 use stream::twin::{Rule, judge};
 
 /// Breaks the log at an entry, if it can be broken there in this way.
@@ -88,7 +88,7 @@ struct Count {
 
 fn count(rules: &[Rule], mutation: Mutation) -> Count {
     let mut count = Count::default();
-    for log in (0..LOGS).map(storm) {
+    for log in (0..LOGS).map(random_log) {
         for broken in broken(&log, mutation) {
             let complaints = judge(&broken);
             count.tried += 1;
@@ -109,7 +109,7 @@ fn broken(log: &[Entry], mutation: Mutation) -> impl Iterator<Item = Vec<Entry>>
 
 #[test]
 fn good_logs_are_not_complained_of() {
-    (0..LOGS).for_each(|seed| assert_eq!(judge(&storm(seed)), [], "seed {seed}"));
+    (0..LOGS).for_each(|seed| assert_eq!(judge(&random_log(seed)), [], "seed {seed}"));
 }
 
 #[test]
@@ -131,7 +131,7 @@ fn subtle_breaches_are_refused_by_name_in_most_places() {
 #[test]
 fn a_run_that_stops_before_all_is_read_is_refused() {
     let (mut stopped, mut hanging) = (0, 0);
-    for log in (0..LOGS).map(storm).filter(|log| nobody_was_harmed(log)) {
+    for log in (0..LOGS).map(random_log).filter(|log| nobody_was_harmed(log)) {
         let reads_bytes = |entry: &Entry| matches!(entry, Entry::DidRead { got: Ok(Read::Bytes(_)), .. });
         let last_read = log.iter().rposition(reads_bytes).unwrap_or(0);
         let quiet = log.last().expect("a log ends with quiet");

@@ -8,14 +8,14 @@
 mod cast;
 mod film;
 mod list;
+mod recording;
 mod run;
-mod storm;
 mod verdict;
 
 pub use film::{Film, Variables};
 pub use list::list;
+pub use recording::{RecordedRun, record, replay};
 pub use run::run;
-pub use storm::{Recorded, record, replay};
 
 /// The check that every scenario has: that what was meant to happen did happen.
 pub const ACTIVITY: &str = "activity";

@@ -43,7 +43,9 @@ pub(crate) fn prepare(
             let program = Program::new(&spec.given, &spec.replaced, program).map_err(complain)?;
             (scenarios, Some(ScriptNodes::new(program)))
         }
-        Submission::Storm => (scenarios.with_storm(Script::storm(program).map_err(complain)?), None),
+        Submission::FaultSchedule => {
+            (scenarios.with_fault_schedule(Script::fault_schedule(program).map_err(complain)?), None)
+        }
     };
     let cast = Box::new(Players::new(nodes, spec));
     let director = ScriptDirector::new(scenarios, scenario, cast);

@@ -1,7 +1,7 @@
 //! A run is a program, a scenario and a seed, or a list of choices: both give the same bytes. The list can
 //! be written down, and met by another program.
 
-use judge::Recorded;
+use judge::RecordedRun;
 use trace::wire::TaskSpec;
 
 const SCENARIOS: &str = r#"
@@ -55,39 +55,39 @@ fn spec() -> TaskSpec {
     TaskSpec { task: "test/rally".to_owned(), scenarios: SCENARIOS.to_owned(), ..TaskSpec::default() }
 }
 
-fn recorded(seed: u64) -> (trace::ScenarioReport, Recorded) {
+fn record(seed: u64) -> (trace::ScenarioReport, RecordedRun) {
     judge::record(&spec(), PLAYER, "rally", seed).expect("it loads")
 }
 
 #[test]
 fn the_choices_alone_give_the_same_run() {
     for seed in 1..=5 {
-        let (report, mut storm) = recorded(seed);
+        let (report, mut recorded) = record(seed);
         let straight = judge::run(&spec(), PLAYER, "rally", seed).expect("it loads");
         assert_eq!(report.digest, straight.digest, "listening to the choices changes nothing");
-        assert!(storm.storm.choices.len() > 100);
+        assert!(recorded.recording.choices.len() > 100);
         // Another seed behind the list would be seen wherever the list said nothing.
-        storm.storm.seed += 1_000;
-        let again = judge::replay(&spec(), PLAYER, &storm).expect("it loads");
+        recorded.recording.seed += 1_000;
+        let again = judge::replay(&spec(), PLAYER, &recorded).expect("it loads");
         assert_eq!(again.digest, straight.digest, "seed {seed}");
     }
 }
 
 #[test]
 fn a_storm_without_one_of_its_choices_is_another_run() {
-    let (report, mut storm) = recorded(1);
-    storm.storm.seed += 1_000;
-    storm.storm.choices.drain(10..40);
-    let other = judge::replay(&spec(), PLAYER, &storm).expect("it loads");
+    let (report, mut recorded) = record(1);
+    recorded.recording.seed += 1_000;
+    recorded.recording.choices.drain(10..40);
+    let other = judge::replay(&spec(), PLAYER, &recorded).expect("it loads");
     assert_ne!(other.digest, report.digest);
 }
 
 #[test]
 fn another_program_meets_the_same_weather() {
-    let (report, storm) = recorded(3);
+    let (report, recorded) = record(3);
     let louder = PLAYER.replace("hits += 1", "hits += 1\n    log('hit')");
-    let other =
-        judge::replay(&spec(), &louder.replace("send, every", "send, every, log"), &storm).expect("it loads");
+    let other = judge::replay(&spec(), &louder.replace("send, every", "send, every, log"), &recorded)
+        .expect("it loads");
     assert_ne!(other.digest, report.digest, "the program shows");
     let numbers = |report: &trace::ScenarioReport| {
         let of = &report.statistics;
@@ -98,16 +98,16 @@ fn another_program_meets_the_same_weather() {
 
 #[test]
 fn a_storm_is_read_back_as_it_was_written() {
-    let (_, storm) = recorded(2);
-    assert_eq!(Recorded::from_text(&storm.to_text()), Ok(storm));
+    let (_, recorded) = record(2);
+    assert_eq!(RecordedRun::from_text(&recorded.to_text()), Ok(recorded));
 }
 
 #[test]
 fn what_is_no_storm_is_refused_with_a_reason() {
-    let (_, storm) = recorded(2);
-    let text = storm.to_text();
-    let mut cheat = storm.clone();
-    cheat.storm.choices[0].chosen = u64::MAX;
+    let (_, recorded) = record(2);
+    let text = recorded.to_text();
+    let mut cheat = recorded.clone();
+    cheat.recording.choices[0].chosen = u64::MAX;
     let cases = [
         (String::new(), "not a recorded run"),
         ("[1, 2]".to_owned(), "not a recorded run"),
@@ -118,7 +118,7 @@ fn what_is_no_storm_is_refused_with_a_reason() {
         (cheat.to_text(), "choice 0 of this recorded run is not one of its options"),
     ];
     for (text, wanted) in cases {
-        let message = Recorded::from_text(&text).expect_err("it is no storm");
+        let message = RecordedRun::from_text(&text).expect_err("it is no storm");
         assert!(message.contains(wanted), "{message}");
     }
 }

@@ -51,8 +51,9 @@ fn spec(submission: Submission, company: Company) -> TaskSpec {
     }
 }
 
-fn blow(storm: &str) -> ScenarioReport {
-    judge::run(&spec(Submission::Storm, Company::Nobody), storm, "blow", 1).expect("the storm loads")
+fn blow(schedule: &str) -> ScenarioReport {
+    judge::run(&spec(Submission::FaultSchedule, Company::Nobody), schedule, "blow", 1)
+        .expect("the storm loads")
 }
 
 fn failed(report: &ScenarioReport) -> Vec<&str> {
@@ -119,11 +120,11 @@ fn what_is_wrong_with_a_storm_is_told_to_its_author_with_the_line() {
         ("from sim import fault\nasync def storm():\n    fault.kill('n9')\n", 3, "nobody is called"),
         ("async def storm():\n    return 1 / 0\n", 2, "ZeroDivisionError"),
     ];
-    for (storm, line, expected) in table {
-        let report = blow(storm);
-        let diagnostic = report.diagnostics.iter().find(|one| one.blame == Blame::Program).expect(storm);
-        assert!(diagnostic.message.contains(expected), "{storm}: {}", diagnostic.message);
-        assert_eq!(diagnostic.line(), Some(line), "{storm}: {}", diagnostic.message);
+    for (schedule, line, expected) in table {
+        let report = blow(schedule);
+        let diagnostic = report.diagnostics.iter().find(|one| one.blame == Blame::Program).expect(schedule);
+        assert!(diagnostic.message.contains(expected), "{schedule}: {}", diagnostic.message);
+        assert_eq!(diagnostic.line(), Some(line), "{schedule}: {}", diagnostic.message);
         assert!(!report.passed());
     }
     let spins = blow("async def storm():\n    while True:\n        pass\n");
@@ -132,7 +133,7 @@ fn what_is_wrong_with_a_storm_is_told_to_its_author_with_the_line() {
     assert_eq!(diagnostic.blame, Blame::Program);
     let nameless = blow("def rain():\n    pass\n");
     assert_eq!(nameless.diagnostics[0].message, "this program has no storm");
-    let spec = spec(Submission::Storm, Company::Nobody);
+    let spec = spec(Submission::FaultSchedule, Company::Nobody);
     let refused = judge::run(&spec, "from sim import check\n", "blow", 1).expect_err("no storm may judge");
     assert_eq!(refused[0].message, "`sim` has no `check`");
 }

@@ -36,7 +36,7 @@ const TICK_MS: u64 = 10;
 const RETRY_DURATION_MS: u64 = 10_000;
 
 /// What happens at a time, in ms.
-type Weather = Box<dyn FnMut(u64, &mut World, &Cast) + Send>;
+type LedgerFaults = Box<dyn FnMut(u64, &mut World, &Cast) + Send>;
 
 #[derive(Debug, Clone, Copy)]
 struct Cast {
@@ -47,7 +47,7 @@ struct Cast {
 
 struct Shop {
     cast: Cast,
-    weather: Weather,
+    faults: LedgerFaults,
     ms: u64,
     /// Purchases by `msg_id`: the amount, which is each one's own, and when.
     bought: BTreeMap<i64, (i64, u64)>,
@@ -78,7 +78,7 @@ impl Shop {
             self.buy(world);
         }
         if self.ms < HEAL_MS {
-            (self.weather)(self.ms, world, &self.cast);
+            (self.faults)(self.ms, world, &self.cast);
         }
         if self.ms == HEAL_MS {
             world.heal();
@@ -140,7 +140,7 @@ impl Director for Shop {
 }
 
 /// The shop, when all is over, of a module in some weather.
-fn play(name: &str, seed: u64, weather: Weather) -> Shop {
+fn play(name: &str, seed: u64, faults: LedgerFaults) -> Shop {
     let module = module(Role::Node, name).unwrap_or_else(|| panic!("there is no module {name}"));
     let mut world = World::new(Box::new(Random { seed }), Limits::default());
     world.set_latency(Latency::Constant(Time::from_ms(20)));
@@ -152,13 +152,13 @@ fn play(name: &str, seed: u64, weather: Weather) -> Shop {
     world.set_client_latency(Latency::Constant(Time::ZERO));
     let cast = Cast { fronts, ledger, customer };
     let (bought, responses) = (BTreeMap::new(), BTreeMap::new());
-    let mut engine = Engine::new(world, Shop { cast, weather, ms: 0, bought, responses, charges: None });
+    let mut engine = Engine::new(world, Shop { cast, faults, ms: 0, bought, responses, charges: None });
     engine.run();
     assert!(engine.director.charges.is_some(), "{name}: the ledger gave no statement, seed {seed}");
     engine.director
 }
 
-fn calm() -> Weather {
+fn calm() -> LedgerFaults {
     Box::new(|_, _, _| {})
 }
 
@@ -175,7 +175,7 @@ fn in_calm_weather_each_twin_does_what_the_sound_one_does() {
 // ---- the weather of which somebody did not think --------------------------------------------------------------
 
 /// For a while no answer reaches the first front.
-fn unheard(from_ms: u64, to_ms: u64) -> Weather {
+fn unheard(from_ms: u64, to_ms: u64) -> LedgerFaults {
     let mut cut = None;
     Box::new(move |ms, world, cast| {
         if ms == from_ms {
@@ -188,7 +188,7 @@ fn unheard(from_ms: u64, to_ms: u64) -> Weather {
 }
 
 /// The ledger dies at a moment, and starts again 300 ms later.
-fn crash_ledger(at: fn(&Cast) -> Moment) -> Weather {
+fn crash_ledger(at: fn(&Cast) -> Moment) -> LedgerFaults {
     let mut down_since = None;
     Box::new(move |ms, world, cast| {
         if ms == 1_000 {
@@ -215,7 +215,7 @@ fn confirmed(cast: &Cast) -> Moment {
 fn each_twin_breaks_a_promise_in_a_weather_of_its_own() {
     // The first front is asked at 1,050 ms and answered at 1,111: 20 there, 20 at the bank, 1 for the sync, 20 back. That
     // answer is lost; the next one comes at 1,211, before the front asks again.
-    type Case = (&'static str, &'static str, fn() -> Weather);
+    type Case = (&'static str, &'static str, fn() -> LedgerFaults);
     let table: [Case; 6] = [
         ("ledger-new-key-per-try", "charged once", || unheard(1_090, 1_130)),
         ("ledger-replies-by-sender", "charged for good", || unheard(1_090, 1_130)),
@@ -224,11 +224,11 @@ fn each_twin_breaks_a_promise_in_a_weather_of_its_own() {
         ("ledger-forgets-keys", "charged once", || crash_ledger(synced)),
         ("ledger-acks-before-sync", "charged for good", || crash_ledger(confirmed)),
     ];
-    for (name, promise, weather) in table {
+    for (name, promise, faults) in table {
         for seed in 1..=20 {
-            let broken = play(name, seed, weather()).broken();
+            let broken = play(name, seed, faults()).broken();
             assert!(broken.contains(&promise), "{name} came through with seed {seed}: {broken:?}");
-            assert_eq!(play("ledger", seed, weather()).broken(), [""; 0], "the sound one in that of {name}");
+            assert_eq!(play("ledger", seed, faults()).broken(), [""; 0], "the sound one in that of {name}");
         }
     }
 }
@@ -249,7 +249,7 @@ impl Dice {
 }
 
 /// Whatever a storm may do, drawn anew each 50 ms; half of what it does goes on until it does it again, or until the end.
-fn any(seed: u64) -> Weather {
+fn any(seed: u64) -> LedgerFaults {
     let mut dice = Dice(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1);
     Box::new(move |ms, world, cast| {
         if ms.is_multiple_of(50) && dice.roll(3) == 0 {

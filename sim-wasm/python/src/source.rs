@@ -133,8 +133,8 @@ impl Script {
     ///
     /// # Errors
     /// What is wrong with the text, in its author's words.
-    pub fn storm(source: &str) -> Result<Self, Diagnostic> {
-        Self::read(SourceText::of(source, Blame::Program), api::STORM)
+    pub fn fault_schedule(source: &str) -> Result<Self, Diagnostic> {
+        Self::read(SourceText::of(source, Blame::Program), api::FAULT_SCHEDULE)
     }
 
     fn read(source: SourceText<'_>, table: &'static [Name]) -> Result<Self, Diagnostic> {

@@ -44,7 +44,8 @@ pub enum Submission {
     #[default]
     Node,
     /// A storm, for nodes that modules play.
-    Storm,
+    #[serde(rename = "storm")]
+    FaultSchedule,
 }
 
 /// Who plays nodes in the learner's stead: nobody, or a module by its name.
@@ -113,7 +114,7 @@ pub enum Request {
         /// The learner's source.
         program: String,
         /// The storm, as [`Response::Storm`] told it.
-        storm: String,
+        recorded_run: String,
     },
     /// Read the top-level variables of every node just after an event of a run. Answer:
     /// [`Response::Inspected`].
@@ -158,7 +159,7 @@ pub enum Response {
     /// A run is judged.
     Report(Box<ScenarioReport>),
     /// A storm, as text that can be kept, shared and sent back.
-    Storm {
+    Recorded {
         /// The text.
         text: String,
     },

@@ -29,13 +29,14 @@ impl Session {
                 judge_all(&Order { spec, program, seed, seeds }, &scenarios, post);
             }
             Request::Record { spec, program, scenario, seed } => {
-                let (report, storm) = judge::record(&spec, &program, &scenario, seed)?;
+                let (report, recording) = judge::record(&spec, &program, &scenario, seed)?;
                 post(Response::Report(Box::new(report)));
-                post(Response::Storm { text: storm.to_text() });
+                post(Response::Recorded { text: recording.to_text() });
             }
-            Request::Replay { spec, program, storm } => {
-                let storm = judge::Recorded::from_text(&storm).map_err(|why| vec![no_storm(why)])?;
-                let report = judge::replay(&spec, &program, &storm)?;
+            Request::Replay { spec, program, recorded_run } => {
+                let recording = judge::RecordedRun::from_text(&recorded_run)
+                    .map_err(|why| vec![invalid_recording(why)])?;
+                let report = judge::replay(&spec, &program, &recording)?;
                 let passed = report.passed();
                 post(Response::Report(Box::new(report)));
                 post(Response::Judged { passed });
@@ -54,7 +55,7 @@ impl Session {
     }
 }
 
-fn no_storm(message: String) -> Diagnostic {
+fn invalid_recording(message: String) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,
         blame: Blame::Program,

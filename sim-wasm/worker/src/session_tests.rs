@@ -107,11 +107,15 @@ fn no_scenario_of_that_name_is_no_pass() {
 fn a_storm_comes_back_and_meets_another_program() {
     let program = GOOD.to_owned();
     let heard_first = heard(Request::Record { spec: spec(), program, scenario: "coin".to_owned(), seed: 5 });
-    let [Response::Report(first), Response::Storm { text }] = &heard_first[..] else {
+    let [Response::Report(first), Response::Recorded { text }] = &heard_first[..] else {
         panic!("{heard_first:?}")
     };
-    let replay = |program: &str, storm: &str| {
-        heard(Request::Replay { spec: spec(), program: program.to_owned(), storm: storm.to_owned() })
+    let replay = |program: &str, recording: &str| {
+        heard(Request::Replay {
+            spec: spec(),
+            program: program.to_owned(),
+            recorded_run: recording.to_owned(),
+        })
     };
     let again = replay(GOOD, text);
     let [Response::Report(second), Response::Judged { passed }] = &again[..] else { panic!("{again:?}") };

@@ -248,7 +248,7 @@ impl Runs {
             }
             Response::Unloadable { diagnostics } => self.unloadable = diagnostics,
             Response::Ready { .. }
-            | Response::Storm { .. }
+            | Response::Recorded { .. }
             | Response::Listed { .. }
             | Response::Inspected { .. }
             | Response::Broken { .. } => {}

@@ -3,7 +3,7 @@
 
 #![allow(dead_code, reason = "each test file uses a part of this")]
 
+pub mod fuzzer;
 pub mod log;
-pub mod storm;
 pub mod twin;
 pub mod wire;

@@ -27,7 +27,7 @@ impl Cast for Nodes {
 }
 
 /// Load, chance, a planned death, a moment, a workload: whatever a scenario may be waiting for.
-const STORM: &str = r#"
+const SCENARIO: &str = r#"
 nodes = cluster(nodes=3, latency=exponential(10), clients=exponential(3))
 service("lin-kv")
 net.loss(1, 5)
@@ -54,7 +54,7 @@ works(view("n1") is not None, f"{view('n1')}")
 
 fn engine(seed: u64) -> Engine<ScriptDirector> {
     let nodes = ScriptNodes::new(Program::single(NODE).unwrap());
-    let scenarios = Scenarios::parse(&spec(STORM).scenarios, &[]).unwrap();
+    let scenarios = Scenarios::parse(&spec(SCENARIO).scenarios, &[]).unwrap();
     let director = ScriptDirector::new(scenarios, "play", Box::new(Nodes(Arc::new(nodes))));
     Engine::new(World::new(Box::new(Random { seed }), Limits::default()), director)
 }

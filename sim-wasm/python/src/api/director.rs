@@ -46,7 +46,7 @@ pub const DIRECTOR: &[Name] = &[
 ];
 
 /// What a learner's storm may import.
-pub const STORM: &[Name] = &[
+pub const FAULT_SCHEDULE: &[Name] = &[
     name("net", "_sim_net_object"),
     name("fault", "_sim_fault_object"),
     name("clock", "_sim_clock_object"),
@@ -78,7 +78,7 @@ pub const DIRECTOR_PAGE: Page = Page {
         trouble::PROCESSES,
         machines::CLOCKS,
         machines::DISKS,
-        trouble::STORMS,
+        trouble::FAULT_SCHEDULES,
         judging::LOAD,
         judging::JUDGING,
     ],

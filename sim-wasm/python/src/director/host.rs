@@ -2,10 +2,10 @@
 //! their powers; what has happened in the run comes in here and makes waiting calls ready.
 
 use super::arguments::{Arguments, PyError};
+use super::fault_schedule::{Caller, marked};
 use super::names::unmarked;
 use super::powers::power;
 use super::state::{ScenarioState, Waits};
-use super::storm::{Caller, marked};
 use super::{Cast, Declared};
 use crate::session::{Host, HostResponse};
 use engine::{Cue, ProcessState, World};
@@ -55,7 +55,7 @@ impl Host for DirectorHost<'_> {
             severity: trace::Severity::Note,
             blame: match self.caller {
                 Caller::Scenario => trace::Blame::Scenario,
-                Caller::Storm => trace::Blame::Program,
+                Caller::FaultSchedule => trace::Blame::Program,
             },
             process: None,
             event: None,
@@ -73,9 +73,9 @@ impl Host for DirectorHost<'_> {
 
 impl DirectorHost<'_> {
     fn dispatch(&mut self, id: u32, name: &str, args: &CallArgs) -> Done {
-        if self.caller == Caller::Storm && name != "_sim_storm_over" {
+        if self.caller == Caller::FaultSchedule && name != "_sim_storm_over" {
             let entry = power(name).map_or(name, |power| power.form.name());
-            self.storm_may(entry, args)?;
+            self.admit_schedule_call(entry, args)?;
         }
         match name {
             "_sim_next" => {
@@ -89,7 +89,7 @@ impl DirectorHost<'_> {
             }
             "_sim_recover" => Ok(self.recover()),
             "_sim_storm_over" => {
-                self.storm_over();
+                self.finish_fault_schedule();
                 Ok(HostResponse::none())
             }
             "_sim_join_actor" => self.join_actor(args),
@@ -161,7 +161,7 @@ impl DirectorHost<'_> {
                 }
             }
             Some(Waits::Stream { call }) => self.stream_waited(call),
-            Some(Waits::StormOver) => self.storm_over(),
+            Some(Waits::ScheduleTimeout) => self.finish_fault_schedule(),
             None => self.load_wakes(token),
         }
     }

@@ -6,6 +6,7 @@
 mod arguments;
 mod calls;
 mod cast;
+mod fault_schedule;
 mod faults;
 mod files;
 mod host;
@@ -23,7 +24,6 @@ mod scenarios;
 mod script;
 mod sockets;
 mod state;
-mod storm;
 mod trouble;
 mod watching;
 

@@ -116,8 +116,8 @@ const POWERS: &[(&str, Act)] = &[
     ("disks.durable", |host, _, arguments| host.durable(arguments)),
     ("disks.counters", |host, _, arguments| host.counters(arguments)),
     // ---- a learner's storm --------------------------------------------------------------------
-    ("storm.run", |host, call, arguments| host.run_storm(call, arguments)),
-    ("storm.actions", |host, _, _| host.storm_actions()),
+    ("storm.run", |host, call, arguments| host.run_fault_schedule(call, arguments)),
+    ("storm.actions", |host, _, _| host.fault_schedule_actions()),
     ("trace.faults", |host, _, _| host.faults()),
     // ---- load ----------------------------------------------------------------------------------
     ("workload.NAME", |host, _, arguments| host.begin_load(arguments)),

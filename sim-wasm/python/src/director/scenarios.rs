@@ -1,12 +1,12 @@
 //! Loading `scenarios.py` and what it imports.
 
 use super::cast::{Cast, Part};
+use super::fault_schedule::Caller;
 use super::files::Files;
 use super::host::DirectorHost;
 use super::powers::objects;
 use super::script::BRAKE;
 use super::state::ScenarioState;
-use super::storm::Caller;
 use crate::node::Rules;
 use crate::session::Session;
 use crate::source::Script;
@@ -34,7 +34,7 @@ pub struct Declared {
 pub struct Scenarios {
     pub(super) files: Files,
     /// The learner's storm, where the submission is one.
-    pub(super) storm: Option<Script>,
+    pub(super) fault_schedule: Option<Script>,
 }
 
 impl Scenarios {
@@ -43,13 +43,13 @@ impl Scenarios {
     /// # Errors
     /// What is wrong with them, for the author.
     pub fn parse(source: &str, library: &[(String, String)]) -> Result<Self, Diagnostic> {
-        Ok(Self { files: Files::read(source, library)?, storm: None })
+        Ok(Self { files: Files::read(source, library)?, fault_schedule: None })
     }
 
     /// The same, with a learner's storm for `storm.run()` to let loose.
     #[must_use]
-    pub fn with_storm(self, storm: Script) -> Self {
-        Self { storm: Some(storm), ..self }
+    pub fn with_fault_schedule(self, fault_schedule: Script) -> Self {
+        Self { fault_schedule: Some(fault_schedule), ..self }
     }
 
     /// What the file declares, without running anything.

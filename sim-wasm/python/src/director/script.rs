@@ -1,11 +1,11 @@
 //! A scenario as an engine director: its Python, suspended at every `await`.
 
 use super::cast::Cast;
+use super::fault_schedule::{self, Caller, blown_out, unmarked};
 use super::host::DirectorHost;
 use super::powers::{methods, object_of};
 use super::scenarios::{Declared, Scenarios};
 use super::state::{ScenarioState, Verdict, Waits};
-use super::storm::{self, Caller, blown_out, unmarked};
 use crate::explain;
 use crate::session::{Brake, HostResponse, Session, TOO_MANY_CALLS};
 use crate::source::Script;
@@ -31,7 +31,7 @@ pub struct ScriptDirector {
     /// What tracebacks call the scenario's files.
     fed: Vec<String>,
     /// The learner's storm while it rages, and what tracebacks call it.
-    storm: Option<(Session, String)>,
+    fault_schedule: Option<(Session, String)>,
     /// Where the scenario waited when its run came to no end of its own.
     waited_at: Option<String>,
 }
@@ -47,7 +47,7 @@ impl ScriptDirector {
             state: ScenarioState::default(),
             cast,
             fed: Vec::new(),
-            storm: None,
+            fault_schedule: None,
             waited_at: None,
         }
     }
@@ -119,8 +119,8 @@ impl ScriptDirector {
 
     fn pump(&mut self, world: &mut World) -> Result<(), MontyException> {
         loop {
-            if std::mem::take(&mut self.state.weather.begins) {
-                self.begin_storm(world);
+            if std::mem::take(&mut self.state.schedule.begins) {
+                self.start_fault_schedule(world);
             }
             if self.state.done || self.state.broken {
                 return Ok(());
@@ -130,38 +130,41 @@ impl ScriptDirector {
             let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, caller);
             match caller {
                 Caller::Scenario => self.session.resolve(call, response, &mut host)?,
-                Caller::Storm => self.storm_goes_on(call, response, world),
+                Caller::FaultSchedule => self.resume_fault_schedule(call, response, world),
             }
         }
     }
 
     // ---- the learner's storm -------------------------------------------------------------------
 
-    fn begin_storm(&mut self, world: &mut World) {
+    fn start_fault_schedule(&mut self, world: &mut World) {
         let seed = world.choose(u64::MAX);
-        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::Storm);
-        let Some(script) = &self.scenarios.storm else {
-            host.storm_over();
+        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::FaultSchedule);
+        let Some(script) = &self.scenarios.fault_schedule else {
+            host.finish_fault_schedule();
             return;
         };
-        match storm::begin(script, seed, &mut host) {
-            Ok(begun) => self.storm = Some(begun),
-            Err((exception, file)) => self.storm_breaks(&exception, &file, world),
+        match fault_schedule::begin(script, seed, &mut host) {
+            Ok(begun) => self.fault_schedule = Some(begun),
+            Err((exception, file)) => self.fail_fault_schedule(&exception, &file, world),
         }
     }
 
     /// A storm whose time is over is not answered any more.
-    fn storm_goes_on(&mut self, call: u32, response: HostResponse, world: &mut World) {
-        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::Storm);
-        let Some((session, file)) = self.storm.as_mut().filter(|_| host.storm_rages()) else { return };
+    fn resume_fault_schedule(&mut self, call: u32, response: HostResponse, world: &mut World) {
+        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::FaultSchedule);
+        let Some((session, file)) = self.fault_schedule.as_mut().filter(|_| host.is_fault_schedule_running())
+        else {
+            return;
+        };
         if let Err(exception) = session.resolve(call, response, &mut host) {
             let file = file.clone();
-            self.storm_breaks(&exception, &file, world);
+            self.fail_fault_schedule(&exception, &file, world);
         }
     }
 
-    fn storm_breaks(&mut self, exception: &MontyException, file: &str, world: &mut World) {
-        if let Some(script) = &self.scenarios.storm {
+    fn fail_fault_schedule(&mut self, exception: &MontyException, file: &str, world: &mut World) {
+        if let Some(script) = &self.scenarios.fault_schedule {
             world.diagnose(blown_out(exception, script, file));
         }
         self.state.broken = true;
@@ -235,7 +238,7 @@ impl Director for ScriptDirector {
             state: self.state.clone(),
             cast: self.cast.fork()?,
             fed: self.fed.clone(),
-            storm: match &self.storm {
+            fault_schedule: match &self.fault_schedule {
                 Some((session, file)) => Some((session.fork()?, file.clone())),
                 None => None,
             },

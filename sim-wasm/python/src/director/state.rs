@@ -3,10 +3,10 @@
 use super::Declared;
 use super::calls::Calls;
 use super::cast::Roles;
+use super::fault_schedule::FaultScheduleState;
 use super::host::Done;
 use super::loads::Loads;
 use super::sockets::Sockets;
-use super::storm::Weather;
 use crate::session::HostResponse;
 use monty_types::MontyObject;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -45,7 +45,7 @@ pub(super) enum Waits {
     /// The end of the patience for something on a connection.
     Stream { call: u32 },
     /// The end of the time that a learner's storm has.
-    StormOver,
+    ScheduleTimeout,
 }
 
 /// All that a scenario is made of, the interpreter apart.
@@ -72,7 +72,7 @@ pub struct ScenarioState {
     pub(super) next_cut: i64,
     /// Whether views are written down.
     pub(super) watches: bool,
-    pub(super) weather: Weather,
+    pub(super) schedule: FaultScheduleState,
     pub figures: Vec<Figure>,
     call_count: u32,
     cues: u32,

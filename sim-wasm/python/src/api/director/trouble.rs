@@ -211,7 +211,7 @@ pub const PROCESSES: Section = Section {
 };
 
 /// The submission, where it is a storm.
-pub const STORMS: Section = Section {
+pub const FAULT_SCHEDULES: Section = Section {
     title: "A learner's storm",
     description: "In a task with `submission = \"storm\"`, the learner writes the faults: `async def storm()`, with \
            `net`, `fault`, `clock`, `disks`, `moment`, `sleep`, `now`, `gather`, `random` and the latencies. All \

@@ -2,7 +2,7 @@
 //! as text, read back with suspicion, and played on any program of the same scenario.
 
 use crate::run::{prepare, report};
-use engine::{Choice, Random, Recording, Storm};
+use engine::{Choice, Random, RecordedChoices, Recording};
 use serde::{Deserialize, Serialize};
 use std::sync::mpsc;
 use trace::wire::TaskSpec;
@@ -20,7 +20,7 @@ const TEXT_BYTES_MAX: usize = 64 * 1024 * 1024;
 /// A storm and where it comes from.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Recorded {
+pub struct RecordedRun {
     kind: String,
     /// `<track>/<task>`.
     pub task: String,
@@ -31,7 +31,8 @@ pub struct Recorded {
     /// The digest of that run's trace, in hexadecimal digits.
     pub trace: String,
     /// The choices.
-    pub storm: Storm,
+    #[serde(rename = "storm")]
+    pub recording: RecordedChoices,
     /// The scenarios, so that the run can be replayed when the task has changed.
     #[serde(default)]
     pub sources: Option<Sources>,
@@ -47,7 +48,7 @@ pub struct Sources {
     pub library: Vec<(String, String)>,
 }
 
-impl Recorded {
+impl RecordedRun {
     /// As text, JSON.
     ///
     /// # Panics
@@ -57,7 +58,7 @@ impl Recorded {
         serde_json::to_string(self).expect("plain data can be written")
     }
 
-    /// Reads what [`Recorded::to_text`] wrote.
+    /// Reads what [`RecordedRun::to_text`] wrote.
     ///
     /// # Errors
     /// In a sentence, when the text is something else.
@@ -67,7 +68,7 @@ impl Recorded {
         }
         let recorded: Self =
             serde_json::from_str(text).map_err(|error| format!("this is not a recorded run: {error}"))?;
-        let choices = &recorded.storm.choices;
+        let choices = &recorded.recording.choices;
         if ![KIND, KIND_1].contains(&recorded.kind.as_str()) {
             return Err(format!(
                 "this recorded run has the format {:?}, but only {KIND:?} and {KIND_1:?} can be read",
@@ -90,20 +91,20 @@ pub fn record(
     program: &str,
     scenario: &str,
     seed: u64,
-) -> Result<(ScenarioReport, Recorded), Vec<Diagnostic>> {
+) -> Result<(ScenarioReport, RecordedRun), Vec<Diagnostic>> {
     let (sender, made) = mpsc::channel();
     let chooser = Recording { chooser: Random { seed }, choices: sender };
     let mut engine = prepare(spec, program, scenario, Box::new(chooser))?;
     let ended = engine.run();
     let report = report(engine, &ended, scenario, seed);
     let choices: Vec<Choice> = made.try_iter().collect();
-    let recorded = Recorded {
+    let recorded = RecordedRun {
         kind: KIND.to_owned(),
         task: spec.task.clone(),
         scenario: scenario.to_owned(),
         program: Digest::of_text(program).to_string(),
         trace: report.digest.to_string(),
-        storm: Storm { seed, choices },
+        recording: RecordedChoices { seed, choices },
         sources: Some(Sources { scenarios: spec.scenarios.clone(), library: spec.library.clone() }),
     };
     Ok((report, recorded))
@@ -117,14 +118,14 @@ pub fn record(
 pub fn replay(
     spec: &TaskSpec,
     program: &str,
-    recorded: &Recorded,
+    recorded: &RecordedRun,
 ) -> Result<ScenarioReport, Vec<Diagnostic>> {
-    let chooser = Box::new(recorded.storm.chooser());
+    let chooser = Box::new(recorded.recording.chooser());
     let mut spec = spec.clone();
     if let Some(Sources { scenarios, library }) = recorded.sources.clone() {
         (spec.scenarios, spec.library) = (scenarios, library);
     }
     let mut engine = prepare(&spec, program, &recorded.scenario, chooser)?;
     let ended = engine.run();
-    Ok(report(engine, &ended, &recorded.scenario, recorded.storm.seed))
+    Ok(report(engine, &ended, &recorded.scenario, recorded.recording.seed))
 }

@@ -47,17 +47,17 @@ struct Program {
 
 /// What may happen in a run, besides delay and disorder.
 #[derive(Debug, Clone, Copy)]
-struct Weather {
+struct EnabledFaults {
     gives_up: bool,
     resets: bool,
     kills: bool,
     refuses: bool,
 }
 
-struct Storm {
+struct StreamFuzzer {
     random: Random,
     drawn: u64,
-    weather: Weather,
+    faults: EnabledFaults,
     calm: bool,
     streams: Streams,
     machines: Vec<Machine>,
@@ -68,26 +68,26 @@ struct Storm {
 }
 
 /// The log of the storm of a seed.
-pub fn storm(seed: u64) -> Vec<Entry> {
-    let mut storm = Storm::new(seed);
-    for _ in 0..40 + storm.below(120) {
-        storm.step();
+pub fn random_log(seed: u64) -> Vec<Entry> {
+    let mut fuzzer = StreamFuzzer::new(seed);
+    for _ in 0..40 + fuzzer.below(120) {
+        fuzzer.step();
         // Now and then a process does several things before anything departs.
-        if !storm.once_in(8) {
-            storm.settle();
+        if !fuzzer.once_in(8) {
+            fuzzer.settle();
         }
     }
-    storm.grow_calm();
-    storm.log
+    fuzzer.grow_calm();
+    fuzzer.log
 }
 
-impl Storm {
+impl StreamFuzzer {
     fn new(seed: u64) -> Self {
-        let weather = Weather { gives_up: false, resets: false, kills: false, refuses: false };
-        let mut storm = Self {
+        let faults = EnabledFaults { gives_up: false, resets: false, kills: false, refuses: false };
+        let mut fuzzer = Self {
             random: Random { seed },
             drawn: 0,
-            weather,
+            faults,
             calm: false,
             streams: Streams::default(),
             machines: Vec::new(),
@@ -97,16 +97,16 @@ impl Storm {
             log: Vec::new(),
         };
         // One in three harms nobody.
-        let rough = !storm.once_in(3);
-        storm.weather = Weather {
-            gives_up: rough && storm.once_in(2),
-            resets: rough && storm.once_in(2),
-            kills: rough && storm.once_in(2),
-            refuses: rough && storm.once_in(3),
+        let rough = !fuzzer.once_in(3);
+        fuzzer.faults = EnabledFaults {
+            gives_up: rough && fuzzer.once_in(2),
+            resets: rough && fuzzer.once_in(2),
+            kills: rough && fuzzer.once_in(2),
+            refuses: rough && fuzzer.once_in(3),
         };
-        storm.machines = vec![Machine::Runs; 2 + storm.below(2)];
-        storm.connect();
-        storm
+        fuzzer.machines = vec![Machine::Runs; 2 + fuzzer.below(2)];
+        fuzzer.connect();
+        fuzzer
     }
 
     fn below(&mut self, options: usize) -> usize {
@@ -184,7 +184,7 @@ impl Storm {
             0..4 => self.read(index),
             4..8 => self.write(index),
             8 if self.once_in(3) => self.end(index),
-            9 if self.weather.resets && self.once_in(6) => self.reset(index),
+            9 if self.faults.resets && self.once_in(6) => self.reset(index),
             _ => self.read(index),
         }
     }
@@ -232,7 +232,7 @@ impl Storm {
         let index = self.below(self.machines.len());
         let machine = self.machines[index];
         match machine {
-            Machine::Runs if self.weather.kills && self.once_in(3) => {
+            Machine::Runs if self.faults.kills && self.once_in(3) => {
                 let silent = self.once_in(2);
                 self.machines[index] = if silent { Machine::Dark } else { Machine::Crashed };
                 let who = ProcessId(index as u32);
@@ -277,7 +277,7 @@ impl Storm {
         }
         // Nobody repeats a reset for long.
         let tries = if flight.segment.what == What::Reset { 1 } else { TRIES };
-        let tried_out = (self.weather.gives_up || dark) && flight.lost >= tries;
+        let tried_out = (self.faults.gives_up || dark) && flight.lost >= tries;
         if tried_out || !self.streams.retransmits(&flight.segment) {
             self.give_up(index);
         }
@@ -297,7 +297,7 @@ impl Storm {
 
     fn deliver(&mut self, index: usize) {
         let (_, to) = self.streams.ends(&self.flights[index].segment);
-        let accepts = !(self.weather.refuses && self.once_in(2));
+        let accepts = !(self.faults.refuses && self.once_in(2));
         let receiver = match self.machines[to.index()] {
             Machine::Runs => Receiver::Up { accepts },
             Machine::Crashed | Machine::Dark => Receiver::Gone,

@@ -7,14 +7,14 @@ use serde::{Deserialize, Serialize};
 
 /// The choices of a run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Storm {
+pub struct RecordedChoices {
     /// The seed for what no choice is told of.
     pub seed: u64,
     /// What was chosen, in order.
     pub choices: Vec<Choice>,
 }
 
-impl Storm {
+impl RecordedChoices {
     /// A chooser that makes these choices again.
     #[must_use]
     pub fn chooser(&self) -> Replay {

@@ -1,7 +1,7 @@
 //! The calm after a storm: everybody lives, nothing is lost, and processes read and write only when
 //! they need not wait for a notice.
 
-use super::{Machine, Storm};
+use super::{Machine, StreamFuzzer};
 use crate::stream::log::Entry;
 use engine::{Flow, Side};
 use trace::ConnectionId;
@@ -10,10 +10,10 @@ use trace::ConnectionId;
 /// together write 8 times 200 bytes at most.
 const CALM_MAX: u32 = 20_000;
 
-impl Storm {
+impl StreamFuzzer {
     pub(super) fn grow_calm(&mut self) {
         self.calm = true;
-        self.weather.gives_up = false;
+        self.faults.gives_up = false;
         self.machines.fill(Machine::Runs);
         self.settle();
         for _ in 0..CALM_MAX {

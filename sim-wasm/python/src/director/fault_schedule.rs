@@ -64,12 +64,12 @@ pub enum Caller {
     /// The scenario.
     Scenario,
     /// The learner's storm.
-    Storm,
+    FaultSchedule,
 }
 
 /// What is known of the storm of a run.
 #[derive(Debug, Default, Clone)]
-pub struct Weather {
+pub struct FaultScheduleState {
     /// The scenario's call that waits for its end, and the token of its time limit.
     waiting: Option<(u32, u64)>,
     /// Whether it is to begin.
@@ -106,7 +106,7 @@ fn ends_trouble(name: &str, args: &CallArgs) -> bool {
 pub fn marked(call: u32, caller: Caller) -> u32 {
     match caller {
         Caller::Scenario => call,
-        Caller::Storm => call | SCHEDULE_CALL_BIT,
+        Caller::FaultSchedule => call | SCHEDULE_CALL_BIT,
     }
 }
 
@@ -115,45 +115,45 @@ pub const fn unmarked(call: u32) -> (Caller, u32) {
     if call & SCHEDULE_CALL_BIT == 0 {
         (Caller::Scenario, call)
     } else {
-        (Caller::Storm, call & !SCHEDULE_CALL_BIT)
+        (Caller::FaultSchedule, call & !SCHEDULE_CALL_BIT)
     }
 }
 
 impl DirectorHost<'_> {
     /// The scenario lets the storm loose, and waits for its end.
-    pub(super) fn run_storm(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
-        if self.state.weather.waiting.is_some() || self.state.weather.begins {
+    pub(super) fn run_fault_schedule(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
+        if self.state.schedule.waiting.is_some() || self.state.schedule.begins {
             return Err(arguments.value_error("it rages already"));
         }
         let until = arguments.ms("until")?.unwrap_or(UNTIL);
-        let token = self.wake_after(until, Waits::StormOver);
-        self.state.weather.waiting = Some((call, token));
-        self.state.weather.begins = true;
+        let token = self.wake_after(until, Waits::ScheduleTimeout);
+        self.state.schedule.waiting = Some((call, token));
+        self.state.schedule.begins = true;
         Ok(HostResponse::Wait)
     }
 
-    pub(super) fn storm_actions(&mut self) -> Done {
+    pub(super) fn fault_schedule_actions(&mut self) -> Done {
         let action = |action: &Action| {
             dict([("name", MontyObject::string(action.name.as_str())), ("at", in_ms(action.at))])
         };
-        Ok(HostResponse::Value(MontyObject::list(self.state.weather.actions.iter().map(action))))
+        Ok(HostResponse::Value(MontyObject::list(self.state.schedule.actions.iter().map(action))))
     }
 
     /// It has ended, or may go on no longer.
-    pub(super) fn storm_over(&mut self) {
-        if let Some((call, token)) = self.state.weather.waiting.take() {
+    pub(super) fn finish_fault_schedule(&mut self) {
+        if let Some((call, token)) = self.state.schedule.waiting.take() {
             self.state.waits.remove(&token);
             self.state.respond(call, HostResponse::none());
         }
     }
 
     /// Whether the storm still rages.
-    pub(super) const fn storm_rages(&self) -> bool {
-        self.state.weather.waiting.is_some()
+    pub(super) const fn is_fault_schedule_running(&self) -> bool {
+        self.state.schedule.waiting.is_some()
     }
 
     /// Whether a storm may make this call; what does harm is noted.
-    pub(super) fn storm_may(&mut self, name: &str, args: &CallArgs) -> Result<(), PyError> {
+    pub(super) fn admit_schedule_call(&mut self, name: &str, args: &CallArgs) -> Result<(), PyError> {
         let is_open = OPEN.iter().any(|object| name.starts_with(object)) || WAITS.contains(&name);
         if !is_open || CLOSED.contains(&name) {
             return Err((
@@ -167,8 +167,8 @@ impl DirectorHost<'_> {
             return Err((ExcType::RuntimeError, message.to_owned()));
         }
         let harms = !MILD.contains(&name) && !WAITS.contains(&name) && !ends_trouble(name, args);
-        if harms && self.state.weather.actions.len() < ACTIONS_MAX {
-            self.state.weather.actions.push(Action { name: name.to_owned(), at: self.world.now() });
+        if harms && self.state.schedule.actions.len() < ACTIONS_MAX {
+            self.state.schedule.actions.push(Action { name: name.to_owned(), at: self.world.now() });
         }
         Ok(())
     }
