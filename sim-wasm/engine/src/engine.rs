@@ -1,13 +1,13 @@
 //! How a run moves: the next planned event is taken, handled by whom it concerns, and its effects
 //! are carried out, until the director is done, nothing is left to happen, or a limit is reached.
 
-use crate::cue::Cue;
+use crate::director_input::DirectorInput;
 use crate::world::World;
 
 /// Who sets the scene: makes the cluster, acts as its clients, brings trouble, judges.
 pub trait Director: Send {
     /// Reacts to what it waits for. Returns whether it wants to go on.
-    fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool;
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool;
 
     /// The run ended before it wanted to: its last chance to tell what it knows of the reason.
     fn cut_short(&mut self, _ended: &Ended, _world: &mut World) {}
@@ -67,7 +67,7 @@ impl<D: Director> Engine<D> {
     pub fn run_to(&mut self, events: u64) -> Ended {
         if !self.begun {
             self.begun = true;
-            if !self.director.handle(Cue::Start, &mut self.world) {
+            if !self.director.handle(DirectorInput::Start, &mut self.world) {
                 return Ended::Done;
             }
         }
@@ -92,12 +92,12 @@ impl<D: Director> Engine<D> {
         let Some((at, planned)) = self.world.queue.pop() else { return Some(Ended::Quiet) };
         self.world.now = at;
         let mut goes_on = match self.world.happen(planned) {
-            Some(cue) => self.director.handle(cue.borrow(), &mut self.world),
+            Some(input) => self.director.handle(input.borrow(), &mut self.world),
             None => true,
         };
         // Moments that were waited for come before time goes on.
         while let Some(token) = self.world.due.pop_front() {
-            goes_on = goes_on && self.director.handle(Cue::Time { token }, &mut self.world);
+            goes_on = goes_on && self.director.handle(DirectorInput::Time { token }, &mut self.world);
         }
         self.world.recorder.cause = None;
         if self.world.aborted {

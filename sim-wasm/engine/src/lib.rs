@@ -12,7 +12,7 @@
 mod chooser;
 mod clock;
 mod cores;
-mod cue;
+mod director_input;
 mod disk;
 mod drive;
 mod effect;
@@ -42,7 +42,7 @@ mod wire;
 mod world;
 
 pub use chooser::{Choice, Chooser, Draw, Random, Recording, Replay, Stream};
-pub use cue::Cue;
+pub use director_input::DirectorInput;
 pub use disk::{Counters, Crash, Disk, DiskError, DiskRules, SyncTicket};
 pub use drive::Drive;
 pub use engine::{Director, Ended, Engine};

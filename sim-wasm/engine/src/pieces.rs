@@ -2,7 +2,7 @@
 //! but what is lost or cut off is sent again, ever more slowly, until it is given up.
 
 use crate::chooser::{Draw, Stream};
-use crate::cue::OwnedCue;
+use crate::director_input::OwnedDirectorInput;
 use crate::network::{Chance, Scope, link_key};
 use crate::planned::{PendingNotice, Piece, Planned};
 use crate::process::Input;
@@ -169,7 +169,7 @@ impl World {
     // ---- hearing of it -------------------------------------------------------------------------
 
     /// A process hears of a connection, now or when it can.
-    pub(crate) fn notice(&mut self, pending: PendingNotice) -> Option<OwnedCue> {
+    pub(crate) fn notice(&mut self, pending: PendingNotice) -> Option<OwnedDirectorInput> {
         let entry = &self.processes[pending.process.index()];
         if entry.incarnation != pending.incarnation || !entry.is_alive() {
             return None;
@@ -181,11 +181,11 @@ impl World {
         self.deliver_notice(pending)
     }
 
-    pub(crate) fn deliver_notice(&mut self, pending: PendingNotice) -> Option<OwnedCue> {
+    pub(crate) fn deliver_notice(&mut self, pending: PendingNotice) -> Option<OwnedDirectorInput> {
         let PendingNotice { process, socket, notice, cause, .. } = pending;
         self.recorder.cause = cause;
         if self.processes[process.index()].program.is_none() {
-            return Some(OwnedCue::Stream { client: process, socket, notice });
+            return Some(OwnedDirectorInput::Stream { client: process, socket, notice });
         }
         let (connection, what) = (socket.connection, StreamEvent::Heard { by: process });
         let event = self.recorder.note(self.now, || EventKind::Stream { connection, what });

@@ -32,7 +32,7 @@ pub(crate) enum Planned {
     /// A flapping cut begins or ceases to act.
     Flap { fault: FaultId },
     /// The director is called.
-    Cue { token: u64 },
+    Wakeup { token: u64 },
 }
 
 /// A copy on its way.

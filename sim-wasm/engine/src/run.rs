@@ -1,7 +1,7 @@
 //! What happens when a planned event's time has come: starts, timers, syncs, and whoever is held up
 //! meanwhile.
 
-use crate::cue::OwnedCue;
+use crate::director_input::OwnedDirectorInput;
 use crate::planned::{Planned, Synced, Wanted};
 use crate::process::Input;
 use crate::watch::Seen;
@@ -39,13 +39,13 @@ impl World {
     }
 
     /// Makes one planned event happen; gives the director its cue when it concerns one.
-    pub(crate) fn happen(&mut self, planned: Planned) -> Option<OwnedCue> {
+    pub(crate) fn happen(&mut self, planned: Planned) -> Option<OwnedDirectorInput> {
         match planned {
             Planned::Arrive(arrival) => return self.arrive(arrival),
             Planned::Timer { process, incarnation, token, set_by } => {
                 self.timer(process, incarnation, token, set_by)
             }
-            Planned::Cue { token } => return Some(OwnedCue::Time { token }),
+            Planned::Wakeup { token } => return Some(OwnedDirectorInput::Time { token }),
             Planned::Overheard(overheard) => return self.third_party(*overheard),
             Planned::Notice(pending) => return self.notice(*pending),
             Planned::Awake { process, incarnation } => return self.awake(process, incarnation),
@@ -163,7 +163,7 @@ impl World {
     }
 
     /// A process handles the first thing that waited for it.
-    fn awake(&mut self, process: ProcessId, incarnation: u32) -> Option<OwnedCue> {
+    fn awake(&mut self, process: ProcessId, incarnation: u32) -> Option<OwnedDirectorInput> {
         let entry = &mut self.processes[process.index()];
         if entry.incarnation != incarnation {
             return None;
@@ -171,7 +171,7 @@ impl World {
         entry.awakens = false;
         let free = entry.is_alive() && !entry.is_held_up();
         let first = if free { entry.inbox.pop_front() } else { None };
-        let cue = match first {
+        let input = match first {
             Some(Planned::Arrive(arrival)) if self.is_unreadable(&arrival) => {
                 self.drop_copy(&arrival, trace::DropReason::Damaged);
                 None
@@ -194,7 +194,7 @@ impl World {
             _ => None,
         };
         self.plan_awakening(process);
-        cue
+        input
     }
 
     /// Lets a process handle an input and carries out what it wants: at once, or when its disk has done

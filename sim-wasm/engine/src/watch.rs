@@ -61,7 +61,7 @@ pub enum Moment {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Then {
     /// The director is called, before time goes on.
-    Cue(u64),
+    Wakeup(u64),
     /// A process is killed, there and then.
     Kill(ProcessId, CrashMode),
 }
@@ -159,7 +159,7 @@ impl World {
 
     /// Forgets every planned death and every moment waited for with it.
     pub(crate) fn clear_deaths(&mut self) {
-        self.watches.retain(|watch| matches!(watch.then, Then::Cue(_)));
+        self.watches.retain(|watch| matches!(watch.then, Then::Wakeup(_)));
         self.processes.iter_mut().for_each(|entry| entry.drive.clear_traps());
     }
 
@@ -184,7 +184,7 @@ impl World {
         self.watches = watches;
         for then in due {
             match then {
-                Then::Cue(token) => self.due.push_back(token),
+                Then::Wakeup(token) => self.due.push_back(token),
                 Then::Kill(process, mode) => self.kill_with(process, mode),
             }
         }

@@ -1,6 +1,6 @@
 //! Messages: sending, copying, arriving, reading along, standing in the middle.
 
-use crate::cue::OwnedCue;
+use crate::director_input::OwnedDirectorInput;
 use crate::network::{Fate, Slot, link_key};
 use crate::planned::{Arrival, Doom, Planned};
 use crate::process::{Delivery, Input};
@@ -105,7 +105,7 @@ impl World {
     }
 
     /// A copy is where it should arrive: what keeps it from doing so is found out here.
-    pub(crate) fn arrive(&mut self, arrival: Arrival) -> Option<OwnedCue> {
+    pub(crate) fn arrive(&mut self, arrival: Arrival) -> Option<OwnedDirectorInput> {
         let entry = &self.processes[arrival.to.index()];
         let why = match arrival.fate {
             Doom::Lost => DropReason::Loss,
@@ -141,7 +141,7 @@ impl World {
     }
 
     /// Hands a copy to its receiver, who can handle it now.
-    pub(crate) fn deliver(&mut self, arrival: Arrival) -> Option<OwnedCue> {
+    pub(crate) fn deliver(&mut self, arrival: Arrival) -> Option<OwnedDirectorInput> {
         let (from, to) = (arrival.from, arrival.to);
         if !self.watches.is_empty() {
             self.seen(Seen::Delivered { from, to, payload: &arrival.payload }, true);
@@ -165,7 +165,7 @@ impl World {
         if entry.program.is_none() {
             self.recorder.cause = Some(event);
             self.seen(Seen::Delivered { from, to, payload: &payload }, false);
-            return Some(OwnedCue::Message { client: to, from, to, message, payload, event });
+            return Some(OwnedDirectorInput::Message { client: to, from, to, message, payload, event });
         }
         self.handle(to, Input::Message(Delivery { from, message, payload: &payload }), event);
         self.seen(Seen::Delivered { from, to, payload: &payload }, false);
@@ -199,7 +199,7 @@ impl World {
         !self.network.middles.is_empty() && self.network.middles.contains_key(&(arrival.from, arrival.to))
     }
 
-    fn intercept(&mut self, arrival: &Arrival) -> Option<OwnedCue> {
+    fn intercept(&mut self, arrival: &Arrival) -> Option<OwnedDirectorInput> {
         let by = self.network.middles[&(arrival.from, arrival.to)].by;
         let event = self.drop_copy(arrival, DropReason::Intercepted);
         let Arrival { message, from, to, .. } = *arrival;
@@ -208,7 +208,7 @@ impl World {
     }
 
     /// Gives a message to somebody whom it was not meant for, now or when that one can handle it.
-    pub(crate) fn third_party(&mut self, overheard: Overheard) -> Option<OwnedCue> {
+    pub(crate) fn third_party(&mut self, overheard: Overheard) -> Option<OwnedDirectorInput> {
         let entry = &self.processes[overheard.by.index()];
         if !entry.is_alive() {
             return None;
@@ -220,11 +220,11 @@ impl World {
         self.deliver_to_eavesdropper(overheard)
     }
 
-    pub(crate) fn deliver_to_eavesdropper(&mut self, overheard: Overheard) -> Option<OwnedCue> {
+    pub(crate) fn deliver_to_eavesdropper(&mut self, overheard: Overheard) -> Option<OwnedDirectorInput> {
         let Overheard { by, message, from, to, payload, event, taken } = overheard;
         if self.processes[by.index()].program.is_none() {
             self.recorder.cause = Some(event);
-            return Some(OwnedCue::Message { client: by, from, to, message, payload, event });
+            return Some(OwnedDirectorInput::Message { client: by, from, to, message, payload, event });
         }
         let delivery = Delivery { from, message, payload: &payload };
         let input =

@@ -428,9 +428,9 @@ impl World {
 
     // ---- time and choice -----------------------------------------------------------------------
 
-    /// Asks for a [`crate::Cue::Time`] after a while.
-    pub fn cue(&mut self, after: Time, token: u64) {
-        self.queue.push(self.now + after, Planned::Cue { token });
+    /// Asks for a [`crate::Wakeup::Time`] after a while.
+    pub fn schedule_wakeup(&mut self, after: Time, token: u64) {
+        self.queue.push(self.now + after, Planned::Wakeup { token });
     }
 
     /// One of `options` equally likely numbers, `0..options`, under a key of the caller's.

@@ -5,7 +5,8 @@
 mod support;
 
 use engine::{
-    Context, Cue, Director, Effect, Ended, Engine, Input, Latency, Limits, Process, Random, Tape, World,
+    Context, Director, DirectorInput, Effect, Ended, Engine, Input, Latency, Limits, Process, Random, Tape,
+    World,
 };
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -149,16 +150,16 @@ impl Process for Relay {
 struct Ring(Arc<AtomicU64>);
 
 impl Director for Ring {
-    fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
-        if matches!(cue, Cue::Start) {
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
+        if matches!(input, DirectorInput::Start) {
             world.set_latency(Latency::Constant(Time::from_ms(1)));
             for node in 0..3 {
                 let relay = Relay { next: ProcessId((node + 1) % 3), handled: Arc::clone(&self.0) };
                 world.join(&format!("n{node}"), ProcessKind::Node, Some(Box::new(relay)));
             }
-            world.cue(Time::from_ms(5_000), 0);
+            world.schedule_wakeup(Time::from_ms(5_000), 0);
         }
-        !matches!(cue, Cue::Time { .. })
+        !matches!(input, DirectorInput::Time { .. })
     }
 
     fn fork(&self) -> Option<Self> {

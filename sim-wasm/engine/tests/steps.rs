@@ -2,8 +2,8 @@
 //! order, and not while it stands still. Each test is a fault that random runs once found.
 
 use engine::{
-    Chance, Choice, Context, CrashMode, Cue, Director, DiskRules, Effect, Engine, Input, Latency, Lies,
-    Limits, Moment, Process, Random, Recording, Then, World,
+    Chance, Choice, Context, CrashMode, Director, DirectorInput, DiskRules, Effect, Engine, Input, Latency,
+    Lies, Limits, Moment, Process, Random, Recording, Then, World,
 };
 use std::sync::{Arc, mpsc};
 use trace::{EventId, Payload, ProcessId, ProcessKind, Time, Value};
@@ -35,14 +35,14 @@ impl Process for Doer {
 struct Script<S, A>(S, A);
 
 impl<S: FnMut(&mut World) + Send, A: FnMut(u64, &mut World) + Send> Director for Script<S, A> {
-    fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
-        match cue {
-            Cue::Start => {
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
+        match input {
+            DirectorInput::Start => {
                 (self.0)(world);
-                (1..=20).for_each(|half| world.cue(Time(half * 500), half));
+                (1..=20).for_each(|half| world.schedule_wakeup(Time(half * 500), half));
             }
-            Cue::Time { token: 20 } => return false,
-            Cue::Time { token } => (self.1)(token, world),
+            DirectorInput::Time { token: 20 } => return false,
+            DirectorInput::Time { token } => (self.1)(token, world),
             _ => {}
         }
         true

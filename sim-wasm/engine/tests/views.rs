@@ -1,6 +1,8 @@
 //! Views are written down whenever they change, and looking changes nothing.
 
-use engine::{Context, Cue, Director, Effect, Engine, Input, Limits, Process, Random, Shown, World};
+use engine::{
+    Context, Director, DirectorInput, Effect, Engine, Input, Limits, Process, Random, Shown, World,
+};
 use std::sync::Arc;
 use trace::{Digest, Payload, ProcessId, ProcessKind, Time, Value};
 
@@ -41,20 +43,20 @@ struct Scene {
 }
 
 impl Director for Scene {
-    fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
-        match cue {
-            Cue::Start => {
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
+        match input {
+            DirectorInput::Start => {
                 for name in ["n1", "n2"] {
                     world.join(name, ProcessKind::Node, Some(Box::new(Pairs::default())));
                 }
                 if let Some(of) = &self.of {
                     world.keep_views(of, &[]);
                 }
-                [10, 20, 30].into_iter().for_each(|ms| world.cue(Time::from_ms(ms), ms));
+                [10, 20, 30].into_iter().for_each(|ms| world.schedule_wakeup(Time::from_ms(ms), ms));
             }
-            Cue::Time { token: 10 } => world.kill(ProcessId(1)),
-            Cue::Time { token: 20 } => world.restart(ProcessId(1)),
-            Cue::Time { .. } => return false,
+            DirectorInput::Time { token: 10 } => world.kill(ProcessId(1)),
+            DirectorInput::Time { token: 20 } => world.restart(ProcessId(1)),
+            DirectorInput::Time { .. } => return false,
             _ => {}
         }
         true

@@ -4,7 +4,9 @@
 mod common;
 
 use common::play::{IMPORTS, N1, N2, N3, Play, go, play, play_under};
-use engine::{Context, CrashMode, Cue, Director, Engine, Input, Lies, Limits, Process, Random, World};
+use engine::{
+    Context, CrashMode, Director, DirectorInput, Engine, Input, Lies, Limits, Process, Random, World,
+};
 use python::{Program, Rules, ScriptNodes, ScriptProcess};
 use std::sync::{Arc, Mutex};
 use trace::{EventKind, Payload, ProcessKind, Time, Value};
@@ -358,7 +360,7 @@ fn a_node_that_accepts_is_the_same_when_it_is_copied() {
 struct Waits;
 
 impl Director for Waits {
-    fn handle(&mut self, _: Cue<'_>, _: &mut World) -> bool {
+    fn handle(&mut self, _: DirectorInput<'_>, _: &mut World) -> bool {
         true
     }
 }

@@ -3,8 +3,8 @@
 //! Procedure Calls, 1984, section 3.1).
 
 use engine::{
-    Chance, Crash, CrashMode, Cue, Director, Engine, Latency, Limits, Links, Moment, Random, Scope, Then,
-    World,
+    Chance, Crash, CrashMode, Director, DirectorInput, Engine, Latency, Limits, Links, Moment, Random, Scope,
+    Then, World,
 };
 use modules::{Role, module};
 use std::collections::BTreeMap;
@@ -87,7 +87,7 @@ impl Shop {
             self.send(self.cast.ledger, &[("type", Value::text("statement"))], world);
         }
         self.ms += TICK_MS;
-        world.cue(Time::from_ms(TICK_MS), 0);
+        world.schedule_wakeup(Time::from_ms(TICK_MS), 0);
     }
 
     fn hear(&mut self, body: &Value) {
@@ -127,9 +127,9 @@ impl Shop {
 }
 
 impl Director for Shop {
-    fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
-        match cue {
-            Cue::Message { payload, .. } => {
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
+        match input {
+            DirectorInput::Message { payload, .. } => {
                 let Payload::Body(body) = &**payload else { panic!("a node sends bodies, not {payload:?}") };
                 self.hear(body);
             }

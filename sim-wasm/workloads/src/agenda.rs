@@ -69,7 +69,7 @@ impl<T> Agenda<T> {
             return;
         }
         self.cues += 1;
-        world.cue(at.since(world.now()), LOAD_TOKEN_BIT | self.owner << COUNT_BITS | self.cues);
+        world.schedule_wakeup(at.since(world.now()), LOAD_TOKEN_BIT | self.owner << COUNT_BITS | self.cues);
         self.cued.insert(at);
     }
 }

@@ -2,7 +2,7 @@
 
 mod support;
 
-use engine::{Cue, Director, Engine, Latency, Limits, Process, Random, World};
+use engine::{Director, DirectorInput, Engine, Latency, Limits, Process, Random, World};
 use std::collections::BTreeMap;
 use support::broker::Broker;
 use support::cluster::LoadedCluster;
@@ -78,10 +78,10 @@ struct Shop {
 const CRASH: u64 = 1;
 
 impl Director for Shop {
-    fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
+    fn handle(&mut self, cue: DirectorInput<'_>, world: &mut World) -> bool {
         match cue {
-            Cue::Stream { .. } => {}
-            Cue::Start => {
+            DirectorInput::Stream { .. } => {}
+            DirectorInput::Start => {
                 world.set_client_latency(Latency::Constant(Time::from_ms(1)));
                 let ledger: Box<dyn Process> = Box::new(self.ledger.clone());
                 let node = world.join("n1", ProcessKind::Node, Some(ledger)).unwrap();
@@ -93,15 +93,15 @@ impl Director for Shop {
                 self.load = Some(Load::begin(world, 7, workload, self.plan, clients, vec![node]));
                 self.node = Some(node);
                 if let Some(at) = self.crash_at {
-                    world.cue(at, CRASH);
+                    world.schedule_wakeup(at, CRASH);
                 }
             }
-            Cue::Time { token: CRASH } => {
+            DirectorInput::Time { token: CRASH } => {
                 world.kill(self.node.unwrap());
                 world.restart(self.node.unwrap());
             }
-            Cue::Time { token } => assert!(self.load.as_mut().unwrap().on_time(token, world)),
-            Cue::Message { client, payload, .. } => {
+            DirectorInput::Time { token } => assert!(self.load.as_mut().unwrap().on_time(token, world)),
+            DirectorInput::Message { client, payload, .. } => {
                 assert!(self.load.as_mut().unwrap().on_message(client, payload, world));
             }
         }

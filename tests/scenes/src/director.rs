@@ -3,7 +3,7 @@
 use crate::chatter::Chatter;
 use crate::plan::{Law, Plan, Trouble, What};
 use crate::talks::Talks;
-use engine::{Cue, Director, LinkRules, Notice, Socket, StreamRules, Then, World};
+use engine::{Director, DirectorInput, LinkRules, Notice, Socket, StreamRules, Then, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{FaultId, OpId, OpOutcome, Payload, Phase, ProcessId, ProcessKind, Time, Value};
@@ -62,7 +62,7 @@ impl PlanDirector {
             if at == Time::ZERO && matches!(act, Act::Join(_) | Act::Decree(_)) {
                 self.act(act, world);
             } else {
-                world.cue(at, token as u64);
+                world.schedule_wakeup(at, token as u64);
             }
         }
     }
@@ -143,7 +143,7 @@ impl PlanDirector {
                 world.watch(moment.clone(), nth, manner.different, manner.before, then);
             }
             What::Waits(ref moment, nth, manner) => {
-                world.watch(moment.clone(), nth, manner.different, manner.before, Then::Cue(WAITED));
+                world.watch(moment.clone(), nth, manner.different, manner.before, Then::Wakeup(WAITED));
             }
             What::Install(process, skills) => {
                 world.install(process, Box::new(Chatter::new(skills, self.plan.forgetful)));
@@ -226,25 +226,25 @@ impl PlanDirector {
 }
 
 impl Director for PlanDirector {
-    fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
-        match cue {
-            Cue::Start => self.open(world),
-            Cue::Time { token: WAITED } => {
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
+        match input {
+            DirectorInput::Start => self.open(world),
+            DirectorInput::Time { token: WAITED } => {
                 if !self.plan.requests.is_empty() {
                     self.send_request(0, world);
                 }
             }
-            Cue::Time { token } => {
+            DirectorInput::Time { token } => {
                 let (_, act) = self.acts[token as usize];
                 self.act(act, world);
                 return !matches!(act, Act::Over);
             }
             // What a client only reads along, or takes in the middle, answers nothing.
-            Cue::Message { client, to, payload, .. } if to == client => {
+            DirectorInput::Message { client, to, payload, .. } if to == client => {
                 self.on_response(client, payload, world)
             }
-            Cue::Message { .. } => {}
-            Cue::Stream { socket, notice, .. } => self.hears(socket, notice, world),
+            DirectorInput::Message { .. } => {}
+            DirectorInput::Stream { socket, notice, .. } => self.hears(socket, notice, world),
         }
         true
     }

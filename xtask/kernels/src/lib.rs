@@ -4,7 +4,9 @@
 //! wasm needs no import.
 
 use dary_heap::QuaternaryHeap;
-use engine::{Context, Cue, Director, Effect, Engine, Input, Latency, Limits, Process, Random, World};
+use engine::{
+    Context, Director, DirectorInput, Effect, Engine, Input, Latency, Limits, Process, Random, World,
+};
 use std::cmp::Reverse;
 use std::hint::black_box;
 use std::sync::Arc;
@@ -46,8 +48,8 @@ struct Ring {
 }
 
 impl Director for Ring {
-    fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
-        if matches!(cue, Cue::Start) {
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
+        if matches!(input, DirectorInput::Start) {
             world.set_latency(Latency::Constant(HOP));
             for node in 0..NODES {
                 let next = ProcessId((node + 1) % NODES);

@@ -3,8 +3,8 @@
 use super::programs::program;
 use super::script::{Act, ms, number};
 use engine::{
-    Bandwidth, Chance, Crash, CrashMode, Cue, Director, Latency, Lies, LinkRules, Links, Moment, Scope,
-    Shape, Side, Socket, StreamRules, Then, World, apart, only,
+    Bandwidth, Chance, Crash, CrashMode, Director, DirectorInput, Latency, Lies, LinkRules, Links, Moment,
+    Scope, Shape, Side, Socket, StreamRules, Then, World, apart, only,
 };
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -75,25 +75,25 @@ impl GoldenDirector {
 }
 
 impl Director for GoldenDirector {
-    fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
-        match cue {
-            Cue::Start => {
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
+        match input {
+            DirectorInput::Start => {
                 for (token, act) in self.acts.clone().iter().enumerate() {
                     match act.at {
                         None => self.act(&act.words, world),
-                        Some(at) => world.cue(at, token as u64),
+                        Some(at) => world.schedule_wakeup(at, token as u64),
                     }
                 }
             }
-            Cue::Time { token } => {
+            DirectorInput::Time { token } => {
                 let line = self.acts[token as usize].words.clone();
                 if line == "end" {
                     return false;
                 }
                 self.act(&line, world);
             }
-            Cue::Message { payload, .. } => self.on_response(payload, world),
-            Cue::Stream { .. } => {}
+            DirectorInput::Message { payload, .. } => self.on_response(payload, world),
+            DirectorInput::Stream { .. } => {}
         }
         true
     }

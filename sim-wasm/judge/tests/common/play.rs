@@ -1,6 +1,6 @@
 //! Playing a program in a world that a director written in Rust does everything to that an engine can.
 
-use engine::{Cue, Director, Engine, Limits, Process, Random, World};
+use engine::{Director, DirectorInput, Engine, Limits, Process, Random, World};
 use python::{Program, Rules, ScriptNodes};
 use std::sync::Arc;
 use trace::{Diagnostic, EventKind, Payload, ProcessId, ProcessKind, Time, Value};
@@ -18,24 +18,24 @@ pub struct Play {
 }
 
 impl Director for Play {
-    fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
-        match cue {
-            Cue::Start => {
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
+        match input {
+            DirectorInput::Start => {
                 for (number, node) in self.nodes.iter_mut().enumerate() {
                     world.join(&format!("n{}", number + 1), ProcessKind::Node, node.take());
                 }
                 world.join("c1", ProcessKind::Client, None);
                 for (token, (at, _)) in self.acts.iter().enumerate() {
-                    world.cue(Time::from_ms(*at), token as u64);
+                    world.schedule_wakeup(Time::from_ms(*at), token as u64);
                 }
                 let last = self.acts.last().map_or(0, |(at, _)| *at);
-                world.cue(Time::from_ms(last + 1_000), self.acts.len() as u64);
+                world.schedule_wakeup(Time::from_ms(last + 1_000), self.acts.len() as u64);
             }
-            Cue::Time { token } => match self.acts.get(token as usize) {
+            DirectorInput::Time { token } => match self.acts.get(token as usize) {
                 Some((_, act)) => act(world),
                 None => return false,
             },
-            Cue::Message { .. } | Cue::Stream { .. } => {}
+            DirectorInput::Message { .. } | DirectorInput::Stream { .. } => {}
         }
         true
     }

@@ -2,7 +2,7 @@
 //! and what went over the wire is kept.
 
 use super::json;
-use engine::{Chance, Cue, Director, Ended, Engine, Latency, Limits, Links, Random, Scope, World};
+use engine::{Chance, Director, DirectorInput, Ended, Engine, Latency, Limits, Links, Random, Scope, World};
 use modules::{Role, module};
 use std::sync::Arc;
 use trace::{EventKind, MessageId, Payload, ProcessId, ProcessKind, Time, Trace, Value};
@@ -228,25 +228,25 @@ impl ClusterDirector {
 }
 
 impl Director for ClusterDirector {
-    fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
-        match cue {
-            Cue::Start => {
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
+        match input {
+            DirectorInput::Start => {
                 for (token, (at_ms, _)) in (0..).zip(&self.acts) {
-                    world.cue(Time::from_ms(*at_ms), token);
+                    world.schedule_wakeup(Time::from_ms(*at_ms), token);
                 }
                 let last_ms = self.acts.last().map_or(0, |(at_ms, _)| *at_ms);
-                world.cue(Time::from_ms(last_ms + self.rest_ms), self.acts.len() as u64);
+                world.schedule_wakeup(Time::from_ms(last_ms + self.rest_ms), self.acts.len() as u64);
             }
-            Cue::Time { token } => match self.acts.get(token as usize) {
+            DirectorInput::Time { token } => match self.acts.get(token as usize) {
                 Some((_, act)) => self.act(act.clone(), world),
                 None => return false,
             },
-            Cue::Message { from, payload, .. } => {
+            DirectorInput::Message { from, payload, .. } => {
                 let Payload::Body(body) = &**payload else { panic!("a module sends bodies") };
                 let place = self.nodes.iter().position(|node| *node == from).expect("only nodes answer");
                 self.played.responses.push((place, body.clone()));
             }
-            Cue::Stream { .. } => {}
+            DirectorInput::Stream { .. } => {}
         }
         true
     }

@@ -5,7 +5,7 @@
 
 pub mod cluster;
 
-use engine::{Cue, Director, Engine, Limits, Process, Random, World};
+use engine::{Director, DirectorInput, Engine, Limits, Process, Random, World};
 use modules::{Role, module};
 use std::sync::Arc;
 use trace::{Payload, ProcessId, ProcessKind, Value};
@@ -63,8 +63,8 @@ struct Dialogue {
 }
 
 impl Director for Dialogue {
-    fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
-        if let Cue::Message { payload, .. } = cue {
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
+        if let DirectorInput::Message { payload, .. } = input {
             let Payload::Body(body) = &**payload else { panic!("a service sends bodies, not {payload:?}") };
             self.replies.push(body.clone());
         }

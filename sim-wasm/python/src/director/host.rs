@@ -8,7 +8,7 @@ use super::powers::power;
 use super::state::{ScenarioState, Waits};
 use super::{Cast, Declared};
 use crate::session::{Host, HostResponse};
-use engine::{Cue, ProcessState, World};
+use engine::{DirectorInput, ProcessState, World};
 use monty_types::{CallArgs, ExcType, MontyObject, ObjectRef};
 use trace::{Diagnostic, EventId, Phase, ProcessId, ProcessKind, Time};
 
@@ -133,17 +133,17 @@ impl DirectorHost<'_> {
     // ---- time --------------------------------------------------------------------------------
 
     /// Notes what has happened; answers become ready.
-    pub fn cue(&mut self, cue: Cue<'_>) {
+    pub fn on_input(&mut self, on_input: DirectorInput<'_>) {
         self.state.is_cued();
-        match cue {
-            Cue::Start => {}
-            Cue::Time { token } => self.time_has_come(token),
-            Cue::Message { client, from, to, payload, event, .. } => {
+        match on_input {
+            DirectorInput::Start => {}
+            DirectorInput::Time { token } => self.time_has_come(token),
+            DirectorInput::Message { client, from, to, payload, event, .. } => {
                 if !self.deliver_to_load(client, payload) {
                     self.arrive(client, (from, to), payload, event);
                 }
             }
-            Cue::Stream { socket, notice, .. } => self.stream_notice(socket, notice),
+            DirectorInput::Stream { socket, notice, .. } => self.stream_notice(socket, notice),
         }
     }
 
@@ -168,7 +168,7 @@ impl DirectorHost<'_> {
 
     pub(super) fn wake_after(&mut self, after: Time, waits: Waits) -> u64 {
         let token = self.state.token(waits);
-        self.world.cue(after, token);
+        self.world.schedule_wakeup(after, token);
         token
     }
 

@@ -37,7 +37,7 @@ impl DirectorHost<'_> {
         let receivers = arguments.flag("receivers", false)?;
         let timeout = arguments.ms("timeout")?;
         let token = self.state.token(Waits::Moment { call, until: None });
-        self.world.watch(moment, nth, receivers, false, Then::Cue(token));
+        self.world.watch(moment, nth, receivers, false, Then::Wakeup(token));
         if let Some(timeout) = timeout {
             let over = self.wake_after(timeout, Waits::MomentOver { moment: token });
             self.state.waits.insert(token, Waits::Moment { call, until: Some(over) });

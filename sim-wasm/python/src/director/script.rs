@@ -9,7 +9,7 @@ use super::state::{ScenarioState, Verdict, Waits};
 use crate::explain;
 use crate::session::{Brake, HostResponse, Session, TOO_MANY_CALLS};
 use crate::source::Script;
-use engine::{Cue, Director, Ended, World};
+use engine::{Director, DirectorInput, Ended, World};
 use monty_types::{ExcType, MontyException, MontyObject};
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -108,11 +108,11 @@ impl ScriptDirector {
         self.session.feed(&format!("await _sim_main(\"{}\")", self.name), &mut host)
     }
 
-    fn go_on(&mut self, cue: Cue<'_>, world: &mut World) -> Result<(), MontyException> {
-        if matches!(cue, Cue::Start) {
+    fn go_on(&mut self, input: DirectorInput<'_>, world: &mut World) -> Result<(), MontyException> {
+        if matches!(input, DirectorInput::Start) {
             self.begin(world)?;
         } else {
-            DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::Scenario).cue(cue);
+            DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::Scenario).on_input(input);
         }
         self.pump(world)
     }
@@ -194,14 +194,14 @@ impl ScriptDirector {
 }
 
 impl Director for ScriptDirector {
-    fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
-        if matches!(cue, Cue::Time { .. })
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
+        if matches!(input, DirectorInput::Time { .. })
             && let Err(why) = self.state.woken(world.now())
         {
             let frames = self.waits_at(world);
             return self.breaks(Diagnostic { frames, ..stopped(why) }, world);
         }
-        if let Err(exception) = self.go_on(cue, world) {
+        if let Err(exception) = self.go_on(input, world) {
             let why = self.scenarios.files.explain(&exception, &self.fed);
             return self.breaks(why, world);
         }

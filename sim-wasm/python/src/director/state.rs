@@ -76,7 +76,7 @@ pub struct ScenarioState {
     pub figures: Vec<Figure>,
     call_count: u32,
     cues: u32,
-    last_cue: Time,
+    last_wakeup: Time,
     cues_at_once: u32,
 }
 
@@ -160,8 +160,8 @@ impl ScenarioState {
     /// Counts that time woke the scenario; tells why it may not go on like this.
     pub fn woken(&mut self, now: Time) -> Result<(), &'static str> {
         self.cues += 1;
-        self.cues_at_once = if self.last_cue == now { self.cues_at_once + 1 } else { 0 };
-        self.last_cue = now;
+        self.cues_at_once = if self.last_wakeup == now { self.cues_at_once + 1 } else { 0 };
+        self.last_wakeup = now;
         if self.cues_at_once > AT_ONCE_MAX {
             return Err("the scenario waits again and again at the same instant: wait at least 1 ms");
         }

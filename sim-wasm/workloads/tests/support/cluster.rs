@@ -1,7 +1,7 @@
 //! A director that makes a cluster, loads it once, and does nothing else.
 
 use super::stub::{Habit, Stub};
-use engine::{Cue, Director, Ended, Engine, Latency, Limits, Process, Random, Record, World};
+use engine::{Director, DirectorInput, Ended, Engine, Latency, Limits, Process, Random, Record, World};
 use trace::{EventKind, ProcessId, ProcessKind, Time, Trace, Value};
 use workloads::{Load, Plan, Workload, named};
 
@@ -82,18 +82,20 @@ impl LoadedCluster {
 }
 
 impl Director for LoadedCluster {
-    fn handle(&mut self, cue: Cue<'_>, world: &mut World) -> bool {
-        match (cue, &mut self.load) {
+    fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
+        match (input, &mut self.load) {
             // Clients ask when the nodes have started.
-            (Cue::Start, _) => {
+            (DirectorInput::Start, _) => {
                 let load = self.begin(world);
                 self.load = Some(load);
             }
-            (Cue::Time { token }, Some(load)) => assert!(load.on_time(token, world), "nobody's cue"),
-            (Cue::Message { client, payload, .. }, Some(load)) => {
+            (DirectorInput::Time { token }, Some(load)) => {
+                assert!(load.on_time(token, world), "nobody's cue")
+            }
+            (DirectorInput::Message { client, payload, .. }, Some(load)) => {
                 assert!(load.on_message(client, payload, world), "nobody's client");
             }
-            (Cue::Stream { .. }, Some(_)) => panic!("a load has no connections"),
+            (DirectorInput::Stream { .. }, Some(_)) => panic!("a load has no connections"),
             (_, None) => panic!("a cue before the start"),
         }
         !self.load.as_ref().is_some_and(Load::is_done)

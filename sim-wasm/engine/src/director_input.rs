@@ -6,7 +6,7 @@ use trace::{EventId, MessageId, Payload, ProcessId};
 
 /// What a director reacts to.
 #[derive(Debug, Clone, Copy)]
-pub enum Cue<'a> {
+pub enum DirectorInput<'a> {
     /// The run begins.
     Start,
     /// A time that it asked for has come, or a moment that it waited for.
@@ -42,7 +42,7 @@ pub enum Cue<'a> {
 
 /// A cue that owns what it tells.
 #[derive(Debug)]
-pub(crate) enum OwnedCue {
+pub(crate) enum OwnedDirectorInput {
     Time {
         token: u64,
     },
@@ -61,11 +61,11 @@ pub(crate) enum OwnedCue {
     },
 }
 
-impl OwnedCue {
-    pub const fn borrow(&self) -> Cue<'_> {
+impl OwnedDirectorInput {
+    pub const fn borrow(&self) -> DirectorInput<'_> {
         match self {
-            Self::Time { token } => Cue::Time { token: *token },
-            Self::Message { client, from, to, message, payload, event } => Cue::Message {
+            Self::Time { token } => DirectorInput::Time { token: *token },
+            Self::Message { client, from, to, message, payload, event } => DirectorInput::Message {
                 client: *client,
                 from: *from,
                 to: *to,
@@ -74,7 +74,7 @@ impl OwnedCue {
                 event: *event,
             },
             Self::Stream { client, socket, notice } => {
-                Cue::Stream { client: *client, socket: *socket, notice: *notice }
+                DirectorInput::Stream { client: *client, socket: *socket, notice: *notice }
             }
         }
     }
