@@ -162,7 +162,7 @@ fn Notices(props: &ResultsProps) -> Html {
                 </Notice>
             }
             if let RunStatus::Over { end, .. } = &runs.status {
-                <Ending key="ending" end={end.clone()} seed={runs.order.as_ref().map_or(0, |order| order.seed)} />
+                <OutcomeNotice key="ending" end={end.clone()} seed={runs.order.as_ref().map_or(0, |order| order.seed)} />
             }
             <Alike key="alike" task={Rc::clone(&props.task)} runs={runs.clone()} />
             if passed && !own {
@@ -203,14 +203,14 @@ const fn unloadable_title(blame: Blame) -> &'static str {
 }
 
 #[derive(Properties, PartialEq)]
-struct EndingProps {
+struct OutcomeNoticeProps {
     end: End,
     seed: u64,
 }
 
 /// How a run ended, unless it simply was done.
 #[component]
-fn Ending(props: &EndingProps) -> Html {
+fn OutcomeNotice(props: &OutcomeNoticeProps) -> Html {
     let owned = |(title, advice): (&str, &str)| (title.to_owned(), advice.to_owned());
     let (grade, (title, advice)) = match &props.end {
         End::Done => return Html::default(),

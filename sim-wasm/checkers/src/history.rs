@@ -33,7 +33,7 @@ pub struct Operation {
     /// `delta`, `txn`.
     pub input: Value,
     /// How it ended.
-    pub ending: Ending,
+    pub completion: Completion,
     /// Where it was called.
     pub called: Location,
     /// Where it returned: after this it can have no effect. `None` for one of which nobody knows whether and when it
@@ -49,7 +49,7 @@ pub struct Operation {
 
 /// How an operation ended.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Ending {
+pub enum Completion {
     /// It happened, and gave this: a map, of a message its body (`null` where nothing was given).
     Ok(Value),
     /// It did not happen.
@@ -65,8 +65,8 @@ impl Operation {
     /// What it gave, if it happened.
     #[must_use]
     pub const fn output(&self) -> Option<&Value> {
-        match &self.ending {
-            Ending::Ok(value) => Some(value),
+        match &self.completion {
+            Completion::Ok(value) => Some(value),
             _ => None,
         }
     }
@@ -74,19 +74,19 @@ impl Operation {
     /// Whether it happened.
     #[must_use]
     pub const fn is_ok(&self) -> bool {
-        matches!(self.ending, Ending::Ok(_))
+        matches!(self.completion, Completion::Ok(_))
     }
 
     /// Whether it did not happen.
     #[must_use]
     pub const fn is_failed(&self) -> bool {
-        matches!(self.ending, Ending::Failed { .. })
+        matches!(self.completion, Completion::Failed { .. })
     }
 
     /// Whether nobody knows whether it happened.
     #[must_use]
     pub const fn is_open(&self) -> bool {
-        matches!(self.ending, Ending::Open)
+        matches!(self.completion, Completion::Open)
     }
 
     /// An argument by its name.
@@ -220,7 +220,7 @@ impl Reading {
             node,
             f: input.get("type").and_then(Value::as_text).unwrap_or_default().to_owned(),
             input,
-            ending: Ending::Open,
+            completion: Completion::Open,
             called: location,
             returned: None,
             called_at: at,
@@ -250,9 +250,9 @@ impl Reading {
         let Some((client, index)) = self.open.remove(&op) else { return };
         let operation = &mut self.operations[index];
         operation.returned_at = Some(at);
-        operation.ending = match outcome {
-            OpOutcome::Ok(payload) => Ending::Ok(value_of(payload)),
-            OpOutcome::Refused { body, .. } => Ending::Failed { with: value_of(body) },
+        operation.completion = match outcome {
+            OpOutcome::Ok(payload) => Completion::Ok(value_of(payload)),
+            OpOutcome::Refused { body, .. } => Completion::Failed { with: value_of(body) },
             OpOutcome::Unknown { .. } => return,
         };
         operation.returned = Some(location);

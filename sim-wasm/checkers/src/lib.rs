@@ -28,6 +28,6 @@ mod words;
 pub use budget::{Budget, Spent};
 pub use check::{Check, FAMILIES, Family, Needs, OF_HISTORIES, Refused, check, checks};
 pub use evidence::{Evidence, Record, grown};
-pub use history::{Ending, History, Operation};
+pub use history::{Completion, History, Operation};
 pub use intern::Interner;
 pub use verdict::{Anomaly, Failure, Finding, HistoryDiagram, Interval, Location, Malformed, Verdict};

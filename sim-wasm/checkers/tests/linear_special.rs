@@ -3,7 +3,7 @@
 
 mod common;
 
-use checkers::{Ending, Evidence, Finding, History, Location, Operation, check};
+use checkers::{Completion, Evidence, Finding, History, Location, Operation, check};
 use common::Dice;
 use std::collections::VecDeque;
 use trace::{Time, Value};
@@ -28,7 +28,7 @@ fn history(dice: &mut Dice, container: usize, operations: u32) -> History {
             Some(mut operation) => {
                 operation.returned = (!dice.falls(1, 40)).then_some(Location(location));
                 if operation.returned.is_none() {
-                    operation.ending = Ending::Open;
+                    operation.completion = Completion::Open;
                 }
                 found.push(operation);
             }
@@ -71,8 +71,8 @@ fn exchange(dice: &mut Dice, found: &mut [Operation], take: &str) {
     let takes: Vec<usize> =
         (0..found.len()).filter(|at| found[*at].f == take && found[*at].is_ok()).collect();
     let (one, other) = (*dice.one_of(&takes), *dice.one_of(&takes));
-    let ending = found[one].ending.clone();
-    found[one].ending = std::mem::replace(&mut found[other].ending, ending);
+    let completion = found[one].completion.clone();
+    found[one].completion = std::mem::replace(&mut found[other].completion, completion);
 }
 
 fn operation(process: usize, f: &str, input: Value, output: Value, called: u32) -> Operation {
@@ -81,7 +81,7 @@ fn operation(process: usize, f: &str, input: Value, output: Value, called: u32) 
         process: u32::try_from(process).unwrap(),
         f: f.to_owned(),
         input,
-        ending: Ending::Ok(output),
+        completion: Completion::Ok(output),
         called: Location(called),
         returned: None,
         called_at: Time::ZERO,
@@ -137,8 +137,9 @@ fn a_contradiction_in_a_large_history_is_told_by_its_few_operations() {
     let mut spoiled = history;
     let takes: Vec<usize> = (0..400).filter(|at| spoiled.operations[*at].f == "dequeue").collect();
     let (first, last) = (takes[3], takes[takes.len() - 3]);
-    let ending = spoiled.operations[first].ending.clone();
-    spoiled.operations[first].ending = std::mem::replace(&mut spoiled.operations[last].ending, ending);
+    let completion = spoiled.operations[first].completion.clone();
+    spoiled.operations[first].completion =
+        std::mem::replace(&mut spoiled.operations[last].completion, completion);
     let finding = judged(spoiled, 0);
     let failure = finding.failure().expect("two answers were exchanged");
     assert!(failure.reason.contains("operations are enough to show it"), "{}", failure.reason);

@@ -150,7 +150,7 @@ fn damaged(mut evidence: Evidence, dice: &mut Dice) -> Evidence {
             4 => operations[at].process = dice.below(5) as u32,
             5 => operations[at].returned = None,
             _ => {
-                if let checkers::Ending::Ok(output) = &mut operations[at].ending {
+                if let checkers::Completion::Ok(output) = &mut operations[at].completion {
                     damage(output, dice);
                 }
             }

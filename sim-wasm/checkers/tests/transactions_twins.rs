@@ -5,7 +5,7 @@
 #[allow(dead_code)]
 mod common;
 
-use checkers::{Ending, Evidence, Finding, History, Location, Operation, Verdict, check};
+use checkers::{Completion, Evidence, Finding, History, Location, Operation, Verdict, check};
 use common::Dice;
 use std::collections::BTreeMap;
 use trace::{Time, Value};
@@ -22,7 +22,7 @@ struct Txn {
     micro_ops: Vec<SimulatedMicroOp>,
     /// What its reads gave, by step; the value for a register, all elements for a list.
     reads: Vec<Vec<i64>>,
-    ending: End,
+    outcome: End,
     process: u32,
     called: u32,
     returned: u32,
@@ -55,12 +55,12 @@ fn random_txn(dice: &mut Dice, next: &mut i64) -> Txn {
         (dice.below(2) as usize, dice.falls(1, 2).then_some(*next))
     };
     let micro_ops: Vec<SimulatedMicroOp> = (0..count).map(|_| micro_op(dice)).collect();
-    let ending = match dice.below(8) {
+    let outcome = match dice.below(8) {
         0 => End::Failed,
         1 => End::Open,
         _ => End::Ok,
     };
-    Txn { reads: vec![Vec::new(); micro_ops.len()], micro_ops, ending, process: 0, called: 0, returned: 0 }
+    Txn { reads: vec![Vec::new(); micro_ops.len()], micro_ops, outcome, process: 0, called: 0, returned: 0 }
 }
 
 /// Runs steps one at a time: mostly transaction by transaction, now and then interleaved; reads are now and then stale.
@@ -85,7 +85,7 @@ fn run(dice: &mut Dice, store: Store) -> Run {
         }
         let (key, write) = txn.micro_ops[done[current]];
         // What fails is mostly not applied, what stays open as often as not.
-        let is_applied = match txn.ending {
+        let is_applied = match txn.outcome {
             End::Ok => true,
             End::Failed => dice.falls(1, 8),
             End::Open => current.is_multiple_of(2),
@@ -116,7 +116,7 @@ fn run(dice: &mut Dice, store: Store) -> Run {
         txns.push(Txn {
             micro_ops,
             reads,
-            ending: End::Ok,
+            outcome: End::Ok,
             process: 0,
             called: clock + 100,
             returned: clock + 101,
@@ -129,7 +129,7 @@ fn run(dice: &mut Dice, store: Store) -> Run {
                 == Some(value)
         })
     };
-    let is_installed = |value: &i64| txns.iter().any(|txn| txn.ending != End::Failed && last(txn, *value));
+    let is_installed = |value: &i64| txns.iter().any(|txn| txn.outcome != End::Failed && last(txn, *value));
     let installed = state.map(|list| list.into_iter().filter(is_installed).collect());
     txns.sort_by_key(|txn| txn.called);
     number_processes(&mut txns);
@@ -152,7 +152,7 @@ fn number_processes(txns: &mut [Txn]) {
     for txn in txns.iter_mut() {
         let found = free.iter().position(|returned| *returned < txn.called);
         let process = found.unwrap_or(free.len());
-        let until = if txn.ending == End::Open { u32::MAX } else { txn.returned };
+        let until = if txn.outcome == End::Open { u32::MAX } else { txn.returned };
         if found.is_none() {
             free.push(until);
         } else {
@@ -184,13 +184,13 @@ fn history(txns: &[Txn], store: Store) -> History {
         process: txn.process,
         f: "txn".to_owned(),
         input: list(txn, false),
-        ending: match txn.ending {
-            End::Ok => Ending::Ok(list(txn, true)),
-            End::Failed => Ending::Failed { with: Value::Null },
-            End::Open => Ending::Open,
+        completion: match txn.outcome {
+            End::Ok => Completion::Ok(list(txn, true)),
+            End::Failed => Completion::Failed { with: Value::Null },
+            End::Open => Completion::Open,
         },
         called: Location(txn.called),
-        returned: (txn.ending != End::Open).then_some(Location(txn.returned)),
+        returned: (txn.outcome != End::Open).then_some(Location(txn.returned)),
         called_at: Time::ZERO,
         returned_at: None,
         is_final: false,
@@ -204,12 +204,12 @@ fn is_order_known(txns: &[Txn]) -> bool {
     let is_read = |key: usize, element: i64| {
         let reads = txns
             .iter()
-            .filter(|txn| txn.ending == End::Ok)
+            .filter(|txn| txn.outcome == End::Ok)
             .flat_map(|txn| txn.micro_ops.iter().zip(&txn.reads));
         reads.into_iter().any(|(micro_op, read)| *micro_op == (key, None) && read.contains(&element))
     };
     (0..KEYS.len()).all(|key| {
-        let micro_ops = txns.iter().filter(|txn| txn.ending != End::Failed).flat_map(|txn| &txn.micro_ops);
+        let micro_ops = txns.iter().filter(|txn| txn.outcome != End::Failed).flat_map(|txn| &txn.micro_ops);
         let unread = micro_ops
             .filter(|micro_op| micro_op.0 == key && micro_op.1.is_some_and(|element| !is_read(key, element)));
         unread.count() < 2
@@ -236,14 +236,14 @@ impl Serial<'_> {
     }
 
     fn extends(&self, order: &mut Vec<usize>, state: &State) -> bool {
-        let is_whole = (0..self.txns.len()).all(|at| self.txns[at].ending != End::Ok || order.contains(&at));
+        let is_whole = (0..self.txns.len()).all(|at| self.txns[at].outcome != End::Ok || order.contains(&at));
         if is_whole && self.installed.is_none_or(|installed| state.1 == *installed) {
             return true;
         }
         for (at, txn) in self.txns.iter().enumerate() {
-            let is_late = |before: &usize| txn.ending == End::Ok && txn.returned < self.txns[*before].called;
+            let is_late = |before: &usize| txn.outcome == End::Ok && txn.returned < self.txns[*before].called;
             if order.contains(&at)
-                || txn.ending == End::Failed
+                || txn.outcome == End::Failed
                 || (self.is_strict && order.iter().any(is_late))
             {
                 continue;
@@ -271,7 +271,7 @@ impl Serial<'_> {
                     contents[*key].push(*write);
                     last.insert(*key, *write);
                 }
-                None if txn.ending == End::Ok && txn.reads[index] != contents[*key] => return None,
+                None if txn.outcome == End::Ok && txn.reads[index] != contents[*key] => return None,
                 None => {}
             }
         }

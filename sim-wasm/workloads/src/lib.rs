@@ -37,7 +37,7 @@ pub use load::{Load, LoadPhase};
 pub use named::{Info, WORKLOADS, named};
 pub use operation::{Counts, Kind, Operation};
 pub use pace::{Arrivals, Busy, Pace, Rate, Turns};
-pub use plan::{Ending, Plan, Retries};
+pub use plan::{FinishMode, Plan, Retries};
 pub use rpc::{Field, FieldType, Rpc};
 pub use service_time::{Cores, ServiceTime};
 pub use topology::{TOPOLOGIES, Topology};

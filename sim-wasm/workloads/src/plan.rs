@@ -22,7 +22,7 @@ pub struct Plan {
     /// What a client does when a request fails.
     pub retries: Retries,
     /// How it ends.
-    pub ending: Ending,
+    pub finish_mode: FinishMode,
 }
 
 /// What a client does when no answer came in time, or an error that may pass.
@@ -51,7 +51,7 @@ impl Retries {
 
 /// How a load ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Ending {
+pub enum FinishMode {
     /// It waits for [`crate::Load::finish`], so that the director can make the cluster well first.
     ByHand,
     /// As Maelstrom: when the last operation ended, every fault is ended, so long is waited, and the
@@ -69,8 +69,8 @@ impl Plan {
     pub const fn maelstrom(rate: Rate, time_limit: Time) -> Self {
         let pace =
             Pace::Open { rate, arrivals: Arrivals::Staggered, busy: Busy::Wait, turns: Turns::Rotating };
-        let ending = Ending::Maelstrom { recovery: Time::from_ms(10_000) };
-        Self { pace, ending, ..Self::idle(time_limit) }
+        let finish_mode = FinishMode::Maelstrom { recovery: Time::from_ms(10_000) };
+        Self { pace, finish_mode, ..Self::idle(time_limit) }
     }
 
     /// Each client again and again for so long, as soon as it is answered; it ends by hand.
@@ -87,7 +87,7 @@ impl Plan {
             timeout: None,
             deadline: None,
             retries: Retries::NONE,
-            ending: Ending::ByHand,
+            finish_mode: FinishMode::ByHand,
         }
     }
 }

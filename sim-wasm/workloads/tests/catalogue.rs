@@ -13,9 +13,10 @@ use workloads::{FieldType, Info, Operation, Plan, Rate, WORKLOADS, named};
 fn every_workload_runs_ten_seconds_on_a_node_that_means_nothing() {
     for info in WORKLOADS {
         let time_limit = Time::from_ms(10_000);
-        let ending = Plan::maelstrom(Rate::per_second(1), time_limit).ending;
+        let finish_mode = Plan::maelstrom(Rate::per_second(1), time_limit).finish_mode;
         let think = engine::Latency::Constant(Time::from_ms(50));
-        let closed = Plan { pace: workloads::Pace::Closed { think }, ending, ..Plan::closed(time_limit) };
+        let closed =
+            Plan { pace: workloads::Pace::Closed { think }, finish_mode, ..Plan::closed(time_limit) };
         for plan in [Plan::maelstrom(Rate::per_second(50), time_limit), closed] {
             let mut cluster = LoadedCluster::of_stubs(3, Habit::Responds, info.name, plan);
             cluster.clients = 6;

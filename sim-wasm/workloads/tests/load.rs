@@ -8,7 +8,7 @@ use support::cluster::LoadedCluster;
 use support::plans::{SECOND, assert_ends, closed, echo, every, ms, open, staggered};
 use support::stub::Habit;
 use trace::{Digest, EventKind, Payload, Phase, Time, Value};
-use workloads::{Arrivals, Busy, Ending, Kind, Operation, Pace, Plan};
+use workloads::{Arrivals, Busy, FinishMode, Kind, Operation, Pace, Plan};
 
 /// The most operations under way at once.
 fn most_at_once(operations: &[Operation]) -> usize {
@@ -191,7 +191,7 @@ fn a_workload_without_final_requests_ends_with_its_last_operation() {
 
 #[test]
 fn by_hand_the_director_says_when_the_end_begins() {
-    let plan = Plan { ending: Ending::ByHand, ..every(10, SECOND) };
+    let plan = Plan { finish_mode: FinishMode::ByHand, ..every(10, SECOND) };
     let mut engine = LoadedCluster::of_stubs(3, Habit::Responds, "g-set", plan).engine(1);
     engine.run_to(20);
     let load = engine.director.load.as_mut().unwrap();

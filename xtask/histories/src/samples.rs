@@ -1,7 +1,7 @@
 //! Histories that are made, to measure by: as many operations as wanted, of clients that overlap, and each explained
 //! by an order that the making knows.
 
-use checkers::{Ending, History, Location, Operation};
+use checkers::{Completion, History, Location, Operation};
 use std::collections::{BTreeMap, VecDeque};
 use trace::{Time, Value};
 
@@ -82,7 +82,7 @@ fn made(object: &mut impl Object, operations: u32) -> History {
             Client::Idle => {}
             Client::Called(index) => {
                 let output = object.take(&history.operations[index]);
-                history.operations[index].ending = Ending::Ok(output);
+                history.operations[index].completion = Completion::Ok(output);
                 *client = Client::Done(index);
             }
             Client::Done(index) => {
@@ -103,7 +103,7 @@ fn called((f, fields): (&str, Vec<(String, Value)>), process: u32, turn: u32) ->
         process,
         f: f.to_owned(),
         input: Value::Map([named].into_iter().chain(fields).collect()),
-        ending: Ending::Open,
+        completion: Completion::Open,
         called: Location(turn),
         returned: None,
         called_at: Time::from_ms(u64::from(turn)),

@@ -30,11 +30,11 @@ const MACHINE_FOLDERS: [(&str, &str); 5] =
 const LEFT_OVERS: [(&str, &str); 2] = [("TO", "DO"), ("FIX", "ME")];
 
 impl Source<'_> {
-    fn ending(&self) -> &str {
+    fn extension(&self) -> &str {
         let name = self.path.rsplit('/').next().unwrap_or(self.path);
         // A script without an ending begins with how it is run.
         let scripted = if self.text.starts_with("#!") { "sh" } else { "" };
-        name.rsplit_once('.').map_or(scripted, |(_, ending)| ending)
+        name.rsplit_once('.').map_or(scripted, |(_, extension)| extension)
     }
 
     /// The lines with their numbers, from 1.
@@ -50,8 +50,8 @@ impl Source<'_> {
 
 /// All of them.
 pub fn check(source: &Source<'_>) -> Vec<Untidy> {
-    let is_code = CODE.contains(&source.ending());
-    if MADE.contains(&source.path) || !(is_code || TEXTS.contains(&source.ending())) {
+    let is_code = CODE.contains(&source.extension());
+    if MADE.contains(&source.path) || !(is_code || TEXTS.contains(&source.extension())) {
         return Vec::new();
     }
     let mut found = Vec::new();

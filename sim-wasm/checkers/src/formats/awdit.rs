@@ -6,7 +6,7 @@
 
 use super::Unreadable;
 use crate::evidence::Evidence;
-use crate::history::{Ending, History, Operation};
+use crate::history::{Completion, History, Operation};
 use crate::verdict::Location;
 use trace::{Time, Value};
 
@@ -83,7 +83,7 @@ impl Reader {
             process,
             f: "txn".to_owned(),
             input: body(std::mem::take(&mut self.request)),
-            ending: Ending::Ok(body(std::mem::take(&mut self.response))),
+            completion: Completion::Ok(body(std::mem::take(&mut self.response))),
             called,
             returned: Some(returned),
             called_at: Time::ZERO,

@@ -116,12 +116,12 @@ mod tests {
             .operations
             .iter()
             .map(|operation| {
-                let ending = (
+                let completion = (
                     operation.is_ok(),
                     operation.is_failed(),
                     operation.returned.map_or(0, |location| location.0),
                 );
-                format!("{} {} {ending:?}", history.process(operation), operation.input)
+                format!("{} {} {completion:?}", history.process(operation), operation.input)
             })
             .collect();
         assert_eq!(

@@ -33,19 +33,19 @@ pub(super) fn history(operations: Vec<(u32, Value)>, locations: &[Location]) -> 
 #[cfg(test)]
 mod tests {
     use super::read;
-    use crate::history::{Ending, Operation};
+    use crate::history::{Completion, Operation};
     use crate::verdict::Location;
 
     /// An operation in a line: who, input, ending, marks.
     fn summarize(process: &str, operation: &Operation) -> String {
         let Operation { input, called, returned, .. } = operation;
         let end = returned.map_or(String::new(), |location| location.0.to_string());
-        let ending = match &operation.ending {
-            Ending::Ok(value) => format!("ok {value}"),
-            Ending::Failed { with } => format!("fails {with}"),
-            Ending::Open => "open".to_owned(),
+        let completion = match &operation.completion {
+            Completion::Ok(value) => format!("ok {value}"),
+            Completion::Failed { with } => format!("fails {with}"),
+            Completion::Open => "open".to_owned(),
         };
-        format!("{process} {input} {ending} {}-{end}", called.0)
+        format!("{process} {input} {completion} {}-{end}", called.0)
     }
 
     fn all(text: &str) -> Vec<String> {

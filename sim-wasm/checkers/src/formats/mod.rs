@@ -127,7 +127,7 @@ impl Format {
         let first = text.lines().next().unwrap_or_default();
         let inside = text.trim_start_matches(|letter: char| letter.is_whitespace() || "[({".contains(letter));
         let brackets = text.starts_with(['[', '{', '(']);
-        let ending = name.rsplit_once('.').map_or("", |(_, ending)| ending);
+        let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);
         if first.starts_with("INFO") && first.contains("jepsen") {
             Self::Etcd
         } else if brackets && inside.starts_with('"') {
@@ -139,7 +139,7 @@ impl Format {
         } else if first.starts_with("-----") || first.starts_with("=====") || is_awdit(first) {
             Self::Awdit
         } else {
-            match ending {
+            match extension {
                 "edn" => Self::Jepsen,
                 "json" | "jsonl" => Self::Elle,
                 "log" => Self::Etcd,

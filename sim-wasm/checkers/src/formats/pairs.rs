@@ -1,7 +1,7 @@
 //! Calls and returns, one step after the other, put together to a history. What the formats of other tools share: a
 //! step of a process, and the rules that every list of steps keeps.
 
-use crate::history::{Ending, History, Operation};
+use crate::history::{Completion, History, Operation};
 use crate::verdict::Location;
 use std::collections::BTreeMap;
 use trace::{Time, Value};
@@ -121,12 +121,12 @@ impl Pairs {
         }
         let call = self.open_call(entry)?;
         let is_open = dialect.is_open(entry, call)?;
-        let ending = match entry.kind {
-            _ if is_open => Ending::Open,
-            Kind::Ok => Ending::Ok(dialect.output(entry, call)?),
-            _ => Ending::Failed { with: entry.raw.get("error").cloned().unwrap_or(Value::Null) },
+        let completion = match entry.kind {
+            _ if is_open => Completion::Open,
+            Kind::Ok => Completion::Ok(dialect.output(entry, call)?),
+            _ => Completion::Failed { with: entry.raw.get("error").cloned().unwrap_or(Value::Null) },
         };
-        self.end(&entry.process, ending, (location, at));
+        self.end(&entry.process, completion, (location, at));
         Ok(())
     }
 
@@ -178,7 +178,7 @@ impl Pairs {
             process,
             f: entry.f.clone(),
             input: Value::Map([named].into_iter().chain(fields).collect()),
-            ending: Ending::Open,
+            completion: Completion::Open,
             called: location,
             returned: None,
             called_at: at,
@@ -208,15 +208,15 @@ impl Pairs {
         }
     }
 
-    fn end(&mut self, process: &str, ending: Ending, (location, at): (Location, Time)) {
+    fn end(&mut self, process: &str, completion: Completion, (location, at): (Location, Time)) {
         let Some(index) = self.open.remove(process) else { return };
         let operation = &mut self.history.operations[index];
         operation.returned_at = Some(at);
-        if matches!(ending, Ending::Open) {
+        if matches!(completion, Completion::Open) {
             self.clients.entry(process.to_owned()).or_default().0 = None;
         } else {
             operation.returned = Some(location);
         }
-        operation.ending = ending;
+        operation.completion = completion;
     }
 }

@@ -2,7 +2,7 @@
 //! exactly when it is for each key alone (Herlihy and Wing, TOPLAS 1990, section 3.3; Horn and Kroening, FORTE 2015).
 
 use super::models::{Model, Nature};
-use crate::history::{Ending, History};
+use crate::history::{Completion, History};
 use crate::intern::Interner;
 use crate::verdict::Malformed;
 use trace::Value;
@@ -98,7 +98,7 @@ fn calls(history: &History, model: &mut dyn Model) -> Result<Vec<(usize, u32)>, 
     let mut calls = Vec::with_capacity(history.operations.len());
     for (place, operation) in history.operations.iter().enumerate() {
         let who = history.process(operation);
-        if matches!(operation.ending, Ending::Failed { .. }) {
+        if matches!(operation.completion, Completion::Failed { .. }) {
             model.did_not_happen(operation, history.client(operation));
             continue;
         }

@@ -3,7 +3,7 @@
 use super::words::int;
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
-use crate::history::{Ending, Operation};
+use crate::history::{Completion, Operation};
 use crate::verdict::{Finding, Location, Malformed};
 use std::collections::BTreeMap;
 use trace::{Settings, Value};
@@ -35,10 +35,10 @@ struct Counts {
 impl Counts {
     fn take(&mut self, operation: &Operation) {
         self.first.get_or_insert(operation.called);
-        match operation.ending {
-            Ending::Ok(_) => self.ok += 1,
-            Ending::Failed { .. } => self.failed += 1,
-            Ending::Open => self.open += 1,
+        match operation.completion {
+            Completion::Ok(_) => self.ok += 1,
+            Completion::Failed { .. } => self.failed += 1,
+            Completion::Open => self.open += 1,
         }
     }
 

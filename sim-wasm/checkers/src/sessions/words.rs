@@ -164,12 +164,12 @@ fn ordinal(number: usize) -> String {
     if let Some(word) = number.checked_sub(1).and_then(|index| WORDS.get(index)) {
         return (*word).to_owned();
     }
-    let ending = match (number % 10, number % 100) {
+    let suffix = match (number % 10, number % 100) {
         (_, 11..=13) => "th",
         (1, _) => "st",
         (2, _) => "nd",
         (3, _) => "rd",
         _ => "th",
     };
-    format!("{number}{ending}")
+    format!("{number}{suffix}")
 }

@@ -1,7 +1,7 @@
 //! Transactions as they stand in a history: small steps, called micro-operations, on keys. What was answered is compared
 //! with what was asked.
 
-use crate::history::{Ending, History, Operation};
+use crate::history::{Completion, History, Operation};
 use crate::intern::Interner;
 use crate::verdict::{Location, Malformed};
 use crate::words::counted;
@@ -317,10 +317,10 @@ impl<'a> Transactions<'a> {
 }
 
 fn fate(operation: &Operation) -> Fate {
-    match operation.ending {
-        Ending::Ok(_) => Fate::Committed,
-        Ending::Failed { .. } => Fate::Aborted,
-        Ending::Open => Fate::Open,
+    match operation.completion {
+        Completion::Ok(_) => Fate::Committed,
+        Completion::Failed { .. } => Fate::Aborted,
+        Completion::Open => Fate::Open,
     }
 }
 

@@ -286,7 +286,7 @@ impl<'a> Versions<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::history::{Ending, History, Operation};
+    use crate::history::{Completion, History, Operation};
     use crate::transactions::reading::Writes;
     use crate::verdict::Location;
     use trace::Time;
@@ -301,7 +301,7 @@ mod tests {
                 process: number as u32,
                 f: "txn".to_owned(),
                 input: txn.clone(),
-                ending: Ending::Ok(txn),
+                completion: Completion::Ok(txn),
                 called: Location(called),
                 returned: Some(Location(returned)),
                 called_at: Time::ZERO,

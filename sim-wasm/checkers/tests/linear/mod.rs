@@ -3,7 +3,7 @@
 pub mod objects;
 
 use super::common::Dice;
-use checkers::{Ending, Evidence, History, Location, Operation};
+use checkers::{Completion, Evidence, History, Location, Operation};
 use objects::{act, agrees, start};
 use trace::{Time, Value};
 
@@ -69,7 +69,7 @@ impl Making {
             process: one.process,
             f: f.to_owned(),
             input,
-            ending: Ending::Open,
+            completion: Completion::Open,
             called: Location(self.now),
             returned: None,
             called_at: Time::from_ms(u64::from(self.now)),
@@ -103,9 +103,9 @@ impl Making {
                 return;
             }
         }
-        operation.ending = match one.output.take() {
-            Some(output) => Ending::Ok(trimmed(&operation.f, &operation.input, output, dice)),
-            None => Ending::Failed { with: Value::Null },
+        operation.completion = match one.output.take() {
+            Some(output) => Completion::Ok(trimmed(&operation.f, &operation.input, output, dice)),
+            None => Completion::Failed { with: Value::Null },
         };
         operation.returned = Some(Location(self.now));
         one.operation = None;
@@ -158,13 +158,13 @@ fn retimed(history: &mut History, dice: &mut Dice) {
 fn mutate(model: &str, history: &mut History, dice: &mut Dice) {
     let index = dice.below(history.operations.len() as u64) as usize;
     let operation = &mut history.operations[index];
-    match &mut operation.ending {
-        Ending::Ok(Value::Map(pairs)) if !pairs.is_empty() => {
+    match &mut operation.completion {
+        Completion::Ok(Value::Map(pairs)) if !pairs.is_empty() => {
             let index = dice.below(pairs.len() as u64) as usize;
             let (name, value) = &mut pairs[index];
             other(value, name == "offset" || model == "counter", dice);
         }
-        Ending::Failed { .. } => operation.ending = Ending::Ok(Value::Map(Vec::new())),
+        Completion::Failed { .. } => operation.completion = Completion::Ok(Value::Map(Vec::new())),
         _ => {}
     }
 }
@@ -275,13 +275,13 @@ pub fn options(model: &str) -> Vec<(String, Value)> {
 pub fn format_history(history: &History) -> String {
     let line = |operation: &Operation| {
         let returned = operation.returned.map_or_else(|| "-".to_owned(), |location| location.0.to_string());
-        let ending = match &operation.ending {
-            Ending::Ok(output) => format!("ok {output}"),
-            Ending::Failed { .. } => "failed".to_owned(),
-            Ending::Open => "open".to_owned(),
+        let completion = match &operation.completion {
+            Completion::Ok(output) => format!("ok {output}"),
+            Completion::Failed { .. } => "failed".to_owned(),
+            Completion::Open => "open".to_owned(),
         };
         let (who, f, input) = (history.process(operation), &operation.f, &operation.input);
-        format!("{who} {f} {input} [{}..{returned}] {ending}", operation.called.0)
+        format!("{who} {f} {input} [{}..{returned}] {completion}", operation.called.0)
     };
     history.operations.iter().map(line).collect::<Vec<_>>().join("\n")
 }

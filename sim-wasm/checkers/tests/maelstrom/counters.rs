@@ -2,7 +2,7 @@
 
 use crate::common::Dice;
 use crate::world::{Model, RUNS, Tally, describe_history, failed, found, history, map, result, verdict};
-use checkers::{Ending, History, Location, Operation, check};
+use checkers::{Completion, History, Location, Operation, check};
 use std::collections::BTreeSet;
 use trace::{Time, Value};
 
@@ -22,25 +22,25 @@ impl Model for Counter {
         ("add", map([("delta", Value::Int(dice.below(2 * size) as i64 - down))]))
     }
 
-    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Ending {
+    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Completion {
         if operation.f == "read" {
             let off = if self.is_faulty && dice.falls(1, 3) { dice.below(9) as i64 - 4 } else { 0 };
             return match dice.below(8) {
-                0 => Ending::Open,
+                0 => Completion::Open,
                 1 => failed(),
-                _ => Ending::Ok(map([("value", Value::Int(self.sum + off))])),
+                _ => Completion::Ok(map([("value", Value::Int(self.sum + off))])),
             };
         }
         let delta = operation.argument("delta").and_then(Value::as_int).unwrap();
         match dice.below(4) {
             0 => {
                 self.sum += delta * i64::from(dice.falls(1, 2));
-                Ending::Open
+                Completion::Open
             }
             1 => failed(),
             _ => {
                 self.sum += delta;
-                Ending::Ok(Value::Null)
+                Completion::Ok(Value::Null)
             }
         }
     }
@@ -114,7 +114,7 @@ fn many_equal_adds_of_which_nobody_knows_are_no_search() {
         process: 0,
         f: "add".to_owned(),
         input: map([("delta", Value::Int(delta))]),
-        ending: Ending::Open,
+        completion: Completion::Open,
         called: Location(1),
         returned: None,
         called_at: Time::ZERO,
@@ -122,8 +122,8 @@ fn many_equal_adds_of_which_nobody_knows_are_no_search() {
         is_final: true,
     };
     let read = |value| {
-        let ending = Ending::Ok(map([("value", Value::Int(value))]));
-        Operation { f: "read".to_owned(), ending, ..add(0) }
+        let completion = Completion::Ok(map([("value", Value::Int(value))]));
+        Operation { f: "read".to_owned(), completion, ..add(0) }
     };
     let adds = || (0..10_000).map(|_| add(3));
     for (value, expected) in [(29_997, "pass"), (29_998, "fail"), (30_003, "fail")] {

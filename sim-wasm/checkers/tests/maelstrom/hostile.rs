@@ -2,7 +2,7 @@
 
 use crate::common::Dice;
 use checkers::formats::netsplit;
-use checkers::{Check, Ending, Evidence, Location, Refused, check};
+use checkers::{Check, Completion, Evidence, Location, Refused, check};
 use std::path::Path;
 use trace::{Time, Value};
 
@@ -183,15 +183,15 @@ fn spoil(dice: &mut Dice, evidence: &mut Evidence) {
         0 => drop(history.operations.remove(one)),
         1 => history.operations.insert(other, history.operations[one].clone()),
         2 => history.operations.swap(one, other),
-        3 => history.operations[one].ending = Ending::Open,
-        4 => history.operations[one].ending = Ending::Failed { with: odd },
-        5 => history.operations[one].ending = history.operations[other].ending.clone(),
+        3 => history.operations[one].completion = Completion::Open,
+        4 => history.operations[one].completion = Completion::Failed { with: odd },
+        5 => history.operations[one].completion = history.operations[other].completion.clone(),
         6 => history.operations[one].returned = dice.falls(1, 2).then_some(Location(dice.below(20) as u32)),
         7 => history.operations[one].called_at = Time(*dice.one_of(&[0, 5, u64::MAX])),
         8 => history.is_timed = !history.is_timed,
         9 => replace(dice, &mut history.operations[one].input, odd),
         _ => {
-            if let Ending::Ok(response) = &mut history.operations[one].ending {
+            if let Completion::Ok(response) = &mut history.operations[one].completion {
                 replace(dice, response, odd);
             }
         }

@@ -2,7 +2,7 @@
 
 use crate::common::Dice;
 use crate::world::{Model, failed, map};
-use checkers::{Ending, Operation};
+use checkers::{Completion, Operation};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -57,13 +57,13 @@ impl Model for Logs {
         }
     }
 
-    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Ending {
+    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Completion {
         match dice.below(24) {
             0 => {
                 if dice.falls(1, 2) {
                     self.happens(dice, operation);
                 }
-                Ending::Open
+                Completion::Open
             }
             1 => {
                 if self.should_misbehave(dice) {
@@ -71,7 +71,7 @@ impl Model for Logs {
                 }
                 failed()
             }
-            _ => Ending::Ok(self.happens(dice, operation)),
+            _ => Completion::Ok(self.happens(dice, operation)),
         }
     }
 }

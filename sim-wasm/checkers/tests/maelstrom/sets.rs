@@ -2,7 +2,7 @@
 
 use crate::common::Dice;
 use crate::world::{Model, RUNS, Tally, describe_history, failed, found, history, map, result, verdict};
-use checkers::{Ending, Finding, History, Location, Operation, check};
+use checkers::{Completion, Finding, History, Location, Operation, check};
 use trace::{Time, Value};
 
 /// Two replicas that exchange what they have now and then.
@@ -26,7 +26,7 @@ impl Model for Replicas {
         (self.names[0], map([(self.names[1], Value::Int(self.next))]))
     }
 
-    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Ending {
+    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Completion {
         let replica = (operation.process % 2) as usize;
         if dice.falls(1, 2) || operation.is_final {
             let all: Vec<i64> = self.has.concat();
@@ -41,20 +41,20 @@ impl Model for Replicas {
         }
         let element = operation.argument(self.names[1]).and_then(Value::as_int).unwrap();
         let happens = |dice: &mut Dice, chance| dice.falls(chance, 20);
-        let (ending, adds) = match dice.below(6) {
-            0 => (Ending::Open, happens(dice, 10)),
+        let (completion, adds) = match dice.below(6) {
+            0 => (Completion::Open, happens(dice, 10)),
             1 => (failed(), self.is_faulty && happens(dice, 3)),
-            _ => (Ending::Ok(Value::Null), !(self.is_faulty && happens(dice, 2))),
+            _ => (Completion::Ok(Value::Null), !(self.is_faulty && happens(dice, 2))),
         };
         if adds {
             self.has[replica].push(element);
         }
-        ending
+        completion
     }
 }
 
 impl Replicas {
-    fn read(&mut self, dice: &mut Dice, replica: usize) -> Ending {
+    fn read(&mut self, dice: &mut Dice, replica: usize) -> Completion {
         let mut elements = self.has[replica].clone();
         elements.sort_unstable();
         elements.dedup();
@@ -67,9 +67,9 @@ impl Replicas {
             }
         }
         match dice.below(8) {
-            0 => Ending::Open,
+            0 => Completion::Open,
             1 => failed(),
-            _ => Ending::Ok(map([(
+            _ => Completion::Ok(map([(
                 self.names[2],
                 Value::List(elements.into_iter().map(Value::Int).collect()),
             )])),

@@ -2,7 +2,7 @@
 
 use crate::common::Dice;
 use crate::world::{Model, RUNS, Tally, describe_history, failed, found, history, map, result, verdict};
-use checkers::{Ending, History, Operation, check};
+use checkers::{Completion, History, Operation, check};
 use trace::Value;
 
 /// Values of which some are alike and not equal.
@@ -20,12 +20,12 @@ impl Model for Echo {
         ("echo", map([("echo", value(dice))]))
     }
 
-    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Ending {
+    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Completion {
         match dice.below(8) {
-            0 => Ending::Open,
+            0 => Completion::Open,
             1 => failed(),
-            2 => Ending::Ok(map([("echo", value(dice))])),
-            _ => Ending::Ok(operation.input.clone()),
+            2 => Completion::Ok(map([("echo", value(dice))])),
+            _ => Completion::Ok(operation.input.clone()),
         }
     }
 }
@@ -36,8 +36,8 @@ fn an_echo_is_judged_as_its_twin_does() {
     for _ in 0..RUNS {
         let calls = dice.below(8);
         let history = history(&mut dice, &mut Echo, 2, (calls, 0));
-        let responses = history.operations.iter().filter_map(|operation| match &operation.ending {
-            Ending::Ok(response) => Some(operation.input.get("echo") == response.get("echo")),
+        let responses = history.operations.iter().filter_map(|operation| match &operation.completion {
+            Completion::Ok(response) => Some(operation.input.get("echo") == response.get("echo")),
             _ => None,
         });
         let right: Vec<bool> = responses.collect();
@@ -70,14 +70,14 @@ impl Model for Ids {
         ("generate", Value::Null)
     }
 
-    fn respond(&mut self, dice: &mut Dice, _: &Operation) -> Ending {
+    fn respond(&mut self, dice: &mut Dice, _: &Operation) -> Completion {
         match dice.below(10) {
-            0 => Ending::Open,
+            0 => Completion::Open,
             1 => failed(),
-            2..4 if self.repeats => Ending::Ok(map([("id", value(dice))])),
+            2..4 if self.repeats => Completion::Ok(map([("id", value(dice))])),
             _ => {
                 self.next += 1;
-                Ending::Ok(map([("id", Value::Int(self.next))]))
+                Completion::Ok(map([("id", Value::Int(self.next))]))
             }
         }
     }
@@ -136,11 +136,11 @@ impl Model for Anything {
         (dice.one_of(&["read", "write", "cas"]), Value::Null)
     }
 
-    fn respond(&mut self, dice: &mut Dice, _: &Operation) -> Ending {
+    fn respond(&mut self, dice: &mut Dice, _: &Operation) -> Completion {
         match dice.below(3) {
-            0 => Ending::Open,
+            0 => Completion::Open,
             1 => failed(),
-            _ => Ending::Ok(Value::Null),
+            _ => Completion::Ok(Value::Null),
         }
     }
 }

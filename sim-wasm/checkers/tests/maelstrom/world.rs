@@ -1,7 +1,7 @@
 //! Random small histories: a few clients ask a model of a cluster, which answers as it likes.
 
 use crate::common::Dice;
-use checkers::{Check, Ending, Evidence, Finding, History, Location, Operation, Verdict};
+use checkers::{Check, Completion, Evidence, Finding, History, Location, Operation, Verdict};
 use trace::{Time, Value};
 
 /// How many random histories each twin is held against.
@@ -12,7 +12,7 @@ pub trait Model {
     /// The next request of a client: the function and its arguments.
     fn next_request(&mut self, dice: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value);
     /// How a request ends.
-    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Ending;
+    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Completion;
 }
 
 /// A history of so many operations of so many clients, then so many final ones.
@@ -33,11 +33,11 @@ pub fn history(dice: &mut Dice, model: &mut dyn Model, clients: u64, (calls, fin
         let must_wait = issued == calls && under_way.iter().any(|(_, operation)| operation.is_some());
         match operation {
             Some(index) => {
-                let ending = model.respond(dice, &history.operations[index]);
+                let completion = model.respond(dice, &history.operations[index]);
                 let operation = &mut history.operations[index];
-                operation.returned = (ending != Ending::Open).then_some(Location(location));
+                operation.returned = (completion != Completion::Open).then_some(Location(location));
                 operation.returned_at = Some(Time(now));
-                operation.ending = ending;
+                operation.completion = completion;
                 let is_open = operation.is_open();
                 let next = format!("c{client}/{location}");
                 under_way[client] = (if is_open { history.process_number(&next) } else { process }, None);
@@ -51,7 +51,7 @@ pub fn history(dice: &mut Dice, model: &mut dyn Model, clients: u64, (calls, fin
                     process,
                     f: f.to_owned(),
                     input,
-                    ending: Ending::Open,
+                    completion: Completion::Open,
                     called: Location(location),
                     returned: None,
                     called_at: Time(now),
@@ -97,7 +97,7 @@ pub fn describe_history(history: &History) -> String {
             history.process(operation),
             operation.f,
             operation.input,
-            operation.ending,
+            operation.completion,
             if operation.is_final { "(final)" } else { "" },
         )
     };
@@ -131,6 +131,6 @@ pub fn map<const N: usize>(pairs: [(&str, Value); N]) -> Value {
 }
 
 /// What is certain not to have happened.
-pub const fn failed() -> Ending {
-    Ending::Failed { with: Value::Null }
+pub const fn failed() -> Completion {
+    Completion::Failed { with: Value::Null }
 }

@@ -1,7 +1,7 @@
 //! Small random histories of sessions, as plain lists, and as evidence.
 
 use crate::common::Dice;
-use checkers::{Ending, Evidence, History, Location, Operation};
+use checkers::{Completion, Evidence, History, Location, Operation};
 use trace::{Time, Value};
 
 /// One step of a transaction. Keys are numbers; the value 0 is the state before any write.
@@ -128,10 +128,10 @@ pub fn evidence(small: &Small) -> Evidence {
             process,
             f: f.to_owned(),
             input,
-            ending: match transaction.end {
-                End::Ok => Ending::Ok(output),
-                End::Failed => Ending::Failed { with: Value::Null },
-                End::Open => Ending::Open,
+            completion: match transaction.end {
+                End::Ok => Completion::Ok(output),
+                End::Failed => Completion::Failed { with: Value::Null },
+                End::Open => Completion::Open,
             },
             called: Location(2 * index),
             returned: (transaction.end != End::Open).then_some(Location(2 * index + 1)),

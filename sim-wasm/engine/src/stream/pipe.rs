@@ -30,7 +30,7 @@ pub(super) struct Pipe {
     /// Whether it stands in the queue of those that may have something to send.
     pub queued: bool,
     /// Whether its writer has said that there will be no more.
-    pub ending: bool,
+    pub shut_down: bool,
     /// Whether its reader has received everything, the end included.
     pub ended: bool,
     /// Whether the last write took less than it was given, and the writer has not been told of room since.
@@ -67,7 +67,7 @@ impl Pipe {
         pick: impl FnOnce(u64) -> u64,
     ) -> Option<What> {
         if self.unsent.is_empty() {
-            let departs = self.ending && !self.end_sent;
+            let departs = self.shut_down && !self.end_sent;
             self.end_sent |= departs;
             return departs.then_some(What::End);
         }
@@ -126,7 +126,7 @@ impl Pipe {
 
     /// The writer's end is gone: what it has not sent never departs.
     pub fn abandon(&mut self) {
-        (self.ending, self.short) = (false, false);
+        (self.shut_down, self.short) = (false, false);
         self.unsent = VecDeque::new();
     }
 

@@ -32,7 +32,8 @@ impl Streams {
         self.state(socket).check()?;
         let connection = self.at(socket);
         let rules = connection.rules;
-        let pipe = connection.pipe_mut(socket.side).filter(|pipe| !pipe.ending).ok_or(StreamError::Ended)?;
+        let pipe =
+            connection.pipe_mut(socket.side).filter(|pipe| !pipe.shut_down).ok_or(StreamError::Ended)?;
         let taken = pipe.write(bytes, rules);
         self.mark_dirty(socket);
         Ok(taken)
@@ -44,7 +45,7 @@ impl Streams {
         let connection = self.connections.get(socket.connection.index());
         let open = connection.filter(|connection| connection.state(socket.side).is_open());
         let pipe = open.and_then(|connection| Some((connection.pipe(socket.side)?, connection.rules)));
-        pipe.filter(|(pipe, _)| !pipe.ending).map_or(0, |(pipe, rules)| pipe.room(rules))
+        pipe.filter(|(pipe, _)| !pipe.shut_down).map_or(0, |(pipe, rules)| pipe.room(rules))
     }
 
     /// The next bytes, at most `limit` of them. Once it has given [`Read::End`] it always does.
@@ -71,7 +72,7 @@ impl Streams {
     pub fn end(&mut self, socket: Socket) -> Result<(), StreamError> {
         self.state(socket).check()?;
         if let Some(pipe) = self.at(socket).pipe_mut(socket.side) {
-            (pipe.ending, pipe.short) = (true, false);
+            (pipe.shut_down, pipe.short) = (true, false);
             self.mark_dirty(socket);
         }
         Ok(())

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use trace::{EventId, OpId, OpOutcome, Payload, ProcessId, ProcessKind, Time, Value};
 use workloads::{
-    Arrivals, Busy, Ending, Kind, Load, LoadPhase, Operation, Pace, Plan, Rate, Retries, Turns, named,
+    Arrivals, Busy, FinishMode, Kind, Load, LoadPhase, Operation, Pace, Plan, Rate, Retries, Turns, named,
 };
 
 /// The loads of a run, in order of beginning.
@@ -82,7 +82,7 @@ impl DirectorHost<'_> {
             let joined = self.world.join(&client, ProcessKind::Client, None);
             clients.push(joined.ok_or_else(|| arguments.value_error(self.why_not_joined(&client)))?);
         }
-        let ends_itself = plan.ending != Ending::ByHand;
+        let ends_itself = plan.finish_mode != FinishMode::ByHand;
         let index = u16::try_from(number).expect("there are fewer than 65,536");
         let load = Load::begin(self.world, index, workload, plan, clients, nodes);
         self.state.loads.held.push(Held { name: name.to_owned(), load, ends_itself, waiting: Vec::new() });
@@ -260,9 +260,9 @@ impl DirectorHost<'_> {
 
 fn plan(arguments: &Arguments<'_>) -> Result<Plan, PyError> {
     let until = arguments.ms("until")?.unwrap_or(UNTIL);
-    let ending = match arguments.flag("maelstrom", false)? {
-        true => Plan::maelstrom(Rate::per_second(1), until).ending,
-        false => Ending::ByHand,
+    let finish_mode = match arguments.flag("maelstrom", false)? {
+        true => Plan::maelstrom(Rate::per_second(1), until).finish_mode,
+        false => FinishMode::ByHand,
     };
     Ok(Plan {
         pace: pace(arguments)?,
@@ -276,7 +276,7 @@ fn plan(arguments: &Arguments<'_>) -> Result<Plan, PyError> {
             doubles: arguments.flag("doubles", false)?,
             elsewhere: arguments.flag("elsewhere", false)?,
         },
-        ending,
+        finish_mode,
     })
 }
 

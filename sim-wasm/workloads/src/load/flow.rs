@@ -5,7 +5,7 @@ use super::{
     caller, drawing,
 };
 use crate::pace::{Busy, Pace, Turns};
-use crate::plan::Ending;
+use crate::plan::FinishMode;
 use crate::workload::PlannedRequest;
 use engine::World;
 use trace::{Phase, Time};
@@ -224,7 +224,7 @@ impl Load {
             return;
         }
         self.phase = LoadPhase::Drained;
-        if let Ending::Maelstrom { recovery } = self.plan.ending {
+        if let FinishMode::Maelstrom { recovery } = self.plan.finish_mode {
             if self.workload.has_finals() {
                 world.heal();
                 world.set_phase(Phase::Heal);

@@ -30,7 +30,7 @@ pub fn staggered(rate: u64, time_limit: Time) -> Plan {
 
 /// A closed loop that ends as Maelstrom's runs end.
 pub fn closed(time_limit: Time) -> Plan {
-    Plan { ending: staggered(1, time_limit).ending, ..Plan::closed(time_limit) }
+    Plan { finish_mode: staggered(1, time_limit).finish_mode, ..Plan::closed(time_limit) }
 }
 
 /// Stubs with a client each.

@@ -202,7 +202,7 @@ impl Twin {
     fn wrote(&mut self, socket: Socket, offered: &[u8], taken: Result<usize, StreamError>) {
         let (failure, rules) = (self.failure(socket), self.of(socket).rules);
         let way = self.out(socket);
-        let failure = failure.or(way.ending.then_some(StreamError::Ended));
+        let failure = failure.or(way.shut_down.then_some(StreamError::Ended));
         let room = way.room(rules).min(offered.len());
         match (taken, failure) {
             (Ok(taken), None) => {
@@ -238,7 +238,7 @@ impl Twin {
     fn ended(&mut self, socket: Socket, result: Result<(), StreamError>) {
         let failure = self.failure(socket);
         let way = self.out(socket);
-        way.ending |= failure.is_none();
+        way.shut_down |= failure.is_none();
         // Who writes no more waits for no room.
         way.short &= failure.is_some();
         self.check(result.err() == failure, Rule::WrongResult, "an end");

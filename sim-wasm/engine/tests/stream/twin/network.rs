@@ -13,7 +13,7 @@ impl Twin {
             What::End => {
                 let open = self.state(sender) == ModelEndpointState::Open;
                 let way = self.out(sender);
-                let complete = way.ending && way.departed == way.written.len() && !way.end_departed;
+                let complete = way.shut_down && way.departed == way.written.len() && !way.end_departed;
                 self.check(open && complete, Rule::EarlyEnd, "an end departed");
             }
             what => match self.owed_segments.iter().position(|owed| owed == &(sender, what.clone())) {

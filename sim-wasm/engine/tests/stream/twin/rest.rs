@@ -53,10 +53,10 @@ impl Twin {
         self.check(!asleep, Rule::LostWakeUp, "something new, and the reader does not know");
         let open = self.state(socket) == ModelEndpointState::Open;
         let way = self.out(socket);
-        let asleep = way.short && !way.ending && way.room(rules) > 0;
+        let asleep = way.short && !way.shut_down && way.room(rules) > 0;
         let buffered = way.departed < way.written.len();
         let movable = buffered && (way.window(rules) > 0 || probing);
-        let endable = !buffered && way.ending && !way.end_departed;
+        let endable = !buffered && way.shut_down && !way.end_departed;
         self.check(!asleep, Rule::LostWakeUp, "room, and the writer does not know");
         self.check(!(open && (movable || endable)), Rule::Unsaid, "something could depart");
     }

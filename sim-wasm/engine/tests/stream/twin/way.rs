@@ -24,7 +24,7 @@ pub struct Way {
     /// Whether the end has departed.
     pub end_departed: bool,
     /// Whether the writer has ended it.
-    pub ending: bool,
+    pub shut_down: bool,
     /// Whether the last write took less than all, and the writer was told of no room since.
     pub short: bool,
     /// Whether something arrived since the last read.
