@@ -38,7 +38,7 @@ pub struct MutateOptions {
 
 /// What a mutant did in the scenarios.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Fate {
+enum MutantOutcome {
     /// It failed.
     Caught,
     /// It did the same as the solution.
@@ -79,9 +79,9 @@ fn of_task(root: &Path, task: &Task) -> Result<(Vec<String>, bool), String> {
     let solution: Vec<Option<Digest>> =
         in_parallel(&runs, |(scenario, seed)| digest(&spec, &task.solution, scenario, *seed).ok());
     let all = mutants_of(task);
-    let fates = in_parallel(&all, |mutant| fate(&spec, mutant, &runs, &solution));
-    let count = |fate| fates.iter().filter(|one| **one == fate).count();
-    let survivors = || all.iter().zip(&fates).filter(|(_, fate)| **fate == Fate::Survived);
+    let outcomes = in_parallel(&all, |mutant| run_mutant(&spec, mutant, &runs, &solution));
+    let count = |outcome| outcomes.iter().filter(|one| **one == outcome).count();
+    let survivors = || all.iter().zip(&outcomes).filter(|(_, outcome)| **outcome == MutantOutcome::Survived);
     let open: Vec<_> =
         survivors().map(|(mutant, _)| mutant).filter(|one| !explained.contains_key(&place(one))).collect();
     for mutant in &open {
@@ -100,13 +100,13 @@ fn of_task(root: &Path, task: &Task) -> Result<(Vec<String>, bool), String> {
     }
     let equivalent = survivors()
         .filter(|(mutant, _)| explained.get(&place(mutant)).is_some_and(|why| why.starts_with(EQUIVALENT)));
-    let (caught, equivalent) = (count(Fate::Caught), equivalent.count());
-    let survived = count(Fate::Survived) - equivalent;
+    let (caught, equivalent) = (count(MutantOutcome::Caught), equivalent.count());
+    let survived = count(MutantOutcome::Survived) - equivalent;
     let percent = 100 * caught / (caught + survived).max(1);
     let row = [
         task.id.clone(),
         all.len().to_string(),
-        (count(Fate::Same) + equivalent).to_string(),
+        (count(MutantOutcome::Same) + equivalent).to_string(),
         caught.to_string(),
         (survived - open.len()).to_string(),
         open.len().to_string(),
@@ -172,16 +172,21 @@ fn digest(spec: &TaskSpec, program: &str, scenario: &str, seed: u64) -> Result<D
     if report.passed() { Ok(report.digest) } else { Err(()) }
 }
 
-fn fate(spec: &TaskSpec, mutant: &Mutant, runs: &[(String, u64)], solution: &[Option<Digest>]) -> Fate {
-    let mut fate = Fate::Same;
+fn run_mutant(
+    spec: &TaskSpec,
+    mutant: &Mutant,
+    runs: &[(String, u64)],
+    solution: &[Option<Digest>],
+) -> MutantOutcome {
+    let mut outcome = MutantOutcome::Same;
     for ((scenario, seed), right) in runs.iter().zip(solution) {
         match digest(spec, &mutant.source, scenario, *seed) {
-            Err(()) => return Fate::Caught,
-            Ok(digest) if Some(digest) != *right => fate = Fate::Survived,
+            Err(()) => return MutantOutcome::Caught,
+            Ok(digest) if Some(digest) != *right => outcome = MutantOutcome::Survived,
             Ok(_) => {}
         }
     }
-    fate
+    outcome
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! The pass over a trace from which a [`TraceIndex`] comes.
 
-use crate::{Absence, Away, Fate, Flight, FlightKind, Operation, PhaseSpan, TraceIndex};
+use crate::{Absence, Away, Flight, FlightKind, Operation, PhaseSpan, TraceIndex, TransmissionOutcome};
 use std::collections::BTreeMap;
 use trace::{ConnectionId, EventId, EventKind, FaultId, OpOutcome, Phase, ProcessId, Trace};
 
@@ -43,10 +43,16 @@ impl<'a> Builder<'a> {
             }
             EventKind::Copy { message, copy } => self.copy(id, message.0, *copy),
             EventKind::Deliver { message, copy, altered } => {
-                let fate = if altered.is_some() { Fate::Altered } else { Fate::Delivered };
-                self.land(id, (message.0, *copy), fate);
+                let outcome = if altered.is_some() {
+                    TransmissionOutcome::Altered
+                } else {
+                    TransmissionOutcome::Delivered
+                };
+                self.land(id, (message.0, *copy), outcome);
             }
-            EventKind::Drop { message, copy, why } => self.land(id, (message.0, *copy), Fate::Dropped(*why)),
+            EventKind::Drop { message, copy, why } => {
+                self.land(id, (message.0, *copy), TransmissionOutcome::Dropped(*why))
+            }
             EventKind::Invoke { client, .. } => self.invoke(id, *client),
             EventKind::Return { op, outcome } => self.end_operation(id, op.index(), outcome),
             EventKind::FaultStart { fault, kind } => self.begin_fault(id, *fault, kind),
@@ -90,10 +96,10 @@ impl<'a> Builder<'a> {
         }
     }
 
-    fn land(&mut self, id: EventId, key: (u32, u32), fate: Fate) {
+    fn land(&mut self, id: EventId, key: (u32, u32), outcome: TransmissionOutcome) {
         if let Some(index) = self.flying.remove(&key) {
             let flight = &mut self.trace_index.flights[index];
-            (flight.ended, flight.fate) = (id, fate);
+            (flight.ended, flight.outcome) = (id, outcome);
         }
     }
 

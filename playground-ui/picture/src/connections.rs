@@ -4,7 +4,7 @@
 //! when it departed, which is the arrival's cause.
 
 use crate::builder::Builder;
-use crate::{Fate, Flight, FlightKind};
+use crate::{Flight, FlightKind, TransmissionOutcome};
 use trace::{ConnectionId, EventId, ProcessId, StreamEvent};
 
 /// A connection.
@@ -97,7 +97,7 @@ impl Builder<'_> {
             Some(found) => found.accepted = Some(id),
             None => self.trace_index.moments.push(id),
         }
-        self.finish_connect(id, connection, Fate::Delivered);
+        self.finish_connect(id, connection, TransmissionOutcome::Delivered);
     }
 
     fn refuse(&mut self, id: EventId, connection: ConnectionId) {
@@ -105,14 +105,14 @@ impl Builder<'_> {
             Some(found) => found.end(0, id),
             None => self.trace_index.moments.push(id),
         }
-        self.finish_connect(id, connection, Fate::Refused);
+        self.finish_connect(id, connection, TransmissionOutcome::Refused);
     }
 
     /// The asking for a connection came to its end.
-    fn finish_connect(&mut self, id: EventId, connection: ConnectionId, fate: Fate) {
+    fn finish_connect(&mut self, id: EventId, connection: ConnectionId, outcome: TransmissionOutcome) {
         if let Some(index) = self.pending_connects.remove(&connection) {
             let flight = &mut self.trace_index.flights[index];
-            (flight.ended, flight.fate) = (id, fate);
+            (flight.ended, flight.outcome) = (id, outcome);
         }
     }
 
@@ -120,8 +120,12 @@ impl Builder<'_> {
         let from = self.known(connection).map(|found| found.other(to));
         match (from, self.cause(id)) {
             (Some(from), Some(sent)) => {
-                let flight =
-                    Flight { ended: id, fate: Fate::Delivered, kind, ..Flight::new(0, from, to, sent) };
+                let flight = Flight {
+                    ended: id,
+                    outcome: TransmissionOutcome::Delivered,
+                    kind,
+                    ..Flight::new(0, from, to, sent)
+                };
                 self.trace_index.flights.push(flight);
             }
             _ => self.trace_index.moments.push(id),
@@ -151,7 +155,7 @@ impl Builder<'_> {
         if flew && !self.pending_connects.contains_key(&connection) {
             return self.piece(id, connection, to, FlightKind::Reset);
         }
-        self.finish_connect(id, connection, Fate::TimedOut);
+        self.finish_connect(id, connection, TransmissionOutcome::TimedOut);
         self.trace_index.moments.push(id);
     }
 

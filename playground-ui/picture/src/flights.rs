@@ -5,7 +5,7 @@ use crate::hit::Hit;
 use crate::labels::LabelKind;
 use crate::pen::Pen;
 use crate::scene::StrokeKind;
-use crate::{Fate, Flight, FlightKind, hexadecimal, readable};
+use crate::{Flight, FlightKind, TransmissionOutcome, hexadecimal, readable};
 use trace::{DropReason, EventId, EventKind, Payload, ProcessKind, StreamEvent};
 
 /// The most messages a frame shows; above, every n-th.
@@ -34,7 +34,12 @@ pub fn draw(pen: &mut Pen<'_>) {
     }
     if visible.len() <= NAMED_MAX {
         for flight in &plain {
-            let lost = matches!(flight.fate, Fate::Dropped(_) | Fate::Refused | Fate::TimedOut);
+            let lost = matches!(
+                flight.outcome,
+                TransmissionOutcome::Dropped(_)
+                    | TransmissionOutcome::Refused
+                    | TransmissionOutcome::TimedOut
+            );
             name(pen, flight, if lost { LabelKind::Lost } else { LabelKind::Message });
         }
     }
@@ -42,8 +47,10 @@ pub fn draw(pen: &mut Pen<'_>) {
 
 /// Where the loss of a message or a refusal is drawn, if that is what the event is.
 pub fn cross_of(pen: &Pen<'_>, event: EventId) -> Option<(f64, f64)> {
-    let is_loss =
-        |flight: &&Flight| flight.ended == event && matches!(flight.fate, Fate::Dropped(_) | Fate::Refused);
+    let is_loss = |flight: &&Flight| {
+        flight.ended == event
+            && matches!(flight.outcome, TransmissionOutcome::Dropped(_) | TransmissionOutcome::Refused)
+    };
     pen.trace_index.flights.iter().find(is_loss).map(|flight| ends(pen, flight).1)
 }
 
@@ -62,19 +69,19 @@ fn ends(pen: &Pen<'_>, flight: &Flight) -> ((f64, f64), (f64, f64)) {
     let lane = |process| pen.grid.lane(pen.trace_index.row(process));
     let from = (pen.x(flight.sent), lane(flight.from));
     let mut to = (pen.x(flight.ended), lane(flight.to));
-    match flight.fate {
-        Fate::Delivered | Fate::Altered => {}
+    match flight.outcome {
+        TransmissionOutcome::Delivered | TransmissionOutcome::Altered => {}
         // Lost somewhere on the link: at no end of it.
-        Fate::Dropped(DropReason::Loss | DropReason::Overflow | DropReason::Intercepted) => {
+        TransmissionOutcome::Dropped(DropReason::Loss | DropReason::Overflow | DropReason::Intercepted) => {
             to = (to.0.max(from.0 + 12.0), from.1 + (to.1 - from.1) * LOST_SHARE);
         }
-        Fate::Dropped(DropReason::Cut | DropReason::ReceiverDown | DropReason::Damaged)
-        | Fate::Refused
-        | Fate::TimedOut => {
+        TransmissionOutcome::Dropped(DropReason::Cut | DropReason::ReceiverDown | DropReason::Damaged)
+        | TransmissionOutcome::Refused
+        | TransmissionOutcome::TimedOut => {
             let short = if to.1 > from.1 { -9.0 } else { 9.0 };
             to = (to.0.max(from.0 + 4.0), to.1 + short);
         }
-        Fate::Flying => to = (pen.frame.width + 20.0, to.1),
+        TransmissionOutcome::Flying => to = (pen.frame.width + 20.0, to.1),
     }
     // A message to oneself is a flat line: lift it so that it can be seen and hit.
     if flight.from == flight.to {
@@ -98,20 +105,28 @@ enum Tip {
 
 /// The line of a flight, and how it ends.
 fn arrow_style(pen: &Pen<'_>, flight: &Flight) -> (StrokeKind, Tip) {
-    match (flight.kind, flight.fate) {
-        (_, Fate::Flying) => (StrokeKind::Flying, Tip::None),
-        (_, Fate::Dropped(_) | Fate::TimedOut) => (StrokeKind::Lost, Tip::Cross(StrokeKind::Cross)),
-        (_, Fate::Refused) | (FlightKind::Reset, _) => (StrokeKind::Piece, Tip::Cross(StrokeKind::Break)),
+    match (flight.kind, flight.outcome) {
+        (_, TransmissionOutcome::Flying) => (StrokeKind::Flying, Tip::None),
+        (_, TransmissionOutcome::Dropped(_) | TransmissionOutcome::TimedOut) => {
+            (StrokeKind::Lost, Tip::Cross(StrokeKind::Cross))
+        }
+        (_, TransmissionOutcome::Refused) | (FlightKind::Reset, _) => {
+            (StrokeKind::Piece, Tip::Cross(StrokeKind::Break))
+        }
         (FlightKind::Connect | FlightKind::Bytes, _) => (StrokeKind::Piece, Tip::Head(StrokeKind::PieceHead)),
         (FlightKind::End, _) => (StrokeKind::Piece, Tip::Bar(StrokeKind::PieceHead)),
-        (FlightKind::Message, Fate::Altered) => (StrokeKind::Copy, Tip::Head(StrokeKind::AlteredHead)),
-        (FlightKind::Message, Fate::Delivered) if flight.copy > 0 => {
+        (FlightKind::Message, TransmissionOutcome::Altered) => {
+            (StrokeKind::Copy, Tip::Head(StrokeKind::AlteredHead))
+        }
+        (FlightKind::Message, TransmissionOutcome::Delivered) if flight.copy > 0 => {
             (StrokeKind::Copy, Tip::Head(StrokeKind::MessageHead))
         }
-        (FlightKind::Message, Fate::Delivered) if is_request(pen, flight) => {
+        (FlightKind::Message, TransmissionOutcome::Delivered) if is_request(pen, flight) => {
             (StrokeKind::Request, Tip::Head(StrokeKind::RequestHead))
         }
-        (FlightKind::Message, Fate::Delivered) => (StrokeKind::Message, Tip::Head(StrokeKind::MessageHead)),
+        (FlightKind::Message, TransmissionOutcome::Delivered) => {
+            (StrokeKind::Message, Tip::Head(StrokeKind::MessageHead))
+        }
     }
 }
 

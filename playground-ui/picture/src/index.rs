@@ -73,7 +73,7 @@ pub struct Flight {
     /// Its arrival or loss; the sending itself when the run ended before.
     pub ended: EventId,
     /// What became of it.
-    pub fate: Fate,
+    pub outcome: TransmissionOutcome,
     /// What flies.
     pub kind: FlightKind,
 }
@@ -95,7 +95,7 @@ pub enum FlightKind {
 
 /// What became of what flew.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Fate {
+pub enum TransmissionOutcome {
     /// It arrived as it was sent.
     Delivered,
     /// It arrived, changed by the wire.
@@ -295,6 +295,14 @@ pub const fn sufferer(kind: &FaultKind) -> Option<ProcessId> {
 
 impl Flight {
     pub(crate) const fn new(copy: u32, from: ProcessId, to: ProcessId, sent: EventId) -> Self {
-        Self { copy, from, to, sent, ended: sent, fate: Fate::Flying, kind: FlightKind::Message }
+        Self {
+            copy,
+            from,
+            to,
+            sent,
+            ended: sent,
+            outcome: TransmissionOutcome::Flying,
+            kind: FlightKind::Message,
+        }
     }
 }

@@ -28,7 +28,9 @@ pub use axis::Axis;
 pub use bytes::{hexadecimal, readable};
 pub use connections::Connection;
 pub use cut::{CutShape, shape_of_cut};
-pub use index::{Absence, Away, Fate, Flight, FlightKind, Lane, Operation, PhaseSpan, TraceIndex, sufferer};
+pub use index::{
+    Absence, Away, Flight, FlightKind, Lane, Operation, PhaseSpan, TraceIndex, TransmissionOutcome, sufferer,
+};
 pub use labels::{Label, LabelKind};
 pub use overview::{Overview, overview};
 pub use scene::{

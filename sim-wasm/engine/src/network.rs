@@ -168,7 +168,7 @@ pub(crate) struct Network {
 
 /// What the network decided about a copy when it was sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Fate {
+pub(crate) struct Transit {
     pub at: Time,
     pub lost: bool,
     pub overflows: bool,
@@ -305,14 +305,14 @@ impl Network {
     }
 
     /// What becomes of one copy, cuts and deaths apart. `bytes` measures it, where that matters.
-    pub fn fate(
+    pub fn transit(
         &mut self,
         slot: Slot,
         copy: u32,
         now: Time,
         bytes: impl Fn() -> u64,
         chooser: &mut dyn Chooser,
-    ) -> Fate {
+    ) -> Transit {
         let (leaves, overflows) = self.leave(slot.from, slot.special, now, bytes);
         let mut at = leaves + self.latency_of(slot).sample(chooser, slot.draw(Stream::Latency, copy));
         if let Some(rule) = self.reordering
@@ -327,7 +327,7 @@ impl Network {
             at = at.max(special.last_arrival);
             special.last_arrival = at;
         }
-        Fate { at, lost, overflows }
+        Transit { at, lost, overflows }
     }
 
     /// When a message is on its link at last, behind what its sender and the link were given before; and

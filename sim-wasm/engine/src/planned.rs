@@ -46,12 +46,12 @@ pub(crate) struct Arrival {
     /// The copy's number; a message has few.
     pub copy: u16,
     pub altered: bool,
-    pub fate: Doom,
+    pub outcome: DeliveryOutcome,
 }
 
 /// What was decided about a copy when it was sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Doom {
+pub(crate) enum DeliveryOutcome {
     /// It arrives, if nothing stands in its way by then.
     None,
     /// It is lost by chance.

@@ -1,8 +1,8 @@
 //! Messages: sending, copying, arriving, reading along, standing in the middle.
 
 use crate::director_input::OwnedDirectorInput;
-use crate::network::{Fate, Slot, link_key};
-use crate::planned::{Arrival, Doom, Planned};
+use crate::network::{Slot, Transit, link_key};
+use crate::planned::{Arrival, DeliveryOutcome, Planned};
 use crate::process::{Delivery, Input};
 use crate::watch::Seen;
 use crate::world::World;
@@ -42,13 +42,22 @@ impl World {
             self.let_overhear(message, from, to, &payload, sent);
         }
         let watched = (!self.watches.is_empty()).then(|| Arc::clone(&payload));
-        let doom = if forwarded { Doom::Forwarded } else { Doom::None };
+        let default_outcome = if forwarded { DeliveryOutcome::Forwarded } else { DeliveryOutcome::None };
         let slot = self.slot(from, to);
         if let Some(at) = self.network.plain_arrival(slot, self.now, &mut *self.chooser) {
-            let arrival = Arrival { message, from, to, payload, sent, copy: 0, altered: false, fate: doom };
+            let arrival = Arrival {
+                message,
+                from,
+                to,
+                payload,
+                sent,
+                copy: 0,
+                altered: false,
+                outcome: default_outcome,
+            };
             self.queue.push(at, Planned::Arrive(arrival));
         } else {
-            self.dispatch_all(slot, payload, (message, sent, doom));
+            self.dispatch_all(slot, payload, (message, sent, default_outcome));
         }
         if let Some(payload) = watched {
             self.seen(Seen::Sent { from, to, payload: &payload }, false);
@@ -57,7 +66,7 @@ impl World {
     }
 
     /// Sends every copy that the network makes of a message on its way.
-    fn dispatch_all(&mut self, slot: Slot, payload: Arc<Payload>, of: (MessageId, EventId, Doom)) {
+    fn dispatch_all(&mut self, slot: Slot, payload: Arc<Payload>, of: (MessageId, EventId, DeliveryOutcome)) {
         let message = of.0;
         let copies = self.network.copies(slot, &mut *self.chooser);
         for copy in 1..copies {
@@ -79,17 +88,18 @@ impl World {
         slot: Slot,
         copy: u32,
         payload: Arc<Payload>,
-        (message, sent, doom): (MessageId, EventId, Doom),
+        (message, sent, default_outcome): (MessageId, EventId, DeliveryOutcome),
     ) {
         let (directory, now) = (&self.directory, self.now);
         let line = || directory.line(slot.from, slot.to, &payload);
         let bytes = || line().len() as u64;
-        let Fate { at, lost, overflows } = self.network.fate(slot, copy, now, bytes, &mut *self.chooser);
+        let Transit { at, lost, overflows } =
+            self.network.transit(slot, copy, now, bytes, &mut *self.chooser);
         let altered = self.network.altered(slot, copy, &payload, line, &mut *self.chooser);
-        let fate = match (lost, overflows) {
-            (_, true) => Doom::Overflows,
-            (true, _) => Doom::Lost,
-            _ => doom,
+        let outcome = match (lost, overflows) {
+            (_, true) => DeliveryOutcome::Overflows,
+            (true, _) => DeliveryOutcome::Lost,
+            _ => default_outcome,
         };
         let arrival = Arrival {
             message,
@@ -99,7 +109,7 @@ impl World {
             payload: altered.map_or(payload, Arc::new),
             sent,
             copy: u16::try_from(copy).unwrap_or(u16::MAX),
-            fate,
+            outcome,
         };
         self.queue.push(at, Planned::Arrive(arrival));
     }
@@ -107,11 +117,11 @@ impl World {
     /// A copy is where it should arrive: what keeps it from doing so is found out here.
     pub(crate) fn arrive(&mut self, arrival: Arrival) -> Option<OwnedDirectorInput> {
         let entry = &self.processes[arrival.to.index()];
-        let why = match arrival.fate {
-            Doom::Lost => DropReason::Loss,
-            Doom::Overflows => DropReason::Overflow,
+        let why = match arrival.outcome {
+            DeliveryOutcome::Lost => DropReason::Loss,
+            DeliveryOutcome::Overflows => DropReason::Overflow,
             _ if self.network.is_cut(arrival.from, arrival.to) => DropReason::Cut,
-            Doom::None if self.is_intercepted(&arrival) => return self.intercept(&arrival),
+            DeliveryOutcome::None if self.is_intercepted(&arrival) => return self.intercept(&arrival),
             _ if !entry.is_alive() => DropReason::ReceiverDown,
             _ if entry.is_held_up() || !entry.inbox.is_empty() => {
                 self.hold(arrival.to, Planned::Arrive(arrival));

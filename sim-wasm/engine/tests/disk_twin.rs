@@ -6,8 +6,8 @@ mod support;
 use engine::{Crash, Disk, DiskRules};
 use std::collections::BTreeSet;
 use support::disk::bugs::{BUGS, Bug};
-use support::disk::play::{Fates, play};
-use support::disk::tears::{FATES, Fate, everything, explained, instances};
+use support::disk::play::{TearCounts, play};
+use support::disk::tears::{TEAR_OUTCOMES, TearOutcome, everything, explained, instances};
 
 /// Stories told in each kind of crash; `NETSPLIT_RUNS` makes it more, for a long night.
 const STORIES: u64 = 20_000;
@@ -16,31 +16,31 @@ fn stories() -> u64 {
     std::env::var("NETSPLIT_RUNS").ok().and_then(|runs| runs.parse().ok()).unwrap_or(STORIES)
 }
 
-fn compare_all(crash: Crash) -> Fates {
-    let mut fates = Fates::new();
+fn compare_all(crash: Crash) -> TearCounts {
+    let mut outcomes = TearCounts::new();
     for seed in 0..stories() {
         let seen = play(seed, crash, Bug::None).unwrap_or_else(|error| panic!("{error}"));
-        seen.into_iter().for_each(|(fate, count)| *fates.entry(fate).or_default() += count);
+        seen.into_iter().for_each(|(outcome, count)| *outcomes.entry(outcome).or_default() += count);
     }
-    fates
+    outcomes
 }
 
 #[test]
 fn a_disk_that_loses_is_its_twins_equal() {
-    assert_eq!(compare_all(Crash::Lost), Fates::new(), "nothing tears");
+    assert_eq!(compare_all(Crash::Lost), TearCounts::new(), "nothing tears");
 }
 
 #[test]
 fn a_disk_that_keeps_is_its_twins_equal() {
-    assert_eq!(compare_all(Crash::Kept), Fates::new(), "nothing tears");
+    assert_eq!(compare_all(Crash::Kept), TearCounts::new(), "nothing tears");
 }
 
 #[test]
 fn a_disk_that_tears_is_its_twins_equal_and_tears_in_every_way() {
-    let fates = compare_all(Crash::Torn);
-    for fate in FATES {
-        let count = fates.get(&fate).copied().unwrap_or(0);
-        assert!(count >= stories() / 50, "{fate:?} came {count} times: {fates:?}");
+    let outcomes = compare_all(Crash::Torn);
+    for outcome in TEAR_OUTCOMES {
+        let count = outcomes.get(&outcome).copied().unwrap_or(0);
+        assert!(count >= stories() / 50, "{outcome:?} came {count} times: {outcomes:?}");
     }
 }
 
@@ -70,7 +70,7 @@ fn what_a_crash_cannot_leave_is_refused() {
         assert_eq!(explained(old, new, 4, left), None, "{left:?}");
     }
     let noise = explained(old, new, 4, b"aaaaBBBBCCcC").unwrap();
-    assert_eq!(noise, [Fate::SectorNew, Fate::Noise].into());
+    assert_eq!(noise, [TearOutcome::SectorNew, TearOutcome::Noise].into());
     // The sector in which the new end begins is not half of the one and half of the other.
     assert!(explained(b"aaaabb", b"aaaaBBCC", 4, b"aaaaBBCC").is_some());
     assert_eq!(explained(b"aaaabb", b"aaaaBBCC", 4, b"aaaabbC"), None);

@@ -273,9 +273,9 @@ fn strike(dice: &mut Dice, world: &mut World, cast: &Cast) {
         4 => _ = world.cut(Links::from([(front, cast.ledger)])),
         5 | 6 => world.mend_network(),
         7 => {
-            let fate = [Crash::Lost, Crash::Kept, Crash::Torn][dice.roll(3) as usize];
+            let crash_mode = [Crash::Lost, Crash::Kept, Crash::Torn][dice.roll(3) as usize];
             world.change_disk(cast.ledger, |rules| {
-                rules.crash = fate;
+                rules.crash = crash_mode;
                 rules.sector = 8;
                 rules.sync_time = Time::from_ms(5);
             });

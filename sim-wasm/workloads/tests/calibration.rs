@@ -8,7 +8,7 @@ use engine::{Latency, Process};
 use support::cluster::{LoadedCluster, Run};
 use support::flood::{Flood, Forwarding};
 use support::receiver::{CLIENT, Receiver};
-use support::set_full::{entries, fates, quantiles};
+use support::set_full::{entries, quantiles, stabilities};
 use trace::{Time, Value};
 use workloads::{Kind, Pace, Plan, Rate, Turns};
 
@@ -190,9 +190,9 @@ fn measured(
         engine.world.keep_events(false);
         engine.run();
         let load = engine.director.load.expect("a run begins its load");
-        let fates = fates(&entries(load.operations()));
+        let outcomes = stabilities(&entries(load.operations()));
         assert_eq!(load.operations().iter().filter(|operation| operation.kind == Kind::Final).count(), 25);
-        quantiles(&fates)
+        quantiles(&outcomes)
     };
     (0..seeds).map(of_seed).collect()
 }

@@ -36,19 +36,19 @@ fn conversation() -> Trace {
     ])
 }
 
-fn flights(trace: &Trace) -> Vec<(FlightKind, u32, u32, Fate)> {
+fn flights(trace: &Trace) -> Vec<(FlightKind, u32, u32, TransmissionOutcome)> {
     let flights = TraceIndex::of(trace).flights;
-    flights.iter().map(|flight| (flight.kind, flight.sent.0, flight.ended.0, flight.fate)).collect()
+    flights.iter().map(|flight| (flight.kind, flight.sent.0, flight.ended.0, flight.outcome)).collect()
 }
 
 #[test]
 fn every_piece_flies_from_what_its_sender_was_handling_to_its_arrival() {
     let wanted = [
-        (FlightKind::Connect, 0, 1, Fate::Delivered),
-        (FlightKind::Bytes, 2, 3, Fate::Delivered),
-        (FlightKind::End, 2, 4, Fate::Delivered),
-        (FlightKind::Bytes, 5, 6, Fate::Delivered),
-        (FlightKind::End, 5, 7, Fate::Delivered),
+        (FlightKind::Connect, 0, 1, TransmissionOutcome::Delivered),
+        (FlightKind::Bytes, 2, 3, TransmissionOutcome::Delivered),
+        (FlightKind::End, 2, 4, TransmissionOutcome::Delivered),
+        (FlightKind::Bytes, 5, 6, TransmissionOutcome::Delivered),
+        (FlightKind::End, 5, 7, TransmissionOutcome::Delivered),
     ];
     assert_eq!(flights(&conversation()), wanted);
     let ends: Vec<_> =
@@ -110,7 +110,7 @@ fn a_refusal_is_a_cross_where_it_was_said() {
     let story = vec![(0, connect()), (40, event(StreamEvent::Refuse)), (100, timer(N1))];
     let trace = run(story);
     let trace_index = TraceIndex::of(&trace);
-    assert_eq!(flights(&trace), [(FlightKind::Connect, 0, 1, Fate::Refused)]);
+    assert_eq!(flights(&trace), [(FlightKind::Connect, 0, 1, TransmissionOutcome::Refused)]);
     assert_eq!(trace_index.connections[0].ended, [Some(EventId(1)), None]);
     assert_eq!(trace_index.who(&trace, EventId(1)), Some(N2), "the one who was asked says no");
     let scene = whole(&trace, Some(1), &[]);
@@ -122,7 +122,7 @@ fn a_refusal_is_a_cross_where_it_was_said() {
 fn who_is_never_answered_gives_up() {
     let story = vec![(0, connect()), (90, event(StreamEvent::Reset { to: N1 })), (100, timer(N1))];
     let trace = run(story);
-    assert_eq!(flights(&trace), [(FlightKind::Connect, 0, 1, Fate::TimedOut)]);
+    assert_eq!(flights(&trace), [(FlightKind::Connect, 0, 1, TransmissionOutcome::TimedOut)]);
     let scene = whole(&trace, None, &[]);
     assert!(!data(&scene, StrokeKind::Lost).is_empty() && !data(&scene, StrokeKind::Cross).is_empty());
     let y = scene.lanes[1].y;
@@ -133,7 +133,7 @@ fn who_is_never_answered_gives_up() {
 #[test]
 fn asking_without_an_answer_flies_to_the_end_of_the_run() {
     let trace = run(vec![(0, connect()), (100, timer(N1))]);
-    assert_eq!(flights(&trace), [(FlightKind::Connect, 0, 0, Fate::Flying)]);
+    assert_eq!(flights(&trace), [(FlightKind::Connect, 0, 0, TransmissionOutcome::Flying)]);
     assert!(!data(&whole(&trace, None, &[]), StrokeKind::Flying).is_empty());
 }
 
@@ -151,7 +151,7 @@ fn broken_by(process: ProcessId) -> Trace {
 #[test]
 fn a_reset_from_the_other_side_flies_and_ends_both_ends() {
     let trace = broken_by(N2);
-    assert_eq!(flights(&trace)[1], (FlightKind::Reset, 2, 3, Fate::Delivered));
+    assert_eq!(flights(&trace)[1], (FlightKind::Reset, 2, 3, TransmissionOutcome::Delivered));
     assert_eq!(TraceIndex::of(&trace).connections[0].ended, [Some(EventId(3)); 2]);
     assert!(!data(&whole(&trace, None, &[]), StrokeKind::Break).is_empty());
 }

@@ -4,7 +4,7 @@ mod connections;
 mod faults;
 mod machines;
 
-use picture::{Axis, Fate, Frame, Scene, StrokeKind, TraceIndex, View, draw, overview};
+use picture::{Axis, Frame, Scene, StrokeKind, TraceIndex, TransmissionOutcome, View, draw, overview};
 use std::sync::Arc;
 use trace::{
     DropReason, Event, EventId, EventKind, FaultId, FaultKind, MessageId, OpId, OpOutcome, Payload, Phase,
@@ -139,7 +139,7 @@ fn each_copy_flies_by_itself() {
     let flights = TraceIndex::of(&trace).flights;
     let ways: Vec<_> = flights.iter().map(|flight| (flight.copy, flight.sent.0, flight.ended.0)).collect();
     assert_eq!(ways, [(0, 0, 3), (1, 1, 2)]);
-    assert!(flights.iter().all(|flight| flight.fate == Fate::Delivered && flight.to == N2));
+    assert!(flights.iter().all(|flight| flight.outcome == TransmissionOutcome::Delivered && flight.to == N2));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Orders of versions that an author tells: the settings `versions` and `transaction_order`.
 
-use super::reading::{Fate, Transactions};
+use super::reading::{TransactionStatus, Transactions};
 use super::versions::{Touch, VersionConstraint, VersionId, Versions};
 use crate::verdict::Malformed;
 use std::collections::BTreeMap;
@@ -50,7 +50,7 @@ pub fn parse_version_orders(
         }
         let is_left_out = |(index, _): &(u32, _)| !writes.contains(index);
         let missing = (0_u32..).zip(&all.written).filter(is_left_out).find(|(_, (version, write))| {
-            version.key == key && write.is_last && all.fate(write.by) == Fate::Committed
+            version.key == key && write.is_last && all.status(write.by) == TransactionStatus::Committed
         });
         if let Some((write, _)) = missing {
             return Err(Malformed::whole(format!(

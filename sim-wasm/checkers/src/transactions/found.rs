@@ -96,8 +96,8 @@ impl Transactions<'_> {
             let micro_ops: Vec<String> =
                 self.micro_ops_of(by).iter().map(|micro_op| self.describe_micro_op(micro_op)).collect();
             let operation = self.operation(by);
-            let fate = if operation.is_failed() { ", which failed" } else { "" };
-            format!("T{number} is {}{fate}: {}.", self.history.describe(operation), micro_ops.join(", "))
+            let status = if operation.is_failed() { ", which failed" } else { "" };
+            format!("T{number} is {}{status}: {}.", self.history.describe(operation), micro_ops.join(", "))
         });
         lines.collect::<Vec<_>>().join("\n")
     }

@@ -5,7 +5,7 @@ use super::cycles::{Cycle, Search};
 use super::found::Found;
 use super::graph::{Graph, Relation};
 use super::models::{self, Names, SUFFIXES};
-use super::reading::{Fate, Transactions};
+use super::reading::{TransactionStatus, Transactions};
 use crate::budget::Budget;
 use crate::verdict::{Anomaly, Failure, Finding, Malformed, Verdict};
 use crate::words::listed;
@@ -152,11 +152,14 @@ pub fn judge(
 
 /// The order of processes, or of real time.
 fn link_time(all: &Transactions<'_>, time: Option<Relation>, graph: &mut Graph) {
-    let committed = || (0_u32..).zip(&all.all).filter(|(_, transaction)| transaction.fate == Fate::Committed);
+    let committed = || {
+        (0_u32..).zip(&all.all).filter(|(_, transaction)| transaction.status == TransactionStatus::Committed)
+    };
     match time {
         Some(Relation::Realtime) => {
-            let happened =
-                (0_u32..).zip(&all.all).filter(|(_, transaction)| transaction.fate != Fate::Aborted);
+            let happened = (0_u32..)
+                .zip(&all.all)
+                .filter(|(_, transaction)| transaction.status != TransactionStatus::Aborted);
             let mut calls: Vec<(u32, u32)> =
                 happened.map(|(by, _)| (all.operation(by).called.0, by)).collect();
             let returned = |by: u32| all.operation(by).returned.map(|location| (location.0, by));
@@ -285,7 +288,7 @@ impl Judging<'_> {
         } else {
             Verdict::Pass
         };
-        let count = |fate| Value::Int(i64::try_from(self.all.count(fate)).unwrap_or(i64::MAX));
+        let count = |status| Value::Int(i64::try_from(self.all.count(status)).unwrap_or(i64::MAX));
         let cases = |name: &String| Value::Int(i64::try_from(self.found.cases(name).0).unwrap_or(i64::MAX));
         let also: Names = all.difference(&reported).cloned().collect();
         Finding::of(verdict)
@@ -293,9 +296,9 @@ impl Judging<'_> {
             .with("not", words(&not))
             .with("anomalies", Value::Map(reported.iter().map(|name| (name.clone(), cases(name))).collect()))
             .with("also", words(&also))
-            .with("transactions", count(Fate::Committed))
-            .with("open", count(Fate::Open))
-            .with("aborted", count(Fate::Aborted))
+            .with("transactions", count(TransactionStatus::Committed))
+            .with("open", count(TransactionStatus::Open))
+            .with("aborted", count(TransactionStatus::Aborted))
     }
 
     fn unknown(&self, reported: &Names, is_untimed: bool) -> Option<String> {

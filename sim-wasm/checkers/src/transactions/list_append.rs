@@ -4,7 +4,7 @@ use super::found::{Found, shown, shown_list};
 use super::graph::{Graph, Relation};
 use super::judge::{self, Dependencies, Request};
 use super::orders::{KeyOrder, Orders, UNREAD};
-use super::reading::{Action, Fate, ListRead, Micro, Transactions, Writes, items};
+use super::reading::{Action, ListRead, Micro, TransactionStatus, Transactions, Writes, items};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, Malformed};
@@ -83,7 +83,7 @@ impl<'a> Lists<'a> {
             self.link(number, key, graph);
         }
         for (by, transaction) in (0_u32..).zip(&self.all.all) {
-            if transaction.fate == Fate::Committed {
+            if transaction.status == TransactionStatus::Committed {
                 self.within(by, found);
             }
         }
@@ -94,7 +94,7 @@ impl<'a> Lists<'a> {
     }
 
     fn is_aborted(&self, write: u32) -> bool {
-        self.all.fate(self.by(write)) == Fate::Aborted
+        self.all.status(self.by(write)) == TransactionStatus::Aborted
     }
 
     /// What the order of a key shows by itself.
@@ -105,9 +105,9 @@ impl<'a> Lists<'a> {
         }
         let mut aborted: Option<u32> = None;
         for write in key.order.iter().flatten().copied() {
-            match (self.all.fate(self.by(write)), aborted) {
-                (Fate::Aborted, None) => aborted = Some(write),
-                (Fate::Committed, Some(before)) => {
+            match (self.all.status(self.by(write)), aborted) {
+                (TransactionStatus::Aborted, None) => aborted = Some(write),
+                (TransactionStatus::Committed, Some(before)) => {
                     let (one, other) = (self.by(before), self.by(write));
                     found.add("dirty-update", &[one, other], || self.dirty_update(number, before, write));
                     aborted = None;

@@ -1,7 +1,7 @@
 //! The orders in which elements were appended to lists, as the reads show them: a list only grows at its end, so each read
 //! is the beginning of every longer one.
 
-use super::reading::{Fate, ListRead, Transactions};
+use super::reading::{ListRead, TransactionStatus, Transactions};
 use trace::Value;
 
 /// What is known of one key.
@@ -42,7 +42,7 @@ impl<'a> Orders<'a> {
             key.settle(number, all, &mut places);
         }
         for (index, (version, write)) in (0_u32..).zip(&all.written) {
-            if places[index as usize] == UNREAD && all.fate(write.by) != Fate::Aborted {
+            if places[index as usize] == UNREAD && all.status(write.by) != TransactionStatus::Aborted {
                 keys[version.key as usize].unread.push(index);
             }
         }

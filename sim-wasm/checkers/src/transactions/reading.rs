@@ -33,7 +33,7 @@ impl Writes {
 
 /// What became of a transaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Fate {
+pub enum TransactionStatus {
     /// It committed.
     Committed,
     /// Nobody knows.
@@ -46,7 +46,7 @@ pub enum Fate {
 #[derive(Debug, Clone)]
 pub struct Transaction {
     /// What became of it.
-    pub fate: Fate,
+    pub status: TransactionStatus,
     /// Its micro-operations: a range of [`Transactions::micros`].
     pub micros: Range<usize>,
 }
@@ -170,20 +170,20 @@ impl<'a> Transactions<'a> {
         let first = self.micros.len();
         let by = u32::try_from(self.all.len())
             .map_err(|_| malformed("there are too many transactions".to_owned()))?;
-        let (fate, response) = match validated_response(operation, request, self.writes) {
-            Ok(Some(response)) => (Fate::Committed, Some(response)),
-            Ok(None) => (fate(operation), None),
+        let (status, response) = match validated_response(operation, request, self.writes) {
+            Ok(Some(response)) => (TransactionStatus::Committed, Some(response)),
+            Ok(None) => (status_of(operation), None),
             Err(message) => {
                 self.misfits.push((by, message));
                 // It said that it committed, but what it read cannot be known: only its writes count.
-                (Fate::Open, None)
+                (TransactionStatus::Open, None)
             }
         };
         for (index, micro_op) in request.iter().enumerate() {
             let reply = response.and_then(|response| response.get(index)).and_then(third);
             self.add_micro_op(micro_op, reply, by, first, operation.called)?;
         }
-        self.all.push(Transaction { fate, micros: first..self.micros.len() });
+        self.all.push(Transaction { status, micros: first..self.micros.len() });
         Ok(())
     }
 
@@ -305,22 +305,22 @@ impl<'a> Transactions<'a> {
 
     /// What became of a transaction.
     #[must_use]
-    pub fn fate(&self, by: u32) -> Fate {
-        self.all[by as usize].fate
+    pub fn status(&self, by: u32) -> TransactionStatus {
+        self.all[by as usize].status
     }
 
     /// How many came to this.
     #[must_use]
-    pub fn count(&self, fate: Fate) -> usize {
-        self.all.iter().filter(|transaction| transaction.fate == fate).count()
+    pub fn count(&self, status: TransactionStatus) -> usize {
+        self.all.iter().filter(|transaction| transaction.status == status).count()
     }
 }
 
-fn fate(operation: &Operation) -> Fate {
+fn status_of(operation: &Operation) -> TransactionStatus {
     match operation.completion {
-        Completion::Ok(_) => Fate::Committed,
-        Completion::Failed { .. } => Fate::Aborted,
-        Completion::Open => Fate::Open,
+        Completion::Ok(_) => TransactionStatus::Committed,
+        Completion::Failed { .. } => TransactionStatus::Aborted,
+        Completion::Open => TransactionStatus::Open,
     }
 }
 

@@ -4,7 +4,7 @@ use super::declared_versions::{chain, ordered, parse_version_orders};
 use super::found::Found;
 use super::graph::{Adjacent, Graph, Relation};
 use super::judge::{self, Dependencies, Request};
-use super::reading::{Action, Fate, INITIAL, Transactions, Writes};
+use super::reading::{Action, INITIAL, TransactionStatus, Transactions, Writes};
 use super::versions::{Circle, Source, Touch, VersionConstraint, VersionId, Versions};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
@@ -143,7 +143,7 @@ impl Registers<'_> {
 
     fn check_reads(&self, found: &mut Found) {
         for (by, transaction) in (0_u32..).zip(&self.all.all) {
-            if transaction.fate == Fate::Committed {
+            if transaction.status == TransactionStatus::Committed {
                 self.within(by, found);
             }
         }
@@ -197,7 +197,7 @@ impl Registers<'_> {
             }
             return;
         }
-        if self.all.fate(writer.by) == Fate::Aborted {
+        if self.all.status(writer.by) == TransactionStatus::Aborted {
             found.add("G1a", &[by, writer.by], || {
                 format!("T1 read {read} from {}. T2 wrote this value, but T2 failed.", name())
             });
@@ -213,7 +213,8 @@ impl Registers<'_> {
 
     fn lost_updates(&self, key: u32, touches: &[Touch], found: &mut Found) {
         let mut updates: BTreeMap<VersionId, Vec<u32>> = BTreeMap::new();
-        for touch in touches.iter().filter(|touch| self.all.fate(touch.by) == Fate::Committed) {
+        for touch in touches.iter().filter(|touch| self.all.status(touch.by) == TransactionStatus::Committed)
+        {
             if let (Some(read), Some(_)) = (touch.read, touch.write) {
                 updates.entry(read).or_default().push(touch.by);
             }

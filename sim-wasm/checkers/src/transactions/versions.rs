@@ -2,7 +2,7 @@
 //! must come from elsewhere: from what the store tells, or from what is assumed about it.
 
 use super::graph::Adjacent;
-use super::reading::{Action, Fate, INITIAL, Transactions};
+use super::reading::{Action, INITIAL, TransactionStatus, Transactions};
 use indexmap::IndexSet;
 use rustc_hash::FxBuildHasher;
 use std::collections::{BTreeMap, BTreeSet};
@@ -106,7 +106,7 @@ impl<'a> Versions<'a> {
             before: Vec::new(),
         };
         for by in 0..u32::try_from(all.all.len()).unwrap_or(u32::MAX) {
-            if all.fate(by) != Fate::Aborted {
+            if all.status(by) != TransactionStatus::Aborted {
                 versions.touch(by);
             }
         }
@@ -215,7 +215,8 @@ impl<'a> Versions<'a> {
     pub fn sequential(&self) -> Vec<VersionConstraint> {
         let mut constraints = Vec::new();
         let mut last: BTreeMap<(u32, u32), VersionId> = BTreeMap::new();
-        for (key, touch) in self.all_touches().filter(|(_, touch)| self.all.fate(touch.by) == Fate::Committed)
+        for (key, touch) in
+            self.all_touches().filter(|(_, touch)| self.all.status(touch.by) == TransactionStatus::Committed)
         {
             let place = (self.all.operation(touch.by).process, key);
             let (Some(first), Some(end)) = (touch.read.or(touch.write), touch.write.or(touch.read)) else {
@@ -238,7 +239,8 @@ impl<'a> Versions<'a> {
             for touch in touches {
                 let operation = self.all.operation(touch.by);
                 events.push((operation.called.0, false, touch));
-                let returned = operation.returned.filter(|_| self.all.fate(touch.by) == Fate::Committed);
+                let returned =
+                    operation.returned.filter(|_| self.all.status(touch.by) == TransactionStatus::Committed);
                 events.extend(returned.map(|location| (location.0, true, touch)));
             }
             // A call at the moment of a return is not after it.

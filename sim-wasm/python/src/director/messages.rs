@@ -68,12 +68,12 @@ pub fn list(notes: &Recorder, directory: &Directory, filter: &Filter) -> MontyOb
         if filter.kind.is_some() && filter.kind.as_deref() != kind {
             continue;
         }
-        let fate = &copies[message];
+        let outcomes = &copies[message];
         let sent = EventId(u32::try_from(index).unwrap_or(u32::MAX));
         let mut events = vec![number(sent)];
-        events.extend(fate.delivered.iter().map(|(_, event, _)| number(*event)));
-        events.extend(fate.dropped.iter().map(|(_, event, _)| number(*event)));
-        let settled = fate.delivered.len() + fate.dropped.len();
+        events.extend(outcomes.delivered.iter().map(|(_, event, _)| number(*event)));
+        events.extend(outcomes.dropped.iter().map(|(_, event, _)| number(*event)));
+        let settled = outcomes.delivered.len() + outcomes.dropped.len();
         found.push(dict([
             ("id", MontyObject::int(i64::from(message.0))),
             ("src", name(*from)),
@@ -84,9 +84,9 @@ pub fn list(notes: &Recorder, directory: &Directory, filter: &Filter) -> MontyOb
             ("sent_at", in_ms(event.at)),
             ("event", number(sent)),
             ("cause", event.cause.map_or_else(MontyObject::none, number)),
-            ("delivered", MontyObject::list(fate.delivered.iter().map(arrival))),
-            ("dropped", MontyObject::list(fate.dropped.iter().map(loss))),
-            ("in_flight", MontyObject::int(i64::from(fate.made) - settled as i64)),
+            ("delivered", MontyObject::list(outcomes.delivered.iter().map(arrival))),
+            ("dropped", MontyObject::list(outcomes.dropped.iter().map(loss))),
+            ("in_flight", MontyObject::int(i64::from(outcomes.made) - settled as i64)),
             ("events", MontyObject::list(events)),
         ]));
     }

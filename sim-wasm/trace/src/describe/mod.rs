@@ -58,7 +58,7 @@ impl EventText<'_> {
             }
             EventKind::Deliver { message, altered: Some(text), .. } => self.damaged(*message, text, event),
             EventKind::Drop { message, why, .. } => {
-                format!("{}: {}", self.fate(*why, *message, event), self.message(*message, event))
+                format!("{}: {}", self.drop_reason(*why, *message, event), self.message(*message, event))
             }
             EventKind::Timer { process } => format!("a timer fires on {}", self.name(*process)),
             EventKind::Disk { process, op, file, bytes } => {
@@ -128,7 +128,7 @@ impl EventText<'_> {
         }
     }
 
-    fn fate(&self, why: DropReason, message: MessageId, event: &Event) -> String {
+    fn drop_reason(&self, why: DropReason, message: MessageId, event: &Event) -> String {
         match why {
             DropReason::Loss => "lost".to_owned(),
             DropReason::Cut => "blocked by a network partition".to_owned(),

@@ -21,7 +21,7 @@ pub enum What {
 
 /// What became of an element.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Fate {
+pub enum Stability {
     /// In every read that began late enough; so many milliseconds after it was known.
     Stable(u64),
     /// Known, and absent from the last reads.
@@ -60,7 +60,7 @@ struct Element {
 }
 
 /// What became of each element.
-pub fn fates(entries: &[Entry]) -> BTreeMap<i64, Fate> {
+pub fn stabilities(entries: &[Entry]) -> BTreeMap<i64, Stability> {
     let mut events: Vec<(EventId, bool, &Entry)> = Vec::new();
     for entry in entries {
         events.push((entry.invoked.0, false, entry));
@@ -83,7 +83,7 @@ pub fn fates(entries: &[Entry]) -> BTreeMap<i64, Fate> {
             }
         }
     }
-    elements.into_iter().map(|(element, state)| (element, state.fate())).collect()
+    elements.into_iter().map(|(element, state)| (element, state.stability())).collect()
 }
 
 impl Element {
@@ -95,24 +95,24 @@ impl Element {
         }
     }
 
-    fn fate(self) -> Fate {
+    fn stability(self) -> Stability {
         let known_before = |absent: (EventId, Time)| self.known.is_some_and(|known| known.0 < absent.0);
         match (self.present, self.absent) {
-            (Some(_), None) => Fate::Stable(0),
+            (Some(_), None) => Stability::Stable(0),
             (Some(present), Some(absent)) if absent.0 < present.0 => {
                 let known = self.known.expect("a read that has it makes it known").1;
-                Fate::Stable(absent.1.since(known).as_ms())
+                Stability::Stable(absent.1.since(known).as_ms())
             }
-            (_, Some(absent)) if known_before(absent) => Fate::Lost,
-            _ => Fate::NeverRead,
+            (_, Some(absent)) if known_before(absent) => Stability::Lost,
+            _ => Stability::NeverRead,
         }
     }
 }
 
 /// Maelstrom's quantiles of the stable latencies, in milliseconds: 0.5, 0.95, 0.99 and 1.
-pub fn quantiles(fates: &BTreeMap<i64, Fate>) -> [u64; 4] {
-    let stable = |fate: &Fate| if let Fate::Stable(ms) = fate { Some(*ms) } else { None };
-    let mut latencies: Vec<u64> = fates.values().filter_map(stable).collect();
+pub fn quantiles(stabilities: &BTreeMap<i64, Stability>) -> [u64; 4] {
+    let stable = |stability: &Stability| if let Stability::Stable(ms) = stability { Some(*ms) } else { None };
+    let mut latencies: Vec<u64> = stabilities.values().filter_map(stable).collect();
     latencies.sort_unstable();
     assert!(!latencies.is_empty(), "nothing was stable");
     [50, 95, 99, 100].map(|percent| latencies[(latencies.len() * percent / 100).min(latencies.len() - 1)])
@@ -152,21 +152,21 @@ mod tests {
             read(80, 81, &[0, 1]),
             read(90, 91, &[0, 1, 2]),
         ];
-        let fates = fates(&history);
-        assert_eq!(fates[&0], Fate::Stable(0));
-        assert_eq!(fates[&1], Fate::Stable(29));
-        assert_eq!(fates[&2], Fate::Stable(64));
+        let stabilities = stabilities(&history);
+        assert_eq!(stabilities[&0], Stability::Stable(0));
+        assert_eq!(stabilities[&1], Stability::Stable(29));
+        assert_eq!(stabilities[&2], Stability::Stable(64));
         // Never known, so its absence means nothing; known and never seen.
-        assert_eq!(fates[&3], Fate::NeverRead);
-        assert_eq!(fates[&4], Fate::Lost);
+        assert_eq!(stabilities[&3], Stability::NeverRead);
+        assert_eq!(stabilities[&4], Stability::Lost);
         // Of 0, 29, 64: the median is the second, the rest the last.
-        assert_eq!(quantiles(&fates), [29, 64, 64, 64]);
+        assert_eq!(quantiles(&stabilities), [29, 64, 64, 64]);
     }
 
     #[test]
     fn the_reads_own_beginning_decides_not_its_end() {
         // The read that misses begins first and ends last.
         let history = [add(1, Some(2), 0), read(3, 20, &[]), read(10, 11, &[0])];
-        assert_eq!(fates(&history)[&0], Fate::Stable(1));
+        assert_eq!(stabilities(&history)[&0], Stability::Stable(1));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::super::words::{int, list, response_location, several, sorted};
 use super::Sets;
-use super::seen::{Fate, Outcome, Seen, Unexpected};
+use super::seen::{ElementStatus, Outcome, Seen, Unexpected};
 use crate::history::Operation;
 use crate::verdict::{Finding, Location};
 use crate::words::{capital, on, times};
@@ -15,21 +15,23 @@ const WORST_MAX: usize = 8;
 const QUANTILES: [(&str, usize); 5] = [("0", 0), ("0.5", 50), ("0.95", 95), ("0.99", 99), ("1", 100)];
 
 /// Elements by number, with what became of each.
-type Fates<'a> = Vec<(u32, Fate<'a>)>;
+type ElementStatuses<'a> = Vec<(u32, ElementStatus<'a>)>;
 
 pub(super) fn finding(sets: &Sets<'_>, seen: &Seen<'_>) -> Finding {
-    let of = |outcome| -> Fates<'_> {
-        seen.fates.iter().filter(|(_, fate)| fate.outcome == outcome).copied().collect()
+    let of = |outcome| -> ElementStatuses<'_> {
+        seen.statuses.iter().filter(|(_, status)| status.outcome == outcome).copied().collect()
     };
     let (stable, lost, never_read) = (of(Outcome::Stable), of(Outcome::Lost), of(Outcome::NeverRead));
     let finding = verdict(sets, seen, &stable, &lost);
-    let mut stale: Fates<'_> = stable.iter().filter(|(_, fate)| fate.stable_latency() > 0).copied().collect();
-    stale.sort_by_key(|(number, fate)| (u64::MAX - fate.stable_latency(), *number));
-    let elements = |fates: &Fates<'_>| list(&sets.sorted(fates.iter().map(|(number, _)| *number)));
-    let worst = stale.iter().take(WORST_MAX).map(|(number, fate)| described(sets, *number, fate));
+    let mut stale: ElementStatuses<'_> =
+        stable.iter().filter(|(_, status)| status.stable_latency() > 0).copied().collect();
+    stale.sort_by_key(|(number, status)| (u64::MAX - status.stable_latency(), *number));
+    let elements =
+        |statuses: &ElementStatuses<'_>| list(&sets.sorted(statuses.iter().map(|(number, _)| *number)));
+    let worst = stale.iter().take(WORST_MAX).map(|(number, status)| described(sets, *number, status));
     let unexpected = sets.sorted(seen.unexpected.iter().map(|(number, ..)| *number));
     finding
-        .with("attempt_count", int(seen.fates.len()))
+        .with("attempt_count", int(seen.statuses.len()))
         .with("stable_count", int(stable.len()))
         .with("lost_count", int(lost.len()))
         .with("lost", elements(&lost))
@@ -38,15 +40,20 @@ pub(super) fn finding(sets: &Sets<'_>, seen: &Seen<'_>) -> Finding {
         .with("stale_count", int(stale.len()))
         .with("stale", elements(&stale))
         .with("worst_stale", Value::List(worst.collect()))
-        .with("stable_latencies", quantiles(stable.iter().map(|(_, fate)| fate.stable_latency())))
-        .with("lost_latencies", quantiles(lost.iter().map(|(_, fate)| fate.lost_latency())))
+        .with("stable_latencies", quantiles(stable.iter().map(|(_, status)| status.stable_latency())))
+        .with("lost_latencies", quantiles(lost.iter().map(|(_, status)| status.lost_latency())))
         .with("duplicated_count", int(sets.repeated.len()))
         .with("duplicated", repeated(sets))
         .with("unexpected_count", int(unexpected.len()))
         .with("unexpected", list(&unexpected))
 }
 
-fn verdict(sets: &Sets<'_>, seen: &Seen<'_>, stable: &Fates<'_>, lost: &Fates<'_>) -> Finding {
+fn verdict(
+    sets: &Sets<'_>,
+    seen: &Seen<'_>,
+    stable: &ElementStatuses<'_>,
+    lost: &ElementStatuses<'_>,
+) -> Finding {
     let is_timed = sets.history.is_timed;
     let loss = lost.first().filter(|_| is_timed).map(|first| sets.lost(first, lost));
     let repeated = sets.repeated.first().map(|first| sets.repeats(first));
@@ -76,12 +83,12 @@ fn verdict(sets: &Sets<'_>, seen: &Seen<'_>, stable: &Fates<'_>, lost: &Fates<'_
 }
 
 /// An element that took long to be seen by all.
-fn described(sets: &Sets<'_>, number: u32, fate: &Fate<'_>) -> Value {
-    let absent_at = fate.absent.map_or(0, |read| read.called_at.as_ms());
+fn described(sets: &Sets<'_>, number: u32, status: &ElementStatus<'_>) -> Value {
+    let absent_at = status.absent.map_or(0, |read| read.called_at.as_ms());
     Value::map([
         ("element", sets.values.value(number).clone()),
-        ("stable_latency", int(fate.stable_latency())),
-        ("known_at", int(fate.known_at().as_ms())),
+        ("stable_latency", int(status.stable_latency())),
+        ("known_at", int(status.known_at().as_ms())),
         ("last_absent_at", int(absent_at)),
     ])
 }
@@ -107,14 +114,18 @@ impl Sets<'_> {
 
     /// `Message 3 is lost: c1's broadcast on n1 was acknowledged at 2 ms, but c2's read on n2 (8 to 9 ms) doesn't contain
     /// it.`, the last read that did, and how many are lost.
-    fn lost(&self, (number, fate): &(u32, Fate<'_>), lost: &Fates<'_>) -> (String, Vec<Location>) {
+    fn lost(
+        &self,
+        (number, status): &(u32, ElementStatus<'_>),
+        lost: &ElementStatuses<'_>,
+    ) -> (String, Vec<Location>) {
         let (history, what) = (self.history, self.names.element);
         let element = self.values.value(*number);
-        let known = fate.known.map_or_else(String::new, |known| self.known(known));
-        let absent = fate.absent.map_or_else(String::new, |read| history.describe(read));
-        let last = match fate.present {
+        let known = status.known.map_or_else(String::new, |known| self.known(known));
+        let absent = status.absent.map_or_else(String::new, |read| history.describe(read));
+        let last = match status.present {
             None => " No read ever contained it.".to_owned(),
-            Some(read) if fate.known.is_some_and(|known| std::ptr::eq(known, read)) => String::new(),
+            Some(read) if status.known.is_some_and(|known| std::ptr::eq(known, read)) => String::new(),
             Some(read) => format!(" The last read that contained it was {}.", history.describe(read)),
         };
         let all = if lost.len() == 1 {
@@ -123,8 +134,8 @@ impl Sets<'_> {
             let elements = self.sorted(lost.iter().map(|(number, _)| *number));
             format!(" In total, {} {what}s are lost: {}.", lost.len(), several(elements.into_iter()))
         };
-        let before = [fate.known, fate.present].into_iter().flatten().map(response_location);
-        let locations = before.chain(fate.absent.into_iter().flat_map(Operation::locations));
+        let before = [status.known, status.present].into_iter().flatten().map(response_location);
+        let locations = before.chain(status.absent.into_iter().flat_map(Operation::locations));
         let what = capital(what);
         let reason =
             format!("{what} {element} is lost: {known}, but {absent} doesn't contain it.{last}{all}");

@@ -9,7 +9,7 @@ use trace::Time;
 /// What became of all elements, by their numbers.
 pub(super) struct Seen<'a> {
     /// Of those that somebody tried to add: what became of each.
-    pub fates: Vec<(u32, Fate<'a>)>,
+    pub statuses: Vec<(u32, ElementStatus<'a>)>,
     /// Those that were read and should not have been, each with its first such read and why.
     pub unexpected: Vec<(u32, &'a Operation, Unexpected<'a>)>,
 }
@@ -27,7 +27,7 @@ pub(super) enum Unexpected<'a> {
 
 /// What became of an element that somebody tried to add.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Fate<'a> {
+pub(super) struct ElementStatus<'a> {
     /// The operation by which it was known: its add or a read.
     pub known: Option<&'a Operation>,
     /// Of the reads that have it, the one called last.
@@ -54,13 +54,13 @@ impl<'a> Seen<'a> {
         let mut by_return: Vec<u32> = (0_u32..).zip(&sets.reads).map(|(position, _)| position).collect();
         by_return
             .sort_by_key(|position| std::cmp::Reverse(response_location(sets.reads[*position as usize])));
-        let mut seen = Self { fates: Vec::new(), unexpected: Vec::new() };
+        let mut seen = Self { statuses: Vec::new(), unexpected: Vec::new() };
         for (number, element) in (0_u32..).zip(&sets.elements) {
             if let Some((read, why)) = element.unexpected(sets) {
                 seen.unexpected.push((number, read, why));
             }
             if element.added.is_some() || element.failed.is_some() {
-                seen.fates.push((number, element.fate(sets, &by_return)));
+                seen.statuses.push((number, element.status(sets, &by_return)));
             }
         }
         seen
@@ -90,7 +90,7 @@ impl<'a> Element<'a> {
         self.added.or(self.failed).map_or(Location(0), |add| add.called)
     }
 
-    fn fate(&self, sets: &Sets<'a>, by_return: &[u32]) -> Fate<'a> {
+    fn status(&self, sets: &Sets<'a>, by_return: &[u32]) -> ElementStatus<'a> {
         let called = self.called();
         let counted = |read: &&Operation| response_location(read) > called;
         let present = self.reads(sets).rev().find(counted);
@@ -98,7 +98,7 @@ impl<'a> Element<'a> {
         let known =
             self.acknowledged.into_iter().chain(first_read).min_by_key(|known| response_location(known));
         let absent = self.last_absent(sets, by_return);
-        Fate { known, present, absent, outcome: outcome(known, present, absent) }
+        ElementStatus { known, present, absent, outcome: outcome(known, present, absent) }
     }
 
     /// Of the reads that returned after the add was called and do not have the element, the one called last. The walk
@@ -133,7 +133,7 @@ fn outcome(known: Option<&Operation>, present: Option<&Operation>, absent: Optio
     }
 }
 
-impl Fate<'_> {
+impl ElementStatus<'_> {
     /// From when it was known to the call of `read`, in whole ms; 0 when there is no such read, or it was earlier.
     fn latency(&self, read: Option<&Operation>) -> u64 {
         read.map_or(Time::ZERO, |read| read.called_at - self.known_at()).as_ms()

@@ -1,7 +1,7 @@
 //! Short stories by chance, told to a disk and to its twin.
 
 use super::bugs::Bug;
-use super::tears::{Fate, explained};
+use super::tears::{TearOutcome, explained};
 use super::twin::Twin;
 use super::{Deed, DiskResponse, DiskState, NAMES, Name};
 use crate::support::dice::Dice;
@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use trace::Time;
 
 /// How often a crash that tears left what.
-pub type Fates = BTreeMap<Fate, u64>;
+pub type TearCounts = BTreeMap<TearOutcome, u64>;
 
 /// The rules of a story. Everything is small, so that all happens soon.
 fn rules(dice: &mut Dice, crash: Crash) -> DiskRules {
@@ -127,8 +127,8 @@ impl Player {
 }
 
 /// Whether a crash may leave this, as far as the twin knows; the fates of what tore.
-fn judge(twin: &Twin, before: &DiskState, left: &DiskState) -> Result<BTreeSet<Fate>, String> {
-    let mut fates = BTreeSet::new();
+fn judge(twin: &Twin, before: &DiskState, left: &DiskState) -> Result<BTreeSet<TearOutcome>, String> {
+    let mut outcomes = BTreeSet::new();
     if left.list != before.list {
         return Err(format!("{:?} became {:?}", before.list, left.list));
     }
@@ -140,30 +140,30 @@ fn judge(twin: &Twin, before: &DiskState, left: &DiskState) -> Result<BTreeSet<F
             Crash::Kept => (content == new).then(BTreeSet::new),
             Crash::Torn => explained(old, new, sector, content),
         };
-        fates.extend(explained.ok_or_else(|| format!("{name:?}: {old:?}, {new:?} became {content:?}"))?);
+        outcomes.extend(explained.ok_or_else(|| format!("{name:?}: {old:?}, {new:?} became {content:?}"))?);
         if content != durable {
             return Err(format!("{name:?} is not durable after the crash"));
         }
     }
-    Ok(fates)
+    Ok(outcomes)
 }
 
 /// Tells the story of a seed to a disk and to a twin with a bug. Gives what became of the files in the
 /// crashes, or the first thing about which the two do not agree, with the story.
-pub fn play(seed: u64, crash: Crash, bug: Bug) -> Result<Fates, String> {
+pub fn play(seed: u64, crash: Crash, bug: Bug) -> Result<TearCounts, String> {
     let mut dice = Dice::new(seed);
     let rules = rules(&mut dice, crash);
     let story = story(&mut dice);
     let mut player = Player { disk: Disk::new(rules), tickets: Vec::new() };
     let mut twin = Twin::new(rules, bug);
-    let mut fates = Fates::new();
+    let mut outcomes = TearCounts::new();
     for (at, deed) in story.iter().enumerate() {
         let result = player.does(deed, &mut dice);
         let left = player.state();
         let error = |what: String| format!("seed {seed}, {rules:?}, {:?}: {what}", &story[..=at]);
         if *deed == Deed::Crash {
             let seen = judge(&twin, &twin.state(), &left).map_err(error)?;
-            seen.into_iter().for_each(|fate| *fates.entry(fate).or_default() += 1);
+            seen.into_iter().for_each(|outcome| *outcomes.entry(outcome).or_default() += 1);
             twin.adopt(&left);
         } else {
             let expected = twin.does(deed);
@@ -176,5 +176,5 @@ pub fn play(seed: u64, crash: Crash, bug: Bug) -> Result<Fates, String> {
             return Err(error(format!("left {left:?}, not {expected:?}")));
         }
     }
-    Ok(fates)
+    Ok(outcomes)
 }
