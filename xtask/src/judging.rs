@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, RwLock};
 use std::time::Duration;
 use trace::wire::{ScenarioInfo, TaskSpec};
-use trace::{Blame, Diagnostic, ScenarioReport, Severity};
+use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
 /// Stack of a thread that judges: reserved, not used, so that deep programs meet the interpreter's
 /// limit and never the thread's.
@@ -115,7 +115,7 @@ fn our_bug(panic: &Box<dyn std::any::Any + Send>) -> Diagnostic {
     let text = text.or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("no message");
     Diagnostic {
         severity: Severity::Fatal,
-        blame: Blame::Playground,
+        origin: Origin::Playground,
         process: None,
         event: None,
         message: format!("a bug of the playground: {text}"),
@@ -204,8 +204,8 @@ mod tests {
     fn a_panic_is_told_as_ours() {
         let diagnostics = guarded::<()>(|| panic!("the queue is empty")).unwrap_err();
         assert_eq!(
-            (diagnostics[0].blame, diagnostics[0].message.as_str()),
-            (Blame::Playground, "a bug of the playground: the queue is empty")
+            (diagnostics[0].origin, diagnostics[0].message.as_str()),
+            (Origin::Playground, "a bug of the playground: the queue is empty")
         );
     }
 }

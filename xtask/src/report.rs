@@ -3,7 +3,7 @@
 
 use std::fmt::Write as _;
 use trace::{
-    Blame, CheckReport, Diagnostic, EventId, Frame, Outcome, ScenarioReport, Severity, Statistics, Time,
+    CheckReport, Diagnostic, EventId, Frame, Origin, Outcome, ScenarioReport, Severity, Statistics, Time,
     Trace, describe,
 };
 
@@ -67,19 +67,19 @@ pub fn write_diagnostic(out: &mut String, diagnostic: &Diagnostic, trace: Option
     let times = if diagnostic.count > 1 { format!(", {} times", diagnostic.count) } else { String::new() };
     let _ = writeln!(out, "  {word}{who}{times}: {}", diagnostic.message);
     for frame in &diagnostic.frames {
-        let _ = writeln!(out, "          {}", frame_line(diagnostic.blame, frame));
+        let _ = writeln!(out, "          {}", frame_line(diagnostic.origin, frame));
     }
     if let Some(advice) = &diagnostic.advice {
         let _ = writeln!(out, "          {advice}");
     }
 }
 
-fn frame_line(blame: Blame, frame: &Frame) -> String {
-    let file = match blame {
+fn frame_line(origin: Origin, frame: &Frame) -> String {
+    let file = match origin {
         _ if frame.file.is_some() => frame.file.as_deref().unwrap_or_default(),
-        Blame::Program => "program",
-        Blame::Scenario => "scenarios.py",
-        Blame::Playground => "playground",
+        Origin::Program => "program",
+        Origin::Scenario => "scenarios.py",
+        Origin::Playground => "playground",
     };
     let function = frame.function.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
     format!("{file} line {}{function}: {}", frame.line, frame.code)
@@ -145,7 +145,7 @@ mod tests {
         };
         let error = Diagnostic {
             severity: Severity::Error,
-            blame: Blame::Program,
+            origin: Origin::Program,
             process: Some(ProcessId(0)),
             event: None,
             message: "IndexError: list index out of range".to_owned(),

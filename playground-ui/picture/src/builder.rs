@@ -75,7 +75,7 @@ impl<'a> Builder<'a> {
             EventKind::Timer { .. }
             | EventKind::Log { .. }
             | EventKind::Metric { .. }
-            | EventKind::Trouble { .. } => self.trace_index.moments.push(id),
+            | EventKind::ProgramError { .. } => self.trace_index.moments.push(id),
             EventKind::Violation { .. } => self.trace_index.violations.push(id),
         }
     }

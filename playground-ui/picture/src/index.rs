@@ -244,7 +244,7 @@ impl TraceIndex {
             | EventKind::Synced { process, .. }
             | EventKind::Log { process, .. }
             | EventKind::Metric { process, .. }
-            | EventKind::Trouble { process, .. } => Some(*process),
+            | EventKind::ProgramError { process, .. } => Some(*process),
             EventKind::Send { from, .. } => Some(*from),
             EventKind::Copy { message, .. } => parties(*message).map(|(from, _)| from),
             EventKind::Deliver { message, .. } | EventKind::Drop { message, .. } => {

@@ -34,8 +34,12 @@ fn moment(pen: &mut Pen<'_>, (x, y): (f64, f64), kind: &EventKind) -> (f64, f64)
         EventKind::Start { .. } => {
             pen.path(StrokeKind::Start).polygon(&[(x - 3.0, y - 5.0), (x + 5.0, y), (x - 3.0, y + 5.0)]);
         }
-        EventKind::Trouble { .. } => {
-            pen.path(StrokeKind::Trouble).polygon(&[(x, y - 8.0), (x + 6.5, y + 3.5), (x - 6.5, y + 3.5)]);
+        EventKind::ProgramError { .. } => {
+            pen.path(StrokeKind::ProgramError).polygon(&[
+                (x, y - 8.0),
+                (x + 6.5, y + 3.5),
+                (x - 6.5, y + 3.5),
+            ]);
         }
         EventKind::Disk { .. } | EventKind::Synced { .. } => return disk(pen, (x, y), kind),
         EventKind::Stream { what, .. } => piece(pen, (x, y), what),

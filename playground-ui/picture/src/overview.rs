@@ -14,7 +14,7 @@ pub struct Overview {
     /// instant.
     pub faults: Vec<(f64, f64)>,
     /// Where checks failed or steps went wrong.
-    pub troubles: Vec<f64>,
+    pub errors: Vec<f64>,
     /// Where the witness events are.
     pub witness: Vec<f64>,
     /// The window: (left, right).
@@ -53,18 +53,18 @@ pub fn overview(
     Overview {
         density: density(trace, &whole, (width, height)),
         faults: faults.chain(absences).collect(),
-        troubles: troubles(trace, trace_index).map(x).collect(),
+        errors: errors(trace, trace_index).map(x).collect(),
         witness: witness.iter().map(|event| x(*event)).collect(),
         window: (edge(view.from), edge(view.to)),
     }
 }
 
-fn troubles<'a>(trace: &'a Trace, trace_index: &'a TraceIndex) -> impl Iterator<Item = EventId> + 'a {
-    let is_trouble = |event: &&EventId| {
+fn errors<'a>(trace: &'a Trace, trace_index: &'a TraceIndex) -> impl Iterator<Item = EventId> + 'a {
+    let is_error = |event: &&EventId| {
         let kind = trace.events.get(event.index()).map(|event| &event.kind);
-        matches!(kind, Some(trace::EventKind::Trouble { .. }))
+        matches!(kind, Some(trace::EventKind::ProgramError { .. }))
     };
-    trace_index.violations.iter().chain(trace_index.moments.iter().filter(is_trouble)).copied()
+    trace_index.violations.iter().chain(trace_index.moments.iter().filter(is_error)).copied()
 }
 
 fn density(trace: &Trace, whole: &View, (width, height): (f64, f64)) -> String {

@@ -175,7 +175,7 @@ pub enum StrokeKind {
     /// A process logged or measured something.
     Log,
     /// A step went wrong.
-    Trouble,
+    ProgramError,
     /// A check found that it does not hold.
     Violation,
     /// A message that shows why a check failed.

@@ -99,7 +99,7 @@ fn body(props: &DetailsProps, id: EventId) -> Html {
         }
         None => match describer.event(id).map(|event| &event.kind) {
             Some(EventKind::Log { text, .. }) => (text.clone(), true),
-            Some(EventKind::Trouble { message, .. } | EventKind::Violation { reason: message, .. }) => {
+            Some(EventKind::ProgramError { message, .. } | EventKind::Violation { reason: message, .. }) => {
                 (message.clone(), true)
             }
             Some(EventKind::Stream { what: StreamEvent::Arrive { data, .. }, .. }) => {

@@ -2,7 +2,7 @@
 
 use crate::editor::EditorLink;
 use crate::strings::task::results as say;
-use trace::{Blame, Diagnostic, Frame, Severity};
+use trace::{Diagnostic, Frame, Origin, Severity};
 use yew::prelude::*;
 
 /// What to show.
@@ -39,7 +39,7 @@ fn DiagnosticRow(props: &RowProps) -> Html {
         Severity::Error => ("diagnostic is-error", "error"),
         Severity::Fatal => ("diagnostic is-error", "fatal"),
     };
-    let line = diagnostic.line().filter(|_| diagnostic.blame == Blame::Program);
+    let line = diagnostic.line().filter(|_| diagnostic.origin == Origin::Program);
     html! {
         <li {class} data-test="diagnostic" data-severity={slug} data-line={line.map(|line| line.to_string())}>
             <p class="diagnostic-says">{ diagnostic.message.clone() }

@@ -124,7 +124,7 @@ const fn kind_class(kind: &EventKind) -> &'static str {
         | EventKind::Exit { .. }
         | EventKind::Synced { ok: false, .. }
         | EventKind::Stream { what: StreamEvent::Refuse | StreamEvent::Reset { .. }, .. }
-        | EventKind::Trouble { .. }
+        | EventKind::ProgramError { .. }
         | EventKind::Violation { .. } => "is-bad",
         EventKind::FaultStart { .. }
         | EventKind::FaultEnd { .. }

@@ -13,7 +13,7 @@ use crate::strings::frame;
 use crate::strings::task::{self, company, ends, results as say, run};
 use crate::supervisor::End;
 use std::rc::Rc;
-use trace::Blame;
+use trace::Origin;
 use trace::wire::Submission;
 use tracks::Task;
 use yew::prelude::*;
@@ -180,7 +180,7 @@ fn Notices(props: &ResultsProps) -> Html {
                 </div>
             }
             if let Some(first) = runs.unloadable.first() {
-                <Notice key="unloadable" grade={Grade::Error} title={unloadable_title(first.blame)} test="unloadable">
+                <Notice key="unloadable" grade={Grade::Error} title={unloadable_title(first.origin)} test="unloadable">
                     <Diagnostics list={runs.unloadable.clone()} link={props.link.clone()} />
                 </Notice>
             }
@@ -194,11 +194,11 @@ fn held(order: Option<&Order>) -> &'static str {
     if by_reference { company::HELD_BY_REFERENCE } else { company::HELD }
 }
 
-const fn unloadable_title(blame: Blame) -> &'static str {
-    match blame {
-        Blame::Program => say::PROGRAM_BROKEN,
-        Blame::Scenario => say::SCENARIO_BROKEN,
-        Blame::Playground => say::PLAYGROUND_BROKEN,
+const fn unloadable_title(origin: Origin) -> &'static str {
+    match origin {
+        Origin::Program => say::PROGRAM_BROKEN,
+        Origin::Scenario => say::SCENARIO_BROKEN,
+        Origin::Playground => say::PLAYGROUND_BROKEN,
     }
 }
 

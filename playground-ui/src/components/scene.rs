@@ -180,7 +180,7 @@ const fn stroke_class(kind: StrokeKind) -> &'static str {
         StrokeKind::Strike => "is-strike",
         StrokeKind::SyncFailed => "is-sync-failed",
         StrokeKind::Log => "is-say",
-        StrokeKind::Trouble => "is-trouble",
+        StrokeKind::ProgramError => "is-trouble",
         StrokeKind::Violation => "is-violation",
         StrokeKind::Witness => "is-witness",
         StrokeKind::WitnessMark => "is-witness-mark",

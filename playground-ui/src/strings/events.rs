@@ -15,7 +15,7 @@ pub const OPERATIONS: &str = "Client requests";
 pub const FAULTS: &str = "Faults and crashes";
 pub const DISKS: &str = "Disks";
 pub const NOTES: &str = "Logs and metrics";
-pub const TROUBLES: &str = "Errors";
+pub const ERRORS: &str = "Errors";
 pub const TIMERS: &str = "Timers";
 
 /// Labels in the details of an event.

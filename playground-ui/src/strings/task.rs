@@ -351,7 +351,7 @@ pub mod view {
     pub const LEGEND_SYNCED: &str = "disk sync";
     pub const LEGEND_FAULT: &str = "fault";
     pub const LEGEND_STRIKE: &str = "one-time fault";
-    pub const LEGEND_TROUBLE: &str = "error";
+    pub const LEGEND_ERROR: &str = "error";
     pub const LEGEND_WITNESS: &str = "shows why a check failed";
 
     pub fn shown(count: usize, of: usize) -> String {

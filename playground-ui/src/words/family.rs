@@ -19,7 +19,7 @@ pub enum Family {
     /// Logged and measured.
     Note,
     /// Of steps and of checks.
-    Trouble,
+    Error,
     /// Timers.
     Timer,
 }
@@ -33,7 +33,7 @@ impl Family {
         Self::Fault,
         Self::Disk,
         Self::Note,
-        Self::Trouble,
+        Self::Error,
         Self::Timer,
     ];
 
@@ -57,7 +57,7 @@ impl Family {
             | EventKind::FaultEnd { .. }
             | EventKind::Phase(_) => Self::Fault,
             EventKind::Log { .. } | EventKind::Metric { .. } => Self::Note,
-            EventKind::Trouble { .. } | EventKind::Violation { .. } => Self::Trouble,
+            EventKind::ProgramError { .. } | EventKind::Violation { .. } => Self::Error,
             EventKind::Timer { .. } => Self::Timer,
         }
     }
@@ -71,7 +71,7 @@ impl Family {
             Self::Fault => say::FAULTS,
             Self::Disk => say::DISKS,
             Self::Note => say::NOTES,
-            Self::Trouble => say::TROUBLES,
+            Self::Error => say::ERRORS,
             Self::Timer => say::TIMERS,
         }
     }
@@ -85,7 +85,7 @@ impl Family {
             Self::Fault => "fault",
             Self::Disk => "disk",
             Self::Note => "note",
-            Self::Trouble => "trouble",
+            Self::Error => "trouble",
             Self::Timer => "timer",
         }
     }

@@ -5,7 +5,7 @@ use crate::process::Effect;
 use crate::watch::{CrashMode, Seen};
 use crate::world::World;
 use std::sync::Arc;
-use trace::{Blame, Diagnostic, DiskOp, EventId, EventKind, Payload, ProcessId, Severity, Time};
+use trace::{Diagnostic, DiskOp, EventId, EventKind, Origin, Payload, ProcessId, Severity, Time};
 
 impl World {
     /// Carries out what one step wants, in order, until its process dies of it.
@@ -16,7 +16,7 @@ impl World {
             let message =
                 format!("one step asked for more than {most} things at once; the rest was not done");
             let advice = "Look for a loop that sends or logs without end.".to_owned();
-            let flood = Effect::Trouble(Box::new(complaint(Severity::Error, message, Some(advice))));
+            let flood = Effect::ProgramError(Box::new(complaint(Severity::Error, message, Some(advice))));
             effects.push(flood);
         }
         for effect in effects.drain(..) {
@@ -51,15 +51,15 @@ impl World {
             Effect::Metric { name, value } => {
                 self.recorder.note(self.now, || EventKind::Metric { process, name, value });
             }
-            Effect::Trouble(diagnostic) => self.trouble(process, event, *diagnostic),
+            Effect::ProgramError(diagnostic) => self.report_error(process, event, *diagnostic),
             Effect::Halt(mode) => self.kill_with(process, mode),
             Effect::Exit => self.exit(process),
             Effect::Crash(diagnostic) => {
-                self.trouble(process, event, *diagnostic);
+                self.report_error(process, event, *diagnostic);
                 self.kill_with(process, CrashMode::default());
             }
             Effect::Abort(diagnostic) => {
-                self.trouble(process, event, *diagnostic);
+                self.report_error(process, event, *diagnostic);
                 self.aborted = true;
             }
         }
@@ -97,13 +97,13 @@ impl World {
     ) {
         if let Some(message) = self.too_large(&payload) {
             let advice = "Send less at once: only what the receiver does not have yet.".to_owned();
-            return self.trouble(process, event, complaint(Severity::Error, message, Some(advice)));
+            return self.report_error(process, event, complaint(Severity::Error, message, Some(advice)));
         }
         self.keep(payload.footprint());
         if from != process && !self.may_send_as(process, from, to) {
             let message = format!("a message in the name of {} was not sent", self.directory.name(from));
             let advice = "Only a liar may borrow a name, and only where senders are not checked.".to_owned();
-            return self.trouble(process, event, complaint(Severity::Error, message, Some(advice)));
+            return self.report_error(process, event, complaint(Severity::Error, message, Some(advice)));
         }
         if !self.watches.is_empty() {
             self.seen(Seen::Sent { from, to, payload: &payload }, true);
@@ -169,7 +169,7 @@ impl World {
         self.lines += 1;
         if self.lines > limits.lines_max {
             let message = format!("more than {} lines were printed; the rest is not shown", limits.lines_max);
-            self.trouble_quietly(process, event, complaint(Severity::Note, message, None));
+            self.report_diagnostic(process, event, complaint(Severity::Note, message, None));
             return;
         }
         if text.len() > limits.line_bytes_max {
@@ -184,13 +184,13 @@ impl World {
         }
     }
 
-    fn trouble(&mut self, process: ProcessId, event: EventId, diagnostic: Diagnostic) {
+    fn report_error(&mut self, process: ProcessId, event: EventId, diagnostic: Diagnostic) {
         let (message, line) = (diagnostic.message.clone(), diagnostic.line());
-        self.recorder.note(self.now, || EventKind::Trouble { process, message, line });
-        self.trouble_quietly(process, event, diagnostic);
+        self.recorder.note(self.now, || EventKind::ProgramError { process, message, line });
+        self.report_diagnostic(process, event, diagnostic);
     }
 
-    fn trouble_quietly(&mut self, process: ProcessId, event: EventId, mut diagnostic: Diagnostic) {
+    fn report_diagnostic(&mut self, process: ProcessId, event: EventId, mut diagnostic: Diagnostic) {
         diagnostic.process = Some(process);
         diagnostic.event = Some(event);
         self.diagnose(diagnostic);
@@ -201,7 +201,7 @@ impl World {
 const fn complaint(severity: Severity, message: String, advice: Option<String>) -> Diagnostic {
     Diagnostic {
         severity,
-        blame: Blame::Program,
+        origin: Origin::Program,
         process: None,
         event: None,
         message,

@@ -318,7 +318,7 @@ impl World {
         self.clear_deaths();
         for index in 0..self.processes.len() {
             let process = ProcessId(u32::try_from(index).expect("processes are few"));
-            self.end_troubles(process);
+            self.heal_hardware(process);
             self.resume(process);
             self.restart(process);
         }

@@ -33,10 +33,10 @@ impl World {
     /// are set already keep their time. No clock stands still or runs back: -999,999 is the slowest.
     pub fn set_drift(&mut self, process: ProcessId, ppm: i32) {
         let (now, ppm) = (self.now, ppm.max(Clock::PPM_MIN));
-        self.end_trouble(process, "drift");
+        self.end_hardware_fault(process, "drift");
         self.processes[process.index()].clock.set_drift(now, ppm);
         if ppm != 0 {
-            self.begin_trouble(process, "drift", FaultKind::ClockDrift { process, ppm });
+            self.start_hardware_fault(process, "drift", FaultKind::ClockDrift { process, ppm });
         }
     }
 
@@ -55,10 +55,10 @@ impl World {
 
     /// Lets a process compute at this many percent of its speed; 100 ends it.
     pub fn set_speed(&mut self, process: ProcessId, percent: u32) {
-        self.end_trouble(process, "speed");
+        self.end_hardware_fault(process, "speed");
         self.processes[process.index()].cores.set_percent(percent);
         if percent != 100 {
-            self.begin_trouble(process, "speed", FaultKind::Slow { process, percent });
+            self.start_hardware_fault(process, "speed", FaultKind::Slow { process, percent });
         }
     }
 
@@ -87,7 +87,7 @@ impl World {
 
     /// Leaves no room on a process's disk, or as much as there is by its rules.
     pub fn set_disk_full(&mut self, process: ProcessId, full: bool) {
-        self.end_trouble(process, "full");
+        self.end_hardware_fault(process, "full");
         let entry = &mut self.processes[process.index()];
         if let Some(capacity) = entry.capacity.take() {
             entry.drive.disk_mut().set_capacity(capacity);
@@ -95,18 +95,18 @@ impl World {
         if full {
             entry.capacity = Some(entry.drive.disk().rules().capacity);
             entry.drive.disk_mut().set_capacity(0);
-            self.begin_trouble(process, "full", FaultKind::Disk { process, what: DiskFault::Full });
+            self.start_hardware_fault(process, "full", FaultKind::Disk { process, what: DiskFault::Full });
         }
     }
 
     /// Makes a file unreadable, or readable again. Tells whether there is such a file.
     pub fn set_unreadable(&mut self, process: ProcessId, file: &str, unreadable: bool) -> bool {
         let name = format!("unreadable {file}");
-        self.end_trouble(process, &name);
+        self.end_hardware_fault(process, &name);
         let done = self.processes[process.index()].drive.disk_mut().set_unreadable(file, unreadable).is_ok();
         if done && unreadable {
             let what = DiskFault::Unreadable { file: file.to_owned() };
-            self.begin_trouble(process, &name, FaultKind::Disk { process, what });
+            self.start_hardware_fault(process, &name, FaultKind::Disk { process, what });
         }
         done
     }
@@ -155,20 +155,20 @@ impl World {
 
     // ---- beginning and ending ------------------------------------------------------------------
 
-    fn begin_trouble(&mut self, process: ProcessId, name: &str, kind: FaultKind) {
+    fn start_hardware_fault(&mut self, process: ProcessId, name: &str, kind: FaultKind) {
         let fault = self.start_fault(kind);
-        self.processes[process.index()].troubles.insert(name.to_owned(), fault);
+        self.processes[process.index()].hardware_faults.insert(name.to_owned(), fault);
     }
 
-    fn end_trouble(&mut self, process: ProcessId, name: &str) {
-        if let Some(fault) = self.processes[process.index()].troubles.remove(name) {
+    fn end_hardware_fault(&mut self, process: ProcessId, name: &str) {
+        if let Some(fault) = self.processes[process.index()].hardware_faults.remove(name) {
             self.end_fault(fault);
         }
     }
 
     /// Ends whatever is wrong with a process's machine.
-    pub(crate) fn end_troubles(&mut self, process: ProcessId) {
-        let names: Vec<String> = self.processes[process.index()].troubles.keys().cloned().collect();
+    pub(crate) fn heal_hardware(&mut self, process: ProcessId) {
+        let names: Vec<String> = self.processes[process.index()].hardware_faults.keys().cloned().collect();
         for name in names {
             match name.as_str() {
                 "drift" => self.set_drift(process, 0),

@@ -174,7 +174,7 @@ pub enum Effect {
         value: Value,
     },
     /// Something went wrong in the program; it goes on.
-    Trouble(Box<Diagnostic>),
+    ProgramError(Box<Diagnostic>),
     /// The program cannot go on: the process stops as if killed.
     Crash(Box<Diagnostic>),
     /// The program cannot be stopped in an orderly way (it spins, or has used up its memory): the

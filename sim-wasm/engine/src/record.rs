@@ -85,7 +85,7 @@ impl Recorder {
             known.severity == diagnostic.severity
                 && known.message == diagnostic.message
                 && known.line() == diagnostic.line()
-                && known.blame == diagnostic.blame
+                && known.origin == diagnostic.origin
         };
         if let Some(known) = self.diagnostics.iter_mut().find(same) {
             known.count += 1;

@@ -73,7 +73,7 @@ pub(crate) struct ProcessEntry {
     /// The fault that keeps it from running.
     pub fault: Option<FaultId>,
     /// Faults of its clock, cores and disk that act until somebody ends them.
-    pub troubles: BTreeMap<String, FaultId>,
+    pub hardware_faults: BTreeMap<String, FaultId>,
     pub liar: Option<Liar>,
     /// Messages that it sent as a liar, whichever fault made it one.
     pub byzantine_sends: u64,
@@ -291,7 +291,7 @@ impl World {
         // A look costs the process nothing.
         self.processes[process.index()].drive.take_cost();
         for effect in effects {
-            if let Effect::Trouble(mut diagnostic) = effect {
+            if let Effect::ProgramError(mut diagnostic) = effect {
                 diagnostic.process = Some(process);
                 self.diagnose(*diagnostic);
             }
@@ -371,7 +371,7 @@ impl World {
             capacity: None,
             disk_free_at: Time::ZERO,
             fault: None,
-            troubles: BTreeMap::new(),
+            hardware_faults: BTreeMap::new(),
             liar: None,
             byzantine_sends: 0,
             choices: 0,
@@ -494,7 +494,7 @@ impl ProcessEntry {
             inbox: self.inbox.clone(),
             cores: self.cores.clone(),
             drive: self.drive.clone(),
-            troubles: self.troubles.clone(),
+            hardware_faults: self.hardware_faults.clone(),
             liar: self.liar.clone(),
             ..*self
         })

@@ -7,7 +7,7 @@ mod support;
 use engine::{Chance, CrashMode, Scope};
 use support::dice::Dice;
 use support::observer::observe;
-use support::plan::{Plan, Trouble, What};
+use support::plan::{Plan, TimedFault, What};
 use support::play::play;
 use trace::{EventKind, ProcessId, StreamEvent, Time};
 
@@ -18,7 +18,7 @@ const RUNS: u64 = 1_000;
 fn plan(seed: u64, what: What, until: Time) -> Plan {
     let mut plan = Plan::random(seed);
     plan.ends_at = None;
-    plan.troubles.insert(0, Trouble { from: Time::ZERO, until: Some(until), what });
+    plan.faults.insert(0, TimedFault { from: Time::ZERO, until: Some(until), what });
     plan.processes.iter_mut().for_each(|(_, spec)| spec.skills.accepts = true);
     plan
 }

@@ -134,8 +134,8 @@ fn name(event: &Event) -> &'static str {
         EventKind::Phase(_) => "phase",
         EventKind::Log { .. } => "line",
         EventKind::Metric { .. } => "number",
-        EventKind::Trouble { message, .. } if message.contains("in the name of") => "forbidden name",
-        EventKind::Trouble { .. } => "complaint",
+        EventKind::ProgramError { message, .. } if message.contains("in the name of") => "forbidden name",
+        EventKind::ProgramError { .. } => "complaint",
         EventKind::Violation { .. } => "violation",
     }
 }

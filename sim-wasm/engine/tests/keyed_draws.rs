@@ -6,7 +6,7 @@ mod support;
 use engine::{Choice, Draw, Latency, Random, Replay, Scope, Stream};
 use std::collections::BTreeMap;
 use support::dice::Dice;
-use support::plan::{Law, Plan, ProcessPlan, Trouble, What};
+use support::plan::{Law, Plan, ProcessPlan, TimedFault, What};
 use support::play::{Played, play, play_with};
 use trace::{ProcessId, ProcessKind, Time};
 
@@ -67,7 +67,7 @@ const CHANCES: usize = 5;
 /// Random scenarios that have one fault of a kind, and which one it is.
 fn plans_with(is_kind: IsKind) -> impl Iterator<Item = (Plan, usize)> {
     (0..).map(|seed| with_traffic(under_one_law(Plan::random(seed)))).filter_map(move |plan| {
-        let mut of_kind = (0..plan.troubles.len()).filter(|at| is_kind(&plan.troubles[*at].what));
+        let mut of_kind = (0..plan.faults.len()).filter(|at| is_kind(&plan.faults[*at].what));
         let (fault, another) = (of_kind.next()?, of_kind.next());
         another.is_none().then_some((plan, fault))
     })
@@ -81,9 +81,9 @@ fn under_one_law(mut plan: Plan) -> Plan {
     let partition = KINDS.iter().filter(|(name, _)| *name == "partition");
     for (_, is_kind) in KINDS[..CHANCES].iter().chain(partition) {
         let mut odds = 0;
-        plan.troubles.retain(|trouble| {
-            odds += usize::from(is_kind(&trouble.what));
-            odds <= 1 || !is_kind(&trouble.what)
+        plan.faults.retain(|fault| {
+            odds += usize::from(is_kind(&fault.what));
+            odds <= 1 || !is_kind(&fault.what)
         });
     }
     plan
@@ -171,7 +171,7 @@ fn clockwork(seed: u64, what: What) -> Plan {
         seed,
         processes: vec![(Time::ZERO, spec); clients.len()],
         laws: vec![(Time::ZERO, Law::Clients(Latency::Exponential(Time::from_ms(5))))],
-        troubles: vec![Trouble { from: Time::from_ms(20), until: Some(Time::from_ms(60)), what }],
+        faults: vec![TimedFault { from: Time::from_ms(20), until: Some(Time::from_ms(60)), what }],
         requests: (0..100).map(|at| request(&mut dice, at)).collect(),
         ..Plan::default()
     }

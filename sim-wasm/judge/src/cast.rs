@@ -6,7 +6,7 @@ use python::{Cast, Part, ProvidedNodes, Rules, ScriptNodes};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::wire::{Company, TaskSpec};
-use trace::{Blame, Diagnostic, Severity, Value};
+use trace::{Diagnostic, Origin, Severity, Value};
 
 /// Names that are read to the end when they are listed.
 const LISTED_MAX: usize = 10;
@@ -104,7 +104,7 @@ fn refused(message: String) -> Part {
 fn complaint(message: String) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,
-        blame: Blame::Scenario,
+        origin: Origin::Scenario,
         process: None,
         event: None,
         message,

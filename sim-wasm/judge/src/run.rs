@@ -6,7 +6,7 @@ use crate::verdict::verdicts;
 use engine::{Chooser, Ended, Engine, Limits, Random, World};
 use python::{Program, Scenarios, Script, ScriptDirector, ScriptNodes};
 use trace::wire::{Submission, TaskSpec};
-use trace::{Blame, Diagnostic, Digest, ScenarioReport, Severity};
+use trace::{Diagnostic, Digest, Origin, ScenarioReport, Severity};
 
 /// Runs a program through a scenario and judges what happened.
 ///
@@ -108,7 +108,7 @@ fn why_cut_short(ended: &Ended, director: &ScriptDirector) -> Option<(String, &'
 fn cut_short(message: &str, advice: &str) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,
-        blame: Blame::Program,
+        origin: Origin::Program,
         process: None,
         event: None,
         message: message.to_owned(),

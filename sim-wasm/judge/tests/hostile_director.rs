@@ -9,7 +9,7 @@ use std::thread::Builder;
 use std::time::Duration;
 use support::{NODE, play, spec};
 use trace::wire::TaskSpec;
-use trace::{Blame, ScenarioReport, Severity};
+use trace::{Origin, ScenarioReport, Severity};
 
 /// Limits of memory bind only under the interpreter's own allocator, as in the page's worker.
 #[global_allocator]
@@ -280,7 +280,7 @@ fn every_wrong_call_is_answered_at_its_line_with_what_is_wanted() {
         let diagnostic = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
         let is_reported = diagnostic.is_some_and(|diagnostic| {
             diagnostic.message.contains(words)
-                && diagnostic.blame == Blame::Scenario
+                && diagnostic.origin == Origin::Scenario
                 && diagnostic.line() == u32::try_from(line).ok()
         });
         if !is_reported || report.passed() {

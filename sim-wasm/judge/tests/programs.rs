@@ -256,7 +256,7 @@ fn an_authors_mistake_is_told_to_the_author() {
     let spec = TaskSpec { scenarios: SCENARIOS.replace("net.loss(1, 3)", "net.loss(5, 3)"), ..spec() };
     let report = judge::run(&spec, GOOD, "lossy", 1).unwrap();
     let diagnostic =
-        report.diagnostics.iter().find(|diagnostic| diagnostic.blame == trace::Blame::Scenario).unwrap();
+        report.diagnostics.iter().find(|diagnostic| diagnostic.origin == trace::Origin::Scenario).unwrap();
     assert!(diagnostic.message.contains("a chance is two whole numbers"), "{diagnostic:?}");
     assert_eq!(diagnostic.line(), Some(7));
     assert!(!report.passed());

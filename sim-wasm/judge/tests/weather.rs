@@ -2,7 +2,7 @@
 //! them by their own lines. And clusters in which modules play the nodes, all of them or every second one.
 
 use trace::wire::{Company, Submission, TaskSpec};
-use trace::{Blame, Outcome, ScenarioReport};
+use trace::{Origin, Outcome, ScenarioReport};
 
 const SCENARIOS: &str = r#"
 from sim import activity, check, client, cluster, gather, heal, scenario, sleep, storm, trace
@@ -122,7 +122,7 @@ fn what_is_wrong_with_a_storm_is_told_to_its_author_with_the_line() {
     ];
     for (schedule, line, expected) in table {
         let report = blow(schedule);
-        let diagnostic = report.diagnostics.iter().find(|one| one.blame == Blame::Program).expect(schedule);
+        let diagnostic = report.diagnostics.iter().find(|one| one.origin == Origin::Program).expect(schedule);
         assert!(diagnostic.message.contains(expected), "{schedule}: {}", diagnostic.message);
         assert_eq!(diagnostic.line(), Some(line), "{schedule}: {}", diagnostic.message);
         assert!(!report.passed());
@@ -130,7 +130,7 @@ fn what_is_wrong_with_a_storm_is_told_to_its_author_with_the_line() {
     let spins = blow("async def storm():\n    while True:\n        pass\n");
     let diagnostic = &spins.diagnostics[0];
     assert_eq!(diagnostic.message, "`storm` didn't end: it computed for too long without waiting");
-    assert_eq!(diagnostic.blame, Blame::Program);
+    assert_eq!(diagnostic.origin, Origin::Program);
     let nameless = blow("def rain():\n    pass\n");
     assert_eq!(nameless.diagnostics[0].message, "this program has no storm");
     let spec = spec(Submission::FaultSchedule, Company::Nobody);

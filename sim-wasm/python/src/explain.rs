@@ -6,7 +6,7 @@ use crate::node::{CONNECTION_ERROR, TIME_STANDS_STILL};
 use crate::session::TOO_MANY_CALLS;
 use crate::source::Script;
 use monty_types::{ExcType, MontyException, StackFrame};
-use trace::{Blame, Diagnostic, Frame, Severity};
+use trace::{Diagnostic, Frame, Origin, Severity};
 
 /// Most frames shown: of a deep recursion the ends say enough.
 const FRAMES_MAX: usize = 12;
@@ -22,15 +22,15 @@ pub fn diagnostic(exception: &MontyException, sources: &[(&Script, &str)], sever
     if frames.len() > FRAMES_MAX {
         frames.drain(FRAMES_MAX / 2..frames.len() - FRAMES_MAX / 2);
     }
-    let blame = sources.last().map_or(Blame::Program, |(script, _)| script.blame);
+    let origin = sources.last().map_or(Origin::Program, |(script, _)| script.origin);
     let given_file = frames.last().and_then(|frame| frame.file.as_deref());
     Diagnostic {
         severity,
-        blame,
+        origin,
         process: None,
         event: None,
         message: exception_message(exception),
-        advice: advice(exception, blame, given_file),
+        advice: advice(exception, origin, given_file),
         frames,
         count: 1,
     }
@@ -126,7 +126,7 @@ pub fn print_flood() -> Diagnostic {
     let most = engine::Limits::default().effects_per_handler_max;
     Diagnostic {
         severity: Severity::Error,
-        blame: Blame::Program,
+        origin: Origin::Program,
         process: None,
         event: None,
         message: format!("one handler did more than {most} things at once, so the rest was ignored"),
@@ -139,10 +139,10 @@ pub fn print_flood() -> Diagnostic {
 const FLOOD_ADVICE: &str = "Look for a loop that sends or logs forever.";
 
 /// What to do about an exception; `given` is the given file that raised it, if one did.
-fn advice(exception: &MontyException, blame: Blame, given_file: Option<&str>) -> Option<String> {
+fn advice(exception: &MontyException, origin: Origin, given_file: Option<&str>) -> Option<String> {
     let message = exception.message().unwrap_or_default();
     let known = match exception.exc_type() {
-        ExcType::NameError => return name_advice(message, blame, given_file),
+        ExcType::NameError => return name_advice(message, origin, given_file),
         ExcType::ModuleNotFoundError => {
             return Some(format!(
                 "You can't install packages here. These modules are available: {}.",
@@ -169,7 +169,7 @@ fn advice(exception: &MontyException, blame: Blame, given_file: Option<&str>) ->
             "This stops the whole node, like a crash. To end only this handler, use `return`."
         }
         ExcType::TypeError | ExcType::RuntimeError | ExcType::AttributeError | ExcType::ValueError => {
-            return misuse(message).or_else(|| usage(message, blame));
+            return misuse(message).or_else(|| usage(message, origin));
         }
         _ => return None,
     };
@@ -220,20 +220,20 @@ fn misuse(message: &str) -> Option<String> {
 }
 
 /// How something is called, of which a message says that it was called wrongly.
-fn usage(message: &str, blame: Blame) -> Option<String> {
-    if blame != Blame::Program {
+fn usage(message: &str, origin: Origin) -> Option<String> {
+    if origin != Origin::Program {
         return None;
     }
     let entry = api::NODE_PAGE.entry(message.split([':', ' ', '(']).next()?)?;
     Some(format!("Call it like this: `{}`.", entry.code()))
 }
 
-fn name_advice(message: &str, blame: Blame, given_file: Option<&str>) -> Option<String> {
+fn name_advice(message: &str, origin: Origin, given_file: Option<&str>) -> Option<String> {
     let name = message.split('\'').nth(1)?;
     if let Some(file) = given_file {
         return Some(format!("The given code in {file} uses `{name}`, so your program has to define it."));
     }
-    let table = if blame == Blame::Program { api::NODE } else { api::DIRECTOR };
+    let table = if origin == Origin::Program { api::NODE } else { api::DIRECTOR };
     if api::inside(table, name).is_some() {
         return Some(format!("Import it: `from sim import {name}`."));
     }

@@ -8,7 +8,7 @@ use ruff_python_ast::visitor::{Visitor, walk_stmt};
 use ruff_python_ast::{ModModule, Stmt, StmtImport, StmtImportFrom};
 use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
-use trace::{Blame, Diagnostic};
+use trace::{Diagnostic, Origin};
 
 /// What a source imports, and the edits that resolve it.
 #[derive(Debug)]
@@ -60,7 +60,7 @@ impl<'a> Imports<'a> {
         if module == "sim" {
             self.resolve(import);
         } else if let Some(name) =
-            module.strip_prefix("lib.").filter(|_| self.source.blame == Blame::Scenario)
+            module.strip_prefix("lib.").filter(|_| self.source.origin == Origin::Scenario)
         {
             self.library.insert(name.to_owned());
             self.of_library(import, name);

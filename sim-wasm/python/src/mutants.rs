@@ -9,7 +9,7 @@ use crate::source::SourceText;
 use ruff_python_ast::visitor::{Visitor, walk_body, walk_expr, walk_stmt};
 use ruff_python_ast::{BoolOp, CmpOp, Expr, ModModule, Number, Operator, Stmt};
 use ruff_text_size::{Ranged, TextRange};
-use trace::{Blame, Diagnostic};
+use trace::{Diagnostic, Origin};
 
 /// A program with one thing wrong.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub fn mutants(source: &str, functions: &[&str]) -> Vec<Mutant> {
 }
 
 fn parse(source: &str) -> Result<ModModule, Diagnostic> {
-    SourceText::of(source, Blame::Program).parse()
+    SourceText::of(source, Origin::Program).parse()
 }
 
 /// One thing done to the text.

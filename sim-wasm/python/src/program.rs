@@ -13,7 +13,7 @@ use ruff_python_ast::ModModule;
 use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
 use trace::wire::GivenFile;
-use trace::{Blame, Diagnostic};
+use trace::{Diagnostic, Origin};
 
 /// The files of a node's program, ready to run.
 #[derive(Debug, Clone)]
@@ -43,9 +43,9 @@ impl Program {
         let given = given.iter().map(|file| SourceText {
             file: Some(&file.name),
             text: &file.text,
-            blame: Blame::Program,
+            origin: Origin::Program,
         });
-        let sources: Vec<SourceText<'_>> = given.chain([SourceText::of(own, Blame::Program)]).collect();
+        let sources: Vec<SourceText<'_>> = given.chain([SourceText::of(own, Origin::Program)]).collect();
         let modules = sources.iter().map(|source| source.parse()).collect::<Result<Vec<_>, _>>()?;
         let outlines: Vec<Outline<'_>> = modules.iter().map(|module| Outline::of(&module.body)).collect();
         let first = if is_whole(&outlines) { sources.len() - 1 } else { 0 };

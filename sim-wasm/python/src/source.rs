@@ -13,7 +13,7 @@ use ruff_python_parser::parse_module;
 use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use trace::{Blame, Diagnostic, Frame, Severity};
+use trace::{Diagnostic, Frame, Origin, Severity};
 
 /// Longest source accepted, in bytes.
 pub const SOURCE_BYTES_MAX: usize = 256 * 1024;
@@ -24,12 +24,12 @@ pub struct SourceText<'a> {
     /// The name of a given file; `None` for the source of whoever is to mend what is wrong.
     pub file: Option<&'a str>,
     pub text: &'a str,
-    pub blame: Blame,
+    pub origin: Origin,
 }
 
 impl<'a> SourceText<'a> {
-    pub const fn of(text: &'a str, blame: Blame) -> Self {
-        Self { file: None, text, blame }
+    pub const fn of(text: &'a str, origin: Origin) -> Self {
+        Self { file: None, text, origin }
     }
 
     pub fn parse(self) -> Result<ModModule, Diagnostic> {
@@ -85,10 +85,10 @@ impl<'a> SourceText<'a> {
             function: None,
             code: crate::explain::shortened(code),
         };
-        let (severity, blame) = (Severity::Fatal, self.blame);
+        let (severity, origin) = (Severity::Fatal, self.origin);
         Diagnostic {
             severity,
-            blame,
+            origin,
             process: None,
             event: None,
             message,
@@ -117,7 +117,7 @@ pub struct Script {
     pub(crate) imports: Vec<(String, u32)>,
     /// Modules of `lib` that it imports.
     pub(crate) library: BTreeSet<String>,
-    pub(crate) blame: Blame,
+    pub(crate) origin: Origin,
 }
 
 impl Script {
@@ -126,7 +126,7 @@ impl Script {
     /// # Errors
     /// What is wrong with the text.
     pub fn scenarios(source: &str) -> Result<Self, Diagnostic> {
-        Self::read(SourceText::of(source, Blame::Scenario), api::DIRECTOR)
+        Self::read(SourceText::of(source, Origin::Scenario), api::DIRECTOR)
     }
 
     /// A learner's storm.
@@ -134,14 +134,14 @@ impl Script {
     /// # Errors
     /// What is wrong with the text, in its author's words.
     pub fn fault_schedule(source: &str) -> Result<Self, Diagnostic> {
-        Self::read(SourceText::of(source, Blame::Program), api::FAULT_SCHEDULE)
+        Self::read(SourceText::of(source, Origin::Program), api::FAULT_SCHEDULE)
     }
 
     fn read(source: SourceText<'_>, table: &'static [Name]) -> Result<Self, Diagnostic> {
         let module = source.parse()?;
         let imports = Imports::of(source, table, &module)?;
         let mut edits = imports.edits.clone();
-        if source.blame == Blame::Program {
+        if source.origin == Origin::Program {
             let awaited = awaited([module.body.as_slice()], &imports.known_as);
             edits.append(&mut Repairs::of(source, &module.body, &awaited));
         }
@@ -170,7 +170,7 @@ impl Script {
             variables,
             imports: imports.names,
             library: imports.library,
-            blame: source.blame,
+            origin: source.origin,
         }
     }
 
@@ -181,7 +181,7 @@ impl Script {
 
     /// The source as its author wrote it.
     pub(crate) fn source(&self) -> SourceText<'_> {
-        SourceText { file: self.file.as_deref(), text: &self.original, blame: self.blame }
+        SourceText { file: self.file.as_deref(), text: &self.original, origin: self.origin }
     }
 }
 
@@ -190,7 +190,7 @@ impl Script {
 /// # Errors
 /// What is wrong with the text.
 pub fn function_names(source: &str) -> Result<Vec<String>, Diagnostic> {
-    let module = SourceText::of(source, Blame::Program).parse()?;
+    let module = SourceText::of(source, Origin::Program).parse()?;
     let name = |stmt: &Stmt| match stmt {
         Stmt::FunctionDef(function) => Some(function.name.id.to_string()),
         _ => None,

@@ -198,7 +198,7 @@ pub enum EventKind {
         value: Value,
     },
     /// A step of a process raised an exception, or did what a process cannot do.
-    Trouble {
+    ProgramError {
         /// Who.
         process: ProcessId,
         /// What, in the learner's words.

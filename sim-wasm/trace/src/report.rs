@@ -81,7 +81,7 @@ pub enum Severity {
 
 /// Whose a diagnostic is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Blame {
+pub enum Origin {
     /// The learner's program; lines are the learner's own.
     Program,
     /// The task's `scenarios.py`: an author's mistake.
@@ -96,7 +96,7 @@ pub struct Diagnostic {
     /// How bad.
     pub severity: Severity,
     /// Whose.
-    pub blame: Blame,
+    pub origin: Origin,
     /// The process it happened in, where one did.
     pub process: Option<ProcessId>,
     /// The event at which it was first seen.

@@ -2,7 +2,7 @@
 
 use judge::Film;
 use trace::wire::{Request, Response, ScenarioInfo, TaskSpec};
-use trace::{Blame, Diagnostic, ScenarioReport, Severity};
+use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
 /// Where answers go.
 pub type Post<'a> = dyn FnMut(Response) + 'a;
@@ -58,7 +58,7 @@ impl Session {
 fn invalid_recording(message: String) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,
-        blame: Blame::Program,
+        origin: Origin::Program,
         process: None,
         event: None,
         message,

@@ -1,8 +1,8 @@
 //! Scenarios made by chance: who takes part, what links are like, what goes wrong and when.
 
 use crate::dice::Dice;
-use crate::plan::{Law, Plan, ProcessPlan, Skills, Trouble, What};
-use crate::troubles::{chance, what};
+use crate::plan::{Law, Plan, ProcessPlan, Skills, TimedFault, What};
+use crate::random_faults::{chance, what};
 use engine::{Bandwidth, Crash, Latency, StreamRules};
 use trace::{ProcessId, ProcessKind, Time};
 
@@ -45,7 +45,7 @@ impl Plan {
         Self {
             seed,
             laws: laws(&mut dice, &cast.everybody),
-            troubles: (0..dice.below(8)).map(|_| trouble(&mut dice, &cast)).collect(),
+            faults: (0..dice.below(8)).map(|_| random_fault_span(&mut dice, &cast)).collect(),
             requests: (0..dice.below(8))
                 .map(|_| (moment(&mut dice), *dice.pick(&cast.clients), *dice.pick(&cast.nodes)))
                 .collect(),
@@ -159,7 +159,7 @@ pub fn moment(dice: &mut Dice) -> Time {
     Time(GRID * dice.below(LAST_ACT))
 }
 
-fn trouble(dice: &mut Dice, cast: &Cast) -> Trouble {
+fn random_fault_span(dice: &mut Dice, cast: &Cast) -> TimedFault {
     let what = what(dice, cast);
     // Programs use their disks in the beginning: what waits for a write or a sync has to be there by then.
     let waits = matches!(what, What::SyncFails(..) | What::Misdirected(..) | What::CrashAtDisk(..));
@@ -167,5 +167,5 @@ fn trouble(dice: &mut Dice, cast: &Cast) -> Trouble {
     let lasts = Time(GRID * dice.below(12));
     // A flapping cut without an end would keep a run from falling quiet.
     let ends = matches!(what, What::Flapping(..)) || !dice.once_in(5);
-    Trouble { from, until: ends.then_some(from + lasts), what }
+    TimedFault { from, until: ends.then_some(from + lasts), what }
 }

@@ -8,7 +8,7 @@ use crate::talks::Talks;
 use engine::{Context, Delivery, Effect, Input, Process};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use trace::{Blame, Diagnostic, Payload, ProcessId, Severity, Time, Value};
+use trace::{Diagnostic, Origin, Payload, ProcessId, Severity, Time, Value};
 
 /// How a complaint about the world itself begins.
 pub const BROKEN: &str = "broken: ";
@@ -129,13 +129,13 @@ impl Process for Chatter {
 
 /// Tells that the world broke its word.
 pub(crate) fn broken(context: &mut Context<'_>, what: &str) {
-    context.effects.push(Effect::Trouble(complaint(&format!("{BROKEN}{what}"))));
+    context.effects.push(Effect::ProgramError(complaint(&format!("{BROKEN}{what}"))));
 }
 
 pub(crate) fn complaint(message: &str) -> Box<Diagnostic> {
     Box::new(Diagnostic {
         severity: Severity::Error,
-        blame: Blame::Program,
+        origin: Origin::Program,
         process: None,
         event: None,
         message: message.to_owned(),

@@ -35,7 +35,7 @@ impl Chatter {
                 let value = Value::Int(i64::from(self.deeds_left));
                 context.effects.push(Effect::Metric { name: "deeds".to_owned(), value });
             }
-            18 => context.effects.push(Effect::Trouble(complaint("a complaint"))),
+            18 => context.effects.push(Effect::ProgramError(complaint("a complaint"))),
             19 if self.dice.once_in(3) => context.effects.push(Effect::Crash(complaint("a crash"))),
             19 if self.dice.once_in(3) => context.effects.push(Effect::Exit),
             20 => {

@@ -1,7 +1,7 @@
 //! A director that does each act of a plan at its time.
 
 use crate::chatter::Chatter;
-use crate::plan::{Law, Plan, Trouble, What};
+use crate::plan::{Law, Plan, TimedFault, What};
 use crate::talks::Talks;
 use engine::{Director, DirectorInput, LinkRules, Notice, Socket, StreamRules, Then, World};
 use std::collections::BTreeMap;
@@ -44,9 +44,9 @@ impl PlanDirector {
         let mut acts: Vec<(Time, Act)> = Vec::new();
         acts.extend(plan.processes.iter().enumerate().map(|(index, (at, _))| (*at, Act::Join(index))));
         acts.extend(plan.laws.iter().map(|(at, law)| (*at, Act::Decree(*law))));
-        for (index, trouble) in plan.troubles.iter().enumerate() {
-            acts.push((trouble.from, Act::Begin(index)));
-            acts.extend(trouble.until.map(|until| (until, Act::End(index))));
+        for (index, span) in plan.faults.iter().enumerate() {
+            acts.push((span.from, Act::Begin(index)));
+            acts.extend(span.until.map(|until| (until, Act::End(index))));
         }
         acts.extend(plan.requests.iter().enumerate().map(|(index, (at, ..))| (*at, Act::Request(index))));
         acts.extend(plan.heals_at.map(|at| (at, Act::Heal)));
@@ -101,7 +101,7 @@ impl PlanDirector {
     fn begin(&mut self, index: usize, world: &mut World) {
         self.begun.insert(index, world.recorder().log.len());
         let plan = Arc::clone(&self.plan);
-        let Trouble { what, .. } = &plan.troubles[index];
+        let TimedFault { what, .. } = &plan.faults[index];
         // Some of those concerned may not have joined yet.
         if !concerned(what).iter().all(|process| world.state(*process).is_some()) {
             return;
@@ -154,7 +154,7 @@ impl PlanDirector {
     }
 
     fn end(&self, index: usize, world: &mut World) {
-        let what = &self.plan.troubles[index].what;
+        let what = &self.plan.faults[index].what;
         if let Some(cut) = self.cuts.get(&index) {
             return world.mend(*cut);
         }

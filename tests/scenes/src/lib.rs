@@ -8,8 +8,8 @@ pub mod dice;
 mod director;
 pub mod plan;
 pub mod play;
+mod random_faults;
 mod talks;
-mod troubles;
 
 pub use chatter::{BROKEN, Chatter};
 pub use director::PlanDirector;

@@ -16,7 +16,7 @@ pub struct Plan {
     /// What links are like, from when on; in order of time.
     pub laws: Vec<(Time, Law)>,
     /// What goes wrong.
-    pub troubles: Vec<Trouble>,
+    pub faults: Vec<TimedFault>,
     /// A client asks a node.
     pub requests: Vec<(Time, ProcessId, ProcessId)>,
     /// When every fault is ended.
@@ -97,7 +97,7 @@ pub enum Law {
 
 /// A fault and how long it acts; without an end, until the scenario heals or ends.
 #[derive(Debug, Clone)]
-pub struct Trouble {
+pub struct TimedFault {
     /// When it begins.
     pub from: Time,
     /// When it ends; what happens at once has no end, and what kills has one when the dead rise.
@@ -185,9 +185,9 @@ pub struct Manner {
 impl Plan {
     /// The same scenario without one of its faults.
     #[must_use]
-    pub fn without(&self, trouble: usize) -> Self {
+    pub fn without(&self, index: usize) -> Self {
         let mut plan = self.clone();
-        plan.troubles.remove(trouble);
+        plan.faults.remove(index);
         plan
     }
 }

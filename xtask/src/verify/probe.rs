@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use trace::wire::{Company, ScenarioInfo, Submission, TaskSpec};
-use trace::{Blame, Diagnostic, Outcome, ScenarioReport, Severity};
+use trace::{Diagnostic, Origin, Outcome, ScenarioReport, Severity};
 use tracks::{ACTIVITY, Mistake, Sighting, Task};
 
 /// A task with what all its questions share.
@@ -151,7 +151,7 @@ impl Probe<'_> {
         let Some(error) = why_stopped(report, is_idle) else { return false };
         self.complain(Problem::ScenarioStops {
             scenario: report.scenario.clone(),
-            line: error.line().filter(|_| error.blame == Blame::Scenario),
+            line: error.line().filter(|_| error.origin == Origin::Scenario),
             program: program.to_owned(),
             seed: report.seed,
             message: error.message.clone(),
@@ -332,7 +332,7 @@ impl Probe<'_> {
 fn why_stopped(report: &ScenarioReport, is_idle: bool) -> Option<&Diagnostic> {
     fatal(report).filter(|error| {
         let is_exception = error.message.split(':').next().is_some_and(|kind| !kind.contains(' '));
-        (error.blame == Blame::Scenario && is_exception) || (is_idle && error.process.is_none())
+        (error.origin == Origin::Scenario && is_exception) || (is_idle && error.process.is_none())
     })
 }
 
@@ -358,10 +358,10 @@ pub fn unloadable(task: &Task, file: &str, why: &[Diagnostic]) -> Problem {
     let Some(first) = why.first() else {
         return Problem::Unloadable { place: task.id.clone(), message: "No reason is known.".to_owned() };
     };
-    let place = match first.blame {
-        Blame::Program => format!("{}/{file}", task.id),
-        Blame::Scenario => format!("{}/scenarios.py", task.id),
-        Blame::Playground => task.id.clone(),
+    let place = match first.origin {
+        Origin::Program => format!("{}/{file}", task.id),
+        Origin::Scenario => format!("{}/scenarios.py", task.id),
+        Origin::Playground => task.id.clone(),
     };
     let line = first.line().map(|line| format!(":{line}")).unwrap_or_default();
     Problem::Unloadable { place: place + &line, message: first.message.clone() }

@@ -237,12 +237,12 @@ fn too_many_messages_are_thinned_out_and_counted() {
 
 #[test]
 fn the_overview_shows_the_window_and_the_troubles() {
-    let trouble = EventKind::Trouble { process: N1, message: "KeyError".to_owned(), line: Some(3) };
-    let trace = run(vec![(0, send(0, N1, N2)), (50, trouble), (100, deliver(0, 0))]);
+    let error = EventKind::ProgramError { process: N1, message: "KeyError".to_owned(), line: Some(3) };
+    let trace = run(vec![(0, send(0, N1, N2)), (50, error), (100, deliver(0, 0))]);
     let trace_index = TraceIndex::of(&trace);
     let view = View::whole(&trace, Axis::Time).zoomed(0.5, 0.0);
     let strip = overview(&trace, &trace_index, &view, &[EventId(2)], (300.0, 30.0));
-    assert_eq!((strip.troubles.len(), strip.witness.len()), (1, 1));
+    assert_eq!((strip.errors.len(), strip.witness.len()), (1, 1));
     assert!(
         strip.window.0 < 4.0 && (strip.window.1 - 150.0).abs() < 5.0,
         "the first half: {:?}",

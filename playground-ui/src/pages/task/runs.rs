@@ -4,7 +4,7 @@ use super::report::Report;
 use crate::supervisor::{End, JobUpdate};
 use std::rc::Rc;
 use trace::wire::{Company, Response, ScenarioInfo, TaskSpec};
-use trace::{Blame, Diagnostic, Figure, Outcome, ScenarioReport, Severity};
+use trace::{Diagnostic, Figure, Origin, Outcome, ScenarioReport, Severity};
 use tracks::Task;
 
 /// How many seeds a press of Run tries in every scenario.
@@ -175,7 +175,7 @@ impl Runs {
         let reports = self.tried.iter().filter_map(|tried| tried.report.as_ref());
         let all = self.unloadable.iter().chain(reports.flat_map(|report| &report.diagnostics));
         let mut unique: Vec<&Diagnostic> = Vec::new();
-        for diagnostic in all.filter(|diagnostic| diagnostic.blame == Blame::Program) {
+        for diagnostic in all.filter(|diagnostic| diagnostic.origin == Origin::Program) {
             let same = |known: &&Diagnostic| {
                 known.line() == diagnostic.line() && known.message == diagnostic.message
             };

@@ -111,7 +111,7 @@ fn an_unknown_outcome_is_no_pass() {
 fn a_program_that_cannot_be_loaded_runs_nothing() {
     let diagnostics = vec![Diagnostic {
         severity: Severity::Fatal,
-        blame: Blame::Program,
+        origin: Origin::Program,
         process: None,
         event: None,
         message: "a colon is missing".to_owned(),

@@ -134,7 +134,7 @@ impl Reading {
             | EventKind::Synced { process, .. }
             | EventKind::Log { process, .. }
             | EventKind::Metric { process, .. }
-            | EventKind::Trouble { process, .. }
+            | EventKind::ProgramError { process, .. }
             | EventKind::Send { from: process, .. }
             | EventKind::Invoke { client: process, .. } => Some(*process),
             EventKind::Deliver { message, .. } => self.sent.get(message).map(|(_, to)| *to),

@@ -196,7 +196,7 @@ pub fn complains(trace: &Trace, what: &str) -> Option<Trace> {
     let EventKind::Log { process, .. } = trace.events[at].kind else { return None };
     let drifts = has_fault(trace, |kind| matches!(kind, FaultKind::ClockDrift { .. }));
     let message = format!("{BROKEN}{what}");
-    (!drifts).then(|| replaced(trace, at, EventKind::Trouble { process, message, line: None }))
+    (!drifts).then(|| replaced(trace, at, EventKind::ProgramError { process, message, line: None }))
 }
 
 pub fn by_ended(trace: &Trace) -> Option<Trace> {

@@ -2,7 +2,7 @@
 
 use crate::support::NODE;
 use trace::wire::TaskSpec;
-use trace::{Blame, Diagnostic, ScenarioReport, Severity};
+use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
 /// Two functions, of which the second calls the first, and a few names that scenarios like to use as well.
 const PROBE: &str = r#"from sim import client
@@ -79,7 +79,7 @@ fn fatal_error_and_line(top: &str, body: &str) -> (Diagnostic, String) {
     let (report, text) = run(top, body);
     let diagnostic = report.diagnostics.into_iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
     let diagnostic = diagnostic.expect("the run was ended");
-    assert_eq!(diagnostic.blame, Blame::Scenario);
+    assert_eq!(diagnostic.origin, Origin::Scenario);
     let line = diagnostic.line().and_then(|line| text.lines().nth(line as usize - 1)).unwrap_or_default();
     (diagnostic, line.trim().to_owned())
 }
@@ -237,10 +237,13 @@ async def missing():
     let program = "from sim import node, reply\n@node.on(\"echo\")\ndef echo(msg):\n    reply(msg, {\"type\": \"echo_ok\", \"echo\": 1})\n";
     let report = judge::run(&spec, program, "play", 1).expect("the scenario loads");
     assert!(report.passed(), "{:#?}\n{:#?}", report.checks, report.diagnostics);
-    let diagnostic: Vec<_> =
-        report.diagnostics.iter().map(|diagnostic| (diagnostic.blame, diagnostic.message.as_str())).collect();
+    let diagnostic: Vec<_> = report
+        .diagnostics
+        .iter()
+        .map(|diagnostic| (diagnostic.origin, diagnostic.message.as_str()))
+        .collect();
     let expected = "IndexError: list index out of range, in lib/worker.py line 9: `return [][0]`";
-    assert_eq!(diagnostic, [(Blame::Scenario, expected)]);
+    assert_eq!(diagnostic, [(Origin::Scenario, expected)]);
     let report = judge::run(&spec, program, "missing", 1).expect("the scenario loads");
     assert!(
         report.diagnostics[0].message.contains("there is no program tracks/lib/none.py"),

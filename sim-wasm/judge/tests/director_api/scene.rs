@@ -2,7 +2,7 @@
 
 use crate::support::{NODE, play, spec};
 use python::{Cast, Part, Program, Rules, Scenarios, ScriptDirector, ScriptNodes};
-use trace::{Blame, Severity, Value};
+use trace::{Origin, Severity, Value};
 
 #[test]
 fn a_cluster_has_neighbours_by_shape_or_by_hand() {
@@ -119,7 +119,7 @@ impl Cast for Releases {
 fn complaint(name: &str) -> trace::Diagnostic {
     trace::Diagnostic {
         severity: Severity::Fatal,
-        blame: Blame::Scenario,
+        origin: Origin::Scenario,
         process: None,
         event: None,
         message: format!("there is no {name}; there is v2"),

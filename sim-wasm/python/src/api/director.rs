@@ -2,10 +2,10 @@
 //! host reads a call's arguments by the signatures that stand there, and its complaints quote them, with
 //! what stands between backquotes behind the last "For example".
 
+mod faults;
 mod judging;
 mod machines;
 mod scene;
-mod trouble;
 
 use super::{Name, Page, name};
 
@@ -74,11 +74,11 @@ pub const DIRECTOR_PAGE: Page = Page {
         scene::SCENARIO,
         scene::CLIENTS,
         scene::ACTORS,
-        trouble::NETWORK,
-        trouble::PROCESSES,
+        faults::NETWORK,
+        faults::PROCESSES,
         machines::CLOCKS,
         machines::DISKS,
-        trouble::FAULT_SCHEDULES,
+        faults::FAULT_SCHEDULES,
         judging::LOAD,
         judging::JUDGING,
     ],

@@ -8,7 +8,7 @@ use crate::values::from_python;
 use engine::{Process, World};
 use monty_types::{ExcType, MontyObject, ObjectRef};
 use std::collections::{BTreeMap, BTreeSet};
-use trace::{Blame, Diagnostic, ProcessId, ProcessKind, Value};
+use trace::{Diagnostic, Origin, ProcessId, ProcessKind, Value};
 use workloads::{TOPOLOGIES, Topology};
 
 /// Who plays the nodes and services of a scenario.
@@ -154,7 +154,7 @@ impl DirectorHost<'_> {
     fn played(&mut self, arguments: &Arguments<'_>, part: Part) -> Result<Box<dyn Process>, PyError> {
         match part {
             Part::Plays(program) => Ok(program),
-            Part::Refused(why) if why.blame == Blame::Scenario => Err(arguments.value_error(why.message)),
+            Part::Refused(why) if why.origin == Origin::Scenario => Err(arguments.value_error(why.message)),
             Part::Refused(why) => {
                 self.world.diagnose(*why);
                 self.state.broken = true;

@@ -16,7 +16,7 @@ use crate::explain;
 use crate::session::{Brake, HostResponse, Session};
 use crate::source::Script;
 use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
-use trace::{Blame, Diagnostic, Time};
+use trace::{Diagnostic, Origin, Time};
 
 /// What marks a waiting call as a storm's.
 const SCHEDULE_CALL_BIT: u32 = 1 << 31;
@@ -85,7 +85,7 @@ struct Action {
 }
 
 /// Whether a call that can do harm ends it instead: nothing more is lost, a node is as fast as it was.
-fn ends_trouble(name: &str, args: &CallArgs) -> bool {
+fn ends_fault(name: &str, args: &CallArgs) -> bool {
     let (place, parameter) = match name {
         "net.loss" | "net.duplicate" | "net.corrupt" | "net.reorder" => (0, "chance"),
         "fault.slow" => (1, "percent"),
@@ -166,7 +166,7 @@ impl DirectorHost<'_> {
             let message = "a storm starts a node again with the program that it had: fault.restart(name)";
             return Err((ExcType::RuntimeError, message.to_owned()));
         }
-        let harms = !MILD.contains(&name) && !WAITS.contains(&name) && !ends_trouble(name, args);
+        let harms = !MILD.contains(&name) && !WAITS.contains(&name) && !ends_fault(name, args);
         if harms && self.state.schedule.actions.len() < ACTIONS_MAX {
             self.state.schedule.actions.push(Action { name: name.to_owned(), at: self.world.now() });
         }
@@ -204,6 +204,6 @@ pub fn blown_out(exception: &MontyException, script: &Script, file: &str) -> Dia
         diagnostic.advice =
             Some("Write `async def storm():`, and do in it what breaks the nodes.".to_owned());
     }
-    diagnostic.blame = Blame::Program;
+    diagnostic.origin = Origin::Program;
     diagnostic
 }

@@ -7,7 +7,7 @@ use crate::explain::shortened;
 use crate::source::{Script, SourceText};
 use monty_types::MontyException;
 use std::collections::BTreeSet;
-use trace::{Blame, Diagnostic, Frame, Severity};
+use trace::{Diagnostic, Frame, Origin, Severity};
 
 /// The files of a scenario: whoever is imported stands before whoever imports it, and `scenarios.py` is the last.
 #[derive(Debug, Clone)]
@@ -130,7 +130,7 @@ impl Reading<'_> {
 /// Gives each file its own names.
 fn apart(files: &mut [File]) -> Result<(), Diagnostic> {
     let parsed = files.iter().map(|file| {
-        SourceText::of(&file.script.text, Blame::Scenario)
+        SourceText::of(&file.script.text, Origin::Scenario)
             .parse()
             .map_err(|error| of_module(error, file.module.as_deref()))
     });
@@ -177,7 +177,7 @@ pub fn of_module(mut error: Diagnostic, module: Option<&str>) -> Diagnostic {
 fn complaint(message: String, advice: &str) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,
-        blame: Blame::Scenario,
+        origin: Origin::Scenario,
         process: None,
         event: None,
         message,

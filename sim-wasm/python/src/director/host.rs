@@ -53,9 +53,9 @@ impl Host for DirectorHost<'_> {
     fn print(&mut self, line: String) {
         self.world.diagnose(Diagnostic {
             severity: trace::Severity::Note,
-            blame: match self.caller {
-                Caller::Scenario => trace::Blame::Scenario,
-                Caller::FaultSchedule => trace::Blame::Program,
+            origin: match self.caller {
+                Caller::Scenario => trace::Origin::Scenario,
+                Caller::FaultSchedule => trace::Origin::Program,
             },
             process: None,
             event: None,

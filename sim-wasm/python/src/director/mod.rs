@@ -6,6 +6,7 @@
 mod arguments;
 mod calls;
 mod cast;
+mod fault_history;
 mod fault_schedule;
 mod faults;
 mod files;
@@ -24,7 +25,6 @@ mod scenarios;
 mod script;
 mod sockets;
 mod state;
-mod trouble;
 mod watching;
 
 pub use cast::{Cast, Part};

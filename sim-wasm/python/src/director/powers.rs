@@ -134,7 +134,7 @@ const POWERS: &[(&str, Act)] = &[
     ("measure.NAME", |host, _, arguments| host.measure(arguments)),
     // ---- reading the trace ---------------------------------------------------------------------
     ("trace.messages", |host, _, arguments| host.messages(arguments)),
-    ("trace.troubles", |host, _, _| host.troubles()),
+    ("trace.troubles", |host, _, _| host.errors()),
     ("trace.starts", |host, _, arguments| host.starts(arguments)),
     ("trace.deaths", |host, _, arguments| host.deaths(arguments)),
     ("trace.disk_ops", |host, _, arguments| host.disk_ops(arguments)),

@@ -5,7 +5,7 @@ use super::files::of_module;
 use crate::node::{Rules, ScriptNodes};
 use crate::program::Program;
 use engine::{Context, Effect, Input, Process, ViewUpdate};
-use trace::{Blame, Diagnostic, Value, Variable};
+use trace::{Diagnostic, Origin, Value, Variable};
 
 /// Makes the nodes of a run that play one program of `lib`.
 #[derive(Debug)]
@@ -36,7 +36,7 @@ impl ProvidedNodes {
 
 /// A complaint about a program of `lib`, as one about the scenario that chose it.
 fn blamed(error: Diagnostic, module: &str) -> Diagnostic {
-    Diagnostic { blame: Blame::Scenario, ..of_module(error, Some(module)) }
+    Diagnostic { origin: Origin::Scenario, ..of_module(error, Some(module)) }
 }
 
 struct Provided {
@@ -45,10 +45,10 @@ struct Provided {
 }
 
 impl Provided {
-    fn blame(&self, context: &mut Context<'_>) {
+    fn reattribute_errors(&self, context: &mut Context<'_>) {
         for effect in context.effects.iter_mut() {
-            if let Effect::Trouble(error) | Effect::Crash(error) | Effect::Abort(error) = effect
-                && error.blame == Blame::Program
+            if let Effect::ProgramError(error) | Effect::Crash(error) | Effect::Abort(error) = effect
+                && error.origin == Origin::Program
             {
                 **error = blamed((**error).clone(), &self.module);
             }
@@ -59,7 +59,7 @@ impl Provided {
 impl Process for Provided {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         self.node.handle(input, context);
-        self.blame(context);
+        self.reattribute_errors(context);
     }
 
     fn forget(&mut self) {
@@ -84,13 +84,13 @@ impl Process for Provided {
 
     fn view(&mut self, context: &mut Context<'_>) -> Option<Value> {
         let view = self.node.view(context);
-        self.blame(context);
+        self.reattribute_errors(context);
         view
     }
 
     fn view_update(&mut self, fields: &[String], context: &mut Context<'_>) -> ViewUpdate {
         let update = self.node.view_update(fields, context);
-        self.blame(context);
+        self.reattribute_errors(context);
         update
     }
 }

@@ -58,9 +58,9 @@ impl DirectorHost<'_> {
     }
 
     /// Exceptions in steps and refused sends so far.
-    pub(super) fn troubles(&self) -> Done {
+    pub(super) fn errors(&self) -> Done {
         let found = self.events().filter_map(|(event, Event { at, kind, .. })| match kind {
-            EventKind::Trouble { process, message, line } => Some(dict([
+            EventKind::ProgramError { process, message, line } => Some(dict([
                 ("process", self.name_of(*process)),
                 ("says", MontyObject::string(message.as_str())),
                 ("line", line.map_or_else(MontyObject::none, |line| MontyObject::int(i64::from(line)))),

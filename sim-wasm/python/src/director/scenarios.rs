@@ -91,7 +91,7 @@ impl Nobody {
     fn refuses() -> Part {
         Part::Refused(Box::new(Diagnostic {
             severity: Severity::Fatal,
-            blame: trace::Blame::Scenario,
+            origin: trace::Origin::Scenario,
             process: None,
             event: None,
             message: "the top level of a file starts nothing: do it in a scenario".to_owned(),

@@ -13,7 +13,7 @@ use engine::{Director, DirectorInput, Ended, World};
 use monty_types::{ExcType, MontyException, MontyObject};
 use std::collections::BTreeMap;
 use std::time::Duration;
-use trace::{Blame, Diagnostic, Figure, Frame, Severity};
+use trace::{Diagnostic, Figure, Frame, Origin, Severity};
 
 /// How long the code of a scenario may compute in all. It is trusted, but it reads whole traces, and a program can
 /// make these long. A native runner rather waits out a busy machine.
@@ -308,7 +308,7 @@ const LET_TIME_PASS: &str = "Wait between two requests, `await sleep(1)`, or giv
 fn stopped(message: &str) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,
-        blame: Blame::Scenario,
+        origin: Origin::Scenario,
         process: None,
         event: None,
         message: message.to_owned(),

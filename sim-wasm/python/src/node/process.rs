@@ -15,7 +15,7 @@ use engine::{Context, Effect, Field, Input, Limits, Process, ViewUpdate};
 use monty_types::MontyException;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
-use trace::{Blame, Diagnostic, Frame, Severity, Value, Variable};
+use trace::{Diagnostic, Frame, Origin, Severity, Value, Variable};
 
 /// Different exceptions of a run that are explained by living again.
 const REPLAYS_MAX: usize = 12;
@@ -101,7 +101,7 @@ impl ScriptProcess {
 
     /// Adds the text of the lines that a complaint names by number.
     fn show_lines(&self, effect: &mut Effect) {
-        if let Effect::Trouble(diagnostic) = effect {
+        if let Effect::ProgramError(diagnostic) = effect {
             for frame in diagnostic.frames.iter_mut().filter(|frame| frame.code.is_empty()) {
                 frame.code = explain::shortened(self.program.line(frame.file.as_deref(), frame.line));
             }
@@ -121,10 +121,10 @@ impl ScriptProcess {
         for failure in &failed {
             let crashes = failure.job > 0 && (self.rules.crashes || is_exit(failure));
             let diagnostic = Box::new(self.explain(failure, context));
-            last.push(if crashes { Effect::Crash(diagnostic) } else { Effect::Trouble(diagnostic) });
+            last.push(if crashes { Effect::Crash(diagnostic) } else { Effect::ProgramError(diagnostic) });
         }
         if flooded {
-            last.push(Effect::Trouble(Box::new(explain::print_flood())));
+            last.push(Effect::ProgramError(Box::new(explain::print_flood())));
         }
         match done {
             // It has ended as it wanted to.
@@ -247,7 +247,7 @@ fn is_exit(failure: &Failed) -> bool {
 /// Nothing that a look wants to happen does, complaints apart: so its end is a complaint too.
 fn only_complain(effect: Effect) -> Effect {
     match effect {
-        Effect::Crash(diagnostic) | Effect::Abort(diagnostic) => Effect::Trouble(diagnostic),
+        Effect::Crash(diagnostic) | Effect::Abort(diagnostic) => Effect::ProgramError(diagnostic),
         other => other,
     }
 }
@@ -277,7 +277,7 @@ fn plain(failure: &Failed) -> Diagnostic {
     let (kind, text) = &failure.exception;
     Diagnostic {
         severity: Severity::Error,
-        blame: Blame::Program,
+        origin: Origin::Program,
         process: None,
         event: None,
         message: explain::named(kind, text),

@@ -77,10 +77,10 @@ impl EventText<'_> {
             EventKind::Metric { process, name, value } => {
                 format!("{} reports {name} = {value}", self.name(*process))
             }
-            EventKind::Trouble { process, message, line: Some(line) } => {
+            EventKind::ProgramError { process, message, line: Some(line) } => {
                 format!("error on {} at line {line}: {message}", self.name(*process))
             }
-            EventKind::Trouble { process, message, line: None } => {
+            EventKind::ProgramError { process, message, line: None } => {
                 format!("error on {}: {message}", self.name(*process))
             }
             EventKind::Violation { check, reason } => format!("check {check} failed: {reason}"),

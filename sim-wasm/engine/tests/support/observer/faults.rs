@@ -22,9 +22,9 @@ pub struct Faults {
 impl Faults {
     /// A fault begins; tells whether its id is the next one.
     pub fn start(&mut self, plan: &Plan, fault: FaultId, kind: &FaultKind, since: Time) -> bool {
-        let flaps = plan.troubles.iter().find_map(|trouble| match (&trouble.what, kind) {
+        let flaps = plan.faults.iter().find_map(|planned| match (&planned.what, kind) {
             (What::Flapping(links, on, off), FaultKind::Cut { links: cut }) => {
-                (trouble.from == since && links.iter().eq(cut)).then_some((*on, *off))
+                (planned.from == since && links.iter().eq(cut)).then_some((*on, *off))
             }
             _ => None,
         });

@@ -142,7 +142,7 @@ impl<'a> Observer<'a> {
                     self.on_sync_start(*process, file, event);
                 }
             }
-            EventKind::Trouble { process, message, .. } => {
+            EventKind::ProgramError { process, message, .. } => {
                 self.does(*process, event);
                 let kept = !message.starts_with(BROKEN) || self.is_excused(*process, message, event);
                 self.require(kept, Rule::BrokenWord);

@@ -77,7 +77,7 @@ impl NodeHost<'_> {
             Err((severity, why)) => {
                 let message = format!("a line was not sent: {why}");
                 let advice = Some(format!("The line was: {}", line.chars().take(200).collect::<String>()));
-                self.trouble(severity, message, advice);
+                self.report(severity, message, advice);
             }
         }
         Ok(HostResponse::none())

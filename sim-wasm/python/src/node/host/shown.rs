@@ -8,7 +8,7 @@ use crate::session::HostResponse;
 use crate::values::{self, from_python, seen, shown, words};
 use engine::Effect;
 use monty_types::{CallArgs, ExcType};
-use trace::{Blame, Diagnostic, Severity, Value, Variable};
+use trace::{Diagnostic, Origin, Severity, Value, Variable};
 
 /// Characters of a line that are kept here; the engine cuts it further.
 const LINE_CHARS_MAX: usize = 4_000;
@@ -53,7 +53,7 @@ impl NodeHost<'_> {
             let key = args.arg(1).map(words).unwrap_or_default();
             let message = format!("the handler for {key} returned a value, which is ignored");
             let advice = Some("To send a response, call `reply(msg, {...})`.".to_owned());
-            self.trouble(Severity::Note, message, advice);
+            self.report(Severity::Note, message, advice);
         }
         HostResponse::none()
     }
@@ -65,8 +65,8 @@ impl NodeHost<'_> {
         let Some(place) = place else { return HostResponse::none() };
         let message = format!("`{name}` was called without `await`, so your code doesn't wait for it");
         let advice = Some(format!("Write `await {name}(...)`, in an `async def`."));
-        self.trouble(Severity::Note, message, advice);
-        if let Some(Effect::Trouble(note)) = self.effects.last_mut() {
+        self.report(Severity::Note, message, advice);
+        if let Some(Effect::ProgramError(note)) = self.effects.last_mut() {
             note.frames.push(place.frame());
         }
         HostResponse::none()
@@ -104,10 +104,10 @@ impl NodeHost<'_> {
         Ok(if self.state.ticks < TICKS_MAX { HostResponse::none() } else { HostResponse::Stop })
     }
 
-    pub(super) fn trouble(&mut self, severity: Severity, message: String, advice: Option<String>) {
-        self.effects.push(Effect::Trouble(Box::new(Diagnostic {
+    pub(super) fn report(&mut self, severity: Severity, message: String, advice: Option<String>) {
+        self.effects.push(Effect::ProgramError(Box::new(Diagnostic {
             severity,
-            blame: Blame::Program,
+            origin: Origin::Program,
             process: None,
             event: None,
             message,
