@@ -228,8 +228,8 @@ fn copies(folder: &str, task: &Task) -> Vec<AuthorError> {
     programs.extend(mistakes);
     let mut errors = Vec::new();
     for (index, (path, code)) in programs.iter().enumerate() {
-        if let Some((twin, _)) = programs[..index].iter().find(|(_, known)| known == code) {
-            let message = format!("the same program as {twin}");
+        if let Some((original, _)) = programs[..index].iter().find(|(_, known)| known == code) {
+            let message = format!("the same program as {original}");
             errors.push(AuthorError::new(Rule::Distinct, path, message, "change it, or delete it"));
         }
     }

@@ -249,14 +249,14 @@ fn compare(kind: Kind, unknown: u64, seed: u64) -> Seen {
     let mut seen = Seen::default();
     for _ in 0..HISTORIES {
         let uses = small(kind, unknown, &mut dice);
-        let twin = kind.has_order(&uses, &[]);
+        let has_order = kind.has_order(&uses, &[]);
         match kind.decide(&uses) {
             Ok(None) => {
-                assert!(twin, "{kind:?}: no order explains {uses:#?}");
+                assert!(has_order, "{kind:?}: no order explains {uses:#?}");
                 seen.pass += 1;
             }
             Ok(Some(contradiction)) => {
-                assert!(!twin, "{kind:?}: {contradiction:?}, and yet an order explains {uses:#?}");
+                assert!(!has_order, "{kind:?}: {contradiction:?}, and yet an order explains {uses:#?}");
                 shows_it(kind, &uses, &contradiction);
                 seen.fail += 1;
                 let reason = format!("{:?}", contradiction.reason);

@@ -103,7 +103,7 @@ fn calls_of_one_process_at_once_still_have_their_order() {
     assert!(sequential.judge(&evidence, &options("register")).unwrap().failure().is_some());
 }
 
-macro_rules! twins {
+macro_rules! model_tests {
     ($($model:literal $linearizable:ident $sequential:ident,)*) => {$(
         #[test]
         fn $linearizable() {
@@ -117,7 +117,7 @@ macro_rules! twins {
     )*};
 }
 
-twins! {
+model_tests! {
     "register" registers_are_linearizable_when_some_order_is registers_are_sequential_when_some_order_is,
     "cas-register" cas_registers_are_linearizable_when_some_order_is cas_registers_are_sequential_when_some_order_is,
     "kv" kvs_are_linearizable_when_some_order_is kvs_are_sequential_when_some_order_is,

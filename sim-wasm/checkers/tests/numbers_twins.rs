@@ -295,7 +295,7 @@ fn load(run: &Run, among: &str) -> Option<f64> {
 }
 
 /// A number by its definition, with the options that the check is given.
-fn twin(name: &str, run: &Run, option: &str, share: f64) -> Option<f64> {
+fn reference_value(name: &str, run: &Run, option: &str, share: f64) -> Option<f64> {
     let calls = run.calls.len() as f64;
     let ok = run.calls.iter().filter(is_ok).count() as f64;
     let sent = || run.messages.iter().filter(|message| counts(message, option));
@@ -367,7 +367,7 @@ fn every_number_is_what_its_definition_counts() {
             let (name, words) = choices(check.name);
             let word = *dice.one_of(words);
             let share = *dice.one_of(&[0.0, 0.25, 0.5, 0.95, 1.0]);
-            let expected = twin(check.name, &run, word, share);
+            let expected = reference_value(check.name, &run, word, share);
             let at_most = dice.falls(1, 2);
             let limit =
                 expected.map_or(1.0, |value| *dice.one_of(&[value / 2.0, value, value + 0.5, value * 1.5]));

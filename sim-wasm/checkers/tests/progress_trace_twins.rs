@@ -177,12 +177,12 @@ fn bounded_wait_agrees_with_looking_at_all_pairs_of_events() {
         let options =
             format!(r#"{{"gap": {gap}, "each_client": {each}, "refusals": {refusals}, "since": "{since}"}}"#);
         let heal = healed(&run.trace.events);
-        let twin = if !start && heal.is_none() {
+        let expected = if !start && heal.is_none() {
             None
         } else {
             waited(&run, gap, heal.filter(|_| !start), (each, refusals))
         };
-        agreement.take(&run, judged("bounded_wait", &run, &options), twin);
+        agreement.take(&run, judged("bounded_wait", &run, &options), expected);
     }
     agreement.is_fair("bounded_wait");
 }
@@ -331,11 +331,16 @@ fn happened_before_agrees_with_closing_the_direct_steps() {
         let id = |index: usize| EventId(index as u32);
         for a in 0..count {
             for b in 0..count {
-                let twin = before[a][b] && made[a].whose.is_some();
-                assert_eq!(causality.before(id(a), id(b)), twin, "{a} before {b}: {:#?}", run.trace.events);
-                let neither = a != b && !twin && !(before[b][a] && made[b].whose.is_some());
+                let expected = before[a][b] && made[a].whose.is_some();
+                assert_eq!(
+                    causality.before(id(a), id(b)),
+                    expected,
+                    "{a} before {b}: {:#?}",
+                    run.trace.events
+                );
+                let neither = a != b && !expected && !(before[b][a] && made[b].whose.is_some());
                 assert_eq!(causality.concurrent(id(a), id(b)), neither);
-                related += u64::from(twin);
+                related += u64::from(expected);
                 all += 1;
             }
         }
@@ -365,20 +370,20 @@ fn what_happened_agrees_with_counting_by_what_events_are_called() {
         let count = |is: &dyn Fn(&str) -> bool| names.iter().filter(|name| is(name)).count() as i64;
         let (name, begins) = *dice.one_of(&table);
         let (least, other) = (1 + dice.below(2) as i64, dice.below(2) as i64);
-        let mut twin = count(&|name| name.starts_with(begins)) >= least;
+        let mut expected = count(&|name| name.starts_with(begins)) >= least;
         let (second, found) = match dice.below(2) {
             0 => ("ok_operations", count(&|name| name.starts_with("Return") && name.contains("Ok("))),
             _ => ("restarts", count(&|name| name.starts_with("Start") && !name.contains("life: 1"))),
         };
-        twin &= found >= other;
+        expected &= found >= other;
         let log_text = if dice.falls(1, 5) { "a1" } else { "" };
-        twin &= log_text.is_empty() || count(&|name| name.starts_with("Say") && name.contains("a1")) > 0;
+        expected &= log_text.is_empty() || count(&|name| name.starts_with("Say") && name.contains("a1")) > 0;
         let options = Value::map([
             (name, Value::Int(least)),
             (second, Value::Int(other)),
             ("says", Value::text(log_text)),
         ]);
-        agreement.take(&run, judged("happened", &run, &options.to_json()), Some(twin));
+        agreement.take(&run, judged("happened", &run, &options.to_json()), Some(expected));
     }
     agreement.is_fair("happened");
 }

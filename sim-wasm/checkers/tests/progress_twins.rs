@@ -112,7 +112,7 @@ fn always_agrees_with_looking_at_every_record() {
     for _ in 0..RUNS {
         let run = views(&mut dice);
         let values = || run.records.iter().filter_map(|record| number(record, "v"));
-        let (pairs, twin): (_, PassOrUnknown) = match dice.below(4) {
+        let (pairs, expected): (_, PassOrUnknown) = match dice.below(4) {
             0 => (vec![flag("grows", true)], Some(never_less(&run.records, false))),
             1 => (vec![flag("grows", true), flag("forgets", true)], Some(never_less(&run.records, true))),
             2 => {
@@ -125,7 +125,7 @@ fn always_agrees_with_looking_at_every_record() {
                 (pairs, Some(values().all(wanted)))
             }
         };
-        agreement.take(&run, judged("always", &run, &options(pairs)), twin);
+        agreement.take(&run, judged("always", &run, &options(pairs)), expected);
     }
     agreement.is_fair("always");
 }
@@ -136,14 +136,14 @@ fn sometimes_agrees_with_looking_at_every_record() {
     for _ in 0..RUNS {
         let run = views(&mut dice);
         let mut values = run.records.iter().filter_map(|record| number(record, "v"));
-        let (pairs, twin) = if dice.falls(1, 3) {
+        let (pairs, expected) = if dice.falls(1, 3) {
             let agreed = |at| Some(shown(&run.records, at)).is_some_and(|all| all.len() > 1 && equal(&all));
             (vec![flag("same", true)], (0..LATE).any(agreed))
         } else {
             let (pairs, wanted) = condition(&mut dice, "");
             (pairs, values.any(wanted))
         };
-        agreement.take(&run, judged("sometimes", &run, &options(pairs)), Some(twin));
+        agreement.take(&run, judged("sometimes", &run, &options(pairs)), Some(expected));
     }
     agreement.is_fair("sometimes");
 }
@@ -171,14 +171,14 @@ fn eventually_agrees_with_looking_at_every_millisecond() {
         };
         let at = |at: u64| holds(&shown(&run.records, at));
         let heal = run.trace.events.first().map(|event| event.at.as_ms());
-        let twin = match (within, heal) {
+        let expected = match (within, heal) {
             (0, _) => Some(if stays { at(LATE) } else { (0..=LATE).any(at) }),
             (_, None) => None,
             (_, Some(heal)) => {
                 Some(if stays { (heal + within..=LATE).all(at) } else { (heal..=heal + within).any(at) })
             }
         };
-        agreement.take(&run, judged("eventually", &run, &options(pairs)), twin);
+        agreement.take(&run, judged("eventually", &run, &options(pairs)), expected);
     }
     agreement.is_fair("eventually");
 }
@@ -228,8 +228,8 @@ fn leads_to_agrees_with_looking_ahead_from_every_record() {
             ("within".to_owned(), Value::Int(within as i64)),
             ("on".to_owned(), Value::text(if any { "any" } else { "same" })),
         ]);
-        let twin = followed(&run, (&first, &then), within, any);
-        agreement.take(&run, judged("leads_to", &run, &options(pairs)), twin);
+        let expected = followed(&run, (&first, &then), within, any);
+        agreement.take(&run, judged("leads_to", &run, &options(pairs)), expected);
     }
     agreement.is_fair("leads_to");
 }

@@ -7,7 +7,7 @@ use engine::{Notice, Read, Receiver, What};
 use std::collections::BTreeMap;
 use stream::fuzzer::random_log;
 use stream::log::Entry;
-use stream::twin::judge;
+use stream::model::judge;
 
 /// Runs of the big test; `NETSPLIT_RUNS` makes it more, for a long night.
 const RUNS: u64 = 20_000;

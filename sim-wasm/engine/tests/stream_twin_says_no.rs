@@ -6,7 +6,7 @@ mod stream;
 use engine::{Notice, Read, Segment, StreamError, StreamRules, What};
 use stream::fuzzer::random_log;
 use stream::log::Entry;
-use stream::twin::{Rule, judge};
+use stream::model::{Rule, judge};
 
 /// Breaks the log at an entry, if it can be broken there in this way.
 type Mutation = fn(&Entry) -> Option<Vec<Entry>>;

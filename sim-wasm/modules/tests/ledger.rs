@@ -167,8 +167,8 @@ fn in_calm_weather_each_twin_does_what_the_sound_one_does() {
     let sound = play("ledger", 1, calm());
     assert_eq!((sound.broken(), sound.responses.len()), (vec![], sound.bought.len()));
     for name in FLAWED {
-        let twin = play(name, 1, calm());
-        assert_eq!((twin.broken(), &twin.responses), (vec![], &sound.responses), "{name}");
+        let buggy = play(name, 1, calm());
+        assert_eq!((buggy.broken(), &buggy.responses), (vec![], &sound.responses), "{name}");
     }
 }
 

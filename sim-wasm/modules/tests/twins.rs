@@ -38,9 +38,9 @@ trait Dumb: Default + Send + 'static {
 }
 
 #[derive(Default)]
-struct Twin<D>(D);
+struct KvModelProcess<D>(D);
 
-impl<D: Dumb> Process for Twin<D> {
+impl<D: Dumb> Process for KvModelProcess<D> {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         let Input::Message(delivery) = input else { return };
         let Payload::Body(body) = &**delivery.payload else { return };
@@ -149,7 +149,7 @@ fn check_equal<D: Dumb>(name: &str) {
     for seed in 0..200 {
         let lines = mixture(seed);
         let got = in_short(&replies(name, seed, &lines));
-        let wanted = in_short(&replies_of(Box::new(Twin::<D>::default()), seed, &lines));
+        let wanted = in_short(&replies_of(Box::new(KvModelProcess::<D>::default()), seed, &lines));
         let parting = got.iter().zip(&wanted).position(|(got, wanted)| got != wanted);
         assert_eq!((parting, got.len()), (None, wanted.len()), "{name}, seed {seed}");
         let others = in_short(&replies("lin-kv", seed, &lines));

@@ -30,8 +30,8 @@ pub struct Agreement {
 
 impl Agreement {
     /// They must say the same.
-    pub fn take(&mut self, run: &Evidence, check: PassOrUnknown, twin: PassOrUnknown) {
-        assert_eq!(check, twin, "the check says {check:?}, the twin {twin:?}: {run:#?}");
+    pub fn take(&mut self, run: &Evidence, check: PassOrUnknown, reference: PassOrUnknown) {
+        assert_eq!(check, reference, "the check says {check:?}, the twin {reference:?}: {run:#?}");
         self.all += 1;
         self.passes += u64::from(check == Some(true));
         self.failures += u64::from(check == Some(false));

@@ -6,7 +6,7 @@ mod common;
 mod counters;
 mod hostile;
 mod kafka;
-mod kafka_twin;
+mod kafka_reference;
 mod sets;
 mod simple;
 mod world;

@@ -1,7 +1,7 @@
 //! Twins of agreement and atomic commitment.
 
 use crate::common::Dice;
-use crate::twins::*;
+use crate::comparison::*;
 use checkers::Record;
 use trace::Value;
 

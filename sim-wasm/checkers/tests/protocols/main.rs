@@ -3,6 +3,7 @@
 
 #[path = "../common/mod.rs"]
 mod common;
+mod comparison;
 mod decisions;
 mod locks;
 mod malformed;
@@ -10,4 +11,3 @@ mod panics;
 mod paxos;
 mod quorums;
 mod raft;
-mod twins;

@@ -1,6 +1,6 @@
 //! What is no evidence for a check is told with its place, and there is no verdict.
 
-use crate::twins::options;
+use crate::comparison::options;
 use checkers::formats::netsplit;
 use checkers::{Location, Refused, check};
 

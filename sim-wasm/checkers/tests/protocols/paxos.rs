@@ -1,7 +1,7 @@
 //! Twins of the checks of Paxos and of consensus as such.
 
 use crate::common::Dice;
-use crate::twins::*;
+use crate::comparison::*;
 use checkers::Record;
 use std::collections::BTreeSet;
 use trace::Value;

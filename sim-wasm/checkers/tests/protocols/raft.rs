@@ -1,7 +1,7 @@
 //! Twins of the checks of Raft.
 
 use crate::common::Dice;
-use crate::twins::*;
+use crate::comparison::*;
 use checkers::{Evidence, Record, check};
 use trace::Value;
 
@@ -250,9 +250,9 @@ fn commit_never_goes_back(records: &[Record], is_durable: bool) -> Judged {
 }
 
 /// Each property with the name of its violation.
-type Twin = (&'static str, fn(&[Record]) -> Judged);
+type RaftReference = (&'static str, fn(&[Record]) -> Judged);
 
-const ALL: [Twin; 8] = [
+const ALL: [RaftReference; 8] = [
     ("election-safety", one_leader_a_term),
     ("two-votes", one_vote_a_term),
     ("term-goes-back", term_never_goes_back),
@@ -300,16 +300,19 @@ fn state_machine_safety_agrees_with_its_twin() {
 
 #[test]
 fn commit_never_goes_back_agrees_with_its_twin() {
-    let twin = |is_durable| move |records: &[Record]| commit_never_goes_back(records, is_durable);
-    agree("commit_never_goes_back", &[], cluster, twin(false));
-    agree("commit_never_goes_back", &[("durable", "true")], cluster, twin(true));
+    let reference = |is_durable| move |records: &[Record]| commit_never_goes_back(records, is_durable);
+    agree("commit_never_goes_back", &[], cluster, reference(false));
+    agree("commit_never_goes_back", &[("durable", "true")], cluster, reference(true));
 }
 
 #[test]
 fn raft_agrees_with_all_twins_and_names_what_they_name() {
-    let twin = |records: &[Record]| {
-        let mut expected: Vec<&str> =
-            ALL.iter().filter(|(_, twin)| twin(records) == Some(false)).map(|twin| twin.0).collect();
+    let reference = |records: &[Record]| {
+        let mut expected: Vec<&str> = ALL
+            .iter()
+            .filter(|(_, reference)| reference(records) == Some(false))
+            .map(|reference| reference.0)
+            .collect();
         let evidence = Evidence { records: records.to_vec(), ..Evidence::default() };
         let finding = check("raft").unwrap().judge(&evidence, &[]).unwrap();
         let anomalies = finding.failure().map(|failure| failure.anomalies.clone()).unwrap_or_default();
@@ -319,5 +322,5 @@ fn raft_agrees_with_all_twins_and_names_what_they_name() {
         assert_eq!(named, expected, "{}", describe_records(records));
         judged(records.iter().any(leads), expected.is_empty())
     };
-    agree("raft", &[], cluster, twin);
+    agree("raft", &[], cluster, reference);
 }

@@ -5,5 +5,5 @@
 
 pub mod fuzzer;
 pub mod log;
-pub mod twin;
+pub mod model;
 pub mod wire;

@@ -2,9 +2,9 @@
 
 pub mod bugs;
 pub mod history;
+pub mod model;
 pub mod play;
 pub mod tears;
-pub mod twin;
 
 use engine::{Counters, DiskError};
 use std::collections::BTreeMap;

@@ -1,8 +1,8 @@
 //! Short stories by chance, told to a disk and to its twin.
 
 use super::bugs::Bug;
+use super::model::DiskModel;
 use super::tears::{TearOutcome, explained};
-use super::twin::Twin;
 use super::{Deed, DiskResponse, DiskState, NAMES, Name};
 use crate::support::dice::Dice;
 use engine::{Crash, Disk, DiskRules, SyncTicket};
@@ -127,15 +127,15 @@ impl Player {
 }
 
 /// Whether a crash may leave this, as far as the twin knows; the fates of what tore.
-fn judge(twin: &Twin, before: &DiskState, left: &DiskState) -> Result<BTreeSet<TearOutcome>, String> {
+fn judge(model: &DiskModel, before: &DiskState, left: &DiskState) -> Result<BTreeSet<TearOutcome>, String> {
     let mut outcomes = BTreeSet::new();
     if left.list != before.list {
         return Err(format!("{:?} became {:?}", before.list, left.list));
     }
-    let sector = twin.rules.sector * if twin.bug == Bug::SectorsAreLarger { 2 } else { 1 };
+    let sector = model.rules.sector * if model.bug == Bug::SectorsAreLarger { 2 } else { 1 };
     for (name, (content, durable)) in &left.files {
         let (new, old) = &before.files[name];
-        let explained = match twin.rules.crash {
+        let explained = match model.rules.crash {
             Crash::Lost => (content == old).then(BTreeSet::new),
             Crash::Kept => (content == new).then(BTreeSet::new),
             Crash::Torn => explained(old, new, sector, content),
@@ -155,23 +155,23 @@ pub fn play(seed: u64, crash: Crash, bug: Bug) -> Result<TearCounts, String> {
     let rules = rules(&mut dice, crash);
     let story = story(&mut dice);
     let mut player = Player { disk: Disk::new(rules), tickets: Vec::new() };
-    let mut twin = Twin::new(rules, bug);
+    let mut model = DiskModel::new(rules, bug);
     let mut outcomes = TearCounts::new();
     for (at, deed) in story.iter().enumerate() {
         let result = player.does(deed, &mut dice);
         let left = player.state();
         let error = |what: String| format!("seed {seed}, {rules:?}, {:?}: {what}", &story[..=at]);
         if *deed == Deed::Crash {
-            let seen = judge(&twin, &twin.state(), &left).map_err(error)?;
+            let seen = judge(&model, &model.state(), &left).map_err(error)?;
             seen.into_iter().for_each(|outcome| *outcomes.entry(outcome).or_default() += 1);
-            twin.adopt(&left);
+            model.adopt(&left);
         } else {
-            let expected = twin.does(deed);
+            let expected = model.does(deed);
             if result != expected {
                 return Err(error(format!("answered {result:?}, not {expected:?}")));
             }
         }
-        let expected = twin.state();
+        let expected = model.state();
         if left != expected {
             return Err(error(format!("left {left:?}, not {expected:?}")));
         }

@@ -47,24 +47,27 @@ pub const MODULE: Module = Module {
 };
 
 /// Its twin with [`Flaw::NewKeyPerTry`].
-pub const NEW_KEY_PER_TRY: Module = twin("ledger-new-key-per-try", |_| node(Some(Flaw::NewKeyPerTry)));
+pub const NEW_KEY_PER_TRY: Module =
+    buggy_variant("ledger-new-key-per-try", |_| node(Some(Flaw::NewKeyPerTry)));
 
 /// Its twin with [`Flaw::RepliesBySender`].
-pub const REPLIES_BY_SENDER: Module = twin("ledger-replies-by-sender", |_| node(Some(Flaw::RepliesBySender)));
+pub const REPLIES_BY_SENDER: Module =
+    buggy_variant("ledger-replies-by-sender", |_| node(Some(Flaw::RepliesBySender)));
 
 /// Its twin with [`Flaw::GivesUp`].
-pub const GIVES_UP: Module = twin("ledger-gives-up", |_| node(Some(Flaw::GivesUp)));
+pub const GIVES_UP: Module = buggy_variant("ledger-gives-up", |_| node(Some(Flaw::GivesUp)));
 
 /// Its twin with [`Flaw::FourKeys`].
-pub const FOUR_KEYS: Module = twin("ledger-four-keys", |_| node(Some(Flaw::FourKeys)));
+pub const FOUR_KEYS: Module = buggy_variant("ledger-four-keys", |_| node(Some(Flaw::FourKeys)));
 
 /// Its twin with [`Flaw::ForgetsKeys`].
-pub const FORGETS_KEYS: Module = twin("ledger-forgets-keys", |_| node(Some(Flaw::ForgetsKeys)));
+pub const FORGETS_KEYS: Module = buggy_variant("ledger-forgets-keys", |_| node(Some(Flaw::ForgetsKeys)));
 
 /// Its twin with [`Flaw::AcksBeforeSync`].
-pub const ACKS_BEFORE_SYNC: Module = twin("ledger-acks-before-sync", |_| node(Some(Flaw::AcksBeforeSync)));
+pub const ACKS_BEFORE_SYNC: Module =
+    buggy_variant("ledger-acks-before-sync", |_| node(Some(Flaw::AcksBeforeSync)));
 
-const fn twin(name: &'static str, make: fn(&Settings) -> Box<dyn Process>) -> Module {
+const fn buggy_variant(name: &'static str, make: fn(&Settings) -> Box<dyn Process>) -> Module {
     let description = "A `ledger` with one bug, which its name describes. The bug has no effect as long as there are no faults.";
     Module { name, description, make, ..MODULE }
 }

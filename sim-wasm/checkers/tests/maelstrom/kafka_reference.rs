@@ -14,7 +14,7 @@ type Send<'a> = (&'a Operation, String, i64, Option<i64>);
 type Poll<'a> = (&'a Operation, String, i64, i64);
 
 /// A history taken apart.
-struct Twin<'a> {
+struct KafkaReference<'a> {
     history: &'a History,
     sends: Vec<Send<'a>>,
     polls: Vec<Poll<'a>>,
@@ -36,9 +36,9 @@ fn pairs(value: Option<&Value>) -> Vec<(String, Value)> {
     }
 }
 
-impl<'a> Twin<'a> {
+impl<'a> KafkaReference<'a> {
     fn of(history: &'a History) -> Self {
-        let mut twin = Self { history, sends: Vec::new(), polls: Vec::new() };
+        let mut reference = Self { history, sends: Vec::new(), polls: Vec::new() };
         for operation in &history.operations {
             let response = operation.output();
             match operation.f.as_str() {
@@ -46,9 +46,9 @@ impl<'a> Twin<'a> {
                     let offset = response.map(|response| response.get("offset").unwrap().as_int().unwrap());
                     let key = text(operation.argument("key").unwrap());
                     let message = operation.argument("msg").unwrap().as_int().unwrap();
-                    twin.sends.push((operation, key, message, offset));
+                    reference.sends.push((operation, key, message, offset));
                 }
-                "poll" => twin.poll(operation, response.and_then(|response| response.get("msgs"))),
+                "poll" => reference.poll(operation, response.and_then(|response| response.get("msgs"))),
                 "txn" => {
                     let requested = list(operation.argument("txn").unwrap());
                     for (index, step) in requested.iter().enumerate() {
@@ -57,16 +57,21 @@ impl<'a> Twin<'a> {
                             [_, key, message] => {
                                 let offset =
                                     response.map(|response| list(&list(response)[2])[0].as_int().unwrap());
-                                twin.sends.push((operation, text(key), message.as_int().unwrap(), offset));
+                                reference.sends.push((
+                                    operation,
+                                    text(key),
+                                    message.as_int().unwrap(),
+                                    offset,
+                                ));
                             }
-                            _ => twin.poll(operation, response.map(|response| &list(response)[1])),
+                            _ => reference.poll(operation, response.map(|response| &list(response)[1])),
                         }
                     }
                 }
                 _ => {}
             }
         }
-        twin
+        reference
     }
 
     fn poll(&mut self, operation: &'a Operation, response: Option<&Value>) {
@@ -316,8 +321,8 @@ fn logs_are_judged_as_their_twin_does() {
         let mut logs = Logs::that_err(*dice.one_of(&[0, 0, 10, 25]), dice.falls(1, 4));
         let (clients, calls) = (1 + dice.below(3), (dice.below(26), dice.below(6)));
         let history = history(&mut dice, &mut logs, clients, calls);
-        let twin = Twin::of(&history);
-        let counts = twin.counts();
+        let reference = KafkaReference::of(&history);
+        let counts = reference.counts();
         for kind in counts.keys() {
             *seen.entry(kind).or_default() += 1;
         }
@@ -334,12 +339,12 @@ fn logs_are_judged_as_their_twin_does() {
         assert_eq!(found, counts, "{}", describe_history(&history));
         let expected = match counts.keys().any(|kind| *kind != "int-send-skip") {
             true => "fail",
-            false if twin.polls.is_empty() => "unknown",
+            false if reference.polls.is_empty() => "unknown",
             false => "pass",
         };
         assert_eq!(verdict(&finding), expected, "{}", describe_history(&history));
         let lag = result(&finding, "worst_realtime_lag").get("lag").and_then(Value::as_int);
-        assert_eq!(lag, twin.worst_lag().map(|lag| lag as i64), "{}", describe_history(&history));
+        assert_eq!(lag, reference.worst_lag().map(|lag| lag as i64), "{}", describe_history(&history));
         tally.take(expected);
     }
     assert!(tally.is_frequent_both_ways(), "{tally:?}");

@@ -1,9 +1,9 @@
 //! What departs, what arrives where, and what is given up: what may, and what must come of it.
 
-use super::{ModelEndpointState, Rule, Twin, socket};
+use super::{ModelEndpointState, Rule, StreamModel, socket};
 use engine::{Notice, Receiver, Segment, Socket, What};
 
-impl Twin {
+impl StreamModel {
     pub(super) fn departed(&mut self, segment: &Segment) {
         let sender = socket(segment.connection, segment.from);
         let next = self.out(sender).sent.len() as u64;

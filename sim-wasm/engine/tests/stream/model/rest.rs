@@ -1,10 +1,10 @@
 //! What processes are told, and what must hold when nothing more happens: for the moment, and for good.
 
-use super::{ModelEndpointState, Rule, Twin};
+use super::{ModelEndpointState, Rule, StreamModel};
 use engine::{Flow, Notice, Socket};
 use trace::ProcessId;
 
-impl Twin {
+impl StreamModel {
     pub(super) fn on_notice(&mut self, who: ProcessId, socket: Socket, notice: Notice) {
         let owner = self.of(socket).owners[socket.side.index()];
         let rules = self.of(socket).rules;

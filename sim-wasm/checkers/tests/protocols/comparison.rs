@@ -120,13 +120,13 @@ pub fn agree(
     name: &str,
     set: &[(&str, &str)],
     make: impl Fn(&mut Dice) -> Vec<Record>,
-    twin: impl Fn(&[Record]) -> Judged,
+    reference: impl Fn(&[Record]) -> Judged,
 ) {
     let (mut passed, mut failed) = (0, 0);
     let options = options(set);
     for seed in 0..ROUNDS {
         let records = make(&mut Dice::of(seed));
-        let (ours, theirs) = (verdict(name, &records, &options), twin(&records));
+        let (ours, theirs) = (verdict(name, &records, &options), reference(&records));
         assert_eq!(ours, theirs, "{name} {set:?}, seed {seed}{}", describe_records(&records));
         let is_shown = ours != Some(false) || is_shown_by_its_witness(name, &records, &options);
         assert!(

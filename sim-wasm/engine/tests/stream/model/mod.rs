@@ -58,15 +58,15 @@ pub struct Complaint {
 
 /// What is wrong with the first entry of a log that breaks a rule. What follows it is not looked at.
 pub fn judge(log: &[Entry]) -> Vec<Complaint> {
-    let mut twin = Twin::default();
+    let mut model = StreamModel::default();
     for (at, entry) in log.iter().enumerate() {
-        twin.at = at;
-        twin.follow(entry);
-        if !twin.complaints.is_empty() {
+        model.at = at;
+        model.follow(entry);
+        if !model.complaints.is_empty() {
             break;
         }
     }
-    twin.complaints
+    model.complaints
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -93,7 +93,7 @@ struct Connection {
 }
 
 #[derive(Debug, Default)]
-struct Twin {
+struct StreamModel {
     at: usize,
     connections: Vec<Connection>,
     owed_notices: Vec<(Socket, Notice)>,
@@ -105,7 +105,7 @@ const fn socket(connection: ConnectionId, side: Side) -> Socket {
     Socket { connection, side }
 }
 
-impl Twin {
+impl StreamModel {
     fn complain(&mut self, rule: Rule, message: impl Into<String>) {
         self.complaints.push(Complaint { rule, at: self.at, message: message.into() });
     }

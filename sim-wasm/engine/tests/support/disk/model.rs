@@ -22,7 +22,7 @@ enum Kind {
 }
 
 #[derive(Debug, Clone)]
-pub struct Twin {
+pub struct DiskModel {
     pub rules: DiskRules,
     pub bug: Bug,
     files: Vec<File>,
@@ -34,7 +34,7 @@ pub struct Twin {
     frozen: bool,
 }
 
-impl Twin {
+impl DiskModel {
     pub const fn new(rules: DiskRules, bug: Bug) -> Self {
         Self {
             rules,
