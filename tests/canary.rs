@@ -5,7 +5,7 @@
 mod course;
 
 use course::{Course, TASK};
-use trace::wire::Company;
+use trace::wire::NodePrograms;
 use tracks::Rule;
 use xtask::verify::problem::{CheckProblem, MistakeProblem, Problem, Unexplained};
 
@@ -155,13 +155,13 @@ fn a_module_that_does_not_pass_what_the_task_demands_is_refused() {
     let course = Course::sound("module");
     course.damage("task.toml", |text| text.replacen("steps =", "modules = [\"echo\"]\nsteps =", 1));
     let problems = course.problems(1);
-    let fails = |wanted: &Company| {
+    let fails = |wanted: &NodePrograms| {
         problems
             .iter()
-            .any(|problem| matches!(problem, Problem::ModuleFails { company, .. } if company == wanted))
+            .any(|problem| matches!(problem, Problem::ModuleFails { node_programs, .. } if node_programs == wanted))
     };
     assert!(
-        fails(&Company::All("echo".to_owned())) && fails(&Company::Half("echo".to_owned())),
+        fails(&NodePrograms::All("echo".to_owned())) && fails(&NodePrograms::Half("echo".to_owned())),
         "{problems:?}"
     );
 }

@@ -3,7 +3,7 @@
 use crate::sighting::Sighting;
 use crate::source;
 use serde::{Deserialize, Serialize};
-use trace::wire::{Company, GivenFile, Submission, TaskSpec};
+use trace::wire::{GivenFile, NodePrograms, Submission, TaskSpec};
 
 /// What error messages call the reference solution.
 const SOLUTION_FILE: &str = "solution.py";
@@ -170,7 +170,7 @@ impl Task {
             given: self.given.clone(),
             replaced: Vec::new(),
             submission: self.submission,
-            company: Company::Nobody,
+            node_programs: NodePrograms::Nobody,
         }
     }
 

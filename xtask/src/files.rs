@@ -44,9 +44,9 @@ pub fn task(survey: &Survey, id: &str) -> Result<Task, String> {
 }
 
 fn no_such_task(survey: &Survey, id: &str, known: &[&str]) -> String {
-    let part = format!("/{id}/");
+    let folder = format!("/{id}/");
     let broken: Vec<String> =
-        survey.errors.iter().filter(|error| error.path.contains(&part)).map(ToString::to_string).collect();
+        survey.errors.iter().filter(|error| error.path.contains(&folder)).map(ToString::to_string).collect();
     if broken.is_empty() {
         format!("there is no task {id:?}; there are {}", known.join(", "))
     } else {

@@ -47,7 +47,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
             </ul>
             <div key="text" class="prose">{ (*text).clone() }</div>
             <Hints key="hints" task={Rc::clone(task)} controller={props.controller.clone()} link={props.link.clone()} />
-            <SolutionPart key="solution" task={Rc::clone(task)} controller={props.controller.clone()} link={props.link.clone()} />
+            <SolutionSection key="solution" task={Rc::clone(task)} controller={props.controller.clone()} link={props.link.clone()} />
             <section key="sources" class="lesson-part" aria-label={say::SOURCES} hidden={task.cites.is_empty()}>
                 <h2>{ say::SOURCES }</h2>
                 <SourceList list={task.cites.clone()} />
@@ -96,7 +96,7 @@ fn Hints(props: &LessonProps) -> Html {
 }
 
 #[component]
-fn SolutionPart(props: &LessonProps) -> Html {
+fn SolutionSection(props: &LessonProps) -> Html {
     let solution = props.controller.state.solution;
     let set = |next: Solution| {
         let dispatch = props.controller.state.dispatcher();

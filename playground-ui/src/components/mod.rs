@@ -4,7 +4,6 @@
 mod alike;
 mod check;
 mod code;
-mod company;
 mod copy;
 mod details;
 mod diagnostics;
@@ -20,6 +19,7 @@ mod header;
 mod help;
 mod icon;
 mod lesson;
+mod node_programs;
 mod notice;
 mod overview;
 mod results;

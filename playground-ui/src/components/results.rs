@@ -10,7 +10,7 @@ use crate::hooks::TaskController;
 use crate::pages::task::{Action, Order, RunStatus, Runs, Status};
 use crate::route::Route;
 use crate::strings::frame;
-use crate::strings::task::{self, company, ends, results as say, run};
+use crate::strings::task::{self, ends, node_programs, results as say, run};
 use crate::supervisor::End;
 use std::rc::Rc;
 use trace::Origin;
@@ -191,7 +191,7 @@ fn Notices(props: &ResultsProps) -> Html {
 /// What to say of a run that passed without solving the task.
 fn held(order: Option<&Order>) -> &'static str {
     let by_reference = order.is_some_and(|order| !order.reference.is_empty());
-    if by_reference { company::HELD_BY_REFERENCE } else { company::HELD }
+    if by_reference { node_programs::HELD_BY_REFERENCE } else { node_programs::HELD }
 }
 
 const fn unloadable_title(origin: Origin) -> &'static str {

@@ -1,7 +1,7 @@
 //! Run, stop, seed: one place, always in sight.
 
-use super::company::CompanyChoice;
 use super::icon::{Icon, Sign};
+use super::node_programs::NodeProgramsSelect;
 use crate::hooks::TaskController;
 use crate::pages::task::{Action, RunStatus, Status};
 use crate::strings::task::run as say;
@@ -40,7 +40,7 @@ pub fn RunBar(props: &RunBarProps) -> Html {
                 aria-disabled={(!busy).to_string()} onclick={stop.reform(|_: MouseEvent| ())}>
                 <Icon sign={Sign::Stop} /><span>{ say::STOP }</span>
             </button>
-            <CompanyChoice key="company" modules={props.modules.clone()} controller={props.controller.clone()} />
+            <NodeProgramsSelect key="company" modules={props.modules.clone()} controller={props.controller.clone()} />
             <SeedField key="seed" controller={props.controller.clone()} />
             <Meter key="meter" controller={props.controller.clone()} />
         </div>

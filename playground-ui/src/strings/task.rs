@@ -211,7 +211,7 @@ pub mod alike {
 }
 
 /// The choice of the program that the nodes run.
-pub mod company {
+pub mod node_programs {
     pub const LABEL: &str = "Nodes run";
     pub const TITLE: &str = "This task has a prebuilt program that uses the same messages. You can run it on \
         all nodes or on every second node, to compare it with yours. To solve the task, run your own program \

@@ -229,8 +229,8 @@ fn small(kind: Kind, unknown: u64, dice: &mut Dice) -> Vec<Use> {
 /// The operations that are said to contradict each other contradict each other without the rest, but for insertions
 /// that say nothing by themselves.
 fn shows_it(kind: Kind, uses: &[Use], contradiction: &Contradiction) {
-    let part: Vec<Use> = contradiction.operations.iter().map(|operation| uses[*operation]).collect();
-    assert!(!kind.has_order(&part, &[]), "{kind:?} {uses:#?}\n{contradiction:?} does not show it");
+    let subset: Vec<Use> = contradiction.operations.iter().map(|operation| uses[*operation]).collect();
+    assert!(!kind.has_order(&subset, &[]), "{kind:?} {uses:#?}\n{contradiction:?} does not show it");
 }
 
 /// What came of comparisons.

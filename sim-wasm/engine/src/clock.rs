@@ -33,9 +33,9 @@ struct Smear {
 impl Smear {
     /// How much of it has happened.
     fn done(self, now: Time) -> i64 {
-        let part = now.since(self.from).0.min(self.over.0);
+        let elapsed = now.since(self.from).0.min(self.over.0);
         let whole = self.over.0.max(1);
-        narrow(i128::from(self.by) * i128::from(part) / i128::from(whole))
+        narrow(i128::from(self.by) * i128::from(elapsed) / i128::from(whole))
     }
 }
 

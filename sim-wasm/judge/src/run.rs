@@ -1,7 +1,7 @@
 //! One scenario under one seed, run and judged.
 
-use crate::cast::Players;
 use crate::film::Variables;
+use crate::programs::TaskPrograms;
 use crate::verdict::verdicts;
 use engine::{Chooser, Ended, Engine, Limits, Random, World};
 use python::{Program, Scenarios, Script, ScriptDirector, ScriptNodes};
@@ -47,8 +47,8 @@ pub(crate) fn prepare(
             (scenarios.with_fault_schedule(Script::fault_schedule(program).map_err(complain)?), None)
         }
     };
-    let cast = Box::new(Players::new(nodes, spec));
-    let director = ScriptDirector::new(scenarios, scenario, cast);
+    let programs = Box::new(TaskPrograms::new(nodes, spec));
+    let director = ScriptDirector::new(scenarios, scenario, programs);
     Ok(Engine::new(World::new(chooser, Limits::default()), director))
 }
 

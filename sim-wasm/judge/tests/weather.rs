@@ -1,7 +1,7 @@
 //! Storms that learners write: they break modules, may do no more than make weather, and are told what is wrong with
 //! them by their own lines. And clusters in which modules play the nodes, all of them or every second one.
 
-use trace::wire::{Company, Submission, TaskSpec};
+use trace::wire::{NodePrograms, Submission, TaskSpec};
 use trace::{Origin, Outcome, ScenarioReport};
 
 const SCENARIOS: &str = r#"
@@ -41,18 +41,18 @@ async def storm():
         fault.restart('n1')
 ";
 
-fn spec(submission: Submission, company: Company) -> TaskSpec {
+fn spec(submission: Submission, node_programs: NodePrograms) -> TaskSpec {
     TaskSpec {
         task: "test/test".into(),
         scenarios: SCENARIOS.into(),
         submission,
-        company,
+        node_programs,
         ..TaskSpec::default()
     }
 }
 
 fn blow(schedule: &str) -> ScenarioReport {
-    judge::run(&spec(Submission::FaultSchedule, Company::Nobody), schedule, "blow", 1)
+    judge::run(&spec(Submission::FaultSchedule, NodePrograms::Nobody), schedule, "blow", 1)
         .expect("the storm loads")
 }
 
@@ -133,7 +133,7 @@ fn what_is_wrong_with_a_storm_is_told_to_its_author_with_the_line() {
     assert_eq!(diagnostic.origin, Origin::Program);
     let nameless = blow("def rain():\n    pass\n");
     assert_eq!(nameless.diagnostics[0].message, "this program has no storm");
-    let spec = spec(Submission::FaultSchedule, Company::Nobody);
+    let spec = spec(Submission::FaultSchedule, NodePrograms::Nobody);
     let refused = judge::run(&spec, "from sim import check\n", "blow", 1).expect_err("no storm may judge");
     assert_eq!(refused[0].message, "`sim` has no `check`");
 }
@@ -154,17 +154,17 @@ async def ask():
 #[test]
 fn a_module_plays_all_nodes_or_every_second_one() {
     let silent = "from sim import node\n";
-    let play = |company| {
-        let spec = TaskSpec { scenarios: ECHOES.into(), ..spec(Submission::Node, company) };
+    let play = |node_programs| {
+        let spec = TaskSpec { scenarios: ECHOES.into(), ..spec(Submission::Node, node_programs) };
         judge::run(&spec, silent, "ask", 1).expect("it loads")
     };
-    assert!(play(Company::All("echo".into())).passed());
-    let half = play(Company::Half("echo".into()));
+    assert!(play(NodePrograms::All("echo".into())).passed());
+    let half = play(NodePrograms::Half("echo".into()));
     let responses =
         half.trace.events.iter().filter(|event| matches!(event.kind, trace::EventKind::Return { .. }));
     assert!(!half.passed() && responses.count() >= 2, "{:?}", half.checks);
-    assert!(!play(Company::Nobody).passed());
-    let nobody = play(Company::All("ecko".into()));
+    assert!(!play(NodePrograms::Nobody).passed());
+    let nobody = play(NodePrograms::All("ecko".into()));
     assert!(
         nobody.diagnostics[0].message.contains("there is no program \"ecko\". Did you mean \"echo\"?"),
         "{:?}",

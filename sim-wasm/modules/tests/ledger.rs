@@ -36,17 +36,17 @@ const TICK_MS: u64 = 10;
 const RETRY_DURATION_MS: u64 = 10_000;
 
 /// What happens at a time, in ms.
-type LedgerFaults = Box<dyn FnMut(u64, &mut World, &Cast) + Send>;
+type LedgerFaults = Box<dyn FnMut(u64, &mut World, &ShopProcesses) + Send>;
 
 #[derive(Debug, Clone, Copy)]
-struct Cast {
+struct ShopProcesses {
     fronts: [ProcessId; 2],
     ledger: ProcessId,
     customer: ProcessId,
 }
 
 struct Shop {
-    cast: Cast,
+    processes: ShopProcesses,
     faults: LedgerFaults,
     ms: u64,
     /// Purchases by `msg_id`: the amount, which is each one's own, and when.
@@ -58,13 +58,13 @@ struct Shop {
 impl Shop {
     fn send(&mut self, whom: ProcessId, pairs: &[(&'static str, Value)], world: &mut World) {
         let body = Value::map(pairs.iter().cloned());
-        world.send(self.cast.customer, whom, Arc::new(Payload::Body(body)));
+        world.send(self.processes.customer, whom, Arc::new(Payload::Body(body)));
     }
 
     fn buy(&mut self, world: &mut World) {
         let number = self.bought.len() as i64 + 1;
         self.bought.insert(number, (100 + number, self.ms));
-        let front = self.cast.fronts[number as usize % 2];
+        let front = self.processes.fronts[number as usize % 2];
         let amount = Value::Int(100 + number);
         self.send(
             front,
@@ -78,13 +78,13 @@ impl Shop {
             self.buy(world);
         }
         if self.ms < HEAL_MS {
-            (self.faults)(self.ms, world, &self.cast);
+            (self.faults)(self.ms, world, &self.processes);
         }
         if self.ms == HEAL_MS {
             world.heal();
         }
         if self.ms == STATEMENT_MS {
-            self.send(self.cast.ledger, &[("type", Value::text("statement"))], world);
+            self.send(self.processes.ledger, &[("type", Value::text("statement"))], world);
         }
         self.ms += TICK_MS;
         world.schedule_wakeup(Time::from_ms(TICK_MS), 0);
@@ -150,9 +150,9 @@ fn play(name: &str, seed: u64, faults: LedgerFaults) -> Shop {
     let (fronts, ledger) = ([join("n1"), join("n2")], join("n3"));
     let customer = world.join("c1", ProcessKind::Client, None).unwrap();
     world.set_client_latency(Latency::Constant(Time::ZERO));
-    let cast = Cast { fronts, ledger, customer };
+    let processes = ShopProcesses { fronts, ledger, customer };
     let (bought, responses) = (BTreeMap::new(), BTreeMap::new());
-    let mut engine = Engine::new(world, Shop { cast, faults, ms: 0, bought, responses, charges: None });
+    let mut engine = Engine::new(world, Shop { processes, faults, ms: 0, bought, responses, charges: None });
     engine.run();
     assert!(engine.director.charges.is_some(), "{name}: the ledger gave no statement, seed {seed}");
     engine.director
@@ -177,9 +177,9 @@ fn in_calm_weather_each_twin_does_what_the_sound_one_does() {
 /// For a while no answer reaches the first front.
 fn unheard(from_ms: u64, to_ms: u64) -> LedgerFaults {
     let mut cut = None;
-    Box::new(move |ms, world, cast| {
+    Box::new(move |ms, world, processes| {
         if ms == from_ms {
-            cut = Some(world.cut(Links::from([(cast.ledger, cast.fronts[0])])));
+            cut = Some(world.cut(Links::from([(processes.ledger, processes.fronts[0])])));
         }
         if ms == to_ms {
             cut.take().into_iter().for_each(|cut| world.mend(cut));
@@ -188,27 +188,27 @@ fn unheard(from_ms: u64, to_ms: u64) -> LedgerFaults {
 }
 
 /// The ledger dies at a moment, and starts again 300 ms later.
-fn crash_ledger(at: fn(&Cast) -> Moment) -> LedgerFaults {
+fn crash_ledger(at: fn(&ShopProcesses) -> Moment) -> LedgerFaults {
     let mut down_since = None;
-    Box::new(move |ms, world, cast| {
+    Box::new(move |ms, world, processes| {
         if ms == 1_000 {
-            world.watch(at(cast), 1, false, false, Then::Kill(cast.ledger, CrashMode::default()));
+            world.watch(at(processes), 1, false, false, Then::Kill(processes.ledger, CrashMode::default()));
         }
-        if world.state(cast.ledger) == Some(engine::ProcessState::Dead) {
+        if world.state(processes.ledger) == Some(engine::ProcessState::Dead) {
             let since = *down_since.get_or_insert(ms);
             if ms == since + 300 {
-                world.restart(cast.ledger);
+                world.restart(processes.ledger);
             }
         }
     })
 }
 
-fn synced(cast: &Cast) -> Moment {
-    Moment::Synced { process: Some(cast.ledger), file: None }
+fn synced(processes: &ShopProcesses) -> Moment {
+    Moment::Synced { process: Some(processes.ledger), file: None }
 }
 
-fn confirmed(cast: &Cast) -> Moment {
-    Moment::Sent { from: Some(cast.ledger), to: None, kind: Some("charge_ok".to_owned()) }
+fn confirmed(processes: &ShopProcesses) -> Moment {
+    Moment::Sent { from: Some(processes.ledger), to: None, kind: Some("charge_ok".to_owned()) }
 }
 
 #[test]
@@ -251,16 +251,17 @@ impl Dice {
 /// Whatever a storm may do, drawn anew each 50 ms; half of what it does goes on until it does it again, or until the end.
 fn any(seed: u64) -> LedgerFaults {
     let mut dice = Dice(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1);
-    Box::new(move |ms, world, cast| {
+    Box::new(move |ms, world, processes| {
         if ms.is_multiple_of(50) && dice.roll(3) == 0 {
-            strike(&mut dice, world, cast);
+            strike(&mut dice, world, processes);
         }
     })
 }
 
-fn strike(dice: &mut Dice, world: &mut World, cast: &Cast) {
-    let one = [cast.fronts[0], cast.fronts[1], cast.ledger, cast.ledger][dice.roll(4) as usize];
-    let front = cast.fronts[dice.roll(2) as usize];
+fn strike(dice: &mut Dice, world: &mut World, processes: &ShopProcesses) {
+    let one =
+        [processes.fronts[0], processes.fronts[1], processes.ledger, processes.ledger][dice.roll(4) as usize];
+    let front = processes.fronts[dice.roll(2) as usize];
     let chance = |dice: &mut Dice| {
         let chance = Chance { chance: dice.roll(3) as u32, of: 4 };
         (chance.chance > 0).then_some((chance, Scope::Nodes))
@@ -269,31 +270,43 @@ fn strike(dice: &mut Dice, world: &mut World, cast: &Cast) {
         0 => world.set_loss(chance(dice)),
         1 => world.set_duplication(chance(dice)),
         2 => world.set_reordering(chance(dice), Time::from_ms(600)),
-        3 => _ = world.cut(Links::from([(cast.ledger, front)])),
-        4 => _ = world.cut(Links::from([(front, cast.ledger)])),
+        3 => _ = world.cut(Links::from([(processes.ledger, front)])),
+        4 => _ = world.cut(Links::from([(front, processes.ledger)])),
         5 | 6 => world.mend_network(),
         7 => {
             let crash_mode = [Crash::Lost, Crash::Kept, Crash::Torn][dice.roll(3) as usize];
-            world.change_disk(cast.ledger, |rules| {
+            world.change_disk(processes.ledger, |rules| {
                 rules.crash = crash_mode;
                 rules.sector = 8;
                 rules.sync_time = Time::from_ms(5);
             });
             world.kill(one);
         }
-        8 => world.watch(synced(cast), 1, false, false, Then::Kill(cast.ledger, CrashMode::default())),
-        9 => world.watch(confirmed(cast), 1, false, false, Then::Kill(cast.ledger, CrashMode::default())),
+        8 => world.watch(
+            synced(processes),
+            1,
+            false,
+            false,
+            Then::Kill(processes.ledger, CrashMode::default()),
+        ),
+        9 => world.watch(
+            confirmed(processes),
+            1,
+            false,
+            false,
+            Then::Kill(processes.ledger, CrashMode::default()),
+        ),
         10 => {
             let op = [DiskOp::Append, DiskOp::Sync, DiskOp::Truncate][dice.roll(3) as usize];
-            world.kill_at_disk(cast.ledger, (Some(op), None), 1, true, CrashMode::default());
+            world.kill_at_disk(processes.ledger, (Some(op), None), 1, true, CrashMode::default());
         }
-        11 => world.fail_next_sync(cast.ledger, "journal"),
+        11 => world.fail_next_sync(processes.ledger, "journal"),
         12 => match dice.roll(3) {
-            0 => world.set_disk_full(cast.ledger, dice.roll(2) == 0),
-            1 => _ = world.set_unreadable(cast.ledger, "journal", dice.roll(2) == 0),
+            0 => world.set_disk_full(processes.ledger, dice.roll(2) == 0),
+            1 => _ = world.set_unreadable(processes.ledger, "journal", dice.roll(2) == 0),
             _ => world.pause(one),
         },
-        _ => cast.fronts.into_iter().chain([cast.ledger]).for_each(|node| {
+        _ => processes.fronts.into_iter().chain([processes.ledger]).for_each(|node| {
             world.resume(node);
             world.restart(node);
         }),

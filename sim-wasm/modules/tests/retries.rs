@@ -122,7 +122,8 @@ fn a_wait_is_drawn_from_all_of_a_limit_that_doubles_up_to_2000_ms() {
     }
     assert_eq!(parts.len(), 50 * limits.len());
     // Of 400 even draws 80 fall into a fifth, with a standard deviation of 8; five of these are to spare.
-    let (low, high) = (parts.iter().filter(|part| **part < 20), parts.iter().filter(|part| **part >= 80));
+    let (low, high) =
+        (parts.iter().filter(|percent| **percent < 20), parts.iter().filter(|percent| **percent >= 80));
     let (low, high) = (low.count(), high.count());
     assert!((40..=120).contains(&low) && (40..=120).contains(&high), "{low} and {high} of 400");
 }

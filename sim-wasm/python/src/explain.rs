@@ -216,7 +216,7 @@ fn misuse(message: &str) -> Option<String> {
             "You called something that is None. Was the name assigned another value, or did you write `f()` where `f` is expected?",
         ),
     ];
-    INSTEAD.iter().find(|(part, _)| message.contains(part)).map(|(_, advice)| (*advice).to_owned())
+    INSTEAD.iter().find(|(pattern, _)| message.contains(pattern)).map(|(_, advice)| (*advice).to_owned())
 }
 
 /// How something is called, of which a message says that it was called wrongly.
@@ -261,7 +261,7 @@ fn missing_feature(message: &str) -> Option<String> {
         ("import *", "Name what you import: `from sim import node, send`."),
         ("decorator", "Call the function yourself instead of decorating with it."),
     ];
-    let found = INSTEAD.iter().find(|(part, _)| message.contains(part));
+    let found = INSTEAD.iter().find(|(pattern, _)| message.contains(pattern));
     found.map(|(_, advice)| (*advice).to_owned()).or_else(|| {
         Some(
             "This playground supports only a part of Python, and not this. Write it in a simpler way."

@@ -25,7 +25,9 @@ mod source;
 mod values;
 
 pub use api::reference;
-pub use director::{Cast, Declared, Part, ProvidedNodes, Scenarios, ScriptDirector, Verdict};
+pub use director::{
+    Declared, ProgramProvider, ProvidedNodes, ProvidedProgram, Scenarios, ScriptDirector, Verdict,
+};
 pub use exhausted::{Exhausted, with_patience};
 pub use mutants::{Mutant, mutants};
 pub use node::{Rules, ScriptNodes, ScriptProcess};

@@ -24,7 +24,7 @@ pub struct TaskSpec {
     /// What the learner hands in.
     pub submission: Submission,
     /// Who plays nodes in the learner's stead.
-    pub company: Company,
+    pub node_programs: NodePrograms,
 }
 
 /// A file of code that learners read but do not write.
@@ -50,7 +50,7 @@ pub enum Submission {
 
 /// Who plays nodes in the learner's stead: nobody, or a module by its name.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub enum Company {
+pub enum NodePrograms {
     /// All nodes run the learner's program.
     #[default]
     Nobody,
@@ -60,7 +60,7 @@ pub enum Company {
     All(String),
 }
 
-impl Company {
+impl NodePrograms {
     /// The module that plays a node, if one does.
     #[must_use]
     pub fn module_for(&self, node: &str) -> Option<&str> {

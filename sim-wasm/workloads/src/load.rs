@@ -142,7 +142,7 @@ enum Task {
 
 /// What a draw decides.
 #[derive(Debug, Clone, Copy)]
-enum Part {
+enum DrawPurpose {
     /// When an operation arrives; counted by arrival.
     Arrival = 1,
     /// Who takes it; counted by operation.
@@ -160,7 +160,7 @@ enum Part {
 /// Bits of a draw's count that number the draws for one thing.
 const DRAW_BITS: u32 = 16;
 /// Bits above which stands what is decided.
-const PART_SHIFT: u32 = 56;
+const PURPOSE_SHIFT: u32 = 56;
 
 impl Load {
     /// Begins a load at once: every client sends its set-up request, and the operations begin when all
@@ -293,11 +293,11 @@ impl Load {
     fn draw<T>(
         &self,
         world: &mut World,
-        part: Part,
+        purpose: DrawPurpose,
         index: usize,
         draw: impl FnOnce(&mut Draws<'_>) -> T,
     ) -> T {
-        drawing(self.number, world, part, index, draw)
+        drawing(self.number, world, purpose, index, draw)
     }
 }
 
@@ -326,11 +326,11 @@ fn caller<'a>(
 fn drawing<T>(
     number: u16,
     world: &mut World,
-    part: Part,
+    purpose: DrawPurpose,
     index: usize,
     draw: impl FnOnce(&mut Draws<'_>) -> T,
 ) -> T {
-    let first = (part as u64) << PART_SHIFT | (index as u64) << DRAW_BITS;
+    let first = (purpose as u64) << PURPOSE_SHIFT | (index as u64) << DRAW_BITS;
     let mut drawn = 0;
     let mut choose = |options| {
         let draw = Draw { stream: Stream::Workload, who: u64::from(number), count: first + drawn };

@@ -15,7 +15,7 @@ const LAST_ACT: u64 = 40;
 
 /// Who takes part, by number and kind.
 #[derive(Debug)]
-pub struct Cast {
+pub struct ProcessGroups {
     /// Everybody.
     pub everybody: Vec<ProcessId>,
     /// Members of the cluster.
@@ -24,7 +24,7 @@ pub struct Cast {
     pub clients: Vec<ProcessId>,
 }
 
-impl Cast {
+impl ProcessGroups {
     fn of(processes: &[(Time, ProcessPlan)]) -> Self {
         let everybody: Vec<ProcessId> = (0..).map(ProcessId).take(processes.len()).collect();
         let of = |kind| {
@@ -41,13 +41,13 @@ impl Plan {
     pub fn random(seed: u64) -> Self {
         let mut dice = Dice::new(seed);
         let processes = random_processes(&mut dice);
-        let cast = Cast::of(&processes);
+        let groups = ProcessGroups::of(&processes);
         Self {
             seed,
-            laws: laws(&mut dice, &cast.everybody),
-            faults: (0..dice.below(8)).map(|_| random_fault_span(&mut dice, &cast)).collect(),
+            laws: laws(&mut dice, &groups.everybody),
+            faults: (0..dice.below(8)).map(|_| random_fault_span(&mut dice, &groups)).collect(),
             requests: (0..dice.below(8))
-                .map(|_| (moment(&mut dice), *dice.pick(&cast.clients), *dice.pick(&cast.nodes)))
+                .map(|_| (moment(&mut dice), *dice.pick(&groups.clients), *dice.pick(&groups.nodes)))
                 .collect(),
             heals_at: dice.once_in(3).then(|| moment(&mut dice)),
             ends_at: dice.once_in(2).then(|| moment(&mut dice)),
@@ -159,8 +159,8 @@ pub fn moment(dice: &mut Dice) -> Time {
     Time(GRID * dice.below(LAST_ACT))
 }
 
-fn random_fault_span(dice: &mut Dice, cast: &Cast) -> TimedFault {
-    let what = what(dice, cast);
+fn random_fault_span(dice: &mut Dice, groups: &ProcessGroups) -> TimedFault {
+    let what = what(dice, groups);
     // Programs use their disks in the beginning: what waits for a write or a sync has to be there by then.
     let waits = matches!(what, What::SyncFails(..) | What::Misdirected(..) | What::CrashAtDisk(..));
     let from = if waits { Time(GRID * dice.below(3)) } else { moment(dice) };

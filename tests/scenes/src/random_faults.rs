@@ -1,20 +1,20 @@
 //! Faults made by chance.
 
-use crate::chance::{Cast, GRID, skills};
+use crate::chance::{GRID, ProcessGroups, skills};
 use crate::dice::Dice;
 use crate::plan::{Manner, What};
 use engine::{Chance, Crash, CrashMode, Lies, Links, Moment, Scope, Shape};
 use trace::{DiskOp, ProcessId, Time};
 
 /// A fault of any kind.
-pub fn what(dice: &mut Dice, cast: &Cast) -> What {
+pub fn what(dice: &mut Dice, groups: &ProcessGroups) -> What {
     match dice.below(18) {
         0..=4 => of_the_wire(dice),
-        5..=7 => of_links(dice, cast),
-        8 => of_trust(dice, cast),
-        9..=12 => process_fault(dice, cast),
-        13 => of_clocks(dice, cast),
-        _ => of_disks(dice, cast),
+        5..=7 => of_links(dice, groups),
+        8 => of_trust(dice, groups),
+        9..=12 => process_fault(dice, groups),
+        13 => of_clocks(dice, groups),
+        _ => of_disks(dice, groups),
     }
 }
 
@@ -36,8 +36,8 @@ fn of_the_wire(dice: &mut Dice) -> What {
     }
 }
 
-fn of_links(dice: &mut Dice, cast: &Cast) -> What {
-    let everybody = &cast.everybody;
+fn of_links(dice: &mut Dice, groups: &ProcessGroups) -> What {
+    let everybody = &groups.everybody;
     match dice.below(8) {
         0 => What::Cut(one_way(dice, everybody)),
         1 => What::Cut(halves(dice, everybody)),
@@ -47,35 +47,35 @@ fn of_links(dice: &mut Dice, cast: &Cast) -> What {
             What::Flapping(links, Time(1 + dice.below(3_000)), Time(1 + dice.below(3_000)))
         }
         5 => What::Tap(*dice.pick(everybody), *dice.pick(everybody), *dice.pick(everybody)),
-        _ => What::Middle(*dice.pick(everybody), *dice.pick(&cast.nodes), *dice.pick(everybody)),
+        _ => What::Middle(*dice.pick(everybody), *dice.pick(&groups.nodes), *dice.pick(everybody)),
     }
 }
 
-fn of_trust(dice: &mut Dice, cast: &Cast) -> What {
+fn of_trust(dice: &mut Dice, groups: &ProcessGroups) -> What {
     let does = |dice: &mut Dice| dice.once_in(2).then(|| chance(dice));
     match dice.below(4) {
         0 => What::Unauthenticated,
         _ => {
             let (silent, equivocate) = (does(dice), does(dice));
             let lies = Lies { silent, equivocate, replay: does(dice), forge: does(dice) };
-            What::Lies(*dice.pick(&cast.nodes), lies)
+            What::Lies(*dice.pick(&groups.nodes), lies)
         }
     }
 }
 
-fn process_fault(dice: &mut Dice, cast: &Cast) -> What {
-    let node = *dice.pick(&cast.nodes);
+fn process_fault(dice: &mut Dice, groups: &ProcessGroups) -> What {
+    let node = *dice.pick(&groups.nodes);
     match dice.below(12) {
         0..=2 => What::Down(node, random_crash_mode(dice)),
-        3 | 4 => What::Paused(*dice.pick(&cast.everybody)),
+        3 | 4 => What::Paused(*dice.pick(&groups.everybody)),
         5 => {
             let op = dice.once_in(2).then(|| *dice.pick(&DiskOp::ALL));
             What::CrashAtDisk(node, op, 1 + dice.below(3) as u32, dice.once_in(2), random_crash_mode(dice))
         }
-        6..=8 => What::CrashAtTrigger(node, a_moment(dice, cast), 1 + dice.below(3) as u32, manner(dice)),
-        9 => What::Waits(a_moment(dice, cast), 1 + dice.below(3) as u32, manner(dice)),
+        6..=8 => What::CrashAtTrigger(node, a_moment(dice, groups), 1 + dice.below(3) as u32, manner(dice)),
+        9 => What::Waits(a_moment(dice, groups), 1 + dice.below(3) as u32, manner(dice)),
         10 => What::Install(node, skills(dice)),
-        _ => What::Leaves(*dice.pick(&cast.everybody)),
+        _ => What::Leaves(*dice.pick(&groups.everybody)),
     }
 }
 
@@ -87,8 +87,8 @@ fn manner(dice: &mut Dice) -> Manner {
     Manner { different: dice.once_in(3), before: dice.once_in(2), crash_mode: random_crash_mode(dice) }
 }
 
-fn a_moment(dice: &mut Dice, cast: &Cast) -> Moment {
-    let somebody = |dice: &mut Dice| dice.once_in(2).then(|| *dice.pick(&cast.everybody));
+fn a_moment(dice: &mut Dice, groups: &ProcessGroups) -> Moment {
+    let somebody = |dice: &mut Dice| dice.once_in(2).then(|| *dice.pick(&groups.everybody));
     let kind = |dice: &mut Dice| dice.once_in(2).then(|| "chat".to_owned());
     let file = |dice: &mut Dice| dice.once_in(3).then(|| "log".to_owned());
     match dice.below(8) {
@@ -104,8 +104,8 @@ fn a_moment(dice: &mut Dice, cast: &Cast) -> Moment {
     }
 }
 
-fn of_clocks(dice: &mut Dice, cast: &Cast) -> What {
-    let who = *dice.pick(&cast.nodes);
+fn of_clocks(dice: &mut Dice, groups: &ProcessGroups) -> What {
+    let who = *dice.pick(&groups.nodes);
     let by = dice.below(40_000) as i64 - 20_000;
     match dice.below(4) {
         0 => What::Jump(who, by),
@@ -115,8 +115,8 @@ fn of_clocks(dice: &mut Dice, cast: &Cast) -> What {
     }
 }
 
-fn of_disks(dice: &mut Dice, cast: &Cast) -> What {
-    let who = *dice.pick(&cast.nodes);
+fn of_disks(dice: &mut Dice, groups: &ProcessGroups) -> What {
+    let who = *dice.pick(&groups.nodes);
     let file = *dice.pick(&crate::FILES);
     match dice.below(9) {
         0 => What::Crash(who, *dice.pick(&[Crash::Lost, Crash::Kept, Crash::Torn])),

@@ -161,7 +161,7 @@ struct Lists {
 }
 
 impl Lists {
-    fn part(&mut self, dice: &mut Dice) -> Value {
+    fn random_micro_operation(&mut self, dice: &mut Dice) -> Value {
         let key = self.first + dice.below(KEYS).cast_signed();
         let appends = self.append_counts.entry(key).or_default();
         if *appends == APPENDS_MAX || dice.below(2) == 0 {
@@ -178,16 +178,16 @@ impl Lists {
 
 impl Object for Lists {
     fn next_request(&mut self, dice: &mut Dice) -> (&'static str, Vec<(String, Value)>) {
-        let parts = (0..=dice.below(PARTS_MAX)).map(|_| self.part(dice)).collect();
+        let parts = (0..=dice.below(PARTS_MAX)).map(|_| self.random_micro_operation(dice)).collect();
         ("txn", vec![("txn".to_owned(), Value::List(parts))])
     }
 
     fn take(&mut self, operation: &Operation) -> Value {
         let Some(Value::List(parts)) = operation.argument("txn") else { return Value::Null };
         let mut output = Vec::new();
-        for part in parts {
-            let Value::List(part) = part else { continue };
-            let [name, Value::Int(key), value] = part.as_slice() else { continue };
+        for micro_operation in parts {
+            let Value::List(micro_operation) = micro_operation else { continue };
+            let [name, Value::Int(key), value] = micro_operation.as_slice() else { continue };
             let list = self.lists.entry(*key).or_default();
             if *value != Value::Null {
                 list.push(value.clone());
@@ -244,10 +244,10 @@ mod tests {
             let Some(Value::List(parts)) = operation.output().unwrap().get("txn") else {
                 panic!("a transaction")
             };
-            for part in parts {
-                let Value::List(part) = part else { panic!("a part") };
-                let Value::List(read) = &part[2] else { continue };
-                let known = longest.entry(part[1].to_json()).or_default();
+            for micro_operation in parts {
+                let Value::List(micro_operation) = micro_operation else { panic!("a part") };
+                let Value::List(read) = &micro_operation[2] else { continue };
+                let known = longest.entry(micro_operation[1].to_json()).or_default();
                 let shared = known.len().min(read.len());
                 assert_eq!(known[..shared], read[..shared]);
                 reads += usize::from(!read.is_empty());

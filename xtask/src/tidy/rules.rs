@@ -100,8 +100,8 @@ fn machine_path(source: &Source<'_>, number: usize, line: &str) -> Option<Untidy
 /// Whether the line names it from the root on: not as the middle of a longer path or an address.
 fn names_a_folder(line: &str, folder: &str) -> bool {
     let before = |at: usize| line[..at].chars().next_back();
-    let is_part = |letter: char| letter.is_alphanumeric() || "._-~}/".contains(letter);
-    line.match_indices(folder).any(|(at, _)| !before(at).is_some_and(is_part))
+    let is_path_character = |letter: char| letter.is_alphanumeric() || "._-~}/".contains(letter);
+    line.match_indices(folder).any(|(at, _)| !before(at).is_some_and(is_path_character))
 }
 
 fn left_over(source: &Source<'_>, number: usize, line: &str) -> Option<Untidy> {

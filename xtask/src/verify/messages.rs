@@ -2,7 +2,7 @@
 
 use crate::verify::problem::{CheckProblem, MistakeProblem, Problem, Unexplained};
 use crate::verify::seen::SEEDS_A_RUN;
-use trace::wire::Company;
+use trace::wire::NodePrograms;
 use tracks::SEEN_FILE;
 
 /// The most seeds that a message lists.
@@ -70,8 +70,8 @@ impl Problem {
                 "solution.py ran twice in the scenario {scenario} on seed {seed}, and the two traces differ. This is a \
                  bug in Netsplit. Please report it with the task's name."
             ),
-            Self::ModuleFails { company, scenario, seed, reason } => {
-                let (who, reason) = (who_runs(company), sentence(reason));
+            Self::ModuleFails { node_programs, scenario, seed, reason } => {
+                let (who, reason) = (who_runs(node_programs), sentence(reason));
                 format!(
                     "The scenario {scenario} fails on seed {seed} when {who}. {reason} Correct the module, or remove it \
                      from `modules` in task.toml."
@@ -152,11 +152,13 @@ impl Unexplained {
     }
 }
 
-fn who_runs(company: &Company) -> String {
-    match company {
-        Company::Nobody => "all nodes run solution.py".to_owned(),
-        Company::All(module) => format!("all nodes run the module {module}"),
-        Company::Half(module) => format!("every second node runs the module {module} beside solution.py"),
+fn who_runs(node_programs: &NodePrograms) -> String {
+    match node_programs {
+        NodePrograms::Nobody => "all nodes run solution.py".to_owned(),
+        NodePrograms::All(module) => format!("all nodes run the module {module}"),
+        NodePrograms::Half(module) => {
+            format!("every second node runs the module {module} beside solution.py")
+        }
     }
 }
 

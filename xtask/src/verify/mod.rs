@@ -23,7 +23,7 @@ use selection::{belongs, chosen};
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
-use trace::wire::{Company, ScenarioInfo, TaskSpec};
+use trace::wire::{NodePrograms, ScenarioInfo, TaskSpec};
 use tracks::{AuthorError, Survey, Task};
 use verdict::{TaskVerdict, Verdict, task_verdict};
 
@@ -34,9 +34,9 @@ pub const SEEDS: u32 = 3;
 /// The same with `--changed`, for the tasks that a change touches.
 pub const SEEDS_CHANGED: u32 = 20;
 /// A module runs on one seed for every three of the solution, alone and beside the solution.
-const COMPANY_SEEDS_EVERY: u64 = 3;
+const MODULE_SEEDS_DIVISOR: u64 = 3;
 /// The most seeds on which a module runs.
-const COMPANY_SEEDS_MAX: u64 = 20;
+const MODULE_SEEDS_MAX: u64 = 20;
 /// The fewest seeds on which `verify` looks for a mistake's failure.
 const MISTAKE_SEEDS_MIN: u64 = 10;
 
@@ -165,11 +165,11 @@ fn probes<'a>(subject: &'a Subject<'a>) -> Vec<TaskProbe<'a>> {
     probes.extend(stub::STUBS.map(TaskProbe::Stub));
     probes.extend(subject.task.mistakes.iter().map(TaskProbe::Mistake));
     for module in &subject.task.modules {
-        for company in [Company::All(module.clone()), Company::Half(module.clone())] {
+        for node_programs in [NodePrograms::All(module.clone()), NodePrograms::Half(module.clone())] {
             let beside = |scenario: &'a ScenarioInfo| TaskProbe::Beside {
-                company: company.clone(),
+                node_programs: node_programs.clone(),
                 scenario: &scenario.name,
-                seeds: subject.seeds.div_ceil(COMPANY_SEEDS_EVERY).min(COMPANY_SEEDS_MAX),
+                seeds: subject.seeds.div_ceil(MODULE_SEEDS_DIVISOR).min(MODULE_SEEDS_MAX),
             };
             probes.extend(subject.scenarios.iter().map(beside));
         }

@@ -11,7 +11,7 @@ use crate::verify::stub::Stub;
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
-use trace::wire::{Company, ScenarioInfo, Submission, TaskSpec};
+use trace::wire::{NodePrograms, ScenarioInfo, Submission, TaskSpec};
 use trace::{Diagnostic, Origin, Outcome, ScenarioReport, Severity};
 use tracks::{ACTIVITY, Mistake, Sighting, Task};
 
@@ -55,7 +55,7 @@ pub enum TaskProbe<'a> {
     /// Does a module pass this scenario, alone or beside the solution?
     Beside {
         /// Which nodes run it.
-        company: Company,
+        node_programs: NodePrograms,
         /// The scenario.
         scenario: &'a str,
         /// Seeds 1 to this.
@@ -102,7 +102,9 @@ pub fn run_probe(subject: &Subject<'_>, probe: &TaskProbe<'_>) -> Finding {
         TaskProbe::Stub(stub) => runner.stub(*stub),
         TaskProbe::Solution { scenario, seed } => runner.solution(scenario, *seed),
         TaskProbe::Mistake(mistake) => runner.mistake(mistake),
-        TaskProbe::Beside { company, scenario, seeds } => runner.beside(company, scenario, *seeds),
+        TaskProbe::Beside { node_programs, scenario, seeds } => {
+            runner.beside(node_programs, scenario, *seeds)
+        }
     }
     runner.finding
 }
@@ -249,9 +251,9 @@ impl Probe<'_> {
         }
     }
 
-    fn beside(&mut self, company: &Company, scenario: &str, seeds: u64) {
-        let spec = TaskSpec { company: company.clone(), ..self.subject.spec.clone() };
-        let name = format!("{company:?}");
+    fn beside(&mut self, node_programs: &NodePrograms, scenario: &str, seeds: u64) {
+        let spec = TaskSpec { node_programs: node_programs.clone(), ..self.subject.spec.clone() };
+        let name = format!("{node_programs:?}");
         for seed in 1..=seeds {
             let judged = self.run_with_spec(&spec, &name, (&self.subject.task.solution, scenario, seed));
             let reason = match judged {
@@ -259,8 +261,8 @@ impl Probe<'_> {
                 Ok(report) => report::why_failed(&report),
                 Err(why) => why.first().map(|why| why.message.clone()).unwrap_or_default(),
             };
-            let (company, scenario) = (company.clone(), scenario.to_owned());
-            return self.complain(Problem::ModuleFails { company, scenario, seed, reason });
+            let (node_programs, scenario) = (node_programs.clone(), scenario.to_owned());
+            return self.complain(Problem::ModuleFails { node_programs, scenario, seed, reason });
         }
     }
 

@@ -1,7 +1,7 @@
 //! What keeps a task from being sound: a closed list. What an author reads about each stands in `messages`.
 
 use crate::verify::stub::Stub;
-use trace::wire::Company;
+use trace::wire::NodePrograms;
 use tracks::AuthorError;
 
 /// Something that the author of a task has to correct.
@@ -73,7 +73,7 @@ pub enum Problem {
     /// A module that the task offers doesn't pass.
     ModuleFails {
         /// Which nodes run it.
-        company: Company,
+        node_programs: NodePrograms,
         /// The scenario.
         scenario: String,
         /// The seed.

@@ -3,7 +3,7 @@
 use super::report::Report;
 use crate::supervisor::{End, JobUpdate};
 use std::rc::Rc;
-use trace::wire::{Company, Response, ScenarioInfo, TaskSpec};
+use trace::wire::{NodePrograms, Response, ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, Figure, Origin, Outcome, ScenarioReport, Severity};
 use tracks::Task;
 
@@ -60,7 +60,7 @@ pub struct Order {
     /// The first seed.
     pub seed: u64,
     /// Who plays nodes in its stead.
-    pub company: Company,
+    pub node_programs: NodePrograms,
     /// Functions that the reference solution runs in the program's place.
     pub reference: Vec<String>,
 }
@@ -68,12 +68,12 @@ pub struct Order {
 impl Order {
     /// Whether all nodes run the program and nothing else: only then is a task solved.
     pub fn is_own(&self) -> bool {
-        self.company == Company::Nobody && self.reference.is_empty()
+        self.node_programs == NodePrograms::Nobody && self.reference.is_empty()
     }
 
     /// What the judge needs to run it.
     pub fn spec(&self, task: &Task) -> TaskSpec {
-        TaskSpec { company: self.company.clone(), ..task.spec_with_reference(&self.reference) }
+        TaskSpec { node_programs: self.node_programs.clone(), ..task.spec_with_reference(&self.reference) }
     }
 }
 

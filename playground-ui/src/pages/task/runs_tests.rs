@@ -39,7 +39,12 @@ fn listed() -> Runs {
 
 fn after(responses: Vec<Response>, end: Option<End>) -> Runs {
     let mut runs = listed();
-    runs.start(Order { program: Rc::from("pass"), seed: 1, company: Company::Nobody, reference: Vec::new() });
+    runs.start(Order {
+        program: Rc::from("pass"),
+        seed: 1,
+        node_programs: NodePrograms::Nobody,
+        reference: Vec::new(),
+    });
     for response in responses {
         runs.run_heard(JobUpdate::Response(Box::new(response)));
     }

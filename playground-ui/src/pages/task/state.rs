@@ -8,7 +8,7 @@ use crate::store::{Draft, Progress};
 use crate::supervisor::JobUpdate;
 use std::rc::Rc;
 use trace::EventId;
-use trace::wire::{Company, Response};
+use trace::wire::{NodePrograms, Response};
 use yew::Reducible;
 
 /// Everything a task page knows.
@@ -21,7 +21,7 @@ pub struct State {
     /// What the seed's field holds.
     pub seed_text: String,
     /// Who is to play nodes in the program's stead.
-    pub company: Company,
+    pub node_programs: NodePrograms,
     /// Functions that the reference solution is to run in the program's place.
     pub reference: Vec<String>,
     /// The given file that is shown, as a position in the task's list; `None` for the program.
@@ -108,7 +108,7 @@ pub enum Action {
     /// The seed's field was typed into, or a seed was drawn.
     Seed(String),
     /// Others are to play nodes.
-    Company(Company),
+    SetNodePrograms(NodePrograms),
     /// A run was asked for.
     RunRequested(Order),
     /// Waiting is fine.
@@ -140,7 +140,7 @@ impl State {
             draft,
             saved: true,
             seed_text: seed.to_string(),
-            company: Company::Nobody,
+            node_programs: NodePrograms::Nobody,
             reference: Vec::new(),
             file: None,
             runs: Runs::default(),
@@ -173,7 +173,7 @@ impl State {
         Some(Order {
             program,
             seed: self.seed()?,
-            company: self.company.clone(),
+            node_programs: self.node_programs.clone(),
             reference: self.reference.clone(),
         })
     }
@@ -187,7 +187,7 @@ impl State {
             Action::Reset => self.remark = Some(Remark::Reset),
             Action::RemarkRead => self.remark = None,
             Action::Seed(text) => self.seed_text = text,
-            Action::Company(company) => self.company = company,
+            Action::SetNodePrograms(node_programs) => self.node_programs = node_programs,
             Action::RunRequested(order) => {
                 self.runs.start(order);
                 self.panel = Panel::Results;

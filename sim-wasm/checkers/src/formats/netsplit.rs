@@ -126,8 +126,8 @@ impl Reader {
         let (ms, micros) = number.split_once('.').unwrap_or((number, ""));
         let micros_text = format!("{micros:0<3}");
         let whole = ms.parse::<u64>().ok().filter(|ms| *ms < u64::MAX / 2_000);
-        let part = micros_text.parse::<u64>().ok().filter(|_| micros_text.len() == 3);
-        let (Some(ms), Some(micros)) = (whole, part) else {
+        let parsed_micros = micros_text.parse::<u64>().ok().filter(|_| micros_text.len() == 3);
+        let (Some(ms), Some(micros)) = (whole, parsed_micros) else {
             return Err(format!("`@{number}` is not a time; use @ and milliseconds, such as @12 or @12.5"));
         };
         let at = Time(ms * 1_000 + micros);

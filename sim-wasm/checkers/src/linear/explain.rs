@@ -3,7 +3,7 @@
 
 use super::judge::{Judged, Keeps};
 use super::models::Blamed;
-use super::part::{Part, Piece};
+use super::subhistory::{Piece, Subhistory};
 use crate::history::Operation;
 use crate::verdict::{Failure, Finding, HistoryDiagram, Interval, Location, Verdict};
 
@@ -114,7 +114,7 @@ impl Judged<'_> {
         self.parts.keys.len() > 1 && self.keeps == Keeps::Processes
     }
 
-    fn claim(&self, part: &Part) -> String {
+    fn claim(&self, part: &Subhistory) -> String {
         let on = if self.has_mixed_keys() {
             String::new()
         } else {
@@ -138,7 +138,7 @@ impl Judged<'_> {
         format!("The history is not {level}: no order that {rule} explains {operations}{on}.{open}")
     }
 
-    fn longest(&self, part: &Part, longest: &[u32], reached: &Reached) -> String {
+    fn longest(&self, part: &Subhistory, longest: &[u32], reached: &Reached) -> String {
         let key = part.pieces[0].key;
         if longest.is_empty() {
             let start = if self.has_mixed_keys() {
@@ -243,7 +243,12 @@ impl Judged<'_> {
     }
 
     /// The part around where it is stuck.
-    fn failure_diagram(&self, part: &Part, longest: &[u32], objections: &[Objection]) -> HistoryDiagram {
+    fn failure_diagram(
+        &self,
+        part: &Subhistory,
+        longest: &[u32],
+        objections: &[Objection],
+    ) -> HistoryDiagram {
         let points =
             longest.iter().zip(0..).map(|(operation, point)| (part.pieces[*operation as usize].place, point));
         let points: BTreeMap<usize, u32> = points.collect();

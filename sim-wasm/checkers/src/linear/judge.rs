@@ -3,9 +3,9 @@
 use super::explain;
 use super::models::{self, Model, Together};
 use super::order::{ProcessOrder, RealTime};
-use super::part::{Part, Parts};
 use super::search::{Found, Outcome, search};
 use super::special::{FIRST_TRIES, SEARCHED_FIRST, Special};
+use super::subhistory::{Parts, Subhistory};
 use crate::budget::Budget;
 use crate::history::History;
 use crate::verdict::{Finding, Malformed, Verdict};
@@ -72,7 +72,7 @@ fn judge_by(history: &History, settings: &Settings, keeps: Keeps, budget: u64) -
     let mut states = 0;
     let mut orders = vec![None; by_size.len()];
     for index in by_size {
-        match judged.part(index, &mut budget, &mut states) {
+        match judged.check_part(index, &mut budget, &mut states) {
             SubhistoryResult::Order(order) => orders[index] = Some(order),
             SubhistoryResult::Explained => {}
             SubhistoryResult::Ends { finding, ordered } => {
@@ -103,7 +103,7 @@ fn unknown_result(why: String) -> SubhistoryResult {
 }
 
 impl Judged<'_> {
-    fn part(&mut self, index: usize, budget: &mut Budget, states: &mut usize) -> SubhistoryResult {
+    fn check_part(&mut self, index: usize, budget: &mut Budget, states: &mut usize) -> SubhistoryResult {
         let Some(container) = self.container(index) else {
             return self.searched(index, budget, states).unwrap_or_else(unknown_result);
         };
@@ -142,8 +142,8 @@ impl Judged<'_> {
     }
 
     /// What contradicts itself is few, and is searched alone for the explanation.
-    fn contradicted(&mut self, reason: &str, shown: Part) -> SubhistoryResult {
-        let witness = |part: &Part, history: &History| {
+    fn contradicted(&mut self, reason: &str, shown: Subhistory) -> SubhistoryResult {
+        let witness = |part: &Subhistory, history: &History| {
             let mut locations: Vec<_> =
                 part.pieces.iter().flat_map(|piece| history.operations[piece.place].locations()).collect();
             locations.sort_unstable();
@@ -198,7 +198,7 @@ impl Judged<'_> {
     }
 }
 
-impl Part {
+impl Subhistory {
     /// How many of these happened for sure.
     pub(super) fn closed_in(&self, operations: &[u32]) -> usize {
         operations.iter().filter(|operation| (**operation as usize) < self.closed).count()

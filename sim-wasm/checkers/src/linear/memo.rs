@@ -50,9 +50,9 @@ impl Memo {
                 vacant.insert(Vec::new())
             }
             Entry::Occupied(occupied) => {
-                let is_part = |visit: &[u64]| visit.iter().zip(open).all(|(taken, now)| taken & !now == 0);
+                let is_subset = |visit: &[u64]| visit.iter().zip(open).all(|(taken, now)| taken & !now == 0);
                 let visits = occupied.into_mut();
-                if open.is_empty() || visits.chunks(open.len()).any(is_part) {
+                if open.is_empty() || visits.chunks(open.len()).any(is_subset) {
                     return false;
                 }
                 visits

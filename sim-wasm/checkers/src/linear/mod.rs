@@ -1,7 +1,7 @@
 //! Whether the operations of clients can be put in one order that explains what each was given.
 //!
 //! A history is read into compact calls on an object ([`models`]), cut into parts that can be judged apart
-//! ([`part`]), and searched ([`search`]) for an order that real time or the processes allow ([`order`]). What comes
+//! ([`subhistory`]), and searched ([`search`]) for an order that real time or the processes allow ([`order`]). What comes
 //! of it is told by [`explain`].
 
 pub mod distinct;
@@ -11,10 +11,10 @@ mod linearizable;
 mod memo;
 mod models;
 mod order;
-mod part;
 mod search;
 mod sequential;
 mod special;
+mod subhistory;
 
 use crate::check::{Check, Family};
 

@@ -1,6 +1,6 @@
 //! Which operation may come next: real time's rule, and the processes' own.
 
-use super::part::Part;
+use super::subhistory::Subhistory;
 use crate::history::History;
 use std::collections::BTreeMap;
 
@@ -53,7 +53,7 @@ pub(super) struct RealTime {
 
 impl RealTime {
     /// Nothing taken yet.
-    pub(super) fn of(part: &Part, history: &History) -> Self {
+    pub(super) fn of(part: &Subhistory, history: &History) -> Self {
         let operations = || part.pieces.iter().map(|piece| &history.operations[piece.place]);
         let closed = part.closed;
         let count = number(closed);
@@ -141,7 +141,7 @@ pub(super) struct ProcessOrder {
 
 impl ProcessOrder {
     /// Nothing taken yet.
-    pub(super) fn of(part: &Part, history: &History) -> Self {
+    pub(super) fn of(part: &Subhistory, history: &History) -> Self {
         let mut known = BTreeMap::new();
         let mut processes: Vec<(Vec<u32>, u32)> = Vec::new();
         let mut places = vec![(0, 0); part.pieces.len()];

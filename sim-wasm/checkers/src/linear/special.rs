@@ -5,7 +5,7 @@
 
 use super::distinct::{Decided, OPEN, Use, What};
 use super::judge::{Judged, Keeps};
-use super::part::{Part, Piece};
+use super::subhistory::{Piece, Subhistory};
 use crate::history::History;
 
 /// Up to so many operations, the search comes first ...
@@ -29,7 +29,7 @@ pub(super) enum Special {
     /// An order explains it; which, is not known.
     Explained,
     /// None does: why, in a sentence, and the operations that show it.
-    Contradicted(String, Part),
+    Contradicted(String, Subhistory),
     /// It is not the special case.
     General,
 }
@@ -55,7 +55,7 @@ impl Judged<'_> {
                 };
                 let reason = contradiction.reason.describe(name);
                 let shown = contradiction.operations.iter().filter_map(|at| part.pieces.get(*at).copied());
-                Special::Contradicted(reason, Part::of(shown.collect(), self.history))
+                Special::Contradicted(reason, Subhistory::of(shown.collect(), self.history))
             }
             Err(_) => Special::General,
         }
@@ -63,7 +63,7 @@ impl Judged<'_> {
 }
 
 /// Calls and returns by their rank: two that share a line (a call that returned where it was called) differ all the same.
-fn uses(part: &Part, whats: &[What], history: &History) -> Vec<Use> {
+fn uses(part: &Subhistory, whats: &[What], history: &History) -> Vec<Use> {
     let mut moments: Vec<(u32, bool, usize)> = Vec::with_capacity(2 * part.pieces.len());
     for (index, Piece { place, .. }) in part.pieces.iter().enumerate() {
         let operation = &history.operations[*place];

@@ -148,11 +148,11 @@ impl<'a> Counted<'a> {
     /// All sums of what was certainly added and any choice of what was perhaps added.
     fn acceptable(&self, budget: &mut Budget) -> Result<Ranges, Spent> {
         let mut ranges = vec![(self.sum, self.sum)];
-        for part in self.parts() {
+        for delta in self.parts() {
             for _ in &ranges {
                 budget.step()?;
             }
-            let moved = ranges.iter().map(|(low, high)| (low + part, high + part));
+            let moved = ranges.iter().map(|(low, high)| (low + delta, high + delta));
             let mut both: Ranges = ranges.iter().copied().chain(moved).collect();
             both.sort_unstable();
             ranges = joined(&both);

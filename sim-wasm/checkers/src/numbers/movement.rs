@@ -131,8 +131,8 @@ fn least(both: &[(&str, &Value, &Value)], after: &BTreeMap<&str, &Value>) -> usi
     if owned.is_empty() {
         return 0;
     }
-    let (part, larger) = (both.len() / owned.len(), both.len() % owned.len());
-    let stay: usize = owned.iter().map(|keys| (*keys).min(part)).sum();
-    let one_more = owned.iter().filter(|keys| **keys > part).count().min(larger);
+    let (share, larger) = (both.len() / owned.len(), both.len() % owned.len());
+    let stay: usize = owned.iter().map(|keys| (*keys).min(share)).sum();
+    let one_more = owned.iter().filter(|keys| **keys > share).count().min(larger);
     both.len() - stay - one_more
 }

@@ -7,10 +7,10 @@ use trace::Value;
 
 /// A number, or a number with more numbers or names behind it that decide between equals: `3`, `[3, "n1"]`.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Ballot(i64, Vec<Part>);
+pub(super) struct Ballot(i64, Vec<TieBreaker>);
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum Part {
+enum TieBreaker {
     Number(i64),
     Name(String),
 }
@@ -21,7 +21,7 @@ impl Ballot {
             Value::Int(number) => Some(Self(*number, Vec::new())),
             Value::List(parts) => {
                 let (first, rest) = parts.split_first()?;
-                Some(Self(first.as_int()?, rest.iter().map(Part::of).collect::<Option<_>>()?))
+                Some(Self(first.as_int()?, rest.iter().map(TieBreaker::of).collect::<Option<_>>()?))
             }
             _ => None,
         }
@@ -33,7 +33,7 @@ impl Ballot {
     }
 }
 
-impl Part {
+impl TieBreaker {
     fn of(value: &Value) -> Option<Self> {
         match value {
             Value::Int(number) => Some(Self::Number(*number)),
@@ -47,8 +47,8 @@ impl std::fmt::Display for Ballot {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "{}", self.0)?;
         self.1.iter().try_for_each(|part| match part {
-            Part::Number(number) => write!(f, ".{number}"),
-            Part::Name(name) => write!(f, ".{name}"),
+            TieBreaker::Number(number) => write!(f, ".{number}"),
+            TieBreaker::Name(name) => write!(f, ".{name}"),
         })
     }
 }

@@ -76,14 +76,14 @@ pub(super) fn read_atomic(model: &Model, budget: &mut Budget) -> Result<Judged, 
             last.extend(model.one(*reader).writes.keys().map(|key| (*key, *reader)));
         }
     }
-    Ok(judged(&graph, saw_a_part, |found| match found {
+    Ok(judged(&graph, explain_read_atomic, |found| match found {
         [Inference { via: Via::Seen { .. }, .. }] => Some("fractured-read"),
         [Inference { via: Via::Session, .. }] => Some("read-your-writes"),
         _ => None,
     }))
 }
 
-fn saw_a_part(words: &Words, found: &Inference) -> String {
+fn explain_read_atomic(words: &Words, found: &Inference) -> String {
     let (who, newer) = (words.who(found.reader), words.write(found.earlier, found.key));
     match found.via {
         Via::Session => format!("{who} had written {newer} itself"),

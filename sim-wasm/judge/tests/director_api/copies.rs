@@ -3,25 +3,28 @@
 
 use crate::support::{NODE, spec};
 use engine::{Ended, Engine, Limits, Random, Tape, World};
-use python::{Cast, Part, Program, Rules, Scenarios, ScriptDirector, ScriptNodes};
+use python::{Program, ProgramProvider, ProvidedProgram, Rules, Scenarios, ScriptDirector, ScriptNodes};
 use std::sync::Arc;
 use trace::{Digest, Trace, Value};
 
 #[derive(Clone)]
 struct Nodes(Arc<ScriptNodes>);
 
-impl Cast for Nodes {
-    fn node(&mut self, _: &str, rules: &Rules, _: Option<&str>) -> Part {
-        self.0.node(rules).map_or_else(|why| Part::Refused(Box::new(why)), |node| Part::Plays(Box::new(node)))
+impl ProgramProvider for Nodes {
+    fn node(&mut self, _: &str, rules: &Rules, _: Option<&str>) -> ProvidedProgram {
+        self.0.node(rules).map_or_else(
+            |why| ProvidedProgram::Refused(Box::new(why)),
+            |node| ProvidedProgram::Plays(Box::new(node)),
+        )
     }
 
-    fn service(&mut self, name: &str, _: &[(String, Value)]) -> Part {
+    fn service(&mut self, name: &str, _: &[(String, Value)]) -> ProvidedProgram {
         let service = modules::module(modules::Role::Service, name)
             .expect("the scenario asks for services that there are");
-        Part::Plays(service.process(&[]).expect("it needs no options"))
+        ProvidedProgram::Plays(service.process(&[]).expect("it needs no options"))
     }
 
-    fn fork(&self) -> Option<Box<dyn Cast>> {
+    fn fork(&self) -> Option<Box<dyn ProgramProvider>> {
         Some(Box::new(self.clone()))
     }
 }
@@ -72,16 +75,16 @@ fn a_run_taken_up_from_a_copy_in_its_middle_is_the_run_itself() {
         assert_eq!(straight.run(), Ended::Done, "{:#?}", straight.world.recorder().diagnostics);
         let whole = straight.world.recorder().log.len() as u64;
         assert!(whole > 150, "{whole} events");
-        for part in 1..8 {
+        for eighths in 1..8 {
             let mut first = engine(seed);
-            first.run_to(whole * part / 8);
+            first.run_to(whole * eighths / 8);
             let mut copy = first.fork().expect("scenario and nodes can be copied");
             copy.run();
-            assert_eq!(digest(&copy), digest(&straight), "seed {seed}, from {part}/8 on");
+            assert_eq!(digest(&copy), digest(&straight), "seed {seed}, from {eighths}/8 on");
             assert_eq!(copy.director.verdicts(), straight.director.verdicts());
             // What was copied goes on untouched.
             first.run();
-            assert_eq!(digest(&first), digest(&straight), "seed {seed}, copied at {part}/8");
+            assert_eq!(digest(&first), digest(&straight), "seed {seed}, copied at {eighths}/8");
         }
     }
 }

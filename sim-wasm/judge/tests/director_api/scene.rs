@@ -1,7 +1,7 @@
 //! What sets a scene: the cluster's options, services, programs, clients, and the reading of the trace.
 
 use crate::support::{NODE, play, spec};
-use python::{Cast, Part, Program, Rules, Scenarios, ScriptDirector, ScriptNodes};
+use python::{Program, ProgramProvider, ProvidedProgram, Rules, Scenarios, ScriptDirector, ScriptNodes};
 use trace::{Origin, Severity, Value};
 
 #[test]
@@ -95,23 +95,24 @@ works(trace.cause(0) == [0], "nothing led to the first")
 #[derive(Clone)]
 struct Releases(std::sync::Arc<[ScriptNodes; 2]>);
 
-impl Cast for Releases {
-    fn node(&mut self, _: &str, rules: &Rules, program: Option<&str>) -> Part {
+impl ProgramProvider for Releases {
+    fn node(&mut self, _: &str, rules: &Rules, program: Option<&str>) -> ProvidedProgram {
         let release = match program {
             None => &self.0[0],
             Some("v2") => &self.0[1],
-            Some(name) => return Part::Refused(Box::new(complaint(name))),
+            Some(name) => return ProvidedProgram::Refused(Box::new(complaint(name))),
         };
-        release
-            .node(rules)
-            .map_or_else(|why| Part::Refused(Box::new(why)), |node| Part::Plays(Box::new(node)))
+        release.node(rules).map_or_else(
+            |why| ProvidedProgram::Refused(Box::new(why)),
+            |node| ProvidedProgram::Plays(Box::new(node)),
+        )
     }
 
-    fn service(&mut self, name: &str, _: &[(String, Value)]) -> Part {
-        Part::Refused(Box::new(complaint(name)))
+    fn service(&mut self, name: &str, _: &[(String, Value)]) -> ProvidedProgram {
+        ProvidedProgram::Refused(Box::new(complaint(name)))
     }
 
-    fn fork(&self) -> Option<Box<dyn Cast>> {
+    fn fork(&self) -> Option<Box<dyn ProgramProvider>> {
         Some(Box::new(self.clone()))
     }
 }

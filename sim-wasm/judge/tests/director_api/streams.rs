@@ -2,7 +2,7 @@
 
 use crate::support::spec;
 use engine::{Context, Engine, Input, Limits, Notice, Process, Random, Read, Socket, World};
-use python::{Cast, Part, Rules, Scenarios, ScriptDirector, Verdict};
+use python::{ProgramProvider, ProvidedProgram, Rules, Scenarios, ScriptDirector, Verdict};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Event, EventKind, StreamEvent, Value};
 
@@ -59,18 +59,18 @@ impl Process for Mirror {
 
 struct Mirrors;
 
-impl Cast for Mirrors {
-    fn node(&mut self, _: &str, _: &Rules, _: Option<&str>) -> Part {
-        Part::Plays(Box::new(Mirror::default()))
+impl ProgramProvider for Mirrors {
+    fn node(&mut self, _: &str, _: &Rules, _: Option<&str>) -> ProvidedProgram {
+        ProvidedProgram::Plays(Box::new(Mirror::default()))
     }
 
-    fn service(&mut self, name: &str, _: &[(String, Value)]) -> Part {
+    fn service(&mut self, name: &str, _: &[(String, Value)]) -> ProvidedProgram {
         let service = modules::module(modules::Role::Service, name)
             .expect("the scenario asks for services that there are");
-        Part::Plays(service.process(&[]).expect("it needs no options"))
+        ProvidedProgram::Plays(service.process(&[]).expect("it needs no options"))
     }
 
-    fn fork(&self) -> Option<Box<dyn Cast>> {
+    fn fork(&self) -> Option<Box<dyn ProgramProvider>> {
         Some(Box::new(Self))
     }
 }

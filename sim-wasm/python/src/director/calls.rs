@@ -187,11 +187,12 @@ impl DirectorHost<'_> {
             None => Payload::Body(arguments.value("body")?),
         };
         let payload = Arc::new(payload);
-        let is_own = self.state.roles.is_actor(from) || self.world.kind(from) == Some(ProcessKind::Client);
+        let is_own =
+            self.state.participants.is_actor(from) || self.world.kind(from) == Some(ProcessKind::Client);
         if self.world.forward(from, to, Arc::clone(&payload)).is_some() {
             return Ok(HostResponse::none());
         }
-        if !is_own && !self.state.roles.middles.contains(&(from, to)) {
+        if !is_own && !self.state.participants.middles.contains(&(from, to)) {
             let message =
                 "is no actor: in its name only somebody in the middle of its link forwards (net.through)";
             return Err(arguments.value_error(format!("{} {message}", arguments.text("src")?)));
@@ -211,7 +212,7 @@ impl DirectorHost<'_> {
     pub(super) fn join_client(&mut self, arguments: &Arguments<'_>) -> Done {
         let name = match arguments.maybe_text("name")? {
             Some(name) => name.to_owned(),
-            None => self.state.roles.next_client(self.world),
+            None => self.state.participants.next_client(self.world),
         };
         match self.world.join(&name, ProcessKind::Client, None) {
             Some(_) => Ok(HostResponse::Value(MontyObject::string(name))),
@@ -224,7 +225,7 @@ impl DirectorHost<'_> {
         let joined = self.world.join(&name, ProcessKind::Service, None);
         let actor =
             joined.ok_or_else(|| (ExcType::ValueError, format!("actor: {}", self.why_not_joined(&name))))?;
-        self.state.roles.add_actor(actor);
+        self.state.participants.add_actor(actor);
         Ok(HostResponse::Value(MontyObject::string(name)))
     }
 

@@ -6,7 +6,7 @@ use super::fault_schedule::{Caller, marked};
 use super::names::unmarked;
 use super::powers::power;
 use super::state::{ScenarioState, Waits};
-use super::{Cast, Declared};
+use super::{Declared, ProgramProvider};
 use crate::session::{Host, HostResponse};
 use engine::{DirectorInput, ProcessState, World};
 use monty_types::{CallArgs, ExcType, MontyObject, ObjectRef};
@@ -16,7 +16,7 @@ use trace::{Diagnostic, EventId, Phase, ProcessId, ProcessKind, Time};
 pub struct DirectorHost<'a> {
     pub state: &'a mut ScenarioState,
     pub world: &'a mut World,
-    pub cast: &'a mut dyn Cast,
+    pub provider: &'a mut dyn ProgramProvider,
     caller: Caller,
 }
 
@@ -25,10 +25,10 @@ impl<'a> DirectorHost<'a> {
     pub fn new(
         state: &'a mut ScenarioState,
         world: &'a mut World,
-        cast: &'a mut dyn Cast,
+        provider: &'a mut dyn ProgramProvider,
         caller: Caller,
     ) -> Self {
-        Self { state, world, cast, caller }
+        Self { state, world, provider, caller }
     }
 }
 
@@ -243,7 +243,7 @@ impl DirectorHost<'_> {
     /// As [`Self::target`], for what acts on a machine: it must have one.
     pub(super) fn machine(&self, arguments: &Arguments<'_>) -> Result<ProcessId, PyError> {
         let process = self.target(arguments)?;
-        if self.state.roles.is_actor(process) {
+        if self.state.participants.is_actor(process) {
             return Err(arguments.value_error(format!(
                 "{} is an actor of the scenario: it has no machine",
                 arguments.text("name")?

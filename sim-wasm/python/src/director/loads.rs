@@ -78,7 +78,7 @@ impl DirectorHost<'_> {
         }
         let mut clients = Vec::new();
         for _ in 0..count {
-            let client = self.state.roles.next_client(self.world);
+            let client = self.state.participants.next_client(self.world);
             let joined = self.world.join(&client, ProcessKind::Client, None);
             clients.push(joined.ok_or_else(|| arguments.value_error(self.why_not_joined(&client)))?);
         }

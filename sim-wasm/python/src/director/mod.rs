@@ -5,7 +5,7 @@
 
 mod arguments;
 mod calls;
-mod cast;
+mod cluster;
 mod fault_history;
 mod fault_schedule;
 mod faults;
@@ -27,7 +27,7 @@ mod sockets;
 mod state;
 mod watching;
 
-pub use cast::{Cast, Part};
+pub use cluster::{ProgramProvider, ProvidedProgram};
 pub use judging::render_checks;
 pub use loads::render_workloads;
 pub use names::LIBRARY;

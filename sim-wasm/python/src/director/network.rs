@@ -210,7 +210,7 @@ impl DirectorHost<'_> {
 
     pub(super) fn through(&mut self, arguments: &Arguments<'_>) -> Done {
         let (links, cut) = self.third_party(arguments, World::intercept_link)?;
-        self.state.roles.middles.extend(links);
+        self.state.participants.middles.extend(links);
         Ok(cut)
     }
 

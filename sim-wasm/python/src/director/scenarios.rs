@@ -1,6 +1,6 @@
 //! Loading `scenarios.py` and what it imports.
 
-use super::cast::{Cast, Part};
+use super::cluster::{ProgramProvider, ProvidedProgram};
 use super::fault_schedule::Caller;
 use super::files::Files;
 use super::host::DirectorHost;
@@ -88,8 +88,8 @@ impl Scenarios {
 struct Nobody;
 
 impl Nobody {
-    fn refuses() -> Part {
-        Part::Refused(Box::new(Diagnostic {
+    fn refuses() -> ProvidedProgram {
+        ProvidedProgram::Refused(Box::new(Diagnostic {
             severity: Severity::Fatal,
             origin: trace::Origin::Scenario,
             process: None,
@@ -102,16 +102,16 @@ impl Nobody {
     }
 }
 
-impl Cast for Nobody {
-    fn node(&mut self, _: &str, _: &Rules, _: Option<&str>) -> Part {
+impl ProgramProvider for Nobody {
+    fn node(&mut self, _: &str, _: &Rules, _: Option<&str>) -> ProvidedProgram {
         Self::refuses()
     }
 
-    fn service(&mut self, _: &str, _: &[(String, Value)]) -> Part {
+    fn service(&mut self, _: &str, _: &[(String, Value)]) -> ProvidedProgram {
         Self::refuses()
     }
 
-    fn fork(&self) -> Option<Box<dyn Cast>> {
+    fn fork(&self) -> Option<Box<dyn ProgramProvider>> {
         Some(Box::new(Self))
     }
 }

@@ -1,6 +1,6 @@
 //! A scenario as an engine director: its Python, suspended at every `await`.
 
-use super::cast::Cast;
+use super::cluster::ProgramProvider;
 use super::fault_schedule::{self, Caller, blown_out, unmarked};
 use super::host::DirectorHost;
 use super::powers::{methods, object_of};
@@ -27,7 +27,7 @@ pub struct ScriptDirector {
     name: String,
     session: Session,
     state: ScenarioState,
-    cast: Box<dyn Cast>,
+    provider: Box<dyn ProgramProvider>,
     /// What tracebacks call the scenario's files.
     fed: Vec<String>,
     /// The learner's storm while it rages, and what tracebacks call it.
@@ -39,13 +39,13 @@ pub struct ScriptDirector {
 impl ScriptDirector {
     /// A scenario by name, and who plays its nodes.
     #[must_use]
-    pub fn new(scenarios: Scenarios, name: &str, cast: Box<dyn Cast>) -> Self {
+    pub fn new(scenarios: Scenarios, name: &str, provider: Box<dyn ProgramProvider>) -> Self {
         Self {
             scenarios,
             name: name.to_owned(),
             session: Session::new(0, BRAKE),
             state: ScenarioState::default(),
-            cast,
+            provider,
             fed: Vec::new(),
             fault_schedule: None,
             waited_at: None,
@@ -96,7 +96,7 @@ impl ScriptDirector {
 
     fn begin(&mut self, world: &mut World) -> Result<(), MontyException> {
         self.session = Session::new(world.choose(u64::MAX), BRAKE);
-        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::Scenario);
+        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, Caller::Scenario);
         self.scenarios.load(&mut self.session, &mut host, &mut self.fed)?;
         if !host.state.declared.iter().any(|declared| declared.name == self.name) {
             let known: Vec<&str> =
@@ -112,7 +112,7 @@ impl ScriptDirector {
         if matches!(input, DirectorInput::Start) {
             self.begin(world)?;
         } else {
-            DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::Scenario).on_input(input);
+            DirectorHost::new(&mut self.state, world, &mut *self.provider, Caller::Scenario).on_input(input);
         }
         self.pump(world)
     }
@@ -127,7 +127,7 @@ impl ScriptDirector {
             }
             let Some((call, response)) = self.state.next_response() else { return Ok(()) };
             let (caller, call) = unmarked(call);
-            let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, caller);
+            let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, caller);
             match caller {
                 Caller::Scenario => self.session.resolve(call, response, &mut host)?,
                 Caller::FaultSchedule => self.resume_fault_schedule(call, response, world),
@@ -139,7 +139,7 @@ impl ScriptDirector {
 
     fn start_fault_schedule(&mut self, world: &mut World) {
         let seed = world.choose(u64::MAX);
-        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::FaultSchedule);
+        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, Caller::FaultSchedule);
         let Some(script) = &self.scenarios.fault_schedule else {
             host.finish_fault_schedule();
             return;
@@ -152,7 +152,7 @@ impl ScriptDirector {
 
     /// A storm whose time is over is not answered any more.
     fn resume_fault_schedule(&mut self, call: u32, response: HostResponse, world: &mut World) {
-        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::FaultSchedule);
+        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, Caller::FaultSchedule);
         let Some((session, file)) = self.fault_schedule.as_mut().filter(|_| host.is_fault_schedule_running())
         else {
             return;
@@ -173,7 +173,7 @@ impl ScriptDirector {
     /// The lines at which the scenario waits. It does not go on after this: only an exception has lines.
     fn waits_at(&mut self, world: &mut World) -> Vec<Frame> {
         let Some(call) = self.state.last_pending() else { return Vec::new() };
-        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.cast, Caller::Scenario);
+        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, Caller::Scenario);
         let stop = HostResponse::Raise(ExcType::KeyboardInterrupt, String::new());
         match self.session.resolve(call, stop, &mut host) {
             Ok(()) => Vec::new(),
@@ -236,7 +236,7 @@ impl Director for ScriptDirector {
             name: self.name.clone(),
             session: self.session.fork()?,
             state: self.state.clone(),
-            cast: self.cast.fork()?,
+            provider: self.provider.fork()?,
             fed: self.fed.clone(),
             fault_schedule: match &self.fault_schedule {
                 Some((session, file)) => Some((session.fork()?, file.clone())),
@@ -264,7 +264,7 @@ pub(super) fn explain_exception(exception: &MontyException, script: &Script, fil
         return diagnostic;
     }
     let known = [("module 'asyncio'", NO_ASYNCIO), ("interpreted as an integer", NO_FRACTION)];
-    if let Some((_, advice)) = known.iter().find(|(part, _)| message.contains(part)) {
+    if let Some((_, advice)) = known.iter().find(|(pattern, _)| message.contains(pattern)) {
         diagnostic.advice = Some((*advice).to_owned());
     }
     let summary = match exception.exc_type() {

@@ -2,7 +2,7 @@
 
 use super::Declared;
 use super::calls::Calls;
-use super::cast::Roles;
+use super::cluster::Participants;
 use super::fault_schedule::FaultScheduleState;
 use super::host::Done;
 use super::loads::Loads;
@@ -65,7 +65,7 @@ pub struct ScenarioState {
     pub(super) waits: BTreeMap<u64, Waits>,
     next_token: u64,
     pub(super) calls: Calls,
-    pub(super) roles: Roles,
+    pub(super) participants: Participants,
     pub(super) sockets: Sockets,
     pub(super) loads: Loads,
     pub(super) cuts: BTreeMap<i64, Vec<FaultId>>,

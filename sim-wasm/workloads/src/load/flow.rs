@@ -1,7 +1,7 @@
 //! How a load goes from set-up to its end: when operations begin and who takes them.
 
 use super::{
-    Client, Doing, FINALS_MAX, GAP_MIN, Kind, Load, LoadPhase, Part, Task, UNDER_WAY_MAX, WAITING_MAX,
+    Client, Doing, DrawPurpose, FINALS_MAX, GAP_MIN, Kind, Load, LoadPhase, Task, UNDER_WAY_MAX, WAITING_MAX,
     caller, drawing,
 };
 use crate::pace::{Busy, Pace, Turns};
@@ -48,7 +48,7 @@ impl Load {
         self.agenda.add(world, self.began + self.plan.time_limit, Task::Limit);
         match self.gaps.clone() {
             Some(gaps) => {
-                let first = self.draw(world, Part::Arrival, 0, |draws| gaps.first_ns(draws));
+                let first = self.draw(world, DrawPurpose::Arrival, 0, |draws| gaps.first_ns(draws));
                 self.plan_arrival(first, world);
             }
             None => (0..self.clients.len()).for_each(|client| self.think(client, client, Time::ZERO, world)),
@@ -71,7 +71,7 @@ impl Load {
         let (number, arrived) = (self.number, self.counts.arrived as usize);
         let elapsed = Time(self.planned_ns / 1_000);
         let Some(gaps) = &mut self.gaps else { return };
-        let gap = drawing(number, world, Part::Arrival, arrived, |draws| gaps.next_ns(elapsed, draws));
+        let gap = drawing(number, world, DrawPurpose::Arrival, arrived, |draws| gaps.next_ns(elapsed, draws));
         self.plan_arrival(gap, world);
     }
 
@@ -121,7 +121,8 @@ impl Load {
             Turns::Random => {
                 let free: Vec<usize> = (0..count).filter(|client| self.clients[*client].is_free()).collect();
                 let index = self.counts.begun as usize;
-                (!free.is_empty()).then(|| self.draw(world, Part::Turn, index, |draws| *draws.pick(&free)))
+                (!free.is_empty())
+                    .then(|| self.draw(world, DrawPurpose::Turn, index, |draws| *draws.pick(&free)))
             }
         }
     }
@@ -155,7 +156,7 @@ impl Load {
 
     fn think(&mut self, client: usize, index: usize, at_least: Time, world: &mut World) {
         let Pace::Closed { think } = self.plan.pace else { return };
-        let thinks = self.draw(world, Part::Think, index, |draws| draws.time(think)).max(at_least);
+        let thinks = self.draw(world, DrawPurpose::Think, index, |draws| draws.time(think)).max(at_least);
         let place = self.agenda.add(world, world.now() + thinks, Task::Thought(client));
         self.clients[client].doing = Doing::Thinking(place);
     }
@@ -172,7 +173,7 @@ impl Load {
     fn start(&mut self, client: usize, due: Time, world: &mut World) {
         let (number, index, now) = (self.number, self.counts.begun as usize, world.now());
         let Self { workload, clients, real, node_names, .. } = self;
-        let body = drawing(number, world, Part::Request, index, |draws| {
+        let body = drawing(number, world, DrawPurpose::Request, index, |draws| {
             if workload.is_replaced(&caller((clients, *real), node_names, client, now), draws) {
                 clients[client].session += 1;
             }
@@ -251,7 +252,7 @@ impl Load {
         let Self { workload, clients, real, node_names, .. } = self;
         let nth = clients[client].finals;
         let index = nth as usize * *real + client;
-        let next = drawing(number, world, Part::Final, index, |draws| {
+        let next = drawing(number, world, DrawPurpose::Final, index, |draws| {
             workload.next_final(&caller((clients, *real), node_names, client, now), nth, draws)
         });
         let is_in_time =

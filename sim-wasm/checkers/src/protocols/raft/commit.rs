@@ -1,7 +1,7 @@
 //! The commit index never goes back.
 
 use super::super::fields::locations;
-use super::views::{Part, View, Views};
+use super::views::{RaftField, View, Views};
 use super::{Property, SETTINGS};
 use crate::check::{Check, Needs};
 use crate::verdict::Finding;
@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use trace::Value;
 
 pub(super) const PROPERTY: Property =
-    Property { check: CHECK.name, anomaly: "commit-goes-back", needs: &[Part::Commit], any: &[], judge };
+    Property { check: CHECK.name, anomaly: "commit-goes-back", needs: &[RaftField::Commit], any: &[], judge };
 
 pub(super) const CHECK: Check = Check {
     name: "commit_never_goes_back",

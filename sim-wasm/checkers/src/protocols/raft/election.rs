@@ -1,7 +1,7 @@
 //! Election safety: one leader a term.
 
 use super::super::fields::{locations, number};
-use super::views::{Part, View, Views};
+use super::views::{RaftField, View, Views};
 use super::{Property, SETTINGS};
 use crate::check::{Check, Needs};
 use crate::verdict::Finding;
@@ -13,7 +13,7 @@ pub(super) const NOBODY_LED: &str = "no node ever became leader, so there is not
 pub(super) const PROPERTY: Property = Property {
     check: CHECK.name,
     anomaly: "election-safety",
-    needs: &[Part::Role, Part::Term],
+    needs: &[RaftField::Role, RaftField::Term],
     any: &[],
     judge,
 };

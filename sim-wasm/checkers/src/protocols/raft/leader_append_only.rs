@@ -3,7 +3,7 @@
 use super::super::fields::{locations, number};
 use super::election::NOBODY_LED;
 use super::logs::Log;
-use super::views::{Part, View, Views};
+use super::views::{RaftField, View, Views};
 use super::{Property, SETTINGS};
 use crate::check::{Check, Needs};
 use crate::verdict::Finding;
@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 pub(super) const PROPERTY: Property = Property {
     check: CHECK.name,
     anomaly: "leader-append-only",
-    needs: &[Part::Role, Part::Term, Part::Log],
+    needs: &[RaftField::Role, RaftField::Term, RaftField::Log],
     any: &[],
     judge,
 };

@@ -2,14 +2,14 @@
 
 use super::super::fields::{locations, number};
 use super::logs::{Log, Prefix};
-use super::views::{Part, Views};
+use super::views::{RaftField, Views};
 use super::{Property, SETTINGS};
 use crate::check::{Check, Needs};
 use crate::verdict::Finding;
 use std::collections::BTreeMap;
 
 pub(super) const PROPERTY: Property =
-    Property { check: CHECK.name, anomaly: "log-matching", needs: &[Part::Log], any: &[], judge };
+    Property { check: CHECK.name, anomaly: "log-matching", needs: &[RaftField::Log], any: &[], judge };
 
 pub(super) const CHECK: Check = Check {
     name: "log_matching",

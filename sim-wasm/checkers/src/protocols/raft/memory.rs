@@ -1,14 +1,14 @@
 //! A node's term never goes back, over restarts too.
 
 use super::super::fields::{locations, number};
-use super::views::{Part, View, Views};
+use super::views::{RaftField, View, Views};
 use super::{Property, SETTINGS};
 use crate::check::{Check, Needs};
 use crate::verdict::Finding;
 use std::collections::BTreeMap;
 
 pub(super) const PROPERTY: Property =
-    Property { check: CHECK.name, anomaly: "term-goes-back", needs: &[Part::Term], any: &[], judge };
+    Property { check: CHECK.name, anomaly: "term-goes-back", needs: &[RaftField::Term], any: &[], judge };
 
 pub(super) const CHECK: Check = Check {
     name: "term_never_goes_back",

@@ -21,7 +21,7 @@ use crate::evidence::Evidence;
 use crate::verdict::{Anomaly, Failure, Finding, Malformed, Verdict};
 use trace::settings::count;
 use trace::{Setting, SettingType, Settings, Value};
-use views::{Part, Views};
+use views::{RaftField, Views};
 
 /// The checks of Raft.
 pub const CHECKS: [Check; 9] = [
@@ -69,8 +69,8 @@ struct Property {
     /// Its violation.
     anomaly: &'static str,
     /// What must be shown for it; of `any`, one at least.
-    needs: &'static [Part],
-    any: &'static [Part],
+    needs: &'static [RaftField],
+    any: &'static [RaftField],
     judge: fn(&Views<'_>) -> Finding,
 }
 
@@ -89,15 +89,15 @@ impl Property {
     /// Judges by itself.
     fn run(&self, evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         let views = Views::read_shown(evidence, settings, self.needs, self.any)?;
-        if let (false, Some(part)) = (self.is_served_by(&views), self.any.first()) {
-            part.must_be_shown(evidence, settings)?;
+        if let (false, Some(field)) = (self.is_served_by(&views), self.any.first()) {
+            field.must_be_shown(evidence, settings)?;
         }
         Ok((self.judge)(&views))
     }
 
     /// Whether the parts that it needs were read.
     fn is_served_by(&self, views: &Views<'_>) -> bool {
-        let read = |part| views.parts.contains(part);
+        let read = |field| views.parts.contains(field);
         self.needs.iter().all(read) && (self.any.is_empty() || self.any.iter().any(read))
     }
 }
@@ -129,7 +129,8 @@ pub const CHECK: Check = Check {
 };
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let views = Views::read_shown(evidence, settings, &[Part::Role, Part::Term], &Part::ALL[2..])?;
+    let views =
+        Views::read_shown(evidence, settings, &[RaftField::Role, RaftField::Term], &RaftField::ALL[2..])?;
     let (mut anomalies, mut judged, mut unjudged) = (Vec::new(), Vec::new(), Vec::new());
     for property in &PROPERTIES {
         let finding = property.is_served_by(&views).then(|| (property.judge)(&views));

@@ -2,7 +2,7 @@
 
 use super::super::fields::{locations, number, other};
 use super::logs::{Log, Prefix};
-use super::views::{Part, View, Views};
+use super::views::{RaftField, View, Views};
 use super::{Property, SETTINGS};
 use crate::check::{Check, Needs};
 use crate::verdict::Finding;
@@ -10,8 +10,8 @@ use crate::verdict::Finding;
 pub(super) const PROPERTY: Property = Property {
     check: CHECK.name,
     anomaly: "state-machine-safety",
-    needs: &[Part::Log],
-    any: &[Part::Commit, Part::Applied],
+    needs: &[RaftField::Log],
+    any: &[RaftField::Commit, RaftField::Applied],
     judge,
 };
 

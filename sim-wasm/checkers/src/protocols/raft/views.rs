@@ -11,7 +11,7 @@ use trace::{Settings, Value};
 
 /// A part of a node's state, by the setting that names its field.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Part {
+pub(super) enum RaftField {
     Role,
     Term,
     Vote,
@@ -20,7 +20,7 @@ pub(super) enum Part {
     Applied,
 }
 
-impl Part {
+impl RaftField {
     /// All of them.
     pub(super) const ALL: [Self; 6] =
         [Self::Role, Self::Term, Self::Vote, Self::Log, Self::Commit, Self::Applied];
@@ -81,7 +81,7 @@ pub(super) struct Views<'a> {
     /// Whether the commit index is kept over restarts.
     pub is_durable: bool,
     /// The parts that were read.
-    pub parts: Vec<Part>,
+    pub parts: Vec<RaftField>,
 }
 
 /// How the fields are called.
@@ -97,10 +97,10 @@ impl<'a> Views<'a> {
     pub(super) fn read(
         evidence: &'a Evidence,
         settings: &Settings,
-        parts: &[Part],
+        parts: &[RaftField],
     ) -> Result<Self, Malformed> {
         let living = living(evidence)?;
-        parts.iter().try_for_each(|part| must_be_shown(&living, settings, part.setting()))?;
+        parts.iter().try_for_each(|state_field| must_be_shown(&living, settings, state_field.setting()))?;
         let views = Views {
             all: Vec::new(),
             logs: Logs::default(),
@@ -124,12 +124,12 @@ impl<'a> Views<'a> {
     pub(super) fn read_shown(
         evidence: &'a Evidence,
         settings: &Settings,
-        needed: &[Part],
-        others: &[Part],
+        needed: &[RaftField],
+        others: &[RaftField],
     ) -> Result<Self, Malformed> {
         let living = living(evidence)?;
-        let shown = others.iter().filter(|part| is_shown(&living, settings, part.setting()));
-        let parts: Vec<Part> = needed.iter().chain(shown).copied().collect();
+        let shown = others.iter().filter(|state_field| is_shown(&living, settings, state_field.setting()));
+        let parts: Vec<RaftField> = needed.iter().chain(shown).copied().collect();
         Self::read(evidence, settings, &parts)
     }
 
@@ -150,14 +150,15 @@ impl<'a> Views<'a> {
 }
 
 impl<'a> Reader<'a, '_> {
-    fn name(&self, part: Part) -> Option<&str> {
-        self.views.parts.contains(&part).then(|| self.settings.word(part.setting()))
+    fn name(&self, state_field: RaftField) -> Option<&str> {
+        self.views.parts.contains(&state_field).then(|| self.settings.word(state_field.setting()))
     }
 
     fn view(&mut self, record: &'a Record, incarnation: u32) -> Result<View<'a>, Malformed> {
         let log = self.log(record)?;
-        let number = |part| self.name(part).map_or(Ok(None), |name| int(record, name));
-        let (term, commit, applied) = (number(Part::Term)?, number(Part::Commit)?, number(Part::Applied)?);
+        let number = |state_field| self.name(state_field).map_or(Ok(None), |name| int(record, name));
+        let (term, commit, applied) =
+            (number(RaftField::Term)?, number(RaftField::Commit)?, number(RaftField::Applied)?);
         let beginning = |index: Option<i64>| {
             let length = index.map_or(0, |index| self.views.up_to(index));
             log.map_or(Log::EMPTY, |log| self.views.logs.first(log, length))
@@ -167,7 +168,7 @@ impl<'a> Reader<'a, '_> {
             incarnation,
             leads: self.leads(record)?,
             term,
-            vote: self.name(Part::Vote).and_then(|name| field(record, name)),
+            vote: self.name(RaftField::Vote).and_then(|name| field(record, name)),
             log,
             commit,
             committed: beginning(commit),
@@ -178,7 +179,9 @@ impl<'a> Reader<'a, '_> {
     }
 
     fn leads(&self, record: &Record) -> Result<bool, Malformed> {
-        let Some(role) = self.name(Part::Role).and_then(|name| field(record, name)) else { return Ok(false) };
+        let Some(role) = self.name(RaftField::Role).and_then(|name| field(record, name)) else {
+            return Ok(false);
+        };
         match role {
             Value::Text(_) | Value::Bool(_) => Ok(plain(role) == self.settings.word("leader")),
             _ => Err(type_error(record, self.settings.word("role"), "a word")),
@@ -186,7 +189,7 @@ impl<'a> Reader<'a, '_> {
     }
 
     fn has_term(&self, view: &View<'_>) -> Result<(), Malformed> {
-        let Some(name) = self.name(Part::Term).filter(|_| view.term.is_none()) else { return Ok(()) };
+        let Some(name) = self.name(RaftField::Term).filter(|_| view.term.is_none()) else { return Ok(()) };
         let because = match view.vote {
             _ if view.leads => "is leader",
             Some(_) => "has voted",
@@ -196,7 +199,7 @@ impl<'a> Reader<'a, '_> {
     }
 
     fn log(&mut self, record: &'a Record) -> Result<Option<Log>, Malformed> {
-        let Some(name) = self.name(Part::Log) else { return Ok(None) };
+        let Some(name) = self.name(RaftField::Log) else { return Ok(None) };
         let grown = record.get(name).and_then(as_grown);
         // What is known of the log before is of no use where only the new entries are at hand.
         let entries = if grown.is_some() { Some(&[][..]) } else { list(record, name)? };

@@ -1,14 +1,19 @@
 //! One vote a term, over restarts too.
 
 use super::super::fields::{locations, number, plain};
-use super::views::{Part, View, Views};
+use super::views::{RaftField, View, Views};
 use super::{Property, SETTINGS};
 use crate::check::{Check, Needs};
 use crate::verdict::Finding;
 use std::collections::BTreeMap;
 
-pub(super) const PROPERTY: Property =
-    Property { check: CHECK.name, anomaly: "two-votes", needs: &[Part::Term, Part::Vote], any: &[], judge };
+pub(super) const PROPERTY: Property = Property {
+    check: CHECK.name,
+    anomaly: "two-votes",
+    needs: &[RaftField::Term, RaftField::Vote],
+    any: &[],
+    judge,
+};
 
 pub(super) const CHECK: Check = Check {
     name: "one_vote_a_term",

@@ -12,19 +12,19 @@ use trace::{Diagnostic, Origin, ProcessId, ProcessKind, Value};
 use workloads::{TOPOLOGIES, Topology};
 
 /// Who plays the nodes and services of a scenario.
-pub trait Cast: Send {
+pub trait ProgramProvider: Send {
     /// The program of one more node, `name`: the submission, or another by its name.
-    fn node(&mut self, name: &str, rules: &Rules, program: Option<&str>) -> Part;
+    fn node(&mut self, name: &str, rules: &Rules, program: Option<&str>) -> ProvidedProgram;
 
     /// A provided service by what it is, with what is set about it.
-    fn service(&mut self, module: &str, options: &[(String, Value)]) -> Part;
+    fn service(&mut self, module: &str, options: &[(String, Value)]) -> ProvidedProgram;
 
     /// A second cast that goes on as this one would; `None` when it cannot be copied.
-    fn fork(&self) -> Option<Box<dyn Cast>>;
+    fn fork(&self) -> Option<Box<dyn ProgramProvider>>;
 }
 
 /// A program of a cast.
-pub enum Part {
+pub enum ProvidedProgram {
     /// It plays.
     Plays(Box<dyn Process>),
     /// It cannot play; why, and whose fault that is: the program's, or the scenario's that asked for it.
@@ -33,7 +33,7 @@ pub enum Part {
 
 /// Who has which part.
 #[derive(Debug, Default, Clone)]
-pub struct Roles {
+pub struct Participants {
     clients: u32,
     nodes: u32,
     /// The rules of the last cluster.
@@ -46,7 +46,7 @@ pub struct Roles {
     pub(super) middles: BTreeSet<(ProcessId, ProcessId)>,
 }
 
-impl Roles {
+impl Participants {
     pub(super) fn is_actor(&self, process: ProcessId) -> bool {
         self.actors.contains(&process)
     }
@@ -80,8 +80,8 @@ impl DirectorHost<'_> {
             })?,
         };
         let (latency, clients) = (arguments.latency("latency")?, arguments.latency("clients")?);
-        self.state.roles.rules = Some(rules(arguments)?);
-        self.state.roles.cores = arguments.count("cores", 1, 1_000)?.unwrap_or(1);
+        self.state.participants.rules = Some(rules(arguments)?);
+        self.state.participants.cores = arguments.count("cores", 1, 1_000)?.unwrap_or(1);
         let (everybodys, programs) = (arguments.maybe_text("program")?, programs(arguments)?);
         let mut joined = Vec::new();
         if let Some(latency) = latency {
@@ -91,7 +91,7 @@ impl DirectorHost<'_> {
             self.world.set_client_latency(latency);
         }
         for _ in 0..nodes {
-            let name = next_name("n", &mut self.state.roles.nodes, self.world);
+            let name = next_name("n", &mut self.state.participants.nodes, self.world);
             let program =
                 programs.iter().find(|(node, _)| *node == name).map(|(_, program)| program.as_str());
             joined.push(self.add_node(arguments, &name, program.or(everybodys))?);
@@ -108,7 +108,7 @@ impl DirectorHost<'_> {
     pub(super) fn join(&mut self, arguments: &Arguments<'_>) -> Done {
         let name = match arguments.maybe_text("name")? {
             Some(name) => name.to_owned(),
-            None => next_name("n", &mut self.state.roles.nodes, self.world),
+            None => next_name("n", &mut self.state.participants.nodes, self.world),
         };
         let node = self.add_node(arguments, &name, arguments.maybe_text("program")?)?;
         Ok(HostResponse::Value(self.name_of(node)))
@@ -121,7 +121,7 @@ impl DirectorHost<'_> {
         name: &str,
         program: Option<&str>,
     ) -> Result<ProcessId, PyError> {
-        let rules = self.state.roles.rules.clone();
+        let rules = self.state.participants.rules.clone();
         let rules = rules.ok_or_else(|| {
             arguments.value_error("there is no cluster yet to join: begin with cluster(nodes=3)")
         })?;
@@ -138,24 +138,30 @@ impl DirectorHost<'_> {
         if name.is_empty() || self.world.directory().id(name).is_some() {
             return Err(arguments.value_error(self.why_not_joined(name)));
         }
-        let part = self.cast.node(name, rules, program);
-        let process = self.played(arguments, part)?;
+        let provided = self.provider.node(name, rules, program);
+        let process = self.played(arguments, provided)?;
         let joined = self.world.join(name, ProcessKind::Node, Some(process));
         let node = joined.ok_or_else(|| arguments.value_error(self.why_not_joined(name)))?;
-        self.state.roles.rules_of.insert(node, (rules.clone(), program.map(str::to_owned)));
-        if self.state.roles.cores > 1 {
-            self.world.set_cores(node, self.state.roles.cores as usize);
+        self.state.participants.rules_of.insert(node, (rules.clone(), program.map(str::to_owned)));
+        if self.state.participants.cores > 1 {
+            self.world.set_cores(node, self.state.participants.cores as usize);
         }
         Ok(node)
     }
 
     /// The program of a part. One that a scenario should not have asked for is told at its line; one that
     /// cannot run ends the scenario.
-    fn played(&mut self, arguments: &Arguments<'_>, part: Part) -> Result<Box<dyn Process>, PyError> {
-        match part {
-            Part::Plays(program) => Ok(program),
-            Part::Refused(why) if why.origin == Origin::Scenario => Err(arguments.value_error(why.message)),
-            Part::Refused(why) => {
+    fn played(
+        &mut self,
+        arguments: &Arguments<'_>,
+        provided: ProvidedProgram,
+    ) -> Result<Box<dyn Process>, PyError> {
+        match provided {
+            ProvidedProgram::Plays(program) => Ok(program),
+            ProvidedProgram::Refused(why) if why.origin == Origin::Scenario => {
+                Err(arguments.value_error(why.message))
+            }
+            ProvidedProgram::Refused(why) => {
                 self.world.diagnose(*why);
                 self.state.broken = true;
                 Err((ExcType::RuntimeError, "the program cannot be run".to_owned()))
@@ -167,8 +173,8 @@ impl DirectorHost<'_> {
         let module = arguments.text("module")?;
         let name = arguments.maybe_text("name")?.unwrap_or(module);
         let options = arguments.options(from_python)?;
-        let part = self.cast.service(module, &options);
-        let program = self.played(arguments, part)?;
+        let provided = self.provider.service(module, &options);
+        let program = self.played(arguments, provided)?;
         let joined = self.world.join(name, ProcessKind::Service, Some(program));
         joined.ok_or_else(|| arguments.value_error(self.why_not_joined(name)))?;
         Ok(HostResponse::Value(MontyObject::string(name)))
@@ -183,14 +189,14 @@ impl DirectorHost<'_> {
         node: ProcessId,
         program: &str,
     ) -> Result<(), PyError> {
-        let Some((rules, named)) = self.state.roles.rules_of.get_mut(&node) else {
+        let Some((rules, named)) = self.state.participants.rules_of.get_mut(&node) else {
             return Err(arguments.value_error("only nodes can be given another program"));
         };
         let rules = rules.clone();
         *named = Some(program.to_owned());
         let name = self.world.directory().name(node).to_owned();
-        let part = self.cast.node(&name, &rules, Some(program));
-        let program = self.played(arguments, part)?;
+        let provided = self.provider.node(&name, &rules, Some(program));
+        let program = self.played(arguments, provided)?;
         self.world.install(node, program);
         Ok(())
     }
@@ -205,7 +211,7 @@ impl DirectorHost<'_> {
         let node = self.target(arguments)?;
         let old = arguments.text("name")?;
         let new = arguments.maybe_text("as_")?.unwrap_or(old).to_owned();
-        let Some((rules, program)) = self.state.roles.rules_of.get(&node).cloned() else {
+        let Some((rules, program)) = self.state.participants.rules_of.get(&node).cloned() else {
             return Err(arguments.value_error(format!("{old} is no node: only nodes are replaced")));
         };
         if new != old && self.world.directory().id(&new).is_some() {

@@ -2,10 +2,10 @@
 
 use engine::Process;
 use modules::{Role, module, modules};
-use python::{Cast, Part, ProvidedNodes, Rules, ScriptNodes};
+use python::{ProgramProvider, ProvidedNodes, ProvidedProgram, Rules, ScriptNodes};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use trace::wire::{Company, TaskSpec};
+use trace::wire::{NodePrograms, TaskSpec};
 use trace::{Diagnostic, Origin, Severity, Value};
 
 /// Names that are read to the end when they are listed.
@@ -13,22 +13,22 @@ const LISTED_MAX: usize = 10;
 
 /// The submission, the modules, and who stands in for whom.
 #[derive(Clone)]
-pub struct Players {
+pub struct TaskPrograms {
     /// `None` where the submission is no program of a node.
     submission: Option<Arc<ScriptNodes>>,
-    company: Company,
+    node_programs: NodePrograms,
     /// The files of `lib` that came with the task: (name, text).
     library: Arc<[(String, String)]>,
     /// Those that have played a node.
     provided: BTreeMap<String, Arc<ProvidedNodes>>,
 }
 
-impl Players {
+impl TaskPrograms {
     /// The learner's script plays every node that no module plays.
     pub fn new(submission: Option<ScriptNodes>, spec: &TaskSpec) -> Self {
         Self {
             submission: submission.map(Arc::new),
-            company: spec.company.clone(),
+            node_programs: spec.node_programs.clone(),
             library: spec.library.clone().into(),
             provided: BTreeMap::new(),
         }
@@ -49,15 +49,17 @@ impl Players {
 
     /// The module that plays a node, if one does: whom the scenario names, else whom the learner chose.
     fn module_for<'a>(&'a self, name: &str, program: Option<&'a str>) -> Option<&'a str> {
-        program.or_else(|| self.company.module_for(name))
+        program.or_else(|| self.node_programs.module_for(name))
     }
 }
 
-impl Cast for Players {
-    fn node(&mut self, name: &str, rules: &Rules, program: Option<&str>) -> Part {
+impl ProgramProvider for TaskPrograms {
+    fn node(&mut self, name: &str, rules: &Rules, program: Option<&str>) -> ProvidedProgram {
         let file = program.and_then(|program| program.strip_prefix("lib/")?.strip_suffix(".py"));
         if let Some(file) = file {
-            return self.provided(file, rules).map_or_else(|why| Part::Refused(Box::new(why)), Part::Plays);
+            return self
+                .provided(file, rules)
+                .map_or_else(|why| ProvidedProgram::Refused(Box::new(why)), ProvidedProgram::Plays);
         }
         if let Some(program) = self.module_for(name, program) {
             return played("program", Role::Node, program, &[]);
@@ -66,24 +68,24 @@ impl Cast for Players {
             return refused("learners submit a fault schedule in this task, so name a module for each node: `cluster(program=...)`".to_owned());
         };
         match submission.node(rules) {
-            Ok(node) => Part::Plays(Box::new(node)),
-            Err(complaint) => Part::Refused(Box::new(complaint)),
+            Ok(node) => ProvidedProgram::Plays(Box::new(node)),
+            Err(complaint) => ProvidedProgram::Refused(Box::new(complaint)),
         }
     }
 
-    fn service(&mut self, name: &str, options: &[(String, Value)]) -> Part {
+    fn service(&mut self, name: &str, options: &[(String, Value)]) -> ProvidedProgram {
         played("service", Role::Service, name, options)
     }
 
-    fn fork(&self) -> Option<Box<dyn Cast>> {
+    fn fork(&self) -> Option<Box<dyn ProgramProvider>> {
         Some(Box::new(self.clone()))
     }
 }
 
 /// A module by its name and role.
-fn played(what: &str, role: Role, name: &str, options: &[(String, Value)]) -> Part {
+fn played(what: &str, role: Role, name: &str, options: &[(String, Value)]) -> ProvidedProgram {
     match module(role, name).map(|module| module.process(options)) {
-        Some(Ok(process)) => Part::Plays(process),
+        Some(Ok(process)) => ProvidedProgram::Plays(process),
         Some(Err(why)) => refused(why),
         None => {
             let known: Vec<&str> = modules(role).map(|module| module.name).collect();
@@ -97,8 +99,8 @@ fn played(what: &str, role: Role, name: &str, options: &[(String, Value)]) -> Pa
 }
 
 /// A scenario asks for what there is not.
-fn refused(message: String) -> Part {
-    Part::Refused(Box::new(complaint(message)))
+fn refused(message: String) -> ProvidedProgram {
+    ProvidedProgram::Refused(Box::new(complaint(message)))
 }
 
 fn complaint(message: String) -> Diagnostic {

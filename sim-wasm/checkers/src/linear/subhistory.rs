@@ -21,7 +21,7 @@ pub(super) struct Piece {
 /// Operations that are judged together: first those that happened, in order of their calls, then those of which nobody
 /// knows, in order of theirs. An operation's number is its place here.
 #[derive(Debug, Default)]
-pub(super) struct Part {
+pub(super) struct Subhistory {
     pub(super) pieces: Vec<Piece>,
     /// How many of them happened.
     pub(super) closed: usize,
@@ -31,7 +31,7 @@ pub(super) struct Part {
 pub(super) struct Parts {
     /// The keys in order of their first sight; `None` for operations that name none.
     pub(super) keys: Vec<Option<Value>>,
-    pub(super) parts: Vec<Part>,
+    pub(super) parts: Vec<Subhistory>,
 }
 
 impl Parts {
@@ -43,7 +43,7 @@ impl Parts {
         let mut keys = Interner::default();
         let mut named: Vec<Option<Value>> = Vec::new();
         let mut numbers: Vec<Option<usize>> = Vec::new();
-        let mut parts: Vec<Part> = Vec::new();
+        let mut parts: Vec<Subhistory> = Vec::new();
         for (place, call) in calls(history, model)? {
             // A key that is not named is a key of its own: one more than there could be otherwise.
             let key = history.operations[place].argument("key");
@@ -57,7 +57,7 @@ impl Parts {
             });
             let part = if by_key { key } else { 0 };
             if parts.len() <= part {
-                parts.resize_with(part + 1, Part::default);
+                parts.resize_with(part + 1, Subhistory::default);
             }
             parts[part].pieces.push(Piece { place, key, call });
         }
@@ -78,7 +78,7 @@ impl Parts {
     }
 }
 
-impl Part {
+impl Subhistory {
     /// These operations as a part.
     pub(super) fn of(pieces: Vec<Piece>, history: &History) -> Self {
         let mut part = Self { pieces, closed: 0 };

@@ -3,14 +3,14 @@
 
 use crate::hooks::TaskController;
 use crate::pages::task::Action;
-use crate::strings::task::company as say;
-use trace::wire::Company;
+use crate::strings::task::node_programs as say;
+use trace::wire::NodePrograms;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// What the choice needs.
 #[derive(Properties, PartialEq)]
-pub struct CompanyProps {
+pub struct NodeProgramsSelectProps {
     /// The modules that the task offers.
     pub modules: Vec<String>,
     /// The task's state.
@@ -19,22 +19,22 @@ pub struct CompanyProps {
 
 /// The choice.
 #[component]
-pub fn CompanyChoice(props: &CompanyProps) -> Html {
+pub fn NodeProgramsSelect(props: &NodeProgramsSelectProps) -> Html {
     if props.modules.is_empty() {
         return Html::default();
     }
     let choices = choices(&props.modules);
     let chosen =
-        choices.iter().position(|choice| *choice == props.controller.state.company).unwrap_or_default();
+        choices.iter().position(|choice| *choice == props.controller.state.node_programs).unwrap_or_default();
     let choose = {
         let (dispatch, choices) = (props.controller.state.dispatcher(), choices.clone());
         Callback::from(move |event: Event| {
             let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             let choice = usize::try_from(index).ok().and_then(|index| choices.get(index));
-            dispatch.dispatch(Action::Company(choice.cloned().unwrap_or_default()));
+            dispatch.dispatch(Action::SetNodePrograms(choice.cloned().unwrap_or_default()));
         })
     };
-    let option = |(index, choice): (usize, &Company)| {
+    let option = |(index, choice): (usize, &NodePrograms)| {
         html! { <option key={index} selected={index == chosen}>{ words(choice) }</option> }
     };
     html! {
@@ -47,15 +47,15 @@ pub fn CompanyChoice(props: &CompanyProps) -> Html {
     }
 }
 
-fn choices(modules: &[String]) -> Vec<Company> {
-    let of = |module: &String| [Company::Half(module.clone()), Company::All(module.clone())];
-    std::iter::once(Company::Nobody).chain(modules.iter().flat_map(of)).collect()
+fn choices(modules: &[String]) -> Vec<NodePrograms> {
+    let of = |module: &String| [NodePrograms::Half(module.clone()), NodePrograms::All(module.clone())];
+    std::iter::once(NodePrograms::Nobody).chain(modules.iter().flat_map(of)).collect()
 }
 
-fn words(company: &Company) -> String {
-    match company {
-        Company::Nobody => say::NOBODY.to_owned(),
-        Company::Half(module) => say::half(module),
-        Company::All(module) => say::all(module),
+fn words(node_programs: &NodePrograms) -> String {
+    match node_programs {
+        NodePrograms::Nobody => say::NOBODY.to_owned(),
+        NodePrograms::Half(module) => say::half(module),
+        NodePrograms::All(module) => say::all(module),
     }
 }
