@@ -49,7 +49,8 @@ pub enum Stream {
     /// Who is on which side of a partition; `who` is the partition.
     Partition = 19,
     /// What a liar does with what it should send; `who` is the link.
-    Lie = 20,
+    #[serde(rename = "Lie")]
+    Byzantine = 20,
     /// The key of the run's ideal signatures.
     Notary = 21,
 }

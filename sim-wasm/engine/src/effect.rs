@@ -111,11 +111,11 @@ impl World {
                 return;
             }
         }
-        if self.processes[process.index()].liar.is_none() {
+        if self.processes[process.index()].byzantine.is_none() {
             self.put_on_wire(from, to, payload, from != process);
             return;
         }
-        for (name, payload) in self.lie(from, to, payload) {
+        for (name, payload) in self.byzantine_messages(from, to, payload) {
             // One of its lies may be the moment of its death.
             if self.processes[process.index()].is_alive() {
                 self.put_on_wire(name, to, payload, from != process);

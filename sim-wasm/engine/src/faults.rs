@@ -1,8 +1,8 @@
 //! What a director may do to the network and to the cluster's lives: cut, lose, kill, pause, heal.
 
+use crate::byzantine::{ByzantineRules, ByzantineState};
 use crate::chooser::{Draw, Stream};
 use crate::latency::Latency;
-use crate::lies::{Liar, Lies};
 use crate::network::{Bandwidth, Chance, Cut, Eavesdropper, LinkRules, Rule, Scope};
 use crate::partition::{Links, Shape};
 use crate::planned::Planned;
@@ -300,13 +300,13 @@ impl World {
     }
 
     /// Lets a process lie from now on; `None` makes it honest again.
-    pub fn set_lies(&mut self, process: ProcessId, lies: Option<Lies>) {
-        if let Some(liar) = self.processes[process.index()].liar.take() {
-            self.end_fault(liar.fault);
+    pub fn set_byzantine(&mut self, process: ProcessId, rules: Option<ByzantineRules>) {
+        if let Some(byzantine) = self.processes[process.index()].byzantine.take() {
+            self.end_fault(byzantine.fault);
         }
-        if let Some(lies) = lies {
+        if let Some(rules) = rules {
             let fault = self.start_fault(FaultKind::Byzantine { process });
-            self.processes[process.index()].liar = Some(Liar::new(fault, lies));
+            self.processes[process.index()].byzantine = Some(ByzantineState::new(fault, rules));
         }
     }
 

@@ -9,6 +9,7 @@
 //! part in a run; the same programs, director and choices give the same trace bytes everywhere. The
 //! engine knows no language, no task and no check.
 
+mod byzantine;
 mod chooser;
 mod clock;
 mod cores;
@@ -21,7 +22,6 @@ mod falsify;
 mod faults;
 mod hardware;
 mod latency;
-mod lies;
 mod limits;
 mod log;
 mod network;
@@ -41,13 +41,13 @@ mod watch;
 mod wire;
 mod world;
 
+pub use byzantine::ByzantineRules;
 pub use chooser::{Choice, Chooser, Draw, Random, Recording, Replay, Stream};
 pub use director_input::DirectorInput;
 pub use disk::{Counters, Crash, Disk, DiskError, DiskRules, SyncTicket};
 pub use drive::Drive;
 pub use engine::{Director, Ended, Engine};
 pub use latency::Latency;
-pub use lies::Lies;
 pub use limits::Limits;
 pub use log::Log;
 pub use network::{Bandwidth, Chance, LinkRules, Scope};

@@ -169,8 +169,8 @@ impl World {
             altered: altered.then(|| Arc::clone(&payload)),
         });
         let entry = &mut self.processes[to.index()];
-        if let Some(liar) = &mut entry.liar {
-            liar.hears(from, &payload);
+        if let Some(byzantine) = &mut entry.byzantine {
+            byzantine.hears(from, &payload);
         }
         if entry.program.is_none() {
             self.recorder.cause = Some(event);
@@ -246,8 +246,9 @@ impl World {
     /// Whether a process may send in another's name.
     pub(crate) fn may_send_as(&self, process: ProcessId, from: ProcessId, to: ProcessId) -> bool {
         let in_the_middle = self.network.middles.get(&(from, to)).is_some_and(|middle| middle.by == process);
-        let liar = self.processes[process.index()].liar.is_some() && self.network.unauthenticated.is_some();
-        process == from || in_the_middle || liar
+        let can_forge =
+            self.processes[process.index()].byzantine.is_some() && self.network.unauthenticated.is_some();
+        process == from || in_the_middle || can_forge
     }
 
     /// A number for what a liar decides about one link.

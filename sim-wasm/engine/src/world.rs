@@ -2,12 +2,12 @@
 //! [`crate::Engine`]; here nothing waits and nothing happens by itself. What a director may do to it is
 //! in `faults`, what goes over its wires in `wire`, what happens when a time has come in `run`.
 
+use crate::byzantine::ByzantineState;
 use crate::chooser::{Chooser, Draw, Stream};
 use crate::clock::Clock;
 use crate::cores::Cores;
 use crate::disk::{Disk, DiskRules};
 use crate::drive::Drive;
-use crate::lies::Liar;
 use crate::limits::Limits;
 use crate::network::Network;
 use crate::notary::Notary;
@@ -74,7 +74,7 @@ pub(crate) struct ProcessEntry {
     pub fault: Option<FaultId>,
     /// Faults of its clock, cores and disk that act until somebody ends them.
     pub hardware_faults: BTreeMap<String, FaultId>,
-    pub liar: Option<Liar>,
+    pub byzantine: Option<ByzantineState>,
     /// Messages that it sent as a liar, whichever fault made it one.
     pub byzantine_sends: u64,
     pub choices: u64,
@@ -372,7 +372,7 @@ impl World {
             disk_free_at: Time::ZERO,
             fault: None,
             hardware_faults: BTreeMap::new(),
-            liar: None,
+            byzantine: None,
             byzantine_sends: 0,
             choices: 0,
             crashes: 0,
@@ -495,7 +495,7 @@ impl ProcessEntry {
             cores: self.cores.clone(),
             drive: self.drive.clone(),
             hardware_faults: self.hardware_faults.clone(),
-            liar: self.liar.clone(),
+            byzantine: self.byzantine.clone(),
             ..*self
         })
     }

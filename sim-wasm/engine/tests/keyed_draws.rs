@@ -27,7 +27,7 @@ const KINDS: [(&str, IsKind); 28] = [
     ("tap", |what| matches!(what, What::Tap(..))),
     ("interception", |what| matches!(what, What::Middle(..))),
     ("unchecked senders", |what| matches!(what, What::Unauthenticated)),
-    ("lies", |what| matches!(what, What::Lies(..))),
+    ("lies", |what| matches!(what, What::Byzantine(..))),
     ("kill", |what| matches!(what, What::Down(..))),
     ("pause", |what| matches!(what, What::Paused(_))),
     ("planned death", |what| matches!(what, What::CrashAtTrigger(..))),
@@ -107,7 +107,7 @@ fn by_key(choices: &[Choice]) -> BTreeMap<Draw, (u64, u64)> {
 /// Streams in which the options may depend on what happened before: what a disk holds, how many bytes
 /// wait, what a liar heard, which values a message has, who is there.
 const FREE: [Stream; 6] =
-    [Stream::Crash, Stream::Chunk, Stream::Lie, Stream::Falsehood, Stream::Process, Stream::Partition];
+    [Stream::Crash, Stream::Chunk, Stream::Byzantine, Stream::Falsehood, Stream::Process, Stream::Partition];
 
 /// How many draws two runs have in common; each must be the same in both, unless there was something else
 /// to choose from.

@@ -2,8 +2,8 @@
 //! order, and not while it stands still. Each test is a fault that random runs once found.
 
 use engine::{
-    Chance, Choice, Context, CrashMode, Director, DirectorInput, DiskRules, Effect, Engine, Input, Latency,
-    Lies, Limits, Moment, Process, Random, Recording, Then, World,
+    ByzantineRules, Chance, Choice, Context, CrashMode, Director, DirectorInput, DiskRules, Effect, Engine,
+    Input, Latency, Limits, Moment, Process, Random, Recording, Then, World,
 };
 use std::sync::{Arc, mpsc};
 use trace::{EventId, Payload, ProcessId, ProcessKind, Time, Value};
@@ -204,13 +204,17 @@ fn a_liar_that_lies_again_draws_anew() {
     };
     let act = |half: u64, world: &mut World| {
         let silent = Some(Chance { chance: 1, of: 2 });
-        let lies = (half % 4 < 2).then_some(Lies { silent, equivocate: silent, ..Lies::default() });
-        world.set_lies(ProcessId(0), lies);
+        let rules = (half % 4 < 2).then_some(ByzantineRules {
+            silent,
+            equivocate: silent,
+            ..ByzantineRules::default()
+        });
+        world.set_byzantine(ProcessId(0), rules);
     };
     let (_, choices) = run(scene, act);
-    let lies = choices.iter().filter(|choice| choice.draw.stream == engine::Stream::Lie).count();
+    let draws = choices.iter().filter(|choice| choice.draw.stream == engine::Stream::Byzantine).count();
     let keys: std::collections::BTreeSet<_> = choices.iter().map(|choice| choice.draw).collect();
-    assert!(lies > 5, "{lies}");
+    assert!(draws > 5, "{draws}");
     assert_eq!(keys.len(), choices.len(), "no key is drawn twice");
 }
 

@@ -5,7 +5,8 @@ mod common;
 
 use common::play::{IMPORTS, N1, N2, N3, Play, go, play, play_under};
 use engine::{
-    Context, CrashMode, Director, DirectorInput, Engine, Input, Lies, Limits, Process, Random, World,
+    ByzantineRules, Context, CrashMode, Director, DirectorInput, Engine, Input, Limits, Process, Random,
+    World,
 };
 use python::{Program, Rules, ScriptNodes, ScriptProcess};
 use std::sync::{Arc, Mutex};
@@ -256,11 +257,11 @@ def vote(msg):
     mark = msg["body"]["mark"]
     log(msg["src"], verify("n3", "n1", mark), verify("n1", "n1", mark))
 "#;
-    let lies = |world: &mut World| world.set_lies(N1, Some(Lies::default()));
-    let played = play(program, &[(0, lies), (1, go)]);
+    let make_byzantine = |world: &mut World| world.set_byzantine(N1, Some(ByzantineRules::default()));
+    let played = play(program, &[(0, make_byzantine), (1, go)]);
     assert_eq!(played.diagnostics[0].message, "a message in the name of n3 was not sent");
     let unchecked = |world: &mut World| {
-        world.set_lies(N1, Some(Lies::default()));
+        world.set_byzantine(N1, Some(ByzantineRules::default()));
         world.set_authenticated(false);
     };
     assert_eq!(play(program, &[(0, unchecked), (1, go)]).log_lines(), ["n3 False True"]);

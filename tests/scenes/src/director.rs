@@ -132,7 +132,7 @@ impl PlanDirector {
                 world.intercept_link(from, to, by);
             }
             What::Unauthenticated => world.set_authenticated(false),
-            What::Lies(process, lies) => world.set_lies(process, Some(lies)),
+            What::Byzantine(process, rules) => world.set_byzantine(process, Some(rules)),
             What::Down(process, crash_mode) => world.kill_with(process, crash_mode),
             What::Paused(process) => world.pause(process),
             What::CrashAtDisk(process, op, nth, after, crash_mode) => {
@@ -168,7 +168,7 @@ impl PlanDirector {
             What::Falsification(..) => world.set_falsification(None),
             What::Reordering(..) => world.set_reordering(None, Time::ZERO),
             What::Unauthenticated => world.set_authenticated(true),
-            What::Lies(process, _) => world.set_lies(process, None),
+            What::Byzantine(process, _) => world.set_byzantine(process, None),
             What::Down(process, _) | What::CrashAtDisk(process, ..) | What::CrashAtTrigger(process, ..) => {
                 world.restart(process);
             }
@@ -278,7 +278,7 @@ fn decree(law: Law, world: &mut World) {
 fn concerned(what: &What) -> Vec<ProcessId> {
     match *what {
         What::Tap(from, to, by) | What::Middle(from, to, by) => vec![from, to, by],
-        What::Lies(process, _)
+        What::Byzantine(process, _)
         | What::Down(process, _)
         | What::Paused(process)
         | What::CrashAtDisk(process, ..)

@@ -2,7 +2,8 @@
 //! out and leave the rest.
 
 use engine::{
-    Bandwidth, Chance, Crash, CrashMode, DiskRules, Latency, Lies, Links, Moment, Scope, Shape, StreamRules,
+    Bandwidth, ByzantineRules, Chance, Crash, CrashMode, DiskRules, Latency, Links, Moment, Scope, Shape,
+    StreamRules,
 };
 use trace::{DiskOp, ProcessId, ProcessKind, Time};
 
@@ -132,7 +133,7 @@ pub enum What {
     /// Receivers do not know who sent what.
     Unauthenticated,
     /// A process lies.
-    Lies(ProcessId, Lies),
+    Byzantine(ProcessId, ByzantineRules),
     /// A process is dead.
     Down(ProcessId, CrashMode),
     /// A process stands still; from its beginning if it has not begun.

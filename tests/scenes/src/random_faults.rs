@@ -3,7 +3,7 @@
 use crate::chance::{GRID, ProcessGroups, skills};
 use crate::dice::Dice;
 use crate::plan::{Manner, What};
-use engine::{Chance, Crash, CrashMode, Lies, Links, Moment, Scope, Shape};
+use engine::{ByzantineRules, Chance, Crash, CrashMode, Links, Moment, Scope, Shape};
 use trace::{DiskOp, ProcessId, Time};
 
 /// A fault of any kind.
@@ -57,8 +57,8 @@ fn of_trust(dice: &mut Dice, groups: &ProcessGroups) -> What {
         0 => What::Unauthenticated,
         _ => {
             let (silent, equivocate) = (does(dice), does(dice));
-            let lies = Lies { silent, equivocate, replay: does(dice), forge: does(dice) };
-            What::Lies(*dice.pick(&groups.nodes), lies)
+            let rules = ByzantineRules { silent, equivocate, replay: does(dice), forge: does(dice) };
+            What::Byzantine(*dice.pick(&groups.nodes), rules)
         }
     }
 }

@@ -3,8 +3,8 @@
 use super::programs::program;
 use super::script::{Act, ms, number};
 use engine::{
-    Bandwidth, Chance, Crash, CrashMode, Director, DirectorInput, Latency, Lies, LinkRules, Links, Moment,
-    Scope, Shape, Side, Socket, StreamRules, Then, World, apart, only,
+    Bandwidth, ByzantineRules, Chance, Crash, CrashMode, Director, DirectorInput, Latency, LinkRules, Links,
+    Moment, Scope, Shape, Side, Socket, StreamRules, Then, World, apart, only,
 };
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -188,13 +188,13 @@ fn cuts(words: &[&str], world: &mut World) -> bool {
 }
 
 fn third_parties(words: &[&str], world: &mut World) -> bool {
-    let lies = |what: &str, some: &str| {
+    let rules = |what: &str, some: &str| {
         let some = Some(chance(some));
         match what {
-            "silent" => Lies { silent: some, ..Lies::default() },
-            "equivocate" => Lies { equivocate: some, ..Lies::default() },
-            "replay" => Lies { replay: some, ..Lies::default() },
-            "forge" => Lies { forge: some, ..Lies::default() },
+            "silent" => ByzantineRules { silent: some, ..ByzantineRules::default() },
+            "equivocate" => ByzantineRules { equivocate: some, ..ByzantineRules::default() },
+            "replay" => ByzantineRules { replay: some, ..ByzantineRules::default() },
+            "forge" => ByzantineRules { forge: some, ..ByzantineRules::default() },
             other => panic!("nobody lies by {other:?}"),
         }
     };
@@ -206,7 +206,7 @@ fn third_parties(words: &[&str], world: &mut World) -> bool {
             world.intercept_link(who(from, world), who(to, world), who(by, world));
         }
         ["nobody", "checks", "senders"] => world.set_authenticated(false),
-        [name, "lies:", what, some] => world.set_lies(who(name, world), Some(lies(what, some))),
+        [name, "lies:", what, some] => world.set_byzantine(who(name, world), Some(rules(what, some))),
         _ => return false,
     }
     true

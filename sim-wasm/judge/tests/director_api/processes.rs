@@ -161,7 +161,7 @@ works((await c.call("zed", {"type": "echo"}, timeout=50)).ok, "up")
 
 #[test]
 fn a_liar_lies_until_it_is_honest_again() {
-    let lies = [
+    let cases = [
         ("silent=(1, 1)", "len(got) == 0"),
         (
             "equivocate=(1, 1)",
@@ -170,14 +170,14 @@ fn a_liar_lies_until_it_is_honest_again() {
         ("replay=(1, 1)", "len(told) > 2"),
         ("forge=(1, 1)", "any(m['src'] != 'n1' for m in told)"),
     ];
-    for (lie, seen) in lies {
+    for (behaviour, seen) in cases {
         let report = play(&format!(
             r#"
 cluster(nodes=3, latency=constant(1))
 c = client()
 net.authenticated(False)
 await c.rpc("n1", {{"type": "echo"}})
-fault.lies("n1", {lie})
+fault.lies("n1", {behaviour})
 await c.call("n1", {{"type": "tell", "to": ["n2", "n3"]}}, timeout=20)
 told = [m for m in trace.messages() if m["dest"] in ("n2", "n3")]
 got = view("n2")["notes"] + view("n3")["notes"]

@@ -5,7 +5,7 @@ use super::host::{DirectorHost, Done};
 use super::reading::{dict, files_of};
 use crate::session::HostResponse;
 use crate::values::to_python;
-use engine::{CrashMode, Lies, Moment, Then, World};
+use engine::{ByzantineRules, CrashMode, Moment, Then, World};
 use monty_types::MontyObject;
 use trace::{DiskOp, ProcessId};
 
@@ -129,24 +129,24 @@ impl DirectorHost<'_> {
 
     // ---- lying and robbing ---------------------------------------------------------------------
 
-    pub(super) fn lies(&mut self, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn set_byzantine(&mut self, arguments: &Arguments<'_>) -> Done {
         let who = self.machine(arguments)?;
-        let lies = Lies {
+        let rules = ByzantineRules {
             silent: arguments.chance("silent")?,
             equivocate: arguments.chance("equivocate")?,
             replay: arguments.chance("replay")?,
             forge: arguments.chance("forge")?,
         };
-        if lies == Lies::default() {
+        if rules == ByzantineRules::default() {
             return Err(arguments.value_error("say how it lies: silent, equivocate, replay or forge"));
         }
-        self.world.set_lies(who, Some(lies));
+        self.world.set_byzantine(who, Some(rules));
         Ok(HostResponse::none())
     }
 
     pub(super) fn honest(&mut self, arguments: &Arguments<'_>) -> Done {
         let who = self.machine(arguments)?;
-        self.world.set_lies(who, None);
+        self.world.set_byzantine(who, None);
         Ok(HostResponse::none())
     }
 

@@ -93,7 +93,7 @@ const POWERS: &[(&str, Act)] = &[
     ("fault.crash", |host, _, arguments| host.crash(arguments)),
     ("fault.leave", |host, _, arguments| host.leave(arguments)),
     ("fault.replace", |host, _, arguments| host.replace(arguments)),
-    ("fault.lies", |host, _, arguments| host.lies(arguments)),
+    ("fault.lies", |host, _, arguments| host.set_byzantine(arguments)),
     ("fault.honest", |host, _, arguments| host.honest(arguments)),
     ("fault.steal", |host, _, arguments| host.steal(arguments)),
     // ---- machines ------------------------------------------------------------------------------

@@ -97,7 +97,7 @@ impl Faults {
     }
 
     /// Whether a process may send in any name.
-    pub fn lets_lie(&self, process: ProcessId) -> bool {
+    pub fn can_forge(&self, process: ProcessId) -> bool {
         self.is(|kind| *kind == FaultKind::Byzantine { process })
             && self.is(|kind| *kind == FaultKind::Unauthenticated)
     }

@@ -108,7 +108,7 @@ impl Observer<'_> {
         let who = event.cause.and_then(|cause| self.occasion(cause.index()));
         let other = who.filter(|who| *who != link.0 && !self.processes.is_client(*who));
         match other {
-            Some(who) if self.faults.lets_lie(who) || self.faults.middle(link) == Some(who) => {
+            Some(who) if self.faults.can_forge(who) || self.faults.middle(link) == Some(who) => {
                 self.does(who, event);
                 true
             }

@@ -11,7 +11,7 @@ use trace::{FaultId, Payload, ProcessId};
 
 /// How often a liar does what; never where `None`.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Lies {
+pub struct ByzantineRules {
     /// It does not send what it should.
     pub silent: Option<Chance>,
     /// It changes a value, another one for each receiver.
@@ -24,18 +24,18 @@ pub struct Lies {
 
 /// A process that may lie.
 #[derive(Debug, Clone)]
-pub(crate) struct Liar {
+pub(crate) struct ByzantineState {
     pub fault: FaultId,
-    pub lies: Lies,
+    pub rules: ByzantineRules,
     heard: VecDeque<(ProcessId, Arc<Payload>)>,
 }
 
 /// Messages that a liar remembers.
 const HEARD_MAX: usize = 32;
 
-impl Liar {
-    pub const fn new(fault: FaultId, lies: Lies) -> Self {
-        Self { fault, lies, heard: VecDeque::new() }
+impl ByzantineState {
+    pub const fn new(fault: FaultId, rules: ByzantineRules) -> Self {
+        Self { fault, rules, heard: VecDeque::new() }
     }
 
     pub fn hears(&mut self, from: ProcessId, payload: &Arc<Payload>) {
@@ -51,7 +51,7 @@ type ByzantineMessage = (ProcessId, Arc<Payload>);
 
 impl World {
     /// What a liar sends instead of a message of its own.
-    pub(crate) fn lie(
+    pub(crate) fn byzantine_messages(
         &mut self,
         from: ProcessId,
         to: ProcessId,
@@ -61,36 +61,37 @@ impl World {
             self.directory.nodes.iter().copied().filter(|node| *node != from && *node != to).collect();
         let borrows = self.network.unauthenticated.is_some() && !others.is_empty();
         let entry = &mut self.processes[from.index()];
-        let Some(liar) = &entry.liar else { return vec![(from, payload)] };
+        let Some(byzantine) = &entry.byzantine else { return vec![(from, payload)] };
         entry.byzantine_sends += 1;
-        let (lies, count) = (liar.lies, entry.byzantine_sends);
-        let heard = &liar.heard;
+        let (rules, count) = (byzantine.rules, entry.byzantine_sends);
+        let heard = &byzantine.heard;
         let mut made = 0;
         let chooser = &mut self.chooser;
         let mut choose = |options: u64| {
             made += 1;
-            let draw = Draw { stream: Stream::Lie, who: Self::lie_key(from, to), count: (count << 8) | made };
+            let draw =
+                Draw { stream: Stream::Byzantine, who: Self::lie_key(from, to), count: (count << 8) | made };
             chooser.choose(draw, options.max(1))
         };
         let does = |chance: Option<Chance>, choose: &mut dyn FnMut(u64) -> u64| {
             chance.is_some_and(|chance| choose(u64::from(chance.of)) < u64::from(chance.chance))
         };
-        if does(lies.silent, &mut choose) {
+        if does(rules.silent, &mut choose) {
             return Vec::new();
         }
         let mut messages = Vec::new();
-        let name = if borrows && does(lies.forge, &mut choose) {
+        let name = if borrows && does(rules.forge, &mut choose) {
             others[choose(others.len() as u64) as usize]
         } else {
             from
         };
         messages.push(match &*payload {
-            Payload::Body(body) if does(lies.equivocate, &mut choose) => {
+            Payload::Body(body) if does(rules.equivocate, &mut choose) => {
                 (name, falsified(body, &mut choose).map_or(payload, |body| Arc::new(Payload::Body(body))))
             }
             _ => (name, payload),
         });
-        if !heard.is_empty() && does(lies.replay, &mut choose) {
+        if !heard.is_empty() && does(rules.replay, &mut choose) {
             let (speaker, words) = &heard[choose(heard.len() as u64) as usize];
             messages.push((if borrows { *speaker } else { from }, Arc::clone(words)));
         }
