@@ -155,7 +155,7 @@ pub struct Mistake {
     /// What differs from the solution: its functions take the place of the solution's.
     pub program: String,
     /// How it was seen to fail.
-    pub seen: Vec<Sighting>,
+    pub signatures: Vec<Sighting>,
 }
 
 impl Task {

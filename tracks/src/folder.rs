@@ -7,7 +7,7 @@ use crate::author::{AuthorError, Rule};
 use crate::course::{Mistake, Task, TaskCard, Track, TrackCard};
 use crate::format::{self, TaskFile, TrackFile};
 use crate::lint;
-use crate::sighting::{MUTANTS_FILE, SEEN_FILE, Sighting};
+use crate::sighting::{MUTANTS_FILE, SIGNATURES_FILE, Sighting};
 use crate::source::{self, Import};
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
@@ -269,38 +269,43 @@ impl Reader {
             return Vec::new();
         }
         let mut mistakes = Vec::new();
-        let mut seen = self.seen(&folder);
+        let mut signatures = self.read_signatures(&folder);
         for Entry { name, is_folder } in self.entries(&folder) {
             let file = format!("{folder}/{name}");
-            if name == SEEN_FILE {
+            if name == SIGNATURES_FILE {
                 continue;
             }
             match name.strip_suffix(".py").filter(|_| !is_folder) {
                 Some(slug) => {
-                    let seen = seen.shift_remove(slug).unwrap_or_default();
-                    mistakes.extend(self.mistake(&file, slug, seen));
+                    let signatures = signatures.shift_remove(slug).unwrap_or_default();
+                    mistakes.extend(self.mistake(&file, slug, signatures));
                 }
                 None => self.stray(&file, "mistakes/ holds Python programs"),
             }
         }
-        if let Some(slug) = seen.keys().next() {
+        if let Some(slug) = signatures.keys().next() {
             let message = format!("it tells of {slug}, and there is no such mistake");
             let fix = "./dev verify <task> --bless writes it anew";
-            self.complain(AuthorError::new(Rule::Claimed, format!("{folder}/{SEEN_FILE}"), message, fix));
+            self.complain(AuthorError::new(
+                Rule::Claimed,
+                format!("{folder}/{SIGNATURES_FILE}"),
+                message,
+                fix,
+            ));
         }
         mistakes
     }
 
     /// How each mistake was seen to fail; nothing when nobody has looked yet.
-    fn seen(&mut self, folder: &str) -> IndexMap<String, Vec<Sighting>> {
-        let path = format!("{folder}/{SEEN_FILE}");
+    fn read_signatures(&mut self, folder: &str) -> IndexMap<String, Vec<Sighting>> {
+        let path = format!("{folder}/{SIGNATURES_FILE}");
         if !self.base.join(&path).is_file() {
             return IndexMap::new();
         }
         self.toml(&path).unwrap_or_default()
     }
 
-    fn mistake(&mut self, file: &str, slug: &str, seen: Vec<Sighting>) -> Option<Mistake> {
+    fn mistake(&mut self, file: &str, slug: &str, signatures: Vec<Sighting>) -> Option<Mistake> {
         let program = self.text(file)?;
         let mut field = |line: usize, name: &str, example: &str| {
             let found = source::header(&program, line, name).map(str::to_owned);
@@ -314,7 +319,7 @@ impl Reader {
         };
         let fails = field(1, "fails", "<the check that it fails>");
         let why = field(2, "why", "<a sentence that would help whoever made it>");
-        Some(Mistake { slug: slug.to_owned(), fails: fails?, why: why?, program, seen })
+        Some(Mistake { slug: slug.to_owned(), fails: fails?, why: why?, program, signatures })
     }
 
     // ---- the library ---------------------------------------------------------------------------

@@ -275,7 +275,7 @@ mod tests {
             fails: "c".to_owned(),
             why: sentence(33),
             program: String::new(),
-            seen: Vec::new(),
+            signatures: Vec::new(),
         };
         let task = Task {
             hints: vec!["Short.".to_owned(), sentence(31)],

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use trace::{Digest, Outcome, ScenarioReport};
 
 /// The file beside a task's mistakes that holds them.
-pub const SEEN_FILE: &str = "seen.toml";
+pub const SIGNATURES_FILE: &str = "seen.toml";
 
 /// The file of a task that explains why mutants of its solution may survive.
 pub const MUTANTS_FILE: &str = "mutants.toml";
@@ -70,8 +70,11 @@ impl Sighting {
 
 /// One line of the file: `lossy 2 answered 1f0c33aa 90ab12cd`.
 impl From<Sighting> for String {
-    fn from(seen: Sighting) -> Self {
-        format!("{} {} {} {} {}", seen.scenario, seen.seed, seen.check, seen.shape, seen.words)
+    fn from(signature: Sighting) -> Self {
+        format!(
+            "{} {} {} {} {}",
+            signature.scenario, signature.seed, signature.check, signature.shape, signature.words
+        )
     }
 }
 
@@ -97,14 +100,14 @@ pub fn likely<'a>(task: &'a Task, failures: &[Sighting]) -> Vec<&'a Mistake> {
 /// How much a mistake's failures are like these: first how many are the same to the word, then the share, in
 /// thousandths, of those alike among all that either has. `None` when its own check did not fail alike.
 fn likeness(mistake: &Mistake, failures: &[Sighting]) -> Option<(usize, usize)> {
-    let seen: BTreeSet<_> = mistake.seen.iter().map(Sighting::alike).collect();
+    let recorded: BTreeSet<_> = mistake.signatures.iter().map(Sighting::alike).collect();
     let here: BTreeSet<_> = failures.iter().map(Sighting::alike).collect();
-    let shared: Vec<_> = seen.intersection(&here).collect();
+    let shared: Vec<_> = recorded.intersection(&here).collect();
     if !shared.iter().any(|(_, check, _)| *check == mistake.fails) {
         return None;
     }
-    let same = failures.iter().filter(|failure| mistake.seen.contains(failure)).count();
-    Some((same, 1_000 * shared.len() / seen.union(&here).count().max(1)))
+    let same = failures.iter().filter(|failure| mistake.signatures.contains(failure)).count();
+    Some((same, 1_000 * shared.len() / recorded.union(&here).count().max(1)))
 }
 
 fn digest(text: &str) -> String {
@@ -136,9 +139,9 @@ mod tests {
         Sighting { scenario, seed: 1, check, shape: digest(&shape(message)), words: digest(message) }
     }
 
-    fn mistake(slug: &str, fails: &str, seen: Vec<Sighting>) -> Mistake {
+    fn mistake(slug: &str, fails: &str, signatures: Vec<Sighting>) -> Mistake {
         let (slug, fails) = (slug.to_owned(), fails.to_owned());
-        Mistake { slug, fails, why: String::new(), program: String::new(), seen }
+        Mistake { slug, fails, why: String::new(), program: String::new(), signatures }
     }
 
     fn task(mistakes: Vec<Mistake>) -> Task {
@@ -158,8 +161,8 @@ mod tests {
 
     #[test]
     fn a_line_is_read_as_it_was_written() {
-        let seen = sighting("lossy", "answered", "no");
-        assert_eq!(Sighting::try_from(String::from(seen.clone())), Ok(seen));
+        let original = sighting("lossy", "answered", "no");
+        assert_eq!(Sighting::try_from(String::from(original.clone())), Ok(original));
         for invalid in ["", "lossy x answered a b", "lossy 1 answered a", "lossy 1 answered a b c"] {
             assert!(Sighting::try_from(invalid.to_owned()).is_err(), "{invalid}");
         }
@@ -180,11 +183,11 @@ mod tests {
 
     #[test]
     fn of_two_alike_the_one_in_the_very_words_is_first() {
-        let seen = |message: &str| vec![sighting("calm", "in-time", message)];
+        let failures = |message: &str| vec![sighting("calm", "in-time", message)];
         let task = task(vec![
-            mistake("one", "in-time", seen("took 30 ms")),
-            mistake("two", "in-time", seen("took 40 ms")),
+            mistake("one", "in-time", failures("took 30 ms")),
+            mistake("two", "in-time", failures("took 40 ms")),
         ]);
-        assert_eq!(slugs(&task, &seen("took 40 ms")), ["two", "one"]);
+        assert_eq!(slugs(&task, &failures("took 40 ms")), ["two", "one"]);
     }
 }

@@ -65,17 +65,17 @@ impl<'a> Builder<'a> {
             EventKind::Resume { process } => self.come_back(id, *process),
             EventKind::Start { process, .. } => {
                 self.come_back(id, *process);
-                self.trace_index.moments.push(id);
+                self.trace_index.point_events.push(id);
             }
             EventKind::Stream { connection, what } => self.stream(id, *connection, what),
             EventKind::Disk { .. } | EventKind::Synced { .. } => {
                 self.trace_index.uses_disks = true;
-                self.trace_index.moments.push(id);
+                self.trace_index.point_events.push(id);
             }
             EventKind::Timer { .. }
             | EventKind::Log { .. }
             | EventKind::Metric { .. }
-            | EventKind::ProgramError { .. } => self.trace_index.moments.push(id),
+            | EventKind::ProgramError { .. } => self.trace_index.point_events.push(id),
             EventKind::Violation { .. } => self.trace_index.violations.push(id),
         }
     }

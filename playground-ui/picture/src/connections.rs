@@ -73,7 +73,7 @@ impl Builder<'_> {
                 self.end_half(id, connection);
             }
             StreamEvent::Reset { to } => self.reset(id, connection, *to),
-            StreamEvent::Heard { .. } => self.trace_index.moments.push(id),
+            StreamEvent::Heard { .. } => self.trace_index.point_events.push(id),
         }
     }
 
@@ -95,7 +95,7 @@ impl Builder<'_> {
     fn accept(&mut self, id: EventId, connection: ConnectionId) {
         match self.known(connection) {
             Some(found) => found.accepted = Some(id),
-            None => self.trace_index.moments.push(id),
+            None => self.trace_index.point_events.push(id),
         }
         self.finish_connect(id, connection, TransmissionOutcome::Delivered);
     }
@@ -103,7 +103,7 @@ impl Builder<'_> {
     fn refuse(&mut self, id: EventId, connection: ConnectionId) {
         match self.known(connection) {
             Some(found) => found.end(0, id),
-            None => self.trace_index.moments.push(id),
+            None => self.trace_index.point_events.push(id),
         }
         self.finish_connect(id, connection, TransmissionOutcome::Refused);
     }
@@ -128,7 +128,7 @@ impl Builder<'_> {
                 };
                 self.trace_index.flights.push(flight);
             }
-            _ => self.trace_index.moments.push(id),
+            _ => self.trace_index.point_events.push(id),
         }
     }
 
@@ -145,7 +145,7 @@ impl Builder<'_> {
     /// nothing is known of the other side, and nothing flew.
     fn reset(&mut self, id: EventId, connection: ConnectionId, to: ProcessId) {
         let cause = self.cause(id).and_then(|cause| self.trace_index.who(self.trace, cause));
-        let Some(found) = self.known(connection) else { return self.trace_index.moments.push(id) };
+        let Some(found) = self.known(connection) else { return self.trace_index.point_events.push(id) };
         let other = found.other(to);
         found.end_of(to, id);
         let flew = cause == Some(other) && other != to;
@@ -156,7 +156,7 @@ impl Builder<'_> {
             return self.piece(id, connection, to, FlightKind::Reset);
         }
         self.finish_connect(id, connection, TransmissionOutcome::TimedOut);
-        self.trace_index.moments.push(id);
+        self.trace_index.point_events.push(id);
     }
 
     fn known(&mut self, connection: ConnectionId) -> Option<&mut Connection> {

@@ -30,7 +30,7 @@ pub struct TraceIndex {
     pub phases: Vec<PhaseSpan>,
     /// Single events of one process: what it logged, its timers, its troubles, its starts, what it did to
     /// its disk and what it heard of its connections.
-    pub moments: Vec<EventId>,
+    pub point_events: Vec<EventId>,
     /// Where checks failed.
     pub violations: Vec<EventId>,
     /// How many rows the faults of the network take.

@@ -9,26 +9,26 @@ use trace::{EventId, EventKind, StreamEvent};
 
 /// Draws the marks of a frame.
 pub fn draw(pen: &mut Pen<'_>) {
-    moments(pen);
+    draw_point_events(pen);
     violations(pen);
     highlights(pen);
 }
 
-fn moments(pen: &mut Pen<'_>) {
-    for event in &pen.trace_index.moments {
+fn draw_point_events(pen: &mut Pen<'_>) {
+    for event in &pen.trace_index.point_events {
         let point = pen.point(*event);
         if !pen.is_visible(point.0) {
             continue;
         }
         if let Some(found) = pen.trace.events.get(event.index()) {
-            let at = moment(pen, point, &found.kind);
+            let at = draw_marker(pen, point, &found.kind);
             pen.hits.push(Hit::at(at, *event));
         }
     }
 }
 
 /// Draws a moment; gives the place where it is hit.
-fn moment(pen: &mut Pen<'_>, (x, y): (f64, f64), kind: &EventKind) -> (f64, f64) {
+fn draw_marker(pen: &mut Pen<'_>, (x, y): (f64, f64), kind: &EventKind) -> (f64, f64) {
     match kind {
         EventKind::Timer { .. } => pen.path(StrokeKind::Timer).line((x, y - 4.0), (x, y + 4.0)),
         EventKind::Start { .. } => {

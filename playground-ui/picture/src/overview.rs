@@ -64,7 +64,7 @@ fn errors<'a>(trace: &'a Trace, trace_index: &'a TraceIndex) -> impl Iterator<It
         let kind = trace.events.get(event.index()).map(|event| &event.kind);
         matches!(kind, Some(trace::EventKind::ProgramError { .. }))
     };
-    trace_index.violations.iter().chain(trace_index.moments.iter().filter(is_error)).copied()
+    trace_index.violations.iter().chain(trace_index.point_events.iter().filter(is_error)).copied()
 }
 
 fn density(trace: &Trace, whole: &View, (width, height): (f64, f64)) -> String {

@@ -75,8 +75,8 @@ impl<'a> Pen<'a> {
     }
 
     fn cut_to_frame(&self, left: f64, right: f64) -> Option<(f64, f64)> {
-        let seen = right >= 0.0 && left <= self.frame.width;
-        seen.then(|| (left.max(-4.0), right.max(left + 2.0).min(self.frame.width + 4.0)))
+        let is_visible = right >= 0.0 && left <= self.frame.width;
+        is_visible.then(|| (left.max(-4.0), right.max(left + 2.0).min(self.frame.width + 4.0)))
     }
 
     pub fn ticks(&mut self) {

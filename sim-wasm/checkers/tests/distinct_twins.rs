@@ -235,7 +235,7 @@ fn shows_it(kind: Kind, uses: &[Use], contradiction: &Contradiction) {
 
 /// What came of comparisons.
 #[derive(Debug, Default)]
-struct Seen {
+struct ComparisonStats {
     pass: usize,
     fail: usize,
     not_covered: usize,
@@ -244,38 +244,38 @@ struct Seen {
 }
 
 /// Compares on random histories.
-fn compare(kind: Kind, unknown: u64, seed: u64) -> Seen {
+fn compare(kind: Kind, unknown: u64, seed: u64) -> ComparisonStats {
     let mut dice = Dice::of(seed);
-    let mut seen = Seen::default();
+    let mut stats = ComparisonStats::default();
     for _ in 0..HISTORIES {
         let uses = small(kind, unknown, &mut dice);
         let has_order = kind.has_order(&uses, &[]);
         match kind.decide(&uses) {
             Ok(None) => {
                 assert!(has_order, "{kind:?}: no order explains {uses:#?}");
-                seen.pass += 1;
+                stats.pass += 1;
             }
             Ok(Some(contradiction)) => {
                 assert!(!has_order, "{kind:?}: {contradiction:?}, and yet an order explains {uses:#?}");
                 shows_it(kind, &uses, &contradiction);
-                seen.fail += 1;
+                stats.fail += 1;
                 let reason = format!("{:?}", contradiction.reason);
                 let name = reason.split_whitespace().next().unwrap_or_default();
-                *seen.reasons.entry(name.to_owned()).or_default() += 1;
+                *stats.reasons.entry(name.to_owned()).or_default() += 1;
             }
             Err(NotCovered::UnknownRemovals { .. }) => {
                 let is_found_empty = uses.iter().any(|done| done.what == What::RemoveEmpty);
                 assert!(kind != Kind::Queue || is_found_empty, "such queues are always decided: {uses:#?}");
-                seen.not_covered += 1;
+                stats.not_covered += 1;
             }
             Err(why) => panic!("{why:?}: {uses:#?}"),
         }
     }
-    seen
+    stats
 }
 
-fn asserts_both_verdicts(kind: Kind, seen: &Seen) {
-    assert!(seen.pass * 10 > HISTORIES && seen.fail * 10 > HISTORIES, "{kind:?}: {seen:?}");
+fn asserts_both_verdicts(kind: Kind, stats: &ComparisonStats) {
+    assert!(stats.pass * 10 > HISTORIES && stats.fail * 10 > HISTORIES, "{kind:?}: {stats:?}");
 }
 
 #[test]
@@ -287,12 +287,12 @@ fn the_deciders_agree_with_all_orders_and_every_reason_is_given() {
         &["SeenBeforeInserted", "SeenAfterRemoved", "MissedWhileInside"],
     ];
     for (kind, (seed, own)) in KINDS.into_iter().zip((1..).zip(own)) {
-        let seen = compare(kind, 0, seed);
-        asserts_both_verdicts(kind, &seen);
-        assert_eq!(seen.not_covered, 0, "{kind:?}");
+        let stats = compare(kind, 0, seed);
+        asserts_both_verdicts(kind, &stats);
+        assert_eq!(stats.not_covered, 0, "{kind:?}");
         for reason in own.iter().chain(&["RemovedBeforeInserted", "EmptyWhileInside"]) {
-            let count = seen.reasons.get(*reason).copied().unwrap_or_default();
-            assert!(count > 100, "{kind:?}: {reason} was given {count} times: {seen:?}");
+            let count = stats.reasons.get(*reason).copied().unwrap_or_default();
+            assert!(count > 100, "{kind:?}: {reason} was given {count} times: {stats:?}");
         }
     }
 }
@@ -300,11 +300,11 @@ fn the_deciders_agree_with_all_orders_and_every_reason_is_given() {
 #[test]
 fn the_deciders_agree_with_all_orders_where_removals_are_unknown() {
     for (kind, seed) in KINDS.into_iter().zip(11..) {
-        let seen = compare(kind, 100, seed);
-        asserts_both_verdicts(kind, &seen);
-        assert!(seen.not_covered * 100 < HISTORIES, "{kind:?}: {seen:?}");
-        let count = seen.reasons.get("TooFewRemovals").copied().unwrap_or_default();
-        assert!(kind == Kind::Set || count > 20, "{kind:?}: {seen:?}");
+        let stats = compare(kind, 100, seed);
+        asserts_both_verdicts(kind, &stats);
+        assert!(stats.not_covered * 100 < HISTORIES, "{kind:?}: {stats:?}");
+        let count = stats.reasons.get("TooFewRemovals").copied().unwrap_or_default();
+        assert!(kind == Kind::Set || count > 20, "{kind:?}: {stats:?}");
     }
 }
 

@@ -357,7 +357,7 @@ fn numbers() -> impl Iterator<Item = &'static Check> {
 #[test]
 fn every_number_is_what_its_definition_counts() {
     let mut dice = Dice::of(1);
-    let mut seen: BTreeMap<&str, [usize; 3]> = BTreeMap::new();
+    let mut verdicts: BTreeMap<&str, [usize; 3]> = BTreeMap::new();
     let mut not_zero = 0;
     for _ in 0..RUNS {
         let run = run(&mut dice);
@@ -395,10 +395,10 @@ fn every_number_is_what_its_definition_counts() {
                 Verdict::Unknown { .. } => None,
             };
             assert_eq!(verdict, holds, "{} {options:?}\n{text}", check.name);
-            seen.entry(check.name).or_default()[verdict.map_or(2, usize::from)] += 1;
+            verdicts.entry(check.name).or_default()[verdict.map_or(2, usize::from)] += 1;
         }
     }
-    for (name, [fail, pass, unknown]) in &seen {
+    for (name, [fail, pass, unknown]) in &verdicts {
         let judged = fail + pass;
         assert!(
             fail * 10 > judged && pass * 10 > judged,
@@ -407,7 +407,7 @@ fn every_number_is_what_its_definition_counts() {
         assert!(judged * 4 > RUNS, "{name} is judged {judged} times");
     }
     assert!(not_zero * 40 > RUNS, "only {not_zero} stale reads");
-    assert_eq!(seen.len(), numbers().count());
+    assert_eq!(verdicts.len(), numbers().count());
 }
 
 #[test]

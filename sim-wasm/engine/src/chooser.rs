@@ -200,10 +200,10 @@ mod tests {
     #[test]
     fn draws_are_even_over_a_number_of_options_that_divides_nothing() {
         let mut random = Random { seed: 3 };
-        let mut seen = [0_u32; 7];
-        (0..70_000).for_each(|count| seen[random.choose(draw(count), 7) as usize] += 1);
+        let mut counts = [0_u32; 7];
+        (0..70_000).for_each(|count| counts[random.choose(draw(count), 7) as usize] += 1);
         // 10,000 each, standard deviation 93: five of them either way.
-        assert!(seen.iter().all(|n| (9_535..=10_465).contains(n)), "{seen:?}");
+        assert!(counts.iter().all(|n| (9_535..=10_465).contains(n)), "{counts:?}");
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use crate::planned::{Planned, Synced};
 use crate::process::Effect;
-use crate::watch::{CrashMode, Seen};
+use crate::watch::{CrashMode, Occurrence};
 use crate::world::World;
 use std::sync::Arc;
 use trace::{Diagnostic, DiskOp, EventId, EventKind, Origin, Payload, ProcessId, Severity, Time};
@@ -106,7 +106,7 @@ impl World {
             return self.report_error(process, event, complaint(Severity::Error, message, Some(advice)));
         }
         if !self.watches.is_empty() {
-            self.seen(Seen::Sent { from, to, payload: &payload }, true);
+            self.fire_triggers(Occurrence::Sent { from, to, payload: &payload }, true);
             if !self.processes[process.index()].is_alive() {
                 return;
             }
@@ -158,7 +158,7 @@ impl World {
         let name = (!self.watches.is_empty()).then(|| file.clone());
         self.recorder.note(self.now, || EventKind::Disk { process, op, file, bytes });
         if let Some(file) = name {
-            self.seen(Seen::Disk { process, op, file: &file }, false);
+            self.fire_triggers(Occurrence::Disk { process, op, file: &file }, false);
         }
     }
 
@@ -180,7 +180,7 @@ impl World {
         let words = (!self.watches.is_empty()).then(|| text.clone());
         self.recorder.note(self.now, || EventKind::Log { process, text });
         if let Some(text) = words {
-            self.seen(Seen::Logged { process, text: &text }, false);
+            self.fire_triggers(Occurrence::Logged { process, text: &text }, false);
         }
     }
 

@@ -60,6 +60,6 @@ pub use stream::{
     Flow, Notice, Read, Receiver, Segment, Side, Socket, StreamError, StreamRules, Streams, What,
 };
 pub use tape::Tape;
-pub use views::{Change, Field, Seen, Shown, ViewUpdate};
-pub use watch::{CrashMode, Moment, Then};
+pub use views::{Change, Field, Shown, ViewSnapshot, ViewUpdate};
+pub use watch::{CrashMode, Then, Trigger};
 pub use world::{ProcessState, World};

@@ -155,11 +155,11 @@ mod tests {
     #[test]
     fn in_a_ring_everybody_reaches_a_majority_and_no_two_the_same() {
         for count in [3, 4, 5, 6, 7, 9] {
-            let seen = reach(&cut(Shape::Ring, count), count);
-            assert!(seen.iter().all(|seen| seen.len() > count as usize / 2), "{count}: {seen:?}");
+            let reached = reach(&cut(Shape::Ring, count), count);
+            assert!(reached.iter().all(|reached| reached.len() > count as usize / 2), "{count}: {reached:?}");
             if count >= 5 {
-                let different: BTreeSet<_> = seen.iter().collect();
-                assert_eq!(different.len(), seen.len(), "{count}");
+                let different: BTreeSet<_> = reached.iter().collect();
+                assert_eq!(different.len(), reached.len(), "{count}");
             }
         }
         // Five nodes: each sees itself and two more, as Maelstrom's ring.

@@ -4,7 +4,7 @@
 use crate::director_input::OwnedDirectorInput;
 use crate::planned::{Planned, Synced, Wanted};
 use crate::process::Input;
-use crate::watch::Seen;
+use crate::watch::Occurrence;
 use crate::world::{ProcessState, World};
 use trace::{EventId, EventKind, ProcessId, Time};
 
@@ -72,7 +72,7 @@ impl World {
         let pauses = std::mem::take(&mut entry.pauses_at_start);
         let event = self.recorder.note(now, || EventKind::Start { process, incarnation });
         self.handle(process, Input::Start, event);
-        self.seen(Seen::Started { process }, false);
+        self.fire_triggers(Occurrence::Started { process }, false);
         if pauses {
             self.pause(process);
         }
@@ -118,7 +118,7 @@ impl World {
         let file = synced.file.clone();
         self.recorder.cause = Some(synced.requested_by);
         let event = self.recorder.note(self.now, || EventKind::Synced { process, file, ok });
-        self.seen(Seen::Synced { process, file: &synced.file }, false);
+        self.fire_triggers(Occurrence::Synced { process, file: &synced.file }, false);
         let Synced { incarnation, token, .. } = synced;
         if self.reaches(process, incarnation, || Planned::SyncResult { token, ok, event }) {
             self.handle(process, Input::Synced { token, ok }, event);

@@ -11,7 +11,7 @@ use trace::{EventId, ProcessId, Time, Value};
 
 /// How a view changed at some moment.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Seen {
+pub struct ViewSnapshot {
     /// The event that the process had just handled, or the last one before its death.
     pub event: EventId,
     /// When.
@@ -70,12 +70,12 @@ impl Shown {
     }
 
     /// Goes on to the next moment at which something changed.
-    pub fn take(&mut self, seen: &Seen) {
-        match &seen.change {
-            Change::Gone => drop(self.0.remove(&seen.process)),
-            Change::Whole(view) => drop(self.0.insert(seen.process, view.clone())),
+    pub fn take(&mut self, snapshot: &ViewSnapshot) {
+        match &snapshot.change {
+            Change::Gone => drop(self.0.remove(&snapshot.process)),
+            Change::Whole(view) => drop(self.0.insert(snapshot.process, view.clone())),
             Change::Fields(fields) => {
-                if let Some(Value::Map(pairs)) = self.0.get_mut(&seen.process) {
+                if let Some(Value::Map(pairs)) = self.0.get_mut(&snapshot.process) {
                     fields.iter().for_each(|(name, field)| take_field(pairs, name, field));
                 }
             }
@@ -191,7 +191,7 @@ pub(crate) struct Views {
     /// The fields that are kept; all when none is named.
     fields: Vec<String>,
     /// In order of time.
-    seen: Vec<Arc<Seen>>,
+    snapshots: Vec<Arc<ViewSnapshot>>,
     shown: Shown,
     /// Bytes that this takes.
     pub(crate) bytes: usize,
@@ -213,10 +213,10 @@ impl Views {
             pairs.retain(|(name, _)| self.fields.contains(name));
         }
         if let Some(change) = change(self.shown.of(process), update) {
-            let seen = Seen { event, at, process, change };
-            self.bytes += seen.change.footprint();
-            self.shown.take(&seen);
-            self.seen.push(Arc::new(seen));
+            let snapshot = ViewSnapshot { event, at, process, change };
+            self.bytes += snapshot.change.footprint();
+            self.shown.take(&snapshot);
+            self.snapshots.push(Arc::new(snapshot));
         }
     }
 }
@@ -256,8 +256,8 @@ impl World {
     }
 
     /// What was written down of views, in order of time.
-    pub fn views(&self) -> impl Iterator<Item = &Seen> {
-        self.views.seen.iter().map(|seen| &**seen)
+    pub fn views(&self) -> impl Iterator<Item = &ViewSnapshot> {
+        self.views.snapshots.iter().map(|snapshot| &**snapshot)
     }
 
     /// Looks at whole views once more: a program that tells only what has changed may have overlooked something.
@@ -303,7 +303,7 @@ mod tests {
             all.note((EventId(0), Time::ZERO, ProcessId(0)), update);
             assert_eq!(ViewUpdate::Whole(all.shown.of(ProcessId(0)).cloned()), shown);
         }
-        all.seen.iter().map(|seen| seen.change.clone()).collect()
+        all.snapshots.iter().map(|snapshot| snapshot.change.clone()).collect()
     }
 
     #[test]
@@ -338,6 +338,6 @@ mod tests {
             all.note((EventId(0), Time::ZERO, ProcessId(0)), update);
         }
         assert_eq!(all.shown.of(ProcessId(0)), Some(&json(r#"{"log": [1, 2, 7, 8]}"#)));
-        assert_eq!(all.seen.len(), 3);
+        assert_eq!(all.snapshots.len(), 3);
     }
 }

@@ -8,7 +8,7 @@ use trace::{DiskOp, Payload, ProcessId, Value};
 
 /// What is waited for. What is `None` may be anything.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Moment {
+pub enum Trigger {
     /// A message is sent.
     Sent {
         /// By whom.
@@ -78,7 +78,7 @@ pub struct CrashMode {
 /// Somebody waits.
 #[derive(Debug, Clone)]
 pub(crate) struct Watch {
-    moment: Moment,
+    trigger: Trigger,
     /// How many such moments are still let through.
     left: u32,
     /// Whether only different receivers count, and who was counted.
@@ -90,7 +90,7 @@ pub(crate) struct Watch {
 
 /// Something that happens, for those who wait for it.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Seen<'a> {
+pub(crate) enum Occurrence<'a> {
     Sent { from: ProcessId, to: ProcessId, payload: &'a Payload },
     Delivered { from: ProcessId, to: ProcessId, payload: &'a Payload },
     Disk { process: ProcessId, op: DiskOp, file: &'a str },
@@ -99,21 +99,21 @@ pub(crate) enum Seen<'a> {
     Logged { process: ProcessId, text: &'a str },
 }
 
-impl Moment {
-    fn is(&self, seen: Seen<'_>) -> bool {
-        match (self, seen) {
-            (Self::Sent { from, to, kind }, Seen::Sent { from: f, to: t, payload })
-            | (Self::Delivered { from, to, kind }, Seen::Delivered { from: f, to: t, payload }) => {
+impl Trigger {
+    fn is(&self, occurrence: Occurrence<'_>) -> bool {
+        match (self, occurrence) {
+            (Self::Sent { from, to, kind }, Occurrence::Sent { from: f, to: t, payload })
+            | (Self::Delivered { from, to, kind }, Occurrence::Delivered { from: f, to: t, payload }) => {
                 is(*from, f) && is(*to, t) && is_of(kind.as_deref(), payload)
             }
-            (Self::Disk { process, op, file }, Seen::Disk { process: p, op: o, file: f }) => {
+            (Self::Disk { process, op, file }, Occurrence::Disk { process: p, op: o, file: f }) => {
                 is(*process, p) && op.is_none_or(|op| op == o) && file.as_deref().is_none_or(|file| file == f)
             }
-            (Self::Synced { process, file }, Seen::Synced { process: p, file: f }) => {
+            (Self::Synced { process, file }, Occurrence::Synced { process: p, file: f }) => {
                 is(*process, p) && file.as_deref().is_none_or(|file| file == f)
             }
-            (Self::Started { process }, Seen::Started { process: p }) => is(*process, p),
-            (Self::Logged { process, text }, Seen::Logged { process: p, text: t }) => {
+            (Self::Started { process }, Occurrence::Started { process: p }) => is(*process, p),
+            (Self::Logged { process, text }, Occurrence::Logged { process: p, text: t }) => {
                 is(*process, p) && t.contains(text.as_str())
             }
             _ => false,
@@ -134,12 +134,12 @@ fn is_of(kind: Option<&str>, payload: &Payload) -> bool {
 
 impl Watch {
     /// Counts; tells whether its moment has come.
-    fn sees(&mut self, seen: Seen<'_>) -> bool {
-        if !self.moment.is(seen) {
+    fn sees(&mut self, occurrence: Occurrence<'_>) -> bool {
+        if !self.trigger.is(occurrence) {
             return false;
         }
-        if let (Some(counted), Seen::Delivered { to, .. } | Seen::Sent { to, .. }) =
-            (&mut self.different, seen)
+        if let (Some(counted), Occurrence::Delivered { to, .. } | Occurrence::Sent { to, .. }) =
+            (&mut self.different, occurrence)
             && !counted.insert(to)
         {
             return false;
@@ -152,9 +152,9 @@ impl Watch {
 impl World {
     /// Waits for the `nth` moment of a kind from now on (at least the first), once. `different` counts
     /// a receiver once; `before` lets what comes of a sending come just before it.
-    pub fn watch(&mut self, moment: Moment, nth: u32, different: bool, before: bool, then: Then) {
+    pub fn watch(&mut self, trigger: Trigger, nth: u32, different: bool, before: bool, then: Then) {
         let different = different.then(BTreeSet::new);
-        self.watches.push(Watch { moment, left: nth.max(1), different, before, then });
+        self.watches.push(Watch { trigger, left: nth.max(1), different, before, then });
     }
 
     /// Forgets every planned death and every moment waited for with it.
@@ -169,14 +169,14 @@ impl World {
     }
 
     /// Lets those who waited for this act.
-    pub(crate) fn seen(&mut self, seen: Seen<'_>, before: bool) {
+    pub(crate) fn fire_triggers(&mut self, fire_triggers: Occurrence<'_>, before: bool) {
         if self.watches.is_empty() {
             return;
         }
         let mut watches = std::mem::take(&mut self.watches);
         let mut due = Vec::new();
         watches.retain_mut(|watch| {
-            let comes = watch.before == before && watch.sees(seen);
+            let comes = watch.before == before && watch.sees(fire_triggers);
             due.extend(comes.then_some(watch.then));
             !comes
         });

@@ -4,7 +4,7 @@ use crate::director_input::OwnedDirectorInput;
 use crate::network::{Slot, Transit, link_key};
 use crate::planned::{Arrival, DeliveryOutcome, Planned};
 use crate::process::{Delivery, Input};
-use crate::watch::Seen;
+use crate::watch::Occurrence;
 use crate::world::World;
 use std::sync::Arc;
 use trace::{DropReason, EventId, EventKind, MessageId, Payload, ProcessId, ProcessKind};
@@ -60,7 +60,7 @@ impl World {
             self.dispatch_all(slot, payload, (message, sent, default_outcome));
         }
         if let Some(payload) = watched {
-            self.seen(Seen::Sent { from, to, payload: &payload }, false);
+            self.fire_triggers(Occurrence::Sent { from, to, payload: &payload }, false);
         }
         message
     }
@@ -154,7 +154,7 @@ impl World {
     pub(crate) fn deliver(&mut self, arrival: Arrival) -> Option<OwnedDirectorInput> {
         let (from, to) = (arrival.from, arrival.to);
         if !self.watches.is_empty() {
-            self.seen(Seen::Delivered { from, to, payload: &arrival.payload }, true);
+            self.fire_triggers(Occurrence::Delivered { from, to, payload: &arrival.payload }, true);
             if !self.processes[to.index()].is_alive() {
                 self.drop_copy(&arrival, DropReason::ReceiverDown);
                 return None;
@@ -174,11 +174,11 @@ impl World {
         }
         if entry.program.is_none() {
             self.recorder.cause = Some(event);
-            self.seen(Seen::Delivered { from, to, payload: &payload }, false);
+            self.fire_triggers(Occurrence::Delivered { from, to, payload: &payload }, false);
             return Some(OwnedDirectorInput::Message { client: to, from, to, message, payload, event });
         }
         self.handle(to, Input::Message(Delivery { from, message, payload: &payload }), event);
-        self.seen(Seen::Delivered { from, to, payload: &payload }, false);
+        self.fire_triggers(Occurrence::Delivered { from, to, payload: &payload }, false);
         None
     }
 

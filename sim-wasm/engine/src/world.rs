@@ -287,7 +287,7 @@ impl World {
     ) -> Option<T> {
         self.processes.get(process.index()).filter(|entry| entry.is_alive())?;
         let mut effects = Vec::new();
-        let seen = self.with_program(process, 0, &mut effects, call)?;
+        let result = self.with_program(process, 0, &mut effects, call)?;
         // A look costs the process nothing.
         self.processes[process.index()].drive.take_cost();
         for effect in effects {
@@ -296,7 +296,7 @@ impl World {
                 self.diagnose(*diagnostic);
             }
         }
-        Some(seen)
+        Some(result)
     }
 
     /// Calls a process's program in its surroundings; `None` when it has no program.

@@ -71,11 +71,11 @@ fn bytes_that_are_read_are_a_prefix_of_those_written_under_cuts() {
 #[test]
 fn bytes_that_are_read_are_a_prefix_of_those_written_under_deaths() {
     let kill = |dice: &mut Dice, _: &Plan| {
-        let moment = engine::Moment::Delivered { from: None, to: Some(ProcessId(0)), kind: None };
+        let trigger = engine::Trigger::Delivered { from: None, to: Some(ProcessId(0)), kind: None };
         let mode = CrashMode { erases: false, silent: dice.once_in(2) };
         let manner = support::plan::Manner { crash_mode: mode, ..Default::default() };
         let nth = 1 + dice.below(4) as u32;
-        (What::CrashAtTrigger(ProcessId(0), moment, nth, manner), Time::from_ms(2 + dice.below(10)))
+        (What::CrashAtTrigger(ProcessId(0), trigger, nth, manner), Time::from_ms(2 + dice.below(10)))
     };
     require(totals(kill), "deaths");
 }

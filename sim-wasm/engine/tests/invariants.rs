@@ -18,18 +18,18 @@ fn runs() -> u64 {
 
 #[test]
 fn ten_thousand_random_runs_hold_the_invariants() {
-    let mut seen = BTreeMap::new();
+    let mut counts = BTreeMap::new();
     for seed in 0..runs() {
         let plan = Plan::random(seed);
         let played = play(&plan);
         let complaints = observe(&plan, &played);
         assert!(complaints.is_empty(), "seed {seed}: {complaints:?}\n{}", transcript(&played));
         assert_eq!(played.digest, play(&plan).digest, "seed {seed}: the same run twice");
-        played.trace.events.iter().for_each(|event| *seen.entry(name(event)).or_insert(0) += 1);
+        played.trace.events.iter().for_each(|event| *counts.entry(name(event)).or_insert(0) += 1);
     }
     // What never happened was never put to the test.
     for name in NAMES {
-        let count = seen.get(name).copied().unwrap_or(0);
+        let count = counts.get(name).copied().unwrap_or(0);
         assert!(count >= 300, "{name} happened {count} times in {} runs", runs());
     }
 }

@@ -3,7 +3,7 @@
 
 use engine::{
     ByzantineRules, Chance, Choice, Context, CrashMode, Director, DirectorInput, DiskRules, Effect, Engine,
-    Input, Latency, Limits, Moment, Process, Random, Recording, Then, World,
+    Input, Latency, Limits, Process, Random, Recording, Then, Trigger, World,
 };
 use std::sync::{Arc, mpsc};
 use trace::{EventId, Payload, ProcessId, ProcessKind, Time, Value};
@@ -142,15 +142,15 @@ fn what_a_process_dies_of_comes_before_its_death() {
         context.disk.sync("log", 1, context.effects);
         context.effects.push(Effect::Log("a line".to_owned()));
     });
-    let moments = [
-        (Moment::Disk { process: None, op: Some(trace::DiskOp::Sync), file: None }, "n1 starts to sync log"),
-        (Moment::Logged { process: None, text: "line".to_owned() }, "n1 logs: a line"),
+    let triggers = [
+        (Trigger::Disk { process: None, op: Some(trace::DiskOp::Sync), file: None }, "n1 starts to sync log"),
+        (Trigger::Logged { process: None, text: "line".to_owned() }, "n1 logs: a line"),
     ];
-    for (moment, what) in moments {
+    for (trigger, what) in triggers {
         let scene = |world: &mut World| {
             let node = world.join("n1", ProcessKind::Node, Some(Box::new(writes.clone())));
             let kills = Then::Kill(node.expect("a new name"), CrashMode::default());
-            world.watch(moment.clone(), 1, false, false, kills);
+            world.watch(trigger.clone(), 1, false, false, kills);
         };
         let (lines, _) = run(scene, |_, _| {});
         let killed = place(&lines, "n1 crashes and loses its memory");

@@ -18,16 +18,16 @@ fn runs() -> u64 {
 
 #[test]
 fn twenty_thousand_storms_hold_the_rules() {
-    let mut seen: BTreeMap<&str, u64> = BTreeMap::new();
+    let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
     for seed in 0..runs() {
         let log = random_log(seed);
         let complaints = judge(&log);
         assert!(complaints.is_empty(), "seed {seed}: {complaints:#?}\n{}", format_log(&log));
-        log.iter().for_each(|entry| *seen.entry(name(entry)).or_insert(0) += 1);
+        log.iter().for_each(|entry| *counts.entry(name(entry)).or_insert(0) += 1);
     }
     // What never happened was never put to the test.
     for name in NAMES {
-        let count = seen.get(name).copied().unwrap_or(0);
+        let count = counts.get(name).copied().unwrap_or(0);
         assert!(count >= runs() / 40, "{name} happened {count} times in {} runs", runs());
     }
 }

@@ -68,10 +68,10 @@ fn run(of: Option<Vec<ProcessId>>) -> (Vec<String>, Digest) {
     let mut engine = Engine::new(world, Scene { of });
     engine.run();
     let mut shown = Shown::default();
-    let lines = engine.world.views().map(|seen| {
-        shown.take(seen);
-        let view = shown.of(seen.process).map_or("dead".to_owned(), Value::to_json);
-        format!("{} {}", seen.process.0, view)
+    let lines = engine.world.views().map(|snapshot| {
+        shown.take(snapshot);
+        let view = shown.of(snapshot.process).map_or("dead".to_owned(), Value::to_json);
+        format!("{} {}", snapshot.process.0, view)
     });
     (lines.collect(), Digest::of(&engine.world.into_recorder().trace))
 }

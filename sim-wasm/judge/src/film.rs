@@ -50,11 +50,11 @@ impl Film {
     /// # Errors
     /// As [`crate::run`].
     pub fn variables(&mut self, event: u32) -> Result<Variables, Vec<Diagnostic>> {
-        Ok(variables(self.moment(event)?))
+        Ok(variables(self.engine_after(event)?))
     }
 
     /// The run just after an event.
-    fn moment(&mut self, event: u32) -> Result<Engine<ScriptDirector>, Vec<Diagnostic>> {
+    fn engine_after(&mut self, event: u32) -> Result<Engine<ScriptDirector>, Vec<Diagnostic>> {
         let events = u64::from(event) + 1;
         if let Some(engine) = self.tape.at(events) {
             return Ok(engine);

@@ -84,11 +84,11 @@ pub(crate) fn report(
 /// Why a run did not come to its own end, and what to do about it, when nothing else has told it.
 fn why_cut_short(ended: &Ended, director: &ScriptDirector) -> Option<(String, &'static str)> {
     const FLOOD: &str = "Look for messages that cause more and more messages, or for timers that never stop.";
-    const MOMENT: &str = "The scenario waits for something that may never happen. `moment(..., timeout=1000)` stops waiting after 1000 ms.";
+    const TRIGGER_ADVICE: &str = "The scenario waits for something that may never happen. `moment(..., timeout=1000)` stops waiting after 1000 ms.";
     const VIEWS: &str = "Choose the fields that the checks need, `watch(fields=[\"role\", \"term\"])`, or return less in `@node.view`.";
     let advice = match ended {
         Ended::Limit(limit) if limit.contains("watch()") => VIEWS,
-        _ if director.awaits_moment() => MOMENT,
+        _ if director.is_waiting_for_trigger() => TRIGGER_ADVICE,
         _ => FLOOD,
     };
     let place = director.waited_at().map_or(String::new(), |line| format!(" in {line}"));

@@ -93,9 +93,9 @@ fn an_answer_to_an_offer_names_what_it_did_not() {
 fn rounds_of_nodes_that_start_together_do_not_keep_step() {
     let played = play(&["push-pull"; 64], 1, 10, &[], 2_000);
     let firsts = played.sent.iter().filter(|sent| sent.kind() == "offer" && sent.at_ms < 200);
-    let moments: BTreeSet<u64> = firsts.map(|sent| sent.at_ms).collect();
+    let times: BTreeSet<u64> = firsts.map(|sent| sent.at_ms).collect();
     // 64 draws of 200 moments: 55 different ones on average, give or take 3.
-    assert!(moments.len() > 40, "{moments:?}");
+    assert!(times.len() > 40, "{times:?}");
 }
 
 // ---- digests -------------------------------------------------------------------------------------

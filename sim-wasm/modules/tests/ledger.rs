@@ -3,8 +3,8 @@
 //! Procedure Calls, 1984, section 3.1).
 
 use engine::{
-    Chance, Crash, CrashMode, Director, DirectorInput, Engine, Latency, Limits, Links, Moment, Random, Scope,
-    Then, World,
+    Chance, Crash, CrashMode, Director, DirectorInput, Engine, Latency, Limits, Links, Random, Scope, Then,
+    Trigger, World,
 };
 use modules::{Role, module};
 use std::collections::BTreeMap;
@@ -188,7 +188,7 @@ fn unheard(from_ms: u64, to_ms: u64) -> LedgerFaults {
 }
 
 /// The ledger dies at a moment, and starts again 300 ms later.
-fn crash_ledger(at: fn(&ShopProcesses) -> Moment) -> LedgerFaults {
+fn crash_ledger(at: fn(&ShopProcesses) -> Trigger) -> LedgerFaults {
     let mut down_since = None;
     Box::new(move |ms, world, processes| {
         if ms == 1_000 {
@@ -203,12 +203,12 @@ fn crash_ledger(at: fn(&ShopProcesses) -> Moment) -> LedgerFaults {
     })
 }
 
-fn synced(processes: &ShopProcesses) -> Moment {
-    Moment::Synced { process: Some(processes.ledger), file: None }
+fn synced(processes: &ShopProcesses) -> Trigger {
+    Trigger::Synced { process: Some(processes.ledger), file: None }
 }
 
-fn confirmed(processes: &ShopProcesses) -> Moment {
-    Moment::Sent { from: Some(processes.ledger), to: None, kind: Some("charge_ok".to_owned()) }
+fn confirmed(processes: &ShopProcesses) -> Trigger {
+    Trigger::Sent { from: Some(processes.ledger), to: None, kind: Some("charge_ok".to_owned()) }
 }
 
 #[test]

@@ -37,17 +37,17 @@ pub fn from_python(object: ObjectRef<'_>) -> Result<Value, String> {
 }
 
 /// Values that a view or a shown variable may be made of; more than a message, as nobody carries it.
-const SEEN_VALUES_MAX: usize = 200_000;
+const VIEW_VALUES_MAX: usize = 200_000;
 
 /// Bytes of text in a view or a shown variable.
-const SEEN_BYTES_MAX: usize = 4 * 1024 * 1024;
+const VIEW_BYTES_MAX: usize = 4 * 1024 * 1024;
 
 /// A value of the interpreter as one that a check may look at.
 ///
 /// # Errors
 /// As [`from_python`].
-pub fn seen(object: ObjectRef<'_>) -> Result<Value, String> {
-    read(object, 0, &mut Room { values: SEEN_VALUES_MAX, values_max: SEEN_VALUES_MAX, bytes: SEEN_BYTES_MAX })
+pub fn view_from_python(object: ObjectRef<'_>) -> Result<Value, String> {
+    read(object, 0, &mut Room { values: VIEW_VALUES_MAX, values_max: VIEW_VALUES_MAX, bytes: VIEW_BYTES_MAX })
 }
 
 /// What may still be read.
@@ -122,7 +122,7 @@ fn pair(
 /// A value for eyes: what is no JSON is shown as Python shows it, cut at a sensible length.
 pub fn shown(object: ObjectRef<'_>) -> Value {
     const SHOWN_CHARS_MAX: usize = 4_000;
-    seen(object).unwrap_or_else(|_| Value::Text(text(object, SHOWN_CHARS_MAX)))
+    view_from_python(object).unwrap_or_else(|_| Value::Text(text(object, SHOWN_CHARS_MAX)))
 }
 
 /// What a complaint calls a value that it did not expect.
@@ -204,7 +204,7 @@ mod tests {
     fn what_reads_out_as_too_much_is_refused() {
         let large = doubled(16);
         assert_eq!(from_python(large.as_ref()).unwrap_err(), "more than 25000 values");
-        assert!(seen(large.as_ref()).is_ok());
+        assert!(view_from_python(large.as_ref()).is_ok());
         let long = MontyObject::string("x".repeat(300 * 1024));
         assert_eq!(from_python(long.as_ref()).unwrap_err(), "that much text: it is too long");
     }

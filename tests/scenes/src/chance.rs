@@ -47,10 +47,10 @@ impl Plan {
             laws: laws(&mut dice, &groups.everybody),
             faults: (0..dice.below(8)).map(|_| random_fault_span(&mut dice, &groups)).collect(),
             requests: (0..dice.below(8))
-                .map(|_| (moment(&mut dice), *dice.pick(&groups.clients), *dice.pick(&groups.nodes)))
+                .map(|_| (random_time(&mut dice), *dice.pick(&groups.clients), *dice.pick(&groups.nodes)))
                 .collect(),
-            heals_at: dice.once_in(3).then(|| moment(&mut dice)),
-            ends_at: dice.once_in(2).then(|| moment(&mut dice)),
+            heals_at: dice.once_in(3).then(|| random_time(&mut dice)),
+            ends_at: dice.once_in(2).then(|| random_time(&mut dice)),
             processes,
             forgetful: false,
         }
@@ -67,7 +67,8 @@ fn random_processes(dice: &mut Dice) -> Vec<(Time, ProcessPlan)> {
         kinds.into_iter().map(|kind| (Time::ZERO, random_process(dice, kind))).collect();
     if dice.once_in(3) {
         let instead_of = dice.once_in(2).then_some(ProcessId(0));
-        processes.push((moment(dice), ProcessPlan { instead_of, ..random_process(dice, ProcessKind::Node) }));
+        processes
+            .push((random_time(dice), ProcessPlan { instead_of, ..random_process(dice, ProcessKind::Node) }));
     }
     processes
 }
@@ -105,7 +106,7 @@ pub fn skills(dice: &mut Dice) -> Skills {
 fn laws(dice: &mut Dice, everybody: &[ProcessId]) -> Vec<(Time, Law)> {
     let mut laws = vec![(Time::ZERO, Law::Inside(latency(dice))), (Time::ZERO, Law::Clients(latency(dice)))];
     for _ in 0..dice.below(6) {
-        let at = if dice.once_in(3) { Time::ZERO } else { moment(dice) };
+        let at = if dice.once_in(3) { Time::ZERO } else { random_time(dice) };
         laws.push((at, law(dice, everybody)));
     }
     laws.sort_by_key(|(at, _)| *at);
@@ -155,7 +156,7 @@ fn latency(dice: &mut Dice) -> Latency {
 }
 
 /// A time on the grid.
-pub fn moment(dice: &mut Dice) -> Time {
+pub fn random_time(dice: &mut Dice) -> Time {
     Time(GRID * dice.below(LAST_ACT))
 }
 
@@ -163,7 +164,7 @@ fn random_fault_span(dice: &mut Dice, groups: &ProcessGroups) -> TimedFault {
     let what = what(dice, groups);
     // Programs use their disks in the beginning: what waits for a write or a sync has to be there by then.
     let waits = matches!(what, What::SyncFails(..) | What::Misdirected(..) | What::CrashAtDisk(..));
-    let from = if waits { Time(GRID * dice.below(3)) } else { moment(dice) };
+    let from = if waits { Time(GRID * dice.below(3)) } else { random_time(dice) };
     let lasts = Time(GRID * dice.below(12));
     // A flapping cut without an end would keep a run from falling quiet.
     let ends = matches!(what, What::Flapping(..)) || !dice.once_in(5);

@@ -25,7 +25,7 @@ pub struct Chatter {
     /// When each timer is due, by its own clock.
     pub(crate) timers: BTreeMap<u64, Time>,
     pub(crate) talks: Talks,
-    last_seen: Time,
+    last_time: Time,
     forgetful: bool,
 }
 
@@ -39,7 +39,7 @@ impl Chatter {
             skills,
             timers: BTreeMap::new(),
             talks: Talks::new(),
-            last_seen: Time::ZERO,
+            last_time: Time::ZERO,
             forgetful,
         }
     }
@@ -50,10 +50,10 @@ impl Chatter {
     }
 
     fn watch_clock(&mut self, context: &mut Context<'_>) {
-        if context.now < self.last_seen {
+        if context.now < self.last_time {
             broken(context, "the clock went back");
         }
-        self.last_seen = context.now;
+        self.last_time = context.now;
     }
 
     fn timer(&mut self, token: u64, context: &mut Context<'_>) {

@@ -138,12 +138,12 @@ impl PlanDirector {
             What::CrashAtDisk(process, op, nth, after, crash_mode) => {
                 world.kill_at_disk(process, (op, None), nth, after, crash_mode);
             }
-            What::CrashAtTrigger(process, ref moment, nth, manner) => {
+            What::CrashAtTrigger(process, ref trigger, nth, manner) => {
                 let then = Then::Kill(process, manner.crash_mode);
-                world.watch(moment.clone(), nth, manner.different, manner.before, then);
+                world.watch(trigger.clone(), nth, manner.different, manner.before, then);
             }
-            What::Waits(ref moment, nth, manner) => {
-                world.watch(moment.clone(), nth, manner.different, manner.before, Then::Wakeup(WAITED));
+            What::Waits(ref trigger, nth, manner) => {
+                world.watch(trigger.clone(), nth, manner.different, manner.before, Then::Wakeup(WAITED));
             }
             What::Install(process, skills) => {
                 world.install(process, Box::new(Chatter::new(skills, self.plan.forgetful)));

@@ -2,8 +2,8 @@
 //! out and leave the rest.
 
 use engine::{
-    Bandwidth, ByzantineRules, Chance, Crash, CrashMode, DiskRules, Latency, Links, Moment, Scope, Shape,
-    StreamRules,
+    Bandwidth, ByzantineRules, Chance, Crash, CrashMode, DiskRules, Latency, Links, Scope, Shape,
+    StreamRules, Trigger,
 };
 use trace::{DiskOp, ProcessId, ProcessKind, Time};
 
@@ -141,9 +141,9 @@ pub enum What {
     /// A process dies at its n-th operation of a kind, just after it or before.
     CrashAtDisk(ProcessId, Option<DiskOp>, u32, bool, CrashMode),
     /// A process dies at the n-th moment of a kind; different receivers only, before it or after.
-    CrashAtTrigger(ProcessId, Moment, u32, Manner),
+    CrashAtTrigger(ProcessId, Trigger, u32, Manner),
     /// The director is called at such a moment.
-    Waits(Moment, u32, Manner),
+    Waits(Trigger, u32, Manner),
     /// A process gets another program for its next life.
     Install(ProcessId, Skills),
     /// A process leaves.

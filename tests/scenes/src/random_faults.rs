@@ -3,7 +3,7 @@
 use crate::chance::{GRID, ProcessGroups, skills};
 use crate::dice::Dice;
 use crate::plan::{Manner, What};
-use engine::{ByzantineRules, Chance, Crash, CrashMode, Links, Moment, Scope, Shape};
+use engine::{ByzantineRules, Chance, Crash, CrashMode, Links, Scope, Shape, Trigger};
 use trace::{DiskOp, ProcessId, Time};
 
 /// A fault of any kind.
@@ -72,8 +72,10 @@ fn process_fault(dice: &mut Dice, groups: &ProcessGroups) -> What {
             let op = dice.once_in(2).then(|| *dice.pick(&DiskOp::ALL));
             What::CrashAtDisk(node, op, 1 + dice.below(3) as u32, dice.once_in(2), random_crash_mode(dice))
         }
-        6..=8 => What::CrashAtTrigger(node, a_moment(dice, groups), 1 + dice.below(3) as u32, manner(dice)),
-        9 => What::Waits(a_moment(dice, groups), 1 + dice.below(3) as u32, manner(dice)),
+        6..=8 => {
+            What::CrashAtTrigger(node, random_trigger(dice, groups), 1 + dice.below(3) as u32, manner(dice))
+        }
+        9 => What::Waits(random_trigger(dice, groups), 1 + dice.below(3) as u32, manner(dice)),
         10 => What::Install(node, skills(dice)),
         _ => What::Leaves(*dice.pick(&groups.everybody)),
     }
@@ -87,20 +89,20 @@ fn manner(dice: &mut Dice) -> Manner {
     Manner { different: dice.once_in(3), before: dice.once_in(2), crash_mode: random_crash_mode(dice) }
 }
 
-fn a_moment(dice: &mut Dice, groups: &ProcessGroups) -> Moment {
+fn random_trigger(dice: &mut Dice, groups: &ProcessGroups) -> Trigger {
     let somebody = |dice: &mut Dice| dice.once_in(2).then(|| *dice.pick(&groups.everybody));
     let kind = |dice: &mut Dice| dice.once_in(2).then(|| "chat".to_owned());
     let file = |dice: &mut Dice| dice.once_in(3).then(|| "log".to_owned());
     match dice.below(8) {
-        0 | 1 => Moment::Sent { from: somebody(dice), to: somebody(dice), kind: kind(dice) },
-        2 | 3 => Moment::Delivered { from: somebody(dice), to: somebody(dice), kind: kind(dice) },
+        0 | 1 => Trigger::Sent { from: somebody(dice), to: somebody(dice), kind: kind(dice) },
+        2 | 3 => Trigger::Delivered { from: somebody(dice), to: somebody(dice), kind: kind(dice) },
         4 => {
             let op = dice.once_in(2).then(|| *dice.pick(&DiskOp::ALL));
-            Moment::Disk { process: somebody(dice), op, file: file(dice) }
+            Trigger::Disk { process: somebody(dice), op, file: file(dice) }
         }
-        5 => Moment::Synced { process: somebody(dice), file: file(dice) },
-        6 => Moment::Started { process: somebody(dice) },
-        _ => Moment::Logged { process: somebody(dice), text: "line".to_owned() },
+        5 => Trigger::Synced { process: somebody(dice), file: file(dice) },
+        6 => Trigger::Started { process: somebody(dice) },
+        _ => Trigger::Logged { process: somebody(dice), text: "line".to_owned() },
     }
 }
 

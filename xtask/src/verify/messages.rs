@@ -1,9 +1,9 @@
 //! What an author reads about a problem: what is wrong, where, and what to do.
 
 use crate::verify::problem::{CheckProblem, MistakeProblem, Problem, Unexplained};
-use crate::verify::seen::SEEDS_A_RUN;
+use crate::verify::signatures::SEEDS_A_RUN;
 use trace::wire::NodePrograms;
-use tracks::SEEN_FILE;
+use tracks::SIGNATURES_FILE;
 
 /// The most seeds that a message lists.
 const SEEDS_LISTED: usize = 5;
@@ -116,7 +116,7 @@ impl MistakeProblem {
                 )
             }
             Self::NotRecorded { check, scenario, seed } => format!(
-                "{file} fails the check {check} in the scenario {scenario} on seed {seed}, but mistakes/{SEEN_FILE} says \
+                "{file} fails the check {check} in the scenario {scenario} on seed {seed}, but mistakes/{SIGNATURES_FILE} says \
                  something else. To update that file: ./dev verify {task} --bless"
             ),
             Self::NoMessage { check } => format!(

@@ -9,8 +9,8 @@ pub mod facts;
 pub mod messages;
 pub mod probe;
 pub mod problem;
-pub mod seen;
 pub mod selection;
+pub mod signatures;
 pub mod stub;
 pub mod summary;
 pub mod verdict;
@@ -132,12 +132,13 @@ fn bless(options: &VerifyOptions) -> Result<(), String> {
         .filter(|(subject, _)| !subject.scenario_stops.load(Ordering::Relaxed))
         .flat_map(|(subject, _)| subject.task.mistakes.iter().map(move |mistake| (subject, mistake)))
         .collect();
-    let found = in_parallel(&jobs, |(subject, mistake)| seen::sightings(subject, mistake));
+    let found = in_parallel(&jobs, |(subject, mistake)| signatures::sightings(subject, mistake));
     for (subject, _) in prepared.iter().filter(|(subject, _)| !subject.scenario_stops.load(Ordering::Relaxed))
     {
         let mine = jobs.iter().zip(&found).filter(|((of, _), _)| of.task.id == subject.task.id);
-        let mine: Vec<_> = mine.map(|((_, mistake), seen)| (mistake.slug.clone(), seen.clone())).collect();
-        seen::write(&options.root, subject.task, &mine)?;
+        let mine: Vec<_> =
+            mine.map(|((_, mistake), signatures)| (mistake.slug.clone(), signatures.clone())).collect();
+        signatures::write(&options.root, subject.task, &mine)?;
     }
     Ok(())
 }

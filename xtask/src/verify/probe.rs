@@ -304,12 +304,13 @@ impl Probe<'_> {
 
     /// Whether a mistake fails as `seen.toml` says: one run instead of a search.
     fn fails_as_recorded(&mut self, file: &str, mistake: &Mistake) -> bool {
-        let Some(seen) = mistake.seen.iter().find(|seen| seen.check == mistake.fails) else {
+        let Some(signature) = mistake.signatures.iter().find(|signature| signature.check == mistake.fails)
+        else {
             return false;
         };
-        let judged = self.run_mistake(file, mistake, &seen.scenario, seen.seed);
+        let judged = self.run_mistake(file, mistake, &signature.scenario, signature.seed);
         let Ok(report) = judged else { return false };
-        if !Sighting::all(&report).contains(seen) {
+        if !Sighting::all(&report).contains(signature) {
             return false;
         }
         if !self.stops(file, &report, false) {

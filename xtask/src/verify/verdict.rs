@@ -3,7 +3,7 @@
 use crate::verify::facts::Facts;
 use crate::verify::probe::{Finding, Slowest, Subject};
 use crate::verify::problem::{CheckProblem, Problem};
-use crate::verify::seen;
+use crate::verify::signatures;
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -88,7 +88,7 @@ fn problems(subject: &Subject<'_>, findings: Vec<Finding>) -> Vec<Problem> {
     let task = subject.task;
     let mut problems = check_names(subject);
     problems.extend(conditions(subject, &findings));
-    problems.extend(task.mistakes.iter().filter_map(|mistake| seen::unexplained(task, mistake)));
+    problems.extend(task.mistakes.iter().filter_map(|mistake| signatures::unexplained(task, mistake)));
     for problem in findings.into_iter().flat_map(|finding| finding.problems) {
         add(&mut problems, problem);
     }

@@ -193,7 +193,7 @@ fn what_has_no_cause_or_no_connection_is_a_mark_on_its_lane() {
     let x = 1_000.0 * 52.04 / 104.04;
     assert_eq!(scene.nearest(x, scene.lanes[2].y, 2.0), Some(EventId(2)));
     let unheard = run(vec![(50, arrive(N2, "x")), (60, event(StreamEvent::Accept)), (100, timer(N1))]);
-    assert_eq!(TraceIndex::of(&unheard).moments.len(), 3);
+    assert_eq!(TraceIndex::of(&unheard).point_events.len(), 3);
     assert!(!data(&whole(&unheard, None, &[]), StrokeKind::PieceHead).is_empty());
 }
 

@@ -56,14 +56,14 @@ fn a_failed_run_opens_at_its_first_witness() {
 fn witnesses_are_gone_through_one_by_one_and_stay_in_sight() {
     let mut run_view = run_view(vec![10, 300, 590]);
     run_view.witness("echoed");
-    let mut seen = Vec::new();
+    let mut visited = Vec::new();
     for _ in 0..4 {
         let event = run_view.event.unwrap();
         assert!(is_in_sight(&run_view, event.0));
-        seen.push(event.0);
+        visited.push(event.0);
         run_view.apply(RunViewAction::StepWitness(true));
     }
-    assert_eq!(seen, [10, 300, 590, 590]);
+    assert_eq!(visited, [10, 300, 590, 590]);
     run_view.apply(RunViewAction::StepWitness(false));
     assert_eq!(run_view.event, Some(EventId(300)));
 }

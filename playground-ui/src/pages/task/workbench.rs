@@ -18,7 +18,7 @@ use yew_router::prelude::Link;
 
 const LESSON_KEY: &str = "lesson-hidden";
 /// So much of the results must be in sight when a run begins, in pixels.
-const RESULTS_SEEN_MIN: f64 = 160.0;
+const RESULTS_VISIBLE_MIN: f64 = 160.0;
 
 /// Which task.
 #[derive(Properties, PartialEq)]
@@ -180,7 +180,7 @@ fn use_revealed_results(controller: &TaskController, results: &NodeRef) {
         let height =
             web_sys::window().and_then(|window| window.inner_height().ok()?.as_f64()).unwrap_or_default();
         let top = results.cast::<Element>().map_or(0.0, |element| element.get_bounding_client_rect().top());
-        if *busy && top > height - RESULTS_SEEN_MIN {
+        if *busy && top > height - RESULTS_VISIBLE_MIN {
             bring_into_view(&results);
         }
     });

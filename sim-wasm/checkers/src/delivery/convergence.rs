@@ -4,7 +4,7 @@ use super::facts::field;
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
 use crate::progress::condition::{Claim, Condition};
-use crate::progress::moments::{ClusterPredicate, Moment, holds_since, moments};
+use crate::progress::timeline::{ClusterPredicate, Evaluation, evaluate_timeline, holds_since};
 use crate::progress::views::{FIELD, NODES, Sameness, Sight, UNORDERED, healed, sights};
 use crate::verdict::{Finding, Location, Malformed};
 use trace::settings::count;
@@ -55,8 +55,8 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let update = settings.word(UPDATE.name);
     let field_name = settings.word(FIELD.name);
     let is_view = |sight: &Sight| update.is_empty() || sight.record.get(update).is_none();
-    let mut seen = sights(&evidence.records, field_name, &settings.words(NODES.name))?;
-    seen.retain(is_view);
+    let mut views = sights(&evidence.records, field_name, &settings.words(NODES.name))?;
+    views.retain(is_view);
     let wanted = match settings.value(TO.name) {
         Value::Null => None,
         value => Some(value.clone()),
@@ -66,7 +66,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         claim: wanted.map_or(Claim::Same, |value| Claim::Each(Condition::Is(value, Sameness::of(settings)))),
         is_one_enough: false,
     };
-    match (most_alive(&seen), &predicate.claim) {
+    match (most_alive(&views), &predicate.claim) {
         (0, _) => {
             return Ok(Finding::unknown("there is no record of a live node, so there is nothing to judge"));
         }
@@ -77,14 +77,14 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         }
         _ => {}
     }
-    let found = moments(&seen, &predicate, settings)?;
+    let found = evaluate_timeline(&views, &predicate, settings)?;
     let until = start.at + Time::from_ms(settings.count(WITHIN.name));
     Ok(match holds_since(&found).filter(|since| *since <= until) {
         Some(since) => {
             let after = i64::try_from(since.since(start.at).as_ms()).unwrap_or(i64::MAX);
             Finding::pass().with("after_ms", Value::Int(after))
         }
-        None => apart(&seen, &found, (&predicate, settings), (&start, until)),
+        None => apart(&views, &found, (&predicate, settings), (&start, until)),
     })
 }
 
@@ -116,7 +116,7 @@ fn most_alive(sights: &[Sight]) -> usize {
 
 fn apart(
     sights: &[Sight],
-    found: &[Moment],
+    found: &[Evaluation],
     (predicate, settings): (&ClusterPredicate, &Settings),
     (start, until): (&Start, Time),
 ) -> Finding {

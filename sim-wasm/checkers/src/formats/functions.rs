@@ -17,17 +17,17 @@ impl Functions {
     /// The functions of a history: only all of it tells whether its registers have keys.
     pub fn of(operations: &[(u32, Value)]) -> Self {
         let text = |operation: &Value, name: &str| operation.get(name)?.as_text().map(str::to_owned);
-        let mut seen = false;
+        let mut has_register_calls = false;
         let mut all = true;
         for (_, operation) in operations {
             let f = text(operation, "f").unwrap_or_default();
             let is_call = text(operation, "type").as_deref() == Some("invoke");
             if is_call && ["read", "write", "cas"].contains(&f.as_str()) {
-                seen = true;
+                has_register_calls = true;
                 all &= is_keyed(&f, operation.get("value").unwrap_or(&Value::Null));
             }
         }
-        Self { is_keyed: seen && all }
+        Self { is_keyed: has_register_calls && all }
     }
 
     fn register(&self, entry: &HistoryEntry) -> Result<Fields, String> {

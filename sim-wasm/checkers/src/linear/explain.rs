@@ -282,18 +282,18 @@ pub(super) fn success_diagram(judged: &Judged, orders: &[Vec<u32>]) -> Option<Hi
     if judged.parts.operations() > DIAGRAM_OPERATIONS_MAX {
         return None;
     }
-    let mut moments: Vec<(Location, usize)> = Vec::new();
+    let mut positions: Vec<(Location, usize)> = Vec::new();
     for (part, order) in judged.parts.parts.iter().zip(orders) {
         // Each as early as its call and the one before it allow: so orders of several keys become one.
-        let mut moment = Location(0);
+        let mut position = Location(0);
         for operation in order {
             let place = part.pieces[*operation as usize].place;
-            moment = moment.max(judged.history.operations[place].called);
-            moments.push((moment, place));
+            position = position.max(judged.history.operations[place].called);
+            positions.push((position, place));
         }
     }
-    moments.sort_by_key(|(moment, _)| *moment);
-    let points = moments.iter().zip(0..).map(|((_, place), point)| (*place, point)).collect();
+    positions.sort_by_key(|(position, _)| *position);
+    let points = positions.iter().zip(0..).map(|((_, place), point)| (*place, point)).collect();
     let mut pieces: Vec<Piece> =
         judged.parts.parts.iter().flat_map(|part| part.pieces.iter().copied()).collect();
     pieces.sort_by_key(|piece| piece.place);

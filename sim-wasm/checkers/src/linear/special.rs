@@ -64,16 +64,16 @@ impl Judged<'_> {
 
 /// Calls and returns by their rank: two that share a line (a call that returned where it was called) differ all the same.
 fn uses(part: &Subhistory, whats: &[What], history: &History) -> Vec<Use> {
-    let mut moments: Vec<(u32, bool, usize)> = Vec::with_capacity(2 * part.pieces.len());
+    let mut endpoints: Vec<(u32, bool, usize)> = Vec::with_capacity(2 * part.pieces.len());
     for (index, Piece { place, .. }) in part.pieces.iter().enumerate() {
         let operation = &history.operations[*place];
-        moments.push((operation.called.0, false, index));
-        moments.extend(operation.returned.map(|returned| (returned.0, true, index)));
+        endpoints.push((operation.called.0, false, index));
+        endpoints.extend(operation.returned.map(|returned| (returned.0, true, index)));
     }
-    moments.sort_unstable();
+    endpoints.sort_unstable();
     let mut uses: Vec<Use> =
         whats.iter().map(|what| Use { what: *what, called: 0, returned: OPEN }).collect();
-    for (rank, (_, is_return, index)) in (0..).zip(moments) {
+    for (rank, (_, is_return, index)) in (0..).zip(endpoints) {
         let one = &mut uses[index];
         *(if is_return { &mut one.returned } else { &mut one.called }) = rank;
     }

@@ -79,9 +79,9 @@ pub fn count(count: usize) -> Value {
 fn throughput(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let operations = &evidence.history.operations;
     let begin = operations.iter().map(|operation| operation.called_at).min().unwrap_or_default();
-    let moment = |operation: &Operation| operation.returned_at.unwrap_or(operation.called_at);
-    let last = operations.iter().max_by_key(|operation| moment(operation));
-    let span = last.map_or(Time::ZERO, |last| moment(last).since(begin));
+    let end_time = |operation: &Operation| operation.returned_at.unwrap_or(operation.called_at);
+    let last = operations.iter().max_by_key(|operation| end_time(operation));
+    let span = last.map_or(Time::ZERO, |last| end_time(last).since(begin));
     let ok = ok_count(&evidence.history);
     let Some(ratio) = Ratio::of(ok as u128 * 1_000_000, span.0) else {
         return Ok(Finding::unknown("no time passed after the first call, so there is no throughput"));

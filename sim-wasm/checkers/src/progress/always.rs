@@ -1,7 +1,7 @@
 //! What holds in every view that was recorded, and what holds in at least one.
 
 use super::condition::{AT_LEAST, AT_MOST, Claim, Condition, GROWS, IS, ONE_OF, SAME, no_number, order};
-use super::moments::{ClusterPredicate, moments};
+use super::timeline::{ClusterPredicate, evaluate_timeline};
 use super::views::{FIELD, Live, NODES, Sameness, Sight, UNORDERED, called, sights, whose};
 use crate::check::{Check, Needs};
 use crate::evidence::{Evidence, Record};
@@ -143,8 +143,8 @@ fn sometimes(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malfor
     let claim = Claim::read(settings, &[SAME])?;
     let field = settings.word(FIELD.name);
     let sights = sights(&evidence.records, field, &settings.words(NODES.name))?;
-    let seen: Vec<&Sight> = sights.iter().filter(|sight| sight.value.is_some()).collect();
-    if seen.is_empty() {
+    let live: Vec<&Sight> = sights.iter().filter(|sight| sight.value.is_some()).collect();
+    if live.is_empty() {
         return Ok(nothing());
     }
     let first = match &claim {
@@ -159,20 +159,20 @@ fn sometimes(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malfor
         }
         _ => {
             let predicate = ClusterPredicate { field, claim: Claim::Same, is_one_enough: false };
-            let moments = moments(&sights, &predicate, settings)?;
-            moments.iter().find(|moment| moment.holds).map(|moment| moment.at)
+            let timeline = evaluate_timeline(&sights, &predicate, settings)?;
+            timeline.iter().find(|evaluation| evaluation.holds).map(|evaluation| evaluation.at)
         }
     };
     let finding = match first {
         Some(at) => Finding::pass().with("at_ms", Value::Int(i64::try_from(at.as_ms()).unwrap_or(i64::MAX))),
-        None => never(&seen, &claim, field),
+        None => never(&live, &claim, field),
     };
-    Ok(finding.with("records", count_value(seen.len())))
+    Ok(finding.with("records", count_value(live.len())))
 }
 
-fn never(seen: &[&Sight], claim: &Claim, field: &str) -> Finding {
-    let Some(last) = seen.last() else { return nothing() };
-    let records = counted(seen.len(), "record");
+fn never(live: &[&Sight], claim: &Claim, field: &str) -> Finding {
+    let Some(last) = live.last() else { return nothing() };
+    let records = counted(live.len(), "record");
     let reason = match claim {
         Claim::Each(condition) => {
             let value = last.value.map(Value::to_string).unwrap_or_default();

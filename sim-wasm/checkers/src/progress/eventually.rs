@@ -1,7 +1,7 @@
 //! What comes about in the end, and stays.
 
 use super::condition::{AT_LEAST, AT_MOST, Claim, IS, ONE_OF, SAME};
-use super::moments::{ClusterPredicate, Moment, holds_since, moments};
+use super::timeline::{ClusterPredicate, Evaluation, evaluate_timeline, holds_since};
 use super::views::{FIELD, NODES, Sight, UNORDERED, healed, sights};
 use crate::check::{Check, Needs};
 use crate::evidence::Evidence;
@@ -73,8 +73,8 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         ));
     };
     let predicate = ClusterPredicate { field, claim, is_one_enough };
-    let moments = moments(&sights, &predicate, settings)?;
-    let judged = Judged { sights: &sights, moments: &moments, predicate: &predicate, settings, limit };
+    let timeline = evaluate_timeline(&sights, &predicate, settings)?;
+    let judged = Judged { sights: &sights, timeline: &timeline, predicate: &predicate, settings, limit };
     Ok(if settings.flag(STAYS.name) { judged.stays() } else { judged.comes() })
 }
 
@@ -90,7 +90,7 @@ fn limit(evidence: &Evidence, settings: &Settings) -> Option<Limit> {
 
 struct Judged<'a> {
     sights: &'a [Sight<'a>],
-    moments: &'a [Moment],
+    timeline: &'a [Evaluation],
     predicate: &'a ClusterPredicate<'a>,
     settings: &'a Settings,
     limit: Limit,
@@ -98,11 +98,11 @@ struct Judged<'a> {
 
 impl Judged<'_> {
     fn stays(&self) -> Finding {
-        let since = holds_since(self.moments);
+        let since = holds_since(self.timeline);
         if let Some(since) = since.filter(|since| *since <= self.limit.until) {
             return Finding::pass().with("since_ms", ms(since));
         }
-        let (what, locations) = self.predicate.still_against(self.sights, self.moments, self.settings);
+        let (what, locations) = self.predicate.still_against(self.sights, self.timeline, self.settings);
         let by = match self.limit.heal {
             Some(_) => format!(
                 "From {} on ({} after the end of all faults)",
@@ -115,14 +115,15 @@ impl Judged<'_> {
     }
 
     fn comes(&self) -> Finding {
-        let ends = self.moments.iter().skip(1).map(|next| next.at).chain([Time(u64::MAX)]);
-        let in_time =
-            |(moment, end): &(&Moment, Time)| moment.at <= self.limit.until && *end > self.limit.from;
-        let candidates: Vec<(&Moment, Time)> = self.moments.iter().zip(ends).filter(in_time).collect();
-        if let Some((moment, _)) = candidates.iter().find(|(moment, _)| moment.holds) {
-            return Finding::pass().with("since_ms", ms(moment.at.max(self.limit.from)));
+        let ends = self.timeline.iter().skip(1).map(|next| next.at).chain([Time(u64::MAX)]);
+        let in_time = |(evaluation, end): &(&Evaluation, Time)| {
+            evaluation.at <= self.limit.until && *end > self.limit.from
+        };
+        let candidates: Vec<(&Evaluation, Time)> = self.timeline.iter().zip(ends).filter(in_time).collect();
+        if let Some((evaluation, _)) = candidates.iter().find(|(evaluation, _)| evaluation.holds) {
+            return Finding::pass().with("since_ms", ms(evaluation.at.max(self.limit.from)));
         }
-        let after = candidates.last().map_or(0, |(moment, _)| moment.after);
+        let after = candidates.last().map_or(0, |(evaluation, _)| evaluation.after);
         let (what, locations) = self.predicate.against(&self.sights[..after], self.settings);
         let when = match self.limit.heal {
             Some(_) => {

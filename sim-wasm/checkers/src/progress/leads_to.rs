@@ -98,7 +98,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let (first, then) = (Condition::read(settings, "")?, Condition::read(settings, PREFIX)?);
     let (field, nodes) = (settings.word(FIELD.name), settings.words(NODES.name));
     let then_field = Some(settings.word(THEN_FIELD.name)).filter(|name| !name.is_empty()).unwrap_or(field);
-    let seen = sights(&evidence.records, field, &nodes)?;
+    let views = sights(&evidence.records, field, &nodes)?;
     let judge = Judge {
         then: &then,
         then_field,
@@ -108,7 +108,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     };
     let follows = judge.follows(&sights(&evidence.records, then_field, &nodes)?)?;
     let mut tally = Tally::default();
-    for sight in &seen {
+    for sight in &views {
         let Some(value) = sight.value else { continue };
         if first.holds(value, (sight.record, field))? {
             let key = judge.key(sight.record);

@@ -1,6 +1,6 @@
 //! That something happens, keeps holding, comes about.
 //!
-//! [`views`] is what is known of nodes and when, [`condition`] what is asked of it, [`moments`] both together; the
+//! [`views`] is what is known of nodes and when, [`condition`] what is asked of it, [`timeline`] both together; the
 //! delivery family uses them too.
 
 mod always;
@@ -8,7 +8,7 @@ pub(crate) mod condition;
 mod eventually;
 mod happened;
 mod leads_to;
-pub(crate) mod moments;
+pub(crate) mod timeline;
 pub(crate) mod views;
 mod waiting;
 

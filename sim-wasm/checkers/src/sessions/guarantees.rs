@@ -91,11 +91,11 @@ pub(super) fn monotonic_reads(model: &Model, budget: &mut Budget) -> Result<Judg
     each_session(model, budget, Reads::None, backwards, |graph, session, budget| {
         let mut known = Known::default();
         let mut restricted = 0;
-        let mut is_seen: FastMap<Transaction, ()> = FastMap::default();
+        let mut seen: FastMap<Transaction, ()> = FastMap::default();
         for (reader, read) in reads_of(graph.model, session) {
             budget.step()?;
             restricted += known.restrict(graph, reader, read);
-            if read.from != INITIAL && is_seen.insert(read.from, ()).is_none() {
+            if read.from != INITIAL && seen.insert(read.from, ()).is_none() {
                 known.learn(graph.model, read.from, Via::Seen { write: read.from, by: reader });
             }
         }

@@ -134,7 +134,7 @@ impl Graph {
         let mut returned = returns.iter().peekable();
         for &(called, transaction) in calls {
             let mut is_new = false;
-            while let Some(&&(_, before)) = returned.peek().filter(|(moment, _)| *moment < called) {
+            while let Some(&&(_, before)) = returned.peek().filter(|(location, _)| *location < called) {
                 if !is_new {
                     is_new = true;
                     let next = self.nodes;

@@ -213,8 +213,8 @@ impl Logs {
             let Some(from) = from else { continue };
             let log = self.logs.get(key).cloned().unwrap_or_default();
             // A message that may not be seen yet hides those after it.
-            let seen = log.into_iter().take_while(|(_, message)| *message < below);
-            let mut entries: Vec<(i64, i64)> = seen.filter(|(offset, _)| *offset >= from).collect();
+            let visible = log.into_iter().take_while(|(_, message)| *message < below);
+            let mut entries: Vec<(i64, i64)> = visible.filter(|(offset, _)| *offset >= from).collect();
             if dice.falls(1, 3) {
                 entries.truncate(dice.below(3) as usize);
             }

@@ -27,7 +27,7 @@ pub(super) struct File {
 
 /// A moment of a file: what a sync that began then covers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Moment {
+pub(super) struct SyncPoint {
     patch: u64,
     era: u64,
 }
@@ -72,22 +72,22 @@ impl File {
     }
 
     /// A sync begins: it covers what the file holds now.
-    pub fn cover(&mut self) -> Moment {
+    pub fn cover(&mut self) -> SyncPoint {
         if let Some(patch) = self.open.take(&self.content) {
             self.patches += 1;
             self.covered.push_back((self.patches, patch));
         }
-        Moment { patch: self.patches, era: self.era }
+        SyncPoint { patch: self.patches, era: self.era }
     }
 
     /// Whether a sync that began at `moment` can still end.
-    pub const fn is_under_way(&self, moment: Moment) -> bool {
-        self.era == moment.era
+    pub const fn is_under_way(&self, sync_point: SyncPoint) -> bool {
+        self.era == sync_point.era
     }
 
     /// What the file held at `moment` becomes durable, unless later contents already are.
-    pub fn settle(&mut self, moment: Moment) {
-        while let Some((_, patch)) = self.covered.pop_front_if(|(number, _)| *number <= moment.patch) {
+    pub fn settle(&mut self, sync_point: SyncPoint) {
+        while let Some((_, patch)) = self.covered.pop_front_if(|(number, _)| *number <= sync_point.patch) {
             patch.apply(&mut self.durable);
         }
     }
@@ -95,10 +95,10 @@ impl File {
     /// Undoes the changes before `moment` that are not durable. Of those after it all stays that is
     /// still to be seen: the file is as short as it became, and what was written stands where it stood.
     /// Syncs under way are void: what they cover is no more.
-    pub fn fall_back(&mut self, moment: Moment) {
+    pub fn fall_back(&mut self, sync_point: SyncPoint) {
         self.cover();
         let mut since = Changes::default();
-        let later = self.covered.iter().filter(|(number, _)| *number > moment.patch);
+        let later = self.covered.iter().filter(|(number, _)| *number > sync_point.patch);
         later.for_each(|(_, patch)| patch.note(&mut since));
         let mut content = self.durable.clone();
         if let Some(patch) = since.take(&self.content) {

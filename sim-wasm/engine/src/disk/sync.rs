@@ -2,14 +2,14 @@
 //! under way at once.
 
 use super::Disk;
-use super::file::Moment;
+use super::file::SyncPoint;
 use super::files::FileId;
 
 /// A sync under way: what it covers, for [`Disk::end_sync`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SyncTicket {
     /// Nothing when there was no such file.
-    covers: Option<(FileId, Moment)>,
+    covers: Option<(FileId, SyncPoint)>,
     fails: bool,
 }
 
@@ -40,13 +40,13 @@ impl Disk {
         if self.frozen {
             return true;
         }
-        let Some((id, moment)) = ticket.covers else { return !ticket.fails };
+        let Some((id, sync_point)) = ticket.covers else { return !ticket.fails };
         let ended = self.files.change(id, |file| {
-            let is_under_way = file.is_under_way(moment);
+            let is_under_way = file.is_under_way(sync_point);
             if is_under_way && ticket.fails {
-                file.fall_back(moment);
+                file.fall_back(sync_point);
             } else if is_under_way {
-                file.settle(moment);
+                file.settle(sync_point);
             }
             is_under_way && !ticket.fails
         });

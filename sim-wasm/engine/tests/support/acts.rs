@@ -4,7 +4,7 @@ use super::programs::program;
 use super::script::{Act, ms, number};
 use engine::{
     Bandwidth, ByzantineRules, Chance, Crash, CrashMode, Director, DirectorInput, Latency, LinkRules, Links,
-    Moment, Scope, Shape, Side, Socket, StreamRules, Then, World, apart, only,
+    Scope, Shape, Side, Socket, StreamRules, Then, Trigger, World, apart, only,
 };
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -239,8 +239,8 @@ fn crash_points(words: &[&str], world: &mut World) -> bool {
     let then = Then::Kill(process, CrashMode::default());
     match rest {
         [when @ ("before" | "after"), "sending", kind, nth] => {
-            let moment = Moment::Sent { from: Some(process), to: None, kind: Some((*kind).to_owned()) };
-            world.watch(moment, number(nth), false, *when == "before", then);
+            let trigger = Trigger::Sent { from: Some(process), to: None, kind: Some((*kind).to_owned()) };
+            world.watch(trigger, number(nth), false, *when == "before", then);
         }
         [when @ ("before" | "after"), op, nth] => {
             let op = DiskOp::ALL.into_iter().find(|known| known.name() == *op);
@@ -254,21 +254,21 @@ fn crash_points(words: &[&str], world: &mut World) -> bool {
             );
         }
         ["when", kind, "reaches", nth] => {
-            let moment = Moment::Delivered { from: None, to: None, kind: Some((*kind).to_owned()) };
-            world.watch(moment, number(nth), true, false, then);
+            let trigger = Trigger::Delivered { from: None, to: None, kind: Some((*kind).to_owned()) };
+            world.watch(trigger, number(nth), true, false, then);
         }
         ["when", "synced", nth] => {
-            let moment = Moment::Synced { process: Some(process), file: None };
-            world.watch(moment, number(nth), false, false, then);
+            let trigger = Trigger::Synced { process: Some(process), file: None };
+            world.watch(trigger, number(nth), false, false, then);
         }
         ["when", "says", text, nth] => {
-            let moment = Moment::Logged { process: Some(process), text: (*text).to_owned() };
-            world.watch(moment, number(nth), false, false, then);
+            let trigger = Trigger::Logged { process: Some(process), text: (*text).to_owned() };
+            world.watch(trigger, number(nth), false, false, then);
         }
         ["when", "done", op, nth] => {
             let op = DiskOp::ALL.into_iter().find(|known| known.name() == *op);
-            let moment = Moment::Disk { process: Some(process), op, file: None };
-            world.watch(moment, number(nth), false, false, then);
+            let trigger = Trigger::Disk { process: Some(process), op, file: None };
+            world.watch(trigger, number(nth), false, false, then);
         }
         _ => return false,
     }

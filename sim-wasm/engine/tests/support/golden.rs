@@ -71,9 +71,9 @@ fn check_expected_text(script: &Script, good: &str, broken: &str) -> Result<(), 
     }
     let here = script.shows.iter().map(|words| (words, broken, good));
     let there = script.misses.iter().map(|words| (words, good, broken));
-    let mut idle = here
-        .chain(there)
-        .filter(|(words, seen, unseen)| !seen.contains(words.as_str()) || unseen.contains(words.as_str()));
+    let mut idle = here.chain(there).filter(|(words, present_in, unseen)| {
+        !present_in.contains(words.as_str()) || unseen.contains(words.as_str())
+    });
     match idle.next() {
         Some((words, ..)) => Err(format!("{words:?} is not what tells the runs apart")),
         None => Ok(()),

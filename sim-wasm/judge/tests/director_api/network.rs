@@ -15,7 +15,7 @@ fn chances_of_the_network_act_between_nodes_and_end() {
         ("net.reorder(1, 1, 500)", "got != sorted(got) and len(got) == 5"),
         ("net.loss(1, 1); net.loss(0, 1)", "len(got) == 5"),
     ];
-    for (fault, seen) in kinds {
+    for (fault, condition) in kinds {
         let report = play(&format!(
             r#"
 cluster(nodes=2, latency=constant(1))
@@ -24,7 +24,7 @@ c = client()
 await c.rpc("n1", {{"type": "tell", "to": ["n2"], "n": 5}})
 await sleep(1000)
 got, told = view("n2")["notes"], trace.messages(type="note")
-works({seen}, f"{fault}: {{got}} of {{told}}")
+works({condition}, f"{fault}: {{got}} of {{told}}")
 await heal(10)
 before = len(view("n2")["notes"])
 await c.rpc("n1", {{"type": "tell", "to": ["n2"], "n": 5}})

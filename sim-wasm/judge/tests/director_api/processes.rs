@@ -95,7 +95,7 @@ fn deaths_are_planned_for_operations_and_messages() {
             "len(ops) == 3 and answers == 1",
         ),
     ];
-    for (crash, kept, seen) in deaths {
+    for (crash, kept, condition) in deaths {
         let report = play(&format!(
             r#"
 cluster(nodes=1)
@@ -106,7 +106,7 @@ works(len(trace.deaths("n1")) == 1, "it died")
 ops = [op["op"] for op in trace.disk_ops("n1")]
 puts = len([m for m in trace.messages(type="put") if m["delivered"]])
 answers = len(trace.messages(type="put_ok"))
-works({seen}, f"{{ops}} {{puts}} {{answers}}")
+works({condition}, f"{{ops}} {{puts}} {{answers}}")
 await heal(10)
 read = (await c.rpc("n1", {{"type": "get", "file": "wal"}}))["text"]
 works(str(read or "") == "{kept}" or str(read) == "{kept}", f"it read {{read}}")
@@ -170,7 +170,7 @@ fn a_liar_lies_until_it_is_honest_again() {
         ("replay=(1, 1)", "len(told) > 2"),
         ("forge=(1, 1)", "any(m['src'] != 'n1' for m in told)"),
     ];
-    for (behaviour, seen) in cases {
+    for (behaviour, condition) in cases {
         let report = play(&format!(
             r#"
 cluster(nodes=3, latency=constant(1))
@@ -181,7 +181,7 @@ fault.lies("n1", {behaviour})
 await c.call("n1", {{"type": "tell", "to": ["n2", "n3"]}}, timeout=20)
 told = [m for m in trace.messages() if m["dest"] in ("n2", "n3")]
 got = view("n2")["notes"] + view("n3")["notes"]
-works({seen}, f"{{told}}")
+works({condition}, f"{{told}}")
 await heal(10)
 fault.honest("n1")
 net.authenticated(True)

@@ -24,7 +24,7 @@ struct Notes {
 
 /// Answers a request for a report.
 pub(super) fn handle_request(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-    let (Some(Value::Map(notes)), Some(at)) = (message.get("notes"), message.get("at").and_then(moment))
+    let (Some(Value::Map(notes)), Some(at)) = (message.get("notes"), message.get("at").and_then(parse_ms))
     else {
         return context.refuse(message, 12, "a report is made of notes, and of the time now");
     };
@@ -76,7 +76,7 @@ fn ratio(part: i64, of: usize) -> Value {
 // ---- what was noted ------------------------------------------------------------------------------
 
 /// Milliseconds, whole ones; a director may tell them with a fraction.
-fn moment(value: &Value) -> Option<i64> {
+fn parse_ms(value: &Value) -> Option<i64> {
     match value {
         Value::Int(ms) => Some(*ms),
         Value::Float(ms) => Some(ms.floor() as i64),
@@ -100,5 +100,5 @@ fn read(node: &str, noted: &Value) -> Notes {
 fn read_line(line: &Value) -> Option<Line> {
     let Value::List(parts) = line else { return None };
     let [at, Value::Text(key), Value::Int(ms), Value::Text(node)] = parts.as_slice() else { return None };
-    Some(Line { at: moment(at)?, key: key.clone(), stamp: (*ms, node.clone()) })
+    Some(Line { at: parse_ms(at)?, key: key.clone(), stamp: (*ms, node.clone()) })
 }

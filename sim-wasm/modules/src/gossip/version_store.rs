@@ -48,7 +48,7 @@ pub const MODULE: Module = Module {
 };
 
 /// For each node the greatest number of its puts that somebody has seen.
-type Seen = BTreeMap<String, i64>;
+type VersionVector = BTreeMap<String, i64>;
 
 /// One put.
 #[derive(Debug, Clone, PartialEq)]
@@ -57,7 +57,7 @@ struct Version {
     node: String,
     /// Which of the node's puts it is, from 1.
     number: i64,
-    seen: Seen,
+    seen: VersionVector,
     /// What its node's clock showed, for people to look at.
     ms: i64,
 }
@@ -69,7 +69,7 @@ impl Version {
             value: value.get("value")?.clone(),
             node: value.get("node")?.as_text()?.to_owned(),
             number: value.get("number")?.as_int()?,
-            seen: read_seen(value.get("seen")?),
+            seen: parse_vector(value.get("seen")?),
             ms: value.get("ms")?.as_int()?,
         })
     }
@@ -79,7 +79,7 @@ impl Version {
             ("value", self.value.clone()),
             ("node", Value::text(&self.node)),
             ("number", Value::Int(self.number)),
-            ("seen", shown_seen(&self.seen)),
+            ("seen", encode_vector(&self.seen)),
             ("ms", Value::Int(self.ms)),
         ])
     }
@@ -90,12 +90,12 @@ impl Version {
     }
 }
 
-fn read_seen(value: &Value) -> Seen {
-    let Value::Map(pairs) = value else { return Seen::new() };
+fn parse_vector(value: &Value) -> VersionVector {
+    let Value::Map(pairs) = value else { return VersionVector::new() };
     pairs.iter().filter_map(|(node, number)| Some((node.clone(), number.as_int()?))).collect()
 }
 
-fn shown_seen(seen: &Seen) -> Value {
+fn encode_vector(seen: &VersionVector) -> Value {
     Value::map(seen.iter().map(|(node, number)| (node.clone(), Value::Int(*number))))
 }
 
@@ -144,7 +144,7 @@ impl VersionStore {
             value: value.clone(),
             node: context.name(context.me()).to_owned(),
             number: self.number,
-            seen: message.get("seen").map(read_seen).unwrap_or_default(),
+            seen: message.get("seen").map(parse_vector).unwrap_or_default(),
             ms: context.clock_ms().cast_signed(),
         };
         self.pending.write(Value::map([(key, list([version.shown()]))]), message, context);
@@ -153,7 +153,7 @@ impl VersionStore {
     /// Tells all values that are kept, and what whoever has read them has seen.
     fn get(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let versions = message.text("key").and_then(|key| self.table.get(key)).map_or(&[][..], Vec::as_slice);
-        let mut seen = Seen::new();
+        let mut seen = VersionVector::new();
         for version in versions {
             let own = (&version.node, &version.number);
             for (node, number) in version.seen.iter().chain([own]) {
@@ -162,7 +162,7 @@ impl VersionStore {
             }
         }
         let values = list(versions.iter().map(|version| version.value.clone()));
-        context.reply(message, "get_ok", [("values", values), ("seen", shown_seen(&seen))]);
+        context.reply(message, "get_ok", [("values", values), ("seen", encode_vector(&seen))]);
     }
 }
 

@@ -31,7 +31,7 @@ pub(super) struct SeqKv {
     /// What each key has held, oldest first.
     versions: BTreeMap<Key, VecDeque<Version>>,
     /// The number of the last state that each client has seen.
-    seen: BTreeMap<ProcessId, u64>,
+    last_seen: BTreeMap<ProcessId, u64>,
 }
 
 /// What a key holds from one state on.
@@ -48,15 +48,15 @@ impl Serve for SeqKv {
         context: &mut Context<'_>,
     ) -> Result<ServiceResponse, Refusal> {
         let command = KvCommand::read(request)?;
-        let seen = self.seen.get(&request.from).copied().unwrap_or_default().max(self.oldest());
-        let state = seen + context.choose(self.newest - seen + 1);
+        let last_seen = self.last_seen.get(&request.from).copied().unwrap_or_default().max(self.oldest());
+        let state = last_seen + context.choose(self.newest - last_seen + 1);
         let current = self.value_at(&command.key, state);
         let outcome = STORE.run(&command, current);
         let changes = matches!(&outcome, Ok((_, Some(value))) if Some(*value) != current);
         if changes {
             return self.change(request.from, command);
         }
-        self.seen.insert(request.from, state);
+        self.last_seen.insert(request.from, state);
         outcome.map(|(response, _)| response)
     }
 }
@@ -77,7 +77,7 @@ impl SeqKv {
     fn change(&mut self, client: ProcessId, command: KvCommand<'_>) -> Result<ServiceResponse, Refusal> {
         let outcome = STORE.run(&command, self.value_at(&command.key, self.newest));
         self.newest += 1;
-        self.seen.insert(client, self.newest);
+        self.last_seen.insert(client, self.newest);
         let (response, written) = outcome?;
         if let Some(value) = written {
             self.write(command.key, value.clone());

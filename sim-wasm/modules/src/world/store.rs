@@ -74,15 +74,15 @@ impl Store {
         ])
     }
 
-    fn put(&mut self, key: &str, value: &Value, seen: i64) -> Result<Fields, Refusal> {
+    fn put(&mut self, key: &str, value: &Value, expected: i64) -> Result<Fields, Refusal> {
         let held = self.cells.get(key).map_or(0, |cell| cell.version);
-        if held == 0 && seen > 0 {
+        if held == 0 && expected > 0 {
             return Err((20, format!("no {key}")));
         }
-        if held != seen {
-            return Err((22, format!("{key} has version {held}, not {seen}")));
+        if held != expected {
+            return Err((22, format!("{key} has version {held}, not {expected}")));
         }
-        let version = seen.saturating_add(1);
+        let version = expected.saturating_add(1);
         self.cells.insert(key.to_owned(), Cell { value: value.clone(), version });
         Ok(vec![("key", Value::text(key)), ("version", Value::Int(version))])
     }
@@ -94,8 +94,8 @@ impl Store {
         let version = message.int("version").filter(|version| *version >= 0);
         match (message.kind, message.text("key"), message.get("value"), version) {
             ("get", Some(key), ..) => self.get(key).map(|fields| ("get_ok", fields)),
-            ("put", Some(key), Some(value), Some(seen)) => {
-                self.put(key, value, seen).map(|fields| ("put_ok", fields))
+            ("put", Some(key), Some(value), Some(expected)) => {
+                self.put(key, value, expected).map(|fields| ("put_ok", fields))
             }
             ("get" | "put", ..) => {
                 let text = "a get has a key; a put has a key, a value and a version, which is a whole number";

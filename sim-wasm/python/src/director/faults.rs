@@ -5,20 +5,20 @@ use super::host::{DirectorHost, Done};
 use super::reading::{dict, files_of};
 use crate::session::HostResponse;
 use crate::values::to_python;
-use engine::{ByzantineRules, CrashMode, Moment, Then, World};
+use engine::{ByzantineRules, CrashMode, Then, Trigger, World};
 use monty_types::MontyObject;
 use trace::{DiskOp, ProcessId};
 
 /// What a death may be planned for.
 #[derive(Debug, Clone, PartialEq, Eq)]
-enum Trigger {
+enum CrashPoint {
     Disk(Option<DiskOp>),
     Send,
     Receive,
     Synced,
 }
 
-impl Trigger {
+impl CrashPoint {
     fn named(word: &str) -> Option<Self> {
         match word {
             "disk" => Some(Self::Disk(None)),
@@ -89,25 +89,25 @@ impl DirectorHost<'_> {
             (None, Some(word)) => (false, word),
             _ => return Err(arguments.value_error("name what it dies of, in `after` or in `before`")),
         };
-        let trigger = Trigger::named(word).filter(|trigger| after || *trigger != Trigger::Synced);
-        let trigger = trigger.ok_or_else(|| arguments.value_error(unknown_trigger(word, after)))?;
+        let point = CrashPoint::named(word).filter(|point| after || *point != CrashPoint::Synced);
+        let point = point.ok_or_else(|| arguments.value_error(unknown_crash_point(word, after)))?;
         let nth = arguments.count("nth", 1, u32::MAX)?.unwrap_or(1);
         let file = arguments.maybe_text("file")?.map(str::to_owned);
         let kind = arguments.maybe_text("type")?.map(str::to_owned);
         let to = self.maybe_named(arguments, "to")?;
-        if let Some(name) = superfluous(arguments, &trigger) {
+        if let Some(name) = superfluous(arguments, &point) {
             return Err(arguments.value_error(format!("`{name}` says nothing about {word:?}")));
         }
-        let moment = match trigger {
-            Trigger::Disk(op) => {
+        let trigger = match point {
+            CrashPoint::Disk(op) => {
                 self.world.kill_at_disk(who, (op, file), nth, after, crash_mode);
                 return Ok(HostResponse::none());
             }
-            Trigger::Send => Moment::Sent { from: Some(who), to, kind },
-            Trigger::Receive => Moment::Delivered { from: None, to: Some(who), kind },
-            Trigger::Synced => Moment::Synced { process: Some(who), file },
+            CrashPoint::Send => Trigger::Sent { from: Some(who), to, kind },
+            CrashPoint::Receive => Trigger::Delivered { from: None, to: Some(who), kind },
+            CrashPoint::Synced => Trigger::Synced { process: Some(who), file },
         };
-        self.world.watch(moment, nth, false, !after, Then::Kill(who, crash_mode));
+        self.world.watch(trigger, nth, false, !after, Then::Kill(who, crash_mode));
         Ok(HostResponse::none())
     }
 
@@ -167,18 +167,18 @@ fn read_crash_mode(arguments: &Arguments<'_>) -> Result<CrashMode, PyError> {
     Ok(CrashMode { erases, silent: arguments.flag("silent", false)? })
 }
 
-fn unknown_trigger(word: &str, after: bool) -> String {
+fn unknown_crash_point(word: &str, after: bool) -> String {
     let ops = DiskOp::ALL.map(|op| format!("disk.{}", op.name())).join(", ");
     let synced = if after { ", synced" } else { "" };
     format!("{word:?} is nothing to die of; there is send, receive{synced}, disk, {ops}")
 }
 
 /// What was said and does not narrow this trigger.
-fn superfluous(arguments: &Arguments<'_>, trigger: &Trigger) -> Option<&'static str> {
-    let narrowed: &[&str] = match trigger {
-        Trigger::Disk(_) | Trigger::Synced => &["file"],
-        Trigger::Send => &["type", "to"],
-        Trigger::Receive => &["type"],
+fn superfluous(arguments: &Arguments<'_>, point: &CrashPoint) -> Option<&'static str> {
+    let narrowed: &[&str] = match point {
+        CrashPoint::Disk(_) | CrashPoint::Synced => &["file"],
+        CrashPoint::Send => &["type", "to"],
+        CrashPoint::Receive => &["type"],
     };
     ["type", "to", "file"].into_iter().find(|name| arguments.get(name).is_some() && !narrowed.contains(name))
 }

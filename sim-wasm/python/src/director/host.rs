@@ -151,12 +151,12 @@ impl DirectorHost<'_> {
         match self.state.waits.remove(&token) {
             Some(Waits::Sleep { call }) => self.state.respond(call, HostResponse::none()),
             Some(Waits::Deadline { number }) => self.expire(number),
-            Some(Waits::Moment { call, until }) => {
+            Some(Waits::Trigger { call, until }) => {
                 self.state.waits.retain(|token, _| Some(*token) != until);
                 self.state.respond(call, HostResponse::Value(MontyObject::bool(true)));
             }
-            Some(Waits::MomentOver { moment }) => {
-                if let Some(Waits::Moment { call, .. }) = self.state.waits.remove(&moment) {
+            Some(Waits::TriggerTimeout { trigger_token }) => {
+                if let Some(Waits::Trigger { call, .. }) = self.state.waits.remove(&trigger_token) {
                     self.state.respond(call, HostResponse::Value(MontyObject::bool(false)));
                 }
             }

@@ -5,7 +5,7 @@ use super::host::{DirectorHost, Done, word};
 use super::names::unmarked;
 use super::state::Verdict;
 use crate::session::HostResponse;
-use crate::values::{seen, to_python};
+use crate::values::{to_python, view_from_python};
 use checkers::{Check, Evidence, FAMILIES, Finding, History, Location, Malformed, Needs, Record, Refused};
 use monty_types::{CallArgs, ObjectRef};
 use std::collections::BTreeSet;
@@ -230,7 +230,7 @@ fn as_argument(setting: &str) -> String {
 
 /// What is set about a check, by the names of its settings.
 fn options(check: &Check, arguments: &Arguments<'_>) -> Result<Vec<(String, Value)>, PyError> {
-    let options = arguments.options(seen)?.into_iter().map(|(name, value)| {
+    let options = arguments.options(view_from_python)?.into_iter().map(|(name, value)| {
         let meant = check.settings.iter().find(|setting| as_argument(setting.name) == name);
         (meant.map_or(name, |setting| setting.name.to_owned()), value)
     });
@@ -269,7 +269,8 @@ fn field<'a>(item: ObjectRef<'a>, name: &str) -> Option<ObjectRef<'a>> {
 /// A fact is a dict: `who` (or `node`, `client`, `process`), `at` in ms, `event` or `events`, and whatever the check
 /// reads. One that names no event is placed behind all that had happened by then, and the second value tells of it.
 fn fact(item: ObjectRef<'_>, trace: &Trace, arguments: &Arguments<'_>) -> Result<(Record, bool), PyError> {
-    let what = seen(item).map_err(|why| arguments.value_error(format!("a fact cannot be {why}")))?;
+    let what =
+        view_from_python(item).map_err(|why| arguments.value_error(format!("a fact cannot be {why}")))?;
     let Value::Map(_) = what else {
         return Err(arguments.wants("of", "a list of facts: dicts such as {\"who\": \"n1\", \"at\": now()}"));
     };

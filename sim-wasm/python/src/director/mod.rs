@@ -15,7 +15,6 @@ mod judging;
 mod loads;
 mod machines;
 mod messages;
-mod moments;
 mod names;
 mod network;
 mod powers;
@@ -25,6 +24,7 @@ mod scenarios;
 mod script;
 mod sockets;
 mod state;
+mod triggers;
 mod watching;
 
 pub use cluster::{ProgramProvider, ProvidedProgram};

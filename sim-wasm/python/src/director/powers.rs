@@ -43,7 +43,7 @@ const POWERS: &[(&str, Act)] = &[
     ("c.call", |host, _, arguments| host.invoke(arguments)),
     ("sleep", |host, call, arguments| host.sleep(call, arguments)),
     ("now", |host, _, _| Ok(HostResponse::Value(in_ms(host.world.now())))),
-    ("moment", |host, call, arguments| host.moment(call, arguments)),
+    ("moment", |host, call, arguments| host.wait_for_trigger(call, arguments)),
     ("heal", |host, _, arguments| host.begin_heal(arguments)),
     ("view", |host, _, arguments| host.view(arguments)),
     // ---- who is there --------------------------------------------------------------------------

@@ -84,8 +84,8 @@ impl ScriptDirector {
 
     /// Whether it waits for a moment of the run, which may never come.
     #[must_use]
-    pub fn awaits_moment(&self) -> bool {
-        self.state.waits.values().any(|waits| matches!(waits, Waits::Moment { .. }))
+    pub fn is_waiting_for_trigger(&self) -> bool {
+        self.state.waits.values().any(|waits| matches!(waits, Waits::Trigger { .. }))
     }
 
     /// The line at which the scenario still waited when its run was ended, where that tells something.

@@ -39,9 +39,9 @@ pub(super) enum Waits {
     /// The end of a call's patience.
     Deadline { number: i64 },
     /// A moment of the run, and the token of its end.
-    Moment { call: u32, until: Option<u64> },
+    Trigger { call: u32, until: Option<u64> },
     /// The end of the patience for a moment.
-    MomentOver { moment: u64 },
+    TriggerTimeout { trigger_token: u64 },
     /// The end of the patience for something on a connection.
     Stream { call: u32 },
     /// The end of the time that a learner's storm has.

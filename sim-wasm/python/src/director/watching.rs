@@ -5,7 +5,7 @@ use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done};
 use crate::session::HostResponse;
 use checkers::{Check, Location, Record, grown};
-use engine::{Change, Field, Seen, Shown, World};
+use engine::{Change, Field, Shown, ViewSnapshot, World};
 use std::collections::BTreeSet;
 use trace::{Setting, Value};
 
@@ -101,15 +101,15 @@ fn add_words(value: &Value, words: &mut Vec<String>) {
 fn records(world: &World, reads: &Reads) -> Option<Vec<Record>> {
     let (mut shown, mut known) = (Shown::default(), BTreeSet::new());
     let mut left = VALUES_MAX;
-    let record = |seen: &Seen| {
-        shown.take(seen);
+    let record = |snapshot: &ViewSnapshot| {
+        shown.take(snapshot);
         // The first record has all fields, so that a complaint about a missing one can list them.
-        let is_first = known.insert(seen.process);
-        let what = match shown.of(seen.process) {
+        let is_first = known.insert(snapshot.process);
+        let what = match shown.of(snapshot.process) {
             None => Value::Null,
             Some(Value::Map(pairs)) => {
                 let read = pairs.iter().filter_map(|(name, value)| {
-                    let field = select_field(name, value, seen, reads, is_first)?;
+                    let field = select_field(name, value, snapshot, reads, is_first)?;
                     Some((name.clone(), field))
                 });
                 Value::Map(read.collect())
@@ -117,19 +117,25 @@ fn records(world: &World, reads: &Reads) -> Option<Vec<Record>> {
             Some(other) => other.clone(),
         };
         left = left.checked_sub(what.count())?;
-        let who = world.directory().name(seen.process).to_owned();
-        Some(Record { location: Location(seen.event.0), at: seen.at, who, what })
+        let who = world.directory().name(snapshot.process).to_owned();
+        Some(Record { location: Location(snapshot.event.0), at: snapshot.at, who, what })
     };
     world.views().map(record).collect()
 }
 
 /// A field for a record; `None` when the check has no use for it.
-fn select_field(name: &str, value: &Value, seen: &Seen, reads: &Reads, is_first: bool) -> Option<Value> {
+fn select_field(
+    name: &str,
+    value: &Value,
+    snapshot: &ViewSnapshot,
+    reads: &Reads,
+    is_first: bool,
+) -> Option<Value> {
     match value {
-        Value::List(items) if reads.log.as_deref() == Some(name) => Some(match change_of(name, seen) {
+        Value::List(items) if reads.log.as_deref() == Some(name) => Some(match change_of(name, snapshot) {
             Some(Field::Grown { kept, more }) => grown(*kept, more.clone()),
             Some(_) => grown(0, items.clone()),
-            None if matches!(seen.change, Change::Whole(_)) => grown(0, items.clone()),
+            None if matches!(snapshot.change, Change::Whole(_)) => grown(0, items.clone()),
             None => grown(items.len(), Vec::new()),
         }),
         _ => {
@@ -139,8 +145,8 @@ fn select_field(name: &str, value: &Value, seen: &Seen, reads: &Reads, is_first:
     }
 }
 
-fn change_of<'a>(name: &str, seen: &'a Seen) -> Option<&'a Field> {
-    let Change::Fields(fields) = &seen.change else { return None };
+fn change_of<'a>(name: &str, snapshot: &'a ViewSnapshot) -> Option<&'a Field> {
+    let Change::Fields(fields) = &snapshot.change else { return None };
     fields.iter().find(|(known, _)| known == name).map(|(_, field)| field)
 }
 

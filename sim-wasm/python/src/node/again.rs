@@ -88,8 +88,8 @@ impl Past<'_> {
     ) -> Result<(), MontyException> {
         core.start(self.program, ticks, again)?;
         for entry in self.journal.entries() {
-            (again.now, again.clock) = (entry.moment.now, entry.moment.clock);
-            again.uncertainty = entry.moment.uncertainty;
+            (again.now, again.clock) = (entry.clocks.now, entry.clocks.clock);
+            again.uncertainty = entry.clocks.uncertainty;
             again.effects.clear();
             core.handle(entry.input(), again)?;
         }

@@ -12,13 +12,13 @@ const ENTRIES_MAX: usize = 100_000;
 #[derive(Debug, Clone)]
 pub struct Journal {
     pub seed: u64,
-    pub birth: Moment,
+    pub birth: ClockReadings,
     entries: Vec<Entry>,
 }
 
 /// What the clocks of a process showed.
 #[derive(Debug, Clone, Copy)]
-pub struct Moment {
+pub struct ClockReadings {
     pub now: Time,
     pub clock: Time,
     pub uncertainty: Time,
@@ -28,7 +28,7 @@ pub struct Moment {
 #[derive(Debug, Clone)]
 pub struct Entry {
     input: Kept,
-    pub moment: Moment,
+    pub clocks: ClockReadings,
 }
 
 #[derive(Debug, Clone)]
@@ -48,7 +48,7 @@ struct Letter {
     payload: Arc<Payload>,
 }
 
-impl Moment {
+impl ClockReadings {
     pub const fn of(context: &Context<'_>) -> Self {
         Self { now: context.now, clock: context.clock, uncertainty: context.uncertainty }
     }
@@ -57,13 +57,13 @@ impl Moment {
 impl Journal {
     /// The journal of a life that begins.
     pub const fn begin(context: &Context<'_>) -> Self {
-        Self { seed: context.seed, birth: Moment::of(context), entries: Vec::new() }
+        Self { seed: context.seed, birth: ClockReadings::of(context), entries: Vec::new() }
     }
 
     /// Notes an input.
     pub fn note(&mut self, input: Input<'_>, context: &Context<'_>) {
         if let Some(input) = Kept::from(input).filter(|_| self.is_whole()) {
-            self.entries.push(Entry { input, moment: Moment::of(context) });
+            self.entries.push(Entry { input, clocks: ClockReadings::of(context) });
         }
     }
 

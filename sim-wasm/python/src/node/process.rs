@@ -175,11 +175,11 @@ impl ScriptProcess {
         let core = self.core.as_mut()?;
         core.state.view = None;
         let looked = inspect(core, context);
-        let seen = core.state.view.take();
+        let view = core.state.view.take();
         self.finish(looked, Watched::View, context);
         let effects = std::mem::take(context.effects);
         context.effects.extend(effects.into_iter().map(only_complain));
-        seen
+        view
     }
 
     fn explain(&self, failure: &Failed, context: &Context<'_>) -> Diagnostic {

@@ -247,11 +247,11 @@ impl Acts<'_> {
         (second, after): (&Act<'_>, i64),
     ) -> AnomalyExample {
         let (key, message) = (self.key(sent.key), self.message(sent.message));
-        let seen = if sent.offset.is_some() { "" } else { ", as a poll shows" };
+        let source = if sent.offset.is_some() { "" } else { ", as a poll shows" };
         let same_key = |other: &&Sent| other.key == sent.key;
         let earlier = first.sends.iter().rev().find(same_key).map_or(sent.message, |earlier| earlier.message);
         let reason = format!(
-            "{} stored message {} at offset {before} of key {key}. {} stored message {message} at offset {after}{seen}. A \
+            "{} stored message {} at offset {before} of key {key}. {} stored message {message} at offset {after}{source}. A \
              client's later message must get a higher offset.",
             self.describe(first),
             self.message(earlier),

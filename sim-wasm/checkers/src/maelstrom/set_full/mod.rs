@@ -1,15 +1,15 @@
 //! `broadcast` and `g_set`: what was added stays. For each element, when it was known, and which reads since had it:
 //! stable, lost, or never read, as Jepsen's `set-full` decides it.
 
+mod analysis;
 mod report;
-mod seen;
 
 use super::words::{items, response_location};
 use crate::check::{Check, Needs};
 use crate::history::{History, Operation};
 use crate::intern::Interner;
 use crate::verdict::{Finding, Malformed};
-use seen::Seen;
+use analysis::SetAnalysis;
 use trace::Value;
 
 /// The check of broadcasts.
@@ -111,8 +111,8 @@ struct Element<'a> {
 
 fn judge(history: &History, names: &'static Names) -> Result<Finding, Malformed> {
     let sets = Sets::read(history, names)?;
-    let seen = Seen::of(&sets);
-    Ok(report::finding(&sets, &seen))
+    let analysis = SetAnalysis::of(&sets);
+    Ok(report::finding(&sets, &analysis))
 }
 
 impl<'a> Sets<'a> {

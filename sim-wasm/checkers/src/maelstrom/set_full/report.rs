@@ -2,7 +2,7 @@
 
 use super::super::words::{int, list, response_location, several, sorted};
 use super::Sets;
-use super::seen::{ElementStatus, Outcome, Seen, Unexpected};
+use super::analysis::{ElementStatus, Outcome, SetAnalysis, Unexpected};
 use crate::history::Operation;
 use crate::verdict::{Finding, Location};
 use crate::words::{capital, on, times};
@@ -17,21 +17,21 @@ const QUANTILES: [(&str, usize); 5] = [("0", 0), ("0.5", 50), ("0.95", 95), ("0.
 /// Elements by number, with what became of each.
 type ElementStatuses<'a> = Vec<(u32, ElementStatus<'a>)>;
 
-pub(super) fn finding(sets: &Sets<'_>, seen: &Seen<'_>) -> Finding {
+pub(super) fn finding(sets: &Sets<'_>, analysis: &SetAnalysis<'_>) -> Finding {
     let of = |outcome| -> ElementStatuses<'_> {
-        seen.statuses.iter().filter(|(_, status)| status.outcome == outcome).copied().collect()
+        analysis.statuses.iter().filter(|(_, status)| status.outcome == outcome).copied().collect()
     };
     let (stable, lost, never_read) = (of(Outcome::Stable), of(Outcome::Lost), of(Outcome::NeverRead));
-    let finding = verdict(sets, seen, &stable, &lost);
+    let finding = verdict(sets, analysis, &stable, &lost);
     let mut stale: ElementStatuses<'_> =
         stable.iter().filter(|(_, status)| status.stable_latency() > 0).copied().collect();
     stale.sort_by_key(|(number, status)| (u64::MAX - status.stable_latency(), *number));
     let elements =
         |statuses: &ElementStatuses<'_>| list(&sets.sorted(statuses.iter().map(|(number, _)| *number)));
     let worst = stale.iter().take(WORST_MAX).map(|(number, status)| described(sets, *number, status));
-    let unexpected = sets.sorted(seen.unexpected.iter().map(|(number, ..)| *number));
+    let unexpected = sets.sorted(analysis.unexpected.iter().map(|(number, ..)| *number));
     finding
-        .with("attempt_count", int(seen.statuses.len()))
+        .with("attempt_count", int(analysis.statuses.len()))
         .with("stable_count", int(stable.len()))
         .with("lost_count", int(lost.len()))
         .with("lost", elements(&lost))
@@ -50,14 +50,15 @@ pub(super) fn finding(sets: &Sets<'_>, seen: &Seen<'_>) -> Finding {
 
 fn verdict(
     sets: &Sets<'_>,
-    seen: &Seen<'_>,
+    analysis: &SetAnalysis<'_>,
     stable: &ElementStatuses<'_>,
     lost: &ElementStatuses<'_>,
 ) -> Finding {
     let is_timed = sets.history.is_timed;
     let loss = lost.first().filter(|_| is_timed).map(|first| sets.lost(first, lost));
     let repeated = sets.repeated.first().map(|first| sets.repeats(first));
-    let unexpected = seen.unexpected.first().map(|first| sets.unexpected(first, seen.unexpected.len()));
+    let unexpected =
+        analysis.unexpected.first().map(|first| sets.unexpected(first, analysis.unexpected.len()));
     let failures: Vec<(String, Vec<Location>)> = [loss, repeated, unexpected].into_iter().flatten().collect();
     if !failures.is_empty() {
         let reason: Vec<&str> = failures.iter().map(|(reason, _)| reason.as_str()).collect();

@@ -29,7 +29,7 @@ fn judge(views: &Views<'_>) -> Finding {
     for (log, prefix) in views.logs.all() {
         let first = *known.entry((prefix.length, prefix.term)).or_insert(log);
         if let Some(other) = views.logs.get(first).filter(|_| first != log) {
-            let witness = locations([other.seen, prefix.seen]);
+            let witness = locations([other.first_record, prefix.first_record]);
             return Finding::fail(differ(views, (first, other), (log, prefix)), witness);
         }
     }
@@ -41,7 +41,9 @@ fn judge(views: &Views<'_>) -> Finding {
 
 fn differ(views: &Views<'_>, (first, one): (Log, &Prefix<'_>), (log, other): (Log, &Prefix<'_>)) -> String {
     let (index, term) = (views.index(one.length), one.term);
-    let at = |prefix: &Prefix<'_>| format!("the log of {} (at {})", prefix.seen.who, prefix.seen.at);
+    let at = |prefix: &Prefix<'_>| {
+        format!("the log of {} (at {})", prefix.first_record.who, prefix.first_record.at)
+    };
     let parted = views.logs.parting(first, log).filter(|parted| parted.length < one.length);
     let Some(parted) = parted else {
         return format!(

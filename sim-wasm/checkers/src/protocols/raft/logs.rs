@@ -28,7 +28,7 @@ pub(super) struct Prefix<'a> {
     /// The last one.
     pub entry: &'a Value,
     /// Where it was seen first.
-    pub seen: &'a Record,
+    pub first_record: &'a Record,
 }
 
 /// The tree.
@@ -42,13 +42,18 @@ pub(super) struct Logs<'a> {
 
 impl<'a> Logs<'a> {
     /// A log with one entry more.
-    pub(super) fn append(&mut self, before: Log, (term, entry): (i64, &'a Value), seen: &'a Record) -> Log {
+    pub(super) fn append(
+        &mut self,
+        before: Log,
+        (term, entry): (i64, &'a Value),
+        first_record: &'a Record,
+    ) -> Log {
         let number = self.entries.number(entry);
         let next = u32::try_from(self.prefixes.len() + 1).expect("a run has fewer entries than 2^32");
         let log = *self.longer.entry((before, number)).or_insert(Log(next));
         if log == Log(next) {
             let length = self.length(before) + 1;
-            self.prefixes.push(Prefix { before, length, term, entry, seen });
+            self.prefixes.push(Prefix { before, length, term, entry, first_record });
         }
         log
     }

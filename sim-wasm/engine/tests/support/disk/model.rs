@@ -274,13 +274,13 @@ impl DiskModel {
     }
 
     fn rot(&mut self, name: Name, at: usize, bits: u8) -> Result<(), DiskError> {
-        let only_seen = self.bug == Bug::RotIsOnlySeen;
+        let skips_durable = self.bug == Bug::BitFlipIsNotDurable;
         let file = self.found(name)?;
         let file = &mut self.files[file];
         if at >= file.content().len().max(file.durable().len()) {
             return Err(DiskError::NoByte { file: name.to_owned(), at });
         }
-        for change in file.changes.iter_mut().skip(if only_seen { file.durable } else { 0 }) {
+        for change in file.changes.iter_mut().skip(if skips_durable { file.durable } else { 0 }) {
             if let Change::Put(from, data) = change
                 && let Some(byte) = at.checked_sub(*from).and_then(|place| data.get_mut(place))
             {

@@ -5,7 +5,7 @@ use crate::node::arguments::{NodeArguments, NodePyError};
 use crate::node::outcomes::NodeHostResult;
 use crate::node::state::Purpose;
 use crate::session::HostResponse;
-use crate::values::{from_python, seen, words};
+use crate::values::{from_python, view_from_python, words};
 use engine::{Effect, Limits};
 use monty_types::{CallArgs, ExcType};
 use std::sync::Arc;
@@ -126,7 +126,7 @@ impl NodeHost<'_> {
 
     /// A message of a type for which the program has no step: refused, if it asks for an answer.
     pub(super) fn reject_unhandled(&mut self, args: &CallArgs) -> NodeHostResult {
-        let Some(message) = args.arg(0).and_then(|message| seen(message).ok()) else {
+        let Some(message) = args.arg(0).and_then(|message| view_from_python(message).ok()) else {
             return Ok(HostResponse::none());
         };
         let body = message.get("body").cloned().unwrap_or(Value::Null);

@@ -5,7 +5,7 @@ use crate::node::arguments::NodeArguments;
 use crate::node::outcomes::NodeHostResult;
 use crate::node::state::{Failed, Place};
 use crate::session::HostResponse;
-use crate::values::{self, from_python, seen, shown, words};
+use crate::values::{self, from_python, shown, view_from_python, words};
 use engine::Effect;
 use monty_types::{CallArgs, ExcType};
 use trace::{Diagnostic, Origin, Severity, Value, Variable};
@@ -89,7 +89,7 @@ impl NodeHost<'_> {
     }
 
     pub(super) fn view(&mut self, args: &CallArgs) -> NodeHostResult {
-        let value = args.arg(0).map(seen);
+        let value = args.arg(0).map(view_from_python);
         match value {
             Some(Ok(value)) => self.state.view = Some(value),
             Some(Err(why)) => return Err((ExcType::TypeError, format!("a view cannot hold {why}"))),

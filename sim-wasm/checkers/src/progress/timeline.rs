@@ -17,7 +17,7 @@ pub(crate) struct ClusterPredicate<'a> {
 
 /// The answer at one moment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Moment {
+pub(crate) struct Evaluation {
     pub at: Time,
     pub holds: bool,
     /// How many sights there have been by then.
@@ -29,11 +29,11 @@ pub(crate) struct Moment {
 ///
 /// # Errors
 /// When a value cannot be judged.
-pub(crate) fn moments(
+pub(crate) fn evaluate_timeline(
     sights: &[Sight],
     predicate: &ClusterPredicate,
     settings: &Settings,
-) -> Result<Vec<Moment>, Malformed> {
+) -> Result<Vec<Evaluation>, Malformed> {
     let sameness = Sameness::of(settings);
     let (mut live, mut after) = (Live::default(), 0);
     let mut found = Vec::new();
@@ -41,15 +41,15 @@ pub(crate) fn moments(
         group.iter().for_each(|sight| live.take(sight));
         after += group.len();
         let holds = predicate.holds(&live, sameness)?;
-        found.push(Moment { at: group[0].record.at, holds, after });
+        found.push(Evaluation { at: group[0].record.at, holds, after });
     }
     Ok(found)
 }
 
 /// From when on it has held to the end; `None` when it does not hold at the end.
-pub(crate) fn holds_since(moments: &[Moment]) -> Option<Time> {
-    let trailing = moments.iter().rev().take_while(|moment| moment.holds).last();
-    trailing.map(|moment| moment.at)
+pub(crate) fn holds_since(timeline: &[Evaluation]) -> Option<Time> {
+    let trailing = timeline.iter().rev().take_while(|evaluation| evaluation.holds).last();
+    trailing.map(|evaluation| evaluation.at)
 }
 
 impl ClusterPredicate<'_> {
@@ -78,17 +78,17 @@ impl ClusterPredicate<'_> {
     pub(crate) fn still_against(
         &self,
         sights: &[Sight],
-        moments: &[Moment],
+        timeline: &[Evaluation],
         settings: &Settings,
     ) -> (String, Vec<Location>) {
-        let Some(last) = moments.iter().rposition(|moment| !moment.holds) else {
-            let first = moments.first().map_or(Time::ZERO, |moment| moment.at);
+        let Some(last) = timeline.iter().rposition(|evaluation| !evaluation.holds) else {
+            let first = timeline.first().map_or(Time::ZERO, |evaluation| evaluation.at);
             return (format!("Before {first}, there was no record of a live node"), Vec::new());
         };
-        let (what, locations) = self.against(&sights[..moments[last].after], settings);
-        let when = moments.get(last + 1).map_or_else(
+        let (what, locations) = self.against(&sights[..timeline[last].after], settings);
+        let when = timeline.get(last + 1).map_or_else(
             || "At the end of the run".to_owned(),
-            |next| format!("From {} to {}", moments[last].at, next.at),
+            |next| format!("From {} to {}", timeline[last].at, next.at),
         );
         (format!("{when}, {what}"), locations)
     }

@@ -5,7 +5,7 @@ use super::faults::{disk_op, disk_ops};
 use super::host::{DirectorHost, Done};
 use super::state::Waits;
 use crate::session::HostResponse;
-use engine::{Moment, Then};
+use engine::{Then, Trigger};
 use trace::DiskOp;
 
 /// The kinds of moments, of which a call names one, each with what else may narrow it.
@@ -22,7 +22,7 @@ const KINDS: [(&str, &[&str]); 6] = [
 const NARROWED_BY: [&str; 6] = ["type", "src", "dest", "receivers", "node", "file"];
 
 impl DirectorHost<'_> {
-    pub(super) fn moment(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn wait_for_trigger(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
         let named: Vec<_> = KINDS.iter().filter(|(kind, _)| arguments.get(kind).is_some()).collect();
         let [(kind, narrowed)] = named.as_slice() else {
             return Err(arguments.value_error("name one of sent, delivered, disk, synced, started, said"));
@@ -32,20 +32,20 @@ impl DirectorHost<'_> {
         {
             return Err(arguments.value_error(format!("`{name}` says nothing about what is {kind}")));
         }
-        let moment = self.read_moment(arguments, kind)?;
+        let trigger = self.read_trigger(arguments, kind)?;
         let nth = arguments.count("nth", 1, u32::MAX)?.unwrap_or(1);
         let receivers = arguments.flag("receivers", false)?;
         let timeout = arguments.ms("timeout")?;
-        let token = self.state.token(Waits::Moment { call, until: None });
-        self.world.watch(moment, nth, receivers, false, Then::Wakeup(token));
+        let token = self.state.token(Waits::Trigger { call, until: None });
+        self.world.watch(trigger, nth, receivers, false, Then::Wakeup(token));
         if let Some(timeout) = timeout {
-            let over = self.wake_after(timeout, Waits::MomentOver { moment: token });
-            self.state.waits.insert(token, Waits::Moment { call, until: Some(over) });
+            let over = self.wake_after(timeout, Waits::TriggerTimeout { trigger_token: token });
+            self.state.waits.insert(token, Waits::Trigger { call, until: Some(over) });
         }
         Ok(HostResponse::Wait)
     }
 
-    fn read_moment(&self, arguments: &Arguments<'_>, kind: &str) -> Result<Moment, PyError> {
+    fn read_trigger(&self, arguments: &Arguments<'_>, kind: &str) -> Result<Trigger, PyError> {
         let process = self.maybe_named(arguments, "node")?;
         let file = arguments.maybe_text("file")?.map(str::to_owned);
         Ok(match kind {
@@ -54,21 +54,21 @@ impl DirectorHost<'_> {
                 let named = true_or_text(arguments, kind)?;
                 let kind_of = arguments.maybe_text("type")?.or(named).map(str::to_owned);
                 if kind == "sent" {
-                    Moment::Sent { from, to, kind: kind_of }
+                    Trigger::Sent { from, to, kind: kind_of }
                 } else {
-                    Moment::Delivered { from, to, kind: kind_of }
+                    Trigger::Delivered { from, to, kind: kind_of }
                 }
             }
-            "disk" => Moment::Disk { process, op: operation(arguments)?, file },
+            "disk" => Trigger::Disk { process, op: operation(arguments)?, file },
             "synced" => {
-                Moment::Synced { process, file: file.or(true_or_text(arguments, kind)?.map(str::to_owned)) }
+                Trigger::Synced { process, file: file.or(true_or_text(arguments, kind)?.map(str::to_owned)) }
             }
             "started" => {
                 let named =
                     true_or_text(arguments, kind)?.map(|_| self.named(arguments, kind)).transpose()?;
-                Moment::Started { process: process.or(named) }
+                Trigger::Started { process: process.or(named) }
             }
-            _ => Moment::Logged { process, text: arguments.text("said")?.to_owned() },
+            _ => Trigger::Logged { process, text: arguments.text("said")?.to_owned() },
         })
     }
 }

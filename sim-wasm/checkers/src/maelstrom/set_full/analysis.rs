@@ -7,7 +7,7 @@ use crate::verdict::Location;
 use trace::Time;
 
 /// What became of all elements, by their numbers.
-pub(super) struct Seen<'a> {
+pub(super) struct SetAnalysis<'a> {
     /// Of those that somebody tried to add: what became of each.
     pub statuses: Vec<(u32, ElementStatus<'a>)>,
     /// Those that were read and should not have been, each with its first such read and why.
@@ -49,21 +49,21 @@ pub(super) enum Outcome {
     NeverRead,
 }
 
-impl<'a> Seen<'a> {
+impl<'a> SetAnalysis<'a> {
     pub(super) fn of(sets: &Sets<'a>) -> Self {
         let mut by_return: Vec<u32> = (0_u32..).zip(&sets.reads).map(|(position, _)| position).collect();
         by_return
             .sort_by_key(|position| std::cmp::Reverse(response_location(sets.reads[*position as usize])));
-        let mut seen = Self { statuses: Vec::new(), unexpected: Vec::new() };
+        let mut analysis = Self { statuses: Vec::new(), unexpected: Vec::new() };
         for (number, element) in (0_u32..).zip(&sets.elements) {
             if let Some((read, why)) = element.unexpected(sets) {
-                seen.unexpected.push((number, read, why));
+                analysis.unexpected.push((number, read, why));
             }
             if element.added.is_some() || element.failed.is_some() {
-                seen.statuses.push((number, element.status(sets, &by_return)));
+                analysis.statuses.push((number, element.status(sets, &by_return)));
             }
         }
-        seen
+        analysis
     }
 }
 

@@ -4,7 +4,7 @@ use crate::support::play;
 
 #[test]
 fn every_kind_of_moment_comes_at_its_time() {
-    let moments = [
+    let cases = [
         ("sent='note', src='n1'", "c.send('n1', {'type': 'tell', 'to': ['n2']})", 0),
         (
             "sent=True, type='note', dest='n2', nth=3",
@@ -24,7 +24,7 @@ fn every_kind_of_moment_comes_at_its_time() {
         ("started='n2'", "fault.kill('n2'); fault.restart('n2')", 0),
         ("said='am up', node='n2'", "fault.kill('n2'); fault.restart('n2')", 0),
     ];
-    for (moment, act, after) in moments {
+    for (trigger, act, after) in cases {
         play(&format!(
             r#"
 cluster(nodes=3, latency=constant(10))
@@ -32,12 +32,12 @@ c = client()
 await sleep(5)
 start = now()
 async def wait():
-    return await moment({moment}, timeout=1000), now() - start
+    return await moment({trigger}, timeout=1000), now() - start
 async def act():
     {act}
 came, _ = await gather(wait(), act())
 works(came == (True, {after}), f"{{came}}")
-works(await moment({moment}, timeout=30) is False, "once")
+works(await moment({trigger}, timeout=30) is False, "once")
 "#
         ));
     }

@@ -11,7 +11,7 @@ use crate::verify::problem::{MistakeProblem, Problem, Unexplained};
 use std::fmt::Write as _;
 use std::path::Path;
 use trace::wire::ScenarioInfo;
-use tracks::{Mistake, SEEN_FILE, Sighting, Task, likely};
+use tracks::{Mistake, SIGNATURES_FILE, Sighting, Task, likely};
 
 /// How many seeds a press of Run on the page tries in every scenario.
 pub const SEEDS_A_RUN: u64 = 3;
@@ -29,31 +29,35 @@ pub fn sightings(subject: &Subject<'_>, mistake: &Mistake) -> Vec<Sighting> {
         judged.ok().filter(|report| !report.passed()).map(|report| Sighting::all(&report))
     };
     let first = |scenario| (1..=SEEDS_A_RUN).find_map(|seed| failed(scenario, seed));
-    let mut seen: Vec<Sighting> = subject.scenarios.iter().filter_map(first).flatten().collect();
+    let mut signatures: Vec<Sighting> = subject.scenarios.iter().filter_map(first).flatten().collect();
     let is_own = |sighting: &Sighting| sighting.check == mistake.fails;
-    if !seen.iter().any(is_own) {
+    if !signatures.iter().any(is_own) {
         let runs =
             (1..=MISTAKE_SEEDS_MIN).flat_map(|seed| subject.scenarios.iter().map(move |of| (of, seed)));
         let relevant_runs = runs.filter(|(scenario, _)| scenario.checks.contains(&mistake.fails));
         let mut failures = relevant_runs.filter_map(|(scenario, seed)| failed(scenario, seed));
-        seen.extend(failures.find(|failures| failures.iter().any(is_own)).unwrap_or_default());
+        signatures.extend(failures.find(|failures| failures.iter().any(is_own)).unwrap_or_default());
     }
-    seen
+    signatures
 }
 
 /// Why a learner who makes this mistake and presses Run once wouldn't see its explanation, if that is so.
 #[must_use]
 pub fn unexplained(task: &Task, mistake: &Mistake) -> Option<Problem> {
     // Without a record there is another problem to solve first.
-    let own = mistake.seen.iter().filter(|seen| seen.check == mistake.fails).min_by_key(|seen| seen.seed)?;
-    let shown = first_failures(&mistake.seen);
+    let own = mistake
+        .signatures
+        .iter()
+        .filter(|signature| signature.check == mistake.fails)
+        .min_by_key(|signature| signature.seed)?;
+    let shown = first_failures(&mistake.signatures);
     let explained = likely(task, &shown);
     if explained.iter().any(|other| other.slug == mistake.slug) {
         return None;
     }
     let (scenario, seed) = (own.scenario.clone(), own.seed);
     let before: Vec<&Sighting> = shown.iter().filter(|other| other.scenario == scenario).collect();
-    let because = if shown.iter().any(|seen| seen.check == mistake.fails) {
+    let because = if shown.iter().any(|signature| signature.check == mistake.fails) {
         Unexplained::LooksLike(explained.into_iter().map(|other| other.slug.clone()).collect())
     } else if let Some(first) = before.first() {
         let checks = before.iter().map(|other| other.check.clone()).collect();
@@ -65,21 +69,21 @@ pub fn unexplained(task: &Task, mistake: &Mistake) -> Option<Problem> {
 }
 
 /// What one press of Run shows: a scenario ends at the first seed that fails.
-fn first_failures(seen: &[Sighting]) -> Vec<Sighting> {
+fn first_failures(signatures: &[Sighting]) -> Vec<Sighting> {
     let is_first = |one: &&Sighting| {
         one.seed <= SEEDS_A_RUN
-            && !seen.iter().any(|other| other.scenario == one.scenario && other.seed < one.seed)
+            && !signatures.iter().any(|other| other.scenario == one.scenario && other.seed < one.seed)
     };
-    seen.iter().filter(is_first).cloned().collect()
+    signatures.iter().filter(is_first).cloned().collect()
 }
 
 /// Writes how a task's mistakes fail beside them.
 ///
 /// # Errors
 /// When the file cannot be written.
-pub fn write(root: &Path, task: &Task, seen: &[(String, Vec<Sighting>)]) -> Result<(), String> {
+pub fn write(root: &Path, task: &Task, by_mistake: &[(String, Vec<Sighting>)]) -> Result<(), String> {
     let mut text = HEAD.to_owned();
-    for (slug, sightings) in seen {
+    for (slug, sightings) in by_mistake {
         // Writing to a String cannot fail.
         let _ = write!(text, "\n{slug} = [\n");
         for sighting in sightings {
@@ -87,5 +91,5 @@ pub fn write(root: &Path, task: &Task, seen: &[(String, Vec<Sighting>)]) -> Resu
         }
         text.push_str("]\n");
     }
-    files::write(&root.join(&task.id).join("mistakes").join(SEEN_FILE), text)
+    files::write(&root.join(&task.id).join("mistakes").join(SIGNATURES_FILE), text)
 }
