@@ -71,7 +71,7 @@ fn SeedField(props: &PartProps) -> Html {
         Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Seed(random_seed().to_string())))
     };
     let last = state.runs.order.as_ref().map(|order| order.seed);
-    let again = last.filter(|seed| Some(*seed) != state.seed());
+    let restorable = last.filter(|seed| Some(*seed) != state.seed());
     let back = Callback::from(move |_: MouseEvent| {
         if let Some(seed) = last {
             dispatch.dispatch(Action::Seed(seed.to_string()));
@@ -85,8 +85,8 @@ fn SeedField(props: &PartProps) -> Html {
                 value={state.seed_text.clone()} oninput={typed} onkeydown={entered} />
             <button type="button" class="button is-quiet is-square" data-test="new-seed" aria-label={say::NEW_SEED}
                 title={say::NEW_SEED} onclick={drawn}><Icon sign={Sign::Die} /></button>
-            <button type="button" class="button is-quiet is-square" data-test="same-seed" aria-label={say::AGAIN}
-                title={say::AGAIN} disabled={again.is_none()} onclick={back}><Icon sign={Sign::Again} /></button>
+            <button type="button" class="button is-quiet is-square" data-test="same-seed" aria-label={say::LAST_SEED}
+                title={say::LAST_SEED} disabled={restorable.is_none()} onclick={back}><Icon sign={Sign::Repeat} /></button>
             if is_invalid {
                 <span id="seed-wrong" class="seed-wrong" role="alert">{ say::SEED_INVALID }</span>
             }

@@ -79,7 +79,7 @@ pub mod run {
     pub const SEED_TITLE: &str =
         "The seed decides everything that is random in a run. The same seed always gives the same run.";
     pub const NEW_SEED: &str = "Choose a random seed";
-    pub const AGAIN: &str = "Use the seed of the last run again";
+    pub const LAST_SEED: &str = "Use the seed of the last run again";
     pub const SEED_INVALID: &str = "The seed must be a whole number from 0 to 18446744073709551615.";
     pub const IDLE: &str = "Not run yet";
     pub const LOADING: &str = "Loading the simulator…";

@@ -141,7 +141,7 @@ impl Core {
     }
 
     /// Forgets that the worker's code could not be had.
-    pub fn load_again(&mut self) {
+    pub fn retry_load(&mut self) {
         self.code = Code::Loading;
     }
 

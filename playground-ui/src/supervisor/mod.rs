@@ -68,7 +68,7 @@ impl Supervisor {
     pub fn warm_up(&self) {
         let mut shared = self.shared.borrow_mut();
         if shared.core.is_unusable() {
-            shared.core.load_again();
+            shared.core.retry_load();
         } else if shared.loading || shared.code.is_some() {
             return;
         }

@@ -151,8 +151,8 @@ impl World {
         let should_retransmit = self.streams.retransmits(&piece.segment);
         if should_retransmit && piece.tries < RETRIES_MAX {
             let wait = Time(RETRY_AFTER.0 << piece.tries);
-            let again = Piece { tries: piece.tries + 1, ..piece };
-            self.queue.push(self.now + wait, Planned::Piece(Box::new(again)));
+            let next_attempt = Piece { tries: piece.tries + 1, ..piece };
+            self.queue.push(self.now + wait, Planned::Piece(Box::new(next_attempt)));
             return;
         }
         if should_retransmit {

@@ -205,7 +205,7 @@ fn unknown_return(trace: &Trace) -> Option<Trace> {
 }
 
 fn return_twice(trace: &Trace) -> Option<Trace> {
-    again(trace, find(trace, |kind| matches!(kind, EventKind::Return { .. }))?)
+    duplicated(trace, find(trace, |kind| matches!(kind, EventKind::Return { .. }))?)
 }
 
 fn before_sending(trace: &Trace) -> Option<Trace> {
@@ -251,10 +251,10 @@ fn to_unstarted(trace: &Trace) -> Option<Trace> {
 }
 
 fn deliver_twice(trace: &Trace) -> Option<Trace> {
-    again(trace, delivery(trace)?.0)
+    duplicated(trace, delivery(trace)?.0)
 }
 
-fn again(trace: &Trace, at: usize) -> Option<Trace> {
+fn duplicated(trace: &Trace, at: usize) -> Option<Trace> {
     let event = trace.events.get(at)?;
     Some(inserted(trace, at + 1, event.cause.map(trace::EventId::index), event.kind.clone()))
 }
@@ -340,11 +340,11 @@ fn stale_timer(trace: &Trace) -> Option<Trace> {
 }
 
 fn start_twice(trace: &Trace) -> Option<Trace> {
-    again(trace, start_of(trace, ProcessId(0))?)
+    duplicated(trace, start_of(trace, ProcessId(0))?)
 }
 
 fn end_twice(trace: &Trace) -> Option<Trace> {
-    again(trace, find(trace, |kind| matches!(kind, EventKind::FaultEnd { .. }))?)
+    duplicated(trace, find(trace, |kind| matches!(kind, EventKind::FaultEnd { .. }))?)
 }
 
 fn kill_unexplained(trace: &Trace) -> Option<Trace> {

@@ -20,7 +20,7 @@ fn record(seed: u64, choices: &[Choice]) -> RecordedChoices {
     RecordedChoices { seed: other(seed), choices: choices.to_vec() }
 }
 
-fn replayed(plan: &Plan, chooser: impl Chooser + Clone + 'static) -> Played {
+fn replay(plan: &Plan, chooser: impl Chooser + Clone + 'static) -> Played {
     play_with(plan, chooser)
 }
 
@@ -36,10 +36,18 @@ fn a_storm_that_was_written_down_makes_the_same_bytes() {
         let from_text: RecordedChoices = serde_json::from_str(&text).expect("it was written just now");
         let from_bytes: RecordedChoices = postcard::from_bytes(&bytes).expect("as above");
         assert_eq!((&from_text, &from_bytes), (&recorded, &recorded), "seed {seed}");
-        let again = replayed(&plan, from_text.chooser());
-        assert_eq!((again.digest, &again.choices), (played.digest, &played.choices), "seed {seed}: as text");
-        let again = replayed(&plan, from_bytes.chooser());
-        assert_eq!((again.digest, &again.choices), (played.digest, &played.choices), "seed {seed}: as bytes");
+        let replayed = replay(&plan, from_text.chooser());
+        assert_eq!(
+            (replayed.digest, &replayed.choices),
+            (played.digest, &played.choices),
+            "seed {seed}: as text"
+        );
+        let replayed = replay(&plan, from_bytes.chooser());
+        assert_eq!(
+            (replayed.digest, &replayed.choices),
+            (played.digest, &played.choices),
+            "seed {seed}: as bytes"
+        );
         made += played.choices.len();
     }
     assert!(made > RUNS as usize * 20, "{made} choices in {RUNS} runs");
@@ -62,9 +70,9 @@ fn noticed(damage: impl Fn(&mut Vec<Choice>, usize, Random) -> bool) -> (u32, u3
         if !damage(&mut choices, at, fallback) {
             continue;
         }
-        let again = replayed(&plan, Replay::new(&choices, fallback));
+        let replayed = replay(&plan, Replay::new(&choices, fallback));
         tried += 1;
-        noticed += u32::from(again.digest != played.digest);
+        noticed += u32::from(replayed.digest != played.digest);
     }
     (noticed, tried)
 }

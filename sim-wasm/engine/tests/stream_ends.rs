@@ -341,8 +341,8 @@ fn unheard_reset(writes: bool) -> (Streams, Socket) {
         streams.write(anna, b"x").unwrap();
         let unheard = only(&mut streams);
         streams.arrive(unheard, LISTENING);
-        let again = only(&mut streams);
-        streams.give_up(&again);
+        let second_reset = only(&mut streams);
+        streams.give_up(&second_reset);
     }
     streams.give_up(&reset);
     (streams, anna)

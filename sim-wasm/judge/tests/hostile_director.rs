@@ -331,10 +331,10 @@ fn scenarios_without_end_are_stopped() {
 #[test]
 fn a_top_level_without_end_is_stopped_before_anything_runs() {
     let endless = TaskSpec { scenarios: "while True:\n    pass\n".to_owned(), ..spec("pass") };
-    let again = endless.clone();
+    let copy = endless.clone();
     let errors = patiently("listing", move || judge::list(&endless)).expect_err("it does not come to an end");
     assert!(errors[0].message.contains("does not come to an end"), "{errors:?}");
-    let report = run(again, "a top level without end");
+    let report = run(copy, "a top level without end");
     assert!(fatal(&report).contains("does not come to an end"), "{}", fatal(&report));
 }
 

@@ -68,8 +68,8 @@ fn the_choices_alone_give_the_same_run() {
         assert!(recorded.recording.choices.len() > 100);
         // Another seed behind the list would be seen wherever the list said nothing.
         recorded.recording.seed += 1_000;
-        let again = judge::replay(&spec(), PLAYER, &recorded).expect("it loads");
-        assert_eq!(again.digest, straight.digest, "seed {seed}");
+        let replayed = judge::replay(&spec(), PLAYER, &recorded).expect("it loads");
+        assert_eq!(replayed.digest, straight.digest, "seed {seed}");
     }
 }
 

@@ -95,8 +95,8 @@ impl Shop {
             Some(Value::List(charges)) => self.charges = Some(charges.clone()),
             _ => {
                 let number = body.get("in_reply_to").and_then(Value::as_int).unwrap();
-                let again = self.responses.insert(number, (body.clone(), self.ms));
-                assert_eq!(again, None, "purchase {number} was answered twice");
+                let previous = self.responses.insert(number, (body.clone(), self.ms));
+                assert_eq!(previous, None, "purchase {number} was answered twice");
             }
         }
     }

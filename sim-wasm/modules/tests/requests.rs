@@ -89,8 +89,8 @@ fn a_cas_may_create_its_key_and_lww_kv_does_not_know_how() {
         // The creator has seen the state that it made.
         check(name, &[(create, made.clone()), (read, json(r#"{"type": "read_ok", "value": 7}"#))]);
         // A key that exists is compared all the same.
-        let again = replies(name, 0, &[request(0, create), request(0, create)]);
-        assert_eq!(code(&again[1]), Some(22), "{name}: {}", again[1]);
+        let repeated = replies(name, 0, &[request(0, create), request(0, create)]);
+        assert_eq!(code(&repeated[1]), Some(22), "{name}: {}", repeated[1]);
     }
     let refused = "key \"x\" does not exist on the replica that was asked; create_if_not_exists is not known \
                    here, so write it first";

@@ -117,8 +117,10 @@ fn a_storm_comes_back_and_meets_another_program() {
             recorded_run: recording.to_owned(),
         })
     };
-    let again = replay(GOOD, text);
-    let [Response::Report(second), Response::Judged { passed }] = &again[..] else { panic!("{again:?}") };
+    let replayed = replay(GOOD, text);
+    let [Response::Report(second), Response::Judged { passed }] = &replayed[..] else {
+        panic!("{replayed:?}")
+    };
     assert_eq!((first.digest, first.passed()), (second.digest, *passed));
     assert!(summarize(&replay("x = 1", text))[0].starts_with("coin 5: fail"));
     assert_eq!(summarize(&replay(GOOD, "{}")), ["unloadable"]);

@@ -133,7 +133,7 @@ enum Task {
     /// A client has waited long enough.
     Timeout(usize),
     /// A client asks again.
-    Again(usize),
+    Retry(usize),
     /// No more operations begin.
     Limit,
     /// The cluster had its time to recover.

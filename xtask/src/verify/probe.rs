@@ -231,8 +231,8 @@ impl Probe<'_> {
         self.finding.facts = Some(Facts::of(&report));
         self.solution_report(&report);
         if seed == 1 {
-            let again = self.run("solution.py", solution, scenario, seed);
-            if again.map(|again| again.digest) != Ok(report.digest) {
+            let second_run = self.run("solution.py", solution, scenario, seed);
+            if second_run.map(|second_run| second_run.digest) != Ok(report.digest) {
                 self.complain(Problem::Diverges { scenario: scenario.to_owned(), seed });
             }
         }

@@ -148,7 +148,7 @@ impl<'a> Counted<'a> {
         Finding::fail(format!("At {at}, {who} applied id {id_is}, but {later}."), locations)
     }
 
-    fn again(&self, (id, record, before): &(u32, &Record, &Record)) -> Finding {
+    fn repeated_failure(&self, (id, record, before): &(u32, &Record, &Record)) -> Finding {
         let (id, first, second) = (self.id(*id), before.at, record.at);
         let reason = if record.who == before.who {
             format!("{} applied id {id} at {first} and again at {second} (expected once).", record.who)
@@ -196,7 +196,7 @@ fn judge(
     let finding = if let Some(unsent) = counted.unsent.first() {
         counted.too_early(unsent)
     } else if let Some(repeated) = counted.repeated.first().filter(|_| most) {
-        counted.again(repeated)
+        counted.repeated_failure(repeated)
     } else {
         let first = lost.first().filter(|_| least);
         first.and_then(|first| counted.never(&lost, *first)).unwrap_or_else(Finding::pass)

@@ -66,12 +66,12 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     Ok(finding.with("nodes", Value::Int(nodes)).with("delivered", Value::Int(count)))
 }
 
-fn delivered_twice((first, again, id): (&Record, &Record, &Value)) -> Finding {
+fn delivered_twice((first, second, id): (&Record, &Record, &Value)) -> Finding {
     let reason = format!(
         "{} delivered message {id} at {} and again at {} (expected once).",
-        again.who, first.at, again.at
+        second.who, first.at, second.at
     );
-    Finding::fail(reason, vec![first.location, again.location])
+    Finding::fail(reason, vec![first.location, second.location])
 }
 
 struct Order<'a> {

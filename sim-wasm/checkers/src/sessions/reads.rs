@@ -123,7 +123,7 @@ impl<'a> Sources<'a> {
             return Err(Why::OfItsOwnFuture { writer });
         }
         let mut later = self.all[writer].iter().skip(written.step + 1).filter_map(|step| match step {
-            RegisterStep::Write { key: again, value } if *again == key => Some(*value),
+            RegisterStep::Write { key: written_key, value } if *written_key == key => Some(*value),
             _ => None,
         });
         match later.next_back() {

@@ -6,7 +6,7 @@ use trace::{
     ConnectionId, DiskOp, EventId, EventKind, FaultKind, ProcessId, ProcessKind, StreamEvent, Trace,
 };
 
-fn again(trace: &Trace, at: usize) -> Trace {
+fn duplicated(trace: &Trace, at: usize) -> Trace {
     let event = &trace.events[at];
     inserted(trace, at + 1, event.cause.map(EventId::index), event.kind.clone())
 }
@@ -19,7 +19,7 @@ fn start_of(trace: &Trace, who: ProcessId) -> Option<usize> {
     find(trace, |kind| matches!(kind, EventKind::Start { process, .. } if *process == who))
 }
 
-fn begins_again(trace: &Trace, who: ProcessId) -> bool {
+fn has_restarted(trace: &Trace, who: ProcessId) -> bool {
     find(trace, |kind| matches!(kind, EventKind::Start { process, incarnation } if *process == who && *incarnation > 1))
         .is_some()
 }
@@ -82,7 +82,7 @@ pub fn interleaved(trace: &Trace) -> Option<Trace> {
                 trace.events[cause].kind,
                 EventKind::Deliver { .. } | EventKind::Timer { .. } | EventKind::Stream { .. }
             );
-            (cause != start && at_once && !begins_again(trace, process)).then_some(start)
+            (cause != start && at_once && !has_restarted(trace, process)).then_some(start)
         }
         _ => None,
     };
@@ -99,7 +99,7 @@ fn synced(trace: &Trace) -> Option<usize> {
 
 pub fn synced_twice(trace: &Trace) -> Option<Trace> {
     let under_way = trace.events.iter().filter(|event| is_sync(&event.kind)).count();
-    synced(trace).filter(|_| under_way == 1).map(|at| again(trace, at))
+    synced(trace).filter(|_| under_way == 1).map(|at| duplicated(trace, at))
 }
 
 fn is_sync(kind: &EventKind) -> bool {
@@ -113,10 +113,11 @@ pub fn synced_unasked(trace: &Trace) -> Option<Trace> {
 }
 
 pub fn synced_later(trace: &Trace) -> Option<Trace> {
-    let again = find(trace, |kind| matches!(kind, EventKind::Start { incarnation, .. } if *incarnation > 1))?;
-    let EventKind::Start { process, .. } = trace.events[again].kind else { return None };
+    let restart =
+        find(trace, |kind| matches!(kind, EventKind::Start { incarnation, .. } if *incarnation > 1))?;
+    let EventKind::Start { process, .. } = trace.events[restart].kind else { return None };
     let ended = EventKind::Synced { process, file: "log".to_owned(), ok: true };
-    Some(inserted(trace, again + 1, start_of(trace, process), ended))
+    Some(inserted(trace, restart + 1, start_of(trace, process), ended))
 }
 
 // ---- connections ---------------------------------------------------------------------------------
@@ -148,12 +149,12 @@ pub fn accepted_dead(trace: &Trace) -> Option<Trace> {
     let (at, connection) = talk(trace, |what| matches!(what, StreamEvent::Refuse))?;
     let [_, to] = ends(trace, connection)?;
     let killed = find(trace, |kind| matches!(kind, EventKind::Kill { process } if *process == to))?;
-    let dead = killed < at && !begins_again(trace, to);
+    let dead = killed < at && !has_restarted(trace, to);
     dead.then(|| replaced(trace, at, EventKind::Stream { connection, what: StreamEvent::Accept }))
 }
 
 pub fn accepted_twice(trace: &Trace) -> Option<Trace> {
-    talk(trace, |what| matches!(what, StreamEvent::Accept)).map(|(at, _)| again(trace, at))
+    talk(trace, |what| matches!(what, StreamEvent::Accept)).map(|(at, _)| duplicated(trace, at))
 }
 
 fn bytes(trace: &Trace) -> Option<(usize, ConnectionId)> {
@@ -217,7 +218,7 @@ pub fn by_gone(trace: &Trace) -> Option<Trace> {
 }
 
 pub fn leave_twice(trace: &Trace) -> Option<Trace> {
-    leave(trace).map(|(at, _)| again(trace, at))
+    leave(trace).map(|(at, _)| duplicated(trace, at))
 }
 
 pub fn gone_begins(trace: &Trace) -> Option<Trace> {

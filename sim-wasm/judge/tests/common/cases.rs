@@ -166,12 +166,12 @@ pub fn arm() {
 pub fn try_each(cases: &[Case]) {
     arm();
     let _shared = MACHINE.read().unwrap_or_else(PoisonError::into_inner);
-    let again = |case: &Case| {
+    let check_twice = |case: &Case| {
         if let Some(digest) = try_case(case) {
             assert_eq!(Some(digest), try_case(case), "{}: another run", case.name);
         }
     };
-    try_all(cases, again);
+    try_all(cases, check_twice);
     a_good_program_passes();
 }
 

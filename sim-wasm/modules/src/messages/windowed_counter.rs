@@ -40,7 +40,7 @@ pub const MODULE: Module = Module {
     make: |_| Box::new(Runs(Counter::default())),
 };
 
-const JOURNAL: &str = "journal";
+const JOURNAL_FILE: &str = "journal";
 /// The life and the mark, which are kept of each client beside its answers.
 const OTHERS: i64 = 2;
 
@@ -132,8 +132,8 @@ struct Counter {
 impl Counter {
     /// Does what was written down: what the disk has after a crash is safe.
     fn recover(&mut self, context: &mut NodeContext<'_, '_>) -> Result<(), DiskError> {
-        context.cut_torn_line(JOURNAL)?;
-        for line in context.read_lines(JOURNAL)? {
+        context.cut_torn_line(JOURNAL_FILE)?;
+        for line in context.read_lines(JOURNAL_FILE)? {
             // Noise that a crash has left is no request.
             let Some(add) = Value::from_json(&line).ok().as_ref().and_then(Add::read) else { continue };
             if let Copy::New = self.windows.entry(add.client.clone()).or_default().hear(&add) {
@@ -160,13 +160,13 @@ impl Counter {
             Copy::Over => return,
             Copy::Run(total) => total,
             // Where there is no room for the line, nothing is done; who asks again may have more luck.
-            Copy::New if context.append_line(JOURNAL, &add.to_line()).is_err() => return,
+            Copy::New if context.append_line(JOURNAL_FILE, &add.to_line()).is_err() => return,
             Copy::New => self.run(&add),
         };
         // The line of an earlier copy may not be safe yet either.
         self.syncs += 1;
         self.waiting.insert(self.syncs, (ReplyTo::of(message), total));
-        context.sync(JOURNAL, self.syncs);
+        context.sync(JOURNAL_FILE, self.syncs);
     }
 
     fn read(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {

@@ -143,12 +143,12 @@ impl Core {
                 }
             }
             Some(Purpose::GiveUp { mailbox, call }) => self.give_up(mailbox, call),
-            Some(Purpose::Callback { again }) => {
-                let kind = if again.is_some() { "timer" } else { "after" };
+            Some(Purpose::Callback { period }) => {
+                let kind = if period.is_some() { "timer" } else { "after" };
                 let key = Value::Int(i64::try_from(token).unwrap_or_default());
                 self.plan(Job { kind, key, argument: Value::Null }, context);
-                if let Some(after) = again {
-                    self.state.timers.insert(token, Purpose::Callback { again });
+                if let Some(after) = period {
+                    self.state.timers.insert(token, Purpose::Callback { period });
                     context.effects.push(Effect::SetTimer { token, after });
                 }
             }

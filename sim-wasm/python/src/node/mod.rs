@@ -1,12 +1,12 @@
 //! A node's program: a [`Script`] as an engine process.
 
-mod again;
 mod arguments;
 mod core;
 mod host;
-mod journal;
+mod input_log;
 mod outcomes;
 mod process;
+mod replay;
 mod rules;
 mod state;
 

@@ -25,7 +25,7 @@ pub struct Outcomes {
     /// Whether there were more than are kept.
     overflows: bool,
     /// Whether they are given again.
-    again: bool,
+    is_replaying: bool,
 }
 
 impl Outcomes {
@@ -42,13 +42,13 @@ impl Outcomes {
 
     /// What came of the next thing; `None` in a life that is lived for the first time. Where a life that
     /// is lived again comes further than the first, it ends.
-    pub fn again(&mut self) -> Option<(NodeHostResult, usize)> {
-        self.again.then(|| self.kept.pop_front().unwrap_or((Ok(HostResponse::Stop), 0)))
+    pub fn next_replayed(&mut self) -> Option<(NodeHostResult, usize)> {
+        self.is_replaying.then(|| self.kept.pop_front().unwrap_or((Ok(HostResponse::Stop), 0)))
     }
 
     /// The same for a life that is lived again; `None` when not all are there.
     pub fn for_another_time(&self) -> Option<Self> {
-        (!self.overflows).then(|| Self { again: true, ..self.clone() })
+        (!self.overflows).then(|| Self { is_replaying: true, ..self.clone() })
     }
 }
 
@@ -79,13 +79,13 @@ mod tests {
     #[test]
     fn outcomes_come_again_in_their_order_and_then_the_life_ends() {
         let mut outcomes = Outcomes::default();
-        assert!(outcomes.again().is_none(), "a first life has none");
+        assert!(outcomes.next_replayed().is_none(), "a first life has none");
         outcomes.keep(&text(1), 1);
         outcomes.keep(&Err((monty_types::ExcType::OSError, "full".to_owned())), 0);
-        let mut again = outcomes.for_another_time().unwrap();
-        assert!(matches!(again.again(), Some((Ok(HostResponse::Value(_)), 1))));
-        assert!(matches!(again.again(), Some((Err(_), 0))));
-        assert!(matches!(again.again(), Some((Ok(HostResponse::Stop), 0))));
+        let mut replay = outcomes.for_another_time().unwrap();
+        assert!(matches!(replay.next_replayed(), Some((Ok(HostResponse::Value(_)), 1))));
+        assert!(matches!(replay.next_replayed(), Some((Err(_), 0))));
+        assert!(matches!(replay.next_replayed(), Some((Ok(HostResponse::Stop), 0))));
     }
 
     #[test]

@@ -5,9 +5,9 @@
 //! time without catching it. That costs nothing while nothing goes wrong.
 
 use super::Rules;
-use super::again::{Past, Watched};
 use super::core::Core;
-use super::journal::Journal;
+use super::input_log::InputLog;
+use super::replay::{Past, Watched};
 use super::state::Failed;
 use crate::explain;
 use crate::program::Program;
@@ -56,7 +56,7 @@ pub struct ScriptProcess {
     rules: Rules,
     known: Known,
     core: Option<Core>,
-    journal: Option<Journal>,
+    input_log: Option<InputLog>,
     reads_text: bool,
     accepts: bool,
     /// Calls of `crypto` in the lives before this one, by name.
@@ -66,7 +66,7 @@ pub struct ScriptProcess {
 impl ScriptProcess {
     const fn new(program: Arc<Program>, rules: Rules, known: Known) -> Self {
         let calls = BTreeMap::new();
-        Self { program, rules, known, core: None, journal: None, reads_text: false, accepts: false, calls }
+        Self { program, rules, known, core: None, input_log: None, reads_text: false, accepts: false, calls }
     }
 
     /// How often each function of `crypto` was called, in all lives together.
@@ -80,7 +80,7 @@ impl ScriptProcess {
     }
 
     fn begin(&mut self, context: &mut Context<'_>) {
-        self.journal = Some(Journal::begin(context));
+        self.input_log = Some(InputLog::begin(context));
         let core = Core::new(context, &self.rules, None);
         let started = self.core.insert(core).start(&self.program, false, context);
         self.finish(started, Watched::Nothing, context);
@@ -158,9 +158,9 @@ impl ScriptProcess {
             return Effect::Crash(Box::new(diagnostic));
         };
         (diagnostic.message, diagnostic.advice) = (message, Some(advice));
-        if let Some(journal) = self.journal.as_ref().filter(|_| diagnostic.frames.is_empty()) {
+        if let Some(input_log) = self.input_log.as_ref().filter(|_| diagnostic.frames.is_empty()) {
             let outcomes = (&outcomes.0, &outcomes.1);
-            let past = Past { program: &self.program, rules: &self.rules, journal, outcomes };
+            let past = Past { program: &self.program, rules: &self.rules, input_log, outcomes };
             self.add_loop(&mut diagnostic, &past, watched, context);
         }
         Effect::Abort(Box::new(diagnostic))
@@ -187,20 +187,24 @@ impl ScriptProcess {
         if let Some(diagnostic) = known.get(&failure.exception) {
             return diagnostic.clone();
         }
-        let lived = if known.len() < REPLAYS_MAX { self.live_again(failure, context) } else { None };
+        let lived = if known.len() < REPLAYS_MAX { self.replay_failure(failure, context) } else { None };
         let diagnostic = lived.unwrap_or_else(|| plain(failure));
         known.insert(failure.exception.clone(), diagnostic.clone());
         diagnostic
     }
 
     /// Lives this life again until the failing job raises, and explains what it raised.
-    fn live_again(&self, failure: &Failed, context: &Context<'_>) -> Option<Diagnostic> {
+    fn replay_failure(&self, failure: &Failed, context: &Context<'_>) -> Option<Diagnostic> {
         let watched = if failure.job == 0 { Watched::View } else { Watched::Job(failure.job) };
         let state = &self.core.as_ref()?.state;
         let outcomes = (&state.outcomes, &state.looked);
-        let past =
-            Past { program: &self.program, rules: &self.rules, journal: self.journal.as_ref()?, outcomes };
-        let (core, lived) = past.again(false, watched, context)?;
+        let past = Past {
+            program: &self.program,
+            rules: &self.rules,
+            input_log: self.input_log.as_ref()?,
+            outcomes,
+        };
+        let (core, lived) = past.replay(false, watched, context)?;
         let exception = lived.err()?;
         // The interpreter calls some by their module's name too: `json.JSONDecodeError`.
         let kind = exception.exc_type().to_string();
@@ -217,7 +221,7 @@ impl ScriptProcess {
         watched: Watched,
         context: &Context<'_>,
     ) {
-        let Some((core, Err(exception))) = past.again(true, watched, context) else { return };
+        let Some((core, Err(exception))) = past.replay(true, watched, context) else { return };
         let lines = self.diagnostic(&exception, &core.files, Severity::Fatal).frames;
         diagnostic.frames = lines;
         if let Some(place) = core.state.ticked_at.filter(|_| diagnostic.frames.is_empty()) {
@@ -292,8 +296,8 @@ impl Process for ScriptProcess {
         if matches!(input, Input::Start) {
             return self.begin(context);
         }
-        if let Some(journal) = &mut self.journal {
-            journal.note(input, context);
+        if let Some(input_log) = &mut self.input_log {
+            input_log.note(input, context);
         }
         let Some(core) = &mut self.core else { return };
         let handled = core.handle(input, context);
@@ -302,7 +306,7 @@ impl Process for ScriptProcess {
 
     fn forget(&mut self) {
         self.take_runtime();
-        self.journal = None;
+        self.input_log = None;
     }
 
     fn fork(&self) -> Option<Box<dyn Process>> {
@@ -315,7 +319,7 @@ impl Process for ScriptProcess {
             rules: self.rules.clone(),
             known: Arc::clone(&self.known),
             core,
-            journal: self.journal.clone(),
+            input_log: self.input_log.clone(),
             reads_text: self.reads_text,
             accepts: self.accepts,
             calls: self.calls.clone(),

@@ -19,7 +19,7 @@ pub enum Purpose {
     /// A mailbox's `take` has waited long enough.
     GiveUp { mailbox: u32, call: u32 },
     /// An `every` or `after` is due.
-    Callback { again: Option<Time> },
+    Callback { period: Option<Time> },
 }
 
 /// What somebody waits for at a connection.

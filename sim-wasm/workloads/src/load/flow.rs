@@ -19,7 +19,7 @@ impl Load {
                 self.invoke(client, kind, request.body, world.now(), world)
             }
             Task::Timeout(client) => self.timed_out(client, world),
-            Task::Again(client) => self.send_attempt(client, world),
+            Task::Retry(client) => self.send_attempt(client, world),
             Task::Limit => self.limit(world),
             Task::Recovered => {
                 world.set_phase(Phase::Recover);

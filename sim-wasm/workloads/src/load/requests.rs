@@ -167,10 +167,10 @@ impl Load {
         request.msg_id = NO_MESSAGE;
         request.is_unsure |= !is_definite(code);
         let requests = self.operation(request).requests;
-        let again = world.now() + self.plan.retries.pause_after(requests);
-        let in_time = self.deadline_of(request).is_none_or(|deadline| again < deadline);
+        let retry_at = world.now() + self.plan.retries.pause_after(requests);
+        let in_time = self.deadline_of(request).is_none_or(|deadline| retry_at < deadline);
         if may_pass(code) && requests <= self.plan.retries.most && in_time {
-            request.patience = self.agenda.add(world, again, Task::Again(client));
+            request.patience = self.agenda.add(world, retry_at, Task::Retry(client));
             self.clients[client].doing = Doing::Waiting(request);
             return;
         }

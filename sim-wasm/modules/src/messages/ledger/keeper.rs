@@ -11,7 +11,7 @@ use engine::DiskError;
 use std::collections::BTreeMap;
 use trace::Value;
 
-const JOURNAL: &str = "journal";
+const JOURNAL_FILE: &str = "journal";
 
 /// How long the bank looks at a charge.
 const BANK_MS: u64 = 20;
@@ -28,7 +28,7 @@ const REOPENED: u64 = KEEPERS;
 #[derive(Debug, Clone)]
 pub(super) struct Keeper {
     flaw: Option<Flaw>,
-    journal: Journal,
+    journal: JournalState,
     charged: BTreeMap<String, Charge>,
     under_way: BTreeMap<String, UnderWay>,
     /// Which key a timer or a sync is about.
@@ -40,7 +40,7 @@ pub(super) struct Keeper {
 
 /// What is known of the journal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Journal {
+enum JournalState {
     /// It has not been read, or cannot be.
     Closed,
     /// It has been read, and what it says may still be lost.
@@ -67,7 +67,7 @@ impl Keeper {
     pub(super) const fn with(flaw: Option<Flaw>) -> Self {
         Self {
             flaw,
-            journal: Journal::Closed,
+            journal: JournalState::Closed,
             charged: BTreeMap::new(),
             under_way: BTreeMap::new(),
             keys: BTreeMap::new(),
@@ -79,13 +79,13 @@ impl Keeper {
     /// What a crash has left on the disk is safe.
     pub(super) fn start(&mut self, context: &mut NodeContext<'_, '_>) {
         if self.read_journal(context).is_ok() {
-            self.journal = Journal::Open;
+            self.journal = JournalState::Open;
         }
     }
 
     fn read_journal(&mut self, context: &mut NodeContext<'_, '_>) -> Result<(), DiskError> {
-        context.cut_torn_line(JOURNAL)?;
-        for line in context.read_lines(JOURNAL)? {
+        context.cut_torn_line(JOURNAL_FILE)?;
+        for line in context.read_lines(JOURNAL_FILE)? {
             let Some((key, charge)) = read_line(&line) else { continue };
             self.receipts = self.receipts.max(charge.receipt);
             if self.flaw != Some(Flaw::ForgetsKeys) {
@@ -116,10 +116,10 @@ impl Keeper {
             );
             return;
         };
-        if self.journal == Journal::Closed {
+        if self.journal == JournalState::Closed {
             self.start(context);
         }
-        if self.journal != Journal::Open {
+        if self.journal != JournalState::Open {
             return;
         }
         if let Some(charge) = self.charged.get(key) {
@@ -161,7 +161,7 @@ impl Keeper {
             ("amount", Value::Int(under_way.amount)),
             ("receipt", Value::Int(under_way.receipt)),
         ];
-        if context.append_line(JOURNAL, &Value::map(line).to_json()).is_err() {
+        if context.append_line(JOURNAL_FILE, &Value::map(line).to_json()).is_err() {
             // There is no room. Nothing was done, and whoever asks again may have more luck.
             self.keys.remove(&token);
             self.under_way.remove(&key);
@@ -171,18 +171,18 @@ impl Keeper {
         if self.flaw == Some(Flaw::AcksBeforeSync) {
             self.done(token, context);
         }
-        context.sync(JOURNAL, token);
+        context.sync(JOURNAL_FILE, token);
     }
 
     pub(super) fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
         if !ok {
             *self = Self { begun: self.begun, receipts: self.receipts, ..Self::with(self.flaw) };
             if self.read_journal(context).is_ok() {
-                self.journal = Journal::Doubtful;
-                context.sync(JOURNAL, REOPENED);
+                self.journal = JournalState::Doubtful;
+                context.sync(JOURNAL_FILE, REOPENED);
             }
         } else if token == REOPENED {
-            self.journal = Journal::Open;
+            self.journal = JournalState::Open;
         } else {
             self.done(token, context);
         }
@@ -201,7 +201,7 @@ impl Keeper {
     // ---- what can be seen -------------------------------------------------------------------------------
 
     pub(super) fn statement(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let Ok(lines) = context.read_lines(JOURNAL) else {
+        let Ok(lines) = context.read_lines(JOURNAL_FILE) else {
             context.refuse(message, 11, "the journal cannot be read now");
             return;
         };

@@ -6,7 +6,7 @@ use engine::DiskError;
 use std::collections::BTreeMap;
 use trace::Value;
 
-const JOURNAL: &str = "journal";
+const JOURNAL_FILE: &str = "journal";
 /// How long the bank looks at a charge; of so many it refuses one.
 const BANK_MS: u64 = 20;
 const REFUSES_ONE_IN: usize = 6;
@@ -45,8 +45,8 @@ impl Keeper {
     }
 
     fn read_journal(&mut self, context: &mut NodeContext<'_, '_>) -> Result<(), DiskError> {
-        context.cut_torn_line(JOURNAL)?;
-        for line in context.read_lines(JOURNAL)? {
+        context.cut_torn_line(JOURNAL_FILE)?;
+        for line in context.read_lines(JOURNAL_FILE)? {
             let Some((name, outcome)) = read_line(&line) else { continue };
             self.receipts = self.receipts.max(outcome.unwrap_or_default());
             self.remember(name, outcome);
@@ -101,14 +101,14 @@ impl Keeper {
         let purchase = Purchase { name: name.clone(), amount: under_way.amount };
         let receipt = under_way.outcome.map_or(Value::Null, Value::Int);
         let line = Value::map(purchase.fields().into_iter().chain([("receipt", receipt)]));
-        if context.append_line(JOURNAL, &line.to_json()).is_err() {
+        if context.append_line(JOURNAL_FILE, &line.to_json()).is_err() {
             // There is no room. Nothing was decided, and whoever asks again may have more luck.
             self.under_way.remove(&purchase.name);
             self.names.remove(&token);
             return;
         }
         self.receipts += i64::from(is_approved);
-        context.sync(JOURNAL, token);
+        context.sync(JOURNAL_FILE, token);
     }
 
     /// An outcome is safe: all who wait for it are told.
@@ -125,7 +125,7 @@ impl Keeper {
     // ---- what can be seen -----------------------------------------------------------------------
 
     pub(super) fn statement(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let Some(lines) = context.read_lines(JOURNAL).ok().filter(|_| self.is_up) else {
+        let Some(lines) = context.read_lines(JOURNAL_FILE).ok().filter(|_| self.is_up) else {
             context.refuse(message, 11, "the journal cannot be read now");
             return;
         };

@@ -251,10 +251,10 @@ impl NodeHost<'_> {
     /// Does something whose outcome is not a function of the program's inputs; in a life that is lived
     /// again it is not done, and comes out as it did.
     fn witnessed(&mut self, act: impl FnOnce(&mut Self) -> NodeHostResult) -> NodeHostResult {
-        if let Some((again, effects)) = self.outcomes().again() {
+        if let Some((recorded, effects)) = self.outcomes().next_replayed() {
             // They count as they did, and go nowhere.
             self.effects.extend((0..effects).map(|_| Effect::Log(String::new())));
-            return again;
+            return recorded;
         }
         let before = self.effects.len();
         let result = act(self);

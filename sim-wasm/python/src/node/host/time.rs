@@ -41,12 +41,12 @@ impl NodeHost<'_> {
             .filter(|ms| ms.type_name() != "NoneType")
             .ok_or_else(|| (ExcType::TypeError, "ms is missing: how many milliseconds?".to_owned()))?;
         let after = span(value, "ms")?;
-        let again = args.arg(1).and_then(|again| again.as_bool()).unwrap_or_default();
-        if again && after == Time::ZERO {
+        let repeats = args.arg(1).and_then(|repeats| repeats.as_bool()).unwrap_or_default();
+        if repeats && after == Time::ZERO {
             return Err((ExcType::ValueError, "every(ms, step) needs at least 1 ms".to_owned()));
         }
         self.room(1)?;
-        let token = self.set_timer(after, Purpose::Callback { again: again.then_some(after) });
+        let token = self.set_timer(after, Purpose::Callback { period: repeats.then_some(after) });
         Ok(HostResponse::Value(MontyObject::int(token as i64)))
     }
 

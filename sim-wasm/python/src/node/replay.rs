@@ -3,7 +3,7 @@
 
 use super::Rules;
 use super::core::Core;
-use super::journal::Journal;
+use super::input_log::InputLog;
 use super::outcomes::Outcomes;
 use crate::program::Program;
 use engine::{Context, Disk, DiskRules, Drive, Random, Streams};
@@ -31,7 +31,7 @@ impl Watched {
 pub struct Past<'a> {
     pub program: &'a Program,
     pub rules: &'a Rules,
-    pub journal: &'a Journal,
+    pub input_log: &'a InputLog,
     /// What came of what it did, and of the last look at it.
     pub outcomes: (&'a Outcomes, &'a Outcomes),
 }
@@ -39,7 +39,7 @@ pub struct Past<'a> {
 impl Past<'_> {
     /// Lives it again, up to its end so far; `None` when not all of it is known. `ticks` says that its
     /// loops count their rounds.
-    pub fn again(
+    pub fn replay(
         &self,
         ticks: bool,
         watched: Watched,
@@ -50,20 +50,20 @@ impl Past<'_> {
         else {
             return None;
         };
-        if !self.journal.is_whole() {
+        if !self.input_log.is_whole() {
             return None;
         }
         let mut disk = Drive::new(Disk::new(DiskRules::default()));
         let mut effects = Vec::new();
         let (mut chooser, mut choices) = (Random { seed: 0 }, 0);
         let mut streams = Streams::default();
-        let mut again = Context {
+        let mut replay_context = Context {
             me: context.me,
             incarnation: context.incarnation,
             now: Time::ZERO,
-            clock: self.journal.birth.clock,
-            uncertainty: self.journal.birth.uncertainty,
-            seed: self.journal.seed,
+            clock: self.input_log.birth.clock,
+            uncertainty: self.input_log.birth.uncertainty,
+            seed: self.input_log.seed,
             directory: context.directory,
             disk: &mut disk,
             streams: &mut streams,
@@ -73,9 +73,9 @@ impl Past<'_> {
             chooser: &mut chooser,
             choices: &mut choices,
         };
-        let mut core = Core::new(&again, self.rules, watched.job());
+        let mut core = Core::new(&replay_context, self.rules, watched.job());
         (core.state.outcomes, core.state.looked) = (outcomes, looked);
-        let lived = self.live(&mut core, ticks, watched, &mut again);
+        let lived = self.live(&mut core, ticks, watched, &mut replay_context);
         Some((core, lived))
     }
 
@@ -84,15 +84,15 @@ impl Past<'_> {
         core: &mut Core,
         ticks: bool,
         watched: Watched,
-        again: &mut Context<'_>,
+        replay_context: &mut Context<'_>,
     ) -> Result<(), MontyException> {
-        core.start(self.program, ticks, again)?;
-        for entry in self.journal.entries() {
-            (again.now, again.clock) = (entry.clocks.now, entry.clocks.clock);
-            again.uncertainty = entry.clocks.uncertainty;
-            again.effects.clear();
-            core.handle(entry.input(), again)?;
+        core.start(self.program, ticks, replay_context)?;
+        for entry in self.input_log.entries() {
+            (replay_context.now, replay_context.clock) = (entry.clocks.now, entry.clocks.clock);
+            replay_context.uncertainty = entry.clocks.uncertainty;
+            replay_context.effects.clear();
+            core.handle(entry.input(), replay_context)?;
         }
-        if watched == Watched::View { core.inspect("watch", again) } else { Ok(()) }
+        if watched == Watched::View { core.inspect("watch", replay_context) } else { Ok(()) }
     }
 }

@@ -10,7 +10,7 @@ const ENTRIES_MAX: usize = 100_000;
 
 /// What a life began with, and what happened to it since.
 #[derive(Debug, Clone)]
-pub struct Journal {
+pub struct InputLog {
     pub seed: u64,
     pub birth: ClockReadings,
     entries: Vec<Entry>,
@@ -54,7 +54,7 @@ impl ClockReadings {
     }
 }
 
-impl Journal {
+impl InputLog {
     /// The journal of a life that begins.
     pub const fn begin(context: &Context<'_>) -> Self {
         Self { seed: context.seed, birth: ClockReadings::of(context), entries: Vec::new() }
