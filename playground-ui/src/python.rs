@@ -42,22 +42,22 @@ const KEYWORDS: [&str; 32] = [
 ];
 
 /// Cuts code into pieces, in order; together they are the code.
-pub fn pieces(code: &str) -> Vec<(Kind, &str)> {
-    let mut pieces: Vec<(Kind, &str)> = Vec::new();
+pub fn tokenize(code: &str) -> Vec<(Kind, &str)> {
+    let mut tokens: Vec<(Kind, &str)> = Vec::new();
     let mut rest = code;
     let mut defines = false;
     while !rest.is_empty() {
         let (kind, length) = first(rest, defines);
-        let (piece, behind) = rest.split_at(length);
+        let (token, behind) = rest.split_at(length);
         match kind {
-            Kind::Keyword => defines = matches!(piece, "def" | "class"),
-            Kind::Plain if piece.trim().is_empty() => {}
+            Kind::Keyword => defines = matches!(token, "def" | "class"),
+            Kind::Plain if token.trim().is_empty() => {}
             _ => defines = false,
         }
-        pieces.push((kind, piece));
+        tokens.push((kind, token));
         rest = behind;
     }
-    pieces
+    tokens
 }
 
 /// The kind and length in bytes of the first piece.
@@ -120,10 +120,10 @@ fn text_length(code: &str, quote: char) -> usize {
 
 #[cfg(test)]
 mod tests {
-    use super::{Kind, pieces};
+    use super::{Kind, tokenize};
 
     fn kinds(code: &str) -> Vec<(Kind, &str)> {
-        pieces(code).into_iter().filter(|(kind, _)| *kind != Kind::Plain).collect()
+        tokenize(code).into_iter().filter(|(kind, _)| *kind != Kind::Plain).collect()
     }
 
     #[test]
@@ -149,7 +149,7 @@ mod tests {
     #[test]
     fn the_pieces_together_are_the_code() {
         for code in ["", "x = 'never closed\ny", "\"\"\"open", "ü = '\\'' @ 3_000.5 \\", "def", "r'"] {
-            assert_eq!(pieces(code).iter().map(|(_, piece)| *piece).collect::<String>(), code);
+            assert_eq!(tokenize(code).iter().map(|(_, token)| *token).collect::<String>(), code);
         }
     }
 }

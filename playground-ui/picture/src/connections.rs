@@ -67,9 +67,9 @@ impl Builder<'_> {
             StreamEvent::Connect { from, to } => self.connect(id, connection, *from, *to),
             StreamEvent::Accept => self.accept(id, connection),
             StreamEvent::Refuse => self.refuse(id, connection),
-            StreamEvent::Arrive { to, .. } => self.piece(id, connection, *to, FlightKind::Bytes),
+            StreamEvent::Arrive { to, .. } => self.add_segment(id, connection, *to, FlightKind::Bytes),
             StreamEvent::End { to } => {
-                self.piece(id, connection, *to, FlightKind::End);
+                self.add_segment(id, connection, *to, FlightKind::End);
                 self.end_half(id, connection);
             }
             StreamEvent::Reset { to } => self.reset(id, connection, *to),
@@ -116,7 +116,7 @@ impl Builder<'_> {
         }
     }
 
-    fn piece(&mut self, id: EventId, connection: ConnectionId, to: ProcessId, kind: FlightKind) {
+    fn add_segment(&mut self, id: EventId, connection: ConnectionId, to: ProcessId, kind: FlightKind) {
         let from = self.known(connection).map(|found| found.other(to));
         match (from, self.cause(id)) {
             (Some(from), Some(sent)) => {
@@ -153,7 +153,7 @@ impl Builder<'_> {
             found.end_of(other, id);
         }
         if flew && !self.pending_connects.contains_key(&connection) {
-            return self.piece(id, connection, to, FlightKind::Reset);
+            return self.add_segment(id, connection, to, FlightKind::Reset);
         }
         self.finish_connect(id, connection, TransmissionOutcome::TimedOut);
         self.trace_index.point_events.push(id);

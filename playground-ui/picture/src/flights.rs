@@ -111,10 +111,12 @@ fn arrow_style(pen: &Pen<'_>, flight: &Flight) -> (StrokeKind, Tip) {
             (StrokeKind::Lost, Tip::Cross(StrokeKind::Cross))
         }
         (_, TransmissionOutcome::Refused) | (FlightKind::Reset, _) => {
-            (StrokeKind::Piece, Tip::Cross(StrokeKind::Break))
+            (StrokeKind::Segment, Tip::Cross(StrokeKind::Break))
         }
-        (FlightKind::Connect | FlightKind::Bytes, _) => (StrokeKind::Piece, Tip::Head(StrokeKind::PieceHead)),
-        (FlightKind::End, _) => (StrokeKind::Piece, Tip::Bar(StrokeKind::PieceHead)),
+        (FlightKind::Connect | FlightKind::Bytes, _) => {
+            (StrokeKind::Segment, Tip::Head(StrokeKind::SegmentHead))
+        }
+        (FlightKind::End, _) => (StrokeKind::Segment, Tip::Bar(StrokeKind::SegmentHead)),
         (FlightKind::Message, TransmissionOutcome::Altered) => {
             (StrokeKind::Copy, Tip::Head(StrokeKind::AlteredHead))
         }
@@ -148,7 +150,7 @@ fn arrow(pen: &mut Pen<'_>, flight: &Flight) {
         Tip::Head(kind) => pen.path(kind).head(from, to),
         Tip::Bar(kind) => {
             pen.path(kind).head(from, to);
-            pen.path(StrokeKind::PieceEnd).line((to.0 + 1.0, to.1 - 5.0), (to.0 + 1.0, to.1 + 5.0));
+            pen.path(StrokeKind::EndOfStream).line((to.0 + 1.0, to.1 - 5.0), (to.0 + 1.0, to.1 + 5.0));
         }
         Tip::Cross(kind) => pen.path(kind).cross(to, 4.0),
         Tip::None => {}

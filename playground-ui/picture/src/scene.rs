@@ -137,7 +137,7 @@ pub enum StrokeKind {
     /// A sync came to its end.
     Synced,
     /// A piece of a connection.
-    Piece,
+    Segment,
     /// A message between nodes.
     Message,
     /// A message to or from a client.
@@ -155,9 +155,9 @@ pub enum StrokeKind {
     /// The head of a message that arrived changed.
     AlteredHead,
     /// The head of a piece of a connection.
-    PieceHead,
+    SegmentHead,
     /// The end of what one side of a connection writes.
-    PieceEnd,
+    EndOfStream,
     /// The place where a message was lost.
     Cross,
     /// The place where a connection was refused or broke.

@@ -18,11 +18,11 @@ pub struct CodeProps {
 pub fn Code(props: &CodeProps) -> Html {
     let text = props.text.trim_end_matches('\n');
     let inside: Html = if props.python {
-        let piece = |(kind, piece): (python::Kind, &str)| match kind.class() {
-            Some(class) => html! { <span {class}>{ piece.to_owned() }</span> },
-            None => html! { { piece.to_owned() } },
+        let token = |(kind, token): (python::Kind, &str)| match kind.class() {
+            Some(class) => html! { <span {class}>{ token.to_owned() }</span> },
+            None => html! { { token.to_owned() } },
         };
-        python::pieces(text).into_iter().map(piece).collect()
+        python::tokenize(text).into_iter().map(token).collect()
     } else {
         html! { { text.to_owned() } }
     };

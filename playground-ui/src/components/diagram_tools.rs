@@ -112,7 +112,7 @@ fn always() -> Html {
 fn of_connections() -> Html {
     html! {
         <>
-            { sign(say::LEGEND_PIECE, html! { <>{ stroke("stroke is-piece", "M1 6h17") }
+            { sign(say::LEGEND_SEGMENT, html! { <>{ stroke("stroke is-piece", "M1 6h17") }
                 { stroke("stroke is-piece-head", "M24 6l-7-3v6z") }</> }) }
             { sign(say::LEGEND_CONNECTED, html! { <rect class="bar-shape is-connected" x="1" y="3" width="24" height="6" /> }) }
             { sign(say::LEGEND_REFUSED, stroke("stroke is-break", "M9 2l8 8M9 10l8-8")) }

@@ -344,7 +344,7 @@ pub mod view {
     pub const LEGEND_OPEN: &str = "unanswered request";
     pub const LEGEND_DOWN: &str = "crashed";
     pub const LEGEND_LEFT: &str = "left the cluster";
-    pub const LEGEND_PIECE: &str = "data on a connection";
+    pub const LEGEND_SEGMENT: &str = "data on a connection";
     pub const LEGEND_CONNECTED: &str = "open connection";
     pub const LEGEND_REFUSED: &str = "refused or lost connection";
     pub const LEGEND_DISK: &str = "disk operation";

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use trace::{Event, EventId};
 
 /// Events in a piece: some 80 kB, which allocators hand out again without asking the system.
-const PIECE: usize = 1_024;
+const CHUNK_LEN: usize = 1_024;
 
 /// Events, in order.
 #[derive(Debug, Clone, Default)]
@@ -17,8 +17,8 @@ pub struct Log {
 impl Log {
     /// Adds an event.
     pub(crate) fn push(&mut self, event: Event) {
-        if self.last.len() == PIECE {
-            let full = std::mem::replace(&mut self.last, Vec::with_capacity(PIECE));
+        if self.last.len() == CHUNK_LEN {
+            let full = std::mem::replace(&mut self.last, Vec::with_capacity(CHUNK_LEN));
             self.full.push(Arc::new(full));
         }
         self.last.push(event);
@@ -27,7 +27,7 @@ impl Log {
     /// How many there are.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.full.len() * PIECE + self.last.len()
+        self.full.len() * CHUNK_LEN + self.last.len()
     }
 
     /// Whether there are none.
@@ -39,20 +39,20 @@ impl Log {
     /// One of them.
     #[must_use]
     pub fn get(&self, event: EventId) -> Option<&Event> {
-        let (piece, place) = (event.index() / PIECE, event.index() % PIECE);
+        let (chunk, place) = (event.index() / CHUNK_LEN, event.index() % CHUNK_LEN);
         self.full
-            .get(piece)
+            .get(chunk)
             .map_or(&self.last, |full| &**full)
             .get(place)
-            .filter(|_| piece <= self.full.len())
+            .filter(|_| chunk <= self.full.len())
     }
 
     /// All of them, in order, from the one at `start` on.
     pub fn iter_from(&self, start: usize) -> impl Iterator<Item = &Event> {
-        let whole = start / PIECE;
+        let whole = start / CHUNK_LEN;
         let skipped = whole.min(self.full.len());
-        let pieces = self.full[skipped..].iter().map(|full| full.as_slice()).chain([self.last.as_slice()]);
-        pieces.flatten().skip(start - skipped * PIECE)
+        let chunks = self.full[skipped..].iter().map(|full| full.as_slice()).chain([self.last.as_slice()]);
+        chunks.flatten().skip(start - skipped * CHUNK_LEN)
     }
 
     /// All of them, in order.
@@ -88,7 +88,7 @@ mod tests {
         let copy = log.clone();
         log.push(event(10_000));
         assert_eq!((copy.len(), log.len()), (10_000, 10_001));
-        for place in [0, PIECE - 1, PIECE, 9_999] {
+        for place in [0, CHUNK_LEN - 1, CHUNK_LEN, 9_999] {
             assert_eq!(copy.get(EventId(place as u32)), Some(&event(place)));
             assert_eq!(log.iter_from(place).next(), Some(&event(place)));
         }

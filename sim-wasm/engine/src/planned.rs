@@ -26,7 +26,7 @@ pub(crate) enum Planned {
     /// How a sync ended, for a process that could not hear of it at once.
     SyncResult { token: u64, ok: bool, event: EventId },
     /// A piece of a connection should arrive.
-    Piece(Box<Piece>),
+    Segment(Box<InFlightSegment>),
     /// A process hears of a connection of its own.
     Notice(Box<PendingNotice>),
     /// A flapping cut begins or ceases to act.
@@ -84,7 +84,7 @@ pub(crate) struct Synced {
 
 /// A piece of a connection on its way.
 #[derive(Debug, Clone)]
-pub(crate) struct Piece {
+pub(crate) struct InFlightSegment {
     pub segment: Segment,
     /// What it came of.
     pub sent: Option<EventId>,

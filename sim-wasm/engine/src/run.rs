@@ -54,7 +54,7 @@ impl World {
             Planned::Synced(synced) => self.synced(*synced),
             // Only ever in an inbox.
             Planned::SyncResult { .. } => {}
-            Planned::Piece(piece) => self.piece(*piece),
+            Planned::Segment(piece) => self.on_segment_arrival(*piece),
             Planned::Flap { fault } => self.flap(fault),
         }
         None

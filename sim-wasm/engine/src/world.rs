@@ -11,11 +11,11 @@ use crate::drive::Drive;
 use crate::limits::Limits;
 use crate::network::Network;
 use crate::notary::Notary;
-use crate::pieces::Call;
 use crate::planned::Planned;
 use crate::process::{Context, Directory, Effect, Input, Process};
 use crate::queue::{Queue, Ticket};
 use crate::record::{Record, Recorder};
+use crate::segments::Call;
 use crate::stream::Streams;
 use crate::views::Views;
 use crate::watch::Watch;
@@ -101,7 +101,7 @@ pub struct World {
     pub(crate) network: Network,
     pub(crate) streams: Streams,
     /// When the last piece of a connection arrives, by connection and sending side.
-    pub(crate) last_pieces: BTreeMap<(ConnectionId, bool), Time>,
+    pub(crate) last_segment_arrivals: BTreeMap<(ConnectionId, bool), Time>,
     /// How many connections were asked for over each directed link ...
     pub(crate) calls: BTreeMap<(ProcessId, ProcessId), u64>,
     /// ... and which of them a connection is: the key of every draw about it.
@@ -141,7 +141,7 @@ impl World {
             processes: Vec::new(),
             network: Network::default(),
             streams: Streams::default(),
-            last_pieces: BTreeMap::new(),
+            last_segment_arrivals: BTreeMap::new(),
             calls: BTreeMap::new(),
             calls_by_connection: BTreeMap::new(),
             directory: Directory::default(),
@@ -177,7 +177,7 @@ impl World {
             queue: self.queue.clone(),
             network: self.network.clone(),
             streams: self.streams.clone(),
-            last_pieces: self.last_pieces.clone(),
+            last_segment_arrivals: self.last_segment_arrivals.clone(),
             calls: self.calls.clone(),
             calls_by_connection: self.calls_by_connection.clone(),
             directory: self.directory.clone(),

@@ -65,7 +65,7 @@ fn a_connection_is_over_when_both_have_ended_and_everything_was_read() {
     }
     assert_eq!((streams.owner(anna), streams.owner(boris)), (Some(ANNA), Some(BORIS)));
     assert_eq!(departing(&mut streams), []);
-    assert_eq!(streams.flow(anna.connection, Side::Answerer).map(|flow| flow.read), Some(3));
+    assert_eq!(streams.flow(anna.connection, Side::Responder).map(|flow| flow.read), Some(3));
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn a_question_overtaken_by_its_reset_is_answered_and_the_answer_is_reset() {
     let opened = only(&mut streams);
     streams.arrive(opened, LISTENING);
     let reset = only(&mut streams);
-    assert_eq!((&reset.what, reset.from, reset.number), (&What::Reset, Side::Caller, 2));
+    assert_eq!((&reset.what, reset.from, reset.number), (&What::Reset, Side::Initiator, 2));
     streams.arrive(reset, LISTENING);
     assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Reset)]);
     assert_eq!((streams.open(ANNA), streams.open(BORIS)), (0, 0));
@@ -195,7 +195,7 @@ fn nobody_learns_of_a_silent_death_before_sending_to_the_dead() {
         let [first, second] = departing(&mut streams).try_into().expect("four bytes and two");
         streams.arrive(first, receiver);
         let reset = only(&mut streams);
-        assert_eq!((&reset.what, reset.from, streams.owner(boris)), (&What::Reset, Side::Answerer, None));
+        assert_eq!((&reset.what, reset.from, streams.owner(boris)), (&What::Reset, Side::Responder, None));
         streams.arrive(reset, LISTENING);
         assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Reset)]);
         streams.arrive(second, receiver);
@@ -231,7 +231,7 @@ fn a_writer_that_was_held_up_probes_for_a_reader_whose_reset_was_lost() {
     let reset = only(&mut streams);
     streams.give_up(&reset);
     let probe = only(&mut streams);
-    assert_eq!((probe.from, &probe.what), (Side::Caller, &What::Bytes(vec![2])));
+    assert_eq!((probe.from, &probe.what), (Side::Initiator, &What::Bytes(vec![2])));
     streams.arrive(probe, LISTENING);
     flow(&mut streams);
     assert_eq!(streams.read(anna, 9), Err(StreamError::Reset));

@@ -15,10 +15,11 @@ use trace::ConnectionId;
 fn a_connection_stands_when_the_answerer_has_accepted_and_the_caller_has_heard() {
     let mut streams = Streams::default();
     let anna = streams.connect(ANNA, BORIS, SMALL);
-    assert_eq!(anna, Socket { connection: ConnectionId(0), side: Side::Caller });
+    assert_eq!(anna, Socket { connection: ConnectionId(0), side: Side::Initiator });
     assert_eq!((streams.open(ANNA), streams.open(BORIS), streams.owner(anna.other())), (1, 0, None));
     let open = departing(&mut streams).remove(0);
-    let expected = Segment { connection: ConnectionId(0), from: Side::Caller, number: 0, what: What::Open };
+    let expected =
+        Segment { connection: ConnectionId(0), from: Side::Initiator, number: 0, what: What::Open };
     assert_eq!((streams.ends(&open), &open), ((ANNA, BORIS), &expected));
     streams.arrive(open, LISTENING);
     assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Accepted)]);
@@ -67,7 +68,7 @@ fn what_is_written_while_opening_departs_when_the_connection_stands() {
     assert_eq!(streams.write(anna, b"hello"), Ok(5));
     assert_eq!(streams.read(anna, 9), Ok(Read::Nothing));
     assert_eq!(departing_whats(&mut streams), [What::Open]);
-    let open = Segment { connection: anna.connection, from: Side::Caller, number: 0, what: What::Open };
+    let open = Segment { connection: anna.connection, from: Side::Initiator, number: 0, what: What::Open };
     streams.arrive(open, LISTENING);
     let opened = departing(&mut streams).remove(0);
     streams.arrive(opened, LISTENING);
@@ -113,13 +114,13 @@ fn a_process_connects_to_itself() {
 #[test]
 fn what_never_was_is_unknown() {
     let mut streams = Streams::default();
-    let socket = Socket { connection: ConnectionId(3), side: Side::Caller };
+    let socket = Socket { connection: ConnectionId(3), side: Side::Initiator };
     assert_eq!(streams.read(socket, 1), Err(StreamError::Unknown));
     assert_eq!(streams.write(socket, b"x"), Err(StreamError::Unknown));
     assert_eq!(streams.end(socket), Err(StreamError::Unknown));
     assert_eq!(streams.reset(socket), Err(StreamError::Unknown));
     assert_eq!((streams.room(socket), streams.owner(socket), streams.peer(socket)), (0, None, None));
-    assert_eq!(streams.flow(ConnectionId(3), Side::Caller), None);
+    assert_eq!(streams.flow(ConnectionId(3), Side::Initiator), None);
 }
 
 // ---- bytes -----------------------------------------------------------------------------------------
@@ -154,7 +155,7 @@ fn the_size_of_a_segment_is_chosen_by_its_own_key_within_what_the_rules_allow() 
     }
     // Three to six: the second of four sizes, thrice; two bytes are left, and nothing to choose.
     assert_eq!(sizes, [4, 4, 4, 2]);
-    let key = |number| (anna.connection, Side::Caller, number, 4);
+    let key = |number| (anna.connection, Side::Initiator, number, 4);
     assert_eq!(draws, [key(1), key(2), key(3)]);
 }
 
@@ -183,7 +184,7 @@ fn what_comes_early_is_held_and_what_comes_twice_is_dropped() {
     }
     assert_eq!(streams.read(boris, 99), Ok(Read::Bytes(bytes("abcdefghij"))));
     assert_eq!(streams.read(boris, 99), Ok(Read::End));
-    let flow = streams.flow(anna.connection, Side::Caller).expect("it is there");
+    let flow = streams.flow(anna.connection, Side::Initiator).expect("it is there");
     assert_eq!((flow.written, flow.departed, flow.delivered, flow.read), (10, 10, 10, 10));
 }
 

@@ -41,4 +41,4 @@ pub use plan::{FinishMode, Plan, Retries};
 pub use rpc::{Field, FieldType, Rpc};
 pub use service_time::{Cores, ServiceTime};
 pub use topology::{TOPOLOGIES, Topology};
-pub use workload::{Caller, PlannedRequest, TIMEOUT_DEFAULT, Workload};
+pub use workload::{ClientInfo, PlannedRequest, TIMEOUT_DEFAULT, Workload};

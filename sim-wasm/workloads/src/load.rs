@@ -6,7 +6,7 @@ use crate::draws::Draws;
 use crate::operation::{Counts, Kind, Operation};
 use crate::pace::{Gaps, Pace};
 use crate::plan::Plan;
-use crate::workload::{Caller, PlannedRequest, Workload};
+use crate::workload::{ClientInfo, PlannedRequest, Workload};
 use engine::{Draw, Stream, World};
 use std::collections::VecDeque;
 use trace::{ProcessId, Time};
@@ -285,8 +285,8 @@ impl Load {
         self.nodes.iter_mut().filter(|node| **node == old).for_each(|node| *node = new);
     }
 
-    fn caller(&self, client: usize, now: Time) -> Caller<'_> {
-        caller((&self.clients, self.real), &self.node_names, client, now)
+    fn client_info(&self, client: usize, now: Time) -> ClientInfo<'_> {
+        client_info((&self.clients, self.real), &self.node_names, client, now)
     }
 
     /// Lets `draw` draw for one thing.
@@ -312,14 +312,14 @@ impl Client {
 }
 
 /// A client as its workload sees it; with all of them stands how many are clients.
-fn caller<'a>(
+fn client_info<'a>(
     (all, clients): (&'a [Client], usize),
     nodes: &'a [String],
     client: usize,
     now: Time,
-) -> Caller<'a> {
+) -> ClientInfo<'a> {
     let Client { name, session, place, .. } = &all[client];
-    Caller { client: *place, clients, name, nodes, session: *session, now }
+    ClientInfo { index: *place, clients, name, nodes, session: *session, now }
 }
 
 /// Lets `draw` draw for one thing of the load of this number.

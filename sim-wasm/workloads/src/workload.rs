@@ -10,9 +10,9 @@ pub const TIMEOUT_DEFAULT: Time = Time::from_ms(5_000);
 
 /// Who asks.
 #[derive(Debug, Clone, Copy)]
-pub struct Caller<'a> {
+pub struct ClientInfo<'a> {
     /// The client's place among the clients, from 0.
-    pub client: usize,
+    pub index: usize,
     /// How many clients there are.
     pub clients: usize,
     /// What the client is called.
@@ -49,23 +49,23 @@ pub trait Workload: Send + std::fmt::Debug {
     fn rpcs(&self) -> &'static [Rpc];
 
     /// The request that each client sends to its node before the load begins.
-    fn set_up(&self, _caller: &Caller<'_>) -> Option<Value> {
+    fn set_up(&self, _client: &ClientInfo<'_>) -> Option<Value> {
         None
     }
 
     /// Whether the client crashes before it asks again, and a fresh one takes its place.
-    fn is_replaced(&mut self, _caller: &Caller<'_>, _draws: &mut Draws<'_>) -> bool {
+    fn is_replaced(&mut self, _client: &ClientInfo<'_>, _draws: &mut Draws<'_>) -> bool {
         false
     }
 
     /// The client's next request.
-    fn next(&mut self, caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value;
+    fn next(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value;
 
     /// Takes note of how a request ended. What it gives is asked by the same client next, before it is
     /// free for another operation; it must come to an end.
     fn learn(
         &mut self,
-        _caller: &Caller<'_>,
+        _client: &ClientInfo<'_>,
         _request: &Value,
         _outcome: &OpOutcome,
         _draws: &mut Draws<'_>,
@@ -82,7 +82,7 @@ pub trait Workload: Send + std::fmt::Debug {
     /// up by [`Workload::learn`].
     fn next_final(
         &mut self,
-        _caller: &Caller<'_>,
+        _client: &ClientInfo<'_>,
         _nth: u32,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {

@@ -4,7 +4,7 @@ use engine::{Chooser, Draw, Random, Stream};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use trace::{OpOutcome, Payload, Time, Value};
-use workloads::{Caller, Draws, PlannedRequest, Workload, named};
+use workloads::{ClientInfo, Draws, PlannedRequest, Workload, named};
 
 /// A workload whose clients ask in turn, without a cluster.
 struct RequestGenerator {
@@ -33,21 +33,21 @@ impl RequestGenerator {
         &mut self,
         client: usize,
         session: u32,
-        action: impl FnOnce(&mut dyn Workload, &Caller<'_>, &mut Draws<'_>) -> T,
+        action: impl FnOnce(&mut dyn Workload, &ClientInfo<'_>, &mut Draws<'_>) -> T,
     ) -> T {
         let Self { workload, random, drawn, nodes, clients } = self;
         let name = format!("c{client}");
         let now = Time::from_ms(*drawn);
-        let caller = Caller { client, clients: *clients, name: &name, nodes, session, now };
+        let info = ClientInfo { index: client, clients: *clients, name: &name, nodes, session, now };
         let mut choose = |options| {
             *drawn += 1;
             random.choose(Draw { stream: Stream::Workload, who: 1, count: *drawn }, options)
         };
-        action(&mut **workload, &caller, &mut Draws::new(&mut choose))
+        action(&mut **workload, &info, &mut Draws::new(&mut choose))
     }
 
     fn next(&mut self, client: usize) -> Value {
-        self.with(client, 0, |workload, caller, draws| workload.next(caller, draws))
+        self.with(client, 0, |workload, info, draws| workload.next(info, draws))
     }
 
     /// So many requests of the clients in turn.
@@ -57,8 +57,8 @@ impl RequestGenerator {
 
     fn learn(&mut self, client: usize, request: &Value, reply: &str) -> Option<PlannedRequest> {
         let reply = Arc::new(Payload::Body(Value::from_json(reply).unwrap()));
-        self.with(client, 0, |workload, caller, draws| {
-            workload.learn(caller, request, &OpOutcome::Ok(reply), draws)
+        self.with(client, 0, |workload, info, draws| {
+            workload.learn(info, request, &OpOutcome::Ok(reply), draws)
         })
     }
 }
@@ -154,7 +154,7 @@ fn groups_work_on_a_key_each_until_twenty_clients_have_touched_it() {
     let mut generator = RequestGenerator::new("lin-kv", &[], 2, 8);
     let key = |generator: &mut RequestGenerator, client, session| {
         generator
-            .with(client, session, |workload, caller, draws| workload.next(caller, draws))
+            .with(client, session, |workload, info, draws| workload.next(info, draws))
             .get("key")
             .unwrap()
             .as_int()
@@ -349,7 +349,7 @@ fn what_is_lent_by_a_queue_is_worked_on_and_acknowledged() {
 fn a_queue_is_emptied_in_the_end() {
     let mut generator = RequestGenerator::new("queue", &[], 1, 1);
     let next_final = |generator: &mut RequestGenerator, nth| {
-        generator.with(0, 0, |workload, caller, draws| workload.next_final(caller, nth, draws))
+        generator.with(0, 0, |workload, info, draws| workload.next_final(info, nth, draws))
     };
     let dequeue = next_final(&mut generator, 0).unwrap().body;
     assert_eq!(dequeue.to_json(), r#"{"type": "dequeue", "wait_ms": 0}"#);

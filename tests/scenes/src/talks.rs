@@ -125,10 +125,10 @@ mod tests {
     use super::*;
     use trace::ConnectionId;
 
-    const SOCKET: Socket = Socket { connection: ConnectionId(3), side: Side::Caller };
+    const SOCKET: Socket = Socket { connection: ConnectionId(3), side: Side::Initiator };
 
     fn expected(at: u64) -> u8 {
-        byte(3, Side::Answerer, at)
+        byte(3, Side::Responder, at)
     }
 
     #[test]

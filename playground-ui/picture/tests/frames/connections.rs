@@ -59,7 +59,7 @@ fn every_piece_flies_from_what_its_sender_was_handling_to_its_arrival() {
 #[test]
 fn pieces_are_thin_lines_between_the_lanes_that_are_named_by_their_bytes() {
     let scene = whole(&conversation(), None, &[]);
-    let lines = points(data(&scene, StrokeKind::Piece));
+    let lines = points(data(&scene, StrokeKind::Segment));
     let (n1, n2) = (scene.lanes[1].y, scene.lanes[2].y);
     assert_eq!(lines.len(), 10);
     for line in lines.chunks(2) {
@@ -71,7 +71,7 @@ fn pieces_are_thin_lines_between_the_lanes_that_are_named_by_their_bytes() {
     let mut names: Vec<_> = scene.labels.iter().map(|label| label.text.as_str()).collect();
     names.sort_unstable();
     assert_eq!(names, ["GET /", "hello"]);
-    assert_eq!(data(&scene, StrokeKind::PieceEnd).matches('M').count(), 2, "two ends");
+    assert_eq!(data(&scene, StrokeKind::EndOfStream).matches('M').count(), 2, "two ends");
     assert_eq!(data(&scene, StrokeKind::Heard).matches('M').count(), 2);
 }
 
@@ -85,7 +85,7 @@ fn a_press_on_a_piece_finds_its_arrival_and_never_what_its_sender_was_handling()
         (100, None, timer(N1)),
     ]);
     let scene = whole(&trace, None, &[]);
-    let line = points(data(&scene, StrokeKind::Piece));
+    let line = points(data(&scene, StrokeKind::Segment));
     let quarter =
         |from: (f64, f64), to: (f64, f64)| (from.0 + (to.0 - from.0) / 4.0, from.1 + (to.1 - from.1) / 4.0);
     let (x, y) = quarter(line[2], line[3]);
@@ -114,7 +114,7 @@ fn a_refusal_is_a_cross_where_it_was_said() {
     assert_eq!(trace_index.connections[0].ended, [Some(EventId(1)), None]);
     assert_eq!(trace_index.who(&trace, EventId(1)), Some(N2), "the one who was asked says no");
     let scene = whole(&trace, Some(1), &[]);
-    assert!(!data(&scene, StrokeKind::Break).is_empty() && data(&scene, StrokeKind::PieceHead).is_empty());
+    assert!(!data(&scene, StrokeKind::Break).is_empty() && data(&scene, StrokeKind::SegmentHead).is_empty());
     assert_eq!(scene.bars.iter().filter(|bar| bar.kind == BarKind::Connected).count(), 1);
 }
 
@@ -194,7 +194,7 @@ fn what_has_no_cause_or_no_connection_is_a_mark_on_its_lane() {
     assert_eq!(scene.nearest(x, scene.lanes[2].y, 2.0), Some(EventId(2)));
     let unheard = run(vec![(50, arrive(N2, "x")), (60, event(StreamEvent::Accept)), (100, timer(N1))]);
     assert_eq!(TraceIndex::of(&unheard).point_events.len(), 3);
-    assert!(!data(&whole(&unheard, None, &[]), StrokeKind::PieceHead).is_empty());
+    assert!(!data(&whole(&unheard, None, &[]), StrokeKind::SegmentHead).is_empty());
 }
 
 #[test]

@@ -3,7 +3,7 @@
 
 use super::judge::{Judged, Keeps};
 use super::models::Blamed;
-use super::subhistory::{Piece, Subhistory};
+use super::subhistory::{EncodedOperation, Subhistory};
 use crate::history::Operation;
 use crate::verdict::{Failure, Finding, HistoryDiagram, Interval, Location, Verdict};
 
@@ -31,7 +31,7 @@ struct Reached {
     /// What each key holds.
     states: Vec<u32>,
     /// The order, and which of it changed anything.
-    order: Vec<(Piece, bool)>,
+    order: Vec<(EncodedOperation, bool)>,
 }
 
 /// A part that no order explains.
@@ -39,7 +39,7 @@ pub(super) fn stuck(judged: &mut Judged, index: usize, longest: &[u32], next: &[
     let reached = Reached::by(judged, index, longest);
     let part = &judged.parts.parts[index];
     let objections: Vec<Objection> =
-        next.iter().map(|operation| judged.objection(part.pieces[*operation as usize], &reached)).collect();
+        next.iter().map(|operation| judged.objection(part.ops[*operation as usize], &reached)).collect();
     let (claim, longest_order) = (judged.claim(part), judged.longest(part, longest, &reached));
     let lines = match objections.as_slice() {
         // The operation that cannot be explained is what a reader wants to know first.
@@ -70,10 +70,10 @@ impl Reached {
         let keys = judged.parts.keys.len();
         let mut reached = Self { states: vec![judged.model.start(); keys], order: Vec::new() };
         for operation in longest {
-            let piece = judged.parts.parts[index].pieces[*operation as usize];
-            let state = &mut reached.states[piece.key];
-            let after = judged.model.step(*state, piece.call).unwrap_or(*state);
-            reached.order.push((piece, after != *state));
+            let op = judged.parts.parts[index].ops[*operation as usize];
+            let state = &mut reached.states[op.key];
+            let after = judged.model.step(*state, op.call).unwrap_or(*state);
+            reached.order.push((op, after != *state));
             *state = after;
         }
         reached
@@ -81,8 +81,8 @@ impl Reached {
 }
 
 impl Judged<'_> {
-    fn operation(&self, piece: Piece) -> &Operation {
-        &self.history.operations[piece.place]
+    fn operation(&self, op: EncodedOperation) -> &Operation {
+        &self.history.operations[op.place]
     }
 
     fn name(&self, key: usize) -> String {
@@ -90,22 +90,22 @@ impl Judged<'_> {
     }
 
     /// `c1's write 5`.
-    fn short(&self, piece: Piece) -> String {
-        let operation = self.operation(piece);
-        let label = self.label(piece, self.has_mixed_keys());
+    fn short(&self, op: EncodedOperation) -> String {
+        let operation = self.operation(op);
+        let label = self.label(op, self.has_mixed_keys());
         let open = if operation.is_open() { " (outcome unknown)" } else { "" };
         format!("{}'s {label}{open}", self.history.client(operation))
     }
 
     /// `c1's write 5 on n1 (10 to 12 ms)`.
-    fn described(&self, piece: Piece) -> String {
-        self.history.describe_as(self.operation(piece), &self.label(piece, self.has_mixed_keys()))
+    fn described(&self, op: EncodedOperation) -> String {
+        self.history.describe_as(self.operation(op), &self.label(op, self.has_mixed_keys()))
     }
 
-    fn label(&self, piece: Piece, with_key: bool) -> String {
-        let operation = self.operation(piece);
-        let details = self.model.details(piece.call, self.history.process(operation));
-        let key = if with_key { format!(" ({})", self.name(piece.key)) } else { String::new() };
+    fn label(&self, op: EncodedOperation, with_key: bool) -> String {
+        let operation = self.operation(op);
+        let details = self.model.details(op.call, self.history.process(operation));
+        let key = if with_key { format!(" ({})", self.name(op.key)) } else { String::new() };
         format!("{}{key}", format!("{} {details}", operation.f).trim_end())
     }
 
@@ -115,11 +115,8 @@ impl Judged<'_> {
     }
 
     fn claim(&self, part: &Subhistory) -> String {
-        let on = if self.has_mixed_keys() {
-            String::new()
-        } else {
-            format!(" on {}", self.name(part.pieces[0].key))
-        };
+        let on =
+            if self.has_mixed_keys() { String::new() } else { format!(" on {}", self.name(part.ops[0].key)) };
         let operations = match part.closed {
             1 => "this operation".to_owned(),
             closed => format!("these {closed} operations"),
@@ -128,7 +125,7 @@ impl Judged<'_> {
             Keeps::RealTime => ("linearizable", "respects real time"),
             Keeps::Processes => ("sequentially consistent", "keeps the order of each client"),
         };
-        let open = match part.pieces.len() - part.closed {
+        let open = match part.ops.len() - part.closed {
             0 => String::new(),
             1 => " 1 more operation has an unknown outcome, so the order may contain it or not.".to_owned(),
             open => format!(
@@ -139,7 +136,7 @@ impl Judged<'_> {
     }
 
     fn longest(&self, part: &Subhistory, longest: &[u32], reached: &Reached) -> String {
-        let key = part.pieces[0].key;
+        let key = part.ops[0].key;
         if longest.is_empty() {
             let start = if self.has_mixed_keys() {
                 String::new()
@@ -149,8 +146,7 @@ impl Judged<'_> {
             return format!("No operation can come first{start}.");
         }
         let skipped = longest.len().saturating_sub(ORDER_SHOWN_MAX);
-        let order: Vec<String> =
-            reached.order[skipped..].iter().map(|(piece, _)| self.short(*piece)).collect();
+        let order: Vec<String> = reached.order[skipped..].iter().map(|(op, _)| self.short(*op)).collect();
         let mut text = format!(
             "The longest order that works explains {} of them{}: {}.",
             part.closed_in(longest),
@@ -167,52 +163,62 @@ impl Judged<'_> {
         format!("{} {}", self.name(key), self.model.describe_state(reached.states[key]))
     }
 
-    fn objection(&self, piece: Piece, reached: &Reached) -> Objection {
-        let why = self.model.objection(reached.states[piece.key], piece.call, &self.name(piece.key));
-        let Some(index) = self.change(piece, reached) else {
-            return Objection { operation: piece.place, why, because: Vec::new() };
+    fn objection(&self, op: EncodedOperation, reached: &Reached) -> Objection {
+        let why = self.model.objection(reached.states[op.key], op.call, &self.name(op.key));
+        let Some(index) = self.change(op, reached) else {
+            return Objection { operation: op.place, why, because: Vec::new() };
         };
         let change = reached.order[index].0;
-        let other = self.coming_before(piece, index, reached);
+        let other = self.coming_before(op, index, reached);
         Objection {
-            operation: piece.place,
-            why: why + &self.describe_cause(piece, change, other),
-            because: other.into_iter().chain([change]).map(|piece| piece.place).collect(),
+            operation: op.place,
+            why: why + &self.describe_cause(op, change, other),
+            because: other.into_iter().chain([change]).map(|op| op.place).collect(),
         }
     }
 
     /// What brought about what is in the way of an operation: its index in the order.
-    fn change(&self, piece: Piece, reached: &Reached) -> Option<usize> {
-        let blamed = self.model.blamed(reached.states[piece.key], piece.call);
-        let is_blamed = |(change, changed): &(Piece, bool)| {
+    fn change(&self, op: EncodedOperation, reached: &Reached) -> Option<usize> {
+        let blamed = self.model.blamed(reached.states[op.key], op.call);
+        let is_blamed = |(change, changed): &(EncodedOperation, bool)| {
             let fits = match &blamed {
                 Blamed::Nothing => false,
                 Blamed::AnyChange => true,
                 Blamed::Of(calls) => calls.contains(&change.call),
             };
-            *changed && change.key == piece.key && fits
+            *changed && change.key == op.key && fits
         };
         reached.order.iter().rposition(is_blamed)
     }
 
     /// The first at that change or after it that has to come before an operation.
-    fn coming_before(&self, piece: Piece, index: usize, reached: &Reached) -> Option<Piece> {
-        let operation = self.operation(piece);
-        let comes_before = |(other, _): &&(Piece, bool)| {
+    fn coming_before(
+        &self,
+        op: EncodedOperation,
+        index: usize,
+        reached: &Reached,
+    ) -> Option<EncodedOperation> {
+        let operation = self.operation(op);
+        let comes_before = |(other, _): &&(EncodedOperation, bool)| {
             let earlier = self.operation(*other);
             match self.keeps {
                 Keeps::RealTime => earlier.returned.is_some_and(|returned| returned < operation.called),
                 Keeps::Processes => {
-                    earlier.is_ok() && earlier.process == operation.process && other.place < piece.place
+                    earlier.is_ok() && earlier.process == operation.process && other.place < op.place
                 }
             }
         };
-        reached.order[index..].iter().find(comes_before).map(|(piece, _)| *piece)
+        reached.order[index..].iter().find(comes_before).map(|(op, _)| *op)
     }
 
     /// Which change led to the state that an operation does not fit, and why the operation comes after it.
-    fn describe_cause(&self, piece: Piece, change: Piece, other: Option<Piece>) -> String {
-        let (changed, f) = (self.described(change), &self.operation(piece).f);
+    fn describe_cause(
+        &self,
+        op: EncodedOperation,
+        change: EncodedOperation,
+        other: Option<EncodedOperation>,
+    ) -> String {
+        let (changed, f) = (self.described(change), &self.operation(op).f);
         let rule = match self.keeps {
             Keeps::RealTime => format!("had returned before this {f} started"),
             Keeps::Processes => format!("comes before this {f} in the same process"),
@@ -250,27 +256,32 @@ impl Judged<'_> {
         objections: &[Objection],
     ) -> HistoryDiagram {
         let points =
-            longest.iter().zip(0..).map(|(operation, point)| (part.pieces[*operation as usize].place, point));
+            longest.iter().zip(0..).map(|(operation, point)| (part.ops[*operation as usize].place, point));
         let points: BTreeMap<usize, u32> = points.collect();
-        let mut pieces = part.pieces.clone();
-        pieces.sort_by_key(|piece| piece.place);
+        let mut ops = part.ops.clone();
+        ops.sort_by_key(|op| op.place);
         let stuck = objections.first().map_or(0, |objection| objection.operation);
-        let at = pieces.partition_point(|piece| piece.place < stuck);
+        let at = ops.partition_point(|op| op.place < stuck);
         let from = at.saturating_sub(DIAGRAM_OPERATIONS_MAX / 2);
-        let shown = pieces.iter().skip(from).take(DIAGRAM_OPERATIONS_MAX);
-        HistoryDiagram { intervals: shown.map(|piece| self.interval(*piece, &points, objections)).collect() }
+        let shown = ops.iter().skip(from).take(DIAGRAM_OPERATIONS_MAX);
+        HistoryDiagram { intervals: shown.map(|op| self.interval(*op, &points, objections)).collect() }
     }
 
-    fn interval(&self, piece: Piece, points: &BTreeMap<usize, u32>, objections: &[Objection]) -> Interval {
+    fn interval(
+        &self,
+        op: EncodedOperation,
+        points: &BTreeMap<usize, u32>,
+        objections: &[Objection],
+    ) -> Interval {
         let with_key = self.has_mixed_keys() || (objections.is_empty() && self.parts.keys.len() > 1);
-        let operation = self.operation(piece);
-        let objection = objections.iter().find(|objection| objection.operation == piece.place);
+        let operation = self.operation(op);
+        let objection = objections.iter().find(|objection| objection.operation == op.place);
         Interval {
             process: self.history.process(operation).to_owned(),
-            label: self.label(piece, with_key),
+            label: self.label(op, with_key),
             called: operation.called,
             returned: operation.returned,
-            point: points.get(&piece.place).copied(),
+            point: points.get(&op.place).copied(),
             stuck: objection.is_some(),
             why: objection.map(|objection| objection.why.clone()),
         }
@@ -287,17 +298,15 @@ pub(super) fn success_diagram(judged: &Judged, orders: &[Vec<u32>]) -> Option<Hi
         // Each as early as its call and the one before it allow: so orders of several keys become one.
         let mut position = Location(0);
         for operation in order {
-            let place = part.pieces[*operation as usize].place;
+            let place = part.ops[*operation as usize].place;
             position = position.max(judged.history.operations[place].called);
             positions.push((position, place));
         }
     }
     positions.sort_by_key(|(position, _)| *position);
     let points = positions.iter().zip(0..).map(|((_, place), point)| (*place, point)).collect();
-    let mut pieces: Vec<Piece> =
-        judged.parts.parts.iter().flat_map(|part| part.pieces.iter().copied()).collect();
-    pieces.sort_by_key(|piece| piece.place);
-    Some(HistoryDiagram {
-        intervals: pieces.iter().map(|piece| judged.interval(*piece, &points, &[])).collect(),
-    })
+    let mut ops: Vec<EncodedOperation> =
+        judged.parts.parts.iter().flat_map(|part| part.ops.iter().copied()).collect();
+    ops.sort_by_key(|op| op.place);
+    Some(HistoryDiagram { intervals: ops.iter().map(|op| judged.interval(*op, &points, &[])).collect() })
 }

@@ -68,7 +68,7 @@ fn judge_by(history: &History, settings: &Settings, keeps: Keeps, budget: u64) -
     let mut judged = Judged { history, model, parts, keeps };
     let mut budget = Budget::of(budget);
     let mut by_size: Vec<usize> = (0..judged.parts.parts.len()).collect();
-    by_size.sort_by_key(|index| judged.parts.parts[*index].pieces.len());
+    by_size.sort_by_key(|index| judged.parts.parts[*index].ops.len());
     let mut states = 0;
     let mut orders = vec![None; by_size.len()];
     for index in by_size {
@@ -107,7 +107,7 @@ impl Judged<'_> {
         let Some(container) = self.container(index) else {
             return self.searched(index, budget, states).unwrap_or_else(unknown_result);
         };
-        if self.parts.parts[index].pieces.len() <= SEARCHED_FIRST {
+        if self.parts.parts[index].ops.len() <= SEARCHED_FIRST {
             let mut tries = Budget::of(FIRST_TRIES.min(budget.left()));
             let result = self.searched(index, &mut tries, states);
             budget.charge(tries);
@@ -145,12 +145,12 @@ impl Judged<'_> {
     fn contradicted(&mut self, reason: &str, shown: Subhistory) -> SubhistoryResult {
         let witness = |part: &Subhistory, history: &History| {
             let mut locations: Vec<_> =
-                part.pieces.iter().flat_map(|piece| history.operations[piece.place].locations()).collect();
+                part.ops.iter().flat_map(|op| history.operations[op.place].locations()).collect();
             locations.sort_unstable();
             locations
         };
         let locations = witness(&shown, self.history);
-        let count = shown.pieces.len();
+        let count = shown.ops.len();
         self.parts.parts.push(shown);
         let result = self.searched(self.parts.parts.len() - 1, &mut Budget::of(FIRST_TRIES), &mut 0);
         self.parts.parts.pop();
@@ -169,7 +169,7 @@ impl Judged<'_> {
 
     fn search(&mut self, index: usize, budget: &mut Budget) -> Found {
         let part = &self.parts.parts[index];
-        let calls = || part.pieces.iter().map(|piece| piece.call);
+        let calls = || part.ops.iter().map(|op| op.call);
         match self.keeps {
             Keeps::RealTime => {
                 let order = RealTime::of(part, self.history);
@@ -181,8 +181,7 @@ impl Judged<'_> {
             }
             Keeps::Processes => {
                 let mut together = Together::of(&mut *self.model, self.parts.keys.len());
-                let calls: Vec<u32> =
-                    part.pieces.iter().map(|piece| together.call(piece.key, piece.call)).collect();
+                let calls: Vec<u32> = part.ops.iter().map(|op| together.call(op.key, op.call)).collect();
                 search(&mut together, &calls, part.closed, ProcessOrder::of(part, self.history), budget)
             }
         }

@@ -54,7 +54,7 @@ pub(super) struct RealTime {
 impl RealTime {
     /// Nothing taken yet.
     pub(super) fn of(part: &Subhistory, history: &History) -> Self {
-        let operations = || part.pieces.iter().map(|piece| &history.operations[piece.place]);
+        let operations = || part.ops.iter().map(|op| &history.operations[op.place]);
         let closed = part.closed;
         let count = number(closed);
         Self {
@@ -144,11 +144,11 @@ impl ProcessOrder {
     pub(super) fn of(part: &Subhistory, history: &History) -> Self {
         let mut known = BTreeMap::new();
         let mut processes: Vec<(Vec<u32>, u32)> = Vec::new();
-        let mut places = vec![(0, 0); part.pieces.len()];
-        let mut by_place: Vec<usize> = (0..part.pieces.len()).collect();
-        by_place.sort_by_key(|index| part.pieces[*index].place);
+        let mut places = vec![(0, 0); part.ops.len()];
+        let mut by_place: Vec<usize> = (0..part.ops.len()).collect();
+        by_place.sort_by_key(|index| part.ops[*index].place);
         for index in by_place {
-            let process = history.operations[part.pieces[index].place].process;
+            let process = history.operations[part.ops[index].place].process;
             let process = *known.entry(process).or_insert_with(|| {
                 processes.push((Vec::new(), 0));
                 processes.len() - 1

@@ -5,7 +5,7 @@
 
 use super::distinct::{Decided, OPEN, Use, What};
 use super::judge::{Judged, Keeps};
-use super::subhistory::{Piece, Subhistory};
+use super::subhistory::{EncodedOperation, Subhistory};
 use crate::history::History;
 
 /// Up to so many operations, the search comes first ...
@@ -37,7 +37,7 @@ pub(super) enum Special {
 impl Judged<'_> {
     /// A part as uses of one container, if it is one.
     pub(super) fn container(&self, index: usize) -> Option<Container> {
-        let calls: Vec<u32> = self.parts.parts[index].pieces.iter().map(|piece| piece.call).collect();
+        let calls: Vec<u32> = self.parts.parts[index].ops.iter().map(|op| op.call).collect();
         (self.keeps == Keeps::RealTime).then(|| self.model.container(&calls)).flatten()
     }
 
@@ -54,7 +54,7 @@ impl Judged<'_> {
                         .map_or_else(String::new, |value| self.model.value(*value))
                 };
                 let reason = contradiction.reason.describe(name);
-                let shown = contradiction.operations.iter().filter_map(|at| part.pieces.get(*at).copied());
+                let shown = contradiction.operations.iter().filter_map(|at| part.ops.get(*at).copied());
                 Special::Contradicted(reason, Subhistory::of(shown.collect(), self.history))
             }
             Err(_) => Special::General,
@@ -64,8 +64,8 @@ impl Judged<'_> {
 
 /// Calls and returns by their rank: two that share a line (a call that returned where it was called) differ all the same.
 fn uses(part: &Subhistory, whats: &[What], history: &History) -> Vec<Use> {
-    let mut endpoints: Vec<(u32, bool, usize)> = Vec::with_capacity(2 * part.pieces.len());
-    for (index, Piece { place, .. }) in part.pieces.iter().enumerate() {
+    let mut endpoints: Vec<(u32, bool, usize)> = Vec::with_capacity(2 * part.ops.len());
+    for (index, EncodedOperation { place, .. }) in part.ops.iter().enumerate() {
         let operation = &history.operations[*place];
         endpoints.push((operation.called.0, false, index));
         endpoints.extend(operation.returned.map(|returned| (returned.0, true, index)));

@@ -9,7 +9,7 @@ use trace::Value;
 
 /// An operation as far as a search is concerned.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Piece {
+pub(super) struct EncodedOperation {
     /// Its place in the history.
     pub(super) place: usize,
     /// Which key it is about.
@@ -22,7 +22,7 @@ pub(super) struct Piece {
 /// knows, in order of theirs. An operation's number is its place here.
 #[derive(Debug, Default)]
 pub(super) struct Subhistory {
-    pub(super) pieces: Vec<Piece>,
+    pub(super) ops: Vec<EncodedOperation>,
     /// How many of them happened.
     pub(super) closed: usize,
 }
@@ -59,7 +59,7 @@ impl Parts {
             if parts.len() <= part {
                 parts.resize_with(part + 1, Subhistory::default);
             }
-            parts[part].pieces.push(Piece { place, key, call });
+            parts[part].ops.push(EncodedOperation { place, key, call });
         }
         for part in &mut parts {
             part.arrange(history);
@@ -69,7 +69,7 @@ impl Parts {
 
     /// How many operations are judged.
     pub(super) fn operations(&self) -> usize {
-        self.parts.iter().map(|part| part.pieces.len()).sum()
+        self.parts.iter().map(|part| part.ops.len()).sum()
     }
 
     /// How many of them happened.
@@ -80,16 +80,16 @@ impl Parts {
 
 impl Subhistory {
     /// These operations as a part.
-    pub(super) fn of(pieces: Vec<Piece>, history: &History) -> Self {
-        let mut part = Self { pieces, closed: 0 };
+    pub(super) fn of(ops: Vec<EncodedOperation>, history: &History) -> Self {
+        let mut part = Self { ops, closed: 0 };
         part.arrange(history);
         part
     }
 
     fn arrange(&mut self, history: &History) {
-        let operation = |piece: &Piece| &history.operations[piece.place];
-        self.pieces.sort_by_key(|piece| (!operation(piece).is_ok(), operation(piece).called));
-        self.closed = self.pieces.iter().filter(|piece| operation(piece).is_ok()).count();
+        let operation = |op: &EncodedOperation| &history.operations[op.place];
+        self.ops.sort_by_key(|op| (!operation(op).is_ok(), operation(op).called));
+        self.closed = self.ops.iter().filter(|op| operation(op).is_ok()).count();
     }
 }
 

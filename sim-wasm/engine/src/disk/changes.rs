@@ -48,9 +48,9 @@ impl Changes {
     /// The changes with their bytes, as `content` holds them now; none when there are none.
     pub fn take(&mut self, content: &[u8]) -> Option<Patch> {
         let Self { kept, written } = std::mem::take(self);
-        let pieces: Vec<(usize, Vec<u8>)> =
+        let extents: Vec<(usize, Vec<u8>)> =
             written.into_iter().map(|(start, end)| (start, content[start..end].to_vec())).collect();
-        (kept.is_some() || !pieces.is_empty()).then_some(Patch { kept, pieces })
+        (kept.is_some() || !extents.is_empty()).then_some(Patch { kept, extents })
     }
 }
 
@@ -58,7 +58,7 @@ impl Changes {
 #[derive(Debug, Clone)]
 pub(super) struct Patch {
     kept: Option<usize>,
-    pieces: Vec<(usize, Vec<u8>)>,
+    extents: Vec<(usize, Vec<u8>)>,
 }
 
 impl Patch {
@@ -67,12 +67,12 @@ impl Patch {
         if let Some(kept) = self.kept {
             bytes.truncate(kept);
         }
-        for (start, piece) in &self.pieces {
-            let end = start + piece.len();
+        for (start, extent) in &self.extents {
+            let end = start + extent.len();
             if bytes.len() < end {
                 bytes.resize(end, 0);
             }
-            bytes[*start..end].copy_from_slice(piece);
+            bytes[*start..end].copy_from_slice(extent);
         }
     }
 
@@ -81,13 +81,13 @@ impl Patch {
         if let Some(kept) = self.kept {
             changes.cut(kept);
         }
-        self.pieces.iter().for_each(|(start, piece)| changes.mark_written(*start, start + piece.len()));
+        self.extents.iter().for_each(|(start, extent)| changes.mark_written(*start, start + extent.len()));
     }
 
     /// Flips bits of a byte, where it is among what was written.
     pub fn flip(&mut self, at: usize, bits: u8) {
-        for (start, piece) in &mut self.pieces {
-            if let Some(byte) = at.checked_sub(*start).and_then(|place| piece.get_mut(place)) {
+        for (start, extent) in &mut self.extents {
+            if let Some(byte) = at.checked_sub(*start).and_then(|place| extent.get_mut(place)) {
                 *byte ^= bits;
             }
         }

@@ -129,8 +129,8 @@ impl Connection {
     pub fn close(&mut self, side: Side, state: State) {
         self.end_mut(side).state = state;
         // A caller that has not even asked was never heard of.
-        if side == Side::Caller && self.ends[side.index()].next == 0 {
-            self.end_mut(Side::Answerer).state = State::Gone;
+        if side == Side::Initiator && self.ends[side.index()].next == 0 {
+            self.end_mut(Side::Responder).state = State::Gone;
         }
         if let Pipes::Live(pipes) = &mut self.pipes {
             pipes[side.index()].abandon();

@@ -144,7 +144,7 @@ impl Streams {
 
     /// Ends an end for good and lets the other one know, if that has ever heard of it.
     fn reset_end(&mut self, socket: Socket, state: State) {
-        let known = socket.side == Side::Answerer || self.at(socket).ends[socket.side.index()].next > 0;
+        let known = socket.side == Side::Responder || self.at(socket).ends[socket.side.index()].next > 0;
         self.close(socket, state);
         if known {
             self.at(socket).end_mut(socket.side).silent = false;

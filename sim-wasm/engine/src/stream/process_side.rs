@@ -16,7 +16,7 @@ impl Streams {
     /// After 4 billion connections, which the limits of a run forbid.
     pub fn connect(&mut self, from: ProcessId, to: ProcessId, rules: StreamRules) -> Socket {
         let number = u32::try_from(self.connections.len()).expect("the limits end a run long before");
-        let socket = Socket { connection: ConnectionId(number), side: Side::Caller };
+        let socket = Socket { connection: ConnectionId(number), side: Side::Initiator };
         self.connections.push(Connection::new(from, to, rules));
         self.enter(socket);
         self.control.push_back((socket, What::Open));

@@ -6,21 +6,21 @@ use trace::ConnectionId;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Side {
     /// The one that connected.
-    Caller,
+    Initiator,
     /// The one that was called.
-    Answerer,
+    Responder,
 }
 
 impl Side {
     /// Both, the caller first.
-    pub const BOTH: [Self; 2] = [Self::Caller, Self::Answerer];
+    pub const BOTH: [Self; 2] = [Self::Initiator, Self::Responder];
 
     /// The end at the other side.
     #[must_use]
     pub const fn other(self) -> Self {
         match self {
-            Self::Caller => Self::Answerer,
-            Self::Answerer => Self::Caller,
+            Self::Initiator => Self::Responder,
+            Self::Responder => Self::Initiator,
         }
     }
 

@@ -323,7 +323,7 @@ fn disks(words: &[&str], world: &mut World) -> bool {
 /// `reset 0 at its caller`
 fn connections(words: &[&str], world: &mut World) -> bool {
     let ["reset", connection, "at", "its", side] = words else { return false };
-    let side = if *side == "caller" { Side::Caller } else { Side::Answerer };
+    let side = if *side == "caller" { Side::Initiator } else { Side::Responder };
     let socket = Socket { connection: ConnectionId(number(connection)), side };
     world.with_streams(|streams| streams.reset(socket)).expect("there is such a connection");
     true

@@ -138,12 +138,15 @@ except TimeoutError as wrong:
 await heal(10)
 "#,
     );
-    let piece = |event: &Event| match &event.kind {
+    let segment_size = |event: &Event| match &event.kind {
         EventKind::Stream { what: StreamEvent::Arrive { data, to }, .. } if to.0 == 0 => Some(data.len()),
         _ => None,
     };
-    let pieces: BTreeSet<usize> = events.iter().filter_map(piece).collect();
-    assert!(pieces.len() > 3 && pieces.iter().all(|bytes| (1..=7).contains(bytes)), "{pieces:?}");
+    let segment_sizes: BTreeSet<usize> = events.iter().filter_map(segment_size).collect();
+    assert!(
+        segment_sizes.len() > 3 && segment_sizes.iter().all(|bytes| (1..=7).contains(bytes)),
+        "{segment_sizes:?}"
+    );
 }
 
 #[test]

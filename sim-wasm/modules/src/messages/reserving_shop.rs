@@ -61,9 +61,9 @@ impl ReservingShop {
     }
 
     fn fill(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let pieces = |(item, pieces): &(String, Value)| Some((item.clone(), pieces.as_int()?));
+        let quantity = |(item, quantity): &(String, Value)| Some((item.clone(), quantity.as_int()?));
         let stock: Option<Vec<_>> = match message.get("stock") {
-            Some(Value::Map(pairs)) => pairs.iter().map(pieces).collect(),
+            Some(Value::Map(pairs)) => pairs.iter().map(quantity).collect(),
             _ => None,
         };
         let Some(stock) = stock else {

@@ -60,7 +60,7 @@ const ACTIONS_MAX: usize = 10_000;
 
 /// Who makes a call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Caller {
+pub enum HostCaller {
     /// The scenario.
     Scenario,
     /// The learner's storm.
@@ -103,19 +103,19 @@ fn ends_fault(name: &str, args: &CallArgs) -> bool {
 }
 
 /// The call's number as the stage knows it.
-pub fn marked(call: u32, caller: Caller) -> u32 {
+pub fn marked(call: u32, caller: HostCaller) -> u32 {
     match caller {
-        Caller::Scenario => call,
-        Caller::FaultSchedule => call | SCHEDULE_CALL_BIT,
+        HostCaller::Scenario => call,
+        HostCaller::FaultSchedule => call | SCHEDULE_CALL_BIT,
     }
 }
 
 /// Whose a waiting call is, and the number by which its session knows it.
-pub const fn unmarked(call: u32) -> (Caller, u32) {
+pub const fn unmarked(call: u32) -> (HostCaller, u32) {
     if call & SCHEDULE_CALL_BIT == 0 {
-        (Caller::Scenario, call)
+        (HostCaller::Scenario, call)
     } else {
-        (Caller::FaultSchedule, call & !SCHEDULE_CALL_BIT)
+        (HostCaller::FaultSchedule, call & !SCHEDULE_CALL_BIT)
     }
 }
 

@@ -2,7 +2,7 @@
 //! their powers; what has happened in the run comes in here and makes waiting calls ready.
 
 use super::arguments::{Arguments, PyError};
-use super::fault_schedule::{Caller, marked};
+use super::fault_schedule::{HostCaller, marked};
 use super::names::unmarked;
 use super::powers::power;
 use super::state::{ScenarioState, Waits};
@@ -17,7 +17,7 @@ pub struct DirectorHost<'a> {
     pub state: &'a mut ScenarioState,
     pub world: &'a mut World,
     pub provider: &'a mut dyn ProgramProvider,
-    caller: Caller,
+    caller: HostCaller,
 }
 
 impl<'a> DirectorHost<'a> {
@@ -26,7 +26,7 @@ impl<'a> DirectorHost<'a> {
         state: &'a mut ScenarioState,
         world: &'a mut World,
         provider: &'a mut dyn ProgramProvider,
-        caller: Caller,
+        caller: HostCaller,
     ) -> Self {
         Self { state, world, provider, caller }
     }
@@ -38,7 +38,7 @@ impl Host for DirectorHost<'_> {
     fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> HostResponse {
         let response = self.dispatch(marked(id, self.caller), name, args);
         if matches!(response, Ok(HostResponse::Wait))
-            && self.caller == Caller::Scenario
+            && self.caller == HostCaller::Scenario
             && name != "_sim_next"
         {
             self.state.awaits(id);
@@ -54,8 +54,8 @@ impl Host for DirectorHost<'_> {
         self.world.diagnose(Diagnostic {
             severity: trace::Severity::Note,
             origin: match self.caller {
-                Caller::Scenario => trace::Origin::Scenario,
-                Caller::FaultSchedule => trace::Origin::Program,
+                HostCaller::Scenario => trace::Origin::Scenario,
+                HostCaller::FaultSchedule => trace::Origin::Program,
             },
             process: None,
             event: None,
@@ -73,7 +73,7 @@ impl Host for DirectorHost<'_> {
 
 impl DirectorHost<'_> {
     fn dispatch(&mut self, id: u32, name: &str, args: &CallArgs) -> Done {
-        if self.caller == Caller::FaultSchedule && name != "_sim_storm_over" {
+        if self.caller == HostCaller::FaultSchedule && name != "_sim_storm_over" {
             let entry = power(name).map_or(name, |power| power.form.name());
             self.admit_schedule_call(entry, args)?;
         }

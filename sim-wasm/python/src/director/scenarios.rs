@@ -1,7 +1,7 @@
 //! Loading `scenarios.py` and what it imports.
 
 use super::cluster::{ProgramProvider, ProvidedProgram};
-use super::fault_schedule::Caller;
+use super::fault_schedule::HostCaller;
 use super::files::Files;
 use super::host::DirectorHost;
 use super::powers::objects;
@@ -61,7 +61,7 @@ impl Scenarios {
         let mut world = World::new(Box::new(engine::Random { seed: 0 }), engine::Limits::default());
         let mut session = Session::new(0, BRAKE);
         let mut nobody = Nobody;
-        let mut host = DirectorHost::new(&mut state, &mut world, &mut nobody, Caller::Scenario);
+        let mut host = DirectorHost::new(&mut state, &mut world, &mut nobody, HostCaller::Scenario);
         let mut fed = Vec::new();
         self.load(&mut session, &mut host, &mut fed)
             .map_err(|exception| self.files.explain(&exception, &fed))?;

@@ -1,7 +1,7 @@
 //! A scenario as an engine director: its Python, suspended at every `await`.
 
 use super::cluster::ProgramProvider;
-use super::fault_schedule::{self, Caller, blown_out, unmarked};
+use super::fault_schedule::{self, HostCaller, blown_out, unmarked};
 use super::host::DirectorHost;
 use super::powers::{methods, object_of};
 use super::scenarios::{Declared, Scenarios};
@@ -96,7 +96,7 @@ impl ScriptDirector {
 
     fn begin(&mut self, world: &mut World) -> Result<(), MontyException> {
         self.session = Session::new(world.choose(u64::MAX), BRAKE);
-        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, Caller::Scenario);
+        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::Scenario);
         self.scenarios.load(&mut self.session, &mut host, &mut self.fed)?;
         if !host.state.declared.iter().any(|declared| declared.name == self.name) {
             let known: Vec<&str> =
@@ -112,7 +112,8 @@ impl ScriptDirector {
         if matches!(input, DirectorInput::Start) {
             self.begin(world)?;
         } else {
-            DirectorHost::new(&mut self.state, world, &mut *self.provider, Caller::Scenario).on_input(input);
+            DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::Scenario)
+                .on_input(input);
         }
         self.pump(world)
     }
@@ -129,8 +130,8 @@ impl ScriptDirector {
             let (caller, call) = unmarked(call);
             let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, caller);
             match caller {
-                Caller::Scenario => self.session.resolve(call, response, &mut host)?,
-                Caller::FaultSchedule => self.resume_fault_schedule(call, response, world),
+                HostCaller::Scenario => self.session.resolve(call, response, &mut host)?,
+                HostCaller::FaultSchedule => self.resume_fault_schedule(call, response, world),
             }
         }
     }
@@ -139,7 +140,8 @@ impl ScriptDirector {
 
     fn start_fault_schedule(&mut self, world: &mut World) {
         let seed = world.choose(u64::MAX);
-        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, Caller::FaultSchedule);
+        let mut host =
+            DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::FaultSchedule);
         let Some(script) = &self.scenarios.fault_schedule else {
             host.finish_fault_schedule();
             return;
@@ -152,7 +154,8 @@ impl ScriptDirector {
 
     /// A storm whose time is over is not answered any more.
     fn resume_fault_schedule(&mut self, call: u32, response: HostResponse, world: &mut World) {
-        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, Caller::FaultSchedule);
+        let mut host =
+            DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::FaultSchedule);
         let Some((session, file)) = self.fault_schedule.as_mut().filter(|_| host.is_fault_schedule_running())
         else {
             return;
@@ -173,7 +176,7 @@ impl ScriptDirector {
     /// The lines at which the scenario waits. It does not go on after this: only an exception has lines.
     fn waits_at(&mut self, world: &mut World) -> Vec<Frame> {
         let Some(call) = self.state.last_pending() else { return Vec::new() };
-        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, Caller::Scenario);
+        let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::Scenario);
         let stop = HostResponse::Raise(ExcType::KeyboardInterrupt, String::new());
         match self.session.resolve(call, stop, &mut host) {
             Ok(()) => Vec::new(),

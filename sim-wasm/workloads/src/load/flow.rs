@@ -2,7 +2,7 @@
 
 use super::{
     Client, Doing, DrawPurpose, FINALS_MAX, GAP_MIN, Kind, Load, LoadPhase, Task, UNDER_WAY_MAX, WAITING_MAX,
-    caller, drawing,
+    client_info, drawing,
 };
 use crate::pace::{Busy, Pace, Turns};
 use crate::plan::FinishMode;
@@ -32,7 +32,7 @@ impl Load {
 
     pub(super) fn set_up(&mut self, world: &mut World) {
         for client in 0..self.clients.len() {
-            if let Some(body) = self.workload.set_up(&self.caller(client, world.now())) {
+            if let Some(body) = self.workload.set_up(&self.client_info(client, world.now())) {
                 self.invoke(client, Kind::SetUp, body, world.now(), world);
             }
         }
@@ -174,10 +174,10 @@ impl Load {
         let (number, index, now) = (self.number, self.counts.begun as usize, world.now());
         let Self { workload, clients, real, node_names, .. } = self;
         let body = drawing(number, world, DrawPurpose::Request, index, |draws| {
-            if workload.is_replaced(&caller((clients, *real), node_names, client, now), draws) {
+            if workload.is_replaced(&client_info((clients, *real), node_names, client, now), draws) {
                 clients[client].session += 1;
             }
-            workload.next(&caller((clients, *real), node_names, client, now), draws)
+            workload.next(&client_info((clients, *real), node_names, client, now), draws)
         });
         self.invoke(client, Kind::Load, body, due, world);
         self.counts.begun += 1;
@@ -253,7 +253,7 @@ impl Load {
         let nth = clients[client].finals;
         let index = nth as usize * *real + client;
         let next = drawing(number, world, DrawPurpose::Final, index, |draws| {
-            workload.next_final(&caller((clients, *real), node_names, client, now), nth, draws)
+            workload.next_final(&client_info((clients, *real), node_names, client, now), nth, draws)
         });
         let is_in_time =
             |request: &PlannedRequest| now + request.after < self.finals_until && nth < FINALS_MAX;

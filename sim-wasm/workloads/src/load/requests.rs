@@ -1,6 +1,6 @@
 //! How a client's operation goes: asked, answered or not, perhaps asked again, ended.
 
-use super::{Client, Doing, DrawPurpose, Kind, Load, Request, Task, caller, drawing};
+use super::{Client, Doing, DrawPurpose, Kind, Load, Request, Task, client_info, drawing};
 use crate::errors::{MALFORMED_REPLY, TIMEOUT, is_definite, may_pass};
 use crate::operation::Operation;
 use crate::workload::{body, type_of};
@@ -198,7 +198,12 @@ impl Load {
         let Self { number, workload, clients, real, node_names, operations, .. } = self;
         let request_body = &operations[request.index].request;
         let follows = drawing(*number, world, DrawPurpose::Learn, request.index, |draws| {
-            workload.learn(&caller((clients, *real), node_names, client, now), request_body, &outcome, draws)
+            workload.learn(
+                &client_info((clients, *real), node_names, client, now),
+                request_body,
+                &outcome,
+                draws,
+            )
         });
         match (request.kind, follows) {
             (Kind::Final, _) => {

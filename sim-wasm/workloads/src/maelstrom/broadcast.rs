@@ -4,7 +4,7 @@ use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::topology::{TOPOLOGIES, Topology};
-use crate::workload::{Caller, PlannedRequest, Workload, body, int};
+use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int};
 use trace::Value;
 use trace::{Setting, SettingType};
 
@@ -61,11 +61,11 @@ impl Workload for Broadcast {
         RPCS
     }
 
-    fn set_up(&self, caller: &Caller<'_>) -> Option<Value> {
-        Some(body("topology", [("topology", self.topology.value(caller.nodes))]))
+    fn set_up(&self, client: &ClientInfo<'_>) -> Option<Value> {
+        Some(body("topology", [("topology", self.topology.value(client.nodes))]))
     }
 
-    fn next(&mut self, _caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         if draws.happens(1, 2) {
             return body("read", []);
         }
@@ -79,7 +79,7 @@ impl Workload for Broadcast {
 
     fn next_final(
         &mut self,
-        _caller: &Caller<'_>,
+        _client: &ClientInfo<'_>,
         nth: u32,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {

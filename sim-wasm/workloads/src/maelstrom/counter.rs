@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field};
-use crate::workload::{Caller, PlannedRequest, Workload, body};
+use crate::workload::{ClientInfo, PlannedRequest, Workload, body};
 use trace::Value;
 
 pub const G_COUNTER: Info = Info {
@@ -53,7 +53,7 @@ impl Workload for Counter {
         RPCS
     }
 
-    fn next(&mut self, _caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         // Of four equal parts two are reads, one adds and one takes away; what is left out goes to
         // those that are left.
         let reads = if self.goes_down { draws.happens(1, 2) } else { draws.happens(2, 3) };
@@ -70,7 +70,7 @@ impl Workload for Counter {
 
     fn next_final(
         &mut self,
-        _caller: &Caller<'_>,
+        _client: &ClientInfo<'_>,
         nth: u32,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {

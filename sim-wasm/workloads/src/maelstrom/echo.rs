@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field};
-use crate::workload::{Caller, Workload, body};
+use crate::workload::{ClientInfo, Workload, body};
 use trace::Value;
 
 pub const INFO: Info = Info {
@@ -33,7 +33,7 @@ impl Workload for Echo {
         RPCS
     }
 
-    fn next(&mut self, _caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         let text = format!("Please echo {}", draws.below(TEXTS));
         body("echo", [("echo", Value::Text(text))])
     }

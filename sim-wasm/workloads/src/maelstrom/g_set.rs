@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field};
-use crate::workload::{Caller, PlannedRequest, Workload, body, int};
+use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int};
 use trace::Value;
 
 pub const INFO: Info = Info {
@@ -40,7 +40,7 @@ impl Workload for GSet {
         RPCS
     }
 
-    fn next(&mut self, _caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         if draws.happens(1, 2) {
             return body("read", []);
         }
@@ -54,7 +54,7 @@ impl Workload for GSet {
 
     fn next_final(
         &mut self,
-        _caller: &Caller<'_>,
+        _client: &ClientInfo<'_>,
         nth: u32,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {

@@ -7,7 +7,7 @@ use crate::draws::Draws;
 use crate::named::Info;
 use crate::pool::{KeyPool, Touch};
 use crate::rpc::{FieldType, Rpc, field};
-use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body, type_of};
+use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
 use std::collections::BTreeMap;
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
@@ -201,28 +201,28 @@ impl Workload for Kafka {
         RPCS
     }
 
-    fn is_replaced(&mut self, caller: &Caller<'_>, draws: &mut Draws<'_>) -> bool {
+    fn is_replaced(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> bool {
         if self.crash_every == Time::ZERO {
             return false;
         }
-        let gap = 2 * self.crash_every.0 / caller.clients as u64;
-        let at = *self.crashes_at.get_or_insert_with(|| caller.now + Time(draws.below(gap)));
-        let is_time = at <= caller.now;
+        let gap = 2 * self.crash_every.0 / client.clients as u64;
+        let at = *self.crashes_at.get_or_insert_with(|| client.now + Time(draws.below(gap)));
+        let is_time = at <= client.now;
         if is_time {
             self.crashes_at = Some(at + Time(draws.below(gap)));
-            self.offsets.remove(&caller.client);
+            self.offsets.remove(&client.index);
         }
         is_time
     }
 
-    fn next(&mut self, caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         if draws.happens(1, self.assign_every) {
             let (Touch::Read(key) | Touch::Write(key, _)) = self.pool.clone().touch(draws);
             return self.assign(key, draws);
         }
         match self.pool.touch(draws) {
             Touch::Read(_) => {
-                let offsets = self.offsets.get(&caller.client).map_or(Value::Map(Vec::new()), value_of);
+                let offsets = self.offsets.get(&client.index).map_or(Value::Map(Vec::new()), value_of);
                 body("poll", [("offsets", offsets)])
             }
             Touch::Write(key, number) => {
@@ -233,22 +233,22 @@ impl Workload for Kafka {
 
     fn learn(
         &mut self,
-        caller: &Caller<'_>,
+        client: &ClientInfo<'_>,
         request: &Value,
         outcome: &OpOutcome,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
         let Some(reply) = success_body(outcome) else {
             if matches!(outcome, OpOutcome::Unknown { .. }) {
-                self.offsets.remove(&caller.client);
+                self.offsets.remove(&client.index);
             }
             return None;
         };
         match type_of(request) {
-            "list_committed_offsets" => self.assigned(caller.client, request, reply),
+            "list_committed_offsets" => self.assigned(client.index, request, reply),
             "send" => self.sent(request, reply),
             "poll" => {
-                let done = self.polled(caller.client, reply);
+                let done = self.polled(client.index, reply);
                 return (!done.is_empty())
                     .then(|| PlannedRequest::now(body("commit_offsets", [("offsets", value_of(&done))])));
             }
@@ -261,18 +261,23 @@ impl Workload for Kafka {
         true
     }
 
-    fn next_final(&mut self, caller: &Caller<'_>, nth: u32, draws: &mut Draws<'_>) -> Option<PlannedRequest> {
+    fn next_final(
+        &mut self,
+        client: &ClientInfo<'_>,
+        nth: u32,
+        draws: &mut Draws<'_>,
+    ) -> Option<PlannedRequest> {
         let Self { offsets, targets, seen, .. } = self;
         if nth == 0 {
-            targets.insert(caller.client, seen.clone());
+            targets.insert(client.index, seen.clone());
         }
         // A client that was replaced, as each is at first, begins again.
         if nth == 0 {
-            offsets.remove(&caller.client);
+            offsets.remove(&client.index);
         }
         let from_start = || seen.keys().map(|key| (key.clone(), 0)).collect();
-        let offsets = offsets.entry(caller.client).or_insert_with(from_start);
-        let is_behind = targets.get(&caller.client).is_some_and(|targets| !targets.is_empty());
+        let offsets = offsets.entry(client.index).or_insert_with(from_start);
+        let is_behind = targets.get(&client.index).is_some_and(|targets| !targets.is_empty());
         let after = if nth == 0 { Time::ZERO } else { Time(draws.below(2 * FINAL_GAP.0)) };
         is_behind.then(|| PlannedRequest { body: body("poll", [("offsets", value_of(offsets))]), after })
     }

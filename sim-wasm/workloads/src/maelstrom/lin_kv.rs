@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field};
-use crate::workload::{Caller, Workload, body, int};
+use crate::workload::{ClientInfo, Workload, body, int};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::settings::count;
 use trace::{Time, Value};
@@ -96,19 +96,19 @@ enum Role {
 
 impl LinKv {
     /// Which group a client is in, and what it does there.
-    fn place(caller: &Caller<'_>) -> (usize, Role) {
-        let nodes = caller.nodes.len();
-        let (group, seat) = (caller.client / (2 * nodes), caller.client % (2 * nodes));
+    fn place(client: &ClientInfo<'_>) -> (usize, Role) {
+        let nodes = client.nodes.len();
+        let (group, seat) = (client.index / (2 * nodes), client.index % (2 * nodes));
         let role = match seat {
-            _ if (group + 1) * 2 * nodes > caller.clients => Role::Both,
+            _ if (group + 1) * 2 * nodes > client.clients => Role::Both,
             seat if seat < nodes => Role::Reads,
             _ => Role::Writes,
         };
         (group, role)
     }
 
-    fn key(&mut self, group: usize, caller: &Caller<'_>) -> u64 {
-        let who = (caller.client, caller.session);
+    fn key(&mut self, group: usize, client: &ClientInfo<'_>) -> u64 {
+        let who = (client.index, client.session);
         let Self { groups, next_key, clients_per_key, .. } = self;
         let mut fresh = || {
             *next_key += 1;
@@ -136,9 +136,9 @@ impl Workload for LinKv {
         RPCS
     }
 
-    fn next(&mut self, caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
-        let (group, role) = Self::place(caller);
-        let key = int(self.key(group, caller));
+    fn next(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+        let (group, role) = Self::place(client);
+        let key = int(self.key(group, client));
         let reads = match role {
             Role::Reads => true,
             Role::Writes => false,

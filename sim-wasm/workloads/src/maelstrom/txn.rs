@@ -4,7 +4,7 @@ use crate::draws::Draws;
 use crate::named::Info;
 use crate::pool::{KeyPool, Touch};
 use crate::rpc::{FieldType, Rpc, field};
-use crate::workload::{Caller, Workload, body, int};
+use crate::workload::{ClientInfo, Workload, body, int};
 use trace::Value;
 use trace::{Setting, settings::count};
 
@@ -90,7 +90,7 @@ impl Workload for Txn {
         self.rpcs
     }
 
-    fn next(&mut self, _caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         let length = self.shortest + draws.below(self.longest - self.shortest + 1);
         let operations = (0..length).map(|_| self.micro_operation(draws)).collect();
         body("txn", [("txn", Value::List(operations))])

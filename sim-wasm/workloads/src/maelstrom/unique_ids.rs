@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field};
-use crate::workload::{Caller, Workload, body};
+use crate::workload::{ClientInfo, Workload, body};
 use trace::Value;
 
 pub const INFO: Info = Info {
@@ -29,7 +29,7 @@ impl Workload for UniqueIds {
         RPCS
     }
 
-    fn next(&mut self, _caller: &Caller<'_>, _draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, _client: &ClientInfo<'_>, _draws: &mut Draws<'_>) -> Value {
         body("generate", [])
     }
 

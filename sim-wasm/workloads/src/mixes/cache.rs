@@ -5,7 +5,7 @@ use crate::draws::Draws;
 use crate::keys::{Keys, Shift};
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field, optional};
-use crate::workload::{Caller, Workload, body, int};
+use crate::workload::{ClientInfo, Workload, body, int};
 use trace::Value;
 use trace::settings::count;
 
@@ -90,7 +90,7 @@ impl Workload for Cache {
         RPCS
     }
 
-    fn next(&mut self, _caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         self.request_count += 1;
         if !self.request_count.is_multiple_of(self.scan_keys + 1) {
             self.scanned += 1;

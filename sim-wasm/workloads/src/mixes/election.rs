@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field};
-use crate::workload::{Caller, PlannedRequest, Workload, body};
+use crate::workload::{ClientInfo, PlannedRequest, Workload, body};
 use trace::Value;
 
 pub const INFO: Info = Info {
@@ -36,7 +36,7 @@ impl Workload for Election {
         RPCS
     }
 
-    fn next(&mut self, _caller: &Caller<'_>, _draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, _client: &ClientInfo<'_>, _draws: &mut Draws<'_>) -> Value {
         body("leader", [])
     }
 
@@ -46,7 +46,7 @@ impl Workload for Election {
 
     fn next_final(
         &mut self,
-        _caller: &Caller<'_>,
+        _client: &ClientInfo<'_>,
         nth: u32,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {

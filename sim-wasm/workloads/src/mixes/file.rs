@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field, optional};
-use crate::workload::{Caller, PlannedRequest, Workload, body, int};
+use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int};
 use trace::Value;
 use trace::settings::count;
 
@@ -103,7 +103,7 @@ impl Workload for File {
         RPCS
     }
 
-    fn next(&mut self, _caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         if self.paths.is_empty() || draws.happens(self.create_percent, 100) {
             return self.create(draws);
         }
@@ -117,11 +117,11 @@ impl Workload for File {
 
     fn next_final(
         &mut self,
-        caller: &Caller<'_>,
+        client: &ClientInfo<'_>,
         nth: u32,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
-        let path = self.paths.get(nth as usize * caller.clients + caller.client)?;
+        let path = self.paths.get(nth as usize * client.clients + client.index)?;
         Some(PlannedRequest::now(read(Value::text(path.as_str()))))
     }
 

@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field, optional};
-use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body, type_of};
+use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
 use engine::Latency;
 use std::collections::BTreeMap;
 use trace::settings::count;
@@ -81,8 +81,8 @@ impl Workload for Job {
         RPCS
     }
 
-    fn next(&mut self, caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
-        self.polls.insert(caller.client, 0);
+    fn next(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+        self.polls.insert(client.index, 0);
         let is_long = self.long_one_in > 0 && draws.happens(1, self.long_one_in);
         let work = if is_long { self.long } else { draws.time(self.work) };
         let job = Value::Text(format!("job-{}", self.submitted));
@@ -93,12 +93,12 @@ impl Workload for Job {
 
     fn learn(
         &mut self,
-        caller: &Caller<'_>,
+        client: &ClientInfo<'_>,
         request: &Value,
         outcome: &OpOutcome,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
-        let polls = self.polls.entry(caller.client).or_insert(0);
+        let polls = self.polls.entry(client.index).or_insert(0);
         let state = success_body(outcome).and_then(|reply| reply.get("state")).and_then(Value::as_text);
         let is_final = matches!(state, Some("done" | "failed"));
         let is_lost = type_of(request) == "submit" && matches!(outcome, OpOutcome::Refused { .. });

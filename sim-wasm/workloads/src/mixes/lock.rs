@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field};
-use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body, type_of};
+use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
 
@@ -83,9 +83,9 @@ impl Workload for Lock {
         RPCS
     }
 
-    fn next(&mut self, caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         let lock = format!("lock-{}", draws.below(self.locks));
-        let owner = format!("{}-{}", caller.name, caller.session);
+        let owner = format!("{}-{}", client.name, client.session);
         let fields =
             [("lock", Value::Text(lock)), ("owner", Value::Text(owner)), ("lease_ms", int(self.lease_ms))];
         body("acquire", fields)
@@ -93,7 +93,7 @@ impl Workload for Lock {
 
     fn learn(
         &mut self,
-        _caller: &Caller<'_>,
+        _client: &ClientInfo<'_>,
         request: &Value,
         outcome: &OpOutcome,
         draws: &mut Draws<'_>,

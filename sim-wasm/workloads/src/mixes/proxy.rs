@@ -4,7 +4,7 @@ use crate::draws::Draws;
 use crate::keys::Keys;
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field};
-use crate::workload::{Caller, Workload, body};
+use crate::workload::{ClientInfo, Workload, body};
 use trace::Value;
 use trace::settings::count;
 
@@ -106,7 +106,7 @@ impl Workload for Proxy {
         RPCS
     }
 
-    fn next(&mut self, _caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         self.request_count += 1;
         let id = ("request-id", Value::Text(format!("r{}", self.request_count)));
         if draws.happens(self.post_percent, 100) {

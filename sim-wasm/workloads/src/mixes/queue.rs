@@ -3,7 +3,7 @@
 use crate::draws::Draws;
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field, optional};
-use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body, type_of};
+use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
 use std::collections::BTreeSet;
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
@@ -98,7 +98,7 @@ impl Workload for Queue {
         RPCS
     }
 
-    fn next(&mut self, _caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         if !draws.happens(self.enqueue_percent, 100) {
             return body("dequeue", [("wait_ms", int(self.wait_ms))]);
         }
@@ -108,21 +108,21 @@ impl Workload for Queue {
 
     fn learn(
         &mut self,
-        caller: &Caller<'_>,
+        client: &ClientInfo<'_>,
         request: &Value,
         outcome: &OpOutcome,
         draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
         let Some(reply) = success_body(outcome) else {
-            self.failed.insert(caller.client);
+            self.failed.insert(client.index);
             return None;
         };
-        self.failed.remove(&caller.client);
+        self.failed.remove(&client.index);
         if type_of(request) != "dequeue" {
             return None;
         }
         if reply.get("value") == Some(&Value::Null) {
-            self.found_empty.insert(caller.client);
+            self.found_empty.insert(client.index);
             return None;
         }
         let receipt = reply.get("receipt").filter(|receipt| **receipt != Value::Null)?;
@@ -135,16 +135,16 @@ impl Workload for Queue {
 
     fn next_final(
         &mut self,
-        caller: &Caller<'_>,
+        client: &ClientInfo<'_>,
         nth: u32,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
         if nth == 0 {
-            self.found_empty.remove(&caller.client);
+            self.found_empty.remove(&client.index);
         }
-        let goes_on = !self.found_empty.contains(&caller.client);
+        let goes_on = !self.found_empty.contains(&client.index);
         let body = || body("dequeue", [("wait_ms", int(0_u64))]);
-        let after = if self.failed.contains(&caller.client) { AFTER_FAILURE } else { Time::ZERO };
+        let after = if self.failed.contains(&client.index) { AFTER_FAILURE } else { Time::ZERO };
         goes_on.then(|| PlannedRequest { body: body(), after })
     }
 

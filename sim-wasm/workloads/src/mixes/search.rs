@@ -4,7 +4,7 @@ use crate::draws::Draws;
 use crate::keys::Keys;
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field, optional};
-use crate::workload::{Caller, Workload, body, int};
+use crate::workload::{ClientInfo, Workload, body, int};
 use trace::Value;
 use trace::settings::count;
 
@@ -94,7 +94,7 @@ impl Workload for Search {
         RPCS
     }
 
-    fn next(&mut self, _caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         if draws.happens(self.query_percent, 100) {
             return self.query(draws);
         }

@@ -4,7 +4,7 @@ use crate::draws::Draws;
 use crate::keys::Keys;
 use crate::named::Info;
 use crate::rpc::{FieldType, Rpc, field, optional};
-use crate::workload::{Caller, PlannedRequest, Workload, body, int, success_body};
+use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body};
 use engine::Latency;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::settings::count;
@@ -118,32 +118,32 @@ impl Workload for Stream {
         RPCS
     }
 
-    fn next(&mut self, caller: &Caller<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         if draws.happens(self.publish_percent, 100) {
-            self.publish(caller.now, draws)
+            self.publish(client.now, draws)
         } else {
-            self.fetch(caller.client)
+            self.fetch(client.index)
         }
     }
 
     fn learn(
         &mut self,
-        caller: &Caller<'_>,
+        client: &ClientInfo<'_>,
         _request: &Value,
         outcome: &OpOutcome,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
         let Some(reply) = success_body(outcome) else {
-            self.failed.insert(caller.client);
+            self.failed.insert(client.index);
             return None;
         };
-        self.failed.remove(&caller.client);
+        self.failed.remove(&client.index);
         if let Some(next) = reply.get("next").and_then(Value::as_int) {
-            self.cursors.insert(caller.client, next);
+            self.cursors.insert(client.index, next);
         }
         let is_empty = matches!(reply.get("events"), Some(Value::List(events)) if events.is_empty());
         if is_empty {
-            self.at_end.insert(caller.client);
+            self.at_end.insert(client.index);
         }
         None
     }
@@ -154,16 +154,16 @@ impl Workload for Stream {
 
     fn next_final(
         &mut self,
-        caller: &Caller<'_>,
+        client: &ClientInfo<'_>,
         nth: u32,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
         if nth == 0 {
-            self.at_end.remove(&caller.client);
+            self.at_end.remove(&client.index);
         }
-        let after = if self.failed.contains(&caller.client) { AFTER_FAILURE } else { Time::ZERO };
-        let goes_on = !self.at_end.contains(&caller.client);
-        goes_on.then(|| PlannedRequest { body: self.fetch(caller.client), after })
+        let after = if self.failed.contains(&client.index) { AFTER_FAILURE } else { Time::ZERO };
+        let goes_on = !self.at_end.contains(&client.index);
+        goes_on.then(|| PlannedRequest { body: self.fetch(client.index), after })
     }
 
     fn is_idempotent(&self, request: &str) -> bool {

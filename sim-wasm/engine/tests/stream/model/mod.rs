@@ -137,7 +137,7 @@ impl StreamModel {
     }
 
     fn connected(&mut self, from: ProcessId, to: ProcessId, rules: StreamRules) {
-        let caller = socket(ConnectionId(self.connections.len() as u32), Side::Caller);
+        let initiator = socket(ConnectionId(self.connections.len() as u32), Side::Initiator);
         self.connections.push(Connection {
             owners: [from, to],
             states: [ModelEndpointState::Opening, ModelEndpointState::Absent],
@@ -146,7 +146,7 @@ impl StreamModel {
             ways: Default::default(),
             rules,
         });
-        self.owed_segments.push((caller, What::Open));
+        self.owed_segments.push((initiator, What::Open));
     }
 
     // ---- looking -----------------------------------------------------------------------------------
@@ -265,12 +265,12 @@ impl StreamModel {
 
     /// An end is no more; whether its peer is to hear of it, if it ever heard of the connection.
     fn go(&mut self, socket: Socket, state: ModelEndpointState, aloud: bool) {
-        let heard = socket.side == Side::Answerer || !self.out(socket).sent.is_empty();
+        let heard = socket.side == Side::Responder || !self.out(socket).sent.is_empty();
         self.of(socket).states[socket.side.index()] = state;
         self.of(socket).silent[socket.side.index()] = !aloud;
         self.owed_segments.retain(|(whose, _)| *whose != socket);
         if !heard {
-            self.of(socket).states[Side::Answerer.index()] = ModelEndpointState::Gone;
+            self.of(socket).states[Side::Responder.index()] = ModelEndpointState::Gone;
         } else if aloud {
             self.owed_segments.push((socket, What::Reset));
         }

@@ -58,7 +58,7 @@ impl Talker {
 
     fn heard(&mut self, socket: Socket, bytes: Vec<u8>, context: &mut Context<'_>) {
         log(format!("reads {}", String::from_utf8_lossy(&bytes)), context);
-        if socket.side == Side::Answerer && bytes.ends_with(b"?") {
+        if socket.side == Side::Responder && bytes.ends_with(b"?") {
             self.heard += 1;
             self.pending_echoes.insert(self.heard, (socket, bytes));
             context.effects.push(Effect::SetTimer { token: self.heard, after: ECHO_DELAY });

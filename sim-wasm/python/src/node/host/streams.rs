@@ -123,12 +123,12 @@ impl NodeHost<'_> {
 
 /// What a program calls an end.
 pub fn number(socket: Socket) -> i64 {
-    i64::from(socket.connection.0) * 2 + i64::from(socket.side == Side::Answerer)
+    i64::from(socket.connection.0) * 2 + i64::from(socket.side == Side::Responder)
 }
 
 fn socket(number: i64) -> Option<Socket> {
     let connection = ConnectionId(u32::try_from(number / 2).ok()?);
-    let side = if number % 2 == 0 { Side::Caller } else { Side::Answerer };
+    let side = if number % 2 == 0 { Side::Initiator } else { Side::Responder };
     (number >= 0).then_some(Socket { connection, side })
 }
 

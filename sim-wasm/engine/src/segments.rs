@@ -4,7 +4,7 @@
 use crate::chooser::{Draw, Stream};
 use crate::director_input::OwnedDirectorInput;
 use crate::network::{Chance, Scope, link_key};
-use crate::planned::{PendingNotice, Piece, Planned};
+use crate::planned::{InFlightSegment, PendingNotice, Planned};
 use crate::process::Input;
 use crate::stream::{Receiver, Segment, Side, Socket, Streams, What};
 use crate::world::{ProcessState, World};
@@ -69,15 +69,15 @@ impl World {
             }
         }
         let sent = self.recorder.cause;
-        let place = (connection, segment.from == Side::Caller);
-        let last = self.last_pieces.get(&place).copied().unwrap_or_default();
+        let place = (connection, segment.from == Side::Initiator);
+        let last = self.last_segment_arrivals.get(&place).copied().unwrap_or_default();
         let leaves = match &segment.what {
             What::Bytes(data) => self.network.leave_in_order(from, to, self.now, data.len() as u64),
             _ => self.now,
         };
         let at = (leaves + self.travel(&segment, from, to, 0)).max(last + GAP);
-        self.last_pieces.insert(place, at);
-        self.queue.push(at, Planned::Piece(Box::new(Piece { segment, sent, tries: 0 })));
+        self.last_segment_arrivals.insert(place, at);
+        self.queue.push(at, Planned::Segment(Box::new(InFlightSegment { segment, sent, tries: 0 })));
     }
 
     /// How long a piece travels: as a message over the same link would.
@@ -94,29 +94,29 @@ impl World {
         call.draw(stream, segment.from, segment.number, tries)
     }
 
-    fn is_lost(&mut self, piece: &Piece, from: ProcessId, to: ProcessId) -> bool {
+    fn is_lost(&mut self, in_flight: &InFlightSegment, from: ProcessId, to: ProcessId) -> bool {
         let inside = [from, to].iter().all(|end| self.processes[end.index()].kind == ProcessKind::Node);
         let link = self.network.rules(from, to);
         let rule = self.network.loss.filter(|rule| (rule.scope == Scope::All || inside) && !link.reliable);
-        let everywhere = rule.is_some_and(|rule| self.hits(rule.chance, piece, piece.tries));
-        everywhere || link.loss.is_some_and(|chance| self.hits(chance, piece, piece.tries | OWN_LOSS))
+        let everywhere = rule.is_some_and(|rule| self.hits(rule.chance, in_flight, in_flight.tries));
+        everywhere || link.loss.is_some_and(|chance| self.hits(chance, in_flight, in_flight.tries | OWN_LOSS))
     }
 
-    fn hits(&mut self, chance: Chance, piece: &Piece, tries: u32) -> bool {
-        let draw = self.segment_draw(Stream::SegmentLoss, &piece.segment, tries);
+    fn hits(&mut self, chance: Chance, in_flight: &InFlightSegment, tries: u32) -> bool {
+        let draw = self.segment_draw(Stream::SegmentLoss, &in_flight.segment, tries);
         self.chooser.choose(draw, u64::from(chance.of)) < u64::from(chance.chance)
     }
 
     /// A piece is where it should arrive.
-    pub(crate) fn piece(&mut self, piece: Piece) {
-        let (from, to) = self.streams.ends(&piece.segment);
-        self.recorder.cause = piece.sent;
+    pub(crate) fn on_segment_arrival(&mut self, on_segment_arrival: InFlightSegment) {
+        let (from, to) = self.streams.ends(&on_segment_arrival.segment);
+        self.recorder.cause = on_segment_arrival.sent;
         let entry = &self.processes[to.index()];
         let unreachable = entry.state == ProcessState::Starting
             || (entry.state == ProcessState::Dead && entry.died_silently)
             || self.network.is_cut(from, to);
-        if unreachable || self.is_lost(&piece, from, to) {
-            return self.retry(piece);
+        if unreachable || self.is_lost(&on_segment_arrival, from, to) {
+            return self.retry(on_segment_arrival);
         }
         let entry = &self.processes[to.index()];
         let receiver = if entry.is_alive() {
@@ -124,12 +124,12 @@ impl World {
         } else {
             Receiver::Gone
         };
-        self.note_piece(&piece.segment, to, receiver);
-        self.streams.arrive(piece.segment, receiver);
+        self.record_segment(&on_segment_arrival.segment, to, receiver);
+        self.streams.arrive(on_segment_arrival.segment, receiver);
         self.tend_streams();
     }
 
-    fn note_piece(&mut self, segment: &Segment, to: ProcessId, receiver: Receiver) {
+    fn record_segment(&mut self, segment: &Segment, to: ProcessId, receiver: Receiver) {
         let connection = segment.connection;
         let end = Socket { connection, side: segment.from.other() };
         if !matches!(segment.what, What::Open) && !self.streams.is_open(end) {
@@ -146,23 +146,23 @@ impl World {
         self.recorder.cause = Some(self.recorder.note(self.now, || EventKind::Stream { connection, what }));
     }
 
-    fn retry(&mut self, piece: Piece) {
+    fn retry(&mut self, in_flight: InFlightSegment) {
         // Nobody sends again for an end that is over.
-        let should_retransmit = self.streams.retransmits(&piece.segment);
-        if should_retransmit && piece.tries < RETRIES_MAX {
-            let wait = Time(RETRY_AFTER.0 << piece.tries);
-            let next_attempt = Piece { tries: piece.tries + 1, ..piece };
-            self.queue.push(self.now + wait, Planned::Piece(Box::new(next_attempt)));
+        let should_retransmit = self.streams.retransmits(&in_flight.segment);
+        if should_retransmit && in_flight.tries < RETRIES_MAX {
+            let wait = Time(RETRY_AFTER.0 << in_flight.tries);
+            let next_attempt = InFlightSegment { tries: in_flight.tries + 1, ..in_flight };
+            self.queue.push(self.now + wait, Planned::Segment(Box::new(next_attempt)));
             return;
         }
         if should_retransmit {
-            let (from, _) = self.streams.ends(&piece.segment);
-            let connection = piece.segment.connection;
+            let (from, _) = self.streams.ends(&in_flight.segment);
+            let connection = in_flight.segment.connection;
             let what = StreamEvent::Reset { to: from };
             let event = self.recorder.note(self.now, || EventKind::Stream { connection, what });
             self.recorder.cause = Some(event);
         }
-        self.streams.give_up(&piece.segment);
+        self.streams.give_up(&in_flight.segment);
         self.tend_streams();
     }
 
@@ -205,7 +205,7 @@ pub(crate) struct Call {
 impl Call {
     /// The key of a choice about a segment of one side.
     fn draw(self, stream: Stream, side: Side, segment: u64, tries: u32) -> Draw {
-        let side = u64::from(side == Side::Answerer);
+        let side = u64::from(side == Side::Responder);
         let count = (self.number << 41) | (side << 40) | (segment << 8) | u64::from(tries);
         Draw { stream, who: self.link, count }
     }
