@@ -34,8 +34,8 @@ mod record;
 mod recorded_choices;
 mod run;
 mod segments;
+mod snapshots;
 mod stream;
-mod tape;
 mod views;
 mod watch;
 mod wire;
@@ -56,10 +56,10 @@ pub use partition::{Links, Shape, apart, only};
 pub use process::{Context, Delivery, Directory, Effect, Input, Process};
 pub use record::{Record, Recorder};
 pub use recorded_choices::RecordedChoices;
+pub use snapshots::Snapshots;
 pub use stream::{
     Flow, Notice, Read, Receiver, Segment, Side, Socket, StreamError, StreamRules, Streams, What,
 };
-pub use tape::Tape;
 pub use views::{Change, Field, Shown, ViewSnapshot, ViewUpdate};
 pub use watch::{CrashMode, Then, Trigger};
 pub use world::{ProcessState, World};

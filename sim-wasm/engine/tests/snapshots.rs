@@ -5,8 +5,8 @@
 mod support;
 
 use engine::{
-    Context, Director, DirectorInput, Effect, Ended, Engine, Input, Latency, Limits, Process, Random, Tape,
-    World,
+    Context, Director, DirectorInput, Effect, Ended, Engine, Input, Latency, Limits, Process, Random,
+    Snapshots, World,
 };
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -107,18 +107,18 @@ fn a_tape_gives_every_moment_as_the_straight_run_had_it() {
         let plan = Plan::random(seed);
         let straight = play(&plan);
         let mut dice = Dice::new(seed);
-        let mut tape = Tape::new(engine(&plan), 1 + dice.below(40));
+        let mut snapshots = Snapshots::new(engine(&plan), 1 + dice.below(40));
         for _ in 0..4 {
             // Behind the end there is nothing new.
             let at = dice.below(straight.statistics.events + 5);
             let mut run = engine(&plan);
             let reached = run.run_to(at);
-            let restored = tape.at(at).expect("it can be copied");
+            let restored = snapshots.at(at).expect("it can be copied");
             assert_eq!(noted(&restored), noted(&run), "seed {seed}: at {at}");
             let goes_on = reached == Ended::Paused;
             assert!(!goes_on || same(&to_the_end(restored), &straight), "seed {seed}: from {at} on");
         }
-        let (ended, last) = tape.play().expect("it can be copied");
+        let (ended, last) = snapshots.play().expect("it can be copied");
         assert_eq!((ended, noted(last).0), (straight.ended, straight.digest), "seed {seed}");
     }
 }
@@ -171,21 +171,21 @@ impl Director for Ring {
 fn a_moment_of_a_tape_costs_the_events_since_the_copy_before_it() {
     let handled = Arc::new(AtomicU64::new(0));
     let world = World::new(Box::new(Random { seed: 1 }), Limits::default());
-    let mut tape = Tape::new(Engine::new(world, Ring(Arc::clone(&handled))), 100);
+    let mut snapshots = Snapshots::new(Engine::new(world, Ring(Arc::clone(&handled))), 100);
     let events = {
-        let (ended, run) = tape.play().expect("it can be copied");
+        let (ended, run) = snapshots.play().expect("it can be copied");
         assert_eq!(ended, Ended::Done);
         run.world.recorder().statistics.events
     };
     let straight = handled.load(Ordering::Relaxed);
-    assert!(events > 25_000 && tape.shots() <= 32, "{events} events, {} copies", tape.shots());
+    assert!(events > 25_000 && snapshots.count() <= 32, "{events} events, {} copies", snapshots.count());
     // Copies thin out evenly, so that none is farther from the next than this.
-    let apart = events.div_ceil(tape.shots() as u64) * 2;
+    let apart = events.div_ceil(snapshots.count() as u64) * 2;
     let mut dice = Dice::new(3);
     for _ in 0..200 {
         let before = handled.load(Ordering::Relaxed);
         let at = dice.below(events);
-        let run = tape.at(at).expect("it can be copied");
+        let run = snapshots.at(at).expect("it can be copied");
         let cost = handled.load(Ordering::Relaxed) - before;
         assert!(run.world.recorder().statistics.events.abs_diff(at) <= 4, "the moment is the one asked for");
         // A relay handles one event of every two that are noted.

@@ -5,14 +5,14 @@
 //! Architecture Invariant: a judge does not fail. Whatever a learner or an author writes gives a
 //! report or a diagnostic; a panic is our bug. It draws nothing and times nothing.
 
-mod film;
+mod inspector;
 mod list;
 mod programs;
 mod recording;
 mod run;
 mod verdict;
 
-pub use film::{Film, Variables};
+pub use inspector::{RunInspector, Variables};
 pub use list::list;
 pub use recording::{RecordedRun, record, replay};
 pub use run::run;

@@ -1,6 +1,6 @@
 //! One scenario under one seed, run and judged.
 
-use crate::film::Variables;
+use crate::inspector::Variables;
 use crate::programs::TaskPrograms;
 use crate::verdict::verdicts;
 use engine::{Chooser, Ended, Engine, Limits, Random, World};

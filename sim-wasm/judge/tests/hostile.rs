@@ -105,8 +105,8 @@ fn sources() -> Vec<(&'static str, String, &'static str)> {
 #[test]
 fn what_is_looked_at_is_cut_too() {
     let program = "v = [1]\nfor i in range(60):\n    v = [v, v]\nw = 'x' * 10000000\nf = lambda: v\n";
-    let nodes = judge::Film::new(spec(SCENARIO), program.to_owned(), "visit".to_owned(), 1)
-        .and_then(|mut film| film.variables(5))
+    let nodes = judge::RunInspector::new(spec(SCENARIO), program.to_owned(), "visit".to_owned(), 1)
+        .and_then(|mut inspector| inspector.variables(5))
         .expect("it loads");
     let shown: Vec<usize> = nodes[0].1.iter().map(|variable| variable.value.to_json().len()).collect();
     assert_eq!(

@@ -204,8 +204,8 @@ fn sixty_four_waiting_steps_do_not_stop_the_next_message() {
 
 /// The variables of every node of one run just after an event.
 fn variables_at(event: u32) -> judge::Variables {
-    let film = judge::Film::new(spec(), GOOD.to_owned(), "lossy".to_owned(), 1);
-    film.and_then(|mut film| film.variables(event)).unwrap()
+    let inspector = judge::RunInspector::new(spec(), GOOD.to_owned(), "lossy".to_owned(), 1);
+    inspector.and_then(|mut inspector| inspector.variables(event)).unwrap()
 }
 
 #[test]

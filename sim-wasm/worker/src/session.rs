@@ -1,6 +1,6 @@
 //! One request and its answers. Apart from the shell so that it is tested without a browser.
 
-use judge::Film;
+use judge::RunInspector;
 use trace::wire::{Request, Response, ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
@@ -11,7 +11,7 @@ pub type Post<'a> = dyn FnMut(Response) + 'a;
 #[derive(Debug, Default)]
 pub struct Session {
     /// The run that was looked at last: the next look is mostly into the same.
-    film: Option<Film>,
+    inspector: Option<RunInspector>,
 }
 
 impl Session {
@@ -42,13 +42,16 @@ impl Session {
                 post(Response::Judged { passed });
             }
             Request::Inspect { spec, program, scenario, seed, event } => {
-                let film = self.film.take().filter(|film| film.shows(&spec, &program, &scenario, seed));
-                let mut film = match film {
-                    Some(film) => film,
-                    None => Film::new(spec, program, scenario, seed)?,
+                let inspector = self
+                    .inspector
+                    .take()
+                    .filter(|inspector| inspector.shows(&spec, &program, &scenario, seed));
+                let mut inspector = match inspector {
+                    Some(inspector) => inspector,
+                    None => RunInspector::new(spec, program, scenario, seed)?,
                 };
-                post(Response::Inspected { nodes: film.variables(event)? });
-                self.film = Some(film);
+                post(Response::Inspected { nodes: inspector.variables(event)? });
+                self.inspector = Some(inspector);
             }
         }
         Ok(())

@@ -2,7 +2,7 @@
 //! run itself does.
 
 use crate::support::{NODE, spec};
-use engine::{Ended, Engine, Limits, Random, Tape, World};
+use engine::{Ended, Engine, Limits, Random, Snapshots, World};
 use python::{Program, ProgramProvider, ProvidedProgram, Rules, Scenarios, ScriptDirector, ScriptNodes};
 use std::sync::Arc;
 use trace::{Digest, Trace, Value};
@@ -91,13 +91,13 @@ fn a_run_taken_up_from_a_copy_in_its_middle_is_the_run_itself() {
 
 #[test]
 fn any_moment_of_a_tape_is_the_moment_of_the_run() {
-    let mut tape = Tape::new(engine(1), 50);
-    let whole = tape.play().expect("the run can be copied").1.world.recorder().log.len() as u64;
-    assert!(tape.shots() > 2);
+    let mut snapshots = Snapshots::new(engine(1), 50);
+    let whole = snapshots.play().expect("the run can be copied").1.world.recorder().log.len() as u64;
+    assert!(snapshots.count() > 2);
     for events in [0, whole / 3, whole / 2, whole - 1] {
         let mut straight = engine(1);
         straight.run_to(events);
-        let taken = tape.at(events).expect("the run can be copied");
+        let taken = snapshots.at(events).expect("the run can be copied");
         assert_eq!(digest(&taken), digest(&straight), "at {events} of {whole}");
     }
 }

@@ -2,7 +2,7 @@
 //! costs the events since the copy before it and not the whole run.
 
 use crate::run::{prepare, variables};
-use engine::{Engine, Random, Tape};
+use engine::{Engine, Random, Snapshots};
 use python::ScriptDirector;
 use trace::wire::TaskSpec;
 use trace::{Diagnostic, Variable};
@@ -15,15 +15,15 @@ pub type Variables = Vec<(String, Vec<Variable>)>;
 
 /// One run of one program.
 #[derive(Debug)]
-pub struct Film {
+pub struct RunInspector {
     spec: TaskSpec,
     program: String,
     scenario: String,
     seed: u64,
-    tape: Tape<ScriptDirector>,
+    snapshots: Snapshots<ScriptDirector>,
 }
 
-impl Film {
+impl RunInspector {
     /// A run that has not been looked at yet.
     ///
     /// # Errors
@@ -35,7 +35,7 @@ impl Film {
         seed: u64,
     ) -> Result<Self, Vec<Diagnostic>> {
         let engine = prepare(&spec, &program, &scenario, Box::new(Random { seed }))?;
-        Ok(Self { spec, program, scenario, seed, tape: Tape::new(engine, EVERY) })
+        Ok(Self { spec, program, scenario, seed, snapshots: Snapshots::new(engine, EVERY) })
     }
 
     /// Whether this is that run.
@@ -56,7 +56,7 @@ impl Film {
     /// The run just after an event.
     fn engine_after(&mut self, event: u32) -> Result<Engine<ScriptDirector>, Vec<Diagnostic>> {
         let events = u64::from(event) + 1;
-        if let Some(engine) = self.tape.at(events) {
+        if let Some(engine) = self.snapshots.at(events) {
             return Ok(engine);
         }
         // What cannot be copied is lived again from the beginning.
