@@ -1,7 +1,7 @@
 //! Carrying out what a process wants.
 
-use crate::planned::{Planned, Synced};
 use crate::process::Effect;
+use crate::scheduled::{ScheduledEvent, Synced};
 use crate::watch::{CrashMode, Occurrence};
 use crate::world::World;
 use std::sync::Arc;
@@ -70,7 +70,7 @@ impl World {
     fn set_timer(&mut self, process: ProcessId, token: u64, at: Time, set_by: EventId) {
         self.cancel_timer(process, token);
         let incarnation = self.processes[process.index()].incarnation;
-        let ticket = self.queue.push(at, Planned::Timer { process, incarnation, token, set_by });
+        let ticket = self.queue.push(at, ScheduledEvent::Timer { process, incarnation, token, set_by });
         self.processes[process.index()].timers.insert(token, ticket);
     }
 
@@ -80,9 +80,8 @@ impl World {
             self.queue.cancel(ticket);
         } else if !entry.inbox.is_empty() {
             // It came while its process was held up, and has not been handled yet.
-            let is_it =
-                |planned: &Planned| matches!(planned, Planned::Timer { token: other, .. } if *other == token);
-            entry.inbox.retain(|planned| !is_it(planned));
+            let is_it = |scheduled: &ScheduledEvent| matches!(scheduled, ScheduledEvent::Timer { token: other, .. } if *other == token);
+            entry.inbox.retain(|scheduled| !is_it(scheduled));
         }
     }
 
@@ -151,7 +150,7 @@ impl World {
         let (incarnation, at) = (entry.incarnation, entry.disk_free_at);
         let ticket = entry.drive.disk_mut().begin_sync(&file);
         let synced = Synced { process, incarnation, token, file, ticket, requested_by };
-        self.queue.push(at, Planned::Synced(Box::new(synced)));
+        self.queue.push(at, ScheduledEvent::Synced(Box::new(synced)));
     }
 
     fn disk_did(&mut self, process: ProcessId, op: DiskOp, file: String, bytes: u64) {

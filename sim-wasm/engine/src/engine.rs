@@ -89,9 +89,9 @@ impl<D: Director> Engine<D> {
         if let Some(limit) = self.world.limit_reached() {
             return Some(Ended::Limit(limit));
         }
-        let Some((at, planned)) = self.world.queue.pop() else { return Some(Ended::Quiet) };
+        let Some((at, scheduled)) = self.world.queue.pop() else { return Some(Ended::Quiet) };
         self.world.now = at;
-        let mut goes_on = match self.world.happen(planned) {
+        let mut goes_on = match self.world.happen(scheduled) {
             Some(input) => self.director.handle(input.borrow(), &mut self.world),
             None => true,
         };

@@ -5,7 +5,7 @@ use crate::chooser::{Draw, Stream};
 use crate::latency::Latency;
 use crate::network::{Bandwidth, Chance, Cut, Eavesdropper, LinkRules, Rule, Scope};
 use crate::partition::{Links, Shape};
-use crate::planned::Planned;
+use crate::scheduled::ScheduledEvent;
 use crate::watch::CrashMode;
 use crate::world::{ProcessState, World};
 use trace::{EventKind, FaultId, FaultKind, ProcessId, Time};
@@ -105,7 +105,7 @@ impl World {
         if let Some(cut) = self.network.cuts.get_mut(&fault) {
             cut.flaps = Some((on, off));
         }
-        self.queue.push(self.now + on, Planned::Flap { fault });
+        self.queue.push(self.now + on, ScheduledEvent::Flap { fault });
         fault
     }
 
@@ -127,7 +127,7 @@ impl World {
         let Some(cut) = self.network.cuts.get(&fault) else { return };
         let (Some((on, off)), acts) = (cut.flaps, !cut.acts) else { return };
         self.network.set_acting(fault, acts);
-        self.queue.push(self.now + if acts { on } else { off }, Planned::Flap { fault });
+        self.queue.push(self.now + if acts { on } else { off }, ScheduledEvent::Flap { fault });
     }
 
     /// Mends what a cut has cut, or ends that somebody reads along or stands in the middle.
@@ -244,9 +244,9 @@ impl World {
             program.forget();
         }
         // Copies that waited for it find it dead.
-        for planned in std::mem::take(&mut self.processes[process.index()].inbox) {
-            if matches!(planned, Planned::Arrive(_)) {
-                self.queue.push(self.now, planned);
+        for scheduled in std::mem::take(&mut self.processes[process.index()].inbox) {
+            if matches!(scheduled, ScheduledEvent::Arrive(_)) {
+                self.queue.push(self.now, scheduled);
             }
         }
         self.streams.died(process, silent);
@@ -267,7 +267,7 @@ impl World {
         if let Some(fault) = fault {
             self.end_fault(fault);
         }
-        self.queue.push(self.now, Planned::Start { process, incarnation });
+        self.queue.push(self.now, ScheduledEvent::Start { process, incarnation });
     }
 
     /// Makes a process stand still; one that has not begun, as soon as it has.

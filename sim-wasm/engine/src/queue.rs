@@ -119,20 +119,20 @@ mod tests {
     fn any_order_of_planning_gives_the_order_of_time() {
         let mut state = 7_u64;
         let mut queue = Queue::default();
-        let mut planned = std::collections::BTreeSet::new();
+        let mut scheduled = std::collections::BTreeSet::new();
         for number in 0..20_000_u64 {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
             let at = Time((state >> 40) % if number % 3 == 0 { 5 } else { 1_000 } + number / 4);
             queue.push(at, number);
-            planned.insert((at, number));
+            scheduled.insert((at, number));
             // As in a run: now and then one is taken, and nothing comes before what was taken.
             if number % 2 == 1 {
                 let taken = queue.pop().unwrap();
-                assert_eq!(Some(taken), planned.pop_first());
+                assert_eq!(Some(taken), scheduled.pop_first());
             }
         }
         let rest: Vec<(Time, u64)> = std::iter::from_fn(|| queue.pop()).collect();
-        assert_eq!(rest, planned.into_iter().collect::<Vec<_>>());
+        assert_eq!(rest, scheduled.into_iter().collect::<Vec<_>>());
     }
 
     #[test]

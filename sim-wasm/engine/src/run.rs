@@ -2,8 +2,8 @@
 //! meanwhile.
 
 use crate::director_input::OwnedDirectorInput;
-use crate::planned::{Planned, Synced, Wanted};
 use crate::process::Input;
+use crate::scheduled::{ScheduledEvent, Synced, Wanted};
 use crate::watch::Occurrence;
 use crate::world::{ProcessState, World};
 use trace::{EventId, EventKind, ProcessId, Time};
@@ -39,23 +39,23 @@ impl World {
     }
 
     /// Makes one planned event happen; gives the director its cue when it concerns one.
-    pub(crate) fn happen(&mut self, planned: Planned) -> Option<OwnedDirectorInput> {
-        match planned {
-            Planned::Arrive(arrival) => return self.arrive(arrival),
-            Planned::Timer { process, incarnation, token, set_by } => {
+    pub(crate) fn happen(&mut self, scheduled: ScheduledEvent) -> Option<OwnedDirectorInput> {
+        match scheduled {
+            ScheduledEvent::Arrive(arrival) => return self.arrive(arrival),
+            ScheduledEvent::Timer { process, incarnation, token, set_by } => {
                 self.timer(process, incarnation, token, set_by)
             }
-            Planned::Wakeup { token } => return Some(OwnedDirectorInput::Time { token }),
-            Planned::Overheard(overheard) => return self.third_party(*overheard),
-            Planned::Notice(pending) => return self.notice(*pending),
-            Planned::Awake { process, incarnation } => return self.awake(process, incarnation),
-            Planned::Start { process, incarnation } => self.start(process, incarnation),
-            Planned::Effects(wanted) => self.wanted(*wanted),
-            Planned::Synced(synced) => self.synced(*synced),
+            ScheduledEvent::Wakeup { token } => return Some(OwnedDirectorInput::Time { token }),
+            ScheduledEvent::Overheard(overheard) => return self.third_party(*overheard),
+            ScheduledEvent::Notice(pending) => return self.notice(*pending),
+            ScheduledEvent::Awake { process, incarnation } => return self.awake(process, incarnation),
+            ScheduledEvent::Start { process, incarnation } => self.start(process, incarnation),
+            ScheduledEvent::Effects(wanted) => self.wanted(*wanted),
+            ScheduledEvent::Synced(synced) => self.synced(*synced),
             // Only ever in an inbox.
-            Planned::SyncResult { .. } => {}
-            Planned::Segment(piece) => self.on_segment_arrival(*piece),
-            Planned::Flap { fault } => self.flap(fault),
+            ScheduledEvent::SyncResult { .. } => {}
+            ScheduledEvent::Segment(piece) => self.on_segment_arrival(*piece),
+            ScheduledEvent::Flap { fault } => self.flap(fault),
         }
         None
     }
@@ -80,13 +80,18 @@ impl World {
 
     /// Whether an event of a process can be handled now. If not, it waits until it can, unless that life is
     /// over.
-    fn reaches(&mut self, process: ProcessId, incarnation: u32, planned: impl FnOnce() -> Planned) -> bool {
+    fn reaches(
+        &mut self,
+        process: ProcessId,
+        incarnation: u32,
+        scheduled: impl FnOnce() -> ScheduledEvent,
+    ) -> bool {
         let entry = &self.processes[process.index()];
         if entry.incarnation != incarnation || !entry.is_alive() {
             return false;
         }
         if entry.is_held_up() || !entry.inbox.is_empty() {
-            self.hold(process, planned());
+            self.hold(process, scheduled());
             return false;
         }
         true
@@ -96,7 +101,12 @@ impl World {
         if self.processes[process.index()].incarnation == incarnation {
             self.processes[process.index()].timers.remove(&token);
         }
-        if self.reaches(process, incarnation, || Planned::Timer { process, incarnation, token, set_by }) {
+        if self.reaches(process, incarnation, || ScheduledEvent::Timer {
+            process,
+            incarnation,
+            token,
+            set_by,
+        }) {
             self.fire(process, token, set_by);
         }
     }
@@ -120,7 +130,7 @@ impl World {
         let event = self.recorder.note(self.now, || EventKind::Synced { process, file, ok });
         self.fire_triggers(Occurrence::Synced { process, file: &synced.file }, false);
         let Synced { incarnation, token, .. } = synced;
-        if self.reaches(process, incarnation, || Planned::SyncResult { token, ok, event }) {
+        if self.reaches(process, incarnation, || ScheduledEvent::SyncResult { token, ok, event }) {
             self.handle(process, Input::Synced { token, ok }, event);
         }
     }
@@ -133,7 +143,7 @@ impl World {
         entry.stalled_until = Time::ZERO;
         if entry.state == ProcessState::Paused {
             // Its disk is done, but it cannot go on; nothing comes before the rest of its step.
-            entry.inbox.push_front(Planned::Effects(Box::new(wanted)));
+            entry.inbox.push_front(ScheduledEvent::Effects(Box::new(wanted)));
             return;
         }
         let Wanted { process, event, mut effects, .. } = wanted;
@@ -146,8 +156,8 @@ impl World {
     // ---- held up -------------------------------------------------------------------------------
 
     /// Keeps an event for a process that cannot handle it yet.
-    pub(crate) fn hold(&mut self, process: ProcessId, planned: Planned) {
-        self.processes[process.index()].inbox.push_back(planned);
+    pub(crate) fn hold(&mut self, process: ProcessId, scheduled: ScheduledEvent) {
+        self.processes[process.index()].inbox.push_back(scheduled);
         self.plan_awakening(process);
     }
 
@@ -159,7 +169,7 @@ impl World {
         }
         entry.awakens = true;
         let (at, incarnation) = (entry.stalled_until.max(self.now), entry.incarnation);
-        self.queue.push(at, Planned::Awake { process, incarnation });
+        self.queue.push(at, ScheduledEvent::Awake { process, incarnation });
     }
 
     /// A process handles the first thing that waited for it.
@@ -172,22 +182,22 @@ impl World {
         let free = entry.is_alive() && !entry.is_held_up();
         let first = if free { entry.inbox.pop_front() } else { None };
         let input = match first {
-            Some(Planned::Arrive(arrival)) if self.is_unreadable(&arrival) => {
+            Some(ScheduledEvent::Arrive(arrival)) if self.is_unreadable(&arrival) => {
                 self.drop_copy(&arrival, trace::DropReason::Damaged);
                 None
             }
-            Some(Planned::Arrive(arrival)) => self.deliver(arrival),
-            Some(Planned::Timer { token, set_by, .. }) => {
+            Some(ScheduledEvent::Arrive(arrival)) => self.deliver(arrival),
+            Some(ScheduledEvent::Timer { token, set_by, .. }) => {
                 self.fire(process, token, set_by);
                 None
             }
-            Some(Planned::SyncResult { token, ok, event }) => {
+            Some(ScheduledEvent::SyncResult { token, ok, event }) => {
                 self.handle(process, Input::Synced { token, ok }, event);
                 None
             }
-            Some(Planned::Notice(pending)) => self.deliver_notice(*pending),
-            Some(Planned::Overheard(overheard)) => self.deliver_to_eavesdropper(*overheard),
-            Some(Planned::Effects(wanted)) => {
+            Some(ScheduledEvent::Notice(pending)) => self.deliver_notice(*pending),
+            Some(ScheduledEvent::Overheard(overheard)) => self.deliver_to_eavesdropper(*overheard),
+            Some(ScheduledEvent::Effects(wanted)) => {
                 self.wanted(*wanted);
                 None
             }
@@ -236,6 +246,7 @@ impl World {
         }
         let (incarnation, done) = (entry.incarnation, self.now + cost);
         entry.stalled_until = done;
-        self.queue.push(done, Planned::Effects(Box::new(Wanted { process, incarnation, event, effects })));
+        self.queue
+            .push(done, ScheduledEvent::Effects(Box::new(Wanted { process, incarnation, event, effects })));
     }
 }

@@ -4,8 +4,8 @@
 use crate::chooser::{Draw, Stream};
 use crate::director_input::OwnedDirectorInput;
 use crate::network::{Chance, Scope, link_key};
-use crate::planned::{InFlightSegment, PendingNotice, Planned};
 use crate::process::Input;
+use crate::scheduled::{InFlightSegment, PendingNotice, ScheduledEvent};
 use crate::stream::{Receiver, Segment, Side, Socket, Streams, What};
 use crate::world::{ProcessState, World};
 use trace::{ConnectionId, EventKind, ProcessId, ProcessKind, StreamEvent, Time};
@@ -51,7 +51,7 @@ impl World {
         while let Some((process, socket, notice)) = self.streams.next_notice() {
             let (incarnation, cause) = (self.processes[process.index()].incarnation, self.recorder.cause);
             let pending = PendingNotice { process, incarnation, socket, notice, cause };
-            self.queue.push(self.now, Planned::Notice(Box::new(pending)));
+            self.queue.push(self.now, ScheduledEvent::Notice(Box::new(pending)));
         }
     }
 
@@ -77,7 +77,7 @@ impl World {
         };
         let at = (leaves + self.travel(&segment, from, to, 0)).max(last + GAP);
         self.last_segment_arrivals.insert(place, at);
-        self.queue.push(at, Planned::Segment(Box::new(InFlightSegment { segment, sent, tries: 0 })));
+        self.queue.push(at, ScheduledEvent::Segment(Box::new(InFlightSegment { segment, sent, tries: 0 })));
     }
 
     /// How long a piece travels: as a message over the same link would.
@@ -152,7 +152,7 @@ impl World {
         if should_retransmit && in_flight.tries < RETRIES_MAX {
             let wait = Time(RETRY_AFTER.0 << in_flight.tries);
             let next_attempt = InFlightSegment { tries: in_flight.tries + 1, ..in_flight };
-            self.queue.push(self.now + wait, Planned::Segment(Box::new(next_attempt)));
+            self.queue.push(self.now + wait, ScheduledEvent::Segment(Box::new(next_attempt)));
             return;
         }
         if should_retransmit {
@@ -175,7 +175,7 @@ impl World {
             return None;
         }
         if entry.is_held_up() || !entry.inbox.is_empty() {
-            self.hold(pending.process, Planned::Notice(Box::new(pending)));
+            self.hold(pending.process, ScheduledEvent::Notice(Box::new(pending)));
             return None;
         }
         self.deliver_notice(pending)

@@ -2,8 +2,8 @@
 
 use crate::director_input::OwnedDirectorInput;
 use crate::network::{Slot, Transit, link_key};
-use crate::planned::{Arrival, DeliveryOutcome, Planned};
 use crate::process::{Delivery, Input};
+use crate::scheduled::{Arrival, DeliveryOutcome, ScheduledEvent};
 use crate::watch::Occurrence;
 use crate::world::World;
 use std::sync::Arc;
@@ -55,7 +55,7 @@ impl World {
                 altered: false,
                 outcome: default_outcome,
             };
-            self.queue.push(at, Planned::Arrive(arrival));
+            self.queue.push(at, ScheduledEvent::Arrive(arrival));
         } else {
             self.dispatch_all(slot, payload, (message, sent, default_outcome));
         }
@@ -111,7 +111,7 @@ impl World {
             copy: u16::try_from(copy).unwrap_or(u16::MAX),
             outcome,
         };
-        self.queue.push(at, Planned::Arrive(arrival));
+        self.queue.push(at, ScheduledEvent::Arrive(arrival));
     }
 
     /// A copy is where it should arrive: what keeps it from doing so is found out here.
@@ -124,7 +124,7 @@ impl World {
             DeliveryOutcome::None if self.is_intercepted(&arrival) => return self.intercept(&arrival),
             _ if !entry.is_alive() => DropReason::ReceiverDown,
             _ if entry.is_held_up() || !entry.inbox.is_empty() => {
-                self.hold(arrival.to, Planned::Arrive(arrival));
+                self.hold(arrival.to, ScheduledEvent::Arrive(arrival));
                 return None;
             }
             _ if self.is_unreadable(&arrival) => DropReason::Damaged,
@@ -202,7 +202,7 @@ impl World {
             event: sent,
             taken: false,
         };
-        self.queue.push(self.now, Planned::Overheard(Box::new(overheard)));
+        self.queue.push(self.now, ScheduledEvent::Overheard(Box::new(overheard)));
     }
 
     fn is_intercepted(&self, arrival: &Arrival) -> bool {
@@ -224,7 +224,7 @@ impl World {
             return None;
         }
         if entry.is_held_up() || !entry.inbox.is_empty() {
-            self.hold(overheard.by, Planned::Overheard(Box::new(overheard)));
+            self.hold(overheard.by, ScheduledEvent::Overheard(Box::new(overheard)));
             return None;
         }
         self.deliver_to_eavesdropper(overheard)

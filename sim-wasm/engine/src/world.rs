@@ -11,10 +11,10 @@ use crate::drive::Drive;
 use crate::limits::Limits;
 use crate::network::Network;
 use crate::notary::Notary;
-use crate::planned::Planned;
 use crate::process::{Context, Directory, Effect, Input, Process};
 use crate::queue::{Queue, Ticket};
 use crate::record::{Record, Recorder};
+use crate::scheduled::ScheduledEvent;
 use crate::segments::Call;
 use crate::stream::Streams;
 use crate::views::Views;
@@ -53,7 +53,7 @@ pub(crate) struct ProcessEntry {
     pub started_at: Time,
     pub timers: BTreeMap<u64, Ticket>,
     /// What reached it while it could not handle it, in order.
-    pub inbox: VecDeque<Planned>,
+    pub inbox: VecDeque<ScheduledEvent>,
     /// Whether it is planned that it looks at that.
     pub awakens: bool,
     /// Whether it is to stand still as soon as it has begun.
@@ -96,7 +96,7 @@ impl ProcessEntry {
 /// Everything there is in a run.
 pub struct World {
     pub(crate) now: Time,
-    pub(crate) queue: Queue<Planned>,
+    pub(crate) queue: Queue<ScheduledEvent>,
     pub(crate) processes: Vec<ProcessEntry>,
     pub(crate) network: Network,
     pub(crate) streams: Streams,
@@ -379,7 +379,7 @@ impl World {
         });
         self.network.grow(self.processes.len());
         if starts {
-            self.queue.push(self.now, Planned::Start { process: id, incarnation: 1 });
+            self.queue.push(self.now, ScheduledEvent::Start { process: id, incarnation: 1 });
         }
         Some(id)
     }
@@ -430,7 +430,7 @@ impl World {
 
     /// Asks for a [`crate::Wakeup::Time`] after a while.
     pub fn schedule_wakeup(&mut self, after: Time, token: u64) {
-        self.queue.push(self.now + after, Planned::Wakeup { token });
+        self.queue.push(self.now + after, ScheduledEvent::Wakeup { token });
     }
 
     /// One of `options` equally likely numbers, `0..options`, under a key of the caller's.

@@ -60,7 +60,7 @@ pub struct Load {
     began: Time,
     gaps: Option<Gaps>,
     /// When the last arrival was planned, in nanoseconds since `began`.
-    planned_ns: u64,
+    last_arrival_ns: u64,
     /// Operations that wait for a client, by when they arrived.
     waiting: VecDeque<Time>,
     /// The client whose turn it is.
@@ -198,7 +198,7 @@ impl Load {
             phase: LoadPhase::SettingUp,
             began: world.now(),
             gaps,
-            planned_ns: 0,
+            last_arrival_ns: 0,
             waiting: VecDeque::new(),
             turn: 0,
             finals_until: Time::ZERO,

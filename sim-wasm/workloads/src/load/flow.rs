@@ -60,8 +60,8 @@ impl Load {
     /// Plans an arrival so many nanoseconds after the last.
     fn plan_arrival(&mut self, gap_ns: Option<u64>, world: &mut World) {
         let Some(gap) = gap_ns else { return };
-        self.planned_ns = self.planned_ns.saturating_add(gap);
-        let at = self.began + Time(self.planned_ns / 1_000);
+        self.last_arrival_ns = self.last_arrival_ns.saturating_add(gap);
+        let at = self.began + Time(self.last_arrival_ns / 1_000);
         if at < self.began + self.plan.time_limit {
             self.agenda.add(world, at, Task::Arrival);
         }
@@ -69,7 +69,7 @@ impl Load {
 
     fn plan_next_arrival(&mut self, world: &mut World) {
         let (number, arrived) = (self.number, self.counts.arrived as usize);
-        let elapsed = Time(self.planned_ns / 1_000);
+        let elapsed = Time(self.last_arrival_ns / 1_000);
         let Some(gaps) = &mut self.gaps else { return };
         let gap = drawing(number, world, DrawPurpose::Arrival, arrived, |draws| gaps.next_ns(elapsed, draws));
         self.plan_arrival(gap, world);
@@ -148,7 +148,7 @@ impl Load {
 
     /// While an operation waited, no other was planned: the next gap counts from now.
     fn resume_arrivals(&mut self, world: &mut World) {
-        self.planned_ns = world.now().since(self.began).0.saturating_mul(1_000);
+        self.last_arrival_ns = world.now().since(self.began).0.saturating_mul(1_000);
         self.plan_next_arrival(world);
     }
 

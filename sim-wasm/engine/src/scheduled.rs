@@ -8,7 +8,7 @@ use trace::{EventId, FaultId, MessageId, Payload, ProcessId};
 
 /// Something with a time.
 #[derive(Debug, Clone)]
-pub(crate) enum Planned {
+pub(crate) enum ScheduledEvent {
     /// A process begins to run.
     Start { process: ProcessId, incarnation: u32 },
     /// A copy of a message should arrive.
