@@ -1,6 +1,6 @@
 //! What a course is made of: plain data, the same on disk, in a pack and on screen.
 
-use crate::sighting::Sighting;
+use crate::signature::FailureSignature;
 use crate::source;
 use serde::{Deserialize, Serialize};
 use trace::wire::{GivenFile, NodePrograms, Submission, TaskSpec};
@@ -155,7 +155,7 @@ pub struct Mistake {
     /// What differs from the solution: its functions take the place of the solution's.
     pub program: String,
     /// How it was seen to fail.
-    pub signatures: Vec<Sighting>,
+    pub signatures: Vec<FailureSignature>,
 }
 
 impl Task {

@@ -7,7 +7,7 @@ use crate::author::{AuthorError, Rule};
 use crate::course::{Mistake, Task, TaskCard, Track, TrackCard};
 use crate::format::{self, TaskFile, TrackFile};
 use crate::lint;
-use crate::sighting::{MUTANTS_FILE, SIGNATURES_FILE, Sighting};
+use crate::signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE};
 use crate::source::{self, Import};
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
@@ -297,7 +297,7 @@ impl Reader {
     }
 
     /// How each mistake was seen to fail; nothing when nobody has looked yet.
-    fn read_signatures(&mut self, folder: &str) -> IndexMap<String, Vec<Sighting>> {
+    fn read_signatures(&mut self, folder: &str) -> IndexMap<String, Vec<FailureSignature>> {
         let path = format!("{folder}/{SIGNATURES_FILE}");
         if !self.base.join(&path).is_file() {
             return IndexMap::new();
@@ -305,7 +305,7 @@ impl Reader {
         self.toml(&path).unwrap_or_default()
     }
 
-    fn mistake(&mut self, file: &str, slug: &str, signatures: Vec<Sighting>) -> Option<Mistake> {
+    fn mistake(&mut self, file: &str, slug: &str, signatures: Vec<FailureSignature>) -> Option<Mistake> {
         let program = self.text(file)?;
         let mut field = |line: usize, name: &str, example: &str| {
             let found = source::header(&program, line, name).map(str::to_owned);

@@ -8,7 +8,7 @@
 
 mod course;
 mod pack;
-mod sighting;
+mod signature;
 pub mod source;
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -30,4 +30,4 @@ pub use folder::{Survey, read_course, read_track, survey};
 #[cfg(not(target_arch = "wasm32"))]
 pub use lint::{ACTIVITY, HINTS, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug};
 pub use pack::{INDEX_NAME, PackError, decode, encode, pack_name};
-pub use sighting::{MUTANTS_FILE, SIGNATURES_FILE, Sighting, likely};
+pub use signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE, likely};

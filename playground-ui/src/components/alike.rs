@@ -4,7 +4,7 @@
 use crate::pages::task::{Report, RunStatus, Runs};
 use crate::strings::task::alike as say;
 use std::rc::Rc;
-use tracks::{Sighting, Task, likely};
+use tracks::{FailureSignature, Task, likely};
 use yew::prelude::*;
 
 /// What the offer needs.
@@ -20,7 +20,8 @@ pub struct AlikeProps {
 #[component]
 pub fn Alike(props: &AlikeProps) -> Html {
     let sentences = use_memo((Rc::clone(&props.task), failed(&props.runs)), |(task, failed)| {
-        let failures: Vec<Sighting> = failed.iter().flat_map(|report| Sighting::all(report)).collect();
+        let failures: Vec<FailureSignature> =
+            failed.iter().flat_map(|report| FailureSignature::all(report)).collect();
         likely(task, &failures).into_iter().map(|mistake| mistake.why.clone()).collect::<Vec<String>>()
     });
     if sentences.is_empty() {

@@ -132,7 +132,7 @@ fn bless(options: &VerifyOptions) -> Result<(), String> {
         .filter(|(subject, _)| !subject.scenario_stops.load(Ordering::Relaxed))
         .flat_map(|(subject, _)| subject.task.mistakes.iter().map(move |mistake| (subject, mistake)))
         .collect();
-    let found = in_parallel(&jobs, |(subject, mistake)| signatures::sightings(subject, mistake));
+    let found = in_parallel(&jobs, |(subject, mistake)| signatures::collect(subject, mistake));
     for (subject, _) in prepared.iter().filter(|(subject, _)| !subject.scenario_stops.load(Ordering::Relaxed))
     {
         let mine = jobs.iter().zip(&found).filter(|((of, _), _)| of.task.id == subject.task.id);

@@ -13,7 +13,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use trace::wire::{NodePrograms, ScenarioInfo, Submission, TaskSpec};
 use trace::{Diagnostic, Origin, Outcome, ScenarioReport, Severity};
-use tracks::{ACTIVITY, Mistake, Sighting, Task};
+use tracks::{ACTIVITY, FailureSignature, Mistake, Task};
 
 /// A task with what all its questions share.
 #[derive(Debug)]
@@ -310,7 +310,7 @@ impl Probe<'_> {
         };
         let judged = self.run_mistake(file, mistake, &signature.scenario, signature.seed);
         let Ok(report) = judged else { return false };
-        if !Sighting::all(&report).contains(signature) {
+        if !FailureSignature::all(&report).contains(signature) {
             return false;
         }
         if !self.stops(file, &report, false) {

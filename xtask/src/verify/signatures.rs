@@ -11,7 +11,7 @@ use crate::verify::problem::{MistakeProblem, Problem, Unexplained};
 use std::fmt::Write as _;
 use std::path::Path;
 use trace::wire::ScenarioInfo;
-use tracks::{Mistake, SIGNATURES_FILE, Sighting, Task, likely};
+use tracks::{FailureSignature, Mistake, SIGNATURES_FILE, Task, likely};
 
 /// How many seeds a press of Run on the page tries in every scenario.
 pub const SEEDS_A_RUN: u64 = 3;
@@ -23,14 +23,15 @@ const HEAD: &str = "\
 
 /// What one press of Run shows of a mistake. When its own check isn't among that, also the first run that fails it.
 #[must_use]
-pub fn sightings(subject: &Subject<'_>, mistake: &Mistake) -> Vec<Sighting> {
+pub fn collect(subject: &Subject<'_>, mistake: &Mistake) -> Vec<FailureSignature> {
     let failed = |scenario: &ScenarioInfo, seed| {
         let judged = judging::run(&subject.mistakes, &mistake.program, &scenario.name, seed);
-        judged.ok().filter(|report| !report.passed()).map(|report| Sighting::all(&report))
+        judged.ok().filter(|report| !report.passed()).map(|report| FailureSignature::all(&report))
     };
     let first = |scenario| (1..=SEEDS_A_RUN).find_map(|seed| failed(scenario, seed));
-    let mut signatures: Vec<Sighting> = subject.scenarios.iter().filter_map(first).flatten().collect();
-    let is_own = |sighting: &Sighting| sighting.check == mistake.fails;
+    let mut signatures: Vec<FailureSignature> =
+        subject.scenarios.iter().filter_map(first).flatten().collect();
+    let is_own = |signature: &FailureSignature| signature.check == mistake.fails;
     if !signatures.iter().any(is_own) {
         let runs =
             (1..=MISTAKE_SEEDS_MIN).flat_map(|seed| subject.scenarios.iter().map(move |of| (of, seed)));
@@ -56,7 +57,7 @@ pub fn unexplained(task: &Task, mistake: &Mistake) -> Option<Problem> {
         return None;
     }
     let (scenario, seed) = (own.scenario.clone(), own.seed);
-    let before: Vec<&Sighting> = shown.iter().filter(|other| other.scenario == scenario).collect();
+    let before: Vec<&FailureSignature> = shown.iter().filter(|other| other.scenario == scenario).collect();
     let because = if shown.iter().any(|signature| signature.check == mistake.fails) {
         Unexplained::LooksLike(explained.into_iter().map(|other| other.slug.clone()).collect())
     } else if let Some(first) = before.first() {
@@ -69,8 +70,8 @@ pub fn unexplained(task: &Task, mistake: &Mistake) -> Option<Problem> {
 }
 
 /// What one press of Run shows: a scenario ends at the first seed that fails.
-fn first_failures(signatures: &[Sighting]) -> Vec<Sighting> {
-    let is_first = |one: &&Sighting| {
+fn first_failures(signatures: &[FailureSignature]) -> Vec<FailureSignature> {
+    let is_first = |one: &&FailureSignature| {
         one.seed <= SEEDS_A_RUN
             && !signatures.iter().any(|other| other.scenario == one.scenario && other.seed < one.seed)
     };
@@ -81,13 +82,13 @@ fn first_failures(signatures: &[Sighting]) -> Vec<Sighting> {
 ///
 /// # Errors
 /// When the file cannot be written.
-pub fn write(root: &Path, task: &Task, by_mistake: &[(String, Vec<Sighting>)]) -> Result<(), String> {
+pub fn write(root: &Path, task: &Task, by_mistake: &[(String, Vec<FailureSignature>)]) -> Result<(), String> {
     let mut text = HEAD.to_owned();
-    for (slug, sightings) in by_mistake {
+    for (slug, signatures) in by_mistake {
         // Writing to a String cannot fail.
         let _ = write!(text, "\n{slug} = [\n");
-        for sighting in sightings {
-            let _ = writeln!(text, "  \"{}\",", String::from(sighting.clone()));
+        for signature in signatures {
+            let _ = writeln!(text, "  \"{}\",", String::from(signature.clone()));
         }
         text.push_str("]\n");
     }

@@ -25,7 +25,7 @@ const OFFERED_MAX: usize = 3;
 /// A check that failed, and how.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
-pub struct Sighting {
+pub struct FailureSignature {
     /// The scenario.
     pub scenario: String,
     /// The seed.
@@ -38,7 +38,7 @@ pub struct Sighting {
     pub words: String,
 }
 
-impl Sighting {
+impl FailureSignature {
     /// Everything that failed in a run; what nobody could tell is left out.
     #[must_use]
     pub fn all(report: &ScenarioReport) -> Vec<Self> {
@@ -58,9 +58,9 @@ impl Sighting {
     fn read(line: &str) -> Option<Self> {
         let mut parts = line.split(' ').map(str::to_owned);
         let (scenario, seed) = (parts.next()?, parts.next()?.parse().ok()?);
-        let sighting =
+        let signature =
             Self { scenario, seed, check: parts.next()?, shape: parts.next()?, words: parts.next()? };
-        parts.next().is_none().then_some(sighting)
+        parts.next().is_none().then_some(signature)
     }
 
     fn alike(&self) -> (&str, &str, &str) {
@@ -69,8 +69,8 @@ impl Sighting {
 }
 
 /// One line of the file: `lossy 2 answered 1f0c33aa 90ab12cd`.
-impl From<Sighting> for String {
-    fn from(signature: Sighting) -> Self {
+impl From<FailureSignature> for String {
+    fn from(signature: FailureSignature) -> Self {
         format!(
             "{} {} {} {} {}",
             signature.scenario, signature.seed, signature.check, signature.shape, signature.words
@@ -78,7 +78,7 @@ impl From<Sighting> for String {
     }
 }
 
-impl TryFrom<String> for Sighting {
+impl TryFrom<String> for FailureSignature {
     type Error = String;
 
     fn try_from(line: String) -> Result<Self, String> {
@@ -90,7 +90,7 @@ impl TryFrom<String> for Sighting {
 /// The mistakes whose failures look like these, most alike first: each fails its own check, in the same scenario and
 /// in a sentence of the same shape.
 #[must_use]
-pub fn likely<'a>(task: &'a Task, failures: &[Sighting]) -> Vec<&'a Mistake> {
+pub fn likely<'a>(task: &'a Task, failures: &[FailureSignature]) -> Vec<&'a Mistake> {
     let mut ranked: Vec<_> =
         task.mistakes.iter().filter_map(|mistake| Some((likeness(mistake, failures)?, mistake))).collect();
     ranked.sort_by(|(a, _), (b, _)| b.cmp(a));
@@ -99,9 +99,9 @@ pub fn likely<'a>(task: &'a Task, failures: &[Sighting]) -> Vec<&'a Mistake> {
 
 /// How much a mistake's failures are like these: first how many are the same to the word, then the share, in
 /// thousandths, of those alike among all that either has. `None` when its own check did not fail alike.
-fn likeness(mistake: &Mistake, failures: &[Sighting]) -> Option<(usize, usize)> {
-    let recorded: BTreeSet<_> = mistake.signatures.iter().map(Sighting::alike).collect();
-    let here: BTreeSet<_> = failures.iter().map(Sighting::alike).collect();
+fn likeness(mistake: &Mistake, failures: &[FailureSignature]) -> Option<(usize, usize)> {
+    let recorded: BTreeSet<_> = mistake.signatures.iter().map(FailureSignature::alike).collect();
+    let here: BTreeSet<_> = failures.iter().map(FailureSignature::alike).collect();
     let shared: Vec<_> = recorded.intersection(&here).collect();
     if !shared.iter().any(|(_, check, _)| *check == mistake.fails) {
         return None;
@@ -134,12 +134,12 @@ fn shape(message: &str) -> String {
 mod tests {
     use super::*;
 
-    fn sighting(scenario: &str, check: &str, message: &str) -> Sighting {
+    fn signature(scenario: &str, check: &str, message: &str) -> FailureSignature {
         let (scenario, check) = (scenario.to_owned(), check.to_owned());
-        Sighting { scenario, seed: 1, check, shape: digest(&shape(message)), words: digest(message) }
+        FailureSignature { scenario, seed: 1, check, shape: digest(&shape(message)), words: digest(message) }
     }
 
-    fn mistake(slug: &str, fails: &str, signatures: Vec<Sighting>) -> Mistake {
+    fn mistake(slug: &str, fails: &str, signatures: Vec<FailureSignature>) -> Mistake {
         let (slug, fails) = (slug.to_owned(), fails.to_owned());
         Mistake { slug, fails, why: String::new(), program: String::new(), signatures }
     }
@@ -148,7 +148,7 @@ mod tests {
         Task { mistakes, ..Task::default() }
     }
 
-    fn slugs<'a>(task: &'a Task, failures: &[Sighting]) -> Vec<&'a str> {
+    fn slugs<'a>(task: &'a Task, failures: &[FailureSignature]) -> Vec<&'a str> {
         likely(task, failures).into_iter().map(|mistake| mistake.slug.as_str()).collect()
     }
 
@@ -161,29 +161,29 @@ mod tests {
 
     #[test]
     fn a_line_is_read_as_it_was_written() {
-        let original = sighting("lossy", "answered", "no");
-        assert_eq!(Sighting::try_from(String::from(original.clone())), Ok(original));
+        let original = signature("lossy", "answered", "no");
+        assert_eq!(FailureSignature::try_from(String::from(original.clone())), Ok(original));
         for invalid in ["", "lossy x answered a b", "lossy 1 answered a", "lossy 1 answered a b c"] {
-            assert!(Sighting::try_from(invalid.to_owned()).is_err(), "{invalid}");
+            assert!(FailureSignature::try_from(invalid.to_owned()).is_err(), "{invalid}");
         }
     }
 
     #[test]
     fn the_mistake_that_fails_alike_is_offered_first_and_no_other_check_s() {
-        let late = || sighting("calm", "in-time", "took 30 ms");
+        let late = || signature("calm", "in-time", "took 30 ms");
         let task = task(vec![
             mistake("other-check", "answered", vec![late()]),
-            mistake("less-alike", "in-time", vec![late(), sighting("lossy", "answered", "none")]),
+            mistake("less-alike", "in-time", vec![late(), signature("lossy", "answered", "none")]),
             mistake("alike", "in-time", vec![late()]),
         ]);
-        assert_eq!(slugs(&task, &[sighting("calm", "in-time", "took 99 ms")]), ["alike", "less-alike"]);
-        assert!(slugs(&task, &[sighting("calm", "in-time", "never came")]).is_empty());
-        assert!(slugs(&task, &[sighting("lossy", "in-time", "took 99 ms")]).is_empty());
+        assert_eq!(slugs(&task, &[signature("calm", "in-time", "took 99 ms")]), ["alike", "less-alike"]);
+        assert!(slugs(&task, &[signature("calm", "in-time", "never came")]).is_empty());
+        assert!(slugs(&task, &[signature("lossy", "in-time", "took 99 ms")]).is_empty());
     }
 
     #[test]
     fn of_two_alike_the_one_in_the_very_words_is_first() {
-        let failures = |message: &str| vec![sighting("calm", "in-time", message)];
+        let failures = |message: &str| vec![signature("calm", "in-time", message)];
         let task = task(vec![
             mistake("one", "in-time", failures("took 30 ms")),
             mistake("two", "in-time", failures("took 40 ms")),
