@@ -67,7 +67,7 @@ impl<'a> Builder<'a> {
                 self.come_back(id, *process);
                 self.trace_index.point_events.push(id);
             }
-            EventKind::Stream { connection, what } => self.stream(id, *connection, what),
+            EventKind::Stream { connection, what } => self.add_stream_event(id, *connection, what),
             EventKind::Disk { .. } | EventKind::Synced { .. } => {
                 self.trace_index.uses_disks = true;
                 self.trace_index.point_events.push(id);

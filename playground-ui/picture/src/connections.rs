@@ -62,7 +62,7 @@ impl Connection {
 
 impl Builder<'_> {
     /// Something happened to a connection.
-    pub(crate) fn stream(&mut self, id: EventId, connection: ConnectionId, what: &StreamEvent) {
+    pub(crate) fn add_stream_event(&mut self, id: EventId, connection: ConnectionId, what: &StreamEvent) {
         match what {
             StreamEvent::Connect { from, to } => self.connect(id, connection, *from, *to),
             StreamEvent::Accept => self.accept(id, connection),

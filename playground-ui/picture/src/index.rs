@@ -250,7 +250,7 @@ impl TraceIndex {
             EventKind::Deliver { message, .. } | EventKind::Drop { message, .. } => {
                 parties(*message).map(|(_, to)| to)
             }
-            EventKind::Stream { connection, what } => self.who_of_stream(*connection, what),
+            EventKind::Stream { connection, what } => self.process_of_stream_event(*connection, what),
             EventKind::Invoke { client, .. } => Some(*client),
             EventKind::Return { op, .. } => self.operations.get(op.index()).map(|operation| operation.client),
             EventKind::FaultStart { kind, .. } => sufferer(kind),
@@ -259,7 +259,7 @@ impl TraceIndex {
         }
     }
 
-    fn who_of_stream(&self, connection: ConnectionId, what: &StreamEvent) -> Option<ProcessId> {
+    fn process_of_stream_event(&self, connection: ConnectionId, what: &StreamEvent) -> Option<ProcessId> {
         match what {
             StreamEvent::Connect { from, .. } => Some(*from),
             StreamEvent::Accept | StreamEvent::Refuse => self.connection(connection).map(|found| found.to),

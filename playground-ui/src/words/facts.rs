@@ -17,7 +17,7 @@ impl EventDescriber<'_> {
                 let durable = if *ok { say::YES } else { say::NO };
                 vec![(say::FILE, file.clone()), (say::DURABLE, durable.to_owned())]
             }
-            Some(EventKind::Stream { connection, what }) => self.stream_facts(*connection, what),
+            Some(EventKind::Stream { connection, what }) => self.stream_properties(*connection, what),
             Some(EventKind::FaultStart { fault, .. } | EventKind::FaultEnd { fault }) => {
                 self.fault_facts(*fault)
             }
@@ -25,7 +25,7 @@ impl EventDescriber<'_> {
         }
     }
 
-    fn stream_facts(&self, connection: ConnectionId, what: &StreamEvent) -> Vec<Fact> {
+    fn stream_properties(&self, connection: ConnectionId, what: &StreamEvent) -> Vec<Fact> {
         let mut facts = vec![(say::CONNECTION, connection.0.to_string())];
         if let Some(found) = self.trace_index.connection(connection) {
             facts.push((say::INITIATOR, self.name(found.from).to_owned()));

@@ -14,7 +14,7 @@ impl EventDescriber<'_> {
                 | EventKind::Drop { message, .. },
             ) => self.sent(*message).map_or_else(Vec::new, |(from, to, _)| vec![from, to]),
             Some(EventKind::Invoke { client, node, .. }) => vec![*client, *node],
-            Some(EventKind::Stream { connection, what }) => self.parties_of_stream(*connection, what),
+            Some(EventKind::Stream { connection, what }) => self.stream_participants(*connection, what),
             Some(EventKind::FaultStart { kind, .. }) => parties_of_fault(kind),
             Some(EventKind::FaultEnd { fault }) => {
                 self.trace_index.fault(self.trace, *fault).map_or_else(Vec::new, parties_of_fault)
@@ -23,7 +23,7 @@ impl EventDescriber<'_> {
         }
     }
 
-    fn parties_of_stream(&self, connection: ConnectionId, what: &StreamEvent) -> Vec<ProcessId> {
+    fn stream_participants(&self, connection: ConnectionId, what: &StreamEvent) -> Vec<ProcessId> {
         let both = || self.trace_index.connection(connection).map(|found| vec![found.from, found.to]);
         match what {
             StreamEvent::Connect { from, to } => vec![*from, *to],

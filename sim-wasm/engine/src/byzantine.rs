@@ -1,7 +1,7 @@
 //! What a byzantine process does to what it sends: it says other things to others, keeps silent,
 //! repeats what it heard, borrows names where nobody checks them. It cannot make another's mark.
 
-use crate::chooser::{Draw, Stream};
+use crate::chooser::{Draw, DrawKind};
 use crate::falsify::falsified;
 use crate::network::Chance;
 use crate::world::World;
@@ -70,7 +70,7 @@ impl World {
         let mut choose = |options: u64| {
             made += 1;
             let draw =
-                Draw { stream: Stream::Byzantine, who: Self::lie_key(from, to), count: (count << 8) | made };
+                Draw { kind: DrawKind::Byzantine, who: Self::lie_key(from, to), count: (count << 8) | made };
             chooser.choose(draw, options.max(1))
         };
         let does = |chance: Option<Chance>, choose: &mut dyn FnMut(u64) -> u64| {

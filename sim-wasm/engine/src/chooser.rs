@@ -9,7 +9,7 @@ use std::hash::Hasher;
 
 /// What a draw decides. The numbers are part of the trace format: never reuse one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Stream {
+pub enum DrawKind {
     /// How long a copy travels; `who` is the link.
     Latency = 1,
     /// Whether a copy is lost; `who` is the link.
@@ -59,7 +59,8 @@ pub enum Stream {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Draw {
     /// What it decides.
-    pub stream: Stream,
+    #[serde(rename = "stream")]
+    pub kind: DrawKind,
     /// For whom: a process, or a link (sender in the high half).
     pub who: u64,
     /// The how-manieth of its kind for them.
@@ -85,7 +86,7 @@ pub struct Random {
 impl Random {
     fn word(self, draw: Draw, attempt: u64) -> u64 {
         let mut hasher = SipHasher13::new_with_keys(self.seed, attempt);
-        hasher.write_u64(draw.stream as u64);
+        hasher.write_u64(draw.kind as u64);
         hasher.write_u64(draw.who);
         hasher.write_u64(draw.count);
         hasher.finish()
@@ -182,7 +183,7 @@ mod tests {
     use super::*;
 
     fn draw(count: u64) -> Draw {
-        Draw { stream: Stream::Latency, who: 7, count }
+        Draw { kind: DrawKind::Latency, who: 7, count }
     }
 
     #[test]

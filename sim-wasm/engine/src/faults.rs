@@ -1,7 +1,7 @@
 //! What a director may do to the network and to the cluster's lives: cut, lose, kill, pause, heal.
 
 use crate::byzantine::{ByzantineRules, ByzantineState};
-use crate::chooser::{Draw, Stream};
+use crate::chooser::{Draw, DrawKind};
 use crate::latency::Latency;
 use crate::network::{Bandwidth, Chance, Cut, Eavesdropper, LinkRules, Rule, Scope};
 use crate::partition::{Links, Shape};
@@ -118,7 +118,7 @@ impl World {
         let chooser = &mut self.chooser;
         shape.links(&nodes, &mut |options| {
             count += 1;
-            chooser.choose(Draw { stream: Stream::Partition, who, count }, options.max(1))
+            chooser.choose(Draw { kind: DrawKind::Partition, who, count }, options.max(1))
         })
     }
 
@@ -235,7 +235,7 @@ impl World {
         let chooser = &mut self.chooser;
         entry.drive.crash(&mut |options| {
             made += 1;
-            chooser.choose(Draw { stream: Stream::Crash, who, count: (crash << 32) | made }, options.max(1))
+            chooser.choose(Draw { kind: DrawKind::Crash, who, count: (crash << 32) | made }, options.max(1))
         });
         for ticket in std::mem::take(&mut entry.timers).into_values() {
             self.queue.cancel(ticket);

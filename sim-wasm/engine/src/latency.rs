@@ -77,7 +77,7 @@ const fn square_by_halves(x: u64) -> (u64, u64) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::chooser::{Random, Stream};
+    use crate::chooser::{DrawKind, Random};
 
     #[test]
     fn the_integer_logarithm_agrees_with_the_real_one() {
@@ -92,7 +92,7 @@ mod tests {
     fn wasm_squares_as_everybody_does() {
         let mut random = Random { seed: 1 };
         let drawn = (0..100_000).map(|count| {
-            random.choose(Draw { stream: Stream::Latency, who: 1, count }, u64::MAX) | (1 << 63)
+            random.choose(Draw { kind: DrawKind::Latency, who: 1, count }, u64::MAX) | (1 << 63)
         });
         for x in drawn.chain([1 << 63, u64::MAX, (1 << 63) | 0xffff_ffff, 0xffff_ffff << 32]) {
             assert_eq!(square_by_halves(x), square(x), "{x}");
@@ -117,7 +117,7 @@ mod tests {
         };
         let mut random = Random { seed: 2 };
         let drawn = (0..100_000)
-            .map(|count| random.choose(Draw { stream: Stream::Latency, who: 1, count }, 1 << 32) + 1);
+            .map(|count| random.choose(Draw { kind: DrawKind::Latency, who: 1, count }, 1 << 32) + 1);
         for x in drawn.chain(1..1_000).chain((1 << 32) - 1_000..=1 << 32) {
             assert_eq!(log2(x), first(x), "{x}");
         }
@@ -128,7 +128,7 @@ mod tests {
         let mut random = Random { seed: 5 };
         let mean = Latency::Exponential(Time::from_ms(20));
         let mut drawn: Vec<u64> = (0..20_000)
-            .map(|count| mean.sample(&mut random, Draw { stream: Stream::Latency, who: 1, count }).0)
+            .map(|count| mean.sample(&mut random, Draw { kind: DrawKind::Latency, who: 1, count }).0)
             .collect();
         drawn.sort_unstable();
         let average = drawn.iter().sum::<u64>() / 20_000;
@@ -142,7 +142,7 @@ mod tests {
         let mut random = Random { seed: 5 };
         let range = Latency::Uniform(Time(3), Time(5));
         let drawn: std::collections::BTreeSet<u64> = (0..200)
-            .map(|count| range.sample(&mut random, Draw { stream: Stream::Latency, who: 1, count }).0)
+            .map(|count| range.sample(&mut random, Draw { kind: DrawKind::Latency, who: 1, count }).0)
             .collect();
         assert_eq!(drawn.into_iter().collect::<Vec<_>>(), [3, 4, 5]);
     }

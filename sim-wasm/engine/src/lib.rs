@@ -42,7 +42,7 @@ mod wire;
 mod world;
 
 pub use byzantine::ByzantineRules;
-pub use chooser::{Choice, Chooser, Draw, Random, Recording, Replay, Stream};
+pub use chooser::{Choice, Chooser, Draw, DrawKind, Random, Recording, Replay};
 pub use director_input::DirectorInput;
 pub use disk::{Counters, Crash, Disk, DiskError, DiskRules, SyncTicket};
 pub use drive::Drive;

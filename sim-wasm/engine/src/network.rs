@@ -2,7 +2,7 @@
 //! are made when it is sent, keyed by the link and the message's number on it; cuts alone are tested
 //! when it should arrive.
 
-use crate::chooser::{Chooser, Draw, Stream};
+use crate::chooser::{Chooser, Draw, DrawKind};
 use crate::falsify::falsified;
 use crate::latency::Latency;
 use crate::partition::Links;
@@ -210,8 +210,8 @@ impl Default for Network {
 }
 
 impl Slot {
-    fn draw(self, stream: Stream, copy: u32) -> Draw {
-        Draw { stream, who: link_key(self.from, self.to), count: (self.number << 8) | u64::from(copy) }
+    fn draw(self, kind: DrawKind, copy: u32) -> Draw {
+        Draw { kind, who: link_key(self.from, self.to), count: (self.number << 8) | u64::from(copy) }
     }
 }
 
@@ -296,12 +296,12 @@ impl Network {
             return None;
         }
         let latency = if slot.client { self.client_latency } else { self.latency };
-        Some(now + latency.sample(chooser, slot.draw(Stream::Latency, 0)))
+        Some(now + latency.sample(chooser, slot.draw(DrawKind::Latency, 0)))
     }
 
     /// How many copies of a message the network carries.
     pub fn copies(&self, slot: Slot, chooser: &mut dyn Chooser) -> u32 {
-        1 + u32::from(self.strikes(self.duplication, slot, Stream::Duplicate, 0, chooser))
+        1 + u32::from(self.strikes(self.duplication, slot, DrawKind::Duplicate, 0, chooser))
     }
 
     /// What becomes of one copy, cuts and deaths apart. `bytes` measures it, where that matters.
@@ -314,11 +314,11 @@ impl Network {
         chooser: &mut dyn Chooser,
     ) -> Transit {
         let (leaves, overflows) = self.leave(slot.from, slot.special, now, bytes);
-        let mut at = leaves + self.latency_of(slot).sample(chooser, slot.draw(Stream::Latency, copy));
+        let mut at = leaves + self.latency_of(slot).sample(chooser, slot.draw(DrawKind::Latency, copy));
         if let Some(rule) = self.reordering
-            && self.strikes(self.reordering, slot, Stream::Reorder, copy, chooser)
+            && self.strikes(self.reordering, slot, DrawKind::Reorder, copy, chooser)
         {
-            at = at + Time(chooser.choose(slot.draw(Stream::HeldBack, copy), rule.by.0.saturating_add(1)));
+            at = at + Time(chooser.choose(slot.draw(DrawKind::HeldBack, copy), rule.by.0.saturating_add(1)));
         }
         let lost = self.is_lost(slot, copy, chooser);
         if let Some(special) = self.specials.get_mut(slot.special.wrapping_sub(1))
@@ -356,9 +356,9 @@ impl Network {
     }
 
     fn is_lost(&self, slot: Slot, copy: u32, chooser: &mut dyn Chooser) -> bool {
-        let everywhere = self.strikes(self.loss, slot, Stream::Loss, copy, chooser);
+        let everywhere = self.strikes(self.loss, slot, DrawKind::Loss, copy, chooser);
         let own = self.special(slot.special).and_then(|special| special.rules.loss);
-        everywhere || own.is_some_and(|chance| hits(chance, slot, Stream::LinkLoss, copy, chooser))
+        everywhere || own.is_some_and(|chance| hits(chance, slot, DrawKind::LinkLoss, copy, chooser))
     }
 
     /// What arrives instead of a copy, where a fault has changed it.
@@ -370,13 +370,13 @@ impl Network {
         line: impl Fn() -> String,
         chooser: &mut dyn Chooser,
     ) -> Option<Payload> {
-        if self.strikes(self.corruption, slot, Stream::Corrupt, copy, chooser) {
+        if self.strikes(self.corruption, slot, DrawKind::Corrupt, copy, chooser) {
             return Some(Payload::Text(damage(&line(), slot, copy, chooser)));
         }
-        if !self.strikes(self.falsification, slot, Stream::Falsify, copy, chooser) {
+        if !self.strikes(self.falsification, slot, DrawKind::Falsify, copy, chooser) {
             return None;
         }
-        let mut choose = chooser_of(slot, Stream::Falsehood, copy, chooser);
+        let mut choose = chooser_of(slot, DrawKind::Falsehood, copy, chooser);
         match payload {
             Payload::Body(body) => falsified(body, &mut choose).map(Payload::Body),
             Payload::Text(text) => Value::from_json(text)
@@ -395,14 +395,14 @@ impl Network {
         &self,
         rule: Option<Rule>,
         slot: Slot,
-        stream: Stream,
+        kind: DrawKind,
         copy: u32,
         chooser: &mut dyn Chooser,
     ) -> bool {
         rule.is_some_and(|rule| {
             (rule.scope == Scope::All || slot.inside)
-                && (stream == Stream::Reorder || !self.is_reliable(slot))
-                && hits(rule.chance, slot, stream, copy, chooser)
+                && (kind == DrawKind::Reorder || !self.is_reliable(slot))
+                && hits(rule.chance, slot, kind, copy, chooser)
         })
     }
 
@@ -434,16 +434,16 @@ impl Network {
     }
 }
 
-fn hits(chance: Chance, slot: Slot, stream: Stream, copy: u32, chooser: &mut dyn Chooser) -> bool {
-    chooser.choose(slot.draw(stream, copy), u64::from(chance.of)) < u64::from(chance.chance)
+fn hits(chance: Chance, slot: Slot, kind: DrawKind, copy: u32, chooser: &mut dyn Chooser) -> bool {
+    chooser.choose(slot.draw(kind, copy), u64::from(chance.of)) < u64::from(chance.chance)
 }
 
 /// Several choices about one copy: each has a number of its own behind the copy's.
-fn chooser_of(slot: Slot, stream: Stream, copy: u32, chooser: &mut dyn Chooser) -> impl FnMut(u64) -> u64 {
+fn chooser_of(slot: Slot, kind: DrawKind, copy: u32, chooser: &mut dyn Chooser) -> impl FnMut(u64) -> u64 {
     let mut made = 0;
     move |options| {
         made += 1;
-        let draw = slot.draw(stream, copy);
+        let draw = slot.draw(kind, copy);
         chooser.choose(Draw { count: (draw.count << 8) | made, ..draw }, options.max(1))
     }
 }
@@ -453,7 +453,7 @@ const DAMAGES: u64 = 1 << 32;
 
 /// Damages a line as a bad wire would: one bit flipped in two of three, else cut short.
 fn damage(line: &str, slot: Slot, copy: u32, chooser: &mut dyn Chooser) -> String {
-    let drawn = chooser.choose(slot.draw(Stream::Damage, copy), DAMAGES) as usize;
+    let drawn = chooser.choose(slot.draw(DrawKind::Damage, copy), DAMAGES) as usize;
     let (how, place) = (drawn % 24, drawn / 24 % line.len().max(1));
     let mut bytes = line.as_bytes().to_vec();
     if how < 8 {

@@ -1,7 +1,7 @@
 //! The line between the simulator and what runs in it: inputs go in, effects come out. A process
 //! never does anything by itself; it says what should happen, and the [`crate::World`] makes it so.
 
-use crate::chooser::{Chooser, Draw, Stream};
+use crate::chooser::{Chooser, Draw, DrawKind};
 use crate::drive::Drive;
 use crate::notary::Notary;
 use crate::stream::{Notice, Socket, Streams};
@@ -217,7 +217,7 @@ impl Context<'_> {
     /// search may make otherwise.
     pub fn choose(&mut self, options: u64) -> u64 {
         *self.choices += 1;
-        let draw = Draw { stream: Stream::Process, who: u64::from(self.me.0), count: *self.choices };
+        let draw = Draw { kind: DrawKind::Process, who: u64::from(self.me.0), count: *self.choices };
         self.chooser.choose(draw, options.max(1))
     }
 }

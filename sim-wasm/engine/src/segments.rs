@@ -1,7 +1,7 @@
 //! Connections on the network: the pieces that a [`crate::Streams`] wants to send travel as messages do,
 //! but what is lost or cut off is sent again, ever more slowly, until it is given up.
 
-use crate::chooser::{Draw, Stream};
+use crate::chooser::{Draw, DrawKind};
 use crate::director_input::OwnedDirectorInput;
 use crate::network::{Chance, Scope, link_key};
 use crate::process::Input;
@@ -43,7 +43,7 @@ impl World {
             let (chooser, calls) = (&mut self.chooser, &self.calls_by_connection);
             let mut choose = |connection: ConnectionId, side: Side, number: u64, options: u64| {
                 let call = calls.get(&connection).copied().unwrap_or_default();
-                chooser.choose(call.draw(Stream::Chunk, side, number, 0), options.max(1))
+                chooser.choose(call.draw(DrawKind::Chunk, side, number, 0), options.max(1))
             };
             let Some(segment) = self.streams.depart(&mut choose) else { break };
             self.launch(segment);
@@ -85,13 +85,13 @@ impl World {
         let client = [from, to].iter().any(|end| self.processes[end.index()].kind == ProcessKind::Client);
         let rules = self.network.rules(from, to);
         let everywhere = if client { self.network.client_latency } else { self.network.latency };
-        let draw = self.segment_draw(Stream::Segment, segment, tries);
+        let draw = self.segment_draw(DrawKind::Segment, segment, tries);
         rules.latency.unwrap_or(everywhere).sample(&mut *self.chooser, draw)
     }
 
-    fn segment_draw(&self, stream: Stream, segment: &Segment, tries: u32) -> Draw {
+    fn segment_draw(&self, kind: DrawKind, segment: &Segment, tries: u32) -> Draw {
         let call = self.calls_by_connection.get(&segment.connection).copied().unwrap_or_default();
-        call.draw(stream, segment.from, segment.number, tries)
+        call.draw(kind, segment.from, segment.number, tries)
     }
 
     fn is_lost(&mut self, in_flight: &InFlightSegment, from: ProcessId, to: ProcessId) -> bool {
@@ -103,7 +103,7 @@ impl World {
     }
 
     fn hits(&mut self, chance: Chance, in_flight: &InFlightSegment, tries: u32) -> bool {
-        let draw = self.segment_draw(Stream::SegmentLoss, &in_flight.segment, tries);
+        let draw = self.segment_draw(DrawKind::SegmentLoss, &in_flight.segment, tries);
         self.chooser.choose(draw, u64::from(chance.of)) < u64::from(chance.chance)
     }
 
@@ -204,9 +204,9 @@ pub(crate) struct Call {
 
 impl Call {
     /// The key of a choice about a segment of one side.
-    fn draw(self, stream: Stream, side: Side, segment: u64, tries: u32) -> Draw {
+    fn draw(self, kind: DrawKind, side: Side, segment: u64, tries: u32) -> Draw {
         let side = u64::from(side == Side::Responder);
         let count = (self.number << 41) | (side << 40) | (segment << 8) | u64::from(tries);
-        Draw { stream, who: self.link, count }
+        Draw { kind, who: self.link, count }
     }
 }

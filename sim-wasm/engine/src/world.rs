@@ -3,7 +3,7 @@
 //! in `faults`, what goes over its wires in `wire`, what happens when a time has come in `run`.
 
 use crate::byzantine::ByzantineState;
-use crate::chooser::{Chooser, Draw, Stream};
+use crate::chooser::{Chooser, Draw, DrawKind};
 use crate::clock::Clock;
 use crate::cores::Cores;
 use crate::disk::{Disk, DiskRules};
@@ -134,7 +134,7 @@ impl World {
     /// An empty world in which `chooser` makes every choice.
     #[must_use]
     pub fn new(mut chooser: Box<dyn Chooser>, limits: Limits) -> Self {
-        let key = chooser.choose(Draw { stream: Stream::Notary, who: 0, count: 0 }, u64::MAX);
+        let key = chooser.choose(Draw { kind: DrawKind::Notary, who: 0, count: 0 }, u64::MAX);
         Self {
             now: Time::ZERO,
             queue: Queue::default(),
@@ -441,7 +441,7 @@ impl World {
     /// A choice of the director's own.
     pub fn choose(&mut self, options: u64) -> u64 {
         self.director_draws += 1;
-        let draw = Draw { stream: Stream::Director, who: 0, count: self.director_draws };
+        let draw = Draw { kind: DrawKind::Director, who: 0, count: self.director_draws };
         self.draw(draw, options)
     }
 
@@ -449,7 +449,7 @@ impl World {
     fn process_seed(&mut self, process: ProcessId) -> u64 {
         let incarnation = self.processes[process.index()].incarnation;
         let draw =
-            Draw { stream: Stream::ProcessSeed, who: u64::from(process.0), count: u64::from(incarnation) };
+            Draw { kind: DrawKind::ProcessSeed, who: u64::from(process.0), count: u64::from(incarnation) };
         self.draw(draw, u64::MAX)
     }
 

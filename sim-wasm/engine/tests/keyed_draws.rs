@@ -3,7 +3,7 @@
 
 mod support;
 
-use engine::{Choice, Draw, Latency, Random, Replay, Scope, Stream};
+use engine::{Choice, Draw, DrawKind, Latency, Random, Replay, Scope};
 use std::collections::BTreeMap;
 use support::dice::Dice;
 use support::plan::{Law, Plan, ProcessPlan, TimedFault, What};
@@ -106,8 +106,14 @@ fn by_key(choices: &[Choice]) -> BTreeMap<Draw, (u64, u64)> {
 
 /// Streams in which the options may depend on what happened before: what a disk holds, how many bytes
 /// wait, what a liar heard, which values a message has, who is there.
-const FREE: [Stream; 6] =
-    [Stream::Crash, Stream::Chunk, Stream::Byzantine, Stream::Falsehood, Stream::Process, Stream::Partition];
+const FREE: [DrawKind; 6] = [
+    DrawKind::Crash,
+    DrawKind::Chunk,
+    DrawKind::Byzantine,
+    DrawKind::Falsehood,
+    DrawKind::Process,
+    DrawKind::Partition,
+];
 
 /// How many draws two runs have in common; each must be the same in both, unless there was something else
 /// to choose from.
@@ -115,7 +121,7 @@ fn shared_draws(one: &Played, other: &Played, what: &str) -> usize {
     let (one, other) = (by_key(&one.choices), by_key(&other.choices));
     let shared: Vec<_> = one.iter().filter_map(|(key, drawn)| Some((key, drawn, other.get(key)?))).collect();
     for (key, drawn, elsewhere) in &shared {
-        let other_options = FREE.contains(&key.stream) && drawn.0 != elsewhere.0;
+        let other_options = FREE.contains(&key.kind) && drawn.0 != elsewhere.0;
         assert!(drawn == elsewhere || other_options, "{what}: {key:?}: {drawn:?}, {elsewhere:?}");
     }
     shared.len()
@@ -178,14 +184,14 @@ fn clockwork(seed: u64, what: What) -> Plan {
 }
 
 /// The streams of the draws that only the run with the fault makes.
-fn own_streams(what: &What) -> Vec<Stream> {
+fn own_streams(what: &What) -> Vec<DrawKind> {
     let plan = clockwork(7, what.clone());
     let (with, without) = (play(&plan), play(&plan.without(0)));
     shared_draws(&with, &without, &format!("{what:?}"));
     let (with, without) = (by_key(&with.choices), by_key(&without.choices));
     assert!(without.keys().all(|key| with.contains_key(key)), "{what:?}: a draw is missing with the fault");
-    let mut own: Vec<Stream> =
-        with.keys().filter(|key| !without.contains_key(key)).map(|key| key.stream).collect();
+    let mut own: Vec<DrawKind> =
+        with.keys().filter(|key| !without.contains_key(key)).map(|key| key.kind).collect();
     own.dedup();
     own
 }
@@ -194,13 +200,16 @@ fn own_streams(what: &What) -> Vec<Stream> {
 fn where_nobody_reacts_a_fault_adds_its_own_draws_and_changes_none() {
     let chance = engine::Chance { chance: 1, of: 3 };
     let links: engine::Links = [(ProcessId(0), ProcessId(1))].into();
-    assert_eq!(own_streams(&What::Loss(chance, Scope::All)), [Stream::Loss, Stream::SegmentLoss]);
-    assert_eq!(own_streams(&What::Falsification(chance, Scope::All)), [Stream::Falsify]);
+    assert_eq!(own_streams(&What::Loss(chance, Scope::All)), [DrawKind::Loss, DrawKind::SegmentLoss]);
+    assert_eq!(own_streams(&What::Falsification(chance, Scope::All)), [DrawKind::Falsify]);
     let by = Time::from_ms(3);
-    assert_eq!(own_streams(&What::Reordering(chance, Scope::All, by)), [Stream::Reorder, Stream::HeldBack]);
-    assert_eq!(own_streams(&What::Corruption(chance, Scope::All)), [Stream::Corrupt, Stream::Damage]);
+    assert_eq!(
+        own_streams(&What::Reordering(chance, Scope::All, by)),
+        [DrawKind::Reorder, DrawKind::HeldBack]
+    );
+    assert_eq!(own_streams(&What::Corruption(chance, Scope::All)), [DrawKind::Corrupt, DrawKind::Damage]);
     // A second copy travels for a time of its own.
-    assert_eq!(own_streams(&What::Duplication(chance, Scope::All)), [Stream::Latency, Stream::Duplicate]);
+    assert_eq!(own_streams(&What::Duplication(chance, Scope::All)), [DrawKind::Latency, DrawKind::Duplicate]);
     assert_eq!(own_streams(&What::Cut(links.clone())), []);
     assert_eq!(own_streams(&What::Flapping(links, Time(700), Time(300))), []);
     assert_eq!(own_streams(&What::Tap(ProcessId(0), ProcessId(1), ProcessId(2))), []);

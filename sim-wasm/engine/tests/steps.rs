@@ -212,7 +212,7 @@ fn a_liar_that_lies_again_draws_anew() {
         world.set_byzantine(ProcessId(0), rules);
     };
     let (_, choices) = run(scene, act);
-    let draws = choices.iter().filter(|choice| choice.draw.stream == engine::Stream::Byzantine).count();
+    let draws = choices.iter().filter(|choice| choice.draw.kind == engine::DrawKind::Byzantine).count();
     let keys: std::collections::BTreeSet<_> = choices.iter().map(|choice| choice.draw).collect();
     assert!(draws > 5, "{draws}");
     assert_eq!(keys.len(), choices.len(), "no key is drawn twice");

@@ -1,6 +1,6 @@
 //! Where a workload gets its random numbers: whole numbers out of so many, and what is made of them.
 
-use engine::{Chooser, Draw, Latency, Stream};
+use engine::{Chooser, Draw, DrawKind, Latency};
 use trace::Time;
 
 /// A handle to draw with. Each thing that a workload decides has its own row of draws (see
@@ -38,7 +38,7 @@ impl<'a> Draws<'a> {
     /// A span of time under a law.
     pub fn time(&mut self, law: Latency) -> Time {
         // A law makes one draw at most; its key says nothing here.
-        let draw = Draw { stream: Stream::Workload, who: 0, count: 0 };
+        let draw = Draw { kind: DrawKind::Workload, who: 0, count: 0 };
         match law {
             Latency::Constant(time) => time,
             Latency::Uniform(low, high) => {
@@ -75,12 +75,12 @@ impl Chooser for Drawn {
 #[cfg(test)]
 mod tests {
     use super::Draws;
-    use engine::{Chooser, Draw, Latency, Random, Stream};
+    use engine::{Chooser, Draw, DrawKind, Latency, Random};
     use trace::Time;
 
     #[test]
     fn laws_are_the_engines_own() {
-        let draw = Draw { stream: Stream::Workload, who: 3, count: 9 };
+        let draw = Draw { kind: DrawKind::Workload, who: 3, count: 9 };
         let mut random = Random { seed: 11 };
         let ms = Time::from_ms;
         for law in [Latency::Constant(ms(5)), Latency::Uniform(ms(1), ms(9)), Latency::Exponential(ms(20))] {

@@ -78,14 +78,14 @@ impl Keys {
 mod tests {
     use super::{Keys, Shift};
     use crate::draws::Draws;
-    use engine::{Chooser, Draw, Random, Stream};
+    use engine::{Chooser, Draw, DrawKind, Random};
 
     fn counts(mut keys: Keys, draws: u64) -> Vec<u64> {
         let mut random = Random { seed: 21 };
         let mut counts = vec![0; keys.count() as usize];
         for count in 0..draws {
             let mut choose =
-                |options| random.choose(Draw { stream: Stream::Workload, who: 1, count }, options);
+                |options| random.choose(Draw { kind: DrawKind::Workload, who: 1, count }, options);
             counts[keys.draw(&mut Draws::new(&mut choose)) as usize] += 1;
         }
         counts

@@ -7,7 +7,7 @@ use crate::operation::{Counts, Kind, Operation};
 use crate::pace::{Gaps, Pace};
 use crate::plan::Plan;
 use crate::workload::{ClientInfo, PlannedRequest, Workload};
-use engine::{Draw, Stream, World};
+use engine::{Draw, DrawKind, World};
 use std::collections::VecDeque;
 use trace::{ProcessId, Time};
 
@@ -333,7 +333,7 @@ fn drawing<T>(
     let first = (purpose as u64) << PURPOSE_SHIFT | (index as u64) << DRAW_BITS;
     let mut drawn = 0;
     let mut choose = |options| {
-        let draw = Draw { stream: Stream::Workload, who: u64::from(number), count: first + drawn };
+        let draw = Draw { kind: DrawKind::Workload, who: u64::from(number), count: first + drawn };
         drawn += 1;
         world.draw(draw, options)
     };

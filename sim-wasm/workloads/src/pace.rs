@@ -184,7 +184,7 @@ fn exponential_ns(mean: u64, draws: &mut Draws<'_>) -> u64 {
 mod tests {
     use super::{Arrivals, Gaps, Rate};
     use crate::draws::Draws;
-    use engine::{Chooser, Draw, Random, Stream};
+    use engine::{Chooser, Draw, DrawKind, Random};
     use trace::Time;
 
     /// The arrivals of the first so many seconds, in nanoseconds.
@@ -193,7 +193,7 @@ mod tests {
         let mut count = 0;
         let mut choose = |options| {
             count += 1;
-            random.choose(Draw { stream: Stream::Workload, who: 1, count }, options)
+            random.choose(Draw { kind: DrawKind::Workload, who: 1, count }, options)
         };
         let mut draws = Draws::new(&mut choose);
         let mut gaps = Gaps::new(rate, arrivals);

@@ -80,7 +80,7 @@ impl KeyPool {
 mod tests {
     use super::{KeyPool, Touch};
     use crate::draws::Draws;
-    use engine::{Chooser, Draw, Random, Stream};
+    use engine::{Chooser, Draw, DrawKind, Random};
     use std::collections::{BTreeMap, BTreeSet};
 
     fn touches(mut pool: KeyPool, touches: u64) -> Vec<Touch> {
@@ -88,7 +88,7 @@ mod tests {
         let mut count = 0;
         let mut choose = |options| {
             count += 1;
-            random.choose(Draw { stream: Stream::Workload, who: 1, count }, options)
+            random.choose(Draw { kind: DrawKind::Workload, who: 1, count }, options)
         };
         let mut draws = Draws::new(&mut choose);
         (0..touches).map(|_| pool.touch(&mut draws)).collect()

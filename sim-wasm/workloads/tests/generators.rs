@@ -1,6 +1,6 @@
 //! What each workload asks, and how often: Maelstrom's distributions, and those that the mixes promise.
 
-use engine::{Chooser, Draw, Random, Stream};
+use engine::{Chooser, Draw, DrawKind, Random};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use trace::{OpOutcome, Payload, Time, Value};
@@ -41,7 +41,7 @@ impl RequestGenerator {
         let info = ClientInfo { index: client, clients: *clients, name: &name, nodes, session, now };
         let mut choose = |options| {
             *drawn += 1;
-            random.choose(Draw { stream: Stream::Workload, who: 1, count: *drawn }, options)
+            random.choose(Draw { kind: DrawKind::Workload, who: 1, count: *drawn }, options)
         };
         action(&mut **workload, &info, &mut Draws::new(&mut choose))
     }

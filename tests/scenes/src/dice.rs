@@ -1,7 +1,7 @@
 //! Small numbers by chance, for making scenarios and for the processes in them: keyed draws of the
 //! engine's own generator, so that a whole scenario is a function of one seed.
 
-use engine::{Chooser, Draw, Random, Stream};
+use engine::{Chooser, Draw, DrawKind, Random};
 
 /// A row of draws under one seed.
 #[derive(Debug, Clone)]
@@ -20,7 +20,7 @@ impl Dice {
     /// One of `0..options`.
     pub fn below(&mut self, options: u64) -> u64 {
         self.rolled += 1;
-        self.random.choose(Draw { stream: Stream::Director, who: u64::MAX, count: self.rolled }, options)
+        self.random.choose(Draw { kind: DrawKind::Director, who: u64::MAX, count: self.rolled }, options)
     }
 
     /// Whether something happens that happens once in `of` times.

@@ -143,7 +143,7 @@ impl DirectorHost<'_> {
                     self.arrive(client, (from, to), payload, event);
                 }
             }
-            DirectorInput::Stream { socket, notice, .. } => self.stream_notice(socket, notice),
+            DirectorInput::Stream { socket, notice, .. } => self.on_socket_event(socket, notice),
         }
     }
 
@@ -160,7 +160,7 @@ impl DirectorHost<'_> {
                     self.state.respond(call, HostResponse::Value(MontyObject::bool(false)));
                 }
             }
-            Some(Waits::Stream { call }) => self.stream_waited(call),
+            Some(Waits::SocketTimeout { call }) => self.on_socket_timeout(call),
             Some(Waits::ScheduleTimeout) => self.finish_fault_schedule(),
             None => self.load_wakes(token),
         }

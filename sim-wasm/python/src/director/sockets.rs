@@ -135,12 +135,12 @@ impl DirectorHost<'_> {
     // ---- waiting -------------------------------------------------------------------------------
 
     fn wait_for(&mut self, call: u32, socket: Socket, for_what: ForWhat, timeout: Option<Time>) {
-        let until = timeout.map(|timeout| self.wake_after(timeout, Waits::Stream { call }));
+        let until = timeout.map(|timeout| self.wake_after(timeout, Waits::SocketTimeout { call }));
         self.state.sockets.waiting.insert(call, Waiting { socket, for_what, until });
     }
 
     /// A waiting call has its answer.
-    fn settle_stream(&mut self, call: u32, response: HostResponse) {
+    fn resume_socket_waiter(&mut self, call: u32, response: HostResponse) {
         if let Some(until) = self.state.sockets.waiting.remove(&call).and_then(|waiting| waiting.until) {
             self.state.waits.remove(&until);
         }
@@ -148,7 +148,7 @@ impl DirectorHost<'_> {
     }
 
     /// A waiting call's patience has come to its end.
-    pub(super) fn stream_waited(&mut self, call: u32) {
+    pub(super) fn on_socket_timeout(&mut self, call: u32) {
         let Some(waiting) = self.state.sockets.waiting.get(&call).cloned() else { return };
         let message = match waiting.for_what {
             ForWhat::Open => {
@@ -159,11 +159,11 @@ impl DirectorHost<'_> {
             ForWhat::Bytes { .. } => "no bytes came in time",
             ForWhat::Room => "no room came in time",
         };
-        self.settle_stream(call, HostResponse::Raise(ExcType::TimeoutError, message.to_owned()));
+        self.resume_socket_waiter(call, HostResponse::Raise(ExcType::TimeoutError, message.to_owned()));
     }
 
     /// Something happened to a connection of a client.
-    pub(super) fn stream_notice(&mut self, socket: Socket, notice: Notice) {
+    pub(super) fn on_socket_event(&mut self, socket: Socket, notice: Notice) {
         match notice {
             Notice::Accepted => {}
             Notice::Opened => {
@@ -172,7 +172,7 @@ impl DirectorHost<'_> {
                     sockets.next += 1;
                     sockets.held.insert(sockets.next, socket);
                     let number = MontyObject::int(sockets.next);
-                    self.settle_stream(call, HostResponse::Value(number));
+                    self.resume_socket_waiter(call, HostResponse::Value(number));
                 }
             }
             Notice::Refused => self.broke(socket, StreamError::Refused),
@@ -182,7 +182,7 @@ impl DirectorHost<'_> {
                     self.waiter(socket, |what| matches!(what, ForWhat::Bytes { .. }))
                     && let Some(response) = self.read_now(socket, limit)
                 {
-                    self.settle_stream(call, response);
+                    self.resume_socket_waiter(call, response);
                 }
             }
             Notice::Writable => {
@@ -190,7 +190,7 @@ impl DirectorHost<'_> {
                 if let Some((call, _)) = self.waiter(socket, |what| what == ForWhat::Room)
                     && self.has_room(socket).unwrap_or(true)
                 {
-                    self.settle_stream(call, HostResponse::none());
+                    self.resume_socket_waiter(call, HostResponse::none());
                 }
             }
         }
@@ -206,7 +206,7 @@ impl DirectorHost<'_> {
     fn broke(&mut self, socket: Socket, why: StreamError) {
         while let Some((call, _)) = self.waiter(socket, |_| true) {
             let (kind, message) = broken(why);
-            self.settle_stream(call, HostResponse::Raise(kind, message));
+            self.resume_socket_waiter(call, HostResponse::Raise(kind, message));
         }
     }
 

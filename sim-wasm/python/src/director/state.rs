@@ -43,7 +43,7 @@ pub(super) enum Waits {
     /// The end of the patience for a moment.
     TriggerTimeout { trigger_token: u64 },
     /// The end of the patience for something on a connection.
-    Stream { call: u32 },
+    SocketTimeout { call: u32 },
     /// The end of the time that a learner's storm has.
     ScheduleTimeout,
 }

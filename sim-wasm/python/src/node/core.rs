@@ -93,7 +93,7 @@ impl Core {
             Input::Overheard { delivery, to } => self.third_party("overhear", delivery, to, context),
             Input::Timer { token } => self.timer(token, context),
             Input::Synced { token, ok } => self.synced(token, ok),
-            Input::Stream { socket, notice } => self.stream(socket, notice, context),
+            Input::Stream { socket, notice } => self.on_socket_event(socket, notice, context),
         }
         self.pump(context)
     }
@@ -167,7 +167,7 @@ impl Core {
         self.state.ready.push_back((call, response));
     }
 
-    fn stream(&mut self, socket: Socket, notice: Notice, context: &mut Context<'_>) {
+    fn on_socket_event(&mut self, socket: Socket, notice: Notice, context: &mut Context<'_>) {
         let end = number(socket);
         if notice == Notice::Accepted {
             return self.plan(Job { kind: "accept", key: Value::Null, argument: Value::Int(end) }, context);

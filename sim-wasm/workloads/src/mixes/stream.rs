@@ -35,7 +35,7 @@ pub const INFO: Info = Info {
     ],
     rpcs: RPCS,
     build: |settings| {
-        Box::new(Stream {
+        Box::new(StreamWorkload {
             keys: Keys::zipf(settings.count("keys"), settings.count("zipf_percent")),
             publish_percent: settings.count("publish_percent"),
             late_one_in: settings.count("late_one_in"),
@@ -82,7 +82,7 @@ const RPCS: &[Rpc] = &[
 const AFTER_FAILURE: Time = Time::from_ms(100);
 
 #[derive(Debug, Clone)]
-struct Stream {
+struct StreamWorkload {
     keys: Keys,
     publish_percent: u64,
     late_one_in: u64,
@@ -97,7 +97,7 @@ struct Stream {
     failed: BTreeSet<usize>,
 }
 
-impl Stream {
+impl StreamWorkload {
     fn publish(&mut self, now: Time, draws: &mut Draws<'_>) -> Value {
         let key = Value::Text(format!("k{}", self.keys.draw(draws)));
         let is_late = self.late_one_in > 0 && draws.happens(1, self.late_one_in);
@@ -113,7 +113,7 @@ impl Stream {
     }
 }
 
-impl Workload for Stream {
+impl Workload for StreamWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }

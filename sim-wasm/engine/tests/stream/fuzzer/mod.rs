@@ -6,7 +6,7 @@ mod calm;
 
 use super::log::Entry;
 use engine::{
-    Chooser, Draw, Notice, Random, Read, Receiver, Segment, Socket, Stream, StreamRules, Streams, What,
+    Chooser, Draw, DrawKind, Notice, Random, Read, Receiver, Segment, Socket, StreamRules, Streams, What,
 };
 use trace::{ConnectionId, ProcessId};
 
@@ -111,7 +111,7 @@ impl StreamFuzzer {
 
     fn below(&mut self, options: usize) -> usize {
         self.drawn += 1;
-        let draw = Draw { stream: Stream::Director, who: 0, count: self.drawn };
+        let draw = Draw { kind: DrawKind::Director, who: 0, count: self.drawn };
         self.random.choose(draw, options as u64) as usize
     }
 
@@ -316,7 +316,7 @@ impl StreamFuzzer {
         let Self { random, drawn, streams, .. } = self;
         let mut choose = |_, _, _, options| {
             *drawn += 1;
-            random.choose(Draw { stream: Stream::Director, who: 1, count: *drawn }, options)
+            random.choose(Draw { kind: DrawKind::Director, who: 1, count: *drawn }, options)
         };
         let departed: Vec<Segment> = std::iter::from_fn(|| streams.depart(&mut choose)).collect();
         for segment in departed {
