@@ -5,7 +5,7 @@
 mod course;
 
 use course::{Course, TASK};
-use trace::wire::NodePrograms;
+use trace::protocol::NodePrograms;
 use tracks::Rule;
 use xtask::verify::problem::{CheckProblem, MistakeProblem, Problem, Unexplained};
 

@@ -3,7 +3,7 @@
 use crate::signature::FailureSignature;
 use crate::source;
 use serde::{Deserialize, Serialize};
-use trace::wire::{GivenFile, NodePrograms, Submission, TaskSpec};
+use trace::protocol::{GivenFile, NodePrograms, Submission, TaskSpec};
 
 /// What error messages call the reference solution.
 const SOLUTION_FILE: &str = "solution.py";

@@ -12,7 +12,7 @@ use crate::source::{self, Import};
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use trace::wire::GivenFile;
+use trace::protocol::GivenFile;
 
 /// The longest file of a course, in bytes.
 const FILE_BYTES_MAX: usize = 64 * 1024;

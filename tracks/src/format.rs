@@ -4,7 +4,7 @@ use crate::author::{AuthorError, Rule};
 use crate::course::{Category, InterviewQuestion, Reading};
 use indexmap::IndexMap;
 use serde::{Deserialize, de::DeserializeOwned};
-use trace::wire::Submission;
+use trace::protocol::Submission;
 
 /// `track.toml`.
 #[derive(Debug, Deserialize)]

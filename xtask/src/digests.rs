@@ -5,7 +5,7 @@ use crate::judging::{in_parallel, list, run};
 use crate::{files, table::table};
 use serde::Serialize;
 use std::path::Path;
-use trace::wire::TaskSpec;
+use trace::protocol::TaskSpec;
 use tracks::Task;
 
 /// One run by its digest.

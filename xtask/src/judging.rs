@@ -8,7 +8,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, RwLock};
 use std::time::Duration;
-use trace::wire::{ScenarioInfo, TaskSpec};
+use trace::protocol::{ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
 /// Stack of a thread that judges: reserved, not used, so that deep programs meet the interpreter's

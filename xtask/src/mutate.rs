@@ -12,7 +12,7 @@ use indexmap::IndexMap;
 use python::{Mutant, function_names, mutants};
 use std::path::{Path, PathBuf};
 use trace::Digest;
-use trace::wire::TaskSpec;
+use trace::protocol::TaskSpec;
 use tracks::{MUTANTS_FILE, Task};
 
 /// The seeds of each scenario: as many as one press of Run tries.

@@ -2,7 +2,7 @@
 
 use crate::{files, judging, release1, report};
 use std::path::{Path, PathBuf};
-use trace::wire::{ScenarioInfo, TaskSpec};
+use trace::protocol::{ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, ScenarioReport};
 
 /// What to run.

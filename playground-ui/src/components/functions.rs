@@ -6,7 +6,7 @@ use crate::hooks::TaskController;
 use crate::pages::task::Action;
 use crate::strings::task::editor as say;
 use std::rc::Rc;
-use trace::wire::Submission;
+use trace::protocol::Submission;
 use tracks::{Task, source};
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@
 use crate::hooks::TaskController;
 use crate::pages::task::Action;
 use crate::strings::task::node_programs as say;
-use trace::wire::NodePrograms;
+use trace::protocol::NodePrograms;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -14,7 +14,7 @@ use crate::strings::task::{self, ends, node_programs, results as say, run};
 use crate::supervisor::End;
 use std::rc::Rc;
 use trace::Origin;
-use trace::wire::Submission;
+use trace::protocol::Submission;
 use tracks::Task;
 use yew::prelude::*;
 use yew_router::prelude::Link;

@@ -9,7 +9,7 @@ use crate::hooks::TaskController;
 use crate::pages::task::{Action, Measured, Report, Status, Tried};
 use crate::strings::task::results as say;
 use std::rc::Rc;
-use trace::wire::ScenarioInfo;
+use trace::protocol::ScenarioInfo;
 use trace::{CheckReport, Outcome};
 use tracks::Task;
 use yew::prelude::*;

@@ -7,7 +7,7 @@ use crate::supervisor::{JobId, JobUpdate, Supervisor};
 use std::cell::RefCell;
 use std::rc::Rc;
 use trace::EventId;
-use trace::wire::{Request, TaskSpec};
+use trace::protocol::{Request, TaskSpec};
 use tracks::Task;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@
 //! killed first, and whatever it still says is ignored by its generation number.
 
 use std::collections::VecDeque;
-use trace::wire::Response;
+use trace::protocol::Response;
 
 /// Nothing heard for so long: the learner is asked whether to wait.
 pub const SLOW_AFTER_MS: f64 = 3_000.0;

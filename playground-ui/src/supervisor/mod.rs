@@ -15,7 +15,7 @@ use gloo::timers::callback::Interval;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use trace::wire::Request;
+use trace::protocol::Request;
 use worker::{WorkerCode, WorkerHandle};
 use yew::Callback;
 

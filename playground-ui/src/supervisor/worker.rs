@@ -4,7 +4,7 @@
 use super::core::{Generation, Input};
 use crate::fetch;
 use js_sys::{Array, Reflect, Uint8Array};
-use trace::wire::Response;
+use trace::protocol::Response;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, ErrorEvent, MessageEvent, Url, Worker};

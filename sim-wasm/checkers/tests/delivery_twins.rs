@@ -160,8 +160,8 @@ fn closure(records: &[Record], is_causal: bool) -> Vec<Vec<bool>> {
     let sends = |index: usize| records[index].get("sent").is_some();
     let direct = |a: usize, b: usize| {
         let line = a < b && records[a].who == records[b].who && (is_causal || sends(a) && sends(b));
-        let wire = a < b && sends(a) && delivered(&records[b]) == Some(key_of(&records[a]));
-        line || is_causal && wire
+        let is_message_edge = a < b && sends(a) && delivered(&records[b]) == Some(key_of(&records[a]));
+        line || is_causal && is_message_edge
     };
     let mut before: Vec<Vec<bool>> = (0..count).map(|a| (0..count).map(|b| direct(a, b)).collect()).collect();
     for through in 0..count {

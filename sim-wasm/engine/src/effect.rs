@@ -111,13 +111,13 @@ impl World {
             }
         }
         if self.processes[process.index()].byzantine.is_none() {
-            self.put_on_wire(from, to, payload, from != process);
+            self.transmit(from, to, payload, from != process);
             return;
         }
         for (name, payload) in self.byzantine_messages(from, to, payload) {
             // One of its lies may be the moment of its death.
             if self.processes[process.index()].is_alive() {
-                self.put_on_wire(name, to, payload, from != process);
+                self.transmit(name, to, payload, from != process);
             }
         }
     }

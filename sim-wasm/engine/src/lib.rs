@@ -24,6 +24,7 @@ mod hardware;
 mod latency;
 mod limits;
 mod log;
+mod messages;
 mod network;
 mod notary;
 mod partition;
@@ -38,7 +39,6 @@ mod snapshots;
 mod stream;
 mod views;
 mod watch;
-mod wire;
 mod world;
 
 pub use byzantine::ByzantineRules;

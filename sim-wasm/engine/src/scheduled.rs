@@ -1,8 +1,8 @@
 //! What is planned to happen. The queue moves these about, so what is rare and large is boxed.
 
+use crate::messages::Overheard;
 use crate::process::Effect;
 use crate::stream::{Notice, Segment, Socket};
-use crate::wire::Overheard;
 use std::sync::Arc;
 use trace::{EventId, FaultId, MessageId, Payload, ProcessId};
 

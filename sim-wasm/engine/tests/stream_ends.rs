@@ -4,7 +4,7 @@
 mod stream;
 
 use engine::{Notice, Read, Receiver, Segment, Side, Socket, StreamError, Streams, What};
-use stream::wire::{
+use stream::fixtures::{
     ANNA, BORIS, LISTENING, SMALL, bytes, connected, departing, departing_whats, flow, read_all, take_notices,
 };
 

@@ -4,7 +4,7 @@
 use crate::run::{prepare, variables};
 use engine::{Engine, Random, Snapshots};
 use python::ScriptDirector;
-use trace::wire::TaskSpec;
+use trace::protocol::TaskSpec;
 use trace::{Diagnostic, Variable};
 
 /// Events between two copies: copying a node costs about as much as some fifty of its steps.

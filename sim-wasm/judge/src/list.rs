@@ -2,7 +2,7 @@
 
 use python::{Declared, Scenarios};
 use trace::Diagnostic;
-use trace::wire::{ScenarioInfo, TaskSpec};
+use trace::protocol::{ScenarioInfo, TaskSpec};
 
 /// The scenarios of a task, in the order of its file.
 ///

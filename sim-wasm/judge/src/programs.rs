@@ -5,7 +5,7 @@ use modules::{Role, module, modules};
 use python::{ProgramProvider, ProvidedNodes, ProvidedProgram, Rules, ScriptNodes};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use trace::wire::{NodePrograms, TaskSpec};
+use trace::protocol::{NodePrograms, TaskSpec};
 use trace::{Diagnostic, Origin, Severity, Value};
 
 /// Names that are read to the end when they are listed.

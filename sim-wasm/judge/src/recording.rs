@@ -5,7 +5,7 @@ use crate::run::{prepare, report};
 use engine::{Choice, Random, RecordedChoices, Recording};
 use serde::{Deserialize, Serialize};
 use std::sync::mpsc;
-use trace::wire::TaskSpec;
+use trace::protocol::TaskSpec;
 use trace::{Diagnostic, Digest, ScenarioReport};
 
 /// What a file that holds a storm begins with, so that it is not taken for anything else.

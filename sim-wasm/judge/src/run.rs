@@ -5,7 +5,7 @@ use crate::programs::TaskPrograms;
 use crate::verdict::verdicts;
 use engine::{Chooser, Ended, Engine, Limits, Random, World};
 use python::{Program, Scenarios, Script, ScriptDirector, ScriptNodes};
-use trace::wire::{Submission, TaskSpec};
+use trace::protocol::{Submission, TaskSpec};
 use trace::{Diagnostic, Digest, Origin, ScenarioReport, Severity};
 
 /// Runs a program through a scenario and judges what happened.

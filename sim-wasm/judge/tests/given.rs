@@ -4,7 +4,7 @@
 mod common;
 
 use common::first_error;
-use trace::wire::{GivenFile, TaskSpec};
+use trace::protocol::{GivenFile, TaskSpec};
 use trace::{Diagnostic, ScenarioReport, Severity};
 
 const SCENARIOS: &str = r#"

@@ -8,7 +8,7 @@ use std::sync::mpsc;
 use std::thread::Builder;
 use std::time::Duration;
 use support::{NODE, play, spec};
-use trace::wire::TaskSpec;
+use trace::protocol::TaskSpec;
 use trace::{Origin, ScenarioReport, Severity};
 
 /// Limits of memory bind only under the interpreter's own allocator, as in the page's worker.

@@ -4,7 +4,7 @@
 mod common;
 
 use common::outcome;
-use trace::wire::TaskSpec;
+use trace::protocol::TaskSpec;
 use trace::{Diagnostic, EventKind, Outcome, ScenarioReport, Severity, Value};
 
 const SCENARIOS: &str = r#"

@@ -2,7 +2,7 @@
 //! be written down, and met by another program.
 
 use judge::RecordedRun;
-use trace::wire::TaskSpec;
+use trace::protocol::TaskSpec;
 
 const SCENARIOS: &str = r#"
 from sim import activity, check, client, cluster, exponential, fault, heal, net, scenario, sleep

@@ -1,7 +1,7 @@
 //! Storms that learners write: they break modules, may do no more than make weather, and are told what is wrong with
 //! them by their own lines. And clusters in which modules play the nodes, all of them or every second one.
 
-use trace::wire::{NodePrograms, Submission, TaskSpec};
+use trace::protocol::{NodePrograms, Submission, TaskSpec};
 use trace::{Origin, Outcome, ScenarioReport};
 
 const SCENARIOS: &str = r#"

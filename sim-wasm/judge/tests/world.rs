@@ -1,6 +1,6 @@
 //! The modules that take time, in a run: a queue that falls behind, and a driver that does not wait for it.
 
-use trace::wire::TaskSpec;
+use trace::protocol::TaskSpec;
 
 fn play(body: &str) {
     let body: String = body.lines().map(|line| format!("    {line}\n")).collect();

@@ -12,7 +12,7 @@ use crate::source::{Script, SourceText};
 use ruff_python_ast::ModModule;
 use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
-use trace::wire::GivenFile;
+use trace::protocol::GivenFile;
 use trace::{Diagnostic, Origin};
 
 /// The files of a node's program, ready to run.

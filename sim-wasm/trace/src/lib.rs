@@ -15,11 +15,11 @@ mod id;
 mod line;
 mod nearest;
 mod outcome;
+pub mod protocol;
 mod report;
 pub mod settings;
 mod time;
 mod value;
-pub mod wire;
 
 pub use describe::{describe, describe_payload};
 pub use digest::Digest;

@@ -9,7 +9,7 @@ mod session;
 use js_sys::{Reflect, Uint8Array};
 use session::{Post, Session};
 use std::cell::RefCell;
-use trace::wire::Response;
+use trace::protocol::Response;
 use wasm_bindgen::prelude::*;
 use web_sys::DedicatedWorkerGlobalScope;
 

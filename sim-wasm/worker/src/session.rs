@@ -1,7 +1,7 @@
 //! One request and its answers. Apart from the shell so that it is tested without a browser.
 
 use judge::RunInspector;
-use trace::wire::{Request, Response, ScenarioInfo, TaskSpec};
+use trace::protocol::{Request, Response, ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
 /// Where answers go.

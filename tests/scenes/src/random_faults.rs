@@ -9,7 +9,7 @@ use trace::{DiskOp, ProcessId, Time};
 /// A fault of any kind.
 pub fn what(dice: &mut Dice, groups: &ProcessGroups) -> What {
     match dice.below(18) {
-        0..=4 => of_the_wire(dice),
+        0..=4 => message_fault(dice),
         5..=7 => of_links(dice, groups),
         8 => of_trust(dice, groups),
         9..=12 => process_fault(dice, groups),
@@ -24,7 +24,7 @@ pub fn chance(dice: &mut Dice) -> Chance {
     Chance { chance: 1 + dice.below(u64::from(of)) as u32, of }
 }
 
-fn of_the_wire(dice: &mut Dice) -> What {
+fn message_fault(dice: &mut Dice) -> What {
     let scope = if dice.once_in(2) { Scope::All } else { Scope::Nodes };
     let chance = chance(dice);
     match dice.below(5) {

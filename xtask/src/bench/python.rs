@@ -3,7 +3,7 @@
 use crate::bench::Row;
 use crate::judging;
 use crate::stopwatch::Stopwatch;
-use trace::wire::{Request, TaskSpec};
+use trace::protocol::{Request, TaskSpec};
 
 /// What the page must reach in one worker.
 const BUDGET: f64 = 30_000.0;

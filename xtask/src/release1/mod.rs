@@ -6,7 +6,7 @@
 
 use serde::Deserialize;
 use std::collections::BTreeMap;
-use trace::wire::TaskSpec;
+use trace::protocol::TaskSpec;
 
 const PACKED: &[u8] = include_bytes!("scenarios.json.z");
 
@@ -38,7 +38,7 @@ pub fn spec(spec: &TaskSpec) -> Option<TaskSpec> {
 #[cfg(test)]
 mod tests {
     use super::spec;
-    use trace::wire::TaskSpec;
+    use trace::protocol::TaskSpec;
 
     #[test]
     fn every_task_of_the_first_release_has_its_scenarios() {

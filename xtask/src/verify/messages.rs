@@ -2,7 +2,7 @@
 
 use crate::verify::problem::{CheckProblem, MistakeProblem, Problem, Unexplained};
 use crate::verify::signatures::SEEDS_A_RUN;
-use trace::wire::NodePrograms;
+use trace::protocol::NodePrograms;
 use tracks::SIGNATURES_FILE;
 
 /// The most seeds that a message lists.

@@ -23,7 +23,7 @@ use selection::{belongs, chosen};
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
-use trace::wire::{NodePrograms, ScenarioInfo, TaskSpec};
+use trace::protocol::{NodePrograms, ScenarioInfo, TaskSpec};
 use tracks::{AuthorError, Survey, Task};
 use verdict::{TaskVerdict, Verdict, task_verdict};
 

@@ -11,7 +11,7 @@ use crate::verify::stub::Stub;
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
-use trace::wire::{NodePrograms, ScenarioInfo, Submission, TaskSpec};
+use trace::protocol::{NodePrograms, ScenarioInfo, Submission, TaskSpec};
 use trace::{Diagnostic, Origin, Outcome, ScenarioReport, Severity};
 use tracks::{ACTIVITY, FailureSignature, Mistake, Task};
 

@@ -1,7 +1,7 @@
 //! What keeps a task from being sound: a closed list. What an author reads about each stands in `messages`.
 
 use crate::verify::stub::Stub;
-use trace::wire::NodePrograms;
+use trace::protocol::NodePrograms;
 use tracks::AuthorError;
 
 /// Something that the author of a task has to correct.

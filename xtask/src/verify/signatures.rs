@@ -10,7 +10,7 @@ use crate::verify::probe::Subject;
 use crate::verify::problem::{MistakeProblem, Problem, Unexplained};
 use std::fmt::Write as _;
 use std::path::Path;
-use trace::wire::ScenarioInfo;
+use trace::protocol::ScenarioInfo;
 use tracks::{FailureSignature, Mistake, SIGNATURES_FILE, Task, likely};
 
 /// How many seeds a press of Run on the page tries in every scenario.

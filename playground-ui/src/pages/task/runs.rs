@@ -3,7 +3,7 @@
 use super::report::Report;
 use crate::supervisor::{End, JobUpdate};
 use std::rc::Rc;
-use trace::wire::{NodePrograms, Response, ScenarioInfo, TaskSpec};
+use trace::protocol::{NodePrograms, Response, ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, Figure, Origin, Outcome, ScenarioReport, Severity};
 use tracks::Task;
 

@@ -8,7 +8,7 @@ use crate::store::{Draft, Progress};
 use crate::supervisor::JobUpdate;
 use std::rc::Rc;
 use trace::EventId;
-use trace::wire::{NodePrograms, Response};
+use trace::protocol::{NodePrograms, Response};
 use yew::Reducible;
 
 /// Everything a task page knows.

@@ -3,7 +3,7 @@
 use super::*;
 use crate::pages::task::Status;
 use crate::supervisor::End;
-use trace::wire::ScenarioInfo;
+use trace::protocol::ScenarioInfo;
 
 fn state() -> State {
     let mut state = State::new(Draft { text: "pass".to_owned() }, 7, Progress::default());

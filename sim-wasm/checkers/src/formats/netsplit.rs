@@ -57,11 +57,11 @@ struct Reader {
     /// The open call of each client.
     calls: BTreeMap<ProcessId, OpId>,
     operations: u32,
-    messages: BTreeMap<String, Wire>,
+    messages: BTreeMap<String, ParsedMessage>,
 }
 
 /// A message under way.
-struct Wire {
+struct ParsedMessage {
     id: MessageId,
     copies: u32,
     /// Copies that have come to an end.
@@ -217,7 +217,7 @@ impl Reader {
         let (from, to) = (self.process(subject), self.process(dest));
         let message =
             MessageId(u32::try_from(self.messages.len()).expect("a file has fewer messages than 2^32"));
-        self.messages.insert(name.to_owned(), Wire { id: message, copies: 1, ended: Vec::new() });
+        self.messages.insert(name.to_owned(), ParsedMessage { id: message, copies: 1, ended: Vec::new() });
         self.note(EventKind::Send { message, from, to, payload: Arc::new(Payload::Body(body)) })
     }
 
@@ -246,22 +246,22 @@ impl Reader {
     }
 
     fn copied(&mut self, subject: &str) -> Taken {
-        let wire = self.messages.get_mut(subject).ok_or_else(|| format!("no message {subject} was sent"))?;
-        let (message, copy) = (wire.id, wire.copies);
-        wire.copies += 1;
+        let sent = self.messages.get_mut(subject).ok_or_else(|| format!("no message {subject} was sent"))?;
+        let (message, copy) = (sent.id, sent.copies);
+        sent.copies += 1;
         self.note(EventKind::Copy { message, copy })
     }
 
     fn copy_ends(&mut self, subject: &str, why: Option<DropReason>) -> Taken {
         let (name, copy) = subject.split_once('.').unwrap_or((subject, "0"));
-        let wire = self.messages.get_mut(name).ok_or_else(|| format!("no message {name} was sent"))?;
-        let copy = copy.parse::<u32>().ok().filter(|copy| *copy < wire.copies);
-        let copy = copy.ok_or_else(|| format!("{name} has no copy `{subject}`: it has {}", wire.copies))?;
-        if wire.ended.contains(&copy) {
+        let sent = self.messages.get_mut(name).ok_or_else(|| format!("no message {name} was sent"))?;
+        let copy = copy.parse::<u32>().ok().filter(|copy| *copy < sent.copies);
+        let copy = copy.ok_or_else(|| format!("{name} has no copy `{subject}`: it has {}", sent.copies))?;
+        if sent.ended.contains(&copy) {
             return Err(format!("{subject} was already delivered or lost"));
         }
-        wire.ended.push(copy);
-        let message = wire.id;
+        sent.ended.push(copy);
+        let message = sent.id;
         self.note(match why {
             None => EventKind::Deliver { message, copy, altered: None },
             Some(why) => EventKind::Drop { message, copy, why },

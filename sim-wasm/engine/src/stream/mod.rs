@@ -17,12 +17,12 @@
 //! is chosen but the sizes of segments.
 
 mod connection;
+mod network_side;
 mod pipe;
 mod process_side;
 mod rules;
 mod segment;
 mod socket;
-mod wire_side;
 
 pub use pipe::Flow;
 pub use rules::StreamRules;

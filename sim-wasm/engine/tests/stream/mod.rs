@@ -3,7 +3,7 @@
 
 #![allow(dead_code, reason = "each test file uses a part of this")]
 
+pub mod fixtures;
 pub mod fuzzer;
 pub mod log;
 pub mod model;
-pub mod wire;

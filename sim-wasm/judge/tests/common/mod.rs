@@ -7,7 +7,7 @@ pub mod cases;
 pub mod going;
 pub mod play;
 
-use trace::wire::TaskSpec;
+use trace::protocol::TaskSpec;
 use trace::{Diagnostic, Outcome, ScenarioReport, Severity};
 
 /// A task that consists of scenarios.

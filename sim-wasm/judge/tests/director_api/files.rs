@@ -1,7 +1,7 @@
 //! Modules of `lib`: each file has its own names, and an exception names its line in `lib` and the scenario's.
 
 use crate::support::NODE;
-use trace::wire::TaskSpec;
+use trace::protocol::TaskSpec;
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
 /// Two functions, of which the second calls the first, and a few names that scenarios like to use as well.

@@ -1,7 +1,7 @@
 //! Checks by name: what they are given, what is noted of what they find, and what is given back.
 
 use crate::support::{play, scenarios};
-use trace::wire::TaskSpec;
+use trace::protocol::TaskSpec;
 use trace::{EventKind, Outcome, ScenarioReport};
 
 /// A node that counts, and shows how far it is and in which role.

@@ -2,7 +2,7 @@
 
 use crate::support::scenarios;
 use trace::Outcome;
-use trace::wire::TaskSpec;
+use trace::protocol::TaskSpec;
 
 /// A workload, its check with its options, a program for one node, and what a mistake changes in it.
 type Case = (&'static str, &'static str, &'static str, (&'static str, &'static str));

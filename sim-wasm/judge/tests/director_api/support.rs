@@ -1,6 +1,6 @@
 //! Playing a scenario given as text on the node of `node.py`.
 
-use trace::wire::TaskSpec;
+use trace::protocol::TaskSpec;
 use trace::{EventKind, FaultKind, ScenarioReport, Severity};
 
 /// The node that does what it is told.

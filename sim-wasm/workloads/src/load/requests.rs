@@ -88,7 +88,7 @@ impl Load {
         operation.requests += 1;
         operation.node = node;
         let (process, is_first) = (operation.client, operation.requests == 1);
-        let payload = Arc::new(Payload::Body(on_the_wire(&operation.request, request.msg_id, left)));
+        let payload = Arc::new(Payload::Body(with_envelope(&operation.request, request.msg_id, left)));
         if is_first && request.kind != Kind::SetUp {
             let (op, event) = world.invoke(process, node, Arc::clone(&payload));
             operation.op = Some(op);
@@ -221,7 +221,7 @@ fn is_response_to(msg_id: i64, reply: &Value) -> bool {
 }
 
 /// A request as it is sent: with its `msg_id`, and what is left of its deadline.
-fn on_the_wire(request: &Value, msg_id: i64, left: Option<Time>) -> Value {
+fn with_envelope(request: &Value, msg_id: i64, left: Option<Time>) -> Value {
     let Value::Map(pairs) = request else { return request.clone() };
     let mut pairs = pairs.clone();
     pairs.insert(pairs.len().min(1), ("msg_id".to_owned(), Value::Int(msg_id)));

@@ -2,11 +2,11 @@
 //! knows what a run promises, and the scenario's laws of travel; it shares no code with the engine.
 
 mod faults;
+mod messages;
 mod processes;
 mod rule;
 mod storage;
 mod talks;
-mod wire;
 
 pub use rule::{Complaint, Rule};
 
@@ -14,6 +14,7 @@ use super::plan::Plan;
 use super::play::Played;
 use engine::Ended;
 use faults::Faults;
+use messages::MessageTracker;
 use processes::ProcessTracker;
 use scenes::BROKEN;
 use std::collections::BTreeMap;
@@ -23,7 +24,6 @@ use trace::{
     DiskOp, Event, EventId, EventKind, FaultKind, OpId, Phase, ProcessId, Statistics, StreamEvent, Time,
     Trace,
 };
-use wire::Wire;
 
 /// What is known of a run besides its trace.
 #[derive(Debug, Clone)]
@@ -69,7 +69,7 @@ struct Observer<'a> {
     /// The event being read.
     at: usize,
     processes: ProcessTracker,
-    wire: Wire,
+    network: MessageTracker,
     faults: Faults,
     syncs: Syncs,
     talks: Talks,
@@ -87,7 +87,7 @@ impl<'a> Observer<'a> {
             terms,
             at: 0,
             processes: ProcessTracker::new(trace),
-            wire: Wire::default(),
+            network: MessageTracker::default(),
             faults: Faults::default(),
             syncs: Syncs::default(),
             talks: Talks::default(),
@@ -116,7 +116,7 @@ impl<'a> Observer<'a> {
             | EventKind::Copy { .. }
             | EventKind::Deliver { .. }
             | EventKind::Drop { .. } => {
-                self.on_wire(event);
+                self.on_message_event(event);
             }
             EventKind::Invoke { op, .. } => self.invoked(*op),
             EventKind::Return { op, .. } => self.returned(*op),
@@ -200,7 +200,7 @@ impl<'a> Observer<'a> {
             | EventKind::Timer { process }
             | EventKind::Synced { process, .. }
             | EventKind::Stream { what: StreamEvent::Heard { by: process }, .. } => Some(*process),
-            EventKind::Deliver { message, .. } => self.wire.receiver(*message),
+            EventKind::Deliver { message, .. } => self.network.receiver(*message),
             EventKind::Send { .. } | EventKind::Drop { .. } => self.third_parties.get(&at).copied(),
             _ => None,
         }
@@ -211,7 +211,7 @@ impl<'a> Observer<'a> {
         self.require(self.trace.events.last().is_none_or(|last| last.at <= now), Rule::TimeGoesBack);
         self.require_nothing_vanished();
         self.require_flows();
-        let counted = self.wire.counts();
+        let counted = self.network.counts();
         let statistics = self.terms.statistics;
         let agrees = (statistics.sent, statistics.delivered, statistics.dropped) == counted
             && statistics.events == self.trace.events.len() as u64

@@ -33,7 +33,7 @@ struct Sent {
 
 /// Every message so far.
 #[derive(Debug, Default)]
-pub struct Wire {
+pub struct MessageTracker {
     messages: Vec<Sent>,
     delivered: u64,
     dropped: u64,
@@ -45,7 +45,7 @@ pub struct Wire {
     exact: BTreeMap<ProcessId, (Time, MessageId, u32)>,
 }
 
-impl Wire {
+impl MessageTracker {
     pub fn receiver(&self, message: MessageId) -> Option<ProcessId> {
         self.messages.get(message.index()).map(|sent| sent.link.1)
     }
@@ -61,7 +61,7 @@ impl Wire {
 }
 
 impl Observer<'_> {
-    pub(super) fn on_wire(&mut self, event: &Event) {
+    pub(super) fn on_message_event(&mut self, event: &Event) {
         match &event.kind {
             EventKind::Send { message, from, to, payload } => {
                 self.sent(event, *message, (*from, *to), payload)
@@ -78,7 +78,7 @@ impl Observer<'_> {
     fn sent(&mut self, event: &Event, message: MessageId, link: Link, payload: &Payload) {
         let borrowed = self.sends(event, link);
         self.require(self.processes.able(link.1) != Able::Nobody, Rule::Unknown);
-        self.require(message.index() == self.wire.messages.len(), Rule::Gap);
+        self.require(message.index() == self.network.messages.len(), Rule::Gap);
         if let Some(by) = self.faults.reader(link) {
             self.third_parties.insert(self.at, by);
         }
@@ -86,7 +86,7 @@ impl Observer<'_> {
         let travel = travel(&self.terms.plan.laws, link.0, link.1, client, event.at);
         let most = self.latest(event.at, link, &travel);
         let touched = travel.touched;
-        self.wire.messages.push(Sent {
+        self.network.messages.push(Sent {
             event: self.at,
             at: event.at,
             link,
@@ -128,16 +128,16 @@ impl Observer<'_> {
     fn latest(&mut self, sent: Time, link: Link, travel: &Travel) -> Option<Time> {
         let held_back = self.faults.held_back().unwrap_or(Time::ZERO);
         let mut own = (!travel.queues).then(|| sent + travel.most + held_back);
-        if let (true, Some(before)) = (travel.may_be_ordered, self.wire.latest.get(&link)) {
+        if let (true, Some(before)) = (travel.may_be_ordered, self.network.latest.get(&link)) {
             own = before.and_then(|before| own.map(|own| own.max(before)));
         }
-        let latest = self.wire.latest.entry(link).or_insert(own);
+        let latest = self.network.latest.entry(link).or_insert(own);
         *latest = latest.and_then(|latest| own.map(|own| own.max(latest)));
         own
     }
 
     fn copied(&mut self, event: &Event, message: MessageId, copy: u32) {
-        let Some(sent) = self.wire.messages.get_mut(message.index()) else {
+        let Some(sent) = self.network.messages.get_mut(message.index()) else {
             return self.complain(Rule::Unknown);
         };
         sent.settled.push(false);
@@ -148,7 +148,7 @@ impl Observer<'_> {
     }
 
     fn delivered(&mut self, event: &Event, message: MessageId, copy: u32, altered: bool) {
-        self.wire.delivered += 1;
+        self.network.delivered += 1;
         let Some((from, to)) = self.settle(event, message, copy) else { return };
         match self.processes.able(to) {
             Able::Yes => {}
@@ -158,7 +158,7 @@ impl Observer<'_> {
             Able::Nobody => self.complain(Rule::Unknown),
         }
         self.processes.turns_to(to, self.at);
-        let sent = &self.wire.messages[message.index()];
+        let sent = &self.network.messages[message.index()];
         let (altered_rightly, borrowed) = (!altered || sent.damages || sent.falsifies, sent.borrowed);
         self.require(altered_rightly, Rule::Altered);
         // What waited for a process that stood still had reached it before.
@@ -172,24 +172,24 @@ impl Observer<'_> {
     /// What is sent over a link that keeps the order comes in that order, and what waits for a process
     /// comes in the order in which it reached it.
     fn require_order(&mut self, message: MessageId, copy: u32) {
-        let sent = &self.wire.messages[message.index()];
+        let sent = &self.network.messages[message.index()];
         let (link, due) = (sent.link, sent.least);
         let mut kept = true;
         if sent.travel.ordered {
-            let last = self.wire.in_order.insert(link, (message, copy));
+            let last = self.network.in_order.insert(link, (message, copy));
             kept &= last.is_none_or(|last| last < (message, copy));
         }
         if sent.most == Some(due) && !sent.travel.may_be_ordered {
-            let last = self.wire.exact.insert(link.1, (due, message, copy));
+            let last = self.network.exact.insert(link.1, (due, message, copy));
             kept &= last.is_none_or(|last| last < (due, message, copy));
         }
         self.require(kept, Rule::OutOfOrder);
     }
 
     fn dropped(&mut self, event: &Event, message: MessageId, copy: u32, why: DropReason) {
-        self.wire.dropped += 1;
+        self.network.dropped += 1;
         let Some((from, to)) = self.settle(event, message, copy) else { return };
-        let sent = &self.wire.messages[message.index()];
+        let sent = &self.network.messages[message.index()];
         let is_true = match why {
             DropReason::Loss => sent.loses,
             DropReason::Cut => self.faults.may_cut(from, to, event.at),
@@ -208,7 +208,7 @@ impl Observer<'_> {
 
     /// A copy's journey ends; gives its link, if there is such a copy and it was under way.
     fn settle(&mut self, event: &Event, message: MessageId, copy: u32) -> Option<Link> {
-        let Some(sent) = self.wire.messages.get_mut(message.index()) else {
+        let Some(sent) = self.network.messages.get_mut(message.index()) else {
             self.complain(Rule::BeforeSending);
             return None;
         };
@@ -244,7 +244,7 @@ impl Observer<'_> {
             let open = sent.settled.iter().filter(|settled| !**settled).count();
             if on_its_way || self.processes.is_paused(to) { 0 } else { open }
         };
-        let count: usize = self.wire.messages.iter().map(vanished).sum();
+        let count: usize = self.network.messages.iter().map(vanished).sum();
         (0..count).for_each(|_| self.complain(Rule::Vanished));
     }
 }
