@@ -161,7 +161,7 @@ fn a_module_that_does_not_pass_what_the_task_demands_is_refused() {
             .any(|problem| matches!(problem, Problem::ModuleFails { node_programs, .. } if node_programs == wanted))
     };
     assert!(
-        fails(&NodePrograms::All("echo".to_owned())) && fails(&NodePrograms::Half("echo".to_owned())),
+        fails(&NodePrograms::Module("echo".to_owned())) && fails(&NodePrograms::Mixed("echo".to_owned())),
         "{problems:?}"
     );
 }

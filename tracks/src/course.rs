@@ -170,7 +170,7 @@ impl Task {
             given: self.given.clone(),
             replaced: Vec::new(),
             submission: self.submission,
-            node_programs: NodePrograms::Nobody,
+            node_programs: NodePrograms::Learner,
         }
     }
 

@@ -3,8 +3,8 @@
 
 use std::fmt::Write as _;
 use trace::{
-    CheckReport, Diagnostic, EventId, Frame, Origin, Outcome, ScenarioReport, Severity, Statistics, Time,
-    Trace, describe,
+    CheckReport, Diagnostic, EventId, Origin, Outcome, ScenarioReport, Severity, Statistics, Time, Trace,
+    TracebackFrame, describe,
 };
 
 /// The most events that are printed for one check.
@@ -40,7 +40,7 @@ fn write_check(out: &mut String, trace: &Trace, check: &CheckReport) {
         Outcome::Pass => {
             let _ = writeln!(out, "  pass  {name}");
         }
-        Outcome::Unknown { why } => {
+        Outcome::Unknown { reason: why } => {
             let _ = writeln!(out, "  ?     {name}: undecided: {why}");
         }
         Outcome::Fail { witness, reason } => {
@@ -74,7 +74,7 @@ pub fn write_diagnostic(out: &mut String, diagnostic: &Diagnostic, trace: Option
     }
 }
 
-fn frame_line(origin: Origin, frame: &Frame) -> String {
+fn frame_line(origin: Origin, frame: &TracebackFrame) -> String {
     let file = match origin {
         _ if frame.file.is_some() => frame.file.as_deref().unwrap_or_default(),
         Origin::Program => "program",
@@ -105,7 +105,7 @@ pub fn why_failed(report: &ScenarioReport) -> String {
     let describe_check = |check: &CheckReport| match &check.outcome {
         Outcome::Pass => None,
         Outcome::Fail { reason, .. } => Some(format!("{}: {reason}", check.name)),
-        Outcome::Unknown { why } => Some(format!("{} is undecided: {why}", check.name)),
+        Outcome::Unknown { reason: why } => Some(format!("{} is undecided: {why}", check.name)),
     };
     let fatal = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
     let fatal = fatal.map(diagnostic_line);
@@ -135,7 +135,7 @@ mod tests {
         let start = EventKind::Start { process: ProcessId(0), incarnation: 1 };
         let trace =
             Trace { processes: vec![n1], events: vec![Event { at: Time(1_500), cause: None, kind: start }] };
-        let frame = Frame {
+        let frame = TracebackFrame {
             file: None,
             line: 3,
             column: 1,
@@ -154,7 +154,7 @@ mod tests {
             count: 2,
         };
         let fail = Outcome::Fail { witness: vec![EventId(0)], reason: "got 5".to_owned() };
-        let unknown = Outcome::Unknown { why: "never asked".to_owned() };
+        let unknown = Outcome::Unknown { reason: "never asked".to_owned() };
         let check = |name: &str, outcome| CheckReport { name: name.to_owned(), outcome };
         ScenarioReport {
             scenario: "calm".to_owned(),

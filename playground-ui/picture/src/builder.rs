@@ -50,7 +50,7 @@ impl<'a> Builder<'a> {
                 };
                 self.land(id, (message.0, *copy), outcome);
             }
-            EventKind::Drop { message, copy, why } => {
+            EventKind::Drop { message, copy, reason: why } => {
                 self.land(id, (message.0, *copy), TransmissionOutcome::Dropped(*why))
             }
             EventKind::Invoke { client, .. } => self.invoke(id, *client),
@@ -67,7 +67,7 @@ impl<'a> Builder<'a> {
                 self.come_back(id, *process);
                 self.trace_index.point_events.push(id);
             }
-            EventKind::Stream { connection, what } => self.add_stream_event(id, *connection, what),
+            EventKind::Stream { connection, detail: what } => self.add_stream_event(id, *connection, what),
             EventKind::Disk { .. } | EventKind::Synced { .. } => {
                 self.trace_index.uses_disks = true;
                 self.trace_index.point_events.push(id);

@@ -73,7 +73,7 @@ impl Builder<'_> {
                 self.end_half(id, connection);
             }
             StreamEvent::Reset { to } => self.reset(id, connection, *to),
-            StreamEvent::Heard { .. } => self.trace_index.point_events.push(id),
+            StreamEvent::Handle { .. } => self.trace_index.point_events.push(id),
         }
     }
 

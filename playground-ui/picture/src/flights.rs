@@ -75,7 +75,7 @@ fn ends(pen: &Pen<'_>, flight: &Flight) -> ((f64, f64), (f64, f64)) {
         TransmissionOutcome::Dropped(DropReason::Loss | DropReason::Overflow | DropReason::Intercepted) => {
             to = (to.0.max(from.0 + 12.0), from.1 + (to.1 - from.1) * LOST_SHARE);
         }
-        TransmissionOutcome::Dropped(DropReason::Cut | DropReason::ReceiverDown | DropReason::Damaged)
+        TransmissionOutcome::Dropped(DropReason::Cut | DropReason::ReceiverDown | DropReason::Corrupted)
         | TransmissionOutcome::Refused
         | TransmissionOutcome::TimedOut => {
             let short = if to.1 > from.1 { -9.0 } else { 9.0 };
@@ -211,7 +211,7 @@ fn type_of(pen: &Pen<'_>, flight: &Flight) -> Option<String> {
 /// How the bytes of a piece begin: their first line that is not empty, or their first few in hexadecimal.
 fn beginning_of(pen: &Pen<'_>, flight: &Flight) -> Option<String> {
     match &pen.trace.events.get(flight.ended.index())?.kind {
-        EventKind::Stream { what: StreamEvent::Arrive { data, .. }, .. } => Some(beginning(data)),
+        EventKind::Stream { detail: StreamEvent::Arrive { data, .. }, .. } => Some(beginning(data)),
         _ => None,
     }
 }

@@ -250,7 +250,7 @@ impl TraceIndex {
             EventKind::Deliver { message, .. } | EventKind::Drop { message, .. } => {
                 parties(*message).map(|(_, to)| to)
             }
-            EventKind::Stream { connection, what } => self.process_of_stream_event(*connection, what),
+            EventKind::Stream { connection, detail: what } => self.process_of_stream_event(*connection, what),
             EventKind::Invoke { client, .. } => Some(*client),
             EventKind::Return { op, .. } => self.operations.get(op.index()).map(|operation| operation.client),
             EventKind::FaultStart { kind, .. } => sufferer(kind),
@@ -264,7 +264,7 @@ impl TraceIndex {
             StreamEvent::Connect { from, .. } => Some(*from),
             StreamEvent::Accept | StreamEvent::Refuse => self.connection(connection).map(|found| found.to),
             StreamEvent::Arrive { to, .. } | StreamEvent::End { to } | StreamEvent::Reset { to } => Some(*to),
-            StreamEvent::Heard { by } => Some(*by),
+            StreamEvent::Handle { by } => Some(*by),
         }
     }
 }

@@ -42,7 +42,7 @@ fn draw_marker(pen: &mut Pen<'_>, (x, y): (f64, f64), kind: &EventKind) -> (f64,
             ]);
         }
         EventKind::Disk { .. } | EventKind::Synced { .. } => return disk(pen, (x, y), kind),
-        EventKind::Stream { what, .. } => draw_stream_marker(pen, (x, y), what),
+        EventKind::Stream { detail: what, .. } => draw_stream_marker(pen, (x, y), what),
         EventKind::Log { .. } | EventKind::Metric { .. } => pen.path(StrokeKind::Log).diamond((x, y), 3.5),
         // What has a width or a way is drawn with that.
         EventKind::Kill { .. }
@@ -81,7 +81,7 @@ fn disk(pen: &mut Pen<'_>, (x, y): (f64, f64), kind: &EventKind) -> (f64, f64) {
 /// What happened to a connection and is not the end of a flight.
 fn draw_stream_marker(pen: &mut Pen<'_>, (x, y): (f64, f64), what: &StreamEvent) {
     match what {
-        StreamEvent::Heard { .. } => pen.path(StrokeKind::Heard).line((x, y - 3.0), (x, y + 3.0)),
+        StreamEvent::Handle { .. } => pen.path(StrokeKind::Heard).line((x, y - 3.0), (x, y + 3.0)),
         StreamEvent::Reset { .. } | StreamEvent::Refuse => pen.path(StrokeKind::Break).cross((x, y), 4.0),
         StreamEvent::End { .. } => pen.path(StrokeKind::EndOfStream).line((x, y - 5.0), (x, y + 5.0)),
         StreamEvent::Connect { .. } | StreamEvent::Accept | StreamEvent::Arrive { .. } => {

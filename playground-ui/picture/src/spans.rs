@@ -90,7 +90,9 @@ impl Builder<'_> {
         let span = &self.trace_index.faults[index];
         let began = self.at(span.from);
         let extent = match (&span.kind, span.to) {
-            (FaultKind::ClockSmear { over, .. }, _) if *over > Time::ZERO => Extent::Until(began + *over),
+            (FaultKind::ClockSmear { duration: over, .. }, _) if *over > Time::ZERO => {
+                Extent::Until(began + *over)
+            }
             (_, None) => Extent::Open,
             (_, Some(end)) if self.at(end) == began => Extent::Instant,
             (_, Some(end)) => Extent::To(end),

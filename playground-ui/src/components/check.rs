@@ -63,7 +63,9 @@ fn reason(props: &CheckProps) -> Html {
     let name = props.check.name.clone();
     match &props.check.outcome {
         Outcome::Pass => Html::default(),
-        Outcome::Unknown { why } => html! { <p class="check-reason" data-test="reason">{ why.clone() }</p> },
+        Outcome::Unknown { reason: why } => {
+            html! { <p class="check-reason" data-test="reason">{ why.clone() }</p> }
+        }
         Outcome::Fail { witness, reason } if witness.is_empty() => {
             html! { <p class="check-reason" data-test="reason">{ reason.clone() }</p> }
         }

@@ -102,7 +102,7 @@ fn body(props: &DetailsProps, id: EventId) -> Html {
             Some(EventKind::ProgramError { message, .. } | EventKind::Violation { reason: message, .. }) => {
                 (message.clone(), true)
             }
-            Some(EventKind::Stream { what: StreamEvent::Arrive { data, .. }, .. }) => {
+            Some(EventKind::Stream { detail: StreamEvent::Arrive { data, .. }, .. }) => {
                 (bytes_as_text(data), false)
             }
             _ => return Html::default(),

@@ -2,7 +2,7 @@
 
 use crate::editor::EditorLink;
 use crate::strings::task::results as say;
-use trace::{Diagnostic, Frame, Origin, Severity};
+use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 use yew::prelude::*;
 
 /// What to show.
@@ -61,7 +61,7 @@ fn place(props: &RowProps, line: Option<u32>) -> Html {
     html! { <>{ for given.map(given_location) }{ own_place(props, line) }</> }
 }
 
-fn given_location(frame: &Frame) -> Html {
+fn given_location(frame: &TracebackFrame) -> Html {
     let file = frame.file.as_deref().unwrap_or_default();
     html! {
         <p class="diagnostic-place" data-test="given-line">

@@ -123,7 +123,7 @@ const fn kind_class(kind: &EventKind) -> &'static str {
         | EventKind::Kill { .. }
         | EventKind::Exit { .. }
         | EventKind::Synced { ok: false, .. }
-        | EventKind::Stream { what: StreamEvent::Refuse | StreamEvent::Reset { .. }, .. }
+        | EventKind::Stream { detail: StreamEvent::Refuse | StreamEvent::Reset { .. }, .. }
         | EventKind::ProgramError { .. }
         | EventKind::Violation { .. } => "is-bad",
         EventKind::FaultStart { .. }
@@ -133,7 +133,7 @@ const fn kind_class(kind: &EventKind) -> &'static str {
         EventKind::Timer { .. }
         | EventKind::Phase(_)
         | EventKind::Disk { .. }
-        | EventKind::Stream { what: StreamEvent::Heard { .. }, .. } => "is-quiet",
+        | EventKind::Stream { detail: StreamEvent::Handle { .. }, .. } => "is-quiet",
         EventKind::Start { .. }
         | EventKind::Resume { .. }
         | EventKind::Send { .. }

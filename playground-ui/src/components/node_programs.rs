@@ -48,14 +48,14 @@ pub fn NodeProgramsSelect(props: &NodeProgramsSelectProps) -> Html {
 }
 
 fn choices(modules: &[String]) -> Vec<NodePrograms> {
-    let of = |module: &String| [NodePrograms::Half(module.clone()), NodePrograms::All(module.clone())];
-    std::iter::once(NodePrograms::Nobody).chain(modules.iter().flat_map(of)).collect()
+    let of = |module: &String| [NodePrograms::Mixed(module.clone()), NodePrograms::Module(module.clone())];
+    std::iter::once(NodePrograms::Learner).chain(modules.iter().flat_map(of)).collect()
 }
 
 fn words(node_programs: &NodePrograms) -> String {
     match node_programs {
-        NodePrograms::Nobody => say::NOBODY.to_owned(),
-        NodePrograms::Half(module) => say::half(module),
-        NodePrograms::All(module) => say::all(module),
+        NodePrograms::Learner => say::NOBODY.to_owned(),
+        NodePrograms::Mixed(module) => say::half(module),
+        NodePrograms::Module(module) => say::all(module),
     }
 }

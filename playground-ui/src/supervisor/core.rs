@@ -219,7 +219,7 @@ impl Core {
         if !self.is_active(generation) {
             return;
         }
-        if let Response::Broken { message } = response.as_ref() {
+        if let Response::InternalError { message } = response.as_ref() {
             self.end_work(End::Bug(message.clone()));
             return self.replace();
         }

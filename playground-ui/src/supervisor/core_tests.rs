@@ -79,7 +79,7 @@ fn silence_is_told_once_and_ended_in_the_end() {
 #[test]
 fn a_word_in_between_starts_the_clock_again() {
     let mut core = at_work();
-    let word = Response::Progress { scenario: "calm".to_owned(), seed: 1, done: 0, of: 3 };
+    let word = Response::Progress { scenario: "calm".to_owned(), seed: 1, done: 0, total: 3 };
     core.handle(59_000.0, Input::Response(Generation(1), Box::new(word)));
     assert_eq!(core.handle(61_000.0, Input::Tick), []);
 }
@@ -105,7 +105,7 @@ fn crashes_are_classified_by_their_message() {
 #[test]
 fn a_panic_is_a_bug_and_the_next_run_works() {
     let mut core = at_work();
-    let broken = Response::Broken { message: "index out of range".to_owned() };
+    let broken = Response::InternalError { message: "index out of range".to_owned() };
     let effects = core.handle(1.0, Input::Response(Generation(1), Box::new(broken)));
     assert_eq!(effects[0], over(ONE, End::Bug("index out of range".to_owned())));
     assert_eq!(core.handle(2.0, Input::Submit(TWO)), [Effect::Post(Generation(2), TWO)]);

@@ -111,8 +111,8 @@ fn understood(generation: Generation, data: &JsValue) -> Input {
         return Input::Died(generation, words);
     }
     let bytes = Uint8Array::new(data).to_vec();
-    let response =
-        postcard::from_bytes(&bytes).unwrap_or_else(|error| Response::Broken { message: error.to_string() });
+    let response = postcard::from_bytes(&bytes)
+        .unwrap_or_else(|error| Response::InternalError { message: error.to_string() });
     Input::Response(generation, Box::new(response))
 }
 

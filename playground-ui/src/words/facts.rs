@@ -17,7 +17,7 @@ impl EventDescriber<'_> {
                 let durable = if *ok { say::YES } else { say::NO };
                 vec![(say::FILE, file.clone()), (say::DURABLE, durable.to_owned())]
             }
-            Some(EventKind::Stream { connection, what }) => self.stream_properties(*connection, what),
+            Some(EventKind::Stream { connection, detail: what }) => self.stream_properties(*connection, what),
             Some(EventKind::FaultStart { fault, .. } | EventKind::FaultEnd { fault }) => {
                 self.fault_facts(*fault)
             }
@@ -47,11 +47,13 @@ impl EventDescriber<'_> {
 
     fn of_kind(&self, kind: &FaultKind) -> Vec<Fact> {
         match kind {
-            FaultKind::Loss { chance, of }
-            | FaultKind::Duplication { chance, of }
-            | FaultKind::Corruption { chance, of }
-            | FaultKind::Falsification { chance, of } => vec![(say::CHANCE, say::chance(*chance, *of))],
-            FaultKind::Reordering { chance, of, by } => {
+            FaultKind::Loss { numerator: chance, denominator: of }
+            | FaultKind::Duplication { numerator: chance, denominator: of }
+            | FaultKind::Corruption { numerator: chance, denominator: of }
+            | FaultKind::Falsification { numerator: chance, denominator: of } => {
+                vec![(say::CHANCE, say::chance(*chance, *of))]
+            }
+            FaultKind::Reordering { numerator: chance, denominator: of, delay_max: by } => {
                 vec![(say::CHANCE, say::chance(*chance, *of)), (say::AT_MOST, by.to_string())]
             }
             FaultKind::Cut { links } => {
@@ -78,7 +80,7 @@ impl EventDescriber<'_> {
         let at = |event: Option<EventId>| self.event(event?).map(|event| event.at);
         let began = at(self.trace_index.fault_start(fault)).unwrap_or_default();
         let ended = match kind {
-            FaultKind::ClockSmear { over, .. } => Some(began + *over),
+            FaultKind::ClockSmear { duration: over, .. } => Some(began + *over),
             _ => at(self.fault_end(fault)),
         };
         match ended.map(|ended| ended - began) {

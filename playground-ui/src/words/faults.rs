@@ -10,19 +10,21 @@ impl EventDescriber<'_> {
     /// A fault in a few words. One of a process stands under that process's lane, so it is not named.
     pub fn fault(&self, kind: &FaultKind) -> String {
         match kind {
-            FaultKind::Loss { chance, of } => say::loss(*chance, *of),
-            FaultKind::Duplication { chance, of } => say::duplication(*chance, *of),
-            FaultKind::Corruption { chance, of } => say::corruption(*chance, *of),
-            FaultKind::Falsification { chance, of } => say::falsification(*chance, *of),
-            FaultKind::Reordering { chance, of, .. } => say::reordering(*chance, *of),
+            FaultKind::Loss { numerator: chance, denominator: of } => say::loss(*chance, *of),
+            FaultKind::Duplication { numerator: chance, denominator: of } => say::duplication(*chance, *of),
+            FaultKind::Corruption { numerator: chance, denominator: of } => say::corruption(*chance, *of),
+            FaultKind::Falsification { numerator: chance, denominator: of } => {
+                say::falsification(*chance, *of)
+            }
+            FaultKind::Reordering { numerator: chance, denominator: of, .. } => say::reordering(*chance, *of),
             FaultKind::Cut { links } => self.cut(links),
             FaultKind::Down { process } => say::down(self.name(*process)),
             FaultKind::Paused { process } => say::paused(self.name(*process)),
             FaultKind::Slow { percent, .. } => say::slow(*percent),
-            FaultKind::ClockJump { by, .. } => say::clock_jump(*by),
+            FaultKind::ClockJump { offset_us: by, .. } => say::clock_jump(*by),
             FaultKind::ClockDrift { ppm, .. } => say::clock_drift(*ppm).to_owned(),
-            FaultKind::ClockSmear { by, .. } => say::clock_smear(*by),
-            FaultKind::Disk { what, .. } => disk_fault(what),
+            FaultKind::ClockSmear { offset_us: by, .. } => say::clock_smear(*by),
+            FaultKind::Disk { detail: what, .. } => disk_fault(what),
             FaultKind::Byzantine { .. } => say::BYZANTINE.to_owned(),
             FaultKind::Unauthenticated => say::UNAUTHENTICATED.to_owned(),
             FaultKind::Tap { from, to, by } => say::tap(self.name(*by), &self.link(*from, *to)),
@@ -57,7 +59,7 @@ fn disk_fault(what: &DiskFault) -> String {
     match what {
         DiskFault::Full => say::DISK_FULL.to_owned(),
         DiskFault::Unreadable { file } => say::unreadable(file),
-        DiskFault::Rot { file, .. } => say::rot(file),
+        DiskFault::BitRot { file, .. } => say::rot(file),
         DiskFault::SyncFails { file } => say::sync_fails(file),
         DiskFault::Misdirected => say::MISDIRECTED.to_owned(),
         DiskFault::Erased => say::ERASED.to_owned(),
@@ -79,10 +81,10 @@ pub(super) const fn name_of(kind: &FaultKind) -> &'static str {
         FaultKind::ClockJump { .. } => "clock jump",
         FaultKind::ClockDrift { .. } => "clock drift",
         FaultKind::ClockSmear { .. } => "clock smear",
-        FaultKind::Disk { what, .. } => match what {
+        FaultKind::Disk { detail: what, .. } => match what {
             DiskFault::Full => "full disk",
             DiskFault::Unreadable { .. } => "read error",
-            DiskFault::Rot { .. } => "bit rot",
+            DiskFault::BitRot { .. } => "bit rot",
             DiskFault::SyncFails { .. } => "failed sync",
             DiskFault::Misdirected => "misdirected write",
             DiskFault::Erased => "disk loss",

@@ -72,7 +72,7 @@ impl<'a> EventDescriber<'a> {
     /// What arrived over a connection, when it can be read.
     pub fn bytes(&self, id: EventId) -> Option<&'a str> {
         match &self.event(id)?.kind {
-            EventKind::Stream { what: StreamEvent::Arrive { data, .. }, .. } => picture::readable(data),
+            EventKind::Stream { detail: StreamEvent::Arrive { data, .. }, .. } => picture::readable(data),
             _ => None,
         }
     }

@@ -14,7 +14,9 @@ impl EventDescriber<'_> {
                 | EventKind::Drop { message, .. },
             ) => self.sent(*message).map_or_else(Vec::new, |(from, to, _)| vec![from, to]),
             Some(EventKind::Invoke { client, node, .. }) => vec![*client, *node],
-            Some(EventKind::Stream { connection, what }) => self.stream_participants(*connection, what),
+            Some(EventKind::Stream { connection, detail: what }) => {
+                self.stream_participants(*connection, what)
+            }
             Some(EventKind::FaultStart { kind, .. }) => parties_of_fault(kind),
             Some(EventKind::FaultEnd { fault }) => {
                 self.trace_index.fault(self.trace, *fault).map_or_else(Vec::new, parties_of_fault)
@@ -31,7 +33,7 @@ impl EventDescriber<'_> {
             StreamEvent::Arrive { to, .. } | StreamEvent::End { to } | StreamEvent::Reset { to } => {
                 both().unwrap_or_else(|| vec![*to])
             }
-            StreamEvent::Heard { by } => vec![*by],
+            StreamEvent::Handle { by } => vec![*by],
         }
     }
 }

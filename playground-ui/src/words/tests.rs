@@ -79,7 +79,7 @@ fn facts(trace: &Trace, event: u32) -> Vec<String> {
 }
 
 fn stream(what: StreamEvent) -> EventKind {
-    EventKind::Stream { connection: ConnectionId(3), what }
+    EventKind::Stream { connection: ConnectionId(3), detail: what }
 }
 
 /// A connection over which 5 bytes arrive, and which is refused once.
@@ -88,9 +88,9 @@ fn connected() -> Trace {
         stream(StreamEvent::Connect { from: C1, to: N1 }),
         stream(StreamEvent::Accept),
         stream(StreamEvent::Arrive { to: N1, data: b"GET /".to_vec() }),
-        stream(StreamEvent::Heard { by: N1 }),
-        EventKind::Stream { connection: ConnectionId(4), what: StreamEvent::Connect { from: C1, to: N2 } },
-        EventKind::Stream { connection: ConnectionId(4), what: StreamEvent::Refuse },
+        stream(StreamEvent::Handle { by: N1 }),
+        EventKind::Stream { connection: ConnectionId(4), detail: StreamEvent::Connect { from: C1, to: N2 } },
+        EventKind::Stream { connection: ConnectionId(4), detail: StreamEvent::Refuse },
     ]);
     trace.events[2].cause = Some(EventId(1));
     trace
@@ -186,7 +186,7 @@ fn the_details_of_a_fault_say_how_the_field_calls_it_and_how_long_it_lasts() {
         facts(&middle, 0),
         ["Kind of fault: man in the middle", "Links: n1→n2", "Attacker: c1", "Duration: 40 ms"]
     );
-    let reordering = FaultKind::Reordering { chance: 1, of: 3, by: Time::from_ms(9) };
+    let reordering = FaultKind::Reordering { numerator: 1, denominator: 3, delay_max: Time::from_ms(9) };
     let wanted = [
         "Kind of fault: message reordering",
         "Probability: 1 in 3",
@@ -199,11 +199,14 @@ fn the_details_of_a_fault_say_how_the_field_calls_it_and_how_long_it_lasts() {
 #[test]
 fn a_fault_lasts_an_instant_or_to_the_end_or_as_long_as_a_clock_is_moved() {
     let lasts = |trace: &Trace| facts(trace, 0).pop().unwrap();
-    let mut rot =
-        with_fault(FaultKind::Disk { process: N1, what: DiskFault::Rot { file: "log".to_owned(), at: 0 } });
+    let mut rot = with_fault(FaultKind::Disk {
+        process: N1,
+        detail: DiskFault::BitRot { file: "log".to_owned(), offset: 0 },
+    });
     rot.events[1].at = Time::ZERO;
     assert_eq!(lasts(&rot), "Duration: happens once");
-    let mut smear = with_fault(FaultKind::ClockSmear { process: N1, by: 5, over: Time::from_ms(70) });
+    let mut smear =
+        with_fault(FaultKind::ClockSmear { process: N1, offset_us: 5, duration: Time::from_ms(70) });
     smear.events[1].at = Time::ZERO;
     assert_eq!(lasts(&smear), "Duration: 70 ms");
     let mut open = with_fault(FaultKind::Unauthenticated);
@@ -228,7 +231,7 @@ fn a_fault_concerns_whom_it_is_with_and_its_ends_lead_to_each_other() {
     assert_eq!(of(FaultKind::Slow { process: N2, percent: 10 }), [N2]);
     assert_eq!(of(FaultKind::Tap { from: N1, to: N2, by: C1 }), [N1, N2, C1]);
     assert_eq!(of(FaultKind::Cut { links: vec![(N1, N2)] }), [N1, N2]);
-    assert_eq!(of(FaultKind::Loss { chance: 1, of: 2 }), []);
+    assert_eq!(of(FaultKind::Loss { numerator: 1, denominator: 2 }), []);
 }
 
 #[test]
@@ -236,18 +239,21 @@ fn bars_have_room_for_a_few_words() {
     let trace = run(Vec::new());
     let trace_index = TraceIndex::of(&trace);
     let describer = EventDescriber { trace: &trace, trace_index: &trace_index };
-    let disk = |what| FaultKind::Disk { process: N1, what };
+    let disk = |what| FaultKind::Disk { process: N1, detail: what };
     let words = [
-        (FaultKind::Falsification { chance: 1, of: 3 }, "1 in 3 altered"),
-        (FaultKind::Reordering { chance: 1, of: 3, by: Time::ZERO }, "1 in 3 reordered"),
+        (FaultKind::Falsification { numerator: 1, denominator: 3 }, "1 in 3 altered"),
+        (FaultKind::Reordering { numerator: 1, denominator: 3, delay_max: Time::ZERO }, "1 in 3 reordered"),
         (FaultKind::Slow { process: N1, percent: 20 }, "20% speed"),
-        (FaultKind::ClockJump { process: N1, by: -1_500 }, "clock jumps 1.5 ms back"),
+        (FaultKind::ClockJump { process: N1, offset_us: -1_500 }, "clock jumps 1.5 ms back"),
         (FaultKind::ClockDrift { process: N1, ppm: 4 }, "clock runs fast"),
         (FaultKind::ClockDrift { process: N1, ppm: -4 }, "clock runs slow"),
-        (FaultKind::ClockSmear { process: N1, by: 2_000, over: Time::ZERO }, "clock moves 2 ms ahead"),
+        (
+            FaultKind::ClockSmear { process: N1, offset_us: 2_000, duration: Time::ZERO },
+            "clock moves 2 ms ahead",
+        ),
         (disk(DiskFault::Full), "disk full"),
         (disk(DiskFault::Unreadable { file: "log".to_owned() }), "can't read log"),
-        (disk(DiskFault::Rot { file: "log".to_owned(), at: 9 }), "bit flip in log"),
+        (disk(DiskFault::BitRot { file: "log".to_owned(), offset: 9 }), "bit flip in log"),
         (disk(DiskFault::SyncFails { file: "log".to_owned() }), "next sync of log fails"),
         (disk(DiskFault::Misdirected), "next write misdirected"),
         (disk(DiskFault::Erased), "disk erased"),

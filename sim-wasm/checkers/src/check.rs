@@ -66,7 +66,7 @@ pub fn checks() -> impl Iterator<Item = &'static Check> {
 pub const OF_HISTORIES: [Setting; 2] = [
     Setting {
         name: "functions",
-        value_type: SettingType::Names,
+        value_type: SettingType::NameMap,
         description: "Which of the program's functions is which of the check's: `{\"put\": \"write\"}`.",
     },
     Setting {

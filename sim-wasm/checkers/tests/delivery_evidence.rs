@@ -130,10 +130,10 @@ fn each_kind_of_fault_is_counted_under_its_name() {
     let start = |kind| EventKind::FaultStart { fault: FaultId(0), kind };
     let events = [
         start(FaultKind::Cut { links: Vec::new() }),
-        start(FaultKind::ClockJump { process, by: 1 }),
+        start(FaultKind::ClockJump { process, offset_us: 1 }),
         start(FaultKind::ClockDrift { process, ppm: 1 }),
-        start(FaultKind::ClockSmear { process, by: 1, over: Time(1) }),
-        start(FaultKind::Disk { process, what: DiskFault::Full }),
+        start(FaultKind::ClockSmear { process, offset_us: 1, duration: Time(1) }),
+        start(FaultKind::Disk { process, detail: DiskFault::Full }),
         start(FaultKind::Byzantine { process }),
         EventKind::Pause { process },
         EventKind::Return {

@@ -20,7 +20,7 @@ fn both() -> [&'static Check; 2] {
 fn models() -> &'static [&'static str] {
     match both()[0].settings.iter().find(|setting| setting.name == "model").map(|setting| setting.value_type)
     {
-        Some(SettingType::Choice { of, .. }) => of,
+        Some(SettingType::Choice { choices: of, .. }) => of,
         other => panic!("{other:?}"),
     }
 }

@@ -228,15 +228,15 @@ impl Referred {
             self.responders.push(to);
             let connection = ConnectionId(self.responders.len() as u32 - 1);
             let what = StreamEvent::Connect { from: process, to: ProcessId(to) };
-            return (EventKind::Stream { connection, what }, Some(who), None);
+            return (EventKind::Stream { connection, detail: what }, Some(who), None);
         }
         let connection = dice.below(self.responders.len() as u64) as usize;
         let (what, whose) = match dice.below(3) {
             0 => (StreamEvent::Accept, self.responders[connection]),
             1 => (StreamEvent::Arrive { to: process, data: Vec::new() }, who),
-            _ => (StreamEvent::Heard { by: process }, who),
+            _ => (StreamEvent::Handle { by: process }, who),
         };
-        (EventKind::Stream { connection: ConnectionId(connection as u32), what }, Some(whose), None)
+        (EventKind::Stream { connection: ConnectionId(connection as u32), detail: what }, Some(whose), None)
     }
 
     fn of_client(&mut self, dice: &mut Dice) -> Kind {
@@ -263,7 +263,7 @@ impl Referred {
         let (message, (sending, receiver)) = (MessageId(sent as u32), self.sends[sent]);
         let (kind, whose) = match dice.below(4) {
             0 => (EventKind::Copy { message, copy: 1 }, None),
-            1 => (EventKind::Drop { message, copy: 0, why: DropReason::Loss }, None),
+            1 => (EventKind::Drop { message, copy: 0, reason: DropReason::Loss }, None),
             _ => (EventKind::Deliver { message, copy: 0, altered: None }, Some(receiver)),
         };
         (kind, whose, Some(sending))

@@ -41,13 +41,16 @@ impl World {
     /// Loses copies by chance from now on; `None` ends it.
     pub fn set_loss(&mut self, fault: Option<(Chance, Scope)>) {
         let old = self.network.loss.take();
-        self.network.loss = self.rule(old, fault, Time::ZERO, |chance, of| FaultKind::Loss { chance, of });
+        self.network.loss = self.rule(old, fault, Time::ZERO, |chance, of| FaultKind::Loss {
+            numerator: chance,
+            denominator: of,
+        });
     }
 
     /// Sends messages twice by chance from now on; `None` ends it.
     pub fn set_duplication(&mut self, fault: Option<(Chance, Scope)>) {
         let old = self.network.duplication.take();
-        let kind = |chance, of| FaultKind::Duplication { chance, of };
+        let kind = |chance, of| FaultKind::Duplication { numerator: chance, denominator: of };
         self.network.duplication = self.rule(old, fault, Time::ZERO, kind);
     }
 
@@ -55,21 +58,21 @@ impl World {
     /// `None` ends it.
     pub fn set_corruption(&mut self, fault: Option<(Chance, Scope)>) {
         let old = self.network.corruption.take();
-        let kind = |chance, of| FaultKind::Corruption { chance, of };
+        let kind = |chance, of| FaultKind::Corruption { numerator: chance, denominator: of };
         self.network.corruption = self.rule(old, fault, Time::ZERO, kind);
     }
 
     /// Changes a value in copies by chance from now on, and nothing tells the receiver; `None` ends it.
     pub fn set_falsification(&mut self, fault: Option<(Chance, Scope)>) {
         let old = self.network.falsification.take();
-        let kind = |chance, of| FaultKind::Falsification { chance, of };
+        let kind = |chance, of| FaultKind::Falsification { numerator: chance, denominator: of };
         self.network.falsification = self.rule(old, fault, Time::ZERO, kind);
     }
 
     /// Holds copies back by chance from now on, each up to `by`; `None` ends it.
     pub fn set_reordering(&mut self, fault: Option<(Chance, Scope)>, by: Time) {
         let old = self.network.reordering.take();
-        let kind = |chance, of| FaultKind::Reordering { chance, of, by };
+        let kind = |chance, of| FaultKind::Reordering { numerator: chance, denominator: of, delay_max: by };
         self.network.reordering = self.rule(old, fault, by, kind);
     }
 

@@ -13,7 +13,7 @@ impl World {
     /// Moves a process's wall clock at once, by so many microseconds.
     pub fn jump_clock(&mut self, process: ProcessId, by: i64) {
         self.processes[process.index()].clock.jump(by);
-        self.flash(FaultKind::ClockJump { process, by });
+        self.flash(FaultKind::ClockJump { process, offset_us: by });
     }
 
     /// Sets how far a process's wall clock is off at the beginning, without a word: not a fault that
@@ -26,7 +26,7 @@ impl World {
     pub fn smear_clock(&mut self, process: ProcessId, by: i64, over: Time) {
         let now = self.now;
         self.processes[process.index()].clock.smear(now, by, over);
-        self.flash(FaultKind::ClockSmear { process, by, over });
+        self.flash(FaultKind::ClockSmear { process, offset_us: by, duration: over });
     }
 
     /// Lets a process's clocks and timers run fast (or slow) by parts in a million; 0 ends it. Timers that
@@ -95,7 +95,7 @@ impl World {
         if full {
             entry.capacity = Some(entry.drive.disk().rules().capacity);
             entry.drive.disk_mut().set_capacity(0);
-            self.start_hardware_fault(process, "full", FaultKind::Disk { process, what: DiskFault::Full });
+            self.start_hardware_fault(process, "full", FaultKind::Disk { process, detail: DiskFault::Full });
         }
     }
 
@@ -106,7 +106,7 @@ impl World {
         let done = self.processes[process.index()].drive.disk_mut().set_unreadable(file, unreadable).is_ok();
         if done && unreadable {
             let what = DiskFault::Unreadable { file: file.to_owned() };
-            self.start_hardware_fault(process, &name, FaultKind::Disk { process, what });
+            self.start_hardware_fault(process, &name, FaultKind::Disk { process, detail: what });
         }
         done
     }
@@ -115,8 +115,8 @@ impl World {
     pub fn rot(&mut self, process: ProcessId, file: &str, at: usize, bit: u8) -> bool {
         let done = self.processes[process.index()].drive.disk_mut().rot(file, at, bit).is_ok();
         if done {
-            let what = DiskFault::Rot { file: file.to_owned(), at: at as u64 };
-            self.flash(FaultKind::Disk { process, what });
+            let what = DiskFault::BitRot { file: file.to_owned(), offset: at as u64 };
+            self.flash(FaultKind::Disk { process, detail: what });
         }
         done
     }
@@ -125,19 +125,19 @@ impl World {
     pub fn fail_next_sync(&mut self, process: ProcessId, file: &str) {
         self.processes[process.index()].drive.disk_mut().fail_next_sync(file);
         let what = DiskFault::SyncFails { file: file.to_owned() };
-        self.flash(FaultKind::Disk { process, what });
+        self.flash(FaultKind::Disk { process, detail: what });
     }
 
     /// Lets the next write land so many sectors further on (or back) in its file.
     pub fn misdirect_next_write(&mut self, process: ProcessId, sectors: i64) {
         self.processes[process.index()].drive.disk_mut().misdirect_next_write(sectors);
-        self.flash(FaultKind::Disk { process, what: DiskFault::Misdirected });
+        self.flash(FaultKind::Disk { process, detail: DiskFault::Misdirected });
     }
 
     /// Empties a process's disk.
     pub fn erase_disk(&mut self, process: ProcessId) {
         self.processes[process.index()].drive.disk_mut().erase();
-        self.flash(FaultKind::Disk { process, what: DiskFault::Erased });
+        self.flash(FaultKind::Disk { process, detail: DiskFault::Erased });
     }
 
     /// Plans a process's death at its `nth` operation of a kind from now on (any when `None`), on one file

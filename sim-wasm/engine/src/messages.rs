@@ -127,7 +127,7 @@ impl World {
                 self.hold(arrival.to, ScheduledEvent::Arrive(arrival));
                 return None;
             }
-            _ if self.is_unreadable(&arrival) => DropReason::Damaged,
+            _ if self.is_unreadable(&arrival) => DropReason::Corrupted,
             _ => return self.deliver(arrival),
         };
         self.drop_copy(&arrival, why);
@@ -147,7 +147,7 @@ impl World {
         self.recorder.statistics.dropped += 1;
         let (message, copy) = (arrival.message, u32::from(arrival.copy));
         self.recorder.cause = Some(arrival.sent);
-        self.recorder.note(self.now, || EventKind::Drop { message, copy, why })
+        self.recorder.note(self.now, || EventKind::Drop { message, copy, reason: why })
     }
 
     /// Hands a copy to its receiver, who can handle it now.

@@ -183,7 +183,7 @@ impl World {
         let first = if free { entry.inbox.pop_front() } else { None };
         let input = match first {
             Some(ScheduledEvent::Arrive(arrival)) if self.is_unreadable(&arrival) => {
-                self.drop_copy(&arrival, trace::DropReason::Damaged);
+                self.drop_copy(&arrival, trace::DropReason::Corrupted);
                 None
             }
             Some(ScheduledEvent::Arrive(arrival)) => self.deliver(arrival),

@@ -63,7 +63,7 @@ impl World {
             *number += 1;
             self.calls_by_connection.insert(connection, Call { link: link_key(from, to), number: *number });
             let what = StreamEvent::Connect { from, to };
-            self.recorder.note(self.now, || EventKind::Stream { connection, what });
+            self.recorder.note(self.now, || EventKind::Stream { connection, detail: what });
             if let Some(rules) = self.network.rules(from, to).stream {
                 self.streams.set_rules(connection, rules);
             }
@@ -143,7 +143,8 @@ impl World {
             (What::End, _) => StreamEvent::End { to },
             (What::Reset, _) => StreamEvent::Reset { to },
         };
-        self.recorder.cause = Some(self.recorder.note(self.now, || EventKind::Stream { connection, what }));
+        self.recorder.cause =
+            Some(self.recorder.note(self.now, || EventKind::Stream { connection, detail: what }));
     }
 
     fn retry(&mut self, in_flight: InFlightSegment) {
@@ -159,7 +160,7 @@ impl World {
             let (from, _) = self.streams.ends(&in_flight.segment);
             let connection = in_flight.segment.connection;
             let what = StreamEvent::Reset { to: from };
-            let event = self.recorder.note(self.now, || EventKind::Stream { connection, what });
+            let event = self.recorder.note(self.now, || EventKind::Stream { connection, detail: what });
             self.recorder.cause = Some(event);
         }
         self.streams.give_up(&in_flight.segment);
@@ -187,8 +188,8 @@ impl World {
         if self.processes[process.index()].program.is_none() {
             return Some(OwnedDirectorInput::Stream { client: process, socket, notice });
         }
-        let (connection, what) = (socket.connection, StreamEvent::Heard { by: process });
-        let event = self.recorder.note(self.now, || EventKind::Stream { connection, what });
+        let (connection, what) = (socket.connection, StreamEvent::Handle { by: process });
+        let event = self.recorder.note(self.now, || EventKind::Stream { connection, detail: what });
         self.handle(process, Input::Stream { socket, notice }, event);
         None
     }

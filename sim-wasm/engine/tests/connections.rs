@@ -35,7 +35,7 @@ fn totals(what: impl Fn(&mut Dice, &Plan) -> (What, Time)) -> [u64; 4] {
         totals[0] += played.flows.iter().map(|flow| flow[0]).sum::<u64>();
         totals[1] += played.flows.iter().map(|flow| flow[3]).sum::<u64>();
         for event in &played.trace.events {
-            let EventKind::Stream { what, .. } = &event.kind else { continue };
+            let EventKind::Stream { detail: what, .. } = &event.kind else { continue };
             totals[2] += u64::from(matches!(what, StreamEvent::End { .. }));
             totals[3] += u64::from(matches!(what, StreamEvent::Reset { .. }));
         }

@@ -121,12 +121,12 @@ fn name(event: &Event) -> &'static str {
             Payload::Text(_) => "damaged delivery",
             Payload::Body(_) => "falsified delivery",
         },
-        EventKind::Drop { why, .. } => dropped(*why),
+        EventKind::Drop { reason: why, .. } => dropped(*why),
         EventKind::Timer { .. } => "timer",
         EventKind::Disk { op, .. } => op.name(),
         EventKind::Synced { ok: true, .. } => "synced",
         EventKind::Synced { ok: false, .. } => "failed sync",
-        EventKind::Stream { what, .. } => talk(what),
+        EventKind::Stream { detail: what, .. } => talk(what),
         EventKind::Invoke { .. } => "invocation",
         EventKind::Return { .. } => "return",
         EventKind::FaultStart { kind, .. } => fault(kind),
@@ -145,7 +145,7 @@ const fn dropped(why: DropReason) -> &'static str {
         DropReason::Loss => "lost",
         DropReason::Cut => "cut off",
         DropReason::ReceiverDown => "dead receiver",
-        DropReason::Damaged => "damaged",
+        DropReason::Corrupted => "damaged",
         DropReason::Overflow => "overflow",
         DropReason::Intercepted => "intercepted",
     }
@@ -159,7 +159,7 @@ const fn talk(what: &StreamEvent) -> &'static str {
         StreamEvent::Arrive { .. } => "bytes",
         StreamEvent::End { .. } => "end of bytes",
         StreamEvent::Reset { .. } => "reset",
-        StreamEvent::Heard { .. } => "heard",
+        StreamEvent::Handle { .. } => "heard",
     }
 }
 

@@ -40,7 +40,7 @@ const MUTATIONS: &[(&str, Rule, Mutation)] = &[
     ("a death is called a cut", Rule::FalseReason, |t| {
         misnamed(t, DropReason::ReceiverDown, DropReason::Cut)
     }),
-    ("a cut is called damage", Rule::FalseReason, |t| misnamed(t, DropReason::Cut, DropReason::Damaged)),
+    ("a cut is called damage", Rule::FalseReason, |t| misnamed(t, DropReason::Cut, DropReason::Corrupted)),
     ("a copy is altered while nothing damages", Rule::Altered, altered),
     ("a copy is made while nothing duplicates", Rule::Copied, copied),
     ("a delivery has another cause", Rule::WrongCause, wrong_cause),
@@ -137,9 +137,9 @@ fn delivery(trace: &Trace) -> Option<(usize, MessageId)> {
     })
 }
 
-fn drop_of(trace: &Trace, reason: DropReason) -> Option<(usize, MessageId, u32)> {
+fn drop_of(trace: &Trace, expected: DropReason) -> Option<(usize, MessageId, u32)> {
     trace.events.iter().enumerate().find_map(|(at, event)| match event.kind {
-        EventKind::Drop { message, copy, why } if why == reason => Some((at, message, copy)),
+        EventKind::Drop { message, copy, reason: why } if why == expected => Some((at, message, copy)),
         _ => None,
     })
 }
@@ -277,13 +277,13 @@ fn misnamed(trace: &Trace, from: DropReason, to: DropReason) -> Option<Trace> {
         DropReason::ReceiverDown => {
             has_fault(trace, |kind| matches!(kind, FaultKind::Down { .. })) || breaches::somebody_ended(trace)
         }
-        DropReason::Damaged => {
+        DropReason::Corrupted => {
             let sent = &trace.events[sending(trace, message)?].kind;
             has_fault(trace, |kind| matches!(kind, FaultKind::Corruption { .. }))
                 || matches!(sent, EventKind::Send { payload, .. } if matches!(**payload, Payload::Text(_)))
         }
     };
-    (!may_be_true).then(|| replaced(trace, at, EventKind::Drop { message, copy, why: to }))
+    (!may_be_true).then(|| replaced(trace, at, EventKind::Drop { message, copy, reason: to }))
 }
 
 fn altered(trace: &Trace) -> Option<Trace> {

@@ -183,20 +183,20 @@ const fn name(kind: &EventKind) -> Option<&'static str> {
             FaultKind::Unauthenticated => "unauthenticated",
             FaultKind::Tap { .. } => "tap",
             FaultKind::Interception { .. } => "interception",
-            FaultKind::Disk { what, .. } => match what {
+            FaultKind::Disk { detail: what, .. } => match what {
                 DiskFault::Full => "full",
                 DiskFault::Unreadable { .. } => "unreadable",
-                DiskFault::Rot { .. } => "rot",
+                DiskFault::BitRot { .. } => "rot",
                 DiskFault::SyncFails { .. } => "sync fails",
                 DiskFault::Misdirected => "misdirected",
                 DiskFault::Erased => "erased",
             },
         },
-        EventKind::Drop { why, .. } => match why {
+        EventKind::Drop { reason: why, .. } => match why {
             DropReason::Loss => "dropped: loss",
             DropReason::Cut => "dropped: cut",
             DropReason::ReceiverDown => "dropped: dead",
-            DropReason::Damaged => "dropped: damaged",
+            DropReason::Corrupted => "dropped: damaged",
             DropReason::Overflow => "dropped: overflow",
             DropReason::Intercepted => "dropped: intercepted",
         },

@@ -22,14 +22,16 @@ fn outcome(name: &str, director: &ScriptDirector, ended: &Ended) -> Outcome {
         Some(Verdict::Failed { witness, reason }) => {
             Outcome::Fail { witness: witness.clone(), reason: reason.clone() }
         }
-        Some(Verdict::Unknown { why }) => Outcome::Unknown { why: why.clone() },
+        Some(Verdict::Unknown { why }) => Outcome::Unknown { reason: why.clone() },
         Some(Verdict::Holds) if director.is_done() => Outcome::Pass,
         Some(Verdict::Holds) => {
-            Outcome::Unknown { why: format!("the check had not failed yet, but {}", how(ended)) }
+            Outcome::Unknown { reason: format!("the check had not failed yet, but {}", how(ended)) }
         }
-        None if director.is_done() => Outcome::Unknown { why: "the run never reached this check".to_owned() },
+        None if director.is_done() => {
+            Outcome::Unknown { reason: "the run never reached this check".to_owned() }
+        }
         None => Outcome::Unknown {
-            why: format!("the scenario did not evaluate this check, because {}", how(ended)),
+            reason: format!("the scenario did not evaluate this check, because {}", how(ended)),
         },
     }
 }

@@ -52,7 +52,7 @@ fn spec(submission: Submission, node_programs: NodePrograms) -> TaskSpec {
 }
 
 fn blow(schedule: &str) -> ScenarioReport {
-    judge::run(&spec(Submission::FaultSchedule, NodePrograms::Nobody), schedule, "blow", 1)
+    judge::run(&spec(Submission::FaultSchedule, NodePrograms::Learner), schedule, "blow", 1)
         .expect("the storm loads")
 }
 
@@ -133,7 +133,7 @@ fn what_is_wrong_with_a_storm_is_told_to_its_author_with_the_line() {
     assert_eq!(diagnostic.origin, Origin::Program);
     let nameless = blow("def rain():\n    pass\n");
     assert_eq!(nameless.diagnostics[0].message, "this program has no storm");
-    let spec = spec(Submission::FaultSchedule, NodePrograms::Nobody);
+    let spec = spec(Submission::FaultSchedule, NodePrograms::Learner);
     let refused = judge::run(&spec, "from sim import check\n", "blow", 1).expect_err("no storm may judge");
     assert_eq!(refused[0].message, "`sim` has no `check`");
 }
@@ -158,13 +158,13 @@ fn a_module_plays_all_nodes_or_every_second_one() {
         let spec = TaskSpec { scenarios: ECHOES.into(), ..spec(Submission::Node, node_programs) };
         judge::run(&spec, silent, "ask", 1).expect("it loads")
     };
-    assert!(play(NodePrograms::All("echo".into())).passed());
-    let half = play(NodePrograms::Half("echo".into()));
+    assert!(play(NodePrograms::Module("echo".into())).passed());
+    let half = play(NodePrograms::Mixed("echo".into()));
     let responses =
         half.trace.events.iter().filter(|event| matches!(event.kind, trace::EventKind::Return { .. }));
     assert!(!half.passed() && responses.count() >= 2, "{:?}", half.checks);
-    assert!(!play(NodePrograms::Nobody).passed());
-    let nobody = play(NodePrograms::All("ecko".into()));
+    assert!(!play(NodePrograms::Learner).passed());
+    let nobody = play(NodePrograms::Module("ecko".into()));
     assert!(
         nobody.diagnostics[0].message.contains("there is no program \"ecko\". Did you mean \"echo\"?"),
         "{:?}",

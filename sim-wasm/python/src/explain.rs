@@ -6,7 +6,7 @@ use crate::node::{CONNECTION_ERROR, TIME_STANDS_STILL};
 use crate::session::TOO_MANY_CALLS;
 use crate::source::Script;
 use monty_types::{ExcType, MontyException, StackFrame};
-use trace::{Diagnostic, Frame, Origin, Severity};
+use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 
 /// Most frames shown: of a deep recursion the ends say enough.
 const FRAMES_MAX: usize = 12;
@@ -18,7 +18,7 @@ pub fn diagnostic(exception: &MontyException, sources: &[(&Script, &str)], sever
         let (script, _) = sources.iter().find(|(_, name)| *name == raw.filename)?;
         Some(frame(raw, script))
     };
-    let mut frames: Vec<Frame> = exception.traceback().iter().filter_map(frame).collect();
+    let mut frames: Vec<TracebackFrame> = exception.traceback().iter().filter_map(frame).collect();
     if frames.len() > FRAMES_MAX {
         frames.drain(FRAMES_MAX / 2..frames.len() - FRAMES_MAX / 2);
     }
@@ -36,9 +36,9 @@ pub fn diagnostic(exception: &MontyException, sources: &[(&Script, &str)], sever
     }
 }
 
-fn frame(raw: &StackFrame, script: &Script) -> Frame {
+fn frame(raw: &StackFrame, script: &Script) -> TracebackFrame {
     let same_line = raw.start.line == raw.end.line;
-    Frame {
+    TracebackFrame {
         file: script.file.as_deref().map(str::to_owned),
         line: raw.start.line,
         column: raw.start.column,

@@ -13,7 +13,7 @@ use ruff_python_parser::parse_module;
 use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use trace::{Diagnostic, Frame, Origin, Severity};
+use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 
 /// Longest source accepted, in bytes.
 pub const SOURCE_BYTES_MAX: usize = 256 * 1024;
@@ -77,7 +77,7 @@ impl<'a> SourceText<'a> {
         advice: Option<String>,
     ) -> Diagnostic {
         let code = self.text.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default();
-        let frame = Frame {
+        let frame = TracebackFrame {
             file: self.file.map(str::to_owned),
             line,
             column: columns.0,

@@ -27,9 +27,9 @@ impl Digest {
 
     fn of_bytes(bytes: &[u8]) -> Self {
         let hash = Sha256::digest(bytes);
-        let mut short = [0; 16];
-        short.copy_from_slice(&hash[..16]);
-        Self(short)
+        let mut truncated = [0; 16];
+        truncated.copy_from_slice(&hash[..16]);
+        Self(truncated)
     }
 }
 

@@ -115,7 +115,7 @@ pub enum EventKind {
         /// Which copy.
         copy: u32,
         /// Why not.
-        why: DropReason,
+        reason: DropReason,
     },
     /// A timer of a process fired.
     Timer {
@@ -147,7 +147,7 @@ pub enum EventKind {
         /// Which.
         connection: ConnectionId,
         /// What.
-        what: StreamEvent,
+        detail: StreamEvent,
     },
     /// A client began an operation.
     Invoke {
@@ -247,7 +247,7 @@ pub enum StreamEvent {
         to: ProcessId,
     },
     /// A process turned to what had happened to its end.
-    Heard {
+    Handle {
         /// Who.
         by: ProcessId,
     },
@@ -283,7 +283,7 @@ pub enum DropReason {
     /// The receiver was not running when it should have arrived.
     ReceiverDown,
     /// It arrived damaged, and the receiver reads only whole messages.
-    Damaged,
+    Corrupted,
     /// Too much waited for the link already.
     Overflow,
     /// Somebody in the middle of the link took it.
@@ -319,39 +319,39 @@ pub enum FaultKind {
     /// Each copy is lost with this chance.
     Loss {
         /// So many ...
-        chance: u32,
+        numerator: u32,
         /// ... in so many.
-        of: u32,
+        denominator: u32,
     },
     /// Each message is sent twice with this chance.
     Duplication {
         /// So many ...
-        chance: u32,
+        numerator: u32,
         /// ... in so many.
-        of: u32,
+        denominator: u32,
     },
     /// Each copy is damaged with this chance.
     Corruption {
         /// So many ...
-        chance: u32,
+        numerator: u32,
         /// ... in so many.
-        of: u32,
+        denominator: u32,
     },
     /// Each copy arrives with another value in it, with this chance; no checksum tells.
     Falsification {
         /// So many ...
-        chance: u32,
+        numerator: u32,
         /// ... in so many.
-        of: u32,
+        denominator: u32,
     },
     /// Each copy is held back with this chance, so that later ones overtake it.
     Reordering {
         /// So many ...
-        chance: u32,
+        numerator: u32,
         /// ... in so many.
-        of: u32,
+        denominator: u32,
         /// How long at the most.
-        by: Time,
+        delay_max: Time,
     },
     /// Nothing arrives over these directed links (from, to).
     Cut {
@@ -380,7 +380,7 @@ pub enum FaultKind {
         /// Whose.
         process: ProcessId,
         /// Forward, or back if negative.
-        by: i64,
+        offset_us: i64,
     },
     /// The process's clock and timers run fast (or slow) by this many parts in a million.
     ClockDrift {
@@ -394,16 +394,16 @@ pub enum FaultKind {
         /// Whose.
         process: ProcessId,
         /// Forward, or back if negative.
-        by: i64,
+        offset_us: i64,
         /// How long it takes.
-        over: Time,
+        duration: Time,
     },
     /// Something is wrong with the process's disk.
     Disk {
         /// Whose.
         process: ProcessId,
         /// What.
-        what: DiskFault,
+        detail: DiskFault,
     },
     /// The process may lie: say different things to different peers, stay silent, repeat what it saw.
     Byzantine {
@@ -443,11 +443,11 @@ pub enum DiskFault {
         file: String,
     },
     /// A bit of a file is turned over.
-    Rot {
+    BitRot {
         /// Which file.
         file: String,
         /// At which byte.
-        at: u64,
+        offset: u64,
     },
     /// The next sync of a file fails and drops what it covered.
     SyncFails {

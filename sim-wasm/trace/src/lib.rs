@@ -31,7 +31,9 @@ pub use event::{
 pub use id::{ConnectionId, EventId, MessageId, OpId, ProcessId};
 pub use nearest::{distance, nearest};
 pub use outcome::{CheckReport, Outcome};
-pub use report::{Diagnostic, Figure, Frame, Origin, ScenarioReport, Severity, Statistics, Variable};
+pub use report::{
+    Diagnostic, Figure, Origin, ScenarioReport, Severity, Statistics, TracebackFrame, Variable,
+};
 pub use settings::{Setting, SettingType, Settings, count};
 pub use time::Time;
 pub use value::{Value, ValueError};

@@ -2,8 +2,8 @@
 
 /// The one of `words` that takes the fewest changes of single letters to become from `word`; the first
 /// among equals, nothing when there are no words.
-pub fn nearest<'a>(word: &str, words: impl IntoIterator<Item = &'a str>) -> &'a str {
-    words.into_iter().min_by_key(|other| distance(word, other)).unwrap_or_default()
+pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> &'a str {
+    candidates.into_iter().min_by_key(|other| distance(word, other)).unwrap_or_default()
 }
 
 /// How many letters must be changed, added or dropped to make one word of the other: Levenshtein's distance,
@@ -12,13 +12,13 @@ pub fn nearest<'a>(word: &str, words: impl IntoIterator<Item = &'a str>) -> &'a 
 pub fn distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();
     let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (at, letter) in a.chars().enumerate() {
-        let mut corner = row[0];
-        row[0] = at + 1;
-        for (place, other) in b.iter().enumerate() {
-            let replaced = corner + usize::from(letter != *other);
-            corner = row[place + 1];
-            row[place + 1] = replaced.min(corner + 1).min(row[place] + 1);
+    for (i, letter) in a.chars().enumerate() {
+        let mut diagonal = row[0];
+        row[0] = i + 1;
+        for (j, other) in b.iter().enumerate() {
+            let substitution = diagonal + usize::from(letter != *other);
+            diagonal = row[j + 1];
+            row[j + 1] = substitution.min(diagonal + 1).min(row[j] + 1);
         }
     }
     row[b.len()]
@@ -29,14 +29,14 @@ mod tests {
     use super::{distance, nearest};
 
     #[test]
-    fn distances_are_those_of_the_textbook() {
+    fn distances_match_the_textbook_examples() {
         assert_eq!(distance("kitten", "sitting"), 3);
         assert_eq!(distance("", "abc"), 3);
         assert_eq!(distance("abc", "abc"), 0);
     }
 
     #[test]
-    fn a_slip_of_the_finger_finds_its_word() {
+    fn a_typo_leads_to_the_intended_word() {
         assert_eq!(nearest("gird", ["line", "grid", "total"]), "grid");
         assert_eq!(nearest("broadcst", ["echo", "broadcast"]), "broadcast");
     }

@@ -18,7 +18,7 @@ pub enum Outcome {
     /// Nobody can say: the run ended before the check was asked, or a budget ran out.
     Unknown {
         /// Why.
-        why: String,
+        reason: String,
     },
 }
 

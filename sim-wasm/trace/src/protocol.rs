@@ -53,11 +53,11 @@ pub enum Submission {
 pub enum NodePrograms {
     /// All nodes run the learner's program.
     #[default]
-    Nobody,
+    Learner,
     /// Every second node, `n2`, `n4`, ..., runs the module.
-    Half(String),
+    Mixed(String),
     /// All nodes run the module.
-    All(String),
+    Module(String),
 }
 
 impl NodePrograms {
@@ -66,9 +66,9 @@ impl NodePrograms {
     pub fn module_for(&self, node: &str) -> Option<&str> {
         let is_even = node.bytes().last().is_some_and(|digit| digit.is_ascii_digit() && digit % 2 == 0);
         match self {
-            Self::Half(module) if is_even => Some(module),
-            Self::All(module) => Some(module),
-            Self::Nobody | Self::Half(_) => None,
+            Self::Mixed(module) if is_even => Some(module),
+            Self::Module(module) => Some(module),
+            Self::Learner | Self::Mixed(_) => None,
         }
     }
 }
@@ -154,7 +154,7 @@ pub enum Response {
         /// Runs finished so far.
         done: u32,
         /// Runs to come at the most, finished ones included.
-        of: u32,
+        total: u32,
     },
     /// A run is judged.
     Report(Box<ScenarioReport>),
@@ -169,7 +169,7 @@ pub enum Response {
         passed: bool,
     },
     /// The program or the scenarios could not even be loaded.
-    Unloadable {
+    LoadFailed {
         /// Why.
         diagnostics: Vec<Diagnostic>,
     },
@@ -179,7 +179,7 @@ pub enum Response {
         nodes: Vec<(String, Vec<Variable>)>,
     },
     /// A bug of the playground: the worker cannot go on and wants to be replaced.
-    Broken {
+    InternalError {
         /// What it knows.
         message: String,
     },

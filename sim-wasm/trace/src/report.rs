@@ -106,7 +106,7 @@ pub struct Diagnostic {
     /// What to do about it, where that is known.
     pub advice: Option<String>,
     /// Where, innermost last, in the source of whoever is to blame. Empty when no line is to blame.
-    pub frames: Vec<Frame>,
+    pub frames: Vec<TracebackFrame>,
     /// How often it happened in the run.
     pub count: u32,
 }
@@ -120,14 +120,14 @@ impl Diagnostic {
 
     /// The innermost frame of the author's own source.
     #[must_use]
-    pub fn own_frame(&self) -> Option<&Frame> {
+    pub fn own_frame(&self) -> Option<&TracebackFrame> {
         self.frames.iter().rfind(|frame| frame.file.is_none())
     }
 }
 
 /// A place in a source.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Frame {
+pub struct TracebackFrame {
     /// The file of given code that the line belongs to; `None` for the author's own source.
     pub file: Option<String>,
     /// The line, from 1.

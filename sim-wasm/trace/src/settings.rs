@@ -23,16 +23,16 @@ pub enum SettingType {
         /// When nothing is said.
         default: u64,
         /// The least.
-        least: u64,
+        min: u64,
         /// The most.
-        most: u64,
+        max: u64,
     },
     /// One of some words.
     Choice {
         /// When nothing is said.
         default: &'static str,
         /// The words.
-        of: &'static [&'static str],
+        choices: &'static [&'static str],
     },
     /// Yes or no.
     Flag {
@@ -49,9 +49,9 @@ pub enum SettingType {
     /// A list of words; empty when nothing is said.
     Words,
     /// Words by word: `{"put": "write"}`; empty when nothing is said.
-    Names,
+    NameMap,
     /// Any value; null when nothing is said.
-    Anything,
+    Any,
 }
 
 impl SettingType {
@@ -62,24 +62,27 @@ impl SettingType {
             Self::Count { default, .. } => Value::Int((*default).cast_signed()),
             Self::Choice { default, .. } | Self::Word { default } => Value::text(*default),
             Self::Flag { default } => Value::Bool(*default),
-            Self::Limit | Self::Anything => Value::Null,
+            Self::Limit | Self::Any => Value::Null,
             Self::Words => Value::List(Vec::new()),
-            Self::Names => Value::Map(Vec::new()),
+            Self::NameMap => Value::Map(Vec::new()),
         }
     }
 
-    fn refuses(&self, value: &Value) -> Option<String> {
+    fn validation_error(&self, value: &Value) -> Option<String> {
         let is_text = |value: &Value| value.as_text().is_some();
-        let (fits, wants) = match (self, value) {
-            (Self::Choice { of, .. }, Value::Text(word)) if !of.contains(&word.as_str()) => {
-                let near = nearest(word, of.iter().copied());
-                return Some(format!("did you mean \"{near}\"? It takes one of {}", of.join(", ")));
+        let (is_valid, expected) = match (self, value) {
+            (Self::Choice { choices, .. }, Value::Text(word)) if !choices.contains(&word.as_str()) => {
+                let suggestion = nearest(word, choices.iter().copied());
+                return Some(format!(
+                    "did you mean \"{suggestion}\"? It takes one of {}",
+                    choices.join(", ")
+                ));
             }
-            (Self::Choice { of, .. }, _) => (is_text(value), format!("one of {}", of.join(", "))),
-            (Self::Count { least, most, .. }, _) => {
+            (Self::Choice { choices, .. }, _) => (is_text(value), format!("one of {}", choices.join(", "))),
+            (Self::Count { min, max, .. }, _) => {
                 let count = value.as_int().and_then(|int| u64::try_from(int).ok());
-                let fits = count.is_some_and(|count| (*least..=*most).contains(&count));
-                (fits, format!("a whole number from {least} to {most}"))
+                let is_valid = count.is_some_and(|count| (*min..=*max).contains(&count));
+                (is_valid, format!("a whole number from {min} to {max}"))
             }
             (Self::Flag { .. }, _) => (matches!(value, Value::Bool(_)), "True or False".to_owned()),
             (Self::Word { .. }, _) => (is_text(value), "a word".to_owned()),
@@ -87,13 +90,13 @@ impl SettingType {
             (Self::Limit, _) => (value.as_int().is_some_and(|int| int >= 0), "a number from 0 up".to_owned()),
             (Self::Words, Value::List(items)) => (items.iter().all(is_text), "a list of words".to_owned()),
             (Self::Words, _) => (false, "a list of words".to_owned()),
-            (Self::Names, Value::Map(pairs)) => {
+            (Self::NameMap, Value::Map(pairs)) => {
                 (pairs.iter().all(|(_, value)| is_text(value)), "words by word".to_owned())
             }
-            (Self::Names, _) => (false, "words by word, as {\"put\": \"write\"}".to_owned()),
-            (Self::Anything, _) => (true, String::new()),
+            (Self::NameMap, _) => (false, "words by word, as {\"put\": \"write\"}".to_owned()),
+            (Self::Any, _) => (true, String::new()),
         };
-        (!fits).then(|| format!("it takes {wants}"))
+        (!is_valid).then(|| format!("it takes {expected}"))
     }
 }
 
@@ -102,10 +105,10 @@ impl SettingType {
 pub const fn count(
     name: &'static str,
     default: u64,
-    (least, most): (u64, u64),
+    (min, max): (u64, u64),
     description: &'static str,
 ) -> Setting {
-    Setting { name, value_type: SettingType::Count { default, least, most }, description }
+    Setting { name, value_type: SettingType::Count { default, min, max }, description }
 }
 
 /// What was set about one thing, defaults where nothing was.
@@ -117,15 +120,15 @@ impl Settings {
     ///
     /// # Errors
     /// A sentence that names what is wrong, and what was probably meant.
-    pub fn read(whose: &str, table: &[Setting], options: &[(String, Value)]) -> Result<Self, String> {
+    pub fn read(subject: &str, table: &[Setting], options: &[(String, Value)]) -> Result<Self, String> {
         let mut settings: BTreeMap<_, _> =
             table.iter().map(|setting| (setting.name, setting.value_type.default())).collect();
         for (name, value) in options {
             let Some(setting) = table.iter().find(|setting| setting.name == name) else {
-                return Err(unknown(whose, name, table));
+                return Err(unknown_option_error(subject, name, table));
             };
-            if let Some(error) = setting.value_type.refuses(value) {
-                return Err(format!("{whose}: {name}={value}: {error}"));
+            if let Some(error) = setting.value_type.validation_error(value) {
+                return Err(format!("{subject}: {name}={value}: {error}"));
             }
             settings.insert(setting.name, value.clone());
         }
@@ -194,13 +197,16 @@ impl Settings {
     }
 }
 
-fn unknown(whose: &str, name: &str, table: &[Setting]) -> String {
+fn unknown_option_error(subject: &str, name: &str, table: &[Setting]) -> String {
     if table.is_empty() {
-        return format!("{whose} has no option \"{name}\"; it takes none");
+        return format!("{subject} has no option \"{name}\"; it takes none");
     }
     let names: Vec<&str> = table.iter().map(|setting| setting.name).collect();
-    let near = nearest(name, names.iter().copied());
-    format!("{whose} has no option \"{name}\"; did you mean \"{near}\"? It takes {}", names.join(", "))
+    let suggestion = nearest(name, names.iter().copied());
+    format!(
+        "{subject} has no option \"{name}\"; did you mean \"{suggestion}\"? It takes {}",
+        names.join(", ")
+    )
 }
 
 #[cfg(test)]
@@ -211,13 +217,13 @@ mod tests {
         count("keys", 3, (1, 9), "Keys."),
         Setting {
             name: "model",
-            value_type: SettingType::Choice { default: "set", of: &["set", "queue"] },
+            value_type: SettingType::Choice { default: "set", choices: &["set", "queue"] },
             description: "Model.",
         },
         Setting { name: "strict", value_type: SettingType::Flag { default: true }, description: "Strict." },
         Setting { name: "at_most", value_type: SettingType::Limit, description: "At most." },
         Setting { name: "only", value_type: SettingType::Words, description: "Only." },
-        Setting { name: "names", value_type: SettingType::Names, description: "Names." },
+        Setting { name: "names", value_type: SettingType::NameMap, description: "Names." },
         Setting { name: "field", value_type: SettingType::Word { default: "term" }, description: "Field." },
     ];
 
@@ -226,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_set_has_its_default() {
+    fn an_omitted_setting_has_its_default() {
         let settings = Settings::read("check \"x\"", TABLE, &[]).unwrap();
         assert_eq!(
             (settings.count("keys"), settings.choice("model"), settings.word("field")),
@@ -237,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_set_is_read_by_its_kind() {
+    fn each_type_of_setting_is_read() {
         assert_eq!(read("at_most", "1.5").unwrap().limit("at_most"), Some(1.5));
         assert_eq!(read("at_most", "2").unwrap().limit("at_most"), Some(2.0));
         assert_eq!(read("only", r#"["a", "b"]"#).unwrap().words("only"), ["a", "b"]);
@@ -246,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_fit_is_refused_with_what_does() {
+    fn an_invalid_setting_is_rejected_with_the_valid_values() {
         let table = [
             ("keys", "10", "check \"x\": keys=10: it takes a whole number from 1 to 9"),
             (

@@ -34,15 +34,15 @@ impl Time {
 
 impl Add for Time {
     type Output = Self;
-    fn add(self, span: Self) -> Self {
-        Self(self.0.saturating_add(span.0))
+    fn add(self, duration: Self) -> Self {
+        Self(self.0.saturating_add(duration.0))
     }
 }
 
 impl Sub for Time {
     type Output = Self;
-    fn sub(self, span: Self) -> Self {
-        self.since(span)
+    fn sub(self, duration: Self) -> Self {
+        self.since(duration)
     }
 }
 
@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn a_span_never_goes_below_zero() {
+    fn a_duration_is_never_negative() {
         assert_eq!(Time::from_ms(1).since(Time::from_ms(2)), Time::ZERO);
     }
 }

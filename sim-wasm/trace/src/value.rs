@@ -49,7 +49,7 @@ impl Value {
         let mut map: Vec<(String, Self)> = Vec::new();
         for (key, value) in pairs {
             let key = key.into();
-            match map.iter_mut().find(|(known, _)| *known == key) {
+            match map.iter_mut().find(|(existing, _)| *existing == key) {
                 Some((_, slot)) => *slot = value,
                 None => map.push((key, value)),
             }
@@ -61,7 +61,7 @@ impl Value {
     #[must_use]
     pub fn get(&self, key: &str) -> Option<&Self> {
         match self {
-            Self::Map(pairs) => pairs.iter().find(|(known, _)| known == key).map(|(_, value)| value),
+            Self::Map(pairs) => pairs.iter().find(|(existing, _)| existing == key).map(|(_, value)| value),
             _ => None,
         }
     }
@@ -177,13 +177,14 @@ impl Value {
     /// About how many bytes it takes to keep this one, counted alike on every machine: its text, and 32 for each value.
     #[must_use]
     pub fn footprint(&self) -> usize {
-        const EACH: usize = 32;
-        EACH + match self {
-            Self::Null | Self::Bool(_) | Self::Int(_) | Self::Float(_) => 0,
-            Self::Text(text) => text.len(),
-            Self::List(items) => items.iter().map(Self::footprint).sum(),
-            Self::Map(pairs) => pairs.iter().map(|(key, value)| key.len() + value.footprint()).sum(),
-        }
+        const BYTES_PER_VALUE: usize = 32;
+        BYTES_PER_VALUE
+            + match self {
+                Self::Null | Self::Bool(_) | Self::Int(_) | Self::Float(_) => 0,
+                Self::Text(text) => text.len(),
+                Self::List(items) => items.iter().map(Self::footprint).sum(),
+                Self::Map(pairs) => pairs.iter().map(|(key, value)| key.len() + value.footprint()).sum(),
+            }
     }
 }
 
@@ -221,7 +222,7 @@ mod tests {
     use super::Value;
 
     #[test]
-    fn json_survives_a_round_trip_in_its_own_order() {
+    fn a_json_round_trip_keeps_the_order_of_keys() {
         let text = r#"{"type": "echo", "echo": [1, -2.5, null, true, "ü\n"], "a": {}}"#;
         assert_eq!(Value::from_json(text).unwrap().to_json(), text);
     }
@@ -236,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn refuses_deep_nesting_and_wide_numbers() {
+    fn rejects_deep_nesting_and_numbers_beyond_64_bits() {
         let deep = "[".repeat(80) + &"]".repeat(80);
         assert!(Value::from_json(&deep).is_err());
         assert!(Value::from_json("99999999999999999999").is_err());

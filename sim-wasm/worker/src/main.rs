@@ -41,7 +41,7 @@ fn build_id() -> String {
 }
 
 fn main() {
-    std::panic::set_hook(Box::new(|info| post(&Response::Broken { message: info.to_string() })));
+    std::panic::set_hook(Box::new(|info| post(&Response::InternalError { message: info.to_string() })));
     // Arms the count; it cannot fail where the allocator above is installed.
     let _ = monty_alloc::set_hard_limit(None);
     post(&Response::Ready { build: build_id() });
@@ -53,6 +53,8 @@ pub fn answer(request: &[u8]) {
     let post: &mut Post<'_> = &mut |response| post(&response);
     match postcard::from_bytes(request) {
         Ok(request) => SESSION.with_borrow_mut(|session| session.handle(request, post)),
-        Err(error) => post(Response::Broken { message: format!("a request that cannot be read: {error}") }),
+        Err(error) => {
+            post(Response::InternalError { message: format!("a request that cannot be read: {error}") })
+        }
     }
 }

@@ -18,7 +18,7 @@ impl Session {
     /// Answers one request.
     pub fn handle(&mut self, request: Request, post: &mut Post<'_>) {
         if let Err(diagnostics) = self.try_handle(request, post) {
-            post(Response::Unloadable { diagnostics });
+            post(Response::LoadFailed { diagnostics });
         }
     }
 
@@ -83,7 +83,7 @@ struct Order {
 fn judge_all(order: &Order, wanted: &[String], post: &mut Post<'_>) {
     let listed = match judge::list(&order.spec) {
         Ok(listed) => listed,
-        Err(diagnostics) => return post(Response::Unloadable { diagnostics }),
+        Err(diagnostics) => return post(Response::LoadFailed { diagnostics }),
     };
     let is_wanted = |info: &ScenarioInfo| wanted.is_empty() || wanted.contains(&info.name);
     let names: Vec<String> = listed.into_iter().filter(is_wanted).map(|info| info.name).collect();
@@ -125,7 +125,7 @@ fn run(
     always_report: bool,
     post: &mut Post<'_>,
 ) -> Option<bool> {
-    post(Response::Progress { scenario: scenario.to_owned(), seed, done, of });
+    post(Response::Progress { scenario: scenario.to_owned(), seed, done, total: of });
     match judge::run(&order.spec, &order.program, scenario, seed) {
         Ok(report) => {
             let passed = ScenarioReport::passed(&report);
@@ -135,7 +135,7 @@ fn run(
             Some(passed)
         }
         Err(diagnostics) => {
-            post(Response::Unloadable { diagnostics });
+            post(Response::LoadFailed { diagnostics });
             None
         }
     }

@@ -48,12 +48,14 @@ fn judge(program: &str, scenarios: &[&str], seeds: u32) -> Vec<Response> {
 /// Answers as short words, for reading.
 fn summarize(responses: &[Response]) -> Vec<String> {
     let word = |response: &Response| match response {
-        Response::Progress { scenario, seed, done, of } => format!("{scenario} {seed}, {done} of {of}"),
+        Response::Progress { scenario, seed, done, total: of } => {
+            format!("{scenario} {seed}, {done} of {of}")
+        }
         Response::Report(report) => {
             format!("{} {}: {}", report.scenario, report.seed, if report.passed() { "pass" } else { "fail" })
         }
         Response::Judged { passed } => format!("passed: {passed}"),
-        Response::Unloadable { .. } => "unloadable".to_owned(),
+        Response::LoadFailed { .. } => "unloadable".to_owned(),
         other => format!("{other:?}"),
     };
     responses.iter().map(word).collect()

@@ -106,7 +106,7 @@ fn a_default_is_among_what_is_taken() {
 fn the_ends_of_every_range_run() {
     for info in WORKLOADS {
         for setting in info.settings {
-            let SettingType::Count { least, most, .. } = setting.value_type else { continue };
+            let SettingType::Count { min: least, max: most, .. } = setting.value_type else { continue };
             for value in [least, most] {
                 let value = Value::Int(value as i64);
                 let plan = Plan::maelstrom(Rate::per_second(50), Time::from_ms(500));

@@ -49,7 +49,7 @@ fn models(checks: Checks<'_>) -> Vec<&'static str> {
     let settings = find(checks, MODELLED).map_or(&[][..], |check| check.settings);
     let models = settings.iter().find(|setting| setting.name == "model").map(|setting| setting.value_type);
     match models {
-        Some(SettingType::Choice { of, .. }) => of.to_vec(),
+        Some(SettingType::Choice { choices: of, .. }) => of.to_vec(),
         _ => Vec::new(),
     }
 }

@@ -10,7 +10,7 @@ use trace::{Setting, SettingType, Settings, Value};
 
 const MODEL: Setting = Setting {
     name: "model",
-    value_type: SettingType::Choice { default: "register", of: &["register", "cas-register"] },
+    value_type: SettingType::Choice { default: "register", choices: &["register", "cas-register"] },
     description: "The object.",
 };
 const MODELS: Setting = Setting { name: "models", value_type: SettingType::Words, description: "Models." };

@@ -32,7 +32,10 @@ impl Facts {
             is_distributed: servers > 1 || has(|kind| matches!(kind, EventKind::Kill { .. })),
             // A link with `loss` begins no fault: it only drops copies.
             has_faults: has(|kind| {
-                matches!(kind, EventKind::FaultStart { .. } | EventKind::Drop { why: DropReason::Loss, .. })
+                matches!(
+                    kind,
+                    EventKind::FaultStart { .. } | EventKind::Drop { reason: DropReason::Loss, .. }
+                )
             }),
             needs_recovery: has(|kind| matches!(kind, EventKind::FaultStart { kind, .. } if is_outage(kind))),
             latency_varies: latency_varies(trace),
@@ -85,12 +88,12 @@ fn latency_varies(trace: &Trace) -> bool {
                 under_way.insert(Sent::Message(message), (with_client(from, to), event.at));
                 continue;
             }
-            EventKind::Stream { connection, what: StreamEvent::Connect { from, to } } => {
+            EventKind::Stream { connection, detail: StreamEvent::Connect { from, to } } => {
                 under_way.insert(Sent::Connect(connection), (with_client(from, to), event.at));
                 continue;
             }
             EventKind::Deliver { message, copy: 0, .. } => Sent::Message(message),
-            EventKind::Stream { connection, what: StreamEvent::Accept } => Sent::Connect(connection),
+            EventKind::Stream { connection, detail: StreamEvent::Accept } => Sent::Connect(connection),
             _ => continue,
         };
         let Some((with_client, sent_at)) = under_way.remove(&arrived) else { continue };

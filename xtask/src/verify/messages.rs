@@ -154,9 +154,9 @@ impl Unexplained {
 
 fn who_runs(node_programs: &NodePrograms) -> String {
     match node_programs {
-        NodePrograms::Nobody => "all nodes run solution.py".to_owned(),
-        NodePrograms::All(module) => format!("all nodes run the module {module}"),
-        NodePrograms::Half(module) => {
+        NodePrograms::Learner => "all nodes run solution.py".to_owned(),
+        NodePrograms::Module(module) => format!("all nodes run the module {module}"),
+        NodePrograms::Mixed(module) => {
             format!("every second node runs the module {module} beside solution.py")
         }
     }

@@ -166,7 +166,7 @@ fn probes<'a>(subject: &'a Subject<'a>) -> Vec<TaskProbe<'a>> {
     probes.extend(stub::STUBS.map(TaskProbe::Stub));
     probes.extend(subject.task.mistakes.iter().map(TaskProbe::Mistake));
     for module in &subject.task.modules {
-        for node_programs in [NodePrograms::All(module.clone()), NodePrograms::Half(module.clone())] {
+        for node_programs in [NodePrograms::Module(module.clone()), NodePrograms::Mixed(module.clone())] {
             let beside = |scenario: &'a ScenarioInfo| TaskProbe::Beside {
                 node_programs: node_programs.clone(),
                 scenario: &scenario.name,

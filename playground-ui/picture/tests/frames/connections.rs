@@ -6,7 +6,7 @@ use trace::{ConnectionId, StreamEvent};
 
 /// Something that happens to connection 0.
 fn event(what: StreamEvent) -> EventKind {
-    EventKind::Stream { connection: ConnectionId(0), what }
+    EventKind::Stream { connection: ConnectionId(0), detail: what }
 }
 
 fn connect() -> EventKind {
@@ -26,10 +26,10 @@ fn conversation() -> Trace {
     run_with_causes(vec![
         (0, None, connect()),
         (10, None, event(StreamEvent::Accept)),
-        (20, None, event(StreamEvent::Heard { by: N1 })),
+        (20, None, event(StreamEvent::Handle { by: N1 })),
         (40, Some(2), arrive(N2, "GET /")),
         (40, Some(2), event(StreamEvent::End { to: N2 })),
-        (40, Some(3), event(StreamEvent::Heard { by: N2 })),
+        (40, Some(3), event(StreamEvent::Handle { by: N2 })),
         (60, Some(5), arrive(N1, "hello")),
         (70, Some(5), event(StreamEvent::End { to: N1 })),
         (100, None, timer(N1)),

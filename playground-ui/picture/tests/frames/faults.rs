@@ -21,17 +21,17 @@ fn lasting() -> Vec<FaultKind> {
         FaultKind::Slow { process: N1, percent: 20 },
         FaultKind::ClockDrift { process: N1, ppm: 200 },
         FaultKind::Byzantine { process: N1 },
-        FaultKind::Disk { process: N1, what: DiskFault::Full },
-        FaultKind::Disk { process: N1, what: DiskFault::Unreadable { file: "log".to_owned() } },
+        FaultKind::Disk { process: N1, detail: DiskFault::Full },
+        FaultKind::Disk { process: N1, detail: DiskFault::Unreadable { file: "log".to_owned() } },
     ]
 }
 
 fn instant() -> Vec<FaultKind> {
     let file = || "log".to_owned();
-    let disk = |what| FaultKind::Disk { process: N1, what };
+    let disk = |what| FaultKind::Disk { process: N1, detail: what };
     vec![
-        FaultKind::ClockJump { process: N1, by: -5_000 },
-        disk(DiskFault::Rot { file: file(), at: 3 }),
+        FaultKind::ClockJump { process: N1, offset_us: -5_000 },
+        disk(DiskFault::BitRot { file: file(), offset: 3 }),
         disk(DiskFault::SyncFails { file: file() }),
         disk(DiskFault::Misdirected),
         disk(DiskFault::Erased),
@@ -40,8 +40,8 @@ fn instant() -> Vec<FaultKind> {
 
 fn of_the_network() -> Vec<FaultKind> {
     vec![
-        FaultKind::Falsification { chance: 1, of: 3 },
-        FaultKind::Reordering { chance: 1, of: 3, by: Time::from_ms(50) },
+        FaultKind::Falsification { numerator: 1, denominator: 3 },
+        FaultKind::Reordering { numerator: 1, denominator: 3, delay_max: Time::from_ms(50) },
         FaultKind::Unauthenticated,
         FaultKind::Tap { from: N1, to: N2, by: C1 },
         FaultKind::Interception { from: N1, to: N2, by: C1 },
@@ -102,7 +102,7 @@ fn what_is_over_in_an_instant_is_a_mark_that_can_be_hit() {
 
 #[test]
 fn an_instant_in_the_overview_is_where_it_was() {
-    let kind = FaultKind::ClockJump { process: N1, by: 5_000 };
+    let kind = FaultKind::ClockJump { process: N1, offset_us: 5_000 };
     let trace = run(vec![(50, begin(0, kind)), (50, end(0)), last()]);
     let (trace_index, view) = (TraceIndex::of(&trace), View::whole(&trace, Axis::Time));
     let strip = overview(&trace, &trace_index, &view, &[], (300.0, 30.0));
@@ -112,7 +112,7 @@ fn an_instant_in_the_overview_is_where_it_was() {
 
 #[test]
 fn a_smeared_clock_is_a_span_for_as_long_as_it_takes() {
-    let kind = FaultKind::ClockSmear { process: N1, by: 5_000, over: Time::from_ms(40) };
+    let kind = FaultKind::ClockSmear { process: N1, offset_us: 5_000, duration: Time::from_ms(40) };
     let drift = FaultKind::ClockDrift { process: N1, ppm: 5 };
     let story = vec![(20, begin(0, kind)), (20, end(0)), (50, begin(1, drift)), (70, end(1)), last()];
     let trace = run(story);
@@ -127,7 +127,10 @@ fn a_smeared_clock_is_a_span_for_as_long_as_it_takes() {
 
 #[test]
 fn faults_of_one_process_take_rows_of_their_own_and_the_lanes_make_room() {
-    let rot = |at| FaultKind::Disk { process: N1, what: DiskFault::Rot { file: "log".to_owned(), at } };
+    let rot = |at| FaultKind::Disk {
+        process: N1,
+        detail: DiskFault::BitRot { file: "log".to_owned(), offset: at },
+    };
     let story = vec![
         (10, begin(0, FaultKind::Slow { process: N1, percent: 20 })),
         (20, begin(1, FaultKind::Slow { process: N2, percent: 20 })),

@@ -41,7 +41,7 @@ fn deliver(id: u32, copy: u32) -> EventKind {
 }
 
 fn lose(id: u32, why: DropReason) -> EventKind {
-    EventKind::Drop { message: MessageId(id), copy: 0, why }
+    EventKind::Drop { message: MessageId(id), copy: 0, reason: why }
 }
 
 fn whole(trace: &Trace, selected: Option<u32>, witness: &[EventId]) -> Scene {
@@ -103,7 +103,7 @@ fn what_never_arrives_ends_in_a_cross_before_its_receiver() {
         DropReason::Loss,
         DropReason::Cut,
         DropReason::ReceiverDown,
-        DropReason::Damaged,
+        DropReason::Corrupted,
         DropReason::Overflow,
         DropReason::Intercepted,
     ];
@@ -127,7 +127,7 @@ fn what_is_taken_on_the_way_ends_between_the_lanes_and_what_is_stopped_at_the_re
     for why in [DropReason::Loss, DropReason::Overflow, DropReason::Intercepted] {
         assert!((cross(why) - 0.55).abs() < 0.01, "{why:?}: {}", cross(why));
     }
-    for why in [DropReason::Cut, DropReason::ReceiverDown, DropReason::Damaged] {
+    for why in [DropReason::Cut, DropReason::ReceiverDown, DropReason::Corrupted] {
         assert!((0.85..1.0).contains(&cross(why)), "{why:?}: {}", cross(why));
     }
 }
@@ -161,7 +161,7 @@ fn a_killed_node_is_away_until_it_starts_again() {
 
 #[test]
 fn faults_at_the_same_time_take_rows_of_their_own() {
-    let loss = |chance| FaultKind::Loss { chance, of: 3 };
+    let loss = |chance| FaultKind::Loss { numerator: chance, denominator: 3 };
     let story = vec![
         (0, EventKind::FaultStart { fault: FaultId(0), kind: loss(1) }),
         (10, EventKind::FaultStart { fault: FaultId(1), kind: loss(2) }),

@@ -68,7 +68,7 @@ pub struct Order {
 impl Order {
     /// Whether all nodes run the program and nothing else: only then is a task solved.
     pub fn is_own(&self) -> bool {
-        self.node_programs == NodePrograms::Nobody && self.reference.is_empty()
+        self.node_programs == NodePrograms::Learner && self.reference.is_empty()
     }
 
     /// What the judge needs to run it.
@@ -203,7 +203,7 @@ impl Runs {
         match update {
             JobUpdate::Response(response) => match *response {
                 Response::Listed { scenarios } => self.list(scenarios),
-                Response::Unloadable { diagnostics } => self.unloadable = diagnostics,
+                Response::LoadFailed { diagnostics } => self.unloadable = diagnostics,
                 _ => {}
             },
             JobUpdate::Slow | JobUpdate::Over(_) => {}
@@ -232,7 +232,7 @@ impl Runs {
 
     fn handle_response(&mut self, response: Response) {
         match response {
-            Response::Progress { scenario, done, of, .. } => {
+            Response::Progress { scenario, done, total: of, .. } => {
                 self.settle_current();
                 self.status = RunStatus::Running { done, of };
                 let tried = self.tried_mut(&scenario);
@@ -246,12 +246,12 @@ impl Runs {
                 self.settle_current();
                 self.status = RunStatus::Over { end: End::Done, passed };
             }
-            Response::Unloadable { diagnostics } => self.unloadable = diagnostics,
+            Response::LoadFailed { diagnostics } => self.unloadable = diagnostics,
             Response::Ready { .. }
             | Response::Recorded { .. }
             | Response::Listed { .. }
             | Response::Inspected { .. }
-            | Response::Broken { .. } => {}
+            | Response::InternalError { .. } => {}
         }
     }
 

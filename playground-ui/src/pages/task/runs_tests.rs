@@ -27,7 +27,7 @@ fn failure() -> Outcome {
 }
 
 fn progress(scenario: &str, seed: u64, done: u32) -> Response {
-    Response::Progress { scenario: scenario.to_owned(), seed, done, of: 4 }
+    Response::Progress { scenario: scenario.to_owned(), seed, done, total: 4 }
 }
 
 fn listed() -> Runs {
@@ -42,7 +42,7 @@ fn after(responses: Vec<Response>, end: Option<End>) -> Runs {
     runs.start(Order {
         program: Rc::from("pass"),
         seed: 1,
-        node_programs: NodePrograms::Nobody,
+        node_programs: NodePrograms::Learner,
         reference: Vec::new(),
     });
     for response in responses {
@@ -108,7 +108,7 @@ fn stopping_keeps_what_was_there_and_says_what_was_not() {
 #[test]
 fn an_unknown_outcome_is_no_pass() {
     let why = "the run ended before".to_owned();
-    let runs = after(vec![progress("calm", 1, 0), report("calm", 1, Outcome::Unknown { why })], None);
+    let runs = after(vec![progress("calm", 1, 0), report("calm", 1, Outcome::Unknown { reason: why })], None);
     assert_eq!(runs.tried[0].status, Status::Unknown);
 }
 
@@ -124,7 +124,7 @@ fn a_program_that_cannot_be_loaded_runs_nothing() {
         frames: Vec::new(),
         count: 1,
     }];
-    let runs = after(vec![progress("calm", 1, 0), Response::Unloadable { diagnostics }], Some(End::Done));
+    let runs = after(vec![progress("calm", 1, 0), Response::LoadFailed { diagnostics }], Some(End::Done));
     assert_eq!(statuses(&runs), [Status::NotRun, Status::NotRun]);
     assert_eq!(runs.program_diagnostics().len(), 1);
 }

@@ -140,7 +140,7 @@ impl State {
             draft,
             saved: true,
             seed_text: seed.to_string(),
-            node_programs: NodePrograms::Nobody,
+            node_programs: NodePrograms::Learner,
             reference: Vec::new(),
             file: None,
             runs: Runs::default(),

@@ -61,13 +61,13 @@ fn only_a_whole_run_that_passes_solves_the_task() {
 #[test]
 fn what_passes_with_modules_among_the_nodes_is_not_solved() {
     let mut state = state();
-    state.apply(Action::SetNodePrograms(NodePrograms::Half("flood".to_owned())));
+    state.apply(Action::SetNodePrograms(NodePrograms::Mixed("flood".to_owned())));
     state.apply(Action::RunRequested(order(&state)));
     state.apply(Action::Running(JobUpdate::Response(Box::new(Response::Judged { passed: true }))));
     state.apply(Action::Running(JobUpdate::Over(End::Done)));
     assert!(!state.progress.is_solved());
     assert!(!state.is_changed());
-    state.apply(Action::SetNodePrograms(NodePrograms::Nobody));
+    state.apply(Action::SetNodePrograms(NodePrograms::Learner));
     assert!(state.is_changed(), "the same program in other company is another run");
 }
 

@@ -113,7 +113,7 @@ impl Reading {
             EventKind::Invoke { op, client, .. } => {
                 self.callers.insert(*op, *client);
             }
-            EventKind::Stream { connection, what: StreamEvent::Connect { to, .. } } => {
+            EventKind::Stream { connection, detail: StreamEvent::Connect { to, .. } } => {
                 self.responders.insert(*connection, *to);
             }
             _ => {}
@@ -139,12 +139,12 @@ impl Reading {
             | EventKind::Invoke { client: process, .. } => Some(*process),
             EventKind::Deliver { message, .. } => self.sent.get(message).map(|(_, to)| *to),
             EventKind::Return { op, .. } => self.callers.get(op).copied(),
-            EventKind::Stream { connection, what } => match what {
+            EventKind::Stream { connection, detail: what } => match what {
                 StreamEvent::Connect { from: process, .. }
                 | StreamEvent::Arrive { to: process, .. }
                 | StreamEvent::End { to: process }
                 | StreamEvent::Reset { to: process }
-                | StreamEvent::Heard { by: process } => Some(*process),
+                | StreamEvent::Handle { by: process } => Some(*process),
                 StreamEvent::Accept | StreamEvent::Refuse => self.responders.get(connection).copied(),
             },
             EventKind::Copy { .. }

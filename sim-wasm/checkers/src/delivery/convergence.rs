@@ -13,7 +13,7 @@ use trace::{Setting, SettingType, Settings, Time, Value};
 const WITHIN: Setting = count("within", 1_000, (0, 1_000_000_000), "How long it may take, in ms.");
 const TO: Setting = Setting {
     name: "to",
-    value_type: SettingType::Anything,
+    value_type: SettingType::Any,
     description: "The value that all nodes must have in the end. Without it, any value will do.",
 };
 const UPDATE: Setting = Setting {

@@ -228,7 +228,7 @@ impl Reader {
             "lost" => DropReason::Loss,
             "cut" => DropReason::Cut,
             "dead" => DropReason::ReceiverDown,
-            "damaged" => DropReason::Damaged,
+            "damaged" => DropReason::Corrupted,
             "overflow" => DropReason::Overflow,
             "intercepted" => DropReason::Intercepted,
             _ => {
@@ -264,7 +264,7 @@ impl Reader {
         let message = sent.id;
         self.note(match why {
             None => EventKind::Deliver { message, copy, altered: None },
-            Some(why) => EventKind::Drop { message, copy, why },
+            Some(why) => EventKind::Drop { message, copy, reason: why },
         })
     }
 

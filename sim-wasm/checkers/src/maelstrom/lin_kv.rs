@@ -26,7 +26,7 @@ pub(super) const LIN_KV: Check = Check {
 
 const BUDGET: Setting = Setting {
     name: "budget",
-    value_type: trace::SettingType::Count { default: 2_000_000, least: 1, most: 1_000_000_000 },
+    value_type: trace::SettingType::Count { default: 2_000_000, min: 1, max: 1_000_000_000 },
     description: "The most steps that the search may take for one key. One step tries one operation.",
 };
 

@@ -18,7 +18,7 @@ pub const LOAD_BALANCE: Check = Check {
         AT_LEAST,
         Setting {
             name: "among",
-            value_type: SettingType::Choice { default: "all", of: &["servers", "clients", "all"] },
+            value_type: SettingType::Choice { default: "all", choices: &["servers", "clients", "all"] },
             description: "Which messages count: \"servers\" for those from nodes and services, \"clients\" for those from clients, or \
                    \"all\".",
         },

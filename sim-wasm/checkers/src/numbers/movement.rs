@@ -28,7 +28,7 @@ pub const MOVEMENT: Check = Check {
         },
         Setting {
             name: "of",
-            value_type: SettingType::Choice { default: "keys", of: &["keys", "excess"] },
+            value_type: SettingType::Choice { default: "keys", choices: &["keys", "excess"] },
             description: "What to measure: \"keys\" for the share of keys that moved, or \"excess\" for the share that moved without need.",
         },
     ],

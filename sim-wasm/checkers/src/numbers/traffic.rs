@@ -13,7 +13,7 @@ use trace::{
 /// Which messages count.
 pub const AMONG: Setting = Setting {
     name: "among",
-    value_type: SettingType::Choice { default: "servers", of: &["servers", "clients", "all"] },
+    value_type: SettingType::Choice { default: "servers", choices: &["servers", "clients", "all"] },
     description: "Which messages count: \"servers\" for those between nodes and services, \"clients\" for those from or to a client, or \
            \"all\".",
 };

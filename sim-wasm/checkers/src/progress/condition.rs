@@ -8,15 +8,12 @@ use std::cmp::Ordering;
 use trace::{Setting, SettingType, Settings, Value};
 
 /// The settings of a condition on one value.
-pub(crate) const IS: Setting = Setting {
-    name: "is",
-    value_type: SettingType::Anything,
-    description: "Condition: the field has this value.",
-};
+pub(crate) const IS: Setting =
+    Setting { name: "is", value_type: SettingType::Any, description: "Condition: the field has this value." };
 /// One of some values.
 pub(crate) const ONE_OF: Setting = Setting {
     name: "one_of",
-    value_type: SettingType::Anything,
+    value_type: SettingType::Any,
     description: "Condition: the field has one of the values in this list.",
 };
 /// A lower bound.

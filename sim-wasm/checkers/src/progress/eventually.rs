@@ -19,7 +19,7 @@ const WITHIN: Setting = count(
 
 const WHO: Setting = Setting {
     name: "who",
-    value_type: SettingType::Choice { default: "all", of: &["all", "some"] },
+    value_type: SettingType::Choice { default: "all", choices: &["all", "some"] },
     description: "Whether the condition must hold on all live nodes, or on at least one.",
 };
 

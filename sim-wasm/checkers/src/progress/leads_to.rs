@@ -19,12 +19,12 @@ const THEN_FIELD: Setting = Setting {
 };
 const THEN_IS: Setting = Setting {
     name: "then_is",
-    value_type: SettingType::Anything,
+    value_type: SettingType::Any,
     description: "Second condition: the field has this value.",
 };
 const THEN_ONE_OF: Setting = Setting {
     name: "then_one_of",
-    value_type: SettingType::Anything,
+    value_type: SettingType::Any,
     description: "Second condition: the field has one of the values in this list.",
 };
 const THEN_AT_LEAST: Setting = Setting {
@@ -45,7 +45,7 @@ const WITHIN: Setting = count(
 );
 const ON: Setting = Setting {
     name: "on",
-    value_type: SettingType::Choice { default: "same", of: &["same", "any"] },
+    value_type: SettingType::Choice { default: "same", choices: &["same", "any"] },
     description: "Whether the second condition must hold on the same node, or on any node.",
 };
 

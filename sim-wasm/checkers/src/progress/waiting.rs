@@ -24,7 +24,7 @@ const EACH_CLIENT: Setting = Setting {
 };
 const SINCE: Setting = Setting {
     name: "since",
-    value_type: SettingType::Choice { default: "heal", of: &["heal", "start"] },
+    value_type: SettingType::Choice { default: "heal", choices: &["heal", "start"] },
     description: "From when on waits count: from the end of all faults (phase `heal`), or from the start of the run.",
 };
 const REFUSALS: Setting = Setting {

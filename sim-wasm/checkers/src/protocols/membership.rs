@@ -16,7 +16,7 @@ pub(super) const CHECK: Check = Check {
         word("view", "view", "The field with the number or the name of the node's view."),
         Setting {
             name: "judge",
-            value_type: SettingType::Choice { default: "view", of: &["view", "end"] },
+            value_type: SettingType::Choice { default: "view", choices: &["view", "end"] },
             description: "What to compare: \"view\" for all member lists of the same view, \"end\" for the last list of each node that is \
                    alive at the end of the run.",
         },

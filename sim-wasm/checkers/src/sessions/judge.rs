@@ -10,14 +10,10 @@ use trace::{Setting, SettingType, Settings, Value};
 
 /// What may be set about every check of this family.
 pub(super) const SETTINGS: &[Setting] = &[
-    Setting {
-        name: "initial",
-        value_type: SettingType::Anything,
-        description: "The initial value of every key.",
-    },
+    Setting { name: "initial", value_type: SettingType::Any, description: "The initial value of every key." },
     Setting {
         name: "budget",
-        value_type: SettingType::Count { default: 200_000_000, least: 1, most: 1_000_000_000_000 },
+        value_type: SettingType::Count { default: 200_000_000, min: 1, max: 1_000_000_000_000 },
         description: "The most steps that the search may take.",
     },
 ];

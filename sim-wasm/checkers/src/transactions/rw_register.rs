@@ -38,7 +38,7 @@ const fn flag(name: &'static str, description: &'static str) -> Setting {
 }
 
 const fn anything(name: &'static str, description: &'static str) -> Setting {
-    Setting { name, value_type: SettingType::Anything, description }
+    Setting { name, value_type: SettingType::Any, description }
 }
 
 const SETTINGS: [Setting; 10] = [

@@ -124,14 +124,14 @@ pub fn synced_later(trace: &Trace) -> Option<Trace> {
 
 fn talk(trace: &Trace, is: impl Fn(&StreamEvent) -> bool) -> Option<(usize, ConnectionId)> {
     trace.events.iter().enumerate().find_map(|(at, event)| match &event.kind {
-        EventKind::Stream { connection, what } if is(what) => Some((at, *connection)),
+        EventKind::Stream { connection, detail: what } if is(what) => Some((at, *connection)),
         _ => None,
     })
 }
 
 fn ends(trace: &Trace, of: ConnectionId) -> Option<[ProcessId; 2]> {
     trace.events.iter().find_map(|event| match event.kind {
-        EventKind::Stream { connection, what: StreamEvent::Connect { from, to } } if connection == of => {
+        EventKind::Stream { connection, detail: StreamEvent::Connect { from, to } } if connection == of => {
             Some([from, to])
         }
         _ => None,
@@ -139,10 +139,10 @@ fn ends(trace: &Trace, of: ConnectionId) -> Option<[ProcessId; 2]> {
 }
 
 pub fn heard_by_another(trace: &Trace) -> Option<Trace> {
-    let (at, connection) = talk(trace, |what| matches!(what, StreamEvent::Heard { .. }))?;
+    let (at, connection) = talk(trace, |what| matches!(what, StreamEvent::Handle { .. }))?;
     let ends = ends(trace, connection)?;
     let by = (0..).map(ProcessId).take(trace.processes.len()).find(|who| !ends.contains(who))?;
-    Some(replaced(trace, at, EventKind::Stream { connection, what: StreamEvent::Heard { by } }))
+    Some(replaced(trace, at, EventKind::Stream { connection, detail: StreamEvent::Handle { by } }))
 }
 
 pub fn accepted_dead(trace: &Trace) -> Option<Trace> {
@@ -150,7 +150,7 @@ pub fn accepted_dead(trace: &Trace) -> Option<Trace> {
     let [_, to] = ends(trace, connection)?;
     let killed = find(trace, |kind| matches!(kind, EventKind::Kill { process } if *process == to))?;
     let dead = killed < at && !has_restarted(trace, to);
-    dead.then(|| replaced(trace, at, EventKind::Stream { connection, what: StreamEvent::Accept }))
+    dead.then(|| replaced(trace, at, EventKind::Stream { connection, detail: StreamEvent::Accept }))
 }
 
 pub fn accepted_twice(trace: &Trace) -> Option<Trace> {
@@ -163,7 +163,7 @@ fn bytes(trace: &Trace) -> Option<(usize, ConnectionId)> {
 
 pub fn bytes_across_cut(trace: &Trace) -> Option<Trace> {
     let (at, connection) = bytes(trace)?;
-    let EventKind::Stream { what: StreamEvent::Arrive { to, .. }, .. } = trace.events[at].kind else {
+    let EventKind::Stream { detail: StreamEvent::Arrive { to, .. }, .. } = trace.events[at].kind else {
         return None;
     };
     let [one, other] = ends(trace, connection)?;
@@ -177,17 +177,17 @@ pub fn bytes_across_cut(trace: &Trace) -> Option<Trace> {
 
 pub fn more_bytes(trace: &Trace) -> Option<Trace> {
     let (at, connection) = bytes(trace)?;
-    let EventKind::Stream { what: StreamEvent::Arrive { to, data }, .. } = &trace.events[at].kind else {
+    let EventKind::Stream { detail: StreamEvent::Arrive { to, data }, .. } = &trace.events[at].kind else {
         return None;
     };
     let data = [data.as_slice(), &[7; 1_000]].concat();
-    Some(replaced(trace, at, EventKind::Stream { connection, what: StreamEvent::Arrive { to: *to, data } }))
+    Some(replaced(trace, at, EventKind::Stream { connection, detail: StreamEvent::Arrive { to: *to, data } }))
 }
 
 pub fn bytes_unconnected(trace: &Trace) -> Option<Trace> {
     let (at, _) = bytes(trace)?;
-    let EventKind::Stream { what, .. } = trace.events[at].kind.clone() else { return None };
-    Some(replaced(trace, at, EventKind::Stream { connection: ConnectionId(999), what }))
+    let EventKind::Stream { detail: what, .. } = trace.events[at].kind.clone() else { return None };
+    Some(replaced(trace, at, EventKind::Stream { connection: ConnectionId(999), detail: what }))
 }
 
 // ---- programs and lives --------------------------------------------------------------------------

@@ -102,7 +102,7 @@ fn a_search_that_is_given_up_is_no_pass() {
         "{FORGETFUL}check.linearizable(\"safe\", [a, b], model=\"register\", budget=1)\ncheck(\"safe\", True)\n"
     ));
     assert!(
-        matches!(safe(&report), Outcome::Unknown { why } if why.contains("reached its limit")),
+        matches!(safe(&report), Outcome::Unknown { reason: why } if why.contains("reached its limit")),
         "{:?}",
         safe(&report)
     );

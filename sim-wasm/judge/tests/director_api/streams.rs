@@ -139,7 +139,7 @@ await heal(10)
 "#,
     );
     let segment_size = |event: &Event| match &event.kind {
-        EventKind::Stream { what: StreamEvent::Arrive { data, to }, .. } if to.0 == 0 => Some(data.len()),
+        EventKind::Stream { detail: StreamEvent::Arrive { data, to }, .. } if to.0 == 0 => Some(data.len()),
         _ => None,
     };
     let segment_sizes: BTreeSet<usize> = events.iter().filter_map(segment_size).collect();

@@ -29,7 +29,7 @@ pub const MODULE: Module = Module {
     role: Role::Service,
     settings: &[Setting {
         name: "cells",
-        value_type: SettingType::Anything,
+        value_type: SettingType::Any,
         description: "the first entries, as `{key: [value, version]}`",
     }],
     make: |settings| {

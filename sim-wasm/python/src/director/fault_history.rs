@@ -82,11 +82,11 @@ fn touched(kind: &FaultKind) -> Vec<ProcessId> {
 /// So many in so many, for what acts by chance.
 const fn chance_of(kind: &FaultKind) -> Option<(u32, u32)> {
     match kind {
-        FaultKind::Loss { chance, of }
-        | FaultKind::Duplication { chance, of }
-        | FaultKind::Corruption { chance, of }
-        | FaultKind::Falsification { chance, of }
-        | FaultKind::Reordering { chance, of, .. } => Some((*chance, *of)),
+        FaultKind::Loss { numerator: chance, denominator: of }
+        | FaultKind::Duplication { numerator: chance, denominator: of }
+        | FaultKind::Corruption { numerator: chance, denominator: of }
+        | FaultKind::Falsification { numerator: chance, denominator: of }
+        | FaultKind::Reordering { numerator: chance, denominator: of, .. } => Some((*chance, *of)),
         _ => None,
     }
 }

@@ -7,7 +7,7 @@ use crate::explain::shortened;
 use crate::source::{Script, SourceText};
 use monty_types::MontyException;
 use std::collections::BTreeSet;
-use trace::{Diagnostic, Frame, Origin, Severity};
+use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 
 /// The files of a scenario: whoever is imported stands before whoever imports it, and `scenarios.py` is the last.
 #[derive(Debug, Clone)]
@@ -74,14 +74,14 @@ fn in_module(message: &str, module: &str, line: u32, code: &str) -> String {
 }
 
 /// The line on which a source imports a module of `lib`.
-fn import_of(module: &str, script: &Script) -> Option<Frame> {
+fn import_of(module: &str, script: &Script) -> Option<TracebackFrame> {
     let is_import = |line: &str| {
         let mut words = line.split_whitespace();
         words.next() == Some("from")
             && words.next().and_then(|word| word.strip_prefix("lib.")) == Some(module)
     };
     let (line, code) = (1..).zip(script.original.lines()).find(|(_, line)| is_import(line))?;
-    Some(Frame { file: None, line, column: 1, column_end: 1, function: None, code: shortened(code) })
+    Some(TracebackFrame { file: None, line, column: 1, column_end: 1, function: None, code: shortened(code) })
 }
 
 // ---- reading -----------------------------------------------------------------------------------------
@@ -159,7 +159,7 @@ fn missing_name(missing: &Missing, file: &File, names: Option<&Names>) -> Diagno
     let line = file.script.text[..*at].matches('\n').count() + 1;
     let line = u32::try_from(line).unwrap_or(u32::MAX);
     let code = shortened(file.script.line(line));
-    error.frames = vec![Frame { file: None, line, column: 1, column_end: 1, function: None, code }];
+    error.frames = vec![TracebackFrame { file: None, line, column: 1, column_end: 1, function: None, code }];
     of_module(error, file.module.as_deref())
 }
 

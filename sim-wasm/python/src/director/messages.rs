@@ -104,7 +104,7 @@ fn copies(notes: &Recorder) -> BTreeMap<MessageId, Copies> {
             EventKind::Deliver { message, altered, .. } => {
                 copies.entry(*message).or_default().delivered.push((event.at, id, altered.clone()));
             }
-            EventKind::Drop { message, why, .. } => {
+            EventKind::Drop { message, reason: why, .. } => {
                 copies.entry(*message).or_default().dropped.push((event.at, id, *why));
             }
             _ => {}
@@ -127,7 +127,7 @@ fn loss((at, event, why): &(Time, EventId, DropReason)) -> MontyObject {
         DropReason::Loss => "loss",
         DropReason::Cut => "cut",
         DropReason::ReceiverDown => "dead",
-        DropReason::Damaged => "damaged",
+        DropReason::Corrupted => "damaged",
         DropReason::Overflow => "overflow",
         DropReason::Intercepted => "intercepted",
     };

@@ -164,7 +164,7 @@ impl DirectorHost<'_> {
     pub(super) fn connections(&self) -> Done {
         let mut connections: BTreeMap<ConnectionId, ConnectionSummary> = BTreeMap::new();
         for (event, Event { at, kind, .. }) in self.events() {
-            if let EventKind::Stream { connection, what } = kind {
+            if let EventKind::Stream { connection, detail: what } = kind {
                 let summary = connections.entry(*connection).or_default();
                 summary.events.push(event);
                 summary.note(*at, what);
@@ -217,7 +217,7 @@ impl ConnectionSummary {
             StreamEvent::Reset { .. } => self.reset = self.reset.or(Some(at)),
             StreamEvent::Arrive { to, data } => *self.bytes.entry(*to).or_default() += data.len() as u64,
             StreamEvent::End { to } => self.ended.push(*to),
-            StreamEvent::Heard { .. } => {}
+            StreamEvent::Handle { .. } => {}
         }
     }
 }

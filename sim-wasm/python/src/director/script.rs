@@ -13,7 +13,7 @@ use engine::{Director, DirectorInput, Ended, World};
 use monty_types::{ExcType, MontyException, MontyObject};
 use std::collections::BTreeMap;
 use std::time::Duration;
-use trace::{Diagnostic, Figure, Frame, Origin, Severity};
+use trace::{Diagnostic, Figure, Origin, Severity, TracebackFrame};
 
 /// How long the code of a scenario may compute in all. It is trusted, but it reads whole traces, and a program can
 /// make these long. A native runner rather waits out a busy machine.
@@ -174,7 +174,7 @@ impl ScriptDirector {
     }
 
     /// The lines at which the scenario waits. It does not go on after this: only an exception has lines.
-    fn waits_at(&mut self, world: &mut World) -> Vec<Frame> {
+    fn waits_at(&mut self, world: &mut World) -> Vec<TracebackFrame> {
         let Some(call) = self.state.last_pending() else { return Vec::new() };
         let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::Scenario);
         let stop = HostResponse::Raise(ExcType::KeyboardInterrupt, String::new());

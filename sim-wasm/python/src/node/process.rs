@@ -15,7 +15,7 @@ use engine::{Context, Effect, Field, Input, Limits, Process, ViewUpdate};
 use monty_types::MontyException;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
-use trace::{Diagnostic, Frame, Origin, Severity, Value, Variable};
+use trace::{Diagnostic, Origin, Severity, TracebackFrame, Value, Variable};
 
 /// Different exceptions of a run that are explained by living again.
 const REPLAYS_MAX: usize = 12;
@@ -226,7 +226,7 @@ impl ScriptProcess {
         diagnostic.frames = lines;
         if let Some(place) = core.state.ticked_at.filter(|_| diagnostic.frames.is_empty()) {
             let code = explain::shortened(self.program.line(place.file.as_deref(), place.line));
-            diagnostic.frames.push(Frame { code, ..place.frame() });
+            diagnostic.frames.push(TracebackFrame { code, ..place.frame() });
         }
     }
 

@@ -5,7 +5,7 @@ use super::Rules;
 use super::outcomes::Outcomes;
 use crate::session::HostResponse;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use trace::{Frame, Time, Value, Variable};
+use trace::{Time, TracebackFrame, Value, Variable};
 
 /// What a timer, a piece of work or a sync is for.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -43,9 +43,9 @@ pub struct Place {
 
 impl Place {
     /// A frame of which nothing else is known; the text of its line is added later.
-    pub fn frame(self) -> Frame {
+    pub fn frame(self) -> TracebackFrame {
         let Self { file, line } = self;
-        Frame { file, line, column: 1, column_end: 1, function: None, code: String::new() }
+        TracebackFrame { file, line, column: 1, column_end: 1, function: None, code: String::new() }
     }
 }
 

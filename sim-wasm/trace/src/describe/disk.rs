@@ -4,8 +4,8 @@
 use crate::DiskOp;
 
 /// What a process does to a file.
-pub fn deed(op: DiskOp, file: &str, bytes: u64) -> String {
-    let bytes = count(bytes);
+pub fn describe_operation(op: DiskOp, file: &str, bytes: u64) -> String {
+    let bytes = byte_count(bytes);
     match op {
         DiskOp::Append => format!("appends {bytes} to {file}"),
         DiskOp::Write => format!("writes {bytes} to {file}"),
@@ -18,7 +18,7 @@ pub fn deed(op: DiskOp, file: &str, bytes: u64) -> String {
 }
 
 /// How a sync ended.
-pub fn synced(process: &str, file: &str, ok: bool) -> String {
+pub fn describe_sync(process: &str, file: &str, ok: bool) -> String {
     if ok {
         format!("{process} synced {file}: its content now survives a crash")
     } else {
@@ -27,6 +27,6 @@ pub fn synced(process: &str, file: &str, ok: bool) -> String {
 }
 
 /// `1 byte`, `12 bytes`.
-pub fn count(bytes: u64) -> String {
+pub fn byte_count(bytes: u64) -> String {
     if bytes == 1 { "1 byte".to_owned() } else { format!("{bytes} bytes") }
 }

@@ -5,35 +5,41 @@ use crate::{DiskFault, EventKind, FaultId, FaultKind, ProcessId, Time};
 
 impl EventText<'_> {
     /// The start of a fault. A fault that happens once, such as a clock jump, has no "starts".
-    pub(super) fn fault_begins(&self, kind: &FaultKind) -> String {
-        let word = if is_instant(kind) { "fault" } else { "fault starts" };
-        format!("{word}: {}", self.fault(kind))
+    pub(super) fn fault_start(&self, kind: &FaultKind) -> String {
+        let prefix = if is_instant(kind) { "fault" } else { "fault starts" };
+        format!("{prefix}: {}", self.fault(kind))
     }
 
     /// The end of a fault. The effect of a fault that happens once remains, so the text must not sound as if it were
     /// undone.
-    pub(super) fn fault_ends(&self, fault: FaultId) -> String {
+    pub(super) fn fault_end(&self, fault: FaultId) -> String {
         let kind = self.trace.events.iter().find_map(|event| match &event.kind {
-            EventKind::FaultStart { fault: begun, kind } if *begun == fault => Some(kind),
+            EventKind::FaultStart { fault: started, kind } if *started == fault => Some(kind),
             _ => None,
         });
         let Some(kind) = kind else { return "fault ends: unknown fault".to_owned() };
-        let word = if is_instant(kind) { "fault applied" } else { "fault ends" };
-        format!("{word}: {}", self.fault(kind))
+        let prefix = if is_instant(kind) { "fault applied" } else { "fault ends" };
+        format!("{prefix}: {}", self.fault(kind))
     }
 
     fn fault(&self, kind: &FaultKind) -> String {
         match kind {
-            FaultKind::Loss { chance, of } => format!("message loss ({chance} in {of} messages)"),
-            FaultKind::Duplication { chance, of } => {
-                format!("message duplication ({chance} in {of} messages)")
+            FaultKind::Loss { numerator, denominator } => {
+                format!("message loss ({numerator} in {denominator} messages)")
             }
-            FaultKind::Corruption { chance, of } => format!("message corruption ({chance} in {of} messages)"),
-            FaultKind::Falsification { chance, of } => {
-                format!("undetected message corruption ({chance} in {of} messages)")
+            FaultKind::Duplication { numerator, denominator } => {
+                format!("message duplication ({numerator} in {denominator} messages)")
             }
-            FaultKind::Reordering { chance, of, by } => {
-                format!("message reordering ({chance} in {of} messages delayed by up to {by})")
+            FaultKind::Corruption { numerator, denominator } => {
+                format!("message corruption ({numerator} in {denominator} messages)")
+            }
+            FaultKind::Falsification { numerator, denominator } => {
+                format!("undetected message corruption ({numerator} in {denominator} messages)")
+            }
+            FaultKind::Reordering { numerator, denominator, delay_max } => {
+                format!(
+                    "message reordering ({numerator} in {denominator} messages delayed by up to {delay_max})"
+                )
             }
             FaultKind::Cut { links } => format!("network partition {}", self.links(links)),
             FaultKind::Down { process } => format!("crash of {}", self.name(*process)),
@@ -41,18 +47,18 @@ impl EventText<'_> {
             FaultKind::Slow { process, percent } => {
                 format!("slow CPU on {} ({percent}% speed)", self.name(*process))
             }
-            FaultKind::ClockJump { process, by } => {
-                format!("the clock of {} jumps {}", self.name(*process), shift(*by))
+            FaultKind::ClockJump { process, offset_us } => {
+                format!("the clock of {} jumps {}", self.name(*process), clock_offset(*offset_us))
             }
             FaultKind::ClockDrift { process, ppm } => {
-                let (who, how) = (self.name(*process), if *ppm < 0 { "slow" } else { "fast" });
-                format!("clock drift on {who} ({} parts per million too {how})", ppm.unsigned_abs())
+                let (name, direction) = (self.name(*process), if *ppm < 0 { "slow" } else { "fast" });
+                format!("clock drift on {name} ({} parts per million too {direction})", ppm.unsigned_abs())
             }
-            FaultKind::ClockSmear { process, by, over } => {
-                let (who, by) = (self.name(*process), shift(*by));
-                format!("the clock of {who} moves {by} gradually, over {over}")
+            FaultKind::ClockSmear { process, offset_us, duration } => {
+                let (name, offset) = (self.name(*process), clock_offset(*offset_us));
+                format!("the clock of {name} moves {offset} gradually, over {duration}")
             }
-            FaultKind::Disk { process, what } => disk_fault(self.name(*process), what),
+            FaultKind::Disk { process, detail } => disk_fault(self.name(*process), detail),
             FaultKind::Byzantine { process } => {
                 format!("Byzantine process {} (it may send false messages)", self.name(*process))
             }
@@ -71,13 +77,13 @@ impl EventText<'_> {
 
     /// `n1 | n2` where both ways are cut, `n1 ⇸ n2` where one is.
     fn links(&self, links: &[(ProcessId, ProcessId)]) -> String {
-        let both = |(from, to): &(ProcessId, ProcessId)| links.contains(&(*to, *from));
-        let shown = links.iter().filter(|link| link.0 < link.1 || !both(link));
-        let words = shown.map(|link| {
-            let sign = if both(link) { "|" } else { "⇸" };
+        let is_symmetric = |(from, to): &(ProcessId, ProcessId)| links.contains(&(*to, *from));
+        let shown = links.iter().filter(|link| link.0 < link.1 || !is_symmetric(link));
+        let descriptions = shown.map(|link| {
+            let sign = if is_symmetric(link) { "|" } else { "⇸" };
             format!("{} {sign} {}", self.name(link.0), self.name(link.1))
         });
-        words.collect::<Vec<_>>().join(", ")
+        descriptions.collect::<Vec<_>>().join(", ")
     }
 }
 
@@ -85,8 +91,8 @@ impl EventText<'_> {
 const fn is_instant(kind: &FaultKind) -> bool {
     match kind {
         FaultKind::ClockJump { .. } | FaultKind::ClockSmear { .. } => true,
-        FaultKind::Disk { what, .. } => match what {
-            DiskFault::Rot { .. }
+        FaultKind::Disk { detail, .. } => match detail {
+            DiskFault::BitRot { .. }
             | DiskFault::SyncFails { .. }
             | DiskFault::Misdirected
             | DiskFault::Erased => true,
@@ -109,18 +115,18 @@ const fn is_instant(kind: &FaultKind) -> bool {
     }
 }
 
-fn disk_fault(who: &str, what: &DiskFault) -> String {
-    match what {
-        DiskFault::Full => format!("full disk on {who}"),
-        DiskFault::Unreadable { file } => format!("read errors for {file} on {who}"),
-        DiskFault::Rot { file, at } => format!("one bit flips in {file} on {who}, at byte {at}"),
-        DiskFault::SyncFails { file } => format!("the next sync of {file} on {who} will fail"),
-        DiskFault::Misdirected => format!("the next disk write on {who} will go to the wrong place"),
-        DiskFault::Erased => format!("the disk of {who} is erased"),
+fn disk_fault(name: &str, fault: &DiskFault) -> String {
+    match fault {
+        DiskFault::Full => format!("full disk on {name}"),
+        DiskFault::Unreadable { file } => format!("read errors for {file} on {name}"),
+        DiskFault::BitRot { file, offset } => format!("one bit flips in {file} on {name}, at byte {offset}"),
+        DiskFault::SyncFails { file } => format!("the next sync of {file} on {name} will fail"),
+        DiskFault::Misdirected => format!("the next disk write on {name} will go to the wrong place"),
+        DiskFault::Erased => format!("the disk of {name} is erased"),
     }
 }
 
 /// By how much a clock moves: `1.5 ms ahead`.
-fn shift(by: i64) -> String {
-    format!("{} {}", Time(by.unsigned_abs()), if by < 0 { "back" } else { "ahead" })
+fn clock_offset(offset_us: i64) -> String {
+    format!("{} {}", Time(offset_us.unsigned_abs()), if offset_us < 0 { "back" } else { "ahead" })
 }

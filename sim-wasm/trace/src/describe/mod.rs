@@ -13,19 +13,19 @@ use crate::{
 };
 
 /// The longest sentence, in characters; the rest is cut off.
-const LETTERS_MAX: usize = 240;
+const CHARS_MAX: usize = 240;
 
 /// The sentence for an event; empty if the trace has no such event.
 #[must_use]
 pub fn describe(trace: &Trace, event: EventId) -> String {
     let Some(found) = trace.events.get(event.index()) else { return String::new() };
-    shortened(EventText { trace, event }.sentence(found))
+    truncate(EventText { trace, event }.sentence(found))
 }
 
 /// The content of a message as the sentences show it: its type, then its other fields.
 #[must_use]
 pub fn describe_payload(payload: &Payload) -> String {
-    shortened(words(payload))
+    truncate(payload_text(payload))
 }
 
 struct EventText<'a> {
@@ -49,30 +49,32 @@ impl EventText<'_> {
             }
             EventKind::Pause { process } => format!("{} is paused", self.name(*process)),
             EventKind::Resume { process } => format!("{} resumes", self.name(*process)),
-            EventKind::Send { from, to, payload, .. } => self.way(*from, *to, payload),
+            EventKind::Send { from, to, payload, .. } => self.route(*from, *to, payload),
             EventKind::Copy { message, copy } => {
                 format!("duplicated by the network (copy {copy}): {}", self.message(*message, event))
             }
             EventKind::Deliver { message, altered: None, .. } => {
                 format!("delivered: {}", self.message(*message, event))
             }
-            EventKind::Deliver { message, altered: Some(text), .. } => self.damaged(*message, text, event),
-            EventKind::Drop { message, why, .. } => {
-                format!("{}: {}", self.drop_reason(*why, *message, event), self.message(*message, event))
+            EventKind::Deliver { message, altered: Some(text), .. } => {
+                self.corrupted_delivery(*message, text, event)
+            }
+            EventKind::Drop { message, reason, .. } => {
+                format!("{}: {}", self.drop_reason(*reason, *message, event), self.message(*message, event))
             }
             EventKind::Timer { process } => format!("a timer fires on {}", self.name(*process)),
             EventKind::Disk { process, op, file, bytes } => {
-                format!("{} {}", self.name(*process), disk::deed(*op, file, *bytes))
+                format!("{} {}", self.name(*process), disk::describe_operation(*op, file, *bytes))
             }
-            EventKind::Synced { process, file, ok } => disk::synced(self.name(*process), file, *ok),
-            EventKind::Stream { connection, what } => self.stream(*connection, what),
+            EventKind::Synced { process, file, ok } => disk::describe_sync(self.name(*process), file, *ok),
+            EventKind::Stream { connection, detail } => self.stream(*connection, detail),
             EventKind::Invoke { client, node, body, .. } => {
-                format!("request from {} to {}: {}", self.name(*client), self.name(*node), words(body))
+                format!("request from {} to {}: {}", self.name(*client), self.name(*node), payload_text(body))
             }
             EventKind::Return { op, outcome } => self.response(*op, outcome),
-            EventKind::FaultStart { kind, .. } => self.fault_begins(kind),
-            EventKind::FaultEnd { fault } => self.fault_ends(*fault),
-            EventKind::Phase(phase) => phase_words(*phase).to_owned(),
+            EventKind::FaultStart { kind, .. } => self.fault_start(kind),
+            EventKind::FaultEnd { fault } => self.fault_end(*fault),
+            EventKind::Phase(phase) => describe_phase(*phase).to_owned(),
             EventKind::Log { process, text } => format!("{} logs: {text}", self.name(*process)),
             EventKind::Metric { process, name, value } => {
                 format!("{} reports {name} = {value}", self.name(*process))
@@ -91,12 +93,12 @@ impl EventText<'_> {
         self.trace.processes.get(process.index()).map_or("?", |info| info.name.as_str())
     }
 
-    fn way(&self, from: ProcessId, to: ProcessId, payload: &Payload) -> String {
-        format!("{} → {}: {}", self.name(from), self.name(to), words(payload))
+    fn route(&self, from: ProcessId, to: ProcessId, payload: &Payload) -> String {
+        format!("{} → {}: {}", self.name(from), self.name(to), payload_text(payload))
     }
 
     /// The sending of a message: the event's cause, as a rule, or else some event before it.
-    fn sending(&self, message: MessageId, event: &Event) -> Option<(ProcessId, ProcessId, &Payload)> {
+    fn find_send(&self, message: MessageId, event: &Event) -> Option<(ProcessId, ProcessId, &Payload)> {
         let cause = event.cause.and_then(|cause| self.trace.events.get(cause.index()));
         let earlier = self.trace.events[..self.event.index()].iter().rev();
         cause.into_iter().chain(earlier).find_map(|event| match &event.kind {
@@ -108,35 +110,35 @@ impl EventText<'_> {
     }
 
     fn message(&self, message: MessageId, event: &Event) -> String {
-        self.sending(message, event).map_or_else(
+        self.find_send(message, event).map_or_else(
             || format!("message {}", message.0),
-            |(from, to, payload)| self.way(from, to, payload),
+            |(from, to, payload)| self.route(from, to, payload),
         )
     }
 
-    fn damaged(&self, message: MessageId, altered: &Payload, event: &Event) -> String {
-        match self.sending(message, event) {
+    fn corrupted_delivery(&self, message: MessageId, altered: &Payload, event: &Event) -> String {
+        match self.find_send(message, event) {
             Some((from, to, _)) => {
                 format!(
                     "delivered, but corrupted: {} → {}: {}",
                     self.name(from),
                     self.name(to),
-                    words(altered)
+                    payload_text(altered)
                 )
             }
-            None => format!("delivered, but corrupted: {}", words(altered)),
+            None => format!("delivered, but corrupted: {}", payload_text(altered)),
         }
     }
 
-    fn drop_reason(&self, why: DropReason, message: MessageId, event: &Event) -> String {
-        match why {
+    fn drop_reason(&self, reason: DropReason, message: MessageId, event: &Event) -> String {
+        match reason {
             DropReason::Loss => "lost".to_owned(),
             DropReason::Cut => "blocked by a network partition".to_owned(),
             DropReason::ReceiverDown => {
-                let to = self.sending(message, event).map_or("its receiver", |(_, to, _)| self.name(to));
+                let to = self.find_send(message, event).map_or("its receiver", |(_, to, _)| self.name(to));
                 format!("not delivered because {to} is not running")
             }
-            DropReason::Damaged => "corrupted on the way and discarded".to_owned(),
+            DropReason::Corrupted => "corrupted on the way and discarded".to_owned(),
             DropReason::Intercepted => "intercepted on the way, not delivered".to_owned(),
             DropReason::Overflow => "discarded because the link's queue was full".to_owned(),
         }
@@ -145,33 +147,39 @@ impl EventText<'_> {
     fn response(&self, op: OpId, outcome: &OpOutcome) -> String {
         let endpoints =
             self.trace.events[..self.event.index()].iter().rev().find_map(|event| match &event.kind {
-                EventKind::Invoke { op: begun, client, node, .. } if *begun == op => Some((*client, *node)),
+                EventKind::Invoke { op: invoked, client, node, .. } if *invoked == op => {
+                    Some((*client, *node))
+                }
                 _ => None,
             });
         let (client, node) =
             endpoints.map_or(("a client", "a node"), |(client, node)| (self.name(client), self.name(node)));
         match outcome {
-            OpOutcome::Ok(body) => format!("response from {node} to {client}: {}", words(body)),
+            OpOutcome::Ok(body) => format!("response from {node} to {client}: {}", payload_text(body)),
             OpOutcome::Refused { code, body } => {
-                format!("error response from {node} to {client}, {}: {}", error(*code), words(body))
+                format!(
+                    "error response from {node} to {client}, {}: {}",
+                    describe_error(*code),
+                    payload_text(body)
+                )
             }
             // A response is caused by a delivery. A timeout has no cause.
-            OpOutcome::Unknown { code: 0 } if !self.was_caused() => {
+            OpOutcome::Unknown { code: 0 } if !self.has_cause() => {
                 format!("{client} got no response from {node} and stopped waiting")
             }
             OpOutcome::Unknown { code } => format!(
                 "error response from {node} to {client}, {}: {node} may or may not have carried out the request",
-                error(*code)
+                describe_error(*code)
             ),
         }
     }
 
-    fn was_caused(&self) -> bool {
+    fn has_cause(&self) -> bool {
         self.trace.events.get(self.event.index()).is_some_and(|event| event.cause.is_some())
     }
 }
 
-const fn phase_words(phase: Phase) -> &'static str {
+const fn describe_phase(phase: Phase) -> &'static str {
     match phase {
         Phase::Run => "phase run: clients send requests while faults happen",
         Phase::Heal => "phase heal: all faults have ended, and the cluster has time to recover",
@@ -180,7 +188,7 @@ const fn phase_words(phase: Phase) -> &'static str {
 }
 
 /// An error code of Maelstrom's protocol with its meaning, if it has one.
-fn error(code: i64) -> String {
+fn describe_error(code: i64) -> String {
     let meaning = match code {
         0 => "timeout",
         1 => "node not found",
@@ -199,14 +207,14 @@ fn error(code: i64) -> String {
     format!("code {code} ({meaning})")
 }
 
-fn words(payload: &Payload) -> String {
+fn payload_text(payload: &Payload) -> String {
     match payload {
         Payload::Text(text) => format!("{text:?}"),
-        Payload::Body(body) => body_words(body),
+        Payload::Body(body) => body_text(body),
     }
 }
 
-fn body_words(body: &Value) -> String {
+fn body_text(body: &Value) -> String {
     let (Value::Map(pairs), Some(kind)) = (body, body.get("type").and_then(Value::as_text)) else {
         return body.to_json();
     };
@@ -214,8 +222,8 @@ fn body_words(body: &Value) -> String {
     if rest.is_empty() { kind.to_owned() } else { format!("{kind} {}", Value::Map(rest)) }
 }
 
-fn shortened(text: String) -> String {
-    match text.char_indices().nth(LETTERS_MAX) {
+fn truncate(text: String) -> String {
+    match text.char_indices().nth(CHARS_MAX) {
         None => text,
         Some((end, _)) => format!("{}…", &text[..end]),
     }

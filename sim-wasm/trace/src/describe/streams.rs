@@ -1,26 +1,26 @@
 //! Events of connections as text.
 
 use super::EventText;
-use super::disk::count;
+use super::disk::byte_count;
 use crate::{ConnectionId, EventKind, ProcessId, StreamEvent};
 use std::fmt::Write as _;
 
 /// How much of the received data is shown: characters of text, or bytes of other data.
-const LETTERS_SHOWN: usize = 120;
+const CHARS_SHOWN: usize = 120;
 const BYTES_SHOWN: usize = 16;
 
 impl EventText<'_> {
     /// What happened to a connection.
-    pub(super) fn stream(&self, connection: ConnectionId, what: &StreamEvent) -> String {
+    pub(super) fn stream(&self, connection: ConnectionId, detail: &StreamEvent) -> String {
         let number = connection.0;
-        match what {
+        match detail {
             StreamEvent::Connect { from, to } => {
                 format!("{} tries to connect to {} (connection {number})", self.name(*from), self.name(*to))
             }
             StreamEvent::Accept => self.connect_result(connection, "accepts", "accepted"),
             StreamEvent::Refuse => self.connect_result(connection, "refuses", "refused"),
             StreamEvent::Arrive { to, data } => {
-                let size = count(data.len() as u64);
+                let size = byte_count(data.len() as u64);
                 format!("{} receives {size} on connection {number}: {}", self.name(*to), content(data))
             }
             StreamEvent::End { to } => {
@@ -32,27 +32,27 @@ impl EventText<'_> {
                     self.name(*to)
                 )
             }
-            StreamEvent::Heard { by } => {
+            StreamEvent::Handle { by } => {
                 format!("{} handles what it received on connection {number}", self.name(*by))
             }
         }
     }
 
-    fn connect_result(&self, connection: ConnectionId, does: &str, is: &str) -> String {
+    fn connect_result(&self, connection: ConnectionId, active_verb: &str, passive_verb: &str) -> String {
         let number = connection.0;
-        match self.ends(connection) {
+        match self.endpoints(connection) {
             Some((from, to)) => {
-                format!("{} {does} connection {number} from {}", self.name(to), self.name(from))
+                format!("{} {active_verb} connection {number} from {}", self.name(to), self.name(from))
             }
-            None => format!("connection {number} is {is}"),
+            None => format!("connection {number} is {passive_verb}"),
         }
     }
 
     /// The processes that a connection was opened from and to. The search goes backwards, because the response to
     /// an attempt follows soon after it.
-    fn ends(&self, connection: ConnectionId) -> Option<(ProcessId, ProcessId)> {
+    fn endpoints(&self, connection: ConnectionId) -> Option<(ProcessId, ProcessId)> {
         self.trace.events[..self.event.index()].iter().rev().find_map(|event| match &event.kind {
-            EventKind::Stream { connection: id, what: StreamEvent::Connect { from, to } }
+            EventKind::Stream { connection: id, detail: StreamEvent::Connect { from, to } }
                 if *id == connection =>
             {
                 Some((*from, *to))
@@ -64,10 +64,10 @@ impl EventText<'_> {
 
 /// Bytes as quoted text if they are text, otherwise in hexadecimal.
 fn content(data: &[u8]) -> String {
-    let is_plain = |letter: char| !letter.is_control() || matches!(letter, '\t' | '\n' | '\r');
+    let is_printable = |character: char| !character.is_control() || matches!(character, '\t' | '\n' | '\r');
     match std::str::from_utf8(data) {
-        Ok(text) if text.chars().all(is_plain) => {
-            let shown: String = text.chars().take(LETTERS_SHOWN).collect();
+        Ok(text) if text.chars().all(is_printable) => {
+            let shown: String = text.chars().take(CHARS_SHOWN).collect();
             let rest = if shown.len() < text.len() { "…" } else { "" };
             format!("{shown:?}{rest}")
         }

@@ -14,7 +14,7 @@ pub const INFO: Info = Info {
            numbers 0, 1, 2, ..., and half read the values of a node. At the end every client reads once more.",
     settings: &[Setting {
         name: "topology",
-        value_type: SettingType::Choice { default: "grid", of: &TOPOLOGIES },
+        value_type: SettingType::Choice { default: "grid", choices: &TOPOLOGIES },
         description: "which nodes are neighbours; tree means tree2",
     }],
     rpcs: RPCS,

@@ -23,7 +23,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: "model",
         value_type: SettingType::Choice {
             default: "cas-register",
-            of: &[
+            choices: &[
                 "register",
                 "cas-register",
                 "kv",
@@ -41,30 +41,30 @@ pub(super) const SETTINGS: &[Setting] = &[
     },
     Setting {
         name: "initial",
-        value_type: SettingType::Anything,
+        value_type: SettingType::Any,
         description: "The initial value of a register, a key or a counter. Without it, a register holds null, a key holds the value of \
                `absent`, and a counter starts at 0.",
     },
     Setting {
         name: "absent",
-        value_type: SettingType::Anything,
+        value_type: SettingType::Any,
         description: "The value that `get` of the model `kv` returns for a missing key: null, or \"\" for stores that don't distinguish \
                the two.",
     },
     Setting {
         name: "appends",
-        value_type: SettingType::Choice { default: "text", of: &["text", "list"] },
+        value_type: SettingType::Choice { default: "text", choices: &["text", "list"] },
         description: "What `append` of the model `kv` does with a text: \"text\" adds it to the end of a text, \"list\" adds it to a \
                list as a new item. Other values are always added as an item.",
     },
     Setting {
         name: "permits",
-        value_type: SettingType::Count { default: 1, least: 1, most: 1_000_000 },
+        value_type: SettingType::Count { default: 1, min: 1, max: 1_000_000 },
         description: "How many permits a semaphore has.",
     },
     Setting {
         name: "budget",
-        value_type: SettingType::Count { default: 2_000_000, least: 1, most: 1_000_000_000 },
+        value_type: SettingType::Count { default: 2_000_000, min: 1, max: 1_000_000_000 },
         description: "The most steps that the search may take. One step tries one operation.",
     },
 ];

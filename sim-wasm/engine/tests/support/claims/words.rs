@@ -165,7 +165,7 @@ pub fn ends_are_known(trace: &Trace) -> Verdict {
     let mut connections = 0;
     for event in &trace.events {
         match &event.kind {
-            EventKind::Stream { connection, what } => match what {
+            EventKind::Stream { connection, detail: what } => match what {
                 StreamEvent::Connect { from, to } => {
                     connections += 1;
                     open.extend([(*connection, *from), (*connection, *to)]);

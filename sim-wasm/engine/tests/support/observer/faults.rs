@@ -63,7 +63,7 @@ impl Faults {
     pub fn held_back(&self) -> Option<Time> {
         let acting = self.faults.iter().filter(|fault| fault.acts);
         let by = acting.filter_map(|fault| match fault.kind {
-            FaultKind::Reordering { by, .. } => Some(by),
+            FaultKind::Reordering { delay_max: by, .. } => Some(by),
             _ => None,
         });
         by.max()

@@ -70,7 +70,7 @@ impl Observer<'_> {
             EventKind::Deliver { message, copy, altered } => {
                 self.delivered(event, *message, *copy, altered.is_some())
             }
-            EventKind::Drop { message, copy, why } => self.dropped(event, *message, *copy, *why),
+            EventKind::Drop { message, copy, reason: why } => self.dropped(event, *message, *copy, *why),
             _ => {}
         }
     }
@@ -194,7 +194,7 @@ impl Observer<'_> {
             DropReason::Loss => sent.loses,
             DropReason::Cut => self.faults.may_cut(from, to, event.at),
             DropReason::ReceiverDown => matches!(self.processes.able(to), Able::Dead | Able::Unstarted),
-            DropReason::Damaged => sent.damages || sent.is_text,
+            DropReason::Corrupted => sent.damages || sent.is_text,
             DropReason::Overflow => sent.travel.overflows,
             DropReason::Intercepted => self.faults.middle((from, to)).is_some(),
         };
@@ -228,7 +228,7 @@ impl Observer<'_> {
 
     /// What waited for a process when it died is dropped then.
     fn died_waited(&self, to: ProcessId, event: &Event) -> bool {
-        matches!(event.kind, EventKind::Drop { why: DropReason::ReceiverDown, .. })
+        matches!(event.kind, EventKind::Drop { reason: DropReason::ReceiverDown, .. })
             && self.processes.died_at(to) == Some(event.at)
     }
 

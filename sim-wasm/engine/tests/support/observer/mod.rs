@@ -135,7 +135,7 @@ impl<'a> Observer<'a> {
             }
             EventKind::Timer { process } => self.fires(*process, event),
             EventKind::Synced { process, file, .. } => self.synced(*process, file, event),
-            EventKind::Stream { connection, what } => self.on_stream(event, *connection, what),
+            EventKind::Stream { connection, detail: what } => self.on_stream(event, *connection, what),
             EventKind::Disk { process, op, file, .. } => {
                 self.does(*process, event);
                 if *op == DiskOp::Sync {
@@ -199,7 +199,7 @@ impl<'a> Observer<'a> {
             EventKind::Start { process, .. }
             | EventKind::Timer { process }
             | EventKind::Synced { process, .. }
-            | EventKind::Stream { what: StreamEvent::Heard { by: process }, .. } => Some(*process),
+            | EventKind::Stream { detail: StreamEvent::Handle { by: process }, .. } => Some(*process),
             EventKind::Deliver { message, .. } => self.network.receiver(*message),
             EventKind::Send { .. } | EventKind::Drop { .. } => self.third_parties.get(&at).copied(),
             _ => None,

@@ -51,7 +51,7 @@ impl Observer<'_> {
             }
             StreamEvent::End { to } => self.reaches_end(event, ends, *to),
             StreamEvent::Reset { to } => self.require(ends.contains(to), Rule::Unconnected),
-            StreamEvent::Heard { by } => self.heard(ends, *by),
+            StreamEvent::Handle { by } => self.heard(ends, *by),
         }
     }
 
