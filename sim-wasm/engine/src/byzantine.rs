@@ -2,8 +2,8 @@
 //! repeats what it heard, borrows names where nobody checks them. It cannot make another's mark.
 
 use crate::chooser::{Draw, DrawKind};
-use crate::falsify::falsified;
-use crate::network::Chance;
+use crate::falsify::falsify;
+use crate::network::Probability;
 use crate::world::World;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -13,13 +13,13 @@ use trace::{FaultId, Payload, ProcessId};
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct ByzantineRules {
     /// It does not send what it should.
-    pub silent: Option<Chance>,
+    pub silent: Option<Probability>,
     /// It changes a value, another one for each receiver.
-    pub equivocate: Option<Chance>,
+    pub equivocate: Option<Probability>,
     /// It sends something that it heard before along with it.
-    pub replay: Option<Chance>,
+    pub replay: Option<Probability>,
     /// It sends in another node's name, where senders are not authenticated.
-    pub forge: Option<Chance>,
+    pub forge: Option<Probability>,
 }
 
 /// A process that may lie.
@@ -27,22 +27,22 @@ pub struct ByzantineRules {
 pub(crate) struct ByzantineState {
     pub fault: FaultId,
     pub rules: ByzantineRules,
-    heard: VecDeque<(ProcessId, Arc<Payload>)>,
+    received: VecDeque<(ProcessId, Arc<Payload>)>,
 }
 
 /// Messages that a liar remembers.
-const HEARD_MAX: usize = 32;
+const RECEIVED_MAX: usize = 32;
 
 impl ByzantineState {
     pub const fn new(fault: FaultId, rules: ByzantineRules) -> Self {
-        Self { fault, rules, heard: VecDeque::new() }
+        Self { fault, rules, received: VecDeque::new() }
     }
 
-    pub fn hears(&mut self, from: ProcessId, payload: &Arc<Payload>) {
-        if self.heard.len() == HEARD_MAX {
-            self.heard.pop_front();
+    pub fn record_received(&mut self, from: ProcessId, payload: &Arc<Payload>) {
+        if self.received.len() == RECEIVED_MAX {
+            self.received.pop_front();
         }
-        self.heard.push_back((from, Arc::clone(payload)));
+        self.received.push_back((from, Arc::clone(payload)));
     }
 }
 
@@ -59,41 +59,46 @@ impl World {
     ) -> Vec<ByzantineMessage> {
         let others: Vec<ProcessId> =
             self.directory.nodes.iter().copied().filter(|node| *node != from && *node != to).collect();
-        let borrows = self.network.unauthenticated.is_some() && !others.is_empty();
+        let can_forge = self.network.unauthenticated.is_some() && !others.is_empty();
         let entry = &mut self.processes[from.index()];
         let Some(byzantine) = &entry.byzantine else { return vec![(from, payload)] };
         entry.byzantine_sends += 1;
         let (rules, count) = (byzantine.rules, entry.byzantine_sends);
-        let heard = &byzantine.heard;
-        let mut made = 0;
+        let received = &byzantine.received;
+        let mut draw_count = 0;
         let chooser = &mut self.chooser;
         let mut choose = |options: u64| {
-            made += 1;
-            let draw =
-                Draw { kind: DrawKind::Byzantine, who: Self::lie_key(from, to), count: (count << 8) | made };
+            draw_count += 1;
+            let draw = Draw {
+                kind: DrawKind::Byzantine,
+                subject: Self::lie_key(from, to),
+                sequence: (count << 8) | draw_count,
+            };
             chooser.choose(draw, options.max(1))
         };
-        let does = |chance: Option<Chance>, choose: &mut dyn FnMut(u64) -> u64| {
-            chance.is_some_and(|chance| choose(u64::from(chance.of)) < u64::from(chance.chance))
+        let occurs = |probability: Option<Probability>, choose: &mut dyn FnMut(u64) -> u64| {
+            probability.is_some_and(|probability| {
+                choose(u64::from(probability.denominator)) < u64::from(probability.numerator)
+            })
         };
-        if does(rules.silent, &mut choose) {
+        if occurs(rules.silent, &mut choose) {
             return Vec::new();
         }
         let mut messages = Vec::new();
-        let name = if borrows && does(rules.forge, &mut choose) {
+        let sender = if can_forge && occurs(rules.forge, &mut choose) {
             others[choose(others.len() as u64) as usize]
         } else {
             from
         };
         messages.push(match &*payload {
-            Payload::Body(body) if does(rules.equivocate, &mut choose) => {
-                (name, falsified(body, &mut choose).map_or(payload, |body| Arc::new(Payload::Body(body))))
+            Payload::Body(body) if occurs(rules.equivocate, &mut choose) => {
+                (sender, falsify(body, &mut choose).map_or(payload, |body| Arc::new(Payload::Body(body))))
             }
-            _ => (name, payload),
+            _ => (sender, payload),
         });
-        if !heard.is_empty() && does(rules.replay, &mut choose) {
-            let (speaker, words) = &heard[choose(heard.len() as u64) as usize];
-            messages.push((if borrows { *speaker } else { from }, Arc::clone(words)));
+        if !received.is_empty() && occurs(rules.replay, &mut choose) {
+            let (original_sender, replayed) = &received[choose(received.len() as u64) as usize];
+            messages.push((if can_forge { *original_sender } else { from }, Arc::clone(replayed)));
         }
         messages
     }

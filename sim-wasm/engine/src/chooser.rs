@@ -31,11 +31,13 @@ pub enum DrawKind {
     /// Whether a copy is held back; `who` is the link.
     Reorder = 10,
     /// How long it is; `who` is the link.
-    HeldBack = 11,
+    #[serde(rename = "HeldBack")]
+    ReorderDelay = 11,
     /// Whether a value in a copy is changed; `who` is the link.
     Falsify = 12,
     /// Which, and into what; `who` is the link.
-    Falsehood = 13,
+    #[serde(rename = "Falsehood")]
+    FalsifiedValue = 13,
     /// Whether a copy is lost by the link's own loss; `who` is the link.
     LinkLoss = 14,
     /// How a process's disk comes out of a crash; `who` is the process.
@@ -52,7 +54,8 @@ pub enum DrawKind {
     #[serde(rename = "Lie")]
     Byzantine = 20,
     /// The key of the run's ideal signatures.
-    Notary = 21,
+    #[serde(rename = "Notary")]
+    SigningKey = 21,
 }
 
 /// The key of one draw.
@@ -62,9 +65,11 @@ pub struct Draw {
     #[serde(rename = "stream")]
     pub kind: DrawKind,
     /// For whom: a process, or a link (sender in the high half).
-    pub who: u64,
+    #[serde(rename = "who")]
+    pub subject: u64,
     /// The how-manieth of its kind for them.
-    pub count: u64,
+    #[serde(rename = "count")]
+    pub sequence: u64,
 }
 
 /// Makes the choices of a run.
@@ -84,11 +89,11 @@ pub struct Random {
 }
 
 impl Random {
-    fn word(self, draw: Draw, attempt: u64) -> u64 {
+    fn hash(self, draw: Draw, attempt: u64) -> u64 {
         let mut hasher = SipHasher13::new_with_keys(self.seed, attempt);
         hasher.write_u64(draw.kind as u64);
-        hasher.write_u64(draw.who);
-        hasher.write_u64(draw.count);
+        hasher.write_u64(draw.subject);
+        hasher.write_u64(draw.sequence);
         hasher.finish()
     }
 }
@@ -97,15 +102,15 @@ impl Chooser for Random {
     /// Lemire's method: multiply, and draw again in the sliver where the result would be uneven.
     fn choose(&mut self, draw: Draw, options: u64) -> u64 {
         debug_assert!(options > 0, "a choice needs something to choose from");
-        let mut product = u128::from(self.word(draw, 0)) * u128::from(options);
+        let mut product = u128::from(self.hash(draw, 0)) * u128::from(options);
         // The division is dear and hardly ever needed.
         if (product as u64) < options {
-            let uneven_below = options.wrapping_neg() % options;
+            let threshold = options.wrapping_neg() % options;
             let mut attempts = 1..;
-            while (product as u64) < uneven_below
+            while (product as u64) < threshold
                 && let Some(attempt) = attempts.next()
             {
-                product = u128::from(self.word(draw, attempt)) * u128::from(options);
+                product = u128::from(self.hash(draw, attempt)) * u128::from(options);
             }
         }
         (product >> 64) as u64
@@ -182,12 +187,12 @@ impl Chooser for Replay {
 mod tests {
     use super::*;
 
-    fn draw(count: u64) -> Draw {
-        Draw { kind: DrawKind::Latency, who: 7, count }
+    fn draw(sequence: u64) -> Draw {
+        Draw { kind: DrawKind::Latency, subject: 7, sequence }
     }
 
     #[test]
-    fn a_draw_depends_on_its_key_and_the_seed_alone() {
+    fn a_draw_depends_only_on_its_key_and_the_seed() {
         let mut a = Random { seed: 1 };
         let mut b = Random { seed: 1 };
         let forwards: Vec<u64> = (0..50).map(|count| a.choose(draw(count), 1_000)).collect();
@@ -199,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn draws_are_even_over_a_number_of_options_that_divides_nothing() {
+    fn draws_are_uniform_when_the_range_is_not_a_power_of_two() {
         let mut random = Random { seed: 3 };
         let mut counts = [0_u32; 7];
         (0..70_000).for_each(|count| counts[random.choose(draw(count), 7) as usize] += 1);
@@ -208,11 +213,11 @@ mod tests {
     }
 
     #[test]
-    fn a_replay_repeats_what_was_recorded() {
-        let (sender, notes) = std::sync::mpsc::channel();
+    fn a_replay_repeats_the_recorded_choices() {
+        let (sender, receiver) = std::sync::mpsc::channel();
         let mut recording = Recording { chooser: Random { seed: 9 }, choices: sender };
         let first: Vec<u64> = (0..20).map(|count| recording.choose(draw(count), 100)).collect();
-        let choices: Vec<Choice> = notes.try_iter().collect();
+        let choices: Vec<Choice> = receiver.try_iter().collect();
         let mut replay = Replay::new(&choices, Random { seed: 1 });
         assert_eq!(first, (0..20).map(|count| replay.choose(draw(count), 100)).collect::<Vec<_>>());
         assert_eq!(replay.choose(draw(99), 100), Random { seed: 1 }.choose(draw(99), 100));

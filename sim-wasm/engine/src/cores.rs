@@ -18,11 +18,11 @@ impl Cores {
     }
 
     /// Gives work of this cost, at full speed, to the core that is free first; tells when it is done.
-    pub fn book(&mut self, now: Time, cost: Time) -> Time {
+    pub fn schedule(&mut self, now: Time, cost: Time) -> Time {
         let cost = Time(cost.0.saturating_mul(100) / u64::from(self.percent));
-        let first = self.free_at.iter_mut().min().expect("there is at least one core");
-        *first = (*first).max(now) + cost;
-        *first
+        let earliest = self.free_at.iter_mut().min().expect("there is at least one core");
+        *earliest = (*earliest).max(now) + cost;
+        *earliest
     }
 
     /// Sets the speed of what is booked from now on.
@@ -44,17 +44,17 @@ mod tests {
     fn work_queues_for_the_core_that_is_free_first() {
         let mut cores = Cores::new(2);
         let ms = Time::from_ms;
-        assert_eq!([10, 10, 5].map(|cost| cores.book(ms(0), ms(cost))), [ms(10), ms(10), ms(15)]);
-        assert_eq!(cores.book(ms(30), ms(1)), ms(31));
+        assert_eq!([10, 10, 5].map(|cost| cores.schedule(ms(0), ms(cost))), [ms(10), ms(10), ms(15)]);
+        assert_eq!(cores.schedule(ms(30), ms(1)), ms(31));
     }
 
     #[test]
     fn a_slow_core_takes_longer() {
         let mut cores = Cores::new(1);
         cores.set_percent(25);
-        assert_eq!(cores.book(Time::ZERO, Time::from_ms(10)), Time::from_ms(40));
+        assert_eq!(cores.schedule(Time::ZERO, Time::from_ms(10)), Time::from_ms(40));
         cores.clear();
         cores.set_percent(100);
-        assert_eq!(cores.book(Time::ZERO, Time::from_ms(10)), Time::from_ms(10));
+        assert_eq!(cores.schedule(Time::ZERO, Time::from_ms(10)), Time::from_ms(10));
     }
 }

@@ -3,19 +3,19 @@
 
 use crate::disk::{Disk, DiskError};
 use crate::process::Effect;
-use crate::watch::CrashMode;
+use crate::triggers::CrashMode;
 use std::collections::VecDeque;
 use trace::{DiskOp, Time};
 
 /// A planned death at an operation on the disk.
 #[derive(Debug, Clone, PartialEq, Eq)]
-struct Trap {
+struct DiskCrashPoint {
     /// At which operations; at any when `None`.
     op: Option<DiskOp>,
     /// On which file; on any when `None`.
     file: Option<String>,
     /// How many of them are still let through.
-    left: u32,
+    remaining: u32,
     /// Whether the operation itself is still done.
     after: bool,
     mode: CrashMode,
@@ -25,19 +25,25 @@ struct Trap {
 #[derive(Debug, Clone)]
 pub struct Drive {
     disk: Disk,
-    traps: Vec<Trap>,
+    crash_points: Vec<DiskCrashPoint>,
     halted: bool,
     /// Whether its process may die in the middle of the step that it is at.
-    remembers: bool,
+    keeps_undo_log: bool,
     /// The disk before each operation of that step that the world does not know of yet, oldest first.
-    before: VecDeque<Disk>,
+    undo_log: VecDeque<Disk>,
 }
 
 impl Drive {
     /// A drive for a disk.
     #[must_use]
     pub const fn new(disk: Disk) -> Self {
-        Self { disk, traps: Vec::new(), halted: false, remembers: false, before: VecDeque::new() }
+        Self {
+            disk,
+            crash_points: Vec::new(),
+            halted: false,
+            keeps_undo_log: false,
+            undo_log: VecDeque::new(),
+        }
     }
 
     /// The disk itself, for those who only look.
@@ -52,7 +58,7 @@ impl Drive {
     }
 
     /// Plans the process's death at its `nth` operation of a kind from now on, just after (or before) it.
-    pub(crate) fn trap(
+    pub(crate) fn add_crash_point(
         &mut self,
         op: Option<DiskOp>,
         file: Option<String>,
@@ -60,38 +66,38 @@ impl Drive {
         after: bool,
         mode: CrashMode,
     ) {
-        self.traps.push(Trap { op, file, left: nth.max(1), after, mode });
+        self.crash_points.push(DiskCrashPoint { op, file, remaining: nth.max(1), after, mode });
     }
 
     /// Forgets every planned death.
-    pub(crate) fn clear_traps(&mut self) {
-        self.traps.clear();
+    pub(crate) fn clear_crash_points(&mut self) {
+        self.crash_points.clear();
     }
 
     /// A step begins. Its operations act at once and what else it wants does not: where its process may die
     /// in between, what stands behind that place in the step must be taken back.
-    pub(crate) fn begin_handler(&mut self, may_die: bool) {
-        self.remembers = may_die;
-        self.before.clear();
+    pub(crate) fn begin_handler(&mut self, may_crash: bool) {
+        self.keeps_undo_log = may_crash;
+        self.undo_log.clear();
     }
 
     /// The step has said all that it wants.
     pub(crate) const fn end_handler(&mut self) {
-        self.remembers = false;
+        self.keeps_undo_log = false;
     }
 
     /// The world has come to the next operation of a step.
     pub(crate) fn commit_operation(&mut self) {
-        self.before.pop_front();
+        self.undo_log.pop_front();
     }
 
     /// The process is dead: the disk comes out of it as its rules and `choose` say.
     /// Operations that the world has not come to were never done.
     pub(crate) fn crash(&mut self, choose: &mut dyn FnMut(u64) -> u64) {
         self.halted = false;
-        if let Some(earlier) = self.before.pop_front() {
+        if let Some(earlier) = self.undo_log.pop_front() {
             self.disk = earlier;
-            self.before.clear();
+            self.undo_log.clear();
         }
         self.disk.crash(choose);
     }
@@ -113,12 +119,12 @@ impl Drive {
     pub fn read_at(
         &mut self,
         name: &str,
-        at: usize,
+        offset: usize,
         length: usize,
         effects: &mut Vec<Effect>,
     ) -> Result<Vec<u8>, DiskError> {
         self.operate(DiskOp::Read, name, effects, |disk| {
-            disk.read_at(name, at, length).map(|content| (content.to_vec(), content.len() as u64))
+            disk.read_at(name, offset, length).map(|content| (content.to_vec(), content.len() as u64))
         })
     }
 
@@ -148,11 +154,13 @@ impl Drive {
         &mut self,
         name: &str,
         data: &[u8],
-        at: usize,
+        offset: usize,
         effects: &mut Vec<Effect>,
     ) -> Result<(), DiskError> {
         let bytes = data.len() as u64;
-        self.operate(DiskOp::Write, name, effects, |disk| disk.write_at(name, data, at).map(|()| ((), bytes)))
+        self.operate(DiskOp::Write, name, effects, |disk| {
+            disk.write_at(name, data, offset).map(|()| ((), bytes))
+        })
     }
 
     /// Cuts a file off.
@@ -189,12 +197,12 @@ impl Drive {
 
     /// Asks that what a file holds now survive a crash; answered by [`crate::Input::Synced`].
     pub fn sync(&mut self, name: &str, token: u64, effects: &mut Vec<Effect>) {
-        let before = self.springs(DiskOp::Sync, name, false);
+        let before = self.due_crash(DiskOp::Sync, name, false);
         if self.halt_if(before, effects) {
             return;
         }
         effects.push(Effect::Sync { file: name.to_owned(), token });
-        let after = self.springs(DiskOp::Sync, name, true);
+        let after = self.due_crash(DiskOp::Sync, name, true);
         self.halt_if(after, effects);
     }
 
@@ -205,32 +213,32 @@ impl Drive {
         effects: &mut Vec<Effect>,
         operation: impl FnOnce(&mut Disk) -> Result<(T, u64), DiskError>,
     ) -> Result<T, DiskError> {
-        let before = self.springs(op, name, false);
+        let before = self.due_crash(op, name, false);
         self.halt_if(before, effects);
-        let earlier = self.remembers.then(|| self.disk.clone());
+        let earlier = self.keeps_undo_log.then(|| self.disk.clone());
         let (result, bytes) = operation(&mut self.disk)?;
         if !self.halted {
-            self.before.extend(earlier);
+            self.undo_log.extend(earlier);
             effects.push(Effect::Disk { op, file: name.to_owned(), bytes });
-            let after = self.springs(op, name, true);
+            let after = self.due_crash(op, name, true);
             self.halt_if(after, effects);
         }
         Ok(result)
     }
 
     /// The planned death that is due at this operation.
-    fn springs(&mut self, op: DiskOp, name: &str, after: bool) -> Option<CrashMode> {
-        let meant = |trap: &&mut Trap| {
-            trap.after == after
-                && trap.op.is_none_or(|wanted| wanted == op)
-                && trap.file.as_deref().is_none_or(|wanted| wanted == name)
+    fn due_crash(&mut self, op: DiskOp, name: &str, after: bool) -> Option<CrashMode> {
+        let matches = |point: &&mut DiskCrashPoint| {
+            point.after == after
+                && point.op.is_none_or(|expected| expected == op)
+                && point.file.as_deref().is_none_or(|expected| expected == name)
         };
         let mut due = None;
-        for trap in self.traps.iter_mut().filter(meant) {
-            trap.left -= 1;
-            due = due.or((trap.left == 0).then_some(trap.mode));
+        for point in self.crash_points.iter_mut().filter(matches) {
+            point.remaining -= 1;
+            due = due.or((point.remaining == 0).then_some(point.mode));
         }
-        self.traps.retain(|trap| trap.left > 0);
+        self.crash_points.retain(|point| point.remaining > 0);
         due
     }
 

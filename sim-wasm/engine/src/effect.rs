@@ -1,26 +1,27 @@
 //! Carrying out what a process wants.
 
 use crate::process::Effect;
-use crate::scheduled::{ScheduledEvent, Synced};
-use crate::watch::{CrashMode, Occurrence};
+use crate::scheduled::{PendingSync, ScheduledEvent};
+use crate::triggers::{CrashMode, Occurrence};
 use crate::world::World;
 use std::sync::Arc;
 use trace::{Diagnostic, DiskOp, EventId, EventKind, Origin, Payload, ProcessId, Severity, Time};
 
 impl World {
     /// Carries out what one step wants, in order, until its process dies of it.
-    pub(crate) fn carry_out(&mut self, process: ProcessId, event: EventId, effects: &mut Vec<Effect>) {
-        let most = self.limits.effects_per_handler_max;
-        if effects.len() > most {
-            effects.truncate(most);
+    pub(crate) fn apply_effects(&mut self, process: ProcessId, event: EventId, effects: &mut Vec<Effect>) {
+        let limit = self.limits.effects_per_handler_max;
+        if effects.len() > limit {
+            effects.truncate(limit);
             let message =
-                format!("one step asked for more than {most} things at once; the rest was not done");
+                format!("one step asked for more than {limit} things at once; the rest was not done");
             let advice = "Look for a loop that sends or logs without end.".to_owned();
-            let flood = Effect::ProgramError(Box::new(complaint(Severity::Error, message, Some(advice))));
-            effects.push(flood);
+            let error =
+                Effect::ProgramError(Box::new(program_diagnostic(Severity::Error, message, Some(advice))));
+            effects.push(error);
         }
         for effect in effects.drain(..) {
-            self.effect(process, event, effect);
+            self.apply_effect(process, event, effect);
             // The dead do nothing more.
             if self.aborted || !self.processes[process.index()].is_alive() {
                 break;
@@ -28,28 +29,28 @@ impl World {
         }
     }
 
-    fn effect(&mut self, process: ProcessId, event: EventId, effect: Effect) {
-        match effect {
+    fn apply_effect(&mut self, process: ProcessId, event: EventId, apply_effect: Effect) {
+        match apply_effect {
             Effect::Send { to, payload } => self.send_checked(process, event, (process, to), payload),
             Effect::SendAs { from, to, payload } => self.send_checked(process, event, (from, to), payload),
             Effect::SetTimer { token, after } => {
-                let at = self.now + self.processes[process.index()].clock.until(after);
+                let at = self.now + self.processes[process.index()].clock.true_duration(after);
                 self.set_timer(process, token, at, event);
             }
             Effect::CancelTimer { token } => self.cancel_timer(process, token),
             Effect::Work { token, cost } => {
                 let now = self.now;
-                let at = self.processes[process.index()].cores.book(now, cost);
+                let at = self.processes[process.index()].cores.schedule(now, cost);
                 self.set_timer(process, token, at, event);
             }
-            Effect::Sync { file, token } => self.sync(process, token, file, event),
+            Effect::Sync { file, token } => self.start_sync(process, token, file, event),
             Effect::Disk { op, file, bytes } => {
                 self.processes[process.index()].drive.commit_operation();
-                self.disk_did(process, op, file, bytes);
+                self.record_disk_operation(process, op, file, bytes);
             }
             Effect::Log(text) => self.log_line(process, event, text),
             Effect::Metric { name, value } => {
-                self.recorder.note(self.now, || EventKind::Metric { process, name, value });
+                self.recorder.record(self.now, || EventKind::Metric { process, name, value });
             }
             Effect::ProgramError(diagnostic) => self.report_error(process, event, *diagnostic),
             Effect::Halt(mode) => self.kill_with(process, mode),
@@ -70,18 +71,18 @@ impl World {
     fn set_timer(&mut self, process: ProcessId, token: u64, at: Time, set_by: EventId) {
         self.cancel_timer(process, token);
         let incarnation = self.processes[process.index()].incarnation;
-        let ticket = self.queue.push(at, ScheduledEvent::Timer { process, incarnation, token, set_by });
-        self.processes[process.index()].timers.insert(token, ticket);
+        let handle = self.queue.push(at, ScheduledEvent::Timer { process, incarnation, token, set_by });
+        self.processes[process.index()].timers.insert(token, handle);
     }
 
     fn cancel_timer(&mut self, process: ProcessId, token: u64) {
         let entry = &mut self.processes[process.index()];
-        if let Some(ticket) = entry.timers.remove(&token) {
-            self.queue.cancel(ticket);
+        if let Some(handle) = entry.timers.remove(&token) {
+            self.queue.cancel(handle);
         } else if !entry.inbox.is_empty() {
             // It came while its process was held up, and has not been handled yet.
-            let is_it = |scheduled: &ScheduledEvent| matches!(scheduled, ScheduledEvent::Timer { token: other, .. } if *other == token);
-            entry.inbox.retain(|scheduled| !is_it(scheduled));
+            let is_cancelled = |scheduled: &ScheduledEvent| matches!(scheduled, ScheduledEvent::Timer { token: other, .. } if *other == token);
+            entry.inbox.retain(|scheduled| !is_cancelled(scheduled));
         }
     }
 
@@ -94,17 +95,25 @@ impl World {
         (from, to): (ProcessId, ProcessId),
         payload: Arc<Payload>,
     ) {
-        if let Some(message) = self.too_large(&payload) {
+        if let Some(message) = self.size_error(&payload) {
             let advice = "Send less at once: only what the receiver does not have yet.".to_owned();
-            return self.report_error(process, event, complaint(Severity::Error, message, Some(advice)));
+            return self.report_error(
+                process,
+                event,
+                program_diagnostic(Severity::Error, message, Some(advice)),
+            );
         }
-        self.keep(payload.footprint());
+        self.count_retained_bytes(payload.footprint());
         if from != process && !self.may_send_as(process, from, to) {
             let message = format!("a message in the name of {} was not sent", self.directory.name(from));
             let advice = "Only a liar may borrow a name, and only where senders are not checked.".to_owned();
-            return self.report_error(process, event, complaint(Severity::Error, message, Some(advice)));
+            return self.report_error(
+                process,
+                event,
+                program_diagnostic(Severity::Error, message, Some(advice)),
+            );
         }
-        if !self.watches.is_empty() {
+        if !self.triggers.is_empty() {
             self.fire_triggers(Occurrence::Sent { from, to, payload: &payload }, true);
             if !self.processes[process.index()].is_alive() {
                 return;
@@ -114,15 +123,15 @@ impl World {
             self.transmit(from, to, payload, from != process);
             return;
         }
-        for (name, payload) in self.byzantine_messages(from, to, payload) {
+        for (sender, payload) in self.byzantine_messages(from, to, payload) {
             // One of its lies may be the moment of its death.
             if self.processes[process.index()].is_alive() {
-                self.transmit(name, to, payload, from != process);
+                self.transmit(sender, to, payload, from != process);
             }
         }
     }
 
-    fn too_large(&self, payload: &Payload) -> Option<String> {
+    fn size_error(&self, payload: &Payload) -> Option<String> {
         let limits = &self.limits;
         match payload {
             Payload::Body(body) => (body.count() > limits.message_values_max)
@@ -135,8 +144,8 @@ impl World {
     // ---- the disk ------------------------------------------------------------------------------
 
     /// Plans the end of a sync: a disk does one after the other.
-    fn sync(&mut self, process: ProcessId, token: u64, file: String, requested_by: EventId) {
-        self.disk_did(process, DiskOp::Sync, file.clone(), 0);
+    fn start_sync(&mut self, process: ProcessId, token: u64, file: String, requested_by: EventId) {
+        self.record_disk_operation(process, DiskOp::Sync, file.clone(), 0);
         if !self.processes[process.index()].is_alive() {
             return;
         }
@@ -149,13 +158,13 @@ impl World {
         entry.disk_free_at = entry.disk_free_at.max(now) + duration;
         let (incarnation, at) = (entry.incarnation, entry.disk_free_at);
         let ticket = entry.drive.disk_mut().begin_sync(&file);
-        let synced = Synced { process, incarnation, token, file, ticket, requested_by };
-        self.queue.push(at, ScheduledEvent::Synced(Box::new(synced)));
+        let pending = PendingSync { process, incarnation, token, file, ticket, requested_by };
+        self.queue.push(at, ScheduledEvent::Synced(Box::new(pending)));
     }
 
-    fn disk_did(&mut self, process: ProcessId, op: DiskOp, file: String, bytes: u64) {
-        let name = (!self.watches.is_empty()).then(|| file.clone());
-        self.recorder.note(self.now, || EventKind::Disk { process, op, file, bytes });
+    fn record_disk_operation(&mut self, process: ProcessId, op: DiskOp, file: String, bytes: u64) {
+        let name = (!self.triggers.is_empty()).then(|| file.clone());
+        self.recorder.record(self.now, || EventKind::Disk { process, op, file, bytes });
         if let Some(file) = name {
             self.fire_triggers(Occurrence::Disk { process, op, file: &file }, false);
         }
@@ -165,10 +174,10 @@ impl World {
 
     fn log_line(&mut self, process: ProcessId, event: EventId, mut text: String) {
         let limits = self.limits;
-        self.lines += 1;
-        if self.lines > limits.lines_max {
+        self.line_count += 1;
+        if self.line_count > limits.lines_max {
             let message = format!("more than {} lines were printed; the rest is not shown", limits.lines_max);
-            self.report_diagnostic(process, event, complaint(Severity::Note, message, None));
+            self.report_diagnostic(process, event, program_diagnostic(Severity::Note, message, None));
             return;
         }
         if text.len() > limits.line_bytes_max {
@@ -176,16 +185,16 @@ impl World {
             text.truncate(end);
             text.push_str(" …");
         }
-        let words = (!self.watches.is_empty()).then(|| text.clone());
-        self.recorder.note(self.now, || EventKind::Log { process, text });
-        if let Some(text) = words {
+        let line = (!self.triggers.is_empty()).then(|| text.clone());
+        self.recorder.record(self.now, || EventKind::Log { process, text });
+        if let Some(text) = line {
             self.fire_triggers(Occurrence::Logged { process, text: &text }, false);
         }
     }
 
     fn report_error(&mut self, process: ProcessId, event: EventId, diagnostic: Diagnostic) {
         let (message, line) = (diagnostic.message.clone(), diagnostic.line());
-        self.recorder.note(self.now, || EventKind::ProgramError { process, message, line });
+        self.recorder.record(self.now, || EventKind::ProgramError { process, message, line });
         self.report_diagnostic(process, event, diagnostic);
     }
 
@@ -197,7 +206,7 @@ impl World {
 }
 
 /// A diagnostic of the engine about a program.
-const fn complaint(severity: Severity, message: String, advice: Option<String>) -> Diagnostic {
+const fn program_diagnostic(severity: Severity, message: String, advice: Option<String>) -> Diagnostic {
     Diagnostic {
         severity,
         origin: Origin::Program,

@@ -10,7 +10,7 @@ pub trait Director: Send {
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool;
 
     /// The run ended before it wanted to: its last chance to tell what it knows of the reason.
-    fn cut_short(&mut self, _ended: &Ended, _world: &mut World) {}
+    fn on_early_stop(&mut self, _reason: &StopReason, _world: &mut World) {}
 
     /// A second one that goes on as this one would; `None` when it cannot be copied.
     fn fork(&self) -> Option<Self>
@@ -23,11 +23,11 @@ pub trait Director: Send {
 
 /// Why a run ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Ended {
+pub enum StopReason {
     /// The director was done.
     Done,
     /// Nothing was left to happen, yet the director still waited.
-    Quiet,
+    Idle,
     /// It went on to the event it was asked to go to.
     Paused,
     /// A limit of the run was reached; the sentence says which.
@@ -42,68 +42,68 @@ pub struct Engine<D> {
     pub world: World,
     /// Who directs.
     pub director: D,
-    begun: bool,
+    started: bool,
 }
 
 impl<D: Director> Engine<D> {
     /// A run that has not begun.
     pub const fn new(world: World, director: D) -> Self {
-        Self { world, director, begun: false }
+        Self { world, director, started: false }
     }
 
     /// A second run in the same state, whatever happens to either; `None` when a program or the director
     /// cannot be copied.
     pub fn fork(&self) -> Option<Self> {
-        Some(Self { world: self.world.fork()?, director: self.director.fork()?, begun: self.begun })
+        Some(Self { world: self.world.fork()?, director: self.director.fork()?, started: self.started })
     }
 
     /// Runs to the end.
-    pub fn run(&mut self) -> Ended {
+    pub fn run(&mut self) -> StopReason {
         self.run_to(u64::MAX)
     }
 
     /// Runs until `events` events are noted, or to the end. May stop a little later: an event is
     /// handled whole.
-    pub fn run_to(&mut self, events: u64) -> Ended {
-        if !self.begun {
-            self.begun = true;
+    pub fn run_to(&mut self, events: u64) -> StopReason {
+        if !self.started {
+            self.started = true;
             if !self.director.handle(DirectorInput::Start, &mut self.world) {
-                return Ended::Done;
+                return StopReason::Done;
             }
         }
         loop {
             if self.world.recorder.statistics.events >= events {
-                return Ended::Paused;
+                return StopReason::Paused;
             }
-            if let Some(ended) = self.step() {
-                if ended != Ended::Done {
-                    self.director.cut_short(&ended, &mut self.world);
+            if let Some(reason) = self.step() {
+                if reason != StopReason::Done {
+                    self.director.on_early_stop(&reason, &mut self.world);
                 }
-                return ended;
+                return reason;
             }
         }
     }
 
     /// Handles one planned event; tells when it was the last.
-    fn step(&mut self) -> Option<Ended> {
+    fn step(&mut self) -> Option<StopReason> {
         if let Some(limit) = self.world.limit_reached() {
-            return Some(Ended::Limit(limit));
+            return Some(StopReason::Limit(limit));
         }
-        let Some((at, scheduled)) = self.world.queue.pop() else { return Some(Ended::Quiet) };
+        let Some((at, scheduled)) = self.world.queue.pop() else { return Some(StopReason::Idle) };
         self.world.now = at;
-        let mut goes_on = match self.world.happen(scheduled) {
+        let mut continues = match self.world.dispatch(scheduled) {
             Some(input) => self.director.handle(input.borrow(), &mut self.world),
             None => true,
         };
         // Moments that were waited for come before time goes on.
-        while let Some(token) = self.world.due.pop_front() {
-            goes_on = goes_on && self.director.handle(DirectorInput::Time { token }, &mut self.world);
+        while let Some(token) = self.world.due_wakeups.pop_front() {
+            continues = continues && self.director.handle(DirectorInput::Time { token }, &mut self.world);
         }
         self.world.recorder.cause = None;
         if self.world.aborted {
-            return Some(Ended::Aborted);
+            return Some(StopReason::Aborted);
         }
-        (!goes_on).then_some(Ended::Done)
+        (!continues).then_some(StopReason::Done)
     }
 }
 

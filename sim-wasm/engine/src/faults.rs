@@ -3,10 +3,10 @@
 use crate::byzantine::{ByzantineRules, ByzantineState};
 use crate::chooser::{Draw, DrawKind};
 use crate::latency::Latency;
-use crate::network::{Bandwidth, Chance, Cut, Eavesdropper, LinkRules, Rule, Scope};
-use crate::partition::{Links, Shape};
+use crate::network::{Bandwidth, CutState, Eavesdropper, LinkRules, LinkScope, Probability, RandomFault};
+use crate::partition::{Links, PartitionShape};
 use crate::scheduled::ScheduledEvent;
-use crate::watch::CrashMode;
+use crate::triggers::CrashMode;
 use crate::world::{ProcessState, World};
 use trace::{EventKind, FaultId, FaultKind, ProcessId, Time};
 
@@ -39,74 +39,73 @@ impl World {
     }
 
     /// Loses copies by chance from now on; `None` ends it.
-    pub fn set_loss(&mut self, fault: Option<(Chance, Scope)>) {
+    pub fn set_loss(&mut self, fault: Option<(Probability, LinkScope)>) {
         let old = self.network.loss.take();
-        self.network.loss = self.rule(old, fault, Time::ZERO, |chance, of| FaultKind::Loss {
-            numerator: chance,
-            denominator: of,
+        self.network.loss = self.replace_rule(old, fault, Time::ZERO, |numerator, denominator| {
+            FaultKind::Loss { numerator, denominator }
         });
     }
 
     /// Sends messages twice by chance from now on; `None` ends it.
-    pub fn set_duplication(&mut self, fault: Option<(Chance, Scope)>) {
+    pub fn set_duplication(&mut self, fault: Option<(Probability, LinkScope)>) {
         let old = self.network.duplication.take();
-        let kind = |chance, of| FaultKind::Duplication { numerator: chance, denominator: of };
-        self.network.duplication = self.rule(old, fault, Time::ZERO, kind);
+        let kind = |numerator, denominator| FaultKind::Duplication { numerator, denominator };
+        self.network.duplication = self.replace_rule(old, fault, Time::ZERO, kind);
     }
 
     /// Damages copies by chance from now on, so that whoever reads whole messages never sees them;
     /// `None` ends it.
-    pub fn set_corruption(&mut self, fault: Option<(Chance, Scope)>) {
+    pub fn set_corruption(&mut self, fault: Option<(Probability, LinkScope)>) {
         let old = self.network.corruption.take();
-        let kind = |chance, of| FaultKind::Corruption { numerator: chance, denominator: of };
-        self.network.corruption = self.rule(old, fault, Time::ZERO, kind);
+        let kind = |numerator, denominator| FaultKind::Corruption { numerator, denominator };
+        self.network.corruption = self.replace_rule(old, fault, Time::ZERO, kind);
     }
 
     /// Changes a value in copies by chance from now on, and nothing tells the receiver; `None` ends it.
-    pub fn set_falsification(&mut self, fault: Option<(Chance, Scope)>) {
+    pub fn set_falsification(&mut self, fault: Option<(Probability, LinkScope)>) {
         let old = self.network.falsification.take();
-        let kind = |chance, of| FaultKind::Falsification { numerator: chance, denominator: of };
-        self.network.falsification = self.rule(old, fault, Time::ZERO, kind);
+        let kind = |numerator, denominator| FaultKind::Falsification { numerator, denominator };
+        self.network.falsification = self.replace_rule(old, fault, Time::ZERO, kind);
     }
 
     /// Holds copies back by chance from now on, each up to `by`; `None` ends it.
-    pub fn set_reordering(&mut self, fault: Option<(Chance, Scope)>, by: Time) {
+    pub fn set_reordering(&mut self, fault: Option<(Probability, LinkScope)>, delay_max: Time) {
         let old = self.network.reordering.take();
-        let kind = |chance, of| FaultKind::Reordering { numerator: chance, denominator: of, delay_max: by };
-        self.network.reordering = self.rule(old, fault, by, kind);
+        let kind = |numerator, denominator| FaultKind::Reordering { numerator, denominator, delay_max };
+        self.network.reordering = self.replace_rule(old, fault, delay_max, kind);
     }
 
-    fn rule(
+    fn replace_rule(
         &mut self,
-        old: Option<Rule>,
-        new: Option<(Chance, Scope)>,
-        by: Time,
+        old: Option<RandomFault>,
+        new: Option<(Probability, LinkScope)>,
+        delay_max: Time,
         kind: impl Fn(u32, u32) -> FaultKind,
-    ) -> Option<Rule> {
+    ) -> Option<RandomFault> {
         if let Some(rule) = old {
             self.end_fault(rule.fault);
         }
-        new.map(|(chance, scope)| {
-            let fault = self.start_fault(kind(chance.chance, chance.of));
-            Rule { fault, chance, scope, by }
+        new.map(|(probability, scope)| {
+            let fault = self.start_fault(kind(probability.numerator, probability.denominator));
+            RandomFault { fault, probability, scope, delay_max }
         })
     }
 
-    /// Cuts directed links until [`World::mend`].
+    /// Cuts directed links until [`World::heal_fault`].
     pub fn cut(&mut self, links: Links) -> FaultId {
         let fault = self.start_fault(FaultKind::Cut { links: links.iter().copied().collect() });
-        self.network.cuts.insert(fault, Cut { links, acts: false, flaps: None });
-        self.network.set_acting(fault, true);
+        self.network.cuts.insert(fault, CutState { links, active: false, flap_periods: None });
+        self.network.set_cut_active(fault, true);
         fault
     }
 
-    /// Cuts directed links for a while, again and again, until [`World::mend`]: `on`, then not for `off`.
+    /// Cuts directed links for a while, again and again, until [`World::heal_fault`]: `on`, then not for `off`.
     pub fn cut_flapping(&mut self, links: Links, on: Time, off: Time) -> FaultId {
         // Else it would turn over for ever at one instant.
         let (on, off) = (on.max(Time(1)), off.max(Time(1)));
         let fault = self.cut(links);
         if let Some(cut) = self.network.cuts.get_mut(&fault) {
-            cut.flaps = Some((on, off));
+            cut.flap_periods = Some((on, off));
         }
         self.queue.push(self.now + on, ScheduledEvent::Flap { fault });
         fault
@@ -114,40 +113,40 @@ impl World {
 
     /// The links that a partition of a shape cuts now, among the members of the cluster; who is on which
     /// side is chosen.
-    pub fn partition_links(&mut self, shape: Shape) -> Links {
-        self.partitions += 1;
-        let (who, mut count) = (self.partitions, 0);
+    pub fn partition_links(&mut self, shape: PartitionShape) -> Links {
+        self.partition_count += 1;
+        let (subject, mut sequence) = (self.partition_count, 0);
         let nodes = self.directory.nodes.clone();
         let chooser = &mut self.chooser;
         shape.links(&nodes, &mut |options| {
-            count += 1;
-            chooser.choose(Draw { kind: DrawKind::Partition, who, count }, options.max(1))
+            sequence += 1;
+            chooser.choose(Draw { kind: DrawKind::Partition, subject, sequence }, options.max(1))
         })
     }
 
     /// A flapping cut turns over.
-    pub(crate) fn flap(&mut self, fault: FaultId) {
+    pub(crate) fn toggle_cut(&mut self, fault: FaultId) {
         let Some(cut) = self.network.cuts.get(&fault) else { return };
-        let (Some((on, off)), acts) = (cut.flaps, !cut.acts) else { return };
-        self.network.set_acting(fault, acts);
-        self.queue.push(self.now + if acts { on } else { off }, ScheduledEvent::Flap { fault });
+        let (Some((on, off)), active) = (cut.flap_periods, !cut.active) else { return };
+        self.network.set_cut_active(fault, active);
+        self.queue.push(self.now + if active { on } else { off }, ScheduledEvent::Flap { fault });
     }
 
     /// Mends what a cut has cut, or ends that somebody reads along or stands in the middle.
-    pub fn mend(&mut self, fault: FaultId) {
-        self.network.set_acting(fault, false);
-        let mut is_over = self.network.cuts.remove(&fault).is_some();
-        for parties in [&mut self.network.taps, &mut self.network.middles] {
-            let before = parties.len();
-            parties.retain(|_, party| party.fault != fault);
-            is_over |= parties.len() < before;
+    pub fn heal_fault(&mut self, fault: FaultId) {
+        self.network.set_cut_active(fault, false);
+        let mut removed = self.network.cuts.remove(&fault).is_some();
+        for eavesdroppers in [&mut self.network.taps, &mut self.network.interceptors] {
+            let before = eavesdroppers.len();
+            eavesdroppers.retain(|_, eavesdropper| eavesdropper.fault != fault);
+            removed |= eavesdroppers.len() < before;
         }
-        if is_over {
+        if removed {
             self.end_fault(fault);
         }
     }
 
-    /// Lets somebody read along what goes over a directed link, until [`World::mend`].
+    /// Lets somebody read along what goes over a directed link, until [`World::heal_fault`].
     pub fn tap(&mut self, from: ProcessId, to: ProcessId, by: ProcessId) -> FaultId {
         let fault = self.start_fault(FaultKind::Tap { from, to, by });
         if let Some(old) = self.network.taps.insert((from, to), Eavesdropper { fault, by }) {
@@ -156,11 +155,11 @@ impl World {
         fault
     }
 
-    /// Puts somebody in the middle of a directed link, until [`World::mend`]: what goes over it comes to that one
+    /// Puts somebody in the middle of a directed link, until [`World::heal_fault`]: what goes over it comes to that one
     /// instead.
     pub fn intercept_link(&mut self, from: ProcessId, to: ProcessId, by: ProcessId) -> FaultId {
         let fault = self.start_fault(FaultKind::Interception { from, to, by });
-        if let Some(old) = self.network.middles.insert((from, to), Eavesdropper { fault, by }) {
+        if let Some(old) = self.network.interceptors.insert((from, to), Eavesdropper { fault, by }) {
             self.end_fault(old.fault);
         }
         fault
@@ -181,7 +180,7 @@ impl World {
     }
 
     /// Ends every fault of the network: chances, what links lose, cuts, and whoever reads along.
-    pub fn mend_network(&mut self) {
+    pub fn heal_network(&mut self) {
         self.set_loss(None);
         self.set_duplication(None);
         self.set_corruption(None);
@@ -189,10 +188,12 @@ impl World {
         self.set_reordering(None, Time::ZERO);
         self.network.end_link_losses();
         let cuts: Vec<FaultId> = self.network.cuts.keys().copied().collect();
-        cuts.into_iter().for_each(|fault| self.mend(fault));
+        cuts.into_iter().for_each(|fault| self.heal_fault(fault));
         let taps = std::mem::take(&mut self.network.taps);
-        let middles = std::mem::take(&mut self.network.middles);
-        taps.into_values().chain(middles.into_values()).for_each(|third| self.end_fault(third.fault));
+        let interceptors = std::mem::take(&mut self.network.interceptors);
+        taps.into_values()
+            .chain(interceptors.into_values())
+            .for_each(|eavesdropper| self.end_fault(eavesdropper.fault));
     }
 
     // ---- lives ---------------------------------------------------------------------------------
@@ -205,46 +206,49 @@ impl World {
     /// Kills a process in a certain way.
     pub fn kill_with(&mut self, process: ProcessId, mode: CrashMode) {
         let state = self.processes[process.index()].state;
-        if matches!(state, ProcessState::Dead | ProcessState::Gone) {
+        if matches!(state, ProcessState::Dead | ProcessState::Removed) {
             return;
         }
         self.resume(process);
         let fault = self.start_fault(FaultKind::Down { process });
-        self.recorder.note(self.now, || EventKind::Kill { process });
+        self.recorder.record(self.now, || EventKind::Kill { process });
         self.processes[process.index()].fault = Some(fault);
         self.end_incarnation(process, mode.silent);
-        if mode.erases {
+        if mode.erases_disk {
             self.erase_disk(process);
         }
     }
 
     /// A process ends by itself.
     pub(crate) fn exit(&mut self, process: ProcessId) {
-        self.recorder.note(self.now, || EventKind::Exit { process });
+        self.recorder.record(self.now, || EventKind::Exit { process });
         self.end_incarnation(process, false);
     }
 
     pub(crate) fn end_incarnation(&mut self, process: ProcessId, silent: bool) {
         let entry = &mut self.processes[process.index()];
         entry.state = ProcessState::Dead;
-        entry.died_silently = silent;
-        entry.stalled_until = Time::ZERO;
+        entry.crashed_silently = silent;
+        entry.blocked_until = Time::ZERO;
         entry.disk_free_at = Time::ZERO;
-        entry.awakens = false;
+        entry.poll_scheduled = false;
         entry.pauses_at_start = false;
         entry.cores.clear();
         entry.crashes += 1;
-        let (who, crash, mut made) = (u64::from(process.0), entry.crashes, 0);
+        let (subject, crash, mut draw_count) = (u64::from(process.0), entry.crashes, 0);
         let chooser = &mut self.chooser;
         entry.drive.crash(&mut |options| {
-            made += 1;
-            chooser.choose(Draw { kind: DrawKind::Crash, who, count: (crash << 32) | made }, options.max(1))
+            draw_count += 1;
+            chooser.choose(
+                Draw { kind: DrawKind::Crash, subject, sequence: (crash << 32) | draw_count },
+                options.max(1),
+            )
         });
-        for ticket in std::mem::take(&mut entry.timers).into_values() {
-            self.queue.cancel(ticket);
+        for handle in std::mem::take(&mut entry.timers).into_values() {
+            self.queue.cancel(handle);
         }
         if let Some(program) = &mut entry.program {
-            program.forget();
+            program.on_crash();
         }
         // Copies that waited for it find it dead.
         for scheduled in std::mem::take(&mut self.processes[process.index()].inbox) {
@@ -252,10 +256,10 @@ impl World {
                 self.queue.push(self.now, scheduled);
             }
         }
-        self.streams.died(process, silent);
-        self.tend_streams();
-        let event = self.recorder.last();
-        self.note_view(process, event);
+        self.streams.on_crash(process, silent);
+        self.flush_streams();
+        let event = self.recorder.last_event();
+        self.record_view(process, event);
     }
 
     /// Starts a process that is dead again, as soon as time goes on.
@@ -281,7 +285,7 @@ impl World {
             return;
         }
         let fault = self.start_fault(FaultKind::Paused { process });
-        self.recorder.note(self.now, || EventKind::Pause { process });
+        self.recorder.record(self.now, || EventKind::Pause { process });
         let entry = &mut self.processes[process.index()];
         entry.state = ProcessState::Paused;
         entry.fault = Some(fault);
@@ -298,8 +302,8 @@ impl World {
         if let Some(fault) = entry.fault.take() {
             self.end_fault(fault);
         }
-        self.recorder.note(self.now, || EventKind::Resume { process });
-        self.plan_awakening(process);
+        self.recorder.record(self.now, || EventKind::Resume { process });
+        self.schedule_inbox_poll(process);
     }
 
     /// Lets a process lie from now on; `None` makes it honest again.
@@ -316,9 +320,9 @@ impl World {
     /// Ends every fault: the network is whole, everybody runs at full speed, every disk works, no death
     /// is planned. Liars stay liars, and a clock stays where it was set.
     pub fn heal(&mut self) {
-        self.mend_network();
+        self.heal_network();
         self.set_authenticated(true);
-        self.clear_deaths();
+        self.cancel_pending_crashes();
         for index in 0..self.processes.len() {
             let process = ProcessId(u32::try_from(index).expect("processes are few"));
             self.heal_hardware(process);
@@ -328,13 +332,13 @@ impl World {
     }
 
     pub(crate) fn start_fault(&mut self, kind: FaultKind) -> FaultId {
-        let fault = FaultId(self.faults);
-        self.faults += 1;
-        self.recorder.note(self.now, || EventKind::FaultStart { fault, kind });
+        let fault = FaultId(self.fault_count);
+        self.fault_count += 1;
+        self.recorder.record(self.now, || EventKind::FaultStart { fault, kind });
         fault
     }
 
     pub(crate) fn end_fault(&mut self, fault: FaultId) {
-        self.recorder.note(self.now, || EventKind::FaultEnd { fault });
+        self.recorder.record(self.now, || EventKind::FaultEnd { fault });
     }
 }

@@ -2,8 +2,8 @@
 
 use crate::clock::Clock;
 use crate::cores::Cores;
-use crate::disk::{Crash, DiskRules};
-use crate::watch::CrashMode;
+use crate::disk::{CrashPolicy, DiskRules};
+use crate::triggers::CrashMode;
 use crate::world::World;
 use trace::{DiskFault, DiskOp, FaultKind, ProcessId, Time};
 
@@ -11,9 +11,9 @@ impl World {
     // ---- the clock -----------------------------------------------------------------------------
 
     /// Moves a process's wall clock at once, by so many microseconds.
-    pub fn jump_clock(&mut self, process: ProcessId, by: i64) {
-        self.processes[process.index()].clock.jump(by);
-        self.flash(FaultKind::ClockJump { process, offset_us: by });
+    pub fn jump_clock(&mut self, process: ProcessId, offset_us: i64) {
+        self.processes[process.index()].clock.jump(offset_us);
+        self.record_instant_fault(FaultKind::ClockJump { process, offset_us });
     }
 
     /// Sets how far a process's wall clock is off at the beginning, without a word: not a fault that
@@ -23,10 +23,10 @@ impl World {
     }
 
     /// Moves a process's wall clock evenly over a while.
-    pub fn smear_clock(&mut self, process: ProcessId, by: i64, over: Time) {
+    pub fn smear_clock(&mut self, process: ProcessId, offset_us: i64, duration: Time) {
         let now = self.now;
-        self.processes[process.index()].clock.smear(now, by, over);
-        self.flash(FaultKind::ClockSmear { process, offset_us: by, duration: over });
+        self.processes[process.index()].clock.smear(now, offset_us, duration);
+        self.record_instant_fault(FaultKind::ClockSmear { process, offset_us, duration });
     }
 
     /// Lets a process's clocks and timers run fast (or slow) by parts in a million; 0 ends it. Timers that
@@ -81,19 +81,19 @@ impl World {
     }
 
     /// What becomes of a process's unsynced writes when it crashes.
-    pub fn set_crash(&mut self, process: ProcessId, crash: Crash) {
-        self.change_disk(process, |rules| rules.crash = crash);
+    pub fn set_crash_policy(&mut self, process: ProcessId, policy: CrashPolicy) {
+        self.change_disk(process, |rules| rules.crash = policy);
     }
 
     /// Leaves no room on a process's disk, or as much as there is by its rules.
     pub fn set_disk_full(&mut self, process: ProcessId, full: bool) {
         self.end_hardware_fault(process, "full");
         let entry = &mut self.processes[process.index()];
-        if let Some(capacity) = entry.capacity.take() {
+        if let Some(capacity) = entry.saved_capacity.take() {
             entry.drive.disk_mut().set_capacity(capacity);
         }
         if full {
-            entry.capacity = Some(entry.drive.disk().rules().capacity);
+            entry.saved_capacity = Some(entry.drive.disk().rules().capacity);
             entry.drive.disk_mut().set_capacity(0);
             self.start_hardware_fault(process, "full", FaultKind::Disk { process, detail: DiskFault::Full });
         }
@@ -103,41 +103,42 @@ impl World {
     pub fn set_unreadable(&mut self, process: ProcessId, file: &str, unreadable: bool) -> bool {
         let name = format!("unreadable {file}");
         self.end_hardware_fault(process, &name);
-        let done = self.processes[process.index()].drive.disk_mut().set_unreadable(file, unreadable).is_ok();
-        if done && unreadable {
-            let what = DiskFault::Unreadable { file: file.to_owned() };
-            self.start_hardware_fault(process, &name, FaultKind::Disk { process, detail: what });
+        let exists =
+            self.processes[process.index()].drive.disk_mut().set_unreadable(file, unreadable).is_ok();
+        if exists && unreadable {
+            let detail = DiskFault::Unreadable { file: file.to_owned() };
+            self.start_hardware_fault(process, &name, FaultKind::Disk { process, detail });
         }
-        done
+        exists
     }
 
     /// Turns one bit of a file over. Tells whether there was such a place.
-    pub fn rot(&mut self, process: ProcessId, file: &str, at: usize, bit: u8) -> bool {
-        let done = self.processes[process.index()].drive.disk_mut().rot(file, at, bit).is_ok();
-        if done {
-            let what = DiskFault::BitRot { file: file.to_owned(), offset: at as u64 };
-            self.flash(FaultKind::Disk { process, detail: what });
+    pub fn flip_bit(&mut self, process: ProcessId, file: &str, offset: usize, bit: u8) -> bool {
+        let exists = self.processes[process.index()].drive.disk_mut().flip_bit(file, offset, bit).is_ok();
+        if exists {
+            let detail = DiskFault::BitRot { file: file.to_owned(), offset: offset as u64 };
+            self.record_instant_fault(FaultKind::Disk { process, detail });
         }
-        done
+        exists
     }
 
     /// Lets the next sync of a file fail: what it covered is lost.
     pub fn fail_next_sync(&mut self, process: ProcessId, file: &str) {
         self.processes[process.index()].drive.disk_mut().fail_next_sync(file);
-        let what = DiskFault::SyncFails { file: file.to_owned() };
-        self.flash(FaultKind::Disk { process, detail: what });
+        let detail = DiskFault::SyncFails { file: file.to_owned() };
+        self.record_instant_fault(FaultKind::Disk { process, detail });
     }
 
     /// Lets the next write land so many sectors further on (or back) in its file.
     pub fn misdirect_next_write(&mut self, process: ProcessId, sectors: i64) {
         self.processes[process.index()].drive.disk_mut().misdirect_next_write(sectors);
-        self.flash(FaultKind::Disk { process, detail: DiskFault::Misdirected });
+        self.record_instant_fault(FaultKind::Disk { process, detail: DiskFault::Misdirected });
     }
 
     /// Empties a process's disk.
     pub fn erase_disk(&mut self, process: ProcessId) {
         self.processes[process.index()].drive.disk_mut().erase();
-        self.flash(FaultKind::Disk { process, detail: DiskFault::Erased });
+        self.record_instant_fault(FaultKind::Disk { process, detail: DiskFault::Erased });
     }
 
     /// Plans a process's death at its `nth` operation of a kind from now on (any when `None`), on one file
@@ -150,7 +151,7 @@ impl World {
         after: bool,
         mode: CrashMode,
     ) {
-        self.processes[process.index()].drive.trap(op, file, nth, after, mode);
+        self.processes[process.index()].drive.add_crash_point(op, file, nth, after, mode);
     }
 
     // ---- beginning and ending ------------------------------------------------------------------
@@ -184,7 +185,7 @@ impl World {
     }
 
     /// A fault that happens at once and is over.
-    fn flash(&mut self, kind: FaultKind) {
+    fn record_instant_fault(&mut self, kind: FaultKind) {
         let fault = self.start_fault(kind);
         self.end_fault(fault);
     }

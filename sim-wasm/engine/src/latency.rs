@@ -41,8 +41,8 @@ fn exponential(mean: u64, uniform: u32) -> u64 {
 /// The binary logarithm of `x` (1 to 2^32) in 32 fractional bits, by repeated squaring of the mantissa.
 /// Without a branch: which way it would go is as random as the draw.
 fn log2(x: u64) -> u64 {
-    let whole = u64::from(x.ilog2());
-    let mut mantissa = x << (63 - whole);
+    let integer_part = u64::from(x.ilog2());
+    let mut mantissa = x << (63 - integer_part);
     let mut fraction = 0;
     for _ in 0..32 {
         let (high, low) = square(mantissa);
@@ -52,7 +52,7 @@ fn log2(x: u64) -> u64 {
         mantissa = (high << shift) | ((low >> 63) & shift);
         fraction = (fraction << 1) | halved;
     }
-    (whole << 32) | fraction
+    (integer_part << 32) | fraction
 }
 
 /// `x * x` in two words, the high one first.
@@ -89,22 +89,22 @@ mod tests {
     }
 
     #[test]
-    fn wasm_squares_as_everybody_does() {
+    fn the_wasm_square_equals_the_native_one() {
         let mut random = Random { seed: 1 };
-        let drawn = (0..100_000).map(|count| {
-            random.choose(Draw { kind: DrawKind::Latency, who: 1, count }, u64::MAX) | (1 << 63)
+        let samples = (0..100_000).map(|sequence| {
+            random.choose(Draw { kind: DrawKind::Latency, subject: 1, sequence }, u64::MAX) | (1 << 63)
         });
-        for x in drawn.chain([1 << 63, u64::MAX, (1 << 63) | 0xffff_ffff, 0xffff_ffff << 32]) {
+        for x in samples.chain([1 << 63, u64::MAX, (1 << 63) | 0xffff_ffff, 0xffff_ffff << 32]) {
             assert_eq!(square_by_halves(x), square(x), "{x}");
         }
     }
 
     #[test]
-    fn the_logarithm_is_the_one_that_traces_were_made_with() {
+    fn the_logarithm_matches_the_reference_bit_for_bit() {
         // As it was first written, one wide word a step.
-        let first = |x: u64| {
-            let whole = u64::from(x.ilog2());
-            let mut mantissa = u128::from(x) << (63 - whole);
+        let reference = |x: u64| {
+            let integer_part = u64::from(x.ilog2());
+            let mut mantissa = u128::from(x) << (63 - integer_part);
             let mut fraction = 0;
             for bit in (0..32).rev() {
                 mantissa = (mantissa * mantissa) >> 63;
@@ -113,37 +113,42 @@ mod tests {
                     fraction |= 1 << bit;
                 }
             }
-            (whole << 32) | fraction
+            (integer_part << 32) | fraction
         };
         let mut random = Random { seed: 2 };
-        let drawn = (0..100_000)
-            .map(|count| random.choose(Draw { kind: DrawKind::Latency, who: 1, count }, 1 << 32) + 1);
-        for x in drawn.chain(1..1_000).chain((1 << 32) - 1_000..=1 << 32) {
-            assert_eq!(log2(x), first(x), "{x}");
+        let samples = (0..100_000).map(|sequence| {
+            random.choose(Draw { kind: DrawKind::Latency, subject: 1, sequence }, 1 << 32) + 1
+        });
+        for x in samples.chain(1..1_000).chain((1 << 32) - 1_000..=1 << 32) {
+            assert_eq!(log2(x), reference(x), "{x}");
         }
     }
 
     #[test]
-    fn exponential_has_its_mean_and_its_quantiles() {
+    fn exponential_has_the_expected_mean_and_median() {
         let mut random = Random { seed: 5 };
         let mean = Latency::Exponential(Time::from_ms(20));
-        let mut drawn: Vec<u64> = (0..20_000)
-            .map(|count| mean.sample(&mut random, Draw { kind: DrawKind::Latency, who: 1, count }).0)
+        let mut samples: Vec<u64> = (0..20_000)
+            .map(|sequence| {
+                mean.sample(&mut random, Draw { kind: DrawKind::Latency, subject: 1, sequence }).0
+            })
             .collect();
-        drawn.sort_unstable();
-        let average = drawn.iter().sum::<u64>() / 20_000;
+        samples.sort_unstable();
+        let average = samples.iter().sum::<u64>() / 20_000;
         // 20 ms with a standard error of 0.14 ms; the median is 20 ln 2 = 13.86 ms.
         assert!((19_300..=20_700).contains(&average), "{average}");
-        assert!((13_300..=14_400).contains(&drawn[10_000]), "{}", drawn[10_000]);
+        assert!((13_300..=14_400).contains(&samples[10_000]), "{}", samples[10_000]);
     }
 
     #[test]
     fn uniform_includes_both_ends() {
         let mut random = Random { seed: 5 };
         let range = Latency::Uniform(Time(3), Time(5));
-        let drawn: std::collections::BTreeSet<u64> = (0..200)
-            .map(|count| range.sample(&mut random, Draw { kind: DrawKind::Latency, who: 1, count }).0)
+        let samples: std::collections::BTreeSet<u64> = (0..200)
+            .map(|sequence| {
+                range.sample(&mut random, Draw { kind: DrawKind::Latency, subject: 1, sequence }).0
+            })
             .collect();
-        assert_eq!(drawn.into_iter().collect::<Vec<_>>(), [3, 4, 5]);
+        assert_eq!(samples.into_iter().collect::<Vec<_>>(), [3, 4, 5]);
     }
 }

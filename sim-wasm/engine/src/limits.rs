@@ -20,7 +20,7 @@ pub struct Limits {
     pub message_bytes_max: usize,
     /// Bytes of all messages that the processes of a run send, each without its first kilobyte as small ones are limited
     /// by their number, and of the changes in their views that the run keeps.
-    pub kept_bytes_max: usize,
+    pub retained_bytes_max: usize,
     /// Lines said (`log`, `print`) in a run.
     pub lines_max: u32,
     /// Bytes of one line said; the rest is cut.
@@ -42,7 +42,7 @@ impl Default for Limits {
             effects_per_handler_max: 5_000,
             message_values_max: 25_000,
             message_bytes_max: 256 * 1024,
-            kept_bytes_max: 64 * 1024 * 1024,
+            retained_bytes_max: 64 * 1024 * 1024,
             lines_max: 2_000,
             line_bytes_max: 2_000,
             diagnostics_max: 50,

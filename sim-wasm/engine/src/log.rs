@@ -9,12 +9,12 @@ const CHUNK_LEN: usize = 1_024;
 
 /// Events, in order.
 #[derive(Debug, Clone, Default)]
-pub struct Log {
+pub struct EventLog {
     full: Vec<Arc<Vec<Event>>>,
     last: Vec<Event>,
 }
 
-impl Log {
+impl EventLog {
     /// Adds an event.
     pub(crate) fn push(&mut self, event: Event) {
         if self.last.len() == CHUNK_LEN {
@@ -39,18 +39,18 @@ impl Log {
     /// One of them.
     #[must_use]
     pub fn get(&self, event: EventId) -> Option<&Event> {
-        let (chunk, place) = (event.index() / CHUNK_LEN, event.index() % CHUNK_LEN);
+        let (chunk, index) = (event.index() / CHUNK_LEN, event.index() % CHUNK_LEN);
         self.full
             .get(chunk)
             .map_or(&self.last, |full| &**full)
-            .get(place)
+            .get(index)
             .filter(|_| chunk <= self.full.len())
     }
 
     /// All of them, in order, from the one at `start` on.
     pub fn iter_from(&self, start: usize) -> impl Iterator<Item = &Event> {
-        let whole = start / CHUNK_LEN;
-        let skipped = whole.min(self.full.len());
+        let first_chunk = start / CHUNK_LEN;
+        let skipped = first_chunk.min(self.full.len());
         let chunks = self.full[skipped..].iter().map(|full| full.as_slice()).chain([self.last.as_slice()]);
         chunks.flatten().skip(start - skipped * CHUNK_LEN)
     }
@@ -80,17 +80,17 @@ mod tests {
     use trace::{EventKind, Phase, Time};
 
     #[test]
-    fn a_copy_goes_its_own_way_and_nothing_is_lost() {
+    fn a_clone_keeps_all_events_and_ignores_later_ones() {
         let event =
             |at: usize| Event { at: Time(at as u64), cause: None, kind: EventKind::Phase(Phase::Run) };
-        let mut log = Log::default();
+        let mut log = EventLog::default();
         (0..10_000).for_each(|at| log.push(event(at)));
         let copy = log.clone();
         log.push(event(10_000));
         assert_eq!((copy.len(), log.len()), (10_000, 10_001));
-        for place in [0, CHUNK_LEN - 1, CHUNK_LEN, 9_999] {
-            assert_eq!(copy.get(EventId(place as u32)), Some(&event(place)));
-            assert_eq!(log.iter_from(place).next(), Some(&event(place)));
+        for index in [0, CHUNK_LEN - 1, CHUNK_LEN, 9_999] {
+            assert_eq!(copy.get(EventId(index as u32)), Some(&event(index)));
+            assert_eq!(log.iter_from(index).next(), Some(&event(index)));
         }
         assert_eq!(copy.get(EventId(10_000)), None);
         assert_eq!(copy.get(EventId(1_000_000)), None);

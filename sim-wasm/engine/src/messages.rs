@@ -1,10 +1,10 @@
 //! Messages: sending, copying, arriving, reading along, standing in the middle.
 
 use crate::director_input::OwnedDirectorInput;
-use crate::network::{Slot, Transit, link_key};
+use crate::network::{MessageKey, Transit, link_key};
 use crate::process::{Delivery, Input};
-use crate::scheduled::{Arrival, DeliveryOutcome, ScheduledEvent};
-use crate::watch::Occurrence;
+use crate::scheduled::{DeliveryOutcome, InFlightMessage, ScheduledEvent};
+use crate::triggers::Occurrence;
 use crate::world::World;
 use std::sync::Arc;
 use trace::{DropReason, EventId, EventKind, MessageId, Payload, ProcessId, ProcessKind};
@@ -17,8 +17,8 @@ impl World {
 
     /// Sends a message on past whoever stands in the middle of its link; `None` when nobody does.
     pub fn forward(&mut self, from: ProcessId, to: ProcessId, payload: Arc<Payload>) -> Option<MessageId> {
-        let in_the_middle = self.network.middles.contains_key(&(from, to));
-        in_the_middle.then(|| self.transmit(from, to, payload, true))
+        let is_intercepted = self.network.interceptors.contains_key(&(from, to));
+        is_intercepted.then(|| self.transmit(from, to, payload, true))
     }
 
     /// As [`World::send`]; what is forwarded passes whoever stands in the middle of the link.
@@ -29,23 +29,23 @@ impl World {
         payload: Arc<Payload>,
         forwarded: bool,
     ) -> MessageId {
-        let message = MessageId(self.messages);
-        self.messages += 1;
+        let message = MessageId(self.message_count);
+        self.message_count += 1;
         self.recorder.statistics.sent += 1;
-        let sent = self.recorder.note(self.now, || EventKind::Send {
+        let sent = self.recorder.record(self.now, || EventKind::Send {
             message,
             from,
             to,
             payload: Arc::clone(&payload),
         });
         if !self.network.taps.is_empty() && !forwarded {
-            self.let_overhear(message, from, to, &payload, sent);
+            self.copy_to_tap(message, from, to, &payload, sent);
         }
-        let watched = (!self.watches.is_empty()).then(|| Arc::clone(&payload));
-        let default_outcome = if forwarded { DeliveryOutcome::Forwarded } else { DeliveryOutcome::None };
-        let slot = self.slot(from, to);
-        if let Some(at) = self.network.plain_arrival(slot, self.now, &mut *self.chooser) {
-            let arrival = Arrival {
+        let watched = (!self.triggers.is_empty()).then(|| Arc::clone(&payload));
+        let default_outcome = if forwarded { DeliveryOutcome::Forwarded } else { DeliveryOutcome::Normal };
+        let key = self.next_message_key(from, to);
+        if let Some(at) = self.network.fast_path_arrival(key, self.now, &mut *self.chooser) {
+            let arrival = InFlightMessage {
                 message,
                 from,
                 to,
@@ -57,7 +57,7 @@ impl World {
             };
             self.queue.push(at, ScheduledEvent::Arrive(arrival));
         } else {
-            self.dispatch_all(slot, payload, (message, sent, default_outcome));
+            self.schedule_copies(key, payload, (message, sent, default_outcome));
         }
         if let Some(payload) = watched {
             self.fire_triggers(Occurrence::Sent { from, to, payload: &payload }, false);
@@ -66,45 +66,49 @@ impl World {
     }
 
     /// Sends every copy that the network makes of a message on its way.
-    fn dispatch_all(&mut self, slot: Slot, payload: Arc<Payload>, of: (MessageId, EventId, DeliveryOutcome)) {
-        let message = of.0;
-        let copies = self.network.copies(slot, &mut *self.chooser);
-        for copy in 1..copies {
-            self.dispatch(slot, copy - 1, Arc::clone(&payload), of);
-            self.recorder.note_uncaused(self.now, || EventKind::Copy { message, copy });
-        }
-        self.dispatch(slot, copies - 1, payload, of);
-    }
-
-    fn slot(&mut self, from: ProcessId, to: ProcessId) -> Slot {
-        let kinds = (self.processes[from.index()].kind, self.processes[to.index()].kind);
-        let inside = kinds == (ProcessKind::Node, ProcessKind::Node);
-        let client = kinds.0 == ProcessKind::Client || kinds.1 == ProcessKind::Client;
-        self.network.next_slot(from, to, inside, client)
-    }
-
-    fn dispatch(
+    fn schedule_copies(
         &mut self,
-        slot: Slot,
+        key: MessageKey,
+        payload: Arc<Payload>,
+        origin: (MessageId, EventId, DeliveryOutcome),
+    ) {
+        let message = origin.0;
+        let copies = self.network.copy_count(key, &mut *self.chooser);
+        for copy in 1..copies {
+            self.schedule_copy(key, copy - 1, Arc::clone(&payload), origin);
+            self.recorder.record_uncaused(self.now, || EventKind::Copy { message, copy });
+        }
+        self.schedule_copy(key, copies - 1, payload, origin);
+    }
+
+    fn next_message_key(&mut self, from: ProcessId, to: ProcessId) -> MessageKey {
+        let kinds = (self.processes[from.index()].kind, self.processes[to.index()].kind);
+        let between_nodes = kinds == (ProcessKind::Node, ProcessKind::Node);
+        let has_client = kinds.0 == ProcessKind::Client || kinds.1 == ProcessKind::Client;
+        self.network.next_message_key(from, to, between_nodes, has_client)
+    }
+
+    fn schedule_copy(
+        &mut self,
+        key: MessageKey,
         copy: u32,
         payload: Arc<Payload>,
         (message, sent, default_outcome): (MessageId, EventId, DeliveryOutcome),
     ) {
         let (directory, now) = (&self.directory, self.now);
-        let line = || directory.line(slot.from, slot.to, &payload);
+        let line = || directory.line(key.from, key.to, &payload);
         let bytes = || line().len() as u64;
-        let Transit { at, lost, overflows } =
-            self.network.transit(slot, copy, now, bytes, &mut *self.chooser);
-        let altered = self.network.altered(slot, copy, &payload, line, &mut *self.chooser);
+        let Transit { at, lost, overflows } = self.network.transit(key, copy, now, bytes, &mut *self.chooser);
+        let altered = self.network.altered_payload(key, copy, &payload, line, &mut *self.chooser);
         let outcome = match (lost, overflows) {
-            (_, true) => DeliveryOutcome::Overflows,
+            (_, true) => DeliveryOutcome::Overflow,
             (true, _) => DeliveryOutcome::Lost,
             _ => default_outcome,
         };
-        let arrival = Arrival {
+        let arrival = InFlightMessage {
             message,
-            from: slot.from,
-            to: slot.to,
+            from: key.from,
+            to: key.to,
             altered: altered.is_some(),
             payload: altered.map_or(payload, Arc::new),
             sent,
@@ -115,26 +119,26 @@ impl World {
     }
 
     /// A copy is where it should arrive: what keeps it from doing so is found out here.
-    pub(crate) fn arrive(&mut self, arrival: Arrival) -> Option<OwnedDirectorInput> {
+    pub(crate) fn on_message_arrival(&mut self, arrival: InFlightMessage) -> Option<OwnedDirectorInput> {
         let entry = &self.processes[arrival.to.index()];
-        let why = match arrival.outcome {
+        let reason = match arrival.outcome {
             DeliveryOutcome::Lost => DropReason::Loss,
-            DeliveryOutcome::Overflows => DropReason::Overflow,
+            DeliveryOutcome::Overflow => DropReason::Overflow,
             _ if self.network.is_cut(arrival.from, arrival.to) => DropReason::Cut,
-            DeliveryOutcome::None if self.is_intercepted(&arrival) => return self.intercept(&arrival),
+            DeliveryOutcome::Normal if self.is_intercepted(&arrival) => return self.intercept(&arrival),
             _ if !entry.is_alive() => DropReason::ReceiverDown,
-            _ if entry.is_held_up() || !entry.inbox.is_empty() => {
-                self.hold(arrival.to, ScheduledEvent::Arrive(arrival));
+            _ if entry.is_suspended() || !entry.inbox.is_empty() => {
+                self.enqueue(arrival.to, ScheduledEvent::Arrive(arrival));
                 return None;
             }
             _ if self.is_unreadable(&arrival) => DropReason::Corrupted,
             _ => return self.deliver(arrival),
         };
-        self.drop_copy(&arrival, why);
+        self.drop_copy(&arrival, reason);
         None
     }
 
-    pub(crate) fn is_unreadable(&self, arrival: &Arrival) -> bool {
+    pub(crate) fn is_unreadable(&self, arrival: &InFlightMessage) -> bool {
         let is_text = matches!(*arrival.payload, Payload::Text(_));
         is_text
             && self.processes[arrival.to.index()]
@@ -143,34 +147,34 @@ impl World {
                 .is_some_and(|program| !program.reads_text())
     }
 
-    pub(crate) fn drop_copy(&mut self, arrival: &Arrival, why: DropReason) -> EventId {
+    pub(crate) fn drop_copy(&mut self, arrival: &InFlightMessage, reason: DropReason) -> EventId {
         self.recorder.statistics.dropped += 1;
         let (message, copy) = (arrival.message, u32::from(arrival.copy));
         self.recorder.cause = Some(arrival.sent);
-        self.recorder.note(self.now, || EventKind::Drop { message, copy, reason: why })
+        self.recorder.record(self.now, || EventKind::Drop { message, copy, reason })
     }
 
     /// Hands a copy to its receiver, who can handle it now.
-    pub(crate) fn deliver(&mut self, arrival: Arrival) -> Option<OwnedDirectorInput> {
+    pub(crate) fn deliver(&mut self, arrival: InFlightMessage) -> Option<OwnedDirectorInput> {
         let (from, to) = (arrival.from, arrival.to);
-        if !self.watches.is_empty() {
+        if !self.triggers.is_empty() {
             self.fire_triggers(Occurrence::Delivered { from, to, payload: &arrival.payload }, true);
             if !self.processes[to.index()].is_alive() {
                 self.drop_copy(&arrival, DropReason::ReceiverDown);
                 return None;
             }
         }
-        let Arrival { message, copy, payload, altered, sent, .. } = arrival;
+        let InFlightMessage { message, copy, payload, altered, sent, .. } = arrival;
         self.recorder.statistics.delivered += 1;
         self.recorder.cause = Some(sent);
-        let event = self.recorder.note(self.now, || EventKind::Deliver {
+        let event = self.recorder.record(self.now, || EventKind::Deliver {
             message,
             copy: u32::from(copy),
             altered: altered.then(|| Arc::clone(&payload)),
         });
         let entry = &mut self.processes[to.index()];
         if let Some(byzantine) = &mut entry.byzantine {
-            byzantine.hears(from, &payload);
+            byzantine.record_received(from, &payload);
         }
         if entry.program.is_none() {
             self.recorder.cause = Some(event);
@@ -184,7 +188,7 @@ impl World {
 
     // ---- third parties -------------------------------------------------------------------------
 
-    fn let_overhear(
+    fn copy_to_tap(
         &mut self,
         message: MessageId,
         from: ProcessId,
@@ -193,62 +197,70 @@ impl World {
         sent: EventId,
     ) {
         let Some(tap) = self.network.taps.get(&(from, to)) else { return };
-        let overheard = Overheard {
+        let eavesdropped = EavesdroppedMessage {
             by: tap.by,
             message,
             from,
             to,
             payload: Arc::clone(payload),
             event: sent,
-            taken: false,
+            intercepted: false,
         };
-        self.queue.push(self.now, ScheduledEvent::Overheard(Box::new(overheard)));
+        self.queue.push(self.now, ScheduledEvent::Eavesdropped(Box::new(eavesdropped)));
     }
 
-    fn is_intercepted(&self, arrival: &Arrival) -> bool {
-        !self.network.middles.is_empty() && self.network.middles.contains_key(&(arrival.from, arrival.to))
+    fn is_intercepted(&self, arrival: &InFlightMessage) -> bool {
+        !self.network.interceptors.is_empty()
+            && self.network.interceptors.contains_key(&(arrival.from, arrival.to))
     }
 
-    fn intercept(&mut self, arrival: &Arrival) -> Option<OwnedDirectorInput> {
-        let by = self.network.middles[&(arrival.from, arrival.to)].by;
+    fn intercept(&mut self, arrival: &InFlightMessage) -> Option<OwnedDirectorInput> {
+        let by = self.network.interceptors[&(arrival.from, arrival.to)].by;
         let event = self.drop_copy(arrival, DropReason::Intercepted);
-        let Arrival { message, from, to, .. } = *arrival;
+        let InFlightMessage { message, from, to, .. } = *arrival;
         let payload = Arc::clone(&arrival.payload);
-        self.third_party(Overheard { by, message, from, to, payload, event, taken: true })
+        self.on_eavesdropped(EavesdroppedMessage { by, message, from, to, payload, event, intercepted: true })
     }
 
     /// Gives a message to somebody whom it was not meant for, now or when that one can handle it.
-    pub(crate) fn third_party(&mut self, overheard: Overheard) -> Option<OwnedDirectorInput> {
-        let entry = &self.processes[overheard.by.index()];
+    pub(crate) fn on_eavesdropped(
+        &mut self,
+        eavesdropped: EavesdroppedMessage,
+    ) -> Option<OwnedDirectorInput> {
+        let entry = &self.processes[eavesdropped.by.index()];
         if !entry.is_alive() {
             return None;
         }
-        if entry.is_held_up() || !entry.inbox.is_empty() {
-            self.hold(overheard.by, ScheduledEvent::Overheard(Box::new(overheard)));
+        if entry.is_suspended() || !entry.inbox.is_empty() {
+            self.enqueue(eavesdropped.by, ScheduledEvent::Eavesdropped(Box::new(eavesdropped)));
             return None;
         }
-        self.deliver_to_eavesdropper(overheard)
+        self.deliver_to_eavesdropper(eavesdropped)
     }
 
-    pub(crate) fn deliver_to_eavesdropper(&mut self, overheard: Overheard) -> Option<OwnedDirectorInput> {
-        let Overheard { by, message, from, to, payload, event, taken } = overheard;
+    pub(crate) fn deliver_to_eavesdropper(
+        &mut self,
+        eavesdropped: EavesdroppedMessage,
+    ) -> Option<OwnedDirectorInput> {
+        let EavesdroppedMessage { by, message, from, to, payload, event, intercepted } = eavesdropped;
         if self.processes[by.index()].program.is_none() {
             self.recorder.cause = Some(event);
             return Some(OwnedDirectorInput::Message { client: by, from, to, message, payload, event });
         }
         let delivery = Delivery { from, message, payload: &payload };
         let input =
-            if taken { Input::Intercepted { delivery, to } } else { Input::Overheard { delivery, to } };
+            if intercepted { Input::Intercepted { delivery, to } } else { Input::Tapped { delivery, to } };
         self.handle(by, input, event);
         None
     }
 
     /// Whether a process may send in another's name.
     pub(crate) fn may_send_as(&self, process: ProcessId, from: ProcessId, to: ProcessId) -> bool {
-        let in_the_middle = self.network.middles.get(&(from, to)).is_some_and(|middle| middle.by == process);
+        let is_intercepted =
+            self.network.interceptors.get(&(from, to)).is_some_and(|interceptor| interceptor.by == process);
         let can_forge =
             self.processes[process.index()].byzantine.is_some() && self.network.unauthenticated.is_some();
-        process == from || in_the_middle || can_forge
+        process == from || is_intercepted || can_forge
     }
 
     /// A number for what a liar decides about one link.
@@ -259,7 +271,7 @@ impl World {
 
 /// A message and somebody whom it was not meant for.
 #[derive(Debug, Clone)]
-pub(crate) struct Overheard {
+pub(crate) struct EavesdroppedMessage {
     pub by: ProcessId,
     pub message: MessageId,
     pub from: ProcessId,
@@ -267,5 +279,5 @@ pub(crate) struct Overheard {
     pub payload: Arc<Payload>,
     pub event: EventId,
     /// Whether that one stands in the middle, and did not only read along.
-    pub taken: bool,
+    pub intercepted: bool,
 }

@@ -3,7 +3,7 @@
 //! when it should arrive.
 
 use crate::chooser::{Chooser, Draw, DrawKind};
-use crate::falsify::falsified;
+use crate::falsify::falsify;
 use crate::latency::Latency;
 use crate::partition::Links;
 use crate::stream::StreamRules;
@@ -12,16 +12,16 @@ use trace::{FaultId, Payload, ProcessId, Time, Value};
 
 /// So many in so many.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Chance {
+pub struct Probability {
     /// So many ...
-    pub chance: u32,
+    pub numerator: u32,
     /// ... in so many; at least 1.
-    pub of: u32,
+    pub denominator: u32,
 }
 
 /// Which links a fault by chance acts on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Scope {
+pub enum LinkScope {
     /// Between members of the cluster; clients and services are spared.
     Nodes,
     /// Every link.
@@ -41,8 +41,8 @@ impl Bandwidth {
     /// How long a message occupies it.
     fn transmission_time(self, bytes: u64) -> Time {
         match self {
-            Self::Bytes(a_ms) => Time((bytes * 1_000).div_ceil(a_ms.max(1))),
-            Self::Messages(a_second) => Time(1_000_000_u64.div_ceil(a_second.max(1))),
+            Self::Bytes(per_ms) => Time((bytes * 1_000).div_ceil(per_ms.max(1))),
+            Self::Messages(per_second) => Time(1_000_000_u64.div_ceil(per_second.max(1))),
         }
     }
 }
@@ -53,7 +53,7 @@ pub struct LinkRules {
     /// How long copies travel.
     pub latency: Option<Latency>,
     /// How many are lost, besides the loss that acts everywhere.
-    pub loss: Option<Chance>,
+    pub loss: Option<Probability>,
     /// How much it carries; what comes faster waits.
     pub bandwidth: Option<Bandwidth>,
     /// How many bytes may wait, where the bandwidth is in bytes; what comes beyond is dropped.
@@ -68,32 +68,32 @@ pub struct LinkRules {
 
 /// A fault by chance, while it acts.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Rule {
+pub(crate) struct RandomFault {
     pub fault: FaultId,
-    pub chance: Chance,
-    pub scope: Scope,
+    pub probability: Probability,
+    pub scope: LinkScope,
     /// What it needs to know besides; reordering: how long a copy is held back at the most.
-    pub by: Time,
+    pub delay_max: Time,
 }
 
 /// Something that carries one message after the other.
 #[derive(Debug, Clone, Copy)]
-struct Pipe {
+struct Transmitter {
     bandwidth: Bandwidth,
     free_at: Time,
 }
 
-impl Pipe {
+impl Transmitter {
     /// When a message that comes now has gone through.
-    fn pass(&mut self, now: Time, bytes: u64) -> Time {
+    fn transmit(&mut self, now: Time, bytes: u64) -> Time {
         self.free_at = self.free_at.max(now) + self.bandwidth.transmission_time(bytes);
         self.free_at
     }
 
     /// How many bytes wait.
-    fn waiting(&self, now: Time) -> u64 {
+    fn queued_bytes(&self, now: Time) -> u64 {
         match self.bandwidth {
-            Bandwidth::Bytes(a_ms) => self.free_at.since(now).0 * a_ms / 1_000,
+            Bandwidth::Bytes(per_ms) => self.free_at.since(now).0 * per_ms / 1_000,
             Bandwidth::Messages(_) => 0,
         }
     }
@@ -101,30 +101,30 @@ impl Pipe {
 
 /// What a link with rules of its own remembers.
 #[derive(Debug, Clone, Default)]
-struct Special {
+struct CustomLink {
     rules: LinkRules,
-    pipe: Option<Pipe>,
+    transmitter: Option<Transmitter>,
     last_arrival: Time,
 }
 
 /// One directed link: what every message looks at.
 #[derive(Debug, Clone, Copy, Default)]
-struct Link {
+struct LinkState {
     /// Messages sent over it.
     sent: u32,
     /// Cuts that act on it.
     cuts: u16,
     /// Its place among the special ones, from 1; 0 for an ordinary link.
-    special: u16,
+    custom: u16,
 }
 
 /// A cut: its links, and whether it acts at the moment (a flapping one does now and then).
 #[derive(Debug, Clone)]
-pub(crate) struct Cut {
+pub(crate) struct CutState {
     pub links: Links,
-    pub acts: bool,
+    pub active: bool,
     /// How long it acts, and how long it then does not; `None` when it acts until mended.
-    pub flaps: Option<(Time, Time)>,
+    pub flap_periods: Option<(Time, Time)>,
 }
 
 /// Who stands beside or in the middle of a link.
@@ -142,28 +142,28 @@ pub(crate) struct Network {
     /// To and from clients.
     pub client_latency: Latency,
     /// Copies lost by chance.
-    pub loss: Option<Rule>,
+    pub loss: Option<RandomFault>,
     /// Messages sent twice by chance.
-    pub duplication: Option<Rule>,
+    pub duplication: Option<RandomFault>,
     /// Copies damaged by chance, so that a checksum tells.
-    pub corruption: Option<Rule>,
+    pub corruption: Option<RandomFault>,
     /// Copies in which a value is changed by chance, and nothing tells.
-    pub falsification: Option<Rule>,
+    pub falsification: Option<RandomFault>,
     /// Copies held back by chance.
-    pub reordering: Option<Rule>,
+    pub reordering: Option<RandomFault>,
     /// Whether every receiver knows who sent what.
     pub unauthenticated: Option<FaultId>,
     /// Directed links that somebody reads along.
     pub taps: BTreeMap<(ProcessId, ProcessId), Eavesdropper>,
     /// Directed links that go to somebody in the middle.
-    pub middles: BTreeMap<(ProcessId, ProcessId), Eavesdropper>,
+    pub interceptors: BTreeMap<(ProcessId, ProcessId), Eavesdropper>,
     /// Cuts by the fault that they are.
-    pub cuts: BTreeMap<FaultId, Cut>,
-    uplinks: BTreeMap<ProcessId, Pipe>,
-    links: Vec<Link>,
+    pub cuts: BTreeMap<FaultId, CutState>,
+    uplinks: BTreeMap<ProcessId, Transmitter>,
+    links: Vec<LinkState>,
     /// Processes that `links` has room for, a power of two: link (a, b) is at `a * stride + b`.
     stride: usize,
-    specials: Vec<Special>,
+    custom_links: Vec<CustomLink>,
 }
 
 /// What the network decided about a copy when it was sent.
@@ -176,15 +176,15 @@ pub(crate) struct Transit {
 
 /// A message's place on its link: the key of every draw about it.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Slot {
+pub(crate) struct MessageKey {
     pub from: ProcessId,
     pub to: ProcessId,
     /// Whether both ends are members of the cluster.
-    pub inside: bool,
+    pub between_nodes: bool,
     /// Whether one end is a client.
-    pub client: bool,
-    pub number: u64,
-    special: usize,
+    pub has_client: bool,
+    pub sequence: u64,
+    custom: usize,
 }
 
 impl Default for Network {
@@ -199,19 +199,19 @@ impl Default for Network {
             reordering: None,
             unauthenticated: None,
             taps: BTreeMap::new(),
-            middles: BTreeMap::new(),
+            interceptors: BTreeMap::new(),
             cuts: BTreeMap::new(),
             uplinks: BTreeMap::new(),
             links: Vec::new(),
             stride: 0,
-            specials: Vec::new(),
+            custom_links: Vec::new(),
         }
     }
 }
 
-impl Slot {
+impl MessageKey {
     fn draw(self, kind: DrawKind, copy: u32) -> Draw {
-        Draw { kind, who: link_key(self.from, self.to), count: (self.number << 8) | u64::from(copy) }
+        Draw { kind, subject: link_key(self.from, self.to), sequence: (self.sequence << 8) | u64::from(copy) }
     }
 }
 
@@ -227,7 +227,7 @@ impl Network {
         if stride <= self.stride {
             return;
         }
-        let mut links = vec![Link::default(); stride * stride];
+        let mut links = vec![LinkState::default(); stride * stride];
         for (row, old) in self.links.chunks(self.stride.max(1)).enumerate() {
             links[row * stride..row * stride + old.len()].copy_from_slice(old);
         }
@@ -235,41 +235,54 @@ impl Network {
     }
 
     /// A link; who is not there yet may be cut off already.
-    fn link(&mut self, from: ProcessId, to: ProcessId) -> &mut Link {
+    fn link(&mut self, from: ProcessId, to: ProcessId) -> &mut LinkState {
         self.grow(from.index().max(to.index()) + 1);
         &mut self.links[from.index() * self.stride + to.index()]
     }
 
     /// The place of the next message on its link.
-    pub fn next_slot(&mut self, from: ProcessId, to: ProcessId, inside: bool, client: bool) -> Slot {
+    pub fn next_message_key(
+        &mut self,
+        from: ProcessId,
+        to: ProcessId,
+        between_nodes: bool,
+        has_client: bool,
+    ) -> MessageKey {
         let link = &mut self.links[from.index() * self.stride + to.index()];
         link.sent += 1;
-        Slot { from, to, inside, client, number: u64::from(link.sent), special: usize::from(link.special) }
+        MessageKey {
+            from,
+            to,
+            between_nodes,
+            has_client,
+            sequence: u64::from(link.sent),
+            custom: usize::from(link.custom),
+        }
     }
 
     /// Gives a directed link rules of its own, or changes them.
     pub fn set_link(&mut self, from: ProcessId, to: ProcessId, change: impl FnOnce(&mut LinkRules)) {
-        let count = self.specials.len();
+        let count = self.custom_links.len();
         let link = self.link(from, to);
-        if link.special == 0 {
-            link.special = u16::try_from(count + 1).expect("200 processes have fewer links");
-            self.specials.push(Special::default());
+        if link.custom == 0 {
+            link.custom = u16::try_from(count + 1).expect("200 processes have fewer links");
+            self.custom_links.push(CustomLink::default());
         }
-        let place = usize::from(self.link(from, to).special) - 1;
-        let special = &mut self.specials[place];
-        change(&mut special.rules);
-        let free_at = special.pipe.map_or(Time::ZERO, |pipe| pipe.free_at);
-        special.pipe = special.rules.bandwidth.map(|bandwidth| Pipe { bandwidth, free_at });
+        let index = usize::from(self.link(from, to).custom) - 1;
+        let custom = &mut self.custom_links[index];
+        change(&mut custom.rules);
+        let free_at = custom.transmitter.map_or(Time::ZERO, |transmitter| transmitter.free_at);
+        custom.transmitter = custom.rules.bandwidth.map(|bandwidth| Transmitter { bandwidth, free_at });
     }
 
     /// The rules of a link.
     pub fn rules(&self, from: ProcessId, to: ProcessId) -> LinkRules {
-        let special = self.links.get(from.index() * self.stride + to.index()).map_or(0, |link| link.special);
-        self.special(usize::from(special)).map(|special| special.rules).unwrap_or_default()
+        let custom = self.links.get(from.index() * self.stride + to.index()).map_or(0, |link| link.custom);
+        self.custom(usize::from(custom)).map(|custom| custom.rules).unwrap_or_default()
     }
 
-    fn special(&self, place: usize) -> Option<&Special> {
-        self.specials.get(place.wrapping_sub(1))
+    fn custom(&self, index: usize) -> Option<&CustomLink> {
+        self.custom_links.get(index.wrapping_sub(1))
     }
 
     /// Bounds what a process sends to everybody together; `None` sets it free.
@@ -277,7 +290,7 @@ impl Network {
         match bandwidth {
             Some(bandwidth) => {
                 let free_at = self.uplinks.get(&process).map_or(Time::ZERO, |old| old.free_at);
-                self.uplinks.insert(process, Pipe { bandwidth, free_at })
+                self.uplinks.insert(process, Transmitter { bandwidth, free_at })
             }
             None => self.uplinks.remove(&process),
         };
@@ -286,135 +299,150 @@ impl Network {
     /// When the only copy of a message arrives, where no fault and no rule of its own acts on its link:
     /// most links, most of the time. `None` where any does.
     #[inline]
-    pub fn plain_arrival(&self, slot: Slot, now: Time, chooser: &mut dyn Chooser) -> Option<Time> {
-        let chances = self.loss.is_some()
+    pub fn fast_path_arrival(&self, key: MessageKey, now: Time, chooser: &mut dyn Chooser) -> Option<Time> {
+        let has_random_faults = self.loss.is_some()
             || self.duplication.is_some()
             || self.corruption.is_some()
             || self.falsification.is_some()
             || self.reordering.is_some();
-        if chances || slot.special != 0 || !self.uplinks.is_empty() {
+        if has_random_faults || key.custom != 0 || !self.uplinks.is_empty() {
             return None;
         }
-        let latency = if slot.client { self.client_latency } else { self.latency };
-        Some(now + latency.sample(chooser, slot.draw(DrawKind::Latency, 0)))
+        let latency = if key.has_client { self.client_latency } else { self.latency };
+        Some(now + latency.sample(chooser, key.draw(DrawKind::Latency, 0)))
     }
 
     /// How many copies of a message the network carries.
-    pub fn copies(&self, slot: Slot, chooser: &mut dyn Chooser) -> u32 {
-        1 + u32::from(self.strikes(self.duplication, slot, DrawKind::Duplicate, 0, chooser))
+    pub fn copy_count(&self, key: MessageKey, chooser: &mut dyn Chooser) -> u32 {
+        1 + u32::from(self.fault_occurs(self.duplication, key, DrawKind::Duplicate, 0, chooser))
     }
 
     /// What becomes of one copy, cuts and deaths apart. `bytes` measures it, where that matters.
     pub fn transit(
         &mut self,
-        slot: Slot,
+        key: MessageKey,
         copy: u32,
         now: Time,
         bytes: impl Fn() -> u64,
         chooser: &mut dyn Chooser,
     ) -> Transit {
-        let (leaves, overflows) = self.leave(slot.from, slot.special, now, bytes);
-        let mut at = leaves + self.latency_of(slot).sample(chooser, slot.draw(DrawKind::Latency, copy));
+        let (departs_at, overflows) = self.departure(key.from, key.custom, now, bytes);
+        let mut at = departs_at + self.latency_of(key).sample(chooser, key.draw(DrawKind::Latency, copy));
         if let Some(rule) = self.reordering
-            && self.strikes(self.reordering, slot, DrawKind::Reorder, copy, chooser)
+            && self.fault_occurs(self.reordering, key, DrawKind::Reorder, copy, chooser)
         {
-            at = at + Time(chooser.choose(slot.draw(DrawKind::HeldBack, copy), rule.by.0.saturating_add(1)));
+            at = at
+                + Time(
+                    chooser
+                        .choose(key.draw(DrawKind::ReorderDelay, copy), rule.delay_max.0.saturating_add(1)),
+                );
         }
-        let lost = self.is_lost(slot, copy, chooser);
-        if let Some(special) = self.specials.get_mut(slot.special.wrapping_sub(1))
-            && special.rules.ordered
+        let lost = self.is_lost(key, copy, chooser);
+        if let Some(custom) = self.custom_links.get_mut(key.custom.wrapping_sub(1))
+            && custom.rules.ordered
         {
-            at = at.max(special.last_arrival);
-            special.last_arrival = at;
+            at = at.max(custom.last_arrival);
+            custom.last_arrival = at;
         }
         Transit { at, lost, overflows }
     }
 
     /// When a message is on its link at last, behind what its sender and the link were given before; and
     /// whether the link has no room for it.
-    fn leave(&mut self, from: ProcessId, special: usize, now: Time, bytes: impl Fn() -> u64) -> (Time, bool) {
-        let mut leaves = now;
+    fn departure(
+        &mut self,
+        from: ProcessId,
+        custom: usize,
+        now: Time,
+        bytes: impl Fn() -> u64,
+    ) -> (Time, bool) {
+        let mut departs_at = now;
         if !self.uplinks.is_empty()
             && let Some(uplink) = self.uplinks.get_mut(&from)
         {
-            leaves = uplink.pass(leaves, bytes());
+            departs_at = uplink.transmit(departs_at, bytes());
         }
-        let Some(special) = self.specials.get_mut(special.wrapping_sub(1)) else { return (leaves, false) };
-        let Some(pipe) = &mut special.pipe else { return (leaves, false) };
+        let Some(custom) = self.custom_links.get_mut(custom.wrapping_sub(1)) else {
+            return (departs_at, false);
+        };
+        let Some(transmitter) = &mut custom.transmitter else { return (departs_at, false) };
         let size = bytes();
-        if special.rules.queue_bytes.is_some_and(|most| pipe.waiting(leaves) + size > most) {
-            return (leaves, true);
+        if custom.rules.queue_bytes.is_some_and(|limit| transmitter.queued_bytes(departs_at) + size > limit) {
+            return (departs_at, true);
         }
-        (pipe.pass(leaves, size), false)
+        (transmitter.transmit(departs_at, size), false)
     }
 
     /// When a piece of a connection is on its link at last. What finds no room waits: its sender would
     /// send it again.
-    pub fn leave_in_order(&mut self, from: ProcessId, to: ProcessId, now: Time, bytes: u64) -> Time {
-        let special = self.link(from, to).special;
-        self.leave(from, usize::from(special), now, || bytes).0
+    pub fn segment_departure(&mut self, from: ProcessId, to: ProcessId, now: Time, bytes: u64) -> Time {
+        let custom = self.link(from, to).custom;
+        self.departure(from, usize::from(custom), now, || bytes).0
     }
 
-    fn is_lost(&self, slot: Slot, copy: u32, chooser: &mut dyn Chooser) -> bool {
-        let everywhere = self.strikes(self.loss, slot, DrawKind::Loss, copy, chooser);
-        let own = self.special(slot.special).and_then(|special| special.rules.loss);
-        everywhere || own.is_some_and(|chance| hits(chance, slot, DrawKind::LinkLoss, copy, chooser))
+    fn is_lost(&self, key: MessageKey, copy: u32, chooser: &mut dyn Chooser) -> bool {
+        let lost_globally = self.fault_occurs(self.loss, key, DrawKind::Loss, copy, chooser);
+        let per_link = self.custom(key.custom).and_then(|custom| custom.rules.loss);
+        lost_globally
+            || per_link.is_some_and(|probability| {
+                draw_bernoulli(probability, key, DrawKind::LinkLoss, copy, chooser)
+            })
     }
 
     /// What arrives instead of a copy, where a fault has changed it.
-    pub fn altered(
+    pub fn altered_payload(
         &self,
-        slot: Slot,
+        key: MessageKey,
         copy: u32,
         payload: &Payload,
         line: impl Fn() -> String,
         chooser: &mut dyn Chooser,
     ) -> Option<Payload> {
-        if self.strikes(self.corruption, slot, DrawKind::Corrupt, copy, chooser) {
-            return Some(Payload::Text(damage(&line(), slot, copy, chooser)));
+        if self.fault_occurs(self.corruption, key, DrawKind::Corrupt, copy, chooser) {
+            return Some(Payload::Text(corrupt(&line(), key, copy, chooser)));
         }
-        if !self.strikes(self.falsification, slot, DrawKind::Falsify, copy, chooser) {
+        if !self.fault_occurs(self.falsification, key, DrawKind::Falsify, copy, chooser) {
             return None;
         }
-        let mut choose = chooser_of(slot, DrawKind::Falsehood, copy, chooser);
+        let mut choose = draws_for_copy(key, DrawKind::FalsifiedValue, copy, chooser);
         match payload {
-            Payload::Body(body) => falsified(body, &mut choose).map(Payload::Body),
+            Payload::Body(body) => falsify(body, &mut choose).map(Payload::Body),
             Payload::Text(text) => Value::from_json(text)
                 .ok()
-                .and_then(|line| falsified(&line, &mut choose))
+                .and_then(|line| falsify(&line, &mut choose))
                 .map(|line| Payload::Text(line.to_json())),
         }
     }
 
-    fn latency_of(&self, slot: Slot) -> Latency {
-        let own = self.special(slot.special).and_then(|special| special.rules.latency);
-        own.unwrap_or(if slot.client { self.client_latency } else { self.latency })
+    fn latency_of(&self, key: MessageKey) -> Latency {
+        let per_link = self.custom(key.custom).and_then(|custom| custom.rules.latency);
+        per_link.unwrap_or(if key.has_client { self.client_latency } else { self.latency })
     }
 
-    fn strikes(
+    fn fault_occurs(
         &self,
-        rule: Option<Rule>,
-        slot: Slot,
+        rule: Option<RandomFault>,
+        key: MessageKey,
         kind: DrawKind,
         copy: u32,
         chooser: &mut dyn Chooser,
     ) -> bool {
         rule.is_some_and(|rule| {
-            (rule.scope == Scope::All || slot.inside)
-                && (kind == DrawKind::Reorder || !self.is_reliable(slot))
-                && hits(rule.chance, slot, kind, copy, chooser)
+            (rule.scope == LinkScope::All || key.between_nodes)
+                && (kind == DrawKind::Reorder || !self.is_reliable(key))
+                && draw_bernoulli(rule.probability, key, kind, copy, chooser)
         })
     }
 
-    fn is_reliable(&self, slot: Slot) -> bool {
-        self.special(slot.special).is_some_and(|special| special.rules.reliable)
+    fn is_reliable(&self, key: MessageKey) -> bool {
+        self.custom(key.custom).is_some_and(|custom| custom.rules.reliable)
     }
 
     // ---- cuts ----------------------------------------------------------------------------------
 
     /// Ends what links lose by themselves.
     pub fn end_link_losses(&mut self) {
-        self.specials.iter_mut().for_each(|special| special.rules.loss = None);
+        self.custom_links.iter_mut().for_each(|custom| custom.rules.loss = None);
     }
 
     /// Whether a cut keeps copies from arriving over a link now.
@@ -423,43 +451,55 @@ impl Network {
     }
 
     /// Lets a cut act, or not.
-    pub fn set_acting(&mut self, fault: FaultId, acts: bool) {
-        let Some(cut) = self.cuts.get_mut(&fault).filter(|cut| cut.acts != acts) else { return };
-        cut.acts = acts;
+    pub fn set_cut_active(&mut self, fault: FaultId, active: bool) {
+        let Some(cut) = self.cuts.get_mut(&fault).filter(|cut| cut.active != active) else { return };
+        cut.active = active;
         let links = cut.links.clone();
         for (from, to) in links {
             let link = self.link(from, to);
-            link.cuts = if acts { link.cuts + 1 } else { link.cuts - 1 };
+            link.cuts = if active { link.cuts + 1 } else { link.cuts - 1 };
         }
     }
 }
 
-fn hits(chance: Chance, slot: Slot, kind: DrawKind, copy: u32, chooser: &mut dyn Chooser) -> bool {
-    chooser.choose(slot.draw(kind, copy), u64::from(chance.of)) < u64::from(chance.chance)
+fn draw_bernoulli(
+    probability: Probability,
+    key: MessageKey,
+    kind: DrawKind,
+    copy: u32,
+    chooser: &mut dyn Chooser,
+) -> bool {
+    chooser.choose(key.draw(kind, copy), u64::from(probability.denominator))
+        < u64::from(probability.numerator)
 }
 
 /// Several choices about one copy: each has a number of its own behind the copy's.
-fn chooser_of(slot: Slot, kind: DrawKind, copy: u32, chooser: &mut dyn Chooser) -> impl FnMut(u64) -> u64 {
-    let mut made = 0;
+fn draws_for_copy(
+    key: MessageKey,
+    kind: DrawKind,
+    copy: u32,
+    chooser: &mut dyn Chooser,
+) -> impl FnMut(u64) -> u64 {
+    let mut draw_count = 0;
     move |options| {
-        made += 1;
-        let draw = slot.draw(kind, copy);
-        chooser.choose(Draw { count: (draw.count << 8) | made, ..draw }, options.max(1))
+        draw_count += 1;
+        let draw = key.draw(kind, copy);
+        chooser.choose(Draw { sequence: (draw.sequence << 8) | draw_count, ..draw }, options.max(1))
     }
 }
 
 /// How many ways there are to damage a line: which byte, and what becomes of it.
-const DAMAGES: u64 = 1 << 32;
+const CORRUPTION_OPTIONS: u64 = 1 << 32;
 
 /// Damages a line as a bad wire would: one bit flipped in two of three, else cut short.
-fn damage(line: &str, slot: Slot, copy: u32, chooser: &mut dyn Chooser) -> String {
-    let drawn = chooser.choose(slot.draw(DrawKind::Damage, copy), DAMAGES) as usize;
-    let (how, place) = (drawn % 24, drawn / 24 % line.len().max(1));
+fn corrupt(line: &str, key: MessageKey, copy: u32, chooser: &mut dyn Chooser) -> String {
+    let drawn = chooser.choose(key.draw(DrawKind::Damage, copy), CORRUPTION_OPTIONS) as usize;
+    let (mode, index) = (drawn % 24, drawn / 24 % line.len().max(1));
     let mut bytes = line.as_bytes().to_vec();
-    if how < 8 {
-        bytes.truncate(place);
-    } else if let Some(byte) = bytes.get_mut(place) {
-        *byte ^= 1 << (how % 7);
+    if mode < 8 {
+        bytes.truncate(index);
+    } else if let Some(byte) = bytes.get_mut(index) {
+        *byte ^= 1 << (mode % 7);
     }
     String::from_utf8_lossy(&bytes).into_owned()
 }

@@ -9,7 +9,7 @@ pub type Links = BTreeSet<(ProcessId, ProcessId)>;
 
 /// How a cluster comes apart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Shape {
+pub enum PartitionShape {
     /// One node against the rest.
     One,
     /// As many as can be without being a majority, against the rest.
@@ -28,7 +28,7 @@ pub enum Shape {
     OneWay,
 }
 
-impl Shape {
+impl PartitionShape {
     /// Each with the name that scenarios use and a sentence.
     pub const ALL: [(&'static str, Self, &'static str); 8] = [
         ("one", Self::One, "one node against the rest"),
@@ -46,18 +46,18 @@ impl Shape {
         let nodes = shuffled(nodes, choose);
         let count = nodes.len();
         match self {
-            Self::One => between(&nodes, count.min(1)),
-            Self::Minority => between(&nodes, count.saturating_sub(1) / 2),
-            Self::MinorityThird => between(&nodes, count / 3),
-            Self::Majority => between(&nodes, count / 2 + 1),
-            Self::Halves => between(&nodes, count / 2),
+            Self::One => split(&nodes, count.min(1)),
+            Self::Minority => split(&nodes, count.saturating_sub(1) / 2),
+            Self::MinorityThird => split(&nodes, count / 3),
+            Self::Majority => split(&nodes, count / 2 + 1),
+            Self::Halves => split(&nodes, count / 2),
             Self::Ring => ring(&nodes),
             Self::Bridge => {
-                nodes.split_first().map(|(_, rest)| between(rest, rest.len() / 2)).unwrap_or_default()
+                nodes.split_first().map(|(_, rest)| split(rest, rest.len() / 2)).unwrap_or_default()
             }
             Self::OneWay => {
-                let (few, many) = nodes.split_at(count.saturating_sub(1) / 2);
-                few.iter().flat_map(|from| many.iter().map(|to| (*from, *to))).collect()
+                let (minority, majority) = nodes.split_at(count.saturating_sub(1) / 2);
+                minority.iter().flat_map(|from| majority.iter().map(|to| (*from, *to))).collect()
             }
         }
     }
@@ -65,7 +65,7 @@ impl Shape {
 
 /// All links, both ways, between groups that are to be apart; within a group none.
 #[must_use]
-pub fn apart(groups: &[Vec<ProcessId>]) -> Links {
+pub fn links_between(groups: &[Vec<ProcessId>]) -> Links {
     let mut links = Links::new();
     for (index, group) in groups.iter().enumerate() {
         for other in groups.iter().enumerate().filter(|(other, _)| *other != index).map(|(_, other)| other) {
@@ -77,7 +77,7 @@ pub fn apart(groups: &[Vec<ProcessId>]) -> Links {
 
 /// Every link among `nodes` but these, both ways: what is left is the given graph.
 #[must_use]
-pub fn only(nodes: &[ProcessId], kept: &Links) -> Links {
+pub fn links_except(nodes: &[ProcessId], kept: &Links) -> Links {
     let pairs = nodes.iter().flat_map(|from| nodes.iter().map(move |to| (*from, *to)));
     pairs
         .filter(|(from, to)| from != to && !kept.contains(&(*from, *to)) && !kept.contains(&(*to, *from)))
@@ -85,21 +85,21 @@ pub fn only(nodes: &[ProcessId], kept: &Links) -> Links {
 }
 
 /// The first `few` against the others, both ways.
-fn between(nodes: &[ProcessId], few: usize) -> Links {
-    let (one, other) = nodes.split_at(few.min(nodes.len()));
-    apart(&[one.to_vec(), other.to_vec()])
+fn split(nodes: &[ProcessId], count: usize) -> Links {
+    let (one, other) = nodes.split_at(count.min(nodes.len()));
+    links_between(&[one.to_vec(), other.to_vec()])
 }
 
 /// Cuts whoever is farther away on the ring than a majority needs.
 fn ring(nodes: &[ProcessId]) -> Links {
     let count = nodes.len();
-    let reach = (count / 2).div_ceil(2);
-    let far = |a: usize, b: usize| {
-        let apart = a.abs_diff(b);
-        apart.min(count - apart) > reach
+    let radius = (count / 2).div_ceil(2);
+    let is_far = |a: usize, b: usize| {
+        let distance = a.abs_diff(b);
+        distance.min(count - distance) > radius
     };
     let pairs = (0..count).flat_map(|a| (0..count).map(move |b| (a, b)));
-    pairs.filter(|(a, b)| far(*a, *b)).map(|(a, b)| (nodes[a], nodes[b])).collect()
+    pairs.filter(|(a, b)| is_far(*a, *b)).map(|(a, b)| (nodes[a], nodes[b])).collect()
 }
 
 /// Fisher and Yates.
@@ -119,7 +119,7 @@ mod tests {
         (0..count).map(ProcessId).collect()
     }
 
-    fn cut(shape: Shape, count: u32) -> Links {
+    fn cut(shape: PartitionShape, count: u32) -> Links {
         let mut state = u64::from(count) * 7 + 1;
         shape.links(&nodes(count), &mut |options| {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
@@ -128,34 +128,34 @@ mod tests {
     }
 
     /// Whom each node still reaches, itself included.
-    fn reach(links: &Links, count: u32) -> Vec<BTreeSet<ProcessId>> {
+    fn reachable(links: &Links, count: u32) -> Vec<BTreeSet<ProcessId>> {
         let reaches =
             |from: ProcessId| nodes(count).into_iter().filter(move |to| !links.contains(&(from, *to)));
         nodes(count).into_iter().map(|from| reaches(from).collect()).collect()
     }
 
-    fn sizes(shape: Shape, count: u32) -> Vec<usize> {
-        let mut sizes: Vec<usize> = reach(&cut(shape, count), count).iter().map(BTreeSet::len).collect();
+    fn sizes(shape: PartitionShape, count: u32) -> Vec<usize> {
+        let mut sizes: Vec<usize> = reachable(&cut(shape, count), count).iter().map(BTreeSet::len).collect();
         sizes.sort_unstable();
         sizes
     }
 
     #[test]
-    fn each_shape_leaves_the_sides_that_it_names() {
-        assert_eq!(sizes(Shape::One, 5), [1, 4, 4, 4, 4]);
-        assert_eq!(sizes(Shape::Minority, 5), [2, 2, 3, 3, 3]);
-        assert_eq!(sizes(Shape::Minority, 4), [1, 3, 3, 3]);
-        assert_eq!(sizes(Shape::MinorityThird, 7), [2, 2, 5, 5, 5, 5, 5]);
-        assert_eq!(sizes(Shape::Majority, 4), [1, 3, 3, 3]);
-        assert_eq!(sizes(Shape::Halves, 6), [3; 6]);
-        assert_eq!(sizes(Shape::Bridge, 5), [3, 3, 3, 3, 5]);
-        assert_eq!(sizes(Shape::OneWay, 5), [2, 2, 5, 5, 5]);
+    fn each_shape_gives_the_expected_group_sizes() {
+        assert_eq!(sizes(PartitionShape::One, 5), [1, 4, 4, 4, 4]);
+        assert_eq!(sizes(PartitionShape::Minority, 5), [2, 2, 3, 3, 3]);
+        assert_eq!(sizes(PartitionShape::Minority, 4), [1, 3, 3, 3]);
+        assert_eq!(sizes(PartitionShape::MinorityThird, 7), [2, 2, 5, 5, 5, 5, 5]);
+        assert_eq!(sizes(PartitionShape::Majority, 4), [1, 3, 3, 3]);
+        assert_eq!(sizes(PartitionShape::Halves, 6), [3; 6]);
+        assert_eq!(sizes(PartitionShape::Bridge, 5), [3, 3, 3, 3, 5]);
+        assert_eq!(sizes(PartitionShape::OneWay, 5), [2, 2, 5, 5, 5]);
     }
 
     #[test]
-    fn in_a_ring_everybody_reaches_a_majority_and_no_two_the_same() {
+    fn in_a_ring_every_node_reaches_a_different_majority() {
         for count in [3, 4, 5, 6, 7, 9] {
-            let reached = reach(&cut(Shape::Ring, count), count);
+            let reached = reachable(&cut(PartitionShape::Ring, count), count);
             assert!(reached.iter().all(|reached| reached.len() > count as usize / 2), "{count}: {reached:?}");
             if count >= 5 {
                 let different: BTreeSet<_> = reached.iter().collect();
@@ -163,19 +163,19 @@ mod tests {
             }
         }
         // Five nodes: each sees itself and two more, as Maelstrom's ring.
-        assert_eq!(sizes(Shape::Ring, 5), [3; 5]);
+        assert_eq!(sizes(PartitionShape::Ring, 5), [3; 5]);
     }
 
     #[test]
     fn only_the_given_links_are_left() {
         let kept = Links::from([(ProcessId(0), ProcessId(1)), (ProcessId(1), ProcessId(2))]);
-        let cut = only(&nodes(3), &kept);
+        let cut = links_except(&nodes(3), &kept);
         assert_eq!(cut, Links::from([(ProcessId(0), ProcessId(2)), (ProcessId(2), ProcessId(0))]));
     }
 
     #[test]
-    fn nobody_is_cut_off_from_itself_and_small_clusters_do_no_harm() {
-        for (_, shape, _) in Shape::ALL {
+    fn no_shape_cuts_a_node_from_itself_even_in_tiny_clusters() {
+        for (_, shape, _) in PartitionShape::ALL {
             for count in 0..8 {
                 let links = cut(shape, count);
                 assert!(links.iter().all(|(from, to)| from != to), "{shape:?} of {count}");

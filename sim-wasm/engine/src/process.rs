@@ -3,10 +3,10 @@
 
 use crate::chooser::{Chooser, Draw, DrawKind};
 use crate::drive::Drive;
-use crate::notary::Notary;
+use crate::signer::Signer;
 use crate::stream::{Notice, Socket, Streams};
+use crate::triggers::CrashMode;
 use crate::views::ViewUpdate;
-use crate::watch::CrashMode;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{Diagnostic, DiskOp, MessageId, Payload, ProcessId, Time, Value, Variable};
@@ -18,7 +18,7 @@ pub trait Process: Send {
 
     /// The process was killed: all that it holds in memory is gone. `Input::Start` comes next, or
     /// nothing.
-    fn forget(&mut self);
+    fn on_crash(&mut self);
 
     /// A second one in the same state: whatever happens to either, the other does not notice. `None`
     /// when the program cannot be copied; then a run with it cannot be taken up from its middle.
@@ -30,7 +30,7 @@ pub trait Process: Send {
     }
 
     /// Whether it takes connections that others ask for.
-    fn accepts(&self) -> bool {
+    fn accepts_connections(&self) -> bool {
         false
     }
 
@@ -67,7 +67,7 @@ pub enum Input<'a> {
         to: ProcessId,
     },
     /// It reads along on a link: a message on its way to somebody else.
-    Overheard {
+    Tapped {
         /// What was sent.
         delivery: Delivery<'a>,
         /// To whom.
@@ -203,7 +203,7 @@ pub struct Context<'a> {
     /// The connections of the run; it reaches its own ends by their sockets.
     pub streams: &'a mut Streams,
     /// Makes and tests ideal signatures.
-    pub notary: Notary,
+    pub signer: Signer,
     /// What it wants to happen, in order.
     pub effects: &'a mut Vec<Effect>,
     /// Makes its choices.
@@ -217,7 +217,7 @@ impl Context<'_> {
     /// search may make otherwise.
     pub fn choose(&mut self, options: u64) -> u64 {
         *self.choices += 1;
-        let draw = Draw { kind: DrawKind::Process, who: u64::from(self.me.0), count: *self.choices };
+        let draw = Draw { kind: DrawKind::Process, subject: u64::from(self.me.0), sequence: *self.choices };
         self.chooser.choose(draw, options.max(1))
     }
 }

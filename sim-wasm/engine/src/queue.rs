@@ -14,41 +14,41 @@ use trace::Time;
 
 /// Where a planned event waits, for taking it back.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Ticket(u32);
+pub struct EventHandle(u32);
 
 /// When, in which order of planning, and where the event waits.
-type Entry = (Time, u32, u32);
+type QueueEntry = (Time, u32, u32);
 
 /// Events by time, then by order of planning.
 #[derive(Debug, Clone)]
-pub struct Queue<T> {
-    row: VecDeque<Entry>,
-    heap: QuaternaryHeap<Reverse<Entry>>,
+pub struct EventQueue<T> {
+    fifo: VecDeque<QueueEntry>,
+    heap: QuaternaryHeap<Reverse<QueueEntry>>,
     slab: Vec<Option<T>>,
     free: Vec<u32>,
     sequence: u32,
-    waiting: usize,
+    len: usize,
 }
 
-impl<T> Default for Queue<T> {
+impl<T> Default for EventQueue<T> {
     fn default() -> Self {
         Self {
-            row: VecDeque::new(),
+            fifo: VecDeque::new(),
             heap: QuaternaryHeap::new(),
             slab: Vec::new(),
             free: Vec::new(),
             sequence: 0,
-            waiting: 0,
+            len: 0,
         }
     }
 }
 
-impl<T> Queue<T> {
+impl<T> EventQueue<T> {
     /// Plans an event.
     ///
     /// # Panics
     /// After 4 billion events, which the limits of a run forbid.
-    pub fn push(&mut self, at: Time, event: T) -> Ticket {
+    pub fn push(&mut self, at: Time, event: T) -> EventHandle {
         let slot = if let Some(slot) = self.free.pop() {
             self.slab[slot as usize] = Some(event);
             slot
@@ -56,48 +56,48 @@ impl<T> Queue<T> {
             self.slab.push(Some(event));
             u32::try_from(self.slab.len() - 1).expect("the limits keep the queue far below 2^32")
         };
-        while let Some(last) = self.row.back().filter(|last| last.0 > at) {
+        while let Some(last) = self.fifo.back().filter(|last| last.0 > at) {
             self.heap.push(Reverse(*last));
-            self.row.pop_back();
+            self.fifo.pop_back();
         }
-        self.row.push_back((at, self.sequence, slot));
+        self.fifo.push_back((at, self.sequence, slot));
         self.sequence = self.sequence.checked_add(1).expect("the limits end a run long before");
-        self.waiting += 1;
-        Ticket(slot)
+        self.len += 1;
+        EventHandle(slot)
     }
 
     /// The next event and its time.
     pub fn pop(&mut self) -> Option<(Time, T)> {
-        while let Some((at, _, slot)) = self.first() {
+        while let Some((at, _, slot)) = self.pop_entry() {
             self.free.push(slot);
             if let Some(event) = self.slab[slot as usize].take() {
-                self.waiting -= 1;
+                self.len -= 1;
                 return Some((at, event));
             }
         }
         None
     }
 
-    fn first(&mut self) -> Option<Entry> {
-        match (self.row.front(), self.heap.peek()) {
-            (Some(row), Some(Reverse(heap))) if heap < row => self.heap.pop().map(|Reverse(entry)| entry),
-            (Some(_), _) => self.row.pop_front(),
+    fn pop_entry(&mut self) -> Option<QueueEntry> {
+        match (self.fifo.front(), self.heap.peek()) {
+            (Some(fifo), Some(Reverse(heap))) if heap < fifo => self.heap.pop().map(|Reverse(entry)| entry),
+            (Some(_), _) => self.fifo.pop_front(),
             (None, _) => self.heap.pop().map(|Reverse(entry)| entry),
         }
     }
 
     /// Takes a planned event back. Its slot is not used again before its time has come, so a ticket
     /// is good until then; the one who holds it must forget it when the event comes.
-    pub fn cancel(&mut self, ticket: Ticket) {
-        if self.slab[ticket.0 as usize].take().is_some() {
-            self.waiting -= 1;
+    pub fn cancel(&mut self, handle: EventHandle) {
+        if self.slab[handle.0 as usize].take().is_some() {
+            self.len -= 1;
         }
     }
 
     /// How many events are planned.
     #[must_use]
     pub const fn len(&self) -> usize {
-        self.waiting
+        self.len
     }
 }
 
@@ -106,8 +106,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn events_come_by_time_and_then_in_order_of_planning() {
-        let mut queue = Queue::default();
+    fn events_are_ordered_by_time_then_by_insertion() {
+        let mut queue = EventQueue::default();
         for (at, name) in [(5, "c"), (1, "a"), (5, "d"), (1, "b")] {
             queue.push(Time(at), name);
         }
@@ -116,9 +116,9 @@ mod tests {
     }
 
     #[test]
-    fn any_order_of_planning_gives_the_order_of_time() {
+    fn random_insertions_come_out_in_time_order() {
         let mut state = 7_u64;
-        let mut queue = Queue::default();
+        let mut queue = EventQueue::default();
         let mut scheduled = std::collections::BTreeSet::new();
         for number in 0..20_000_u64 {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
@@ -127,8 +127,8 @@ mod tests {
             scheduled.insert((at, number));
             // As in a run: now and then one is taken, and nothing comes before what was taken.
             if number % 2 == 1 {
-                let taken = queue.pop().unwrap();
-                assert_eq!(Some(taken), scheduled.pop_first());
+                let popped = queue.pop().unwrap();
+                assert_eq!(Some(popped), scheduled.pop_first());
             }
         }
         let rest: Vec<(Time, u64)> = std::iter::from_fn(|| queue.pop()).collect();
@@ -137,10 +137,10 @@ mod tests {
 
     #[test]
     fn a_cancelled_event_never_comes_and_its_slot_is_used_again() {
-        let mut queue = Queue::default();
-        let ticket = queue.push(Time(1), "cancelled");
+        let mut queue = EventQueue::default();
+        let handle = queue.push(Time(1), "cancelled");
         queue.push(Time(2), "kept");
-        queue.cancel(ticket);
+        queue.cancel(handle);
         assert_eq!(queue.len(), 1);
         assert_eq!(queue.pop(), Some((Time(2), "kept")));
         queue.push(Time(3), "new");

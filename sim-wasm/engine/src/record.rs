@@ -1,7 +1,7 @@
 //! Writes down what happens: the events, the diagnostics, the statistics.
 
 use crate::limits::Limits;
-use crate::log::Log;
+use crate::log::EventLog;
 use trace::{Diagnostic, Event, EventId, EventKind, ProcessInfo, Statistics, Time, Trace};
 
 /// Takes the notes of a run.
@@ -10,7 +10,7 @@ pub struct Recorder {
     /// Who took part, in order of joining.
     pub processes: Vec<ProcessInfo>,
     /// What happened; empty when events are not kept.
-    pub log: Log,
+    pub log: EventLog,
     /// What went wrong, each kind once.
     pub diagnostics: Vec<Diagnostic>,
     /// The run's numbers.
@@ -23,7 +23,7 @@ pub struct Recorder {
 
 /// The notes of a run that is over.
 #[derive(Debug)]
-pub struct Record {
+pub struct RunRecord {
     /// Who took part and what happened.
     pub trace: Trace,
     /// What went wrong, each kind once.
@@ -32,12 +32,12 @@ pub struct Record {
     pub statistics: Statistics,
 }
 
-impl From<Recorder> for Record {
-    fn from(notes: Recorder) -> Self {
+impl From<Recorder> for RunRecord {
+    fn from(recorder: Recorder) -> Self {
         Self {
-            trace: Trace { processes: notes.processes, events: notes.log.into_events() },
-            diagnostics: notes.diagnostics,
-            statistics: notes.statistics,
+            trace: Trace { processes: recorder.processes, events: recorder.log.into_events() },
+            diagnostics: recorder.diagnostics,
+            statistics: recorder.statistics,
         }
     }
 }
@@ -48,23 +48,23 @@ impl Recorder {
         Self { keeps_events: true, ..Self::default() }
     }
 
-    pub(crate) fn join(&mut self, info: ProcessInfo) {
+    pub(crate) fn add_process(&mut self, info: ProcessInfo) {
         self.processes.push(info);
     }
 
     /// The last event that was noted.
-    pub(crate) fn last(&self) -> EventId {
+    pub(crate) fn last_event(&self) -> EventId {
         EventId(u32::try_from(self.statistics.events.saturating_sub(1)).unwrap_or(u32::MAX))
     }
 
     /// Notes an event, caused by the one being handled.
-    pub(crate) fn note(&mut self, at: Time, kind: impl FnOnce() -> EventKind) -> EventId {
+    pub(crate) fn record(&mut self, at: Time, kind: impl FnOnce() -> EventKind) -> EventId {
         let cause = self.cause;
         self.push(at, cause, kind)
     }
 
     /// Notes something that the network did by itself.
-    pub(crate) fn note_uncaused(&mut self, at: Time, kind: impl FnOnce() -> EventKind) -> EventId {
+    pub(crate) fn record_uncaused(&mut self, at: Time, kind: impl FnOnce() -> EventKind) -> EventId {
         self.push(at, None, kind)
     }
 
@@ -81,14 +81,14 @@ impl Recorder {
 
     /// Notes a diagnostic, or counts it when the same is known.
     pub(crate) fn diagnose(&mut self, mut diagnostic: Diagnostic, limits: &Limits) {
-        let same = |known: &&mut Diagnostic| {
-            known.severity == diagnostic.severity
-                && known.message == diagnostic.message
-                && known.line() == diagnostic.line()
-                && known.origin == diagnostic.origin
+        let is_same = |existing: &&mut Diagnostic| {
+            existing.severity == diagnostic.severity
+                && existing.message == diagnostic.message
+                && existing.line() == diagnostic.line()
+                && existing.origin == diagnostic.origin
         };
-        if let Some(known) = self.diagnostics.iter_mut().find(same) {
-            known.count += 1;
+        if let Some(existing) = self.diagnostics.iter_mut().find(is_same) {
+            existing.count += 1;
         } else if self.diagnostics.len() < limits.diagnostics_max {
             diagnostic.count = 1;
             self.diagnostics.push(diagnostic);

@@ -1,6 +1,6 @@
 //! What is planned to happen. The queue moves these about, so what is rare and large is boxed.
 
-use crate::messages::Overheard;
+use crate::messages::EavesdroppedMessage;
 use crate::process::Effect;
 use crate::stream::{Notice, Segment, Socket};
 use std::sync::Arc;
@@ -12,17 +12,17 @@ pub(crate) enum ScheduledEvent {
     /// A process begins to run.
     Start { process: ProcessId, incarnation: u32 },
     /// A copy of a message should arrive.
-    Arrive(Arrival),
+    Arrive(InFlightMessage),
     /// Somebody reads a message along.
-    Overheard(Box<Overheard>),
+    Eavesdropped(Box<EavesdroppedMessage>),
     /// A process's timer, or the end of its work.
     Timer { process: ProcessId, incarnation: u32, token: u64, set_by: EventId },
     /// A process that was held up looks at what waits for it.
-    Awake { process: ProcessId, incarnation: u32 },
+    PollInbox { process: ProcessId, incarnation: u32 },
     /// What a process wanted while its disk kept it busy.
-    Effects(Box<Wanted>),
+    Effects(Box<DeferredEffects>),
     /// A sync comes to its end.
-    Synced(Box<Synced>),
+    Synced(Box<PendingSync>),
     /// How a sync ended, for a process that could not hear of it at once.
     SyncResult { token: u64, ok: bool, event: EventId },
     /// A piece of a connection should arrive.
@@ -37,7 +37,7 @@ pub(crate) enum ScheduledEvent {
 
 /// A copy on its way.
 #[derive(Debug, Clone)]
-pub(crate) struct Arrival {
+pub(crate) struct InFlightMessage {
     pub message: MessageId,
     pub from: ProcessId,
     pub to: ProcessId,
@@ -53,18 +53,18 @@ pub(crate) struct Arrival {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum DeliveryOutcome {
     /// It arrives, if nothing stands in its way by then.
-    None,
+    Normal,
     /// It is lost by chance.
     Lost,
     /// Too much waited for its link.
-    Overflows,
+    Overflow,
     /// It arrives even where somebody stands in the middle: that one sent it.
     Forwarded,
 }
 
 /// What a process wanted, some time ago.
 #[derive(Debug, Clone)]
-pub(crate) struct Wanted {
+pub(crate) struct DeferredEffects {
     pub process: ProcessId,
     pub incarnation: u32,
     pub event: EventId,
@@ -73,7 +73,7 @@ pub(crate) struct Wanted {
 
 /// A sync under way.
 #[derive(Debug, Clone)]
-pub(crate) struct Synced {
+pub(crate) struct PendingSync {
     pub process: ProcessId,
     pub incarnation: u32,
     pub token: u64,
@@ -89,7 +89,7 @@ pub(crate) struct InFlightSegment {
     /// What it came of.
     pub sent: Option<EventId>,
     /// How often it was sent before.
-    pub tries: u32,
+    pub retries: u32,
 }
 
 /// Something that a process hears of a connection.

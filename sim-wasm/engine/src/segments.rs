@@ -3,50 +3,50 @@
 
 use crate::chooser::{Draw, DrawKind};
 use crate::director_input::OwnedDirectorInput;
-use crate::network::{Chance, Scope, link_key};
+use crate::network::{LinkScope, Probability, link_key};
 use crate::process::Input;
 use crate::scheduled::{InFlightSegment, PendingNotice, ScheduledEvent};
-use crate::stream::{Receiver, Segment, Side, Socket, Streams, What};
+use crate::stream::{ReceiverState, Segment, SegmentKind, Side, Socket, Streams};
 use crate::world::{ProcessState, World};
 use trace::{ConnectionId, EventKind, ProcessId, ProcessKind, StreamEvent, Time};
 
 /// How far apart pieces of one direction arrive at the least: a full one takes this long on a gigabit link.
-const GAP: Time = Time(12);
+const SEGMENT_GAP: Time = Time(12);
 
 /// How long until a piece that did not arrive is sent again; doubled each time.
-const RETRY_AFTER: Time = Time::from_ms(200);
+const RETRANSMISSION_TIMEOUT: Time = Time::from_ms(200);
 
 /// How often a piece is sent again before its connection is given up: after some 6 seconds.
 const RETRIES_MAX: u32 = 5;
 
 /// Tells the draw for a link's own loss from the one for the loss that acts everywhere.
-const OWN_LOSS: u32 = 1 << 7;
+const LINK_LOSS_FLAG: u32 = 1 << 7;
 
 impl World {
     /// Lets a director use the connections of its clients.
     pub fn with_streams<T>(&mut self, call: impl FnOnce(&mut Streams) -> T) -> T {
         let result = call(&mut self.streams);
-        self.tend_streams();
+        self.flush_streams();
         result
     }
 
     /// Sends what connections want to send, and tells processes what happened to theirs.
     #[inline]
-    pub(crate) fn tend_streams(&mut self) {
-        if !self.streams.is_quiet() {
-            self.tend_busy_streams();
+    pub(crate) fn flush_streams(&mut self) {
+        if !self.streams.is_idle() {
+            self.flush_pending_streams();
         }
     }
 
-    fn tend_busy_streams(&mut self) {
+    fn flush_pending_streams(&mut self) {
         loop {
-            let (chooser, calls) = (&mut self.chooser, &self.calls_by_connection);
+            let (chooser, keys) = (&mut self.chooser, &self.connection_keys);
             let mut choose = |connection: ConnectionId, side: Side, number: u64, options: u64| {
-                let call = calls.get(&connection).copied().unwrap_or_default();
-                chooser.choose(call.draw(DrawKind::Chunk, side, number, 0), options.max(1))
+                let key = keys.get(&connection).copied().unwrap_or_default();
+                chooser.choose(key.draw(DrawKind::Chunk, side, number, 0), options.max(1))
             };
-            let Some(segment) = self.streams.depart(&mut choose) else { break };
-            self.launch(segment);
+            let Some(segment) = self.streams.next_segment(&mut choose) else { break };
+            self.send_segment(segment);
         }
         while let Some((process, socket, notice)) = self.streams.next_notice() {
             let (incarnation, cause) = (self.processes[process.index()].incarnation, self.recorder.cause);
@@ -55,128 +55,144 @@ impl World {
         }
     }
 
-    fn launch(&mut self, segment: Segment) {
-        let (from, to) = self.streams.ends(&segment);
+    fn send_segment(&mut self, segment: Segment) {
+        let (from, to) = self.streams.route(&segment);
         let connection = segment.connection;
-        if matches!(segment.what, What::Open) {
-            let number = self.calls.entry((from, to)).or_default();
+        if matches!(segment.kind, SegmentKind::Syn) {
+            let number = self.connection_counts.entry((from, to)).or_default();
             *number += 1;
-            self.calls_by_connection.insert(connection, Call { link: link_key(from, to), number: *number });
-            let what = StreamEvent::Connect { from, to };
-            self.recorder.note(self.now, || EventKind::Stream { connection, detail: what });
+            self.connection_keys
+                .insert(connection, ConnectionKey { link: link_key(from, to), number: *number });
+            let detail = StreamEvent::Connect { from, to };
+            self.recorder.record(self.now, || EventKind::Stream { connection, detail });
             if let Some(rules) = self.network.rules(from, to).stream {
                 self.streams.set_rules(connection, rules);
             }
         }
         let sent = self.recorder.cause;
-        let place = (connection, segment.from == Side::Initiator);
-        let last = self.last_segment_arrivals.get(&place).copied().unwrap_or_default();
-        let leaves = match &segment.what {
-            What::Bytes(data) => self.network.leave_in_order(from, to, self.now, data.len() as u64),
+        let direction = (connection, segment.from == Side::Initiator);
+        let last = self.last_segment_arrivals.get(&direction).copied().unwrap_or_default();
+        let departs_at = match &segment.kind {
+            SegmentKind::Data(data) => self.network.segment_departure(from, to, self.now, data.len() as u64),
             _ => self.now,
         };
-        let at = (leaves + self.travel(&segment, from, to, 0)).max(last + GAP);
-        self.last_segment_arrivals.insert(place, at);
-        self.queue.push(at, ScheduledEvent::Segment(Box::new(InFlightSegment { segment, sent, tries: 0 })));
+        let at = (departs_at + self.segment_latency(&segment, from, to, 0)).max(last + SEGMENT_GAP);
+        self.last_segment_arrivals.insert(direction, at);
+        self.queue.push(at, ScheduledEvent::Segment(Box::new(InFlightSegment { segment, sent, retries: 0 })));
     }
 
     /// How long a piece travels: as a message over the same link would.
-    fn travel(&mut self, segment: &Segment, from: ProcessId, to: ProcessId, tries: u32) -> Time {
-        let client = [from, to].iter().any(|end| self.processes[end.index()].kind == ProcessKind::Client);
+    fn segment_latency(&mut self, segment: &Segment, from: ProcessId, to: ProcessId, retries: u32) -> Time {
+        let has_client = [from, to].iter().any(|end| self.processes[end.index()].kind == ProcessKind::Client);
         let rules = self.network.rules(from, to);
-        let everywhere = if client { self.network.client_latency } else { self.network.latency };
-        let draw = self.segment_draw(DrawKind::Segment, segment, tries);
-        rules.latency.unwrap_or(everywhere).sample(&mut *self.chooser, draw)
+        let default_latency = if has_client { self.network.client_latency } else { self.network.latency };
+        let draw = self.segment_draw(DrawKind::Segment, segment, retries);
+        rules.latency.unwrap_or(default_latency).sample(&mut *self.chooser, draw)
     }
 
-    fn segment_draw(&self, kind: DrawKind, segment: &Segment, tries: u32) -> Draw {
-        let call = self.calls_by_connection.get(&segment.connection).copied().unwrap_or_default();
-        call.draw(kind, segment.from, segment.number, tries)
+    fn segment_draw(&self, kind: DrawKind, segment: &Segment, retries: u32) -> Draw {
+        let key = self.connection_keys.get(&segment.connection).copied().unwrap_or_default();
+        key.draw(kind, segment.from, segment.sequence, retries)
     }
 
-    fn is_lost(&mut self, in_flight: &InFlightSegment, from: ProcessId, to: ProcessId) -> bool {
-        let inside = [from, to].iter().all(|end| self.processes[end.index()].kind == ProcessKind::Node);
+    fn is_segment_lost(&mut self, in_flight: &InFlightSegment, from: ProcessId, to: ProcessId) -> bool {
+        let between_nodes =
+            [from, to].iter().all(|end| self.processes[end.index()].kind == ProcessKind::Node);
         let link = self.network.rules(from, to);
-        let rule = self.network.loss.filter(|rule| (rule.scope == Scope::All || inside) && !link.reliable);
-        let everywhere = rule.is_some_and(|rule| self.hits(rule.chance, in_flight, in_flight.tries));
-        everywhere || link.loss.is_some_and(|chance| self.hits(chance, in_flight, in_flight.tries | OWN_LOSS))
+        let rule = self
+            .network
+            .loss
+            .filter(|rule| (rule.scope == LinkScope::All || between_nodes) && !link.reliable);
+        let lost_globally =
+            rule.is_some_and(|rule| self.draw_segment_loss(rule.probability, in_flight, in_flight.retries));
+        lost_globally
+            || link.loss.is_some_and(|probability| {
+                self.draw_segment_loss(probability, in_flight, in_flight.retries | LINK_LOSS_FLAG)
+            })
     }
 
-    fn hits(&mut self, chance: Chance, in_flight: &InFlightSegment, tries: u32) -> bool {
-        let draw = self.segment_draw(DrawKind::SegmentLoss, &in_flight.segment, tries);
-        self.chooser.choose(draw, u64::from(chance.of)) < u64::from(chance.chance)
+    fn draw_segment_loss(
+        &mut self,
+        probability: Probability,
+        in_flight: &InFlightSegment,
+        retries: u32,
+    ) -> bool {
+        let draw = self.segment_draw(DrawKind::SegmentLoss, &in_flight.segment, retries);
+        self.chooser.choose(draw, u64::from(probability.denominator)) < u64::from(probability.numerator)
     }
 
     /// A piece is where it should arrive.
     pub(crate) fn on_segment_arrival(&mut self, on_segment_arrival: InFlightSegment) {
-        let (from, to) = self.streams.ends(&on_segment_arrival.segment);
+        let (from, to) = self.streams.route(&on_segment_arrival.segment);
         self.recorder.cause = on_segment_arrival.sent;
         let entry = &self.processes[to.index()];
         let unreachable = entry.state == ProcessState::Starting
-            || (entry.state == ProcessState::Dead && entry.died_silently)
+            || (entry.state == ProcessState::Dead && entry.crashed_silently)
             || self.network.is_cut(from, to);
-        if unreachable || self.is_lost(&on_segment_arrival, from, to) {
-            return self.retry(on_segment_arrival);
+        if unreachable || self.is_segment_lost(&on_segment_arrival, from, to) {
+            return self.retransmit(on_segment_arrival);
         }
         let entry = &self.processes[to.index()];
         let receiver = if entry.is_alive() {
-            Receiver::Up { accepts: entry.program.as_ref().is_some_and(|program| program.accepts()) }
+            ReceiverState::Up {
+                accepts: entry.program.as_ref().is_some_and(|program| program.accepts_connections()),
+            }
         } else {
-            Receiver::Gone
+            ReceiverState::Down
         };
         self.record_segment(&on_segment_arrival.segment, to, receiver);
-        self.streams.arrive(on_segment_arrival.segment, receiver);
-        self.tend_streams();
+        self.streams.receive(on_segment_arrival.segment, receiver);
+        self.flush_streams();
     }
 
-    fn record_segment(&mut self, segment: &Segment, to: ProcessId, receiver: Receiver) {
+    fn record_segment(&mut self, segment: &Segment, to: ProcessId, receiver: ReceiverState) {
         let connection = segment.connection;
         let end = Socket { connection, side: segment.from.other() };
-        if !matches!(segment.what, What::Open) && !self.streams.is_open(end) {
+        if !matches!(segment.kind, SegmentKind::Syn) && !self.streams.is_open(end) {
             return;
         }
-        let what = match (&segment.what, receiver) {
-            (What::Open, Receiver::Up { accepts: true }) => StreamEvent::Accept,
-            (What::Open, _) => StreamEvent::Refuse,
-            (_, Receiver::Gone) | (What::Opened | What::Refused, _) => return,
-            (What::Bytes(data), _) => StreamEvent::Arrive { to, data: data.clone() },
-            (What::End, _) => StreamEvent::End { to },
-            (What::Reset, _) => StreamEvent::Reset { to },
+        let detail = match (&segment.kind, receiver) {
+            (SegmentKind::Syn, ReceiverState::Up { accepts: true }) => StreamEvent::Accept,
+            (SegmentKind::Syn, _) => StreamEvent::Refuse,
+            (_, ReceiverState::Down) | (SegmentKind::SynAck | SegmentKind::Refused, _) => return,
+            (SegmentKind::Data(data), _) => StreamEvent::Arrive { to, data: data.clone() },
+            (SegmentKind::Fin, _) => StreamEvent::End { to },
+            (SegmentKind::Reset, _) => StreamEvent::Reset { to },
         };
         self.recorder.cause =
-            Some(self.recorder.note(self.now, || EventKind::Stream { connection, detail: what }));
+            Some(self.recorder.record(self.now, || EventKind::Stream { connection, detail }));
     }
 
-    fn retry(&mut self, in_flight: InFlightSegment) {
+    fn retransmit(&mut self, in_flight: InFlightSegment) {
         // Nobody sends again for an end that is over.
-        let should_retransmit = self.streams.retransmits(&in_flight.segment);
-        if should_retransmit && in_flight.tries < RETRIES_MAX {
-            let wait = Time(RETRY_AFTER.0 << in_flight.tries);
-            let next_attempt = InFlightSegment { tries: in_flight.tries + 1, ..in_flight };
+        let should_retransmit = self.streams.should_retransmit(&in_flight.segment);
+        if should_retransmit && in_flight.retries < RETRIES_MAX {
+            let wait = Time(RETRANSMISSION_TIMEOUT.0 << in_flight.retries);
+            let next_attempt = InFlightSegment { retries: in_flight.retries + 1, ..in_flight };
             self.queue.push(self.now + wait, ScheduledEvent::Segment(Box::new(next_attempt)));
             return;
         }
         if should_retransmit {
-            let (from, _) = self.streams.ends(&in_flight.segment);
+            let (from, _) = self.streams.route(&in_flight.segment);
             let connection = in_flight.segment.connection;
-            let what = StreamEvent::Reset { to: from };
-            let event = self.recorder.note(self.now, || EventKind::Stream { connection, detail: what });
+            let detail = StreamEvent::Reset { to: from };
+            let event = self.recorder.record(self.now, || EventKind::Stream { connection, detail });
             self.recorder.cause = Some(event);
         }
-        self.streams.give_up(&in_flight.segment);
-        self.tend_streams();
+        self.streams.time_out(&in_flight.segment);
+        self.flush_streams();
     }
 
     // ---- hearing of it -------------------------------------------------------------------------
 
     /// A process hears of a connection, now or when it can.
-    pub(crate) fn notice(&mut self, pending: PendingNotice) -> Option<OwnedDirectorInput> {
+    pub(crate) fn on_notice(&mut self, pending: PendingNotice) -> Option<OwnedDirectorInput> {
         let entry = &self.processes[pending.process.index()];
         if entry.incarnation != pending.incarnation || !entry.is_alive() {
             return None;
         }
-        if entry.is_held_up() || !entry.inbox.is_empty() {
-            self.hold(pending.process, ScheduledEvent::Notice(Box::new(pending)));
+        if entry.is_suspended() || !entry.inbox.is_empty() {
+            self.enqueue(pending.process, ScheduledEvent::Notice(Box::new(pending)));
             return None;
         }
         self.deliver_notice(pending)
@@ -188,8 +204,8 @@ impl World {
         if self.processes[process.index()].program.is_none() {
             return Some(OwnedDirectorInput::Stream { client: process, socket, notice });
         }
-        let (connection, what) = (socket.connection, StreamEvent::Handle { by: process });
-        let event = self.recorder.note(self.now, || EventKind::Stream { connection, detail: what });
+        let (connection, detail) = (socket.connection, StreamEvent::Handle { by: process });
+        let event = self.recorder.record(self.now, || EventKind::Stream { connection, detail });
         self.handle(process, Input::Stream { socket, notice }, event);
         None
     }
@@ -198,16 +214,16 @@ impl World {
 /// Which connection it is for draws: the how-manieth over its link. Its own number counts those of everybody,
 /// and would change with whatever anybody else did.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct Call {
+pub(crate) struct ConnectionKey {
     link: u64,
     number: u64,
 }
 
-impl Call {
+impl ConnectionKey {
     /// The key of a choice about a segment of one side.
-    fn draw(self, kind: DrawKind, side: Side, segment: u64, tries: u32) -> Draw {
+    fn draw(self, kind: DrawKind, side: Side, segment: u64, retries: u32) -> Draw {
         let side = u64::from(side == Side::Responder);
-        let count = (self.number << 41) | (side << 40) | (segment << 8) | u64::from(tries);
-        Draw { kind, who: self.link, count }
+        let sequence = (self.number << 41) | (side << 40) | (segment << 8) | u64::from(retries);
+        Draw { kind, subject: self.link, sequence }
     }
 }

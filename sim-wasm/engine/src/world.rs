@@ -10,15 +10,15 @@ use crate::disk::{Disk, DiskRules};
 use crate::drive::Drive;
 use crate::limits::Limits;
 use crate::network::Network;
-use crate::notary::Notary;
 use crate::process::{Context, Directory, Effect, Input, Process};
-use crate::queue::{Queue, Ticket};
-use crate::record::{Record, Recorder};
+use crate::queue::{EventHandle, EventQueue};
+use crate::record::{Recorder, RunRecord};
 use crate::scheduled::ScheduledEvent;
-use crate::segments::Call;
+use crate::segments::ConnectionKey;
+use crate::signer::Signer;
 use crate::stream::Streams;
-use crate::views::Views;
-use crate::watch::Watch;
+use crate::triggers::ArmedTrigger;
+use crate::views::ViewRecorder;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use trace::{
@@ -38,7 +38,7 @@ pub enum ProcessState {
     /// It was killed, or ended by itself.
     Dead,
     /// It left the cluster for good.
-    Gone,
+    Removed,
 }
 
 /// One process.
@@ -51,23 +51,23 @@ pub(crate) struct ProcessEntry {
     pub incarnation: u32,
     /// What its monotonic clock showed when its life began.
     pub started_at: Time,
-    pub timers: BTreeMap<u64, Ticket>,
+    pub timers: BTreeMap<u64, EventHandle>,
     /// What reached it while it could not handle it, in order.
     pub inbox: VecDeque<ScheduledEvent>,
     /// Whether it is planned that it looks at that.
-    pub awakens: bool,
+    pub poll_scheduled: bool,
     /// Whether it is to stand still as soon as it has begun.
     pub pauses_at_start: bool,
     /// Whether it died without a word to its connections.
-    pub died_silently: bool,
+    pub crashed_silently: bool,
     /// Until when its own disk keeps it from handling anything; zero when it does not. Ended by the effects
     /// of the step that waits, not by the time: others may come at the same instant.
-    pub stalled_until: Time,
+    pub blocked_until: Time,
     pub clock: Clock,
     pub cores: Cores,
     pub drive: Drive,
     /// How much its disk holds, while a fault says it is full.
-    pub capacity: Option<usize>,
+    pub saved_capacity: Option<usize>,
     /// When its disk has done the syncs that it was asked for.
     pub disk_free_at: Time,
     /// The fault that keeps it from running.
@@ -88,45 +88,45 @@ impl ProcessEntry {
     }
 
     /// Whether what reaches it must wait.
-    pub fn is_held_up(&self) -> bool {
-        self.state == ProcessState::Paused || self.stalled_until > Time::ZERO
+    pub fn is_suspended(&self) -> bool {
+        self.state == ProcessState::Paused || self.blocked_until > Time::ZERO
     }
 }
 
 /// Everything there is in a run.
 pub struct World {
     pub(crate) now: Time,
-    pub(crate) queue: Queue<ScheduledEvent>,
+    pub(crate) queue: EventQueue<ScheduledEvent>,
     pub(crate) processes: Vec<ProcessEntry>,
     pub(crate) network: Network,
     pub(crate) streams: Streams,
     /// When the last piece of a connection arrives, by connection and sending side.
     pub(crate) last_segment_arrivals: BTreeMap<(ConnectionId, bool), Time>,
     /// How many connections were asked for over each directed link ...
-    pub(crate) calls: BTreeMap<(ProcessId, ProcessId), u64>,
+    pub(crate) connection_counts: BTreeMap<(ProcessId, ProcessId), u64>,
     /// ... and which of them a connection is: the key of every draw about it.
-    pub(crate) calls_by_connection: BTreeMap<ConnectionId, Call>,
+    pub(crate) connection_keys: BTreeMap<ConnectionId, ConnectionKey>,
     pub(crate) directory: Directory,
     pub(crate) recorder: Recorder,
     pub(crate) limits: Limits,
     pub(crate) disk_rules: DiskRules,
     pub(crate) aborted: bool,
     pub(crate) effects: Vec<Effect>,
-    pub(crate) lines: u32,
+    pub(crate) line_count: u32,
     /// Bytes of the large messages sent so far.
-    pub(crate) kept_bytes: usize,
-    pub(crate) watches: Vec<Watch>,
-    pub(crate) views: Views,
+    pub(crate) retained_bytes: usize,
+    pub(crate) triggers: Vec<ArmedTrigger>,
+    pub(crate) views: ViewRecorder,
     /// Cues that are due before time goes on.
-    pub(crate) due: VecDeque<u64>,
+    pub(crate) due_wakeups: VecDeque<u64>,
     pub(crate) chooser: Box<dyn Chooser>,
     pub(crate) phase: Phase,
-    pub(crate) faults: u32,
-    pub(crate) messages: u32,
-    pub(crate) partitions: u64,
-    notary: Notary,
+    pub(crate) fault_count: u32,
+    pub(crate) message_count: u32,
+    pub(crate) partition_count: u64,
+    signer: Signer,
     epoch: Time,
-    operations: u32,
+    operation_count: u32,
     director_draws: u64,
 }
 
@@ -134,36 +134,36 @@ impl World {
     /// An empty world in which `chooser` makes every choice.
     #[must_use]
     pub fn new(mut chooser: Box<dyn Chooser>, limits: Limits) -> Self {
-        let key = chooser.choose(Draw { kind: DrawKind::Notary, who: 0, count: 0 }, u64::MAX);
+        let key = chooser.choose(Draw { kind: DrawKind::SigningKey, subject: 0, sequence: 0 }, u64::MAX);
         Self {
             now: Time::ZERO,
-            queue: Queue::default(),
+            queue: EventQueue::default(),
             processes: Vec::new(),
             network: Network::default(),
             streams: Streams::default(),
             last_segment_arrivals: BTreeMap::new(),
-            calls: BTreeMap::new(),
-            calls_by_connection: BTreeMap::new(),
+            connection_counts: BTreeMap::new(),
+            connection_keys: BTreeMap::new(),
             directory: Directory::default(),
             recorder: Recorder::new(),
             limits,
             disk_rules: DiskRules { capacity: limits.disk_bytes_max, ..DiskRules::default() },
             aborted: false,
             effects: Vec::new(),
-            lines: 0,
-            kept_bytes: 0,
-            watches: Vec::new(),
-            views: Views::default(),
-            due: VecDeque::new(),
+            line_count: 0,
+            retained_bytes: 0,
+            triggers: Vec::new(),
+            views: ViewRecorder::default(),
+            due_wakeups: VecDeque::new(),
             chooser,
             phase: Phase::Run,
-            faults: 0,
-            messages: 0,
-            partitions: 0,
-            notary: Notary::new(key),
+            fault_count: 0,
+            message_count: 0,
+            partition_count: 0,
+            signer: Signer::new(key),
             // 2024-01-01 00:00 UTC: a date that a learner recognises as one.
             epoch: Time(1_704_067_200_000_000),
-            operations: 0,
+            operation_count: 0,
             director_draws: 0,
         }
     }
@@ -178,14 +178,14 @@ impl World {
             network: self.network.clone(),
             streams: self.streams.clone(),
             last_segment_arrivals: self.last_segment_arrivals.clone(),
-            calls: self.calls.clone(),
-            calls_by_connection: self.calls_by_connection.clone(),
+            connection_counts: self.connection_counts.clone(),
+            connection_keys: self.connection_keys.clone(),
             directory: self.directory.clone(),
             recorder: self.recorder.clone(),
             effects: Vec::new(),
-            watches: self.watches.clone(),
+            triggers: self.triggers.clone(),
             views: self.views.clone(),
-            due: self.due.clone(),
+            due_wakeups: self.due_wakeups.clone(),
             chooser: self.chooser.fork(),
             ..*self
         })
@@ -235,7 +235,7 @@ impl World {
 
     /// Ends the world and hands its notes over.
     #[must_use]
-    pub fn into_recorder(self) -> Record {
+    pub fn into_record(self) -> RunRecord {
         self.recorder.into()
     }
 
@@ -319,7 +319,7 @@ impl World {
             directory: &self.directory,
             disk: &mut entry.drive,
             streams: &mut self.streams,
-            notary: self.notary,
+            signer: self.signer,
             effects,
             chooser: &mut *self.chooser,
             choices: &mut entry.choices,
@@ -328,7 +328,7 @@ impl World {
     }
 
     /// Lets a process handle an input; what it wants is put into `effects`.
-    pub(crate) fn give(&mut self, process: ProcessId, input: Input<'_>, effects: &mut Vec<Effect>) {
+    pub(crate) fn call_handler(&mut self, process: ProcessId, input: Input<'_>, effects: &mut Vec<Effect>) {
         let seed = if matches!(input, Input::Start) { self.process_seed(process) } else { 0 };
         self.with_program(process, seed, effects, |program, context| program.handle(input, context));
     }
@@ -347,7 +347,7 @@ impl World {
             return None;
         }
         let id = self.directory.add(name)?;
-        self.recorder.join(ProcessInfo { name: name.to_owned(), kind });
+        self.recorder.add_process(ProcessInfo { name: name.to_owned(), kind });
         if kind == ProcessKind::Node {
             self.directory.nodes.push(id);
         }
@@ -361,14 +361,14 @@ impl World {
             started_at: self.now,
             timers: BTreeMap::new(),
             inbox: VecDeque::new(),
-            awakens: false,
+            poll_scheduled: false,
             pauses_at_start: false,
-            died_silently: false,
-            stalled_until: Time::ZERO,
+            crashed_silently: false,
+            blocked_until: Time::ZERO,
             clock: Clock::new(),
             cores: Cores::new(1),
             drive: Drive::new(Disk::new(self.disk_rules)),
-            capacity: None,
+            saved_capacity: None,
             disk_free_at: Time::ZERO,
             fault: None,
             hardware_faults: BTreeMap::new(),
@@ -386,15 +386,15 @@ impl World {
 
     /// Takes a process out for good: it is dead, and its name is free for another.
     pub fn leave(&mut self, process: ProcessId) {
-        if self.processes[process.index()].state == ProcessState::Gone {
+        if self.processes[process.index()].state == ProcessState::Removed {
             return;
         }
         self.end_incarnation(process, false);
         if let Some(fault) = self.processes[process.index()].fault.take() {
             self.end_fault(fault);
         }
-        self.recorder.note(self.now, || EventKind::Leave { process });
-        self.processes[process.index()].state = ProcessState::Gone;
+        self.recorder.record(self.now, || EventKind::Leave { process });
+        self.processes[process.index()].state = ProcessState::Removed;
         self.directory.remove(process);
     }
 
@@ -412,10 +412,10 @@ impl World {
 
     /// Notes that a client begins an operation.
     pub fn invoke(&mut self, client: ProcessId, node: ProcessId, body: Arc<Payload>) -> (OpId, EventId) {
-        let op = OpId(self.operations);
-        self.operations += 1;
+        let op = OpId(self.operation_count);
+        self.operation_count += 1;
         self.recorder.statistics.operations += 1;
-        (op, self.recorder.note(self.now, || EventKind::Invoke { op, client, node, body }))
+        (op, self.recorder.record(self.now, || EventKind::Invoke { op, client, node, body }))
     }
 
     /// Notes that an operation ended for its client.
@@ -423,7 +423,7 @@ impl World {
         if matches!(outcome, OpOutcome::Ok(_)) {
             self.recorder.statistics.succeeded += 1;
         }
-        self.recorder.note(self.now, || EventKind::Return { op, outcome })
+        self.recorder.record(self.now, || EventKind::Return { op, outcome })
     }
 
     // ---- time and choice -----------------------------------------------------------------------
@@ -441,15 +441,18 @@ impl World {
     /// A choice of the director's own.
     pub fn choose(&mut self, options: u64) -> u64 {
         self.director_draws += 1;
-        let draw = Draw { kind: DrawKind::Director, who: 0, count: self.director_draws };
+        let draw = Draw { kind: DrawKind::Director, subject: 0, sequence: self.director_draws };
         self.draw(draw, options)
     }
 
     /// Where the random numbers of the present life of a process start.
     fn process_seed(&mut self, process: ProcessId) -> u64 {
         let incarnation = self.processes[process.index()].incarnation;
-        let draw =
-            Draw { kind: DrawKind::ProcessSeed, who: u64::from(process.0), count: u64::from(incarnation) };
+        let draw = Draw {
+            kind: DrawKind::ProcessSeed,
+            subject: u64::from(process.0),
+            sequence: u64::from(incarnation),
+        };
         self.draw(draw, u64::MAX)
     }
 
@@ -459,18 +462,18 @@ impl World {
     pub fn set_phase(&mut self, phase: Phase) {
         if self.phase != phase {
             self.phase = phase;
-            self.recorder.note(self.now, || EventKind::Phase(phase));
+            self.recorder.record(self.now, || EventKind::Phase(phase));
         }
     }
 
     /// Marks the moment at which a check was first seen not to hold.
-    pub fn violation(&mut self, check: &str, reason: &str) -> EventId {
+    pub fn record_violation(&mut self, check: &str, reason: &str) -> EventId {
         self.recorder
-            .note(self.now, || EventKind::Violation { check: check.to_owned(), reason: reason.to_owned() })
+            .record(self.now, || EventKind::Violation { check: check.to_owned(), reason: reason.to_owned() })
     }
 
     /// Takes back what was told of the end of a run, for a director that knows its cause.
-    pub fn withdraw_end(&mut self) {
+    pub fn clear_fatal_diagnostics(&mut self) {
         self.recorder.diagnostics.retain(|diagnostic| diagnostic.severity != Severity::Fatal);
     }
 

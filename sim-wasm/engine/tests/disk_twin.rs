@@ -3,59 +3,60 @@
 
 mod support;
 
-use engine::{Crash, Disk, DiskRules};
+use engine::{CrashPolicy, Disk, DiskRules};
 use std::collections::BTreeSet;
-use support::disk::bugs::{BUGS, Bug};
-use support::disk::play::{TearCounts, play};
-use support::disk::tears::{TEAR_OUTCOMES, TearOutcome, everything, explained, instances};
+use support::disk::bugs::{BUGS, DiskModelBug};
+use support::disk::fuzzer::{TearCounts, compare_with_model};
+use support::disk::torn_writes::{TEAR_OUTCOMES, TearOutcome, allowed_patterns, explain, matching_patterns};
 
 /// Stories told in each kind of crash; `NETSPLIT_RUNS` makes it more, for a long night.
-const STORIES: u64 = 20_000;
+const RUNS: u64 = 20_000;
 
-fn stories() -> u64 {
-    std::env::var("NETSPLIT_RUNS").ok().and_then(|runs| runs.parse().ok()).unwrap_or(STORIES)
+fn run_count() -> u64 {
+    std::env::var("NETSPLIT_RUNS").ok().and_then(|runs| runs.parse().ok()).unwrap_or(RUNS)
 }
 
-fn compare_all(crash: Crash) -> TearCounts {
+fn compare_all(crash: CrashPolicy) -> TearCounts {
     let mut outcomes = TearCounts::new();
-    for seed in 0..stories() {
-        let seen = play(seed, crash, Bug::None).unwrap_or_else(|error| panic!("{error}"));
+    for seed in 0..run_count() {
+        let seen =
+            compare_with_model(seed, crash, DiskModelBug::None).unwrap_or_else(|error| panic!("{error}"));
         seen.into_iter().for_each(|(outcome, count)| *outcomes.entry(outcome).or_default() += count);
     }
     outcomes
 }
 
 #[test]
-fn a_disk_that_loses_is_its_twins_equal() {
-    assert_eq!(compare_all(Crash::Lost), TearCounts::new(), "nothing tears");
+fn the_lost_policy_matches_the_model() {
+    assert_eq!(compare_all(CrashPolicy::Lost), TearCounts::new(), "nothing tears");
 }
 
 #[test]
-fn a_disk_that_keeps_is_its_twins_equal() {
-    assert_eq!(compare_all(Crash::Kept), TearCounts::new(), "nothing tears");
+fn the_kept_policy_matches_the_model() {
+    assert_eq!(compare_all(CrashPolicy::Kept), TearCounts::new(), "nothing tears");
 }
 
 #[test]
-fn a_disk_that_tears_is_its_twins_equal_and_tears_in_every_way() {
-    let outcomes = compare_all(Crash::Torn);
+fn the_torn_policy_matches_the_model_and_produces_every_outcome() {
+    let outcomes = compare_all(CrashPolicy::Torn);
     for outcome in TEAR_OUTCOMES {
         let count = outcomes.get(&outcome).copied().unwrap_or(0);
-        assert!(count >= stories() / 50, "{outcome:?} came {count} times: {outcomes:?}");
+        assert!(count >= run_count() / 50, "{outcome:?} came {count} times: {outcomes:?}");
     }
 }
 
 #[test]
-fn a_twin_with_a_bug_is_found_out() {
+fn every_bug_injected_into_the_model_is_detected() {
     for bug in BUGS {
-        let found = (0..2_000).find(|seed| play(*seed, Crash::Torn, bug).is_err());
+        let found = (0..2_000).find(|seed| compare_with_model(*seed, CrashPolicy::Torn, bug).is_err());
         assert!(found.is_some(), "{bug:?} is not noticed");
     }
 }
 
 #[test]
-fn what_a_crash_cannot_leave_is_refused() {
+fn impossible_crash_results_are_rejected() {
     let (old, new) = (b"aaaabbbb", b"aaaaBBBBCCCCDDDD");
-    let refused: [&[u8]; 9] = [
+    let impossible: [&[u8]; 9] = [
         b"aaaabb",
         b"aaaabBbb",
         b"aaaaBBBBCC",
@@ -66,19 +67,19 @@ fn what_a_crash_cannot_leave_is_refused() {
         b"aaaaBBBBCCCCDDDD\0",
         b"aaaaBBBBCCCCDDDDDDDD",
     ];
-    for left in refused {
-        assert_eq!(explained(old, new, 4, left), None, "{left:?}");
+    for surviving in impossible {
+        assert_eq!(explain(old, new, 4, surviving), None, "{surviving:?}");
     }
-    let noise = explained(old, new, 4, b"aaaaBBBBCCcC").unwrap();
+    let noise = explain(old, new, 4, b"aaaaBBBBCCcC").unwrap();
     assert_eq!(noise, [TearOutcome::SectorNew, TearOutcome::Noise].into());
     // The sector in which the new end begins is not half of the one and half of the other.
-    assert!(explained(b"aaaabb", b"aaaaBBCC", 4, b"aaaaBBCC").is_some());
-    assert_eq!(explained(b"aaaabb", b"aaaaBBCC", 4, b"aaaabbC"), None);
-    assert_eq!(explained(b"aaaaBBCC", b"aaaabb", 4, b"aaaabbCC"), None);
+    assert!(explain(b"aaaabb", b"aaaaBBCC", 4, b"aaaaBBCC").is_some());
+    assert_eq!(explain(b"aaaabb", b"aaaaBBCC", 4, b"aaaabbC"), None);
+    assert_eq!(explain(b"aaaaBBCC", b"aaaabb", 4, b"aaaabbCC"), None);
 }
 
 /// Every list of answers that a crash can be given, one after the other; of many kinds of noise two.
-fn every_crash(disk: &Disk, mut visit: impl FnMut(&Disk)) {
+fn for_each_crash(disk: &Disk, mut visit: impl FnMut(&Disk)) {
     let mut choices: Vec<(u64, u64)> = Vec::new();
     loop {
         let (mut torn, mut used) = (disk.clone(), 0);
@@ -101,8 +102,8 @@ fn every_crash(disk: &Disk, mut visit: impl FnMut(&Disk)) {
 }
 
 /// A disk with one file, of which `old` is durable and `new` is not.
-fn torn(old: &[u8], new: &[u8], sector: usize) -> Disk {
-    let mut disk = Disk::new(DiskRules { sector, crash: Crash::Torn, ..DiskRules::default() });
+fn unsynced_disk(old: &[u8], new: &[u8], sector: usize) -> Disk {
+    let mut disk = Disk::new(DiskRules { sector, crash: CrashPolicy::Torn, ..DiskRules::default() });
     disk.write("a", old).unwrap();
     let ticket = disk.begin_sync("a");
     assert!(disk.end_sync(ticket));
@@ -111,17 +112,17 @@ fn torn(old: &[u8], new: &[u8], sector: usize) -> Disk {
 }
 
 #[test]
-fn a_crash_can_leave_everything_that_it_may_leave_and_nothing_else() {
-    let letters = |length: usize, begin: u8| (0..length as u8).map(|n| begin + n).collect::<Vec<_>>();
+fn crashes_produce_exactly_the_allowed_results() {
+    let letters = |length: usize, first: u8| (0..length as u8).map(|n| first + n).collect::<Vec<_>>();
     for (old, new) in (0..=5).flat_map(|old| (0..=7).map(move |new| (old, new))) {
         for sector in 1..=4 {
             let (old, new) = (letters(old, b'a'), letters(new, b'A'));
-            let allowed = everything(&old, &new, sector);
+            let allowed = allowed_patterns(&old, &new, sector);
             let mut reached = BTreeSet::new();
-            every_crash(&torn(&old, &new, sector), |disk| {
-                let left = disk.content("a").expect("the file is there");
-                let seen: Vec<_> = instances(&allowed, left).cloned().collect();
-                assert!(!seen.is_empty(), "{old:?}, {new:?} became {left:?} with sectors of {sector}");
+            for_each_crash(&unsynced_disk(&old, &new, sector), |disk| {
+                let surviving = disk.content("a").expect("the file is there");
+                let seen: Vec<_> = matching_patterns(&allowed, surviving).cloned().collect();
+                assert!(!seen.is_empty(), "{old:?}, {new:?} became {surviving:?} with sectors of {sector}");
                 reached.extend(seen);
             });
             assert_eq!(reached, allowed, "{old:?} and {new:?} with sectors of {sector}");

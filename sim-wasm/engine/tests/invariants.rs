@@ -17,40 +17,40 @@ fn runs() -> u64 {
 }
 
 #[test]
-fn ten_thousand_random_runs_hold_the_invariants() {
+fn ten_thousand_random_runs_satisfy_the_invariants() {
     let mut counts = BTreeMap::new();
     for seed in 0..runs() {
         let plan = Plan::random(seed);
-        let played = play(&plan);
-        let complaints = observe(&plan, &played);
-        assert!(complaints.is_empty(), "seed {seed}: {complaints:?}\n{}", transcript(&played));
-        assert_eq!(played.digest, play(&plan).digest, "seed {seed}: the same run twice");
-        played.trace.events.iter().for_each(|event| *counts.entry(name(event)).or_insert(0) += 1);
+        let result = play(&plan);
+        let violations = observe(&plan, &result);
+        assert!(violations.is_empty(), "seed {seed}: {violations:?}\n{}", transcript(&result));
+        assert_eq!(result.digest, play(&plan).digest, "seed {seed}: the same run twice");
+        result.trace.events.iter().for_each(|event| *counts.entry(event_name(event)).or_insert(0) += 1);
     }
     // What never happened was never put to the test.
-    for name in NAMES {
+    for name in EVENT_NAMES {
         let count = counts.get(name).copied().unwrap_or(0);
         assert!(count >= 300, "{name} happened {count} times in {} runs", runs());
     }
 }
 
 #[test]
-fn another_seed_is_another_run() {
+fn different_seeds_give_different_runs() {
     let digests: std::collections::BTreeSet<_> =
         (0..200).map(|seed| play(&Plan::random(seed)).digest).collect();
     assert!(digests.len() > 190, "{} of 200 runs differ", digests.len());
 }
 
-fn transcript(played: &Played) -> String {
-    let line = |(place, event): (u32, &Event)| {
+fn transcript(result: &Played) -> String {
+    let line = |(index, event): (u32, &Event)| {
         let cause = event.cause.map(|cause| format!(" by {}", cause.0)).unwrap_or_default();
-        format!("{place}{cause}  {}  {}\n", event.at, trace::describe(&played.trace, EventId(place)))
+        format!("{index}{cause}  {}  {}\n", event.at, trace::describe(&result.trace, EventId(index)))
     };
-    (0..).zip(&played.trace.events).map(line).collect()
+    (0..).zip(&result.trace.events).map(line).collect()
 }
 
 /// What a good mix of runs is made of.
-const NAMES: [&str; 52] = [
+const EVENT_NAMES: [&str; 52] = [
     "start",
     "restart",
     "kill",
@@ -105,7 +105,7 @@ const NAMES: [&str; 52] = [
     "forbidden name",
 ];
 
-fn name(event: &Event) -> &'static str {
+fn event_name(event: &Event) -> &'static str {
     match &event.kind {
         EventKind::Start { incarnation: 1, .. } => "start",
         EventKind::Start { .. } => "restart",
@@ -121,15 +121,15 @@ fn name(event: &Event) -> &'static str {
             Payload::Text(_) => "damaged delivery",
             Payload::Body(_) => "falsified delivery",
         },
-        EventKind::Drop { reason: why, .. } => dropped(*why),
+        EventKind::Drop { reason, .. } => drop_name(*reason),
         EventKind::Timer { .. } => "timer",
         EventKind::Disk { op, .. } => op.name(),
         EventKind::Synced { ok: true, .. } => "synced",
         EventKind::Synced { ok: false, .. } => "failed sync",
-        EventKind::Stream { detail: what, .. } => talk(what),
+        EventKind::Stream { detail, .. } => stream_event_name(detail),
         EventKind::Invoke { .. } => "invocation",
         EventKind::Return { .. } => "return",
-        EventKind::FaultStart { kind, .. } => fault(kind),
+        EventKind::FaultStart { kind, .. } => fault_name(kind),
         EventKind::FaultEnd { .. } => "fault",
         EventKind::Phase(_) => "phase",
         EventKind::Log { .. } => "line",
@@ -140,8 +140,8 @@ fn name(event: &Event) -> &'static str {
     }
 }
 
-const fn dropped(why: DropReason) -> &'static str {
-    match why {
+const fn drop_name(reason: DropReason) -> &'static str {
+    match reason {
         DropReason::Loss => "lost",
         DropReason::Cut => "cut off",
         DropReason::ReceiverDown => "dead receiver",
@@ -151,8 +151,8 @@ const fn dropped(why: DropReason) -> &'static str {
     }
 }
 
-const fn talk(what: &StreamEvent) -> &'static str {
-    match what {
+const fn stream_event_name(event: &StreamEvent) -> &'static str {
+    match event {
         StreamEvent::Connect { .. } => "connect",
         StreamEvent::Accept => "accept",
         StreamEvent::Refuse => "refuse",
@@ -163,7 +163,7 @@ const fn talk(what: &StreamEvent) -> &'static str {
     }
 }
 
-const fn fault(kind: &FaultKind) -> &'static str {
+const fn fault_name(kind: &FaultKind) -> &'static str {
     match kind {
         FaultKind::Cut { .. } => "cut",
         FaultKind::Reordering { .. } => "reordering",

@@ -5,8 +5,8 @@
 mod support;
 
 use engine::{
-    Context, Director, DirectorInput, Effect, Ended, Engine, Input, Latency, Limits, Process, Random,
-    Snapshots, World,
+    Context, Director, DirectorInput, Effect, Engine, Input, Latency, Limits, Process, Random, Snapshots,
+    StopReason, World,
 };
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -19,46 +19,50 @@ use trace::{Digest, Payload, ProcessId, ProcessKind, Statistics, Time, Value};
 const RUNS: u64 = 1_000;
 
 /// What is left of a run from where it stands.
-fn to_the_end(mut run: Engine<scenes::PlanDirector>) -> Played {
-    let ended = run.run();
-    finished(run, ended, Vec::new())
+fn run_to_end(mut run: Engine<scenes::PlanDirector>) -> Played {
+    let reason = run.run();
+    finished(run, reason, Vec::new())
 }
 
-fn same(one: &Played, other: &Played) -> bool {
+fn is_same(one: &Played, other: &Played) -> bool {
     (one.digest, &one.statistics, &one.ended, one.now, &one.flows)
         == (other.digest, &other.statistics, &other.ended, other.now, &other.flows)
 }
 
 /// A plan's run, stopped at a random event that comes before its end; `None` when that is too short.
-fn stopped(plan: &Plan, straight: &Played, dice: &mut Dice) -> Option<(Engine<scenes::PlanDirector>, u64)> {
-    let at = dice.below(straight.statistics.events.max(1));
+fn pause_at_random(
+    plan: &Plan,
+    baseline: &Played,
+    rng: &mut Dice,
+) -> Option<(Engine<scenes::PlanDirector>, u64)> {
+    let at = rng.below(baseline.statistics.events.max(1));
     let mut run = engine(plan);
-    (run.run_to(at) == Ended::Paused).then_some((run, at))
+    (run.run_to(at) == StopReason::Paused).then_some((run, at))
 }
 
 #[test]
-fn a_copy_made_at_a_random_event_ends_as_the_straight_run_does() {
-    let mut copied = 0;
+fn a_fork_at_a_random_event_ends_like_the_original() {
+    let mut forked = 0;
     for seed in 0..RUNS {
         let plan = Plan::random(seed);
-        let straight = play(&plan);
-        let mut dice = Dice::new(!seed);
-        let Some((run, at)) = stopped(&plan, &straight, &mut dice) else { continue };
+        let baseline = play(&plan);
+        let mut rng = Dice::new(!seed);
+        let Some((run, at)) = pause_at_random(&plan, &baseline, &mut rng) else { continue };
         let fork = run.fork().expect("everybody here can be copied");
-        assert!(same(&to_the_end(fork), &straight), "seed {seed}: the copy at {at}");
-        assert!(same(&to_the_end(run), &straight), "seed {seed}: the run that was copied at {at}");
-        copied += 1;
+        assert!(is_same(&run_to_end(fork), &baseline), "seed {seed}: the copy at {at}");
+        assert!(is_same(&run_to_end(run), &baseline), "seed {seed}: the run that was copied at {at}");
+        forked += 1;
     }
-    assert!(copied > RUNS * 9 / 10, "{copied} of {RUNS} runs were long enough");
+    assert!(forked > RUNS * 9 / 10, "{forked} of {RUNS} runs were long enough");
 }
 
 #[test]
-fn copies_do_not_disturb_each_other() {
+fn forks_are_independent() {
     for seed in 0..RUNS {
         let plan = Plan::random(seed);
-        let straight = play(&plan);
-        let mut dice = Dice::new(seed ^ 0x5555);
-        let Some((mut run, at)) = stopped(&plan, &straight, &mut dice) else { continue };
+        let baseline = play(&plan);
+        let mut rng = Dice::new(seed ^ 0x5555);
+        let Some((mut run, at)) = pause_at_random(&plan, &baseline, &mut rng) else { continue };
         let (mut one, two) = (run.fork().expect("it can be copied"), run.fork().expect("as above"));
         // One is ruined: whoever lives is killed, everything is cut off.
         for process in (0..plan.processes.len() as u32).map(ProcessId) {
@@ -70,56 +74,57 @@ fn copies_do_not_disturb_each_other() {
         one.run_to(at + 50);
         // Another goes on by steps, by turns with the first.
         let three = two.fork().expect("as above");
-        let went_on = run.run_to(at + 20);
-        assert!(same(&to_the_end(two), &straight), "seed {seed}: the second copy at {at}");
-        let run = if went_on == Ended::Paused { to_the_end(run) } else { finished(run, went_on, Vec::new()) };
-        assert!(same(&run, &straight), "seed {seed}: the run that was copied at {at}");
-        assert!(same(&to_the_end(three), &straight), "seed {seed}: the copy of a copy at {at}");
+        let reason = run.run_to(at + 20);
+        assert!(is_same(&run_to_end(two), &baseline), "seed {seed}: the second copy at {at}");
+        let run =
+            if reason == StopReason::Paused { run_to_end(run) } else { finished(run, reason, Vec::new()) };
+        assert!(is_same(&run, &baseline), "seed {seed}: the run that was copied at {at}");
+        assert!(is_same(&run_to_end(three), &baseline), "seed {seed}: the copy of a copy at {at}");
     }
 }
 
 #[test]
-fn a_program_that_forgets_something_when_it_is_copied_is_noticed() {
-    let mut noticed = 0;
+fn a_fork_that_loses_program_state_is_detected() {
+    let mut detected = 0;
     for seed in 0..200 {
         let plan = Plan { forgetful: true, ..Plan::random(seed) };
-        let straight = play(&plan);
+        let baseline = play(&plan);
         // Early: what is forgotten is still of use.
         let mut run = engine(&plan);
-        run.run_to(straight.statistics.events / 4);
+        run.run_to(baseline.statistics.events / 4);
         let fork = run.fork().expect("everybody here can be copied");
-        noticed += u32::from(!same(&to_the_end(fork), &straight));
-        assert!(same(&to_the_end(run), &straight), "seed {seed}: the run itself forgets nothing");
+        detected += u32::from(!is_same(&run_to_end(fork), &baseline));
+        assert!(is_same(&run_to_end(run), &baseline), "seed {seed}: the run itself forgets nothing");
     }
-    assert!(noticed > 150, "{noticed} of 200");
+    assert!(detected > 150, "{detected} of 200");
 }
 
 /// What a world says of itself.
-fn noted<D: Director>(engine: &Engine<D>) -> (Digest, Statistics, Time) {
+fn fingerprint<D: Director>(engine: &Engine<D>) -> (Digest, Statistics, Time) {
     let world = engine.world.fork().expect("everybody here can be copied");
-    let (now, record) = (world.now(), world.into_recorder());
+    let (now, record) = (world.now(), world.into_record());
     (Digest::of(&record.trace), record.statistics, now)
 }
 
 #[test]
-fn a_tape_gives_every_moment_as_the_straight_run_had_it() {
+fn snapshots_restore_any_point_of_a_run() {
     for seed in 0..RUNS / 2 {
         let plan = Plan::random(seed);
-        let straight = play(&plan);
-        let mut dice = Dice::new(seed);
-        let mut snapshots = Snapshots::new(engine(&plan), 1 + dice.below(40));
+        let baseline = play(&plan);
+        let mut rng = Dice::new(seed);
+        let mut snapshots = Snapshots::new(engine(&plan), 1 + rng.below(40));
         for _ in 0..4 {
             // Behind the end there is nothing new.
-            let at = dice.below(straight.statistics.events + 5);
+            let at = rng.below(baseline.statistics.events + 5);
             let mut run = engine(&plan);
             let reached = run.run_to(at);
             let restored = snapshots.at(at).expect("it can be copied");
-            assert_eq!(noted(&restored), noted(&run), "seed {seed}: at {at}");
-            let goes_on = reached == Ended::Paused;
-            assert!(!goes_on || same(&to_the_end(restored), &straight), "seed {seed}: from {at} on");
+            assert_eq!(fingerprint(&restored), fingerprint(&run), "seed {seed}: at {at}");
+            let is_paused = reached == StopReason::Paused;
+            assert!(!is_paused || is_same(&run_to_end(restored), &baseline), "seed {seed}: from {at} on");
         }
-        let (ended, last) = snapshots.play().expect("it can be copied");
-        assert_eq!((ended, noted(last).0), (straight.ended, straight.digest), "seed {seed}");
+        let (reason, last) = snapshots.run_to_end().expect("it can be copied");
+        assert_eq!((reason, fingerprint(last).0), (baseline.ended, baseline.digest), "seed {seed}");
     }
 }
 
@@ -127,19 +132,19 @@ fn a_tape_gives_every_moment_as_the_straight_run_had_it() {
 
 /// Passes a message round for ever, and counts on a counter that all copies share.
 #[derive(Debug, Clone)]
-struct Relay {
+struct RingRelay {
     next: ProcessId,
     handled: Arc<AtomicU64>,
 }
 
-impl Process for Relay {
+impl Process for RingRelay {
     fn handle(&mut self, _: Input<'_>, context: &mut Context<'_>) {
         self.handled.fetch_add(1, Ordering::Relaxed);
         let payload = Arc::new(Payload::Body(Value::Null));
         context.effects.push(Effect::Send { to: self.next, payload });
     }
 
-    fn forget(&mut self) {}
+    fn on_crash(&mut self) {}
 
     fn fork(&self) -> Option<Box<dyn Process>> {
         Some(Box::new(self.clone()))
@@ -147,14 +152,14 @@ impl Process for Relay {
 }
 
 #[derive(Debug, Clone)]
-struct Ring(Arc<AtomicU64>);
+struct RingDirector(Arc<AtomicU64>);
 
-impl Director for Ring {
+impl Director for RingDirector {
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
         if matches!(input, DirectorInput::Start) {
             world.set_latency(Latency::Constant(Time::from_ms(1)));
             for node in 0..3 {
-                let relay = Relay { next: ProcessId((node + 1) % 3), handled: Arc::clone(&self.0) };
+                let relay = RingRelay { next: ProcessId((node + 1) % 3), handled: Arc::clone(&self.0) };
                 world.join(&format!("n{node}"), ProcessKind::Node, Some(Box::new(relay)));
             }
             world.schedule_wakeup(Time::from_ms(5_000), 0);
@@ -168,27 +173,27 @@ impl Director for Ring {
 }
 
 #[test]
-fn a_moment_of_a_tape_costs_the_events_since_the_copy_before_it() {
+fn seeking_replays_only_the_events_since_the_previous_snapshot() {
     let handled = Arc::new(AtomicU64::new(0));
     let world = World::new(Box::new(Random { seed: 1 }), Limits::default());
-    let mut snapshots = Snapshots::new(Engine::new(world, Ring(Arc::clone(&handled))), 100);
+    let mut snapshots = Snapshots::new(Engine::new(world, RingDirector(Arc::clone(&handled))), 100);
     let events = {
-        let (ended, run) = snapshots.play().expect("it can be copied");
-        assert_eq!(ended, Ended::Done);
+        let (reason, run) = snapshots.run_to_end().expect("it can be copied");
+        assert_eq!(reason, StopReason::Done);
         run.world.recorder().statistics.events
     };
-    let straight = handled.load(Ordering::Relaxed);
+    let baseline = handled.load(Ordering::Relaxed);
     assert!(events > 25_000 && snapshots.count() <= 32, "{events} events, {} copies", snapshots.count());
     // Copies thin out evenly, so that none is farther from the next than this.
-    let apart = events.div_ceil(snapshots.count() as u64) * 2;
-    let mut dice = Dice::new(3);
+    let gap_max = events.div_ceil(snapshots.count() as u64) * 2;
+    let mut rng = Dice::new(3);
     for _ in 0..200 {
         let before = handled.load(Ordering::Relaxed);
-        let at = dice.below(events);
+        let at = rng.below(events);
         let run = snapshots.at(at).expect("it can be copied");
         let cost = handled.load(Ordering::Relaxed) - before;
         assert!(run.world.recorder().statistics.events.abs_diff(at) <= 4, "the moment is the one asked for");
         // A relay handles one event of every two that are noted.
-        assert!(cost <= apart / 2 + 4, "{cost} events handled for {at}, of {straight}");
+        assert!(cost <= gap_max / 2 + 4, "{cost} events handled for {at}, of {baseline}");
     }
 }

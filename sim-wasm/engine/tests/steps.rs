@@ -2,17 +2,17 @@
 //! order, and not while it stands still. Each test is a fault that random runs once found.
 
 use engine::{
-    ByzantineRules, Chance, Choice, Context, CrashMode, Director, DirectorInput, DiskRules, Effect, Engine,
-    Input, Latency, Limits, Process, Random, Recording, Then, Trigger, World,
+    ByzantineRules, Choice, Context, CrashMode, Director, DirectorInput, DiskRules, Effect, Engine, Input,
+    Latency, Limits, Probability, Process, Random, Recording, Trigger, TriggerAction, World,
 };
 use std::sync::{Arc, mpsc};
 use trace::{EventId, Payload, ProcessId, ProcessKind, Time, Value};
 
 /// Does the same whatever comes.
 #[derive(Clone)]
-struct Doer(fn(&str, &mut Context<'_>));
+struct FnProcess(fn(&str, &mut Context<'_>));
 
-impl Process for Doer {
+impl Process for FnProcess {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         let name = match input {
             Input::Start => "start",
@@ -24,7 +24,7 @@ impl Process for Doer {
         (self.0)(name, context);
     }
 
-    fn forget(&mut self) {}
+    fn on_crash(&mut self) {}
 
     fn fork(&self) -> Option<Box<dyn Process>> {
         Some(Box::new(self.clone()))
@@ -32,14 +32,14 @@ impl Process for Doer {
 }
 
 /// Sets the scene, then acts at each half millisecond, until the tenth.
-struct Script<S, A>(S, A);
+struct TickDirector<S, A>(S, A);
 
-impl<S: FnMut(&mut World) + Send, A: FnMut(u64, &mut World) + Send> Director for Script<S, A> {
+impl<S: FnMut(&mut World) + Send, A: FnMut(u64, &mut World) + Send> Director for TickDirector<S, A> {
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
         match input {
             DirectorInput::Start => {
                 (self.0)(world);
-                (1..=20).for_each(|half| world.schedule_wakeup(Time(half * 500), half));
+                (1..=20).for_each(|tick| world.schedule_wakeup(Time(tick * 500), tick));
             }
             DirectorInput::Time { token: 20 } => return false,
             DirectorInput::Time { token } => (self.1)(token, world),
@@ -51,34 +51,34 @@ impl<S: FnMut(&mut World) + Send, A: FnMut(u64, &mut World) + Send> Director for
 
 /// What happened, as `ms what`, and what was chosen.
 fn run(
-    scene: impl FnMut(&mut World) + Send,
-    act: impl FnMut(u64, &mut World) + Send,
+    setup: impl FnMut(&mut World) + Send,
+    on_tick: impl FnMut(u64, &mut World) + Send,
 ) -> (Vec<String>, Vec<Choice>) {
     let (sender, choices) = mpsc::channel();
     let chooser = Box::new(Recording { chooser: Random { seed: 1 }, choices: sender });
-    let mut engine = Engine::new(World::new(chooser, Limits::default()), Script(scene, act));
+    let mut engine = Engine::new(World::new(chooser, Limits::default()), TickDirector(setup, on_tick));
     engine.run();
-    let trace = engine.world.into_recorder().trace;
-    let line = |(place, event): (u32, &trace::Event)| {
-        format!("{} {}", event.at, trace::describe(&trace, EventId(place)))
+    let trace = engine.world.into_record().trace;
+    let line = |(index, event): (u32, &trace::Event)| {
+        format!("{} {}", event.at, trace::describe(&trace, EventId(index)))
     };
     ((0..).zip(&trace.events).map(line).collect(), choices.try_iter().collect())
 }
 
-fn place(lines: &[String], what: &str) -> usize {
-    let found = lines.iter().position(|line| line.ends_with(what));
-    found.unwrap_or_else(|| panic!("{what:?} did not happen: {lines:#?}"))
+fn line_index(lines: &[String], suffix: &str) -> usize {
+    let found = lines.iter().position(|line| line.ends_with(suffix));
+    found.unwrap_or_else(|| panic!("{suffix:?} did not happen: {lines:#?}"))
 }
 
 /// One operation that takes a millisecond, then a word.
-fn slow(name: &str, context: &mut Context<'_>) {
+fn write_then_log(name: &str, context: &mut Context<'_>) {
     context.disk.append("log", b"x", context.effects).expect("the disk has room");
     context.effects.push(Effect::Log(name.to_owned()));
 }
 
 fn slow_node(world: &mut World) -> ProcessId {
     world.set_disk_rules(DiskRules { write_time: Time::from_ms(1), ..DiskRules::default() });
-    world.join("n1", ProcessKind::Node, Some(Box::new(Doer(slow)))).expect("a new name")
+    world.join("n1", ProcessKind::Node, Some(Box::new(FnProcess(write_then_log)))).expect("a new name")
 }
 
 fn client(world: &mut World) -> ProcessId {
@@ -91,22 +91,23 @@ fn body() -> Arc<Payload> {
 }
 
 #[test]
-fn what_arrives_as_a_step_ends_comes_after_it() {
-    let scene = |world: &mut World| {
+fn a_message_that_arrives_as_a_handler_unblocks_comes_after_its_effects() {
+    let setup = |world: &mut World| {
         let (node, client) = (slow_node(world), client(world));
         // Planned before the step begins, for the instant at which its disk is done.
         world.send(client, node, body());
     };
-    let (lines, _) = run(scene, |_, _| {});
+    let (lines, _) = run(setup, |_, _| {});
     assert!(
-        place(&lines, "n1 logs: start") < place(&lines, r#"delivered: c1 → n1: hello {"value": 1}"#),
+        line_index(&lines, "n1 logs: start")
+            < line_index(&lines, r#"delivered: c1 → n1: hello {"value": 1}"#),
         "{lines:#?}"
     );
 }
 
 #[test]
-fn a_process_that_is_paused_in_a_step_ends_it_when_it_goes_on() {
-    let act = |half: u64, world: &mut World| match half {
+fn a_process_paused_during_a_handler_finishes_it_on_resume() {
+    let on_tick = |tick: u64, world: &mut World| match tick {
         1 => world.pause(ProcessId(0)),
         6 => world.resume(ProcessId(0)),
         _ => {}
@@ -115,29 +116,29 @@ fn a_process_that_is_paused_in_a_step_ends_it_when_it_goes_on() {
         |world| {
             slow_node(world);
         },
-        act,
+        on_tick,
     );
-    assert!(lines[place(&lines, "n1 logs: start")].starts_with("3 ms"), "{lines:#?}");
+    assert!(lines[line_index(&lines, "n1 logs: start")].starts_with("3 ms"), "{lines:#?}");
 }
 
 #[test]
-fn who_stands_in_the_middle_waits_for_its_disk_as_others_do() {
-    let scene = |world: &mut World| {
+fn an_interceptor_blocks_on_its_disk_like_any_process() {
+    let setup = |world: &mut World| {
         let (node, client) = (slow_node(world), client(world));
-        let quiet = Doer(|_, _| {});
-        let other = world.join("n2", ProcessKind::Node, Some(Box::new(quiet))).expect("a new name");
+        let idle = FnProcess(|_, _| {});
+        let other = world.join("n2", ProcessKind::Node, Some(Box::new(idle))).expect("a new name");
         world.set_client_latency(Latency::Constant(Time(500)));
         world.intercept_link(client, other, node);
         world.send(client, other, body());
     };
-    let (lines, _) = run(scene, |_, _| {});
-    assert!(lines[place(&lines, "n1 logs: start")].starts_with("1 ms"), "{lines:#?}");
-    assert!(lines[place(&lines, "n1 logs: intercepted")].starts_with("2 ms"), "{lines:#?}");
+    let (lines, _) = run(setup, |_, _| {});
+    assert!(lines[line_index(&lines, "n1 logs: start")].starts_with("1 ms"), "{lines:#?}");
+    assert!(lines[line_index(&lines, "n1 logs: intercepted")].starts_with("2 ms"), "{lines:#?}");
 }
 
 #[test]
-fn what_a_process_dies_of_comes_before_its_death() {
-    let writes = Doer(|_, context| {
+fn the_event_that_triggers_a_crash_is_recorded_before_it() {
+    let writer = FnProcess(|_, context| {
         context.disk.append("log", b"x", context.effects).expect("the disk has room");
         context.disk.sync("log", 1, context.effects);
         context.effects.push(Effect::Log("a line".to_owned()));
@@ -146,15 +147,15 @@ fn what_a_process_dies_of_comes_before_its_death() {
         (Trigger::Disk { process: None, op: Some(trace::DiskOp::Sync), file: None }, "n1 starts to sync log"),
         (Trigger::Logged { process: None, text: "line".to_owned() }, "n1 logs: a line"),
     ];
-    for (trigger, what) in triggers {
-        let scene = |world: &mut World| {
-            let node = world.join("n1", ProcessKind::Node, Some(Box::new(writes.clone())));
-            let kills = Then::Kill(node.expect("a new name"), CrashMode::default());
-            world.watch(trigger.clone(), 1, false, false, kills);
+    for (trigger, suffix) in triggers {
+        let setup = |world: &mut World| {
+            let node = world.join("n1", ProcessKind::Node, Some(Box::new(writer.clone())));
+            let action = TriggerAction::Kill(node.expect("a new name"), CrashMode::default());
+            world.add_trigger(trigger.clone(), 1, false, false, action);
         };
-        let (lines, _) = run(scene, |_, _| {});
-        let killed = place(&lines, "n1 crashes and loses its memory");
-        assert!(place(&lines, what) < killed, "{lines:#?}");
+        let (lines, _) = run(setup, |_, _| {});
+        let killed = line_index(&lines, "n1 crashes and loses its memory");
+        assert!(line_index(&lines, suffix) < killed, "{lines:#?}");
         assert!(
             lines[killed..].iter().all(|line| !line.contains("n1 logs") && !line.contains("sync")),
             "{lines:#?}"
@@ -163,55 +164,55 @@ fn what_a_process_dies_of_comes_before_its_death() {
 }
 
 #[test]
-fn another_program_is_for_the_next_life() {
+fn an_installed_program_runs_from_the_next_incarnation() {
     let old = |_: &str, context: &mut Context<'_>| context.effects.push(Effect::Log("old".to_owned()));
     let new = |_: &str, context: &mut Context<'_>| context.effects.push(Effect::Log("new".to_owned()));
-    let scene = move |world: &mut World| {
-        let node = world.join("n1", ProcessKind::Node, Some(Box::new(Doer(old)))).expect("a new name");
+    let setup = move |world: &mut World| {
+        let node = world.join("n1", ProcessKind::Node, Some(Box::new(FnProcess(old)))).expect("a new name");
         let client = client(world);
         world.send(client, node, body());
-        world.install(node, Box::new(Doer(new)));
+        world.install(node, Box::new(FnProcess(new)));
     };
-    let act = move |half: u64, world: &mut World| match half {
-        1 => world.install(ProcessId(0), Box::new(Doer(new))),
+    let on_tick = move |tick: u64, world: &mut World| match tick {
+        1 => world.install(ProcessId(0), Box::new(FnProcess(new))),
         4 => world.kill(ProcessId(0)),
         5 => world.restart(ProcessId(0)),
         _ => {}
     };
     // Installed before it begins, it is what begins.
-    let (lines, _) = run(scene, act);
-    assert!(lines[place(&lines, "n1 logs: new")].starts_with("0 ms"), "{lines:#?}");
+    let (lines, _) = run(setup, on_tick);
+    assert!(lines[line_index(&lines, "n1 logs: new")].starts_with("0 ms"), "{lines:#?}");
     // Installed while it runs, it waits.
-    let scene = move |world: &mut World| {
-        let node = world.join("n1", ProcessKind::Node, Some(Box::new(Doer(old)))).expect("a new name");
+    let setup = move |world: &mut World| {
+        let node = world.join("n1", ProcessKind::Node, Some(Box::new(FnProcess(old)))).expect("a new name");
         let client = client(world);
         world.send(client, node, body());
     };
-    let (lines, _) = run(scene, act);
+    let (lines, _) = run(setup, on_tick);
     assert_eq!(lines.iter().filter(|line| line.ends_with("n1 logs: old")).count(), 2, "{lines:#?}");
-    assert!(lines[place(&lines, "n1 logs: new")].starts_with("2.5 ms"), "{lines:#?}");
+    assert!(lines[line_index(&lines, "n1 logs: new")].starts_with("2.5 ms"), "{lines:#?}");
 }
 
 #[test]
-fn a_liar_that_lies_again_draws_anew() {
-    let talks = Doer(|_, context| {
+fn repeated_byzantine_faults_use_fresh_draw_keys() {
+    let sender = FnProcess(|_, context| {
         context.effects.push(Effect::Send { to: ProcessId(1), payload: body() });
         context.effects.push(Effect::SetTimer { token: 1, after: Time(500) });
     });
-    let scene = move |world: &mut World| {
-        world.join("n1", ProcessKind::Node, Some(Box::new(talks.clone()))).expect("a new name");
-        world.join("n2", ProcessKind::Node, Some(Box::new(Doer(|_, _| {})))).expect("a new name");
+    let setup = move |world: &mut World| {
+        world.join("n1", ProcessKind::Node, Some(Box::new(sender.clone()))).expect("a new name");
+        world.join("n2", ProcessKind::Node, Some(Box::new(FnProcess(|_, _| {})))).expect("a new name");
     };
-    let act = |half: u64, world: &mut World| {
-        let silent = Some(Chance { chance: 1, of: 2 });
-        let rules = (half % 4 < 2).then_some(ByzantineRules {
+    let on_tick = |tick: u64, world: &mut World| {
+        let silent = Some(Probability { numerator: 1, denominator: 2 });
+        let rules = (tick % 4 < 2).then_some(ByzantineRules {
             silent,
             equivocate: silent,
             ..ByzantineRules::default()
         });
         world.set_byzantine(ProcessId(0), rules);
     };
-    let (_, choices) = run(scene, act);
+    let (_, choices) = run(setup, on_tick);
     let draws = choices.iter().filter(|choice| choice.draw.kind == engine::DrawKind::Byzantine).count();
     let keys: std::collections::BTreeSet<_> = choices.iter().map(|choice| choice.draw).collect();
     assert!(draws > 5, "{draws}");
@@ -219,11 +220,11 @@ fn a_liar_that_lies_again_draws_anew() {
 }
 
 #[test]
-fn a_cut_that_flaps_in_no_time_does_not_stop_the_run() {
-    let scene = |world: &mut World| {
+fn a_cut_with_zero_flap_periods_does_not_hang_the_run() {
+    let setup = |world: &mut World| {
         let (node, client) = (slow_node(world), client(world));
         world.cut_flapping([(client, node)].into(), Time::ZERO, Time::ZERO);
     };
-    let (lines, _) = run(scene, |_, _| {});
+    let (lines, _) = run(setup, |_, _| {});
     assert!(!lines.is_empty());
 }

@@ -12,12 +12,12 @@ use support::play::{Played, play, play_with};
 const RUNS: u64 = 1_000;
 
 /// The seed that stands in for what nobody recorded; never the run's own.
-const fn other(seed: u64) -> u64 {
+const fn fallback_seed(seed: u64) -> u64 {
     !seed
 }
 
 fn record(seed: u64, choices: &[Choice]) -> RecordedChoices {
-    RecordedChoices { seed: other(seed), choices: choices.to_vec() }
+    RecordedChoices { seed: fallback_seed(seed), choices: choices.to_vec() }
 }
 
 fn replay(plan: &Plan, chooser: impl Chooser + Clone + 'static) -> Played {
@@ -25,12 +25,12 @@ fn replay(plan: &Plan, chooser: impl Chooser + Clone + 'static) -> Played {
 }
 
 #[test]
-fn a_storm_that_was_written_down_makes_the_same_bytes() {
-    let mut made = 0;
+fn serialized_choices_reproduce_the_trace() {
+    let mut total = 0;
     for seed in 0..RUNS {
         let plan = Plan::random(seed);
-        let played = play(&plan);
-        let recorded = record(seed, &played.choices);
+        let result = play(&plan);
+        let recorded = record(seed, &result.choices);
         let text = serde_json::to_string(&recorded).expect("a storm is plain data");
         let bytes = postcard::to_allocvec(&recorded).expect("as above");
         let from_text: RecordedChoices = serde_json::from_str(&text).expect("it was written just now");
@@ -39,56 +39,56 @@ fn a_storm_that_was_written_down_makes_the_same_bytes() {
         let replayed = replay(&plan, from_text.chooser());
         assert_eq!(
             (replayed.digest, &replayed.choices),
-            (played.digest, &played.choices),
+            (result.digest, &result.choices),
             "seed {seed}: as text"
         );
         let replayed = replay(&plan, from_bytes.chooser());
         assert_eq!(
             (replayed.digest, &replayed.choices),
-            (played.digest, &played.choices),
+            (result.digest, &result.choices),
             "seed {seed}: as bytes"
         );
-        made += played.choices.len();
+        total += result.choices.len();
     }
-    assert!(made > RUNS as usize * 20, "{made} choices in {RUNS} runs");
+    assert!(total > RUNS as usize * 20, "{total} choices in {RUNS} runs");
 }
 
 /// In how many runs, of those in which it makes another choice, a damaged list makes another run. Not in
 /// all: what is chosen for a copy that a cut stops later is never seen.
-fn noticed(damage: impl Fn(&mut Vec<Choice>, usize, Random) -> bool) -> (u32, u32) {
-    let (mut noticed, mut tried) = (0, 0);
+fn count_detected(mutate: impl Fn(&mut Vec<Choice>, usize, Random) -> bool) -> (u32, u32) {
+    let (mut detected, mut tried) = (0, 0);
     for seed in 0..RUNS {
         let plan = Plan::random(seed);
-        let played = play(&plan);
-        let mut choices = played.choices.clone();
-        let open: Vec<usize> = (0..choices.len()).filter(|at| choices[*at].options > 1).collect();
-        if open.is_empty() {
+        let result = play(&plan);
+        let mut choices = result.choices.clone();
+        let candidates: Vec<usize> = (0..choices.len()).filter(|at| choices[*at].options > 1).collect();
+        if candidates.is_empty() {
             continue;
         }
-        let at = *Dice::new(seed).pick(&open);
-        let fallback = Random { seed: other(seed) };
-        if !damage(&mut choices, at, fallback) {
+        let at = *Dice::new(seed).pick(&candidates);
+        let fallback = Random { seed: fallback_seed(seed) };
+        if !mutate(&mut choices, at, fallback) {
             continue;
         }
         let replayed = replay(&plan, Replay::new(&choices, fallback));
         tried += 1;
-        noticed += u32::from(replayed.digest != played.digest);
+        detected += u32::from(replayed.digest != result.digest);
     }
-    (noticed, tried)
+    (detected, tried)
 }
 
 #[test]
-fn a_missing_choice_is_noticed() {
-    let (noticed, tried) = noticed(|choices, at, mut fallback| {
+fn a_missing_choice_changes_the_trace() {
+    let (detected, tried) = count_detected(|choices, at, mut fallback| {
         let Choice { draw, options, chosen } = choices.remove(at);
         fallback.choose(draw, options) != chosen
     });
-    assert!(tried > 700 && noticed > tried * 3 / 4, "{noticed} of {tried}");
+    assert!(tried > 700 && detected > tried * 3 / 4, "{detected} of {tried}");
 }
 
 #[test]
-fn another_choice_is_noticed() {
-    let (noticed, tried) = noticed(|choices, at, _| {
+fn a_different_choice_changes_the_trace() {
+    let (detected, tried) = count_detected(|choices, at, _| {
         let choice = &mut choices[at];
         // Half of the options away.
         let half = choice.options.div_ceil(2);
@@ -99,5 +99,5 @@ fn another_choice_is_noticed() {
         };
         true
     });
-    assert!(tried > 900 && noticed > tried * 3 / 4, "{noticed} of {tried}");
+    assert!(tried > 900 && detected > tried * 3 / 4, "{detected} of {tried}");
 }

@@ -3,317 +3,341 @@
 
 mod stream;
 
-use engine::{Notice, Read, Receiver, Segment, Side, Socket, StreamError, StreamRules, Streams, What};
+use engine::{
+    Notice, ReadResult, ReceiverState, Segment, SegmentKind, Side, Socket, StreamError, StreamRules, Streams,
+};
 use stream::fixtures::{
-    ANNA, BORIS, LISTENING, SMALL, bytes, connected, departing, departing_whats, flow, read_all, take_notices,
+    CLIENT, LISTENING, SERVER, SMALL, bytes, connected, deliver_all, read_all, take_notices,
+    take_segment_kinds, take_segments,
 };
 use trace::ConnectionId;
 
 // ---- connecting ------------------------------------------------------------------------------------
 
 #[test]
-fn a_connection_stands_when_the_answerer_has_accepted_and_the_caller_has_heard() {
+fn the_handshake_opens_both_endpoints() {
     let mut streams = Streams::default();
-    let anna = streams.connect(ANNA, BORIS, SMALL);
-    assert_eq!(anna, Socket { connection: ConnectionId(0), side: Side::Initiator });
-    assert_eq!((streams.open(ANNA), streams.open(BORIS), streams.owner(anna.other())), (1, 0, None));
-    let open = departing(&mut streams).remove(0);
+    let client = streams.connect(CLIENT, SERVER, SMALL);
+    assert_eq!(client, Socket { connection: ConnectionId(0), side: Side::Initiator });
+    assert_eq!(
+        (streams.open_count(CLIENT), streams.open_count(SERVER), streams.owner(client.other())),
+        (1, 0, None)
+    );
+    let syn = take_segments(&mut streams).remove(0);
     let expected =
-        Segment { connection: ConnectionId(0), from: Side::Initiator, number: 0, what: What::Open };
-    assert_eq!((streams.ends(&open), &open), ((ANNA, BORIS), &expected));
-    streams.arrive(open, LISTENING);
-    assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Accepted)]);
-    assert_eq!((streams.owner(anna.other()), streams.peer(anna.other())), (Some(BORIS), Some(ANNA)));
-    let opened = departing(&mut streams).remove(0);
-    assert_eq!((opened.number, &opened.what, streams.ends(&opened)), (0, &What::Opened, (BORIS, ANNA)));
-    streams.arrive(opened, LISTENING);
-    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Opened)]);
-    assert_eq!((streams.open(ANNA), streams.open(BORIS)), (1, 1));
+        Segment { connection: ConnectionId(0), from: Side::Initiator, sequence: 0, kind: SegmentKind::Syn };
+    assert_eq!((streams.route(&syn), &syn), ((CLIENT, SERVER), &expected));
+    streams.receive(syn, LISTENING);
+    assert_eq!(take_notices(&mut streams), [(SERVER, Notice::Accepted)]);
+    assert_eq!((streams.owner(client.other()), streams.peer(client.other())), (Some(SERVER), Some(CLIENT)));
+    let syn_ack = take_segments(&mut streams).remove(0);
+    assert_eq!(
+        (syn_ack.sequence, &syn_ack.kind, streams.route(&syn_ack)),
+        (0, &SegmentKind::SynAck, (SERVER, CLIENT))
+    );
+    streams.receive(syn_ack, LISTENING);
+    assert_eq!(take_notices(&mut streams), [(CLIENT, Notice::Opened)]);
+    assert_eq!((streams.open_count(CLIENT), streams.open_count(SERVER)), (1, 1));
 }
 
 #[test]
-fn who_does_not_accept_refuses() {
+fn a_process_that_does_not_accept_connections_refuses_them() {
     let mut streams = Streams::default();
-    let anna = streams.connect(ANNA, BORIS, SMALL);
-    let open = departing(&mut streams).remove(0);
-    streams.arrive(open, Receiver::Up { accepts: false });
-    let refused = departing(&mut streams).remove(0);
-    assert_eq!(refused.what, What::Refused);
-    streams.arrive(refused, LISTENING);
-    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Refused)]);
-    assert_eq!(streams.read(anna, 1), Err(StreamError::Refused));
-    assert_eq!(streams.write(anna, b"x"), Err(StreamError::Refused));
-    assert_eq!(streams.end(anna), Err(StreamError::Refused));
-    assert_eq!(streams.read(anna.other(), 1), Err(StreamError::Unknown));
-    assert_eq!((streams.open(ANNA), streams.open(BORIS)), (0, 0));
+    let client = streams.connect(CLIENT, SERVER, SMALL);
+    let syn = take_segments(&mut streams).remove(0);
+    streams.receive(syn, ReceiverState::Up { accepts: false });
+    let refused = take_segments(&mut streams).remove(0);
+    assert_eq!(refused.kind, SegmentKind::Refused);
+    streams.receive(refused, LISTENING);
+    assert_eq!(take_notices(&mut streams), [(CLIENT, Notice::Refused)]);
+    assert_eq!(streams.read(client, 1), Err(StreamError::Refused));
+    assert_eq!(streams.write(client, b"x"), Err(StreamError::Refused));
+    assert_eq!(streams.shutdown(client), Err(StreamError::Refused));
+    assert_eq!(streams.read(client.other(), 1), Err(StreamError::Unknown));
+    assert_eq!((streams.open_count(CLIENT), streams.open_count(SERVER)), (0, 0));
 }
 
 #[test]
-fn a_caller_takes_a_reset_for_a_refusal() {
+fn a_reset_during_the_handshake_counts_as_a_refusal() {
     let mut streams = Streams::default();
-    let anna = streams.connect(ANNA, BORIS, SMALL);
-    let open = departing(&mut streams).remove(0);
-    streams.arrive(open, Receiver::Gone);
-    let reset = departing(&mut streams).remove(0);
-    assert_eq!(reset.what, What::Reset);
-    streams.arrive(reset, LISTENING);
-    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Refused)]);
-    assert_eq!(streams.read(anna, 1), Err(StreamError::Refused));
+    let client = streams.connect(CLIENT, SERVER, SMALL);
+    let syn = take_segments(&mut streams).remove(0);
+    streams.receive(syn, ReceiverState::Down);
+    let reset = take_segments(&mut streams).remove(0);
+    assert_eq!(reset.kind, SegmentKind::Reset);
+    streams.receive(reset, LISTENING);
+    assert_eq!(take_notices(&mut streams), [(CLIENT, Notice::Refused)]);
+    assert_eq!(streams.read(client, 1), Err(StreamError::Refused));
 }
 
 #[test]
-fn what_is_written_while_opening_departs_when_the_connection_stands() {
+fn bytes_written_during_the_handshake_are_sent_after_it() {
     let mut streams = Streams::default();
-    let anna = streams.connect(ANNA, BORIS, SMALL);
-    assert_eq!(streams.write(anna, b"hello"), Ok(5));
-    assert_eq!(streams.read(anna, 9), Ok(Read::Nothing));
-    assert_eq!(departing_whats(&mut streams), [What::Open]);
-    let open = Segment { connection: anna.connection, from: Side::Initiator, number: 0, what: What::Open };
-    streams.arrive(open, LISTENING);
-    let opened = departing(&mut streams).remove(0);
-    streams.arrive(opened, LISTENING);
-    assert_eq!(departing_whats(&mut streams), [What::Bytes(bytes("hell")), What::Bytes(bytes("o"))]);
+    let client = streams.connect(CLIENT, SERVER, SMALL);
+    assert_eq!(streams.write(client, b"hello"), Ok(5));
+    assert_eq!(streams.read(client, 9), Ok(ReadResult::WouldBlock));
+    assert_eq!(take_segment_kinds(&mut streams), [SegmentKind::Syn]);
+    let syn =
+        Segment { connection: client.connection, from: Side::Initiator, sequence: 0, kind: SegmentKind::Syn };
+    streams.receive(syn, LISTENING);
+    let syn_ack = take_segments(&mut streams).remove(0);
+    streams.receive(syn_ack, LISTENING);
+    assert_eq!(
+        take_segment_kinds(&mut streams),
+        [SegmentKind::Data(bytes("hell")), SegmentKind::Data(bytes("o"))]
+    );
 }
 
 #[test]
-fn the_answerer_may_speak_first_and_its_bytes_wait_for_its_yes() {
+fn the_responder_may_write_first_but_its_data_follows_the_syn_ack() {
     let mut streams = Streams::default();
-    let anna = streams.connect(ANNA, BORIS, SMALL);
-    let open = departing(&mut streams).remove(0);
-    streams.arrive(open, LISTENING);
-    streams.write(anna.other(), b"hi").unwrap();
-    let [opened, hi] = departing(&mut streams).try_into().expect("two segments");
+    let client = streams.connect(CLIENT, SERVER, SMALL);
+    let syn = take_segments(&mut streams).remove(0);
+    streams.receive(syn, LISTENING);
+    streams.write(client.other(), b"hi").unwrap();
+    let [syn_ack, hi] = take_segments(&mut streams).try_into().expect("two segments");
     take_notices(&mut streams);
-    streams.arrive(hi, LISTENING);
+    streams.receive(hi, LISTENING);
     assert_eq!(take_notices(&mut streams), []);
-    assert_eq!(streams.read(anna, 9), Ok(Read::Nothing));
-    streams.arrive(opened, LISTENING);
-    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Opened), (ANNA, Notice::Readable)]);
-    assert_eq!(streams.read(anna, 9), Ok(Read::Bytes(bytes("hi"))));
+    assert_eq!(streams.read(client, 9), Ok(ReadResult::WouldBlock));
+    streams.receive(syn_ack, LISTENING);
+    assert_eq!(take_notices(&mut streams), [(CLIENT, Notice::Opened), (CLIENT, Notice::Readable)]);
+    assert_eq!(streams.read(client, 9), Ok(ReadResult::Bytes(bytes("hi"))));
 }
 
 #[test]
 fn a_process_connects_to_itself() {
     let mut streams = Streams::default();
-    let one = streams.connect(ANNA, ANNA, SMALL);
-    flow(&mut streams);
-    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Accepted), (ANNA, Notice::Opened)]);
-    assert_eq!(streams.open(ANNA), 2);
+    let one = streams.connect(CLIENT, CLIENT, SMALL);
+    deliver_all(&mut streams);
+    assert_eq!(take_notices(&mut streams), [(CLIENT, Notice::Accepted), (CLIENT, Notice::Opened)]);
+    assert_eq!(streams.open_count(CLIENT), 2);
     streams.write(one, b"to").unwrap();
     streams.write(one.other(), b"fro").unwrap();
-    flow(&mut streams);
+    deliver_all(&mut streams);
     assert_eq!(
         (read_all(&mut streams, one), read_all(&mut streams, one.other())),
         ("fro".into(), "to".into())
     );
-    streams.died(ANNA, false);
-    assert_eq!(departing_whats(&mut streams), [What::Reset, What::Reset]);
-    assert_eq!((streams.open(ANNA), streams.owner(one), streams.owner(one.other())), (0, None, None));
+    streams.on_crash(CLIENT, false);
+    assert_eq!(take_segment_kinds(&mut streams), [SegmentKind::Reset, SegmentKind::Reset]);
+    assert_eq!((streams.open_count(CLIENT), streams.owner(one), streams.owner(one.other())), (0, None, None));
 }
 
 #[test]
-fn what_never_was_is_unknown() {
+fn calls_on_an_unknown_socket_fail() {
     let mut streams = Streams::default();
     let socket = Socket { connection: ConnectionId(3), side: Side::Initiator };
     assert_eq!(streams.read(socket, 1), Err(StreamError::Unknown));
     assert_eq!(streams.write(socket, b"x"), Err(StreamError::Unknown));
-    assert_eq!(streams.end(socket), Err(StreamError::Unknown));
+    assert_eq!(streams.shutdown(socket), Err(StreamError::Unknown));
     assert_eq!(streams.reset(socket), Err(StreamError::Unknown));
-    assert_eq!((streams.room(socket), streams.owner(socket), streams.peer(socket)), (0, None, None));
+    assert_eq!((streams.free_space(socket), streams.owner(socket), streams.peer(socket)), (0, None, None));
     assert_eq!(streams.flow(ConnectionId(3), Side::Initiator), None);
 }
 
 // ---- bytes -----------------------------------------------------------------------------------------
 
 #[test]
-fn bytes_keep_their_order_and_lose_the_borders_of_writes() {
-    let (mut streams, anna, boris) = connected(SMALL);
+fn bytes_keep_their_order_but_not_write_boundaries() {
+    let (mut streams, client, server) = connected(SMALL);
     for word in ["ab", "cde", "f"] {
-        streams.write(anna, word.as_bytes()).unwrap();
+        streams.write(client, word.as_bytes()).unwrap();
     }
-    let [first, second] = departing(&mut streams).try_into().expect("six bytes in fours");
-    assert_eq!((&first.what, &second.what), (&What::Bytes(bytes("abcd")), &What::Bytes(bytes("ef"))));
-    [first, second].into_iter().for_each(|segment| streams.arrive(segment, LISTENING));
-    assert_eq!(streams.read(boris, 5), Ok(Read::Bytes(bytes("abcde"))));
-    assert_eq!(streams.read(boris, 5), Ok(Read::Bytes(bytes("f"))));
-    assert_eq!(streams.read(boris, 5), Ok(Read::Nothing));
+    let [first, second] = take_segments(&mut streams).try_into().expect("six bytes in fours");
+    assert_eq!(
+        (&first.kind, &second.kind),
+        (&SegmentKind::Data(bytes("abcd")), &SegmentKind::Data(bytes("ef")))
+    );
+    [first, second].into_iter().for_each(|segment| streams.receive(segment, LISTENING));
+    assert_eq!(streams.read(server, 5), Ok(ReadResult::Bytes(bytes("abcde"))));
+    assert_eq!(streams.read(server, 5), Ok(ReadResult::Bytes(bytes("f"))));
+    assert_eq!(streams.read(server, 5), Ok(ReadResult::WouldBlock));
 }
 
 #[test]
-fn the_size_of_a_segment_is_chosen_by_its_own_key_within_what_the_rules_allow() {
+fn each_segment_size_is_drawn_with_its_own_key() {
     let rules = StreamRules { chunk_min: 3, chunk_max: 6, ..StreamRules::default() };
-    let (mut streams, anna, _) = connected(rules);
-    streams.write(anna, &[7; 14]).unwrap();
+    let (mut streams, client, _) = connected(rules);
+    streams.write(client, &[7; 14]).unwrap();
     let mut draws = Vec::new();
     let mut sizes = Vec::new();
-    let mut choose = |connection, side, number, options| {
-        draws.push((connection, side, number, options));
+    let mut choose = |connection, side, sequence, options| {
+        draws.push((connection, side, sequence, options));
         1
     };
-    while let Some(Segment { what: What::Bytes(bytes), .. }) = streams.depart(&mut choose) {
+    while let Some(Segment { kind: SegmentKind::Data(bytes), .. }) = streams.next_segment(&mut choose) {
         sizes.push(bytes.len());
     }
     // Three to six: the second of four sizes, thrice; two bytes are left, and nothing to choose.
     assert_eq!(sizes, [4, 4, 4, 2]);
-    let key = |number| (anna.connection, Side::Initiator, number, 4);
+    let key = |sequence| (client.connection, Side::Initiator, sequence, 4);
     assert_eq!(draws, [key(1), key(2), key(3)]);
 }
 
 #[test]
-fn a_choice_beyond_the_options_is_the_last_of_them() {
+fn an_out_of_range_choice_selects_the_largest_size() {
     let rules = StreamRules { chunk_min: 3, chunk_max: 6, ..StreamRules::default() };
-    let (mut streams, anna, _) = connected(rules);
-    streams.write(anna, &[7; 9]).unwrap();
-    let segment = streams.depart(&mut |_, _, _, _| u64::MAX).expect("bytes wait");
-    assert_eq!(segment.what, What::Bytes(vec![7; 6]));
+    let (mut streams, client, _) = connected(rules);
+    streams.write(client, &[7; 9]).unwrap();
+    let segment = streams.next_segment(&mut |_, _, _, _| u64::MAX).expect("bytes wait");
+    assert_eq!(segment.kind, SegmentKind::Data(vec![7; 6]));
 }
 
 #[test]
-fn what_comes_early_is_held_and_what_comes_twice_is_dropped() {
-    let (mut streams, anna, boris) = connected(SMALL);
-    streams.write(anna, b"abcdefghij").unwrap();
-    streams.end(anna).unwrap();
-    let [one, two, three, end] = departing(&mut streams).try_into().expect("three of bytes, and the end");
-    for segment in [&end, &three, &two, &three] {
-        streams.arrive(segment.clone(), LISTENING);
-        assert_eq!(streams.read(boris, 99), Ok(Read::Nothing));
+fn segments_are_reassembled_and_duplicates_are_dropped() {
+    let (mut streams, client, server) = connected(SMALL);
+    streams.write(client, b"abcdefghij").unwrap();
+    streams.shutdown(client).unwrap();
+    let [one, two, three, fin] = take_segments(&mut streams).try_into().expect("three of bytes, and the end");
+    for segment in [&fin, &three, &two, &three] {
+        streams.receive(segment.clone(), LISTENING);
+        assert_eq!(streams.read(server, 99), Ok(ReadResult::WouldBlock));
     }
-    streams.arrive(one.clone(), LISTENING);
-    for segment in [one, two, three, end] {
-        streams.arrive(segment, LISTENING);
+    streams.receive(one.clone(), LISTENING);
+    for segment in [one, two, three, fin] {
+        streams.receive(segment, LISTENING);
     }
-    assert_eq!(streams.read(boris, 99), Ok(Read::Bytes(bytes("abcdefghij"))));
-    assert_eq!(streams.read(boris, 99), Ok(Read::End));
-    let flow = streams.flow(anna.connection, Side::Initiator).expect("it is there");
-    assert_eq!((flow.written, flow.departed, flow.delivered, flow.read), (10, 10, 10, 10));
+    assert_eq!(streams.read(server, 99), Ok(ReadResult::Bytes(bytes("abcdefghij"))));
+    assert_eq!(streams.read(server, 99), Ok(ReadResult::End));
+    let flow = streams.flow(client.connection, Side::Initiator).expect("it is there");
+    assert_eq!((flow.written, flow.sent, flow.delivered, flow.read), (10, 10, 10, 10));
 }
 
 // ---- back-pressure ---------------------------------------------------------------------------------
 
 #[test]
-fn a_reader_that_does_not_read_holds_its_writer_up() {
-    let (mut streams, anna, boris) = connected(SMALL);
-    assert_eq!((streams.write(anna, &[1; 25]), streams.room(anna)), (Ok(10), 0));
-    flow(&mut streams);
+fn a_slow_reader_blocks_the_writer() {
+    let (mut streams, client, server) = connected(SMALL);
+    assert_eq!((streams.write(client, &[1; 25]), streams.free_space(client)), (Ok(10), 0));
+    deliver_all(&mut streams);
     // Ten lie unread, ten more fit into the send buffer, and that is all.
-    assert_eq!(streams.write(anna, &[2; 25]), Ok(10));
-    flow(&mut streams);
-    assert_eq!(streams.write(anna, &[3; 25]), Ok(0));
+    assert_eq!(streams.write(client, &[2; 25]), Ok(10));
+    deliver_all(&mut streams);
+    assert_eq!(streams.write(client, &[3; 25]), Ok(0));
     take_notices(&mut streams);
-    assert_eq!(streams.read(boris, 3), Ok(Read::Bytes(vec![1; 3])));
-    assert_eq!(departing_whats(&mut streams), [What::Bytes(vec![2; 3])]);
-    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Writable)]);
-    assert_eq!((streams.room(anna), streams.write(anna, &[3; 25])), (3, Ok(3)));
+    assert_eq!(streams.read(server, 3), Ok(ReadResult::Bytes(vec![1; 3])));
+    assert_eq!(take_segment_kinds(&mut streams), [SegmentKind::Data(vec![2; 3])]);
+    assert_eq!(take_notices(&mut streams), [(CLIENT, Notice::Writable)]);
+    assert_eq!((streams.free_space(client), streams.write(client, &[3; 25])), (3, Ok(3)));
 }
 
 #[test]
-fn what_is_on_the_way_fills_the_receive_buffer_too() {
-    let (mut streams, anna, boris) = connected(SMALL);
-    streams.write(anna, &[1; 10]).unwrap();
-    let on_the_way = departing(&mut streams);
-    assert_eq!(on_the_way.len(), 3, "4, 4 and 2 bytes");
-    streams.write(anna, &[2; 5]).unwrap();
-    assert_eq!(departing(&mut streams), []);
-    on_the_way.into_iter().for_each(|segment| streams.arrive(segment, LISTENING));
-    assert_eq!(departing(&mut streams), [], "what has arrived is not yet read");
-    streams.read(boris, 10).unwrap();
-    assert_eq!(departing_whats(&mut streams), [What::Bytes(vec![2; 4]), What::Bytes(vec![2; 1])]);
+fn bytes_in_flight_count_against_the_window() {
+    let (mut streams, client, server) = connected(SMALL);
+    streams.write(client, &[1; 10]).unwrap();
+    let in_flight = take_segments(&mut streams);
+    assert_eq!(in_flight.len(), 3, "4, 4 and 2 bytes");
+    streams.write(client, &[2; 5]).unwrap();
+    assert_eq!(take_segments(&mut streams), []);
+    in_flight.into_iter().for_each(|segment| streams.receive(segment, LISTENING));
+    assert_eq!(take_segments(&mut streams), [], "what has arrived is not yet read");
+    streams.read(server, 10).unwrap();
+    assert_eq!(
+        take_segment_kinds(&mut streams),
+        [SegmentKind::Data(vec![2; 4]), SegmentKind::Data(vec![2; 1])]
+    );
 }
 
 #[test]
-fn a_writer_is_told_of_room_only_if_a_write_took_less_than_all() {
-    let (mut streams, anna, _) = connected(SMALL);
-    assert_eq!(streams.write(anna, &[1; 10]), Ok(10));
-    departing(&mut streams);
+fn writable_is_issued_only_after_a_partial_write() {
+    let (mut streams, client, _) = connected(SMALL);
+    assert_eq!(streams.write(client, &[1; 10]), Ok(10));
+    take_segments(&mut streams);
     assert_eq!(take_notices(&mut streams), []);
-    assert_eq!(streams.write(anna, &[1; 11]), Ok(10));
-    streams.set_rules(anna.connection, StreamRules { send_buffer: 12, ..SMALL });
-    assert_eq!(take_notices(&mut streams), [(ANNA, Notice::Writable)]);
-    assert_eq!(streams.write(anna, &[1; 2]), Ok(2));
-    streams.set_rules(anna.connection, StreamRules { send_buffer: 20, ..SMALL });
+    assert_eq!(streams.write(client, &[1; 11]), Ok(10));
+    streams.set_rules(client.connection, StreamRules { send_buffer: 12, ..SMALL });
+    assert_eq!(take_notices(&mut streams), [(CLIENT, Notice::Writable)]);
+    assert_eq!(streams.write(client, &[1; 2]), Ok(2));
+    streams.set_rules(client.connection, StreamRules { send_buffer: 20, ..SMALL });
     assert_eq!(take_notices(&mut streams), [], "the last write took all");
 }
 
 #[test]
-fn new_rules_hold_for_what_is_not_yet_cut() {
-    let (mut streams, anna, boris) = connected(SMALL);
-    streams.write(anna, &[1; 10]).unwrap();
-    departing(&mut streams).into_iter().for_each(|segment| streams.arrive(segment, LISTENING));
-    streams.write(anna, &[2; 10]).unwrap();
-    assert_eq!(departing(&mut streams), []);
-    streams
-        .set_rules(anna.connection, StreamRules { receive_buffer: 17, chunk_min: 5, chunk_max: 5, ..SMALL });
-    assert_eq!(departing_whats(&mut streams), [What::Bytes(vec![2; 5]), What::Bytes(vec![2; 2])]);
-    streams.set_rules(anna.connection, StreamRules { receive_buffer: 1, ..SMALL });
-    streams.read(boris, 10).unwrap();
-    assert_eq!(departing(&mut streams), [], "seven are on the way, more than would fit now");
+fn new_rules_apply_to_unsent_bytes() {
+    let (mut streams, client, server) = connected(SMALL);
+    streams.write(client, &[1; 10]).unwrap();
+    take_segments(&mut streams).into_iter().for_each(|segment| streams.receive(segment, LISTENING));
+    streams.write(client, &[2; 10]).unwrap();
+    assert_eq!(take_segments(&mut streams), []);
+    streams.set_rules(
+        client.connection,
+        StreamRules { receive_buffer: 17, chunk_min: 5, chunk_max: 5, ..SMALL },
+    );
+    assert_eq!(
+        take_segment_kinds(&mut streams),
+        [SegmentKind::Data(vec![2; 5]), SegmentKind::Data(vec![2; 2])]
+    );
+    streams.set_rules(client.connection, StreamRules { receive_buffer: 1, ..SMALL });
+    streams.read(server, 10).unwrap();
+    assert_eq!(take_segments(&mut streams), [], "seven are on the way, more than would fit now");
 }
 
 #[test]
 fn a_size_of_zero_counts_as_one() {
-    let nothing = StreamRules { send_buffer: 0, receive_buffer: 0, chunk_min: 0, chunk_max: 0 };
-    let (mut streams, anna, boris) = connected(nothing);
-    assert_eq!(streams.write(anna, b"abc"), Ok(1));
-    assert_eq!(departing_whats(&mut streams), [What::Bytes(bytes("a"))]);
-    assert_eq!(streams.read(boris, 0), Ok(Read::Nothing));
+    let zeros = StreamRules { send_buffer: 0, receive_buffer: 0, chunk_min: 0, chunk_max: 0 };
+    let (mut streams, client, server) = connected(zeros);
+    assert_eq!(streams.write(client, b"abc"), Ok(1));
+    assert_eq!(take_segment_kinds(&mut streams), [SegmentKind::Data(bytes("a"))]);
+    assert_eq!(streams.read(server, 0), Ok(ReadResult::WouldBlock));
 }
 
 // ---- notices ---------------------------------------------------------------------------------------
 
 /// Writes a word at Anna's end and brings it to Boris; what Boris is told then.
-fn word(streams: &mut Streams, anna: Socket) -> Vec<Notice> {
-    streams.write(anna, b"x").unwrap();
-    flow(streams);
+fn send_byte(streams: &mut Streams, client: Socket) -> Vec<Notice> {
+    streams.write(client, b"x").unwrap();
+    deliver_all(streams);
     take_notices(streams).into_iter().map(|(_, notice)| notice).collect()
 }
 
 #[test]
-fn an_arrival_is_told_once_between_two_reads() {
-    let (mut streams, anna, boris) = connected(SMALL);
-    assert_eq!(word(&mut streams, anna), [Notice::Readable], "he has never read");
-    assert_eq!(word(&mut streams, anna), [], "he has been told");
-    assert_eq!(streams.read(boris, 1), Ok(Read::Bytes(bytes("x"))));
+fn readable_is_issued_once_between_two_reads() {
+    let (mut streams, client, server) = connected(SMALL);
+    assert_eq!(send_byte(&mut streams, client), [Notice::Readable], "he has never read");
+    assert_eq!(send_byte(&mut streams, client), [], "he has been told");
+    assert_eq!(streams.read(server, 1), Ok(ReadResult::Bytes(bytes("x"))));
     assert_eq!(take_notices(&mut streams), [], "what a read leaves behind is not told again");
-    assert_eq!(word(&mut streams, anna), [Notice::Readable], "this is new");
-    assert_eq!(read_all(&mut streams, boris), "xx");
-    assert_eq!(streams.read(boris, 1), Ok(Read::Nothing));
-    assert_eq!(word(&mut streams, anna), [Notice::Readable], "he waits");
-    streams.end(anna).unwrap();
-    flow(&mut streams);
+    assert_eq!(send_byte(&mut streams, client), [Notice::Readable], "this is new");
+    assert_eq!(read_all(&mut streams, server), "xx");
+    assert_eq!(streams.read(server, 1), Ok(ReadResult::WouldBlock));
+    assert_eq!(send_byte(&mut streams, client), [Notice::Readable], "he waits");
+    streams.shutdown(client).unwrap();
+    deliver_all(&mut streams);
     assert_eq!(take_notices(&mut streams), [], "he has been told");
-    read_all(&mut streams, boris);
-    assert_eq!(streams.read(boris, 1), Ok(Read::End));
+    read_all(&mut streams, server);
+    assert_eq!(streams.read(server, 1), Ok(ReadResult::End));
 }
 
 #[test]
-fn an_end_is_told_like_bytes() {
-    let (mut streams, anna, boris) = connected(SMALL);
-    assert_eq!(streams.read(boris, 1), Ok(Read::Nothing));
-    streams.end(anna).unwrap();
-    flow(&mut streams);
-    assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Readable)]);
+fn a_fin_makes_the_socket_readable() {
+    let (mut streams, client, server) = connected(SMALL);
+    assert_eq!(streams.read(server, 1), Ok(ReadResult::WouldBlock));
+    streams.shutdown(client).unwrap();
+    deliver_all(&mut streams);
+    assert_eq!(take_notices(&mut streams), [(SERVER, Notice::Readable)]);
 }
 
 #[test]
-fn nobody_is_told_of_what_is_held_back() {
-    let (mut streams, anna, boris) = connected(SMALL);
-    streams.write(anna, b"abcdefgh").unwrap();
-    let [first, second] = departing(&mut streams).try_into().expect("twice four bytes");
-    streams.arrive(second, LISTENING);
+fn an_out_of_order_segment_causes_no_notice() {
+    let (mut streams, client, server) = connected(SMALL);
+    streams.write(client, b"abcdefgh").unwrap();
+    let [first, second] = take_segments(&mut streams).try_into().expect("twice four bytes");
+    streams.receive(second, LISTENING);
     assert_eq!(take_notices(&mut streams), []);
-    streams.arrive(first, LISTENING);
-    assert_eq!(take_notices(&mut streams), [(BORIS, Notice::Readable)]);
-    assert_eq!(read_all(&mut streams, boris), "abcdefgh");
+    streams.receive(first, LISTENING);
+    assert_eq!(take_notices(&mut streams), [(SERVER, Notice::Readable)]);
+    assert_eq!(read_all(&mut streams, server), "abcdefgh");
 }
 
 #[test]
-fn a_copy_of_all_streams_goes_its_own_way() {
-    let (mut streams, anna, boris) = connected(SMALL);
-    streams.write(anna, b"abc").unwrap();
+fn a_clone_of_the_streams_is_independent() {
+    let (mut streams, client, server) = connected(SMALL);
+    streams.write(client, b"abc").unwrap();
     let mut other = streams.clone();
-    streams.reset(anna).unwrap();
-    flow(&mut streams);
-    flow(&mut other);
-    assert_eq!(streams.read(boris, 9), Err(StreamError::Reset));
-    assert_eq!(other.read(boris, 9), Ok(Read::Bytes(bytes("abc"))));
+    streams.reset(client).unwrap();
+    deliver_all(&mut streams);
+    deliver_all(&mut other);
+    assert_eq!(streams.read(server, 9), Err(StreamError::Reset));
+    assert_eq!(other.read(server, 9), Ok(ReadResult::Bytes(bytes("abc"))));
 }

@@ -3,11 +3,11 @@
 
 mod stream;
 
-use engine::{Notice, Read, Receiver, What};
+use engine::{Notice, ReadResult, ReceiverState, SegmentKind};
 use std::collections::BTreeMap;
 use stream::fuzzer::random_log;
-use stream::log::Entry;
-use stream::model::judge;
+use stream::log::StreamLogEntry;
+use stream::model::check_log;
 
 /// Runs of the big test; `NETSPLIT_RUNS` makes it more, for a long night.
 const RUNS: u64 = 20_000;
@@ -17,35 +17,35 @@ fn runs() -> u64 {
 }
 
 #[test]
-fn twenty_thousand_storms_hold_the_rules() {
+fn twenty_thousand_random_runs_match_the_model() {
     let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
     for seed in 0..runs() {
         let log = random_log(seed);
-        let complaints = judge(&log);
-        assert!(complaints.is_empty(), "seed {seed}: {complaints:#?}\n{}", format_log(&log));
-        log.iter().for_each(|entry| *counts.entry(name(entry)).or_insert(0) += 1);
+        let violations = check_log(&log);
+        assert!(violations.is_empty(), "seed {seed}: {violations:#?}\n{}", format_log(&log));
+        log.iter().for_each(|entry| *counts.entry(entry_name(entry)).or_insert(0) += 1);
     }
     // What never happened was never put to the test.
-    for name in NAMES {
+    for name in ENTRY_NAMES {
         let count = counts.get(name).copied().unwrap_or(0);
         assert!(count >= runs() / 40, "{name} happened {count} times in {} runs", runs());
     }
 }
 
 #[test]
-fn a_seed_is_a_storm() {
+fn the_seed_determines_the_log() {
     for seed in 0..500 {
         assert_eq!(random_log(seed), random_log(seed));
     }
     assert_ne!(random_log(0), random_log(1));
 }
 
-fn format_log(log: &[Entry]) -> String {
-    log.iter().enumerate().map(|(at, entry)| format!("{at:>4}  {entry:?}\n")).collect()
+fn format_log(log: &[StreamLogEntry]) -> String {
+    log.iter().enumerate().map(|(index, entry)| format!("{index:>4}  {entry:?}\n")).collect()
 }
 
 /// What a good mix of storms is made of.
-const NAMES: [&str; 29] = [
+const ENTRY_NAMES: [&str; 29] = [
     "connecting",
     "a whole write",
     "a short write",
@@ -77,39 +77,41 @@ const NAMES: [&str; 29] = [
     "Reset",
 ];
 
-fn name(entry: &Entry) -> &'static str {
+fn entry_name(entry: &StreamLogEntry) -> &'static str {
     match entry {
-        Entry::Connected { .. } => "connecting",
-        Entry::Wrote { offered, taken: Ok(taken), .. } if *taken == offered.len() => "a whole write",
-        Entry::Wrote { taken: Ok(_), .. } => "a short write",
-        Entry::Wrote { taken: Err(_), .. } => "a failed write",
-        Entry::DidRead { got: Ok(Read::Bytes(_)), .. } => "a read of bytes",
-        Entry::DidRead { got: Ok(Read::Nothing), .. } => "a read of nothing",
-        Entry::DidRead { got: Ok(Read::End), .. } => "a read of the end",
-        Entry::DidRead { got: Err(_), .. } => "a failed read",
-        Entry::Ended { result: Ok(()), .. } => "an end",
-        Entry::Ended { result: Err(_), .. } => "a failed end",
-        Entry::DidReset { .. } => "a reset",
-        Entry::Ruled { .. } => "new rules",
-        Entry::Died { silent: false, .. } => "a death",
-        Entry::Died { silent: true, .. } => "a silent death",
-        Entry::Departed(segment) => departure(&segment.what),
-        Entry::Arrived { receiver: Receiver::Up { .. }, .. } => "an arrival",
-        Entry::Arrived { receiver: Receiver::Gone, .. } => "an arrival at nobody",
-        Entry::GaveUp { .. } => "giving up",
-        Entry::Notify { notice, .. } => notice_name(*notice),
-        Entry::Settled { .. } | Entry::Quiet { .. } => "rest",
+        StreamLogEntry::Connect { .. } => "connecting",
+        StreamLogEntry::Write { offered, accepted: Ok(accepted), .. } if *accepted == offered.len() => {
+            "a whole write"
+        }
+        StreamLogEntry::Write { accepted: Ok(_), .. } => "a short write",
+        StreamLogEntry::Write { accepted: Err(_), .. } => "a failed write",
+        StreamLogEntry::Read { result: Ok(ReadResult::Bytes(_)), .. } => "a read of bytes",
+        StreamLogEntry::Read { result: Ok(ReadResult::WouldBlock), .. } => "a read of nothing",
+        StreamLogEntry::Read { result: Ok(ReadResult::End), .. } => "a read of the end",
+        StreamLogEntry::Read { result: Err(_), .. } => "a failed read",
+        StreamLogEntry::Shutdown { result: Ok(()), .. } => "an end",
+        StreamLogEntry::Shutdown { result: Err(_), .. } => "a failed end",
+        StreamLogEntry::Reset { .. } => "a reset",
+        StreamLogEntry::SetRules { .. } => "new rules",
+        StreamLogEntry::Crash { silent: false, .. } => "a death",
+        StreamLogEntry::Crash { silent: true, .. } => "a silent death",
+        StreamLogEntry::Send(segment) => segment_name(&segment.kind),
+        StreamLogEntry::Receive { receiver: ReceiverState::Up { .. }, .. } => "an arrival",
+        StreamLogEntry::Receive { receiver: ReceiverState::Down, .. } => "an arrival at nobody",
+        StreamLogEntry::Timeout { .. } => "giving up",
+        StreamLogEntry::Notify { notice, .. } => notice_name(*notice),
+        StreamLogEntry::Flushed { .. } | StreamLogEntry::Finished { .. } => "rest",
     }
 }
 
-const fn departure(what: &What) -> &'static str {
-    match what {
-        What::Open => "a question departs",
-        What::Opened => "a yes departs",
-        What::Refused => "a no departs",
-        What::Bytes(_) => "bytes depart",
-        What::End => "an end departs",
-        What::Reset => "a reset departs",
+const fn segment_name(kind: &SegmentKind) -> &'static str {
+    match kind {
+        SegmentKind::Syn => "a question departs",
+        SegmentKind::SynAck => "a yes departs",
+        SegmentKind::Refused => "a no departs",
+        SegmentKind::Data(_) => "bytes depart",
+        SegmentKind::Fin => "an end departs",
+        SegmentKind::Reset => "a reset departs",
     }
 }
 

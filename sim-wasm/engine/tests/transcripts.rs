@@ -8,9 +8,9 @@ mod support;
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use support::claims::{SENTENCES, sentence};
-use support::golden::{Parts, joined, parts, played};
-use support::script::Script;
+use support::claims::{CLAIM_PATTERNS, find_pattern};
+use support::golden::{GoldenRuns, render_file, run_both, split_file};
+use support::script::GoldenScript;
 use trace::{DiskFault, DropReason, EventKind, FaultKind};
 
 /// Every fault that the world has; each has a file of its name.
@@ -108,49 +108,51 @@ fn read(name: &str) -> String {
 }
 
 /// Where two transcripts part.
-fn parting(expected: &str, got: &str) -> String {
-    let mut pairs = expected.lines().zip(got.lines()).enumerate();
-    match pairs.find(|(_, (expected, got))| expected != got) {
-        Some((line, (expected, got))) => format!("event {line}:\n  expected {expected}\n  got      {got}"),
-        None => format!("expected {} lines, got {}", expected.lines().count(), got.lines().count()),
+fn first_difference(expected: &str, actual: &str) -> String {
+    let mut pairs = expected.lines().zip(actual.lines()).enumerate();
+    match pairs.find(|(_, (expected, actual))| expected != actual) {
+        Some((line, (expected, actual))) => {
+            format!("event {line}:\n  expected {expected}\n  got      {actual}")
+        }
+        None => format!("expected {} lines, got {}", expected.lines().count(), actual.lines().count()),
     }
 }
 
 /// What is wrong with a file, if anything.
-fn complaint(name: &str) -> Option<String> {
+fn check_file(name: &str) -> Option<String> {
     let text = read(name);
-    let (script, without, with) = parts(&text);
-    let got = match played(script) {
-        Ok(got) => got,
-        Err(why) => return Some(format!("{name} shows nothing: {why}")),
+    let (script, without, with) = split_file(&text);
+    let actual = match run_both(script) {
+        Ok(actual) => actual,
+        Err(reason) => return Some(format!("{name} shows nothing: {reason}")),
     };
-    let whole = joined(script, &got);
-    if whole == text {
+    let rendered = render_file(script, &actual);
+    if rendered == text {
         return None;
     }
     if std::env::var_os("BLESS").is_some() {
         let path = folder().join(format!("{name}.txt"));
-        std::fs::write(path, whole).expect("the transcript can be written");
+        std::fs::write(path, rendered).expect("the transcript can be written");
         return None;
     }
-    let two = [("without", without, &got.without), ("with", with, &got.with)];
-    let other = two.into_iter().find(|(_, expected, got)| expected != got)?;
-    Some(format!("{name} {} goes another way, {}", other.0, parting(other.1, other.2)))
+    let runs = [("without", without, &actual.without), ("with", with, &actual.with)];
+    let mismatch = runs.into_iter().find(|(_, expected, actual)| expected != actual)?;
+    Some(format!("{name} {} goes another way, {}", mismatch.0, first_difference(mismatch.1, mismatch.2)))
 }
 
 #[test]
-fn each_fault_fires_and_matters_as_its_transcripts_tell() {
-    let complaints: Vec<String> = FAULTS.iter().filter_map(|name| complaint(name)).collect();
-    assert!(complaints.is_empty(), "{}", complaints.join("\n\n"));
+fn every_fault_matches_its_golden_transcripts() {
+    let errors: Vec<String> = FAULTS.iter().filter_map(|name| check_file(name)).collect();
+    assert!(errors.is_empty(), "{}", errors.join("\n\n"));
 }
 
 #[test]
-fn every_fault_has_a_file_that_says_what_it_takes_away() {
+fn every_fault_has_a_file_that_starts_with_a_comment() {
     let entries = std::fs::read_dir(folder()).expect("the folder is there");
     let names = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap());
     let found: BTreeSet<String> = names.collect();
-    let wanted: BTreeSet<String> = FAULTS.iter().map(|name| format!("{name}.txt")).collect();
-    assert_eq!(found, wanted);
+    let expected: BTreeSet<String> = FAULTS.iter().map(|name| format!("{name}.txt")).collect();
+    assert_eq!(found, expected);
     for name in FAULTS {
         assert!(read(name).starts_with("# "), "{name} begins with what its program relies on");
     }
@@ -158,13 +160,13 @@ fn every_fault_has_a_file_that_says_what_it_takes_away() {
 
 #[test]
 fn every_claim_is_broken_by_some_fault() {
-    let scripts = FAULTS.iter().map(|name| Script::read(parts(&read(name)).0));
-    let used: BTreeSet<&str> = scripts.filter_map(|script| sentence(&script.claim)).collect();
-    assert_eq!(used, SENTENCES.iter().copied().collect());
+    let scripts = FAULTS.iter().map(|name| GoldenScript::parse(split_file(&read(name)).0));
+    let used: BTreeSet<&str> = scripts.filter_map(|script| find_pattern(&script.claim)).collect();
+    assert_eq!(used, CLAIM_PATTERNS.iter().copied().collect());
 }
 
 /// What a trace calls a fault; closed, so that a new kind must be named, and then shown.
-const fn name(kind: &EventKind) -> Option<&'static str> {
+const fn fault_name(kind: &EventKind) -> Option<&'static str> {
     Some(match kind {
         EventKind::FaultStart { kind, .. } => match kind {
             FaultKind::Loss { .. } => "loss",
@@ -183,7 +185,7 @@ const fn name(kind: &EventKind) -> Option<&'static str> {
             FaultKind::Unauthenticated => "unauthenticated",
             FaultKind::Tap { .. } => "tap",
             FaultKind::Interception { .. } => "interception",
-            FaultKind::Disk { detail: what, .. } => match what {
+            FaultKind::Disk { detail, .. } => match detail {
                 DiskFault::Full => "full",
                 DiskFault::Unreadable { .. } => "unreadable",
                 DiskFault::BitRot { .. } => "rot",
@@ -192,7 +194,7 @@ const fn name(kind: &EventKind) -> Option<&'static str> {
                 DiskFault::Erased => "erased",
             },
         },
-        EventKind::Drop { reason: why, .. } => match why {
+        EventKind::Drop { reason, .. } => match reason {
             DropReason::Loss => "dropped: loss",
             DropReason::Cut => "dropped: cut",
             DropReason::ReceiverDown => "dropped: dead",
@@ -206,16 +208,17 @@ const fn name(kind: &EventKind) -> Option<&'static str> {
     })
 }
 
-/// How many names [`name`] has.
-const NAMES: usize = 22 + 6 + 2;
+/// How many names [`fault_name`] has.
+const FAULT_NAME_COUNT: usize = 22 + 6 + 2;
 
 #[test]
-fn whatever_a_trace_can_say_of_faults_is_seen_where_a_claim_is_broken() {
-    let broken = FAULTS.iter().map(|fault| played(parts(&read(fault)).0).expect("it shows something").broken);
+fn every_kind_of_fault_occurs_in_a_run_that_breaks_a_claim() {
+    let broken =
+        FAULTS.iter().map(|fault| run_both(split_file(&read(fault)).0).expect("it shows something").broken);
     let seen: BTreeSet<&str> = broken
-        .flat_map(|trace| trace.events.iter().filter_map(|event| name(&event.kind)).collect::<Vec<_>>())
+        .flat_map(|trace| trace.events.iter().filter_map(|event| fault_name(&event.kind)).collect::<Vec<_>>())
         .collect();
-    assert_eq!(seen.len(), NAMES, "{seen:?}");
+    assert_eq!(seen.len(), FAULT_NAME_COUNT, "{seen:?}");
 }
 
 // ---- the harness can say no ----------------------------------------------------------------------
@@ -223,76 +226,82 @@ fn whatever_a_trace_can_say_of_faults_is_seen_where_a_claim_is_broken() {
 /// A clerk that is asked twice; the rest is to be added.
 const BASE_SCRIPT: &str = "nodes n1\nclients c1\nat 10 c1 asks n1 echo\nat 30 end\n";
 
-fn refusal(more: &str) -> String {
-    played(&format!("{BASE_SCRIPT}{more}")).map(|got: Parts| got.with).expect_err("it is refused")
+fn rejection(extra: &str) -> String {
+    run_both(&format!("{BASE_SCRIPT}{extra}"))
+        .map(|actual: GoldenRuns| actual.with)
+        .expect_err("it is refused")
 }
 
 #[test]
 fn a_fault_that_fires_and_matters_is_accepted() {
-    let more = "claim every question is answered\nshows lost:\n! at 5 lose 1/1";
-    let got = played(&format!("{BASE_SCRIPT}{more}")).expect("it is accepted");
-    assert!(got.without.ends_with("holds: every question is answered\n"), "{}", got.without);
-    assert!(got.with.contains("broken: every question is answered: n1 never answers echo"), "{}", got.with);
+    let extra = "claim every question is answered\nshows lost:\n! at 5 lose 1/1";
+    let actual = run_both(&format!("{BASE_SCRIPT}{extra}")).expect("it is accepted");
+    assert!(actual.without.ends_with("holds: every question is answered\n"), "{}", actual.without);
+    assert!(
+        actual.with.contains("broken: every question is answered: n1 never answers echo"),
+        "{}",
+        actual.with
+    );
 }
 
 #[test]
 fn a_scenario_without_a_fault_is_refused() {
-    assert_eq!(refusal("claim every question is answered"), "no line is marked as the fault");
+    assert_eq!(rejection("claim every question is answered"), "no line is marked as the fault");
 }
 
 #[test]
 fn a_fault_that_does_nothing_is_refused() {
     let never = "claim every question is answered\n! at 5 crash n1 after append 1";
-    assert_eq!(refusal(never), "\"crash n1 after append 1\" changes nothing");
+    assert_eq!(rejection(never), "\"crash n1 after append 1\" changes nothing");
     let second = "claim every question is answered\n! at 5 lose 1/1\n! at 6 restart n1";
-    assert_eq!(refusal(second), "\"restart n1\" changes nothing");
+    assert_eq!(rejection(second), "\"restart n1\" changes nothing");
 }
 
 #[test]
 fn a_fault_that_does_not_matter_is_refused() {
-    let error = refusal("claim every question is answered\n! at 20 kill n1");
+    let error = rejection("claim every question is answered\n! at 20 kill n1");
     assert!(error.starts_with("holds: every question is answered"), "{error}");
 }
 
 #[test]
 fn a_claim_that_is_broken_anyway_is_refused() {
-    let error = refusal("claim every question is answered\nat 5 lose 1/1\n! at 20 kill n1");
+    let error = rejection("claim every question is answered\nat 5 lose 1/1\n! at 20 kill n1");
     assert!(error.starts_with("broken: every question is answered"), "{error}");
 }
 
 #[test]
-fn a_claim_about_nothing_is_refused() {
+fn a_vacuous_claim_is_refused() {
     let judged = ["every question is answered", "no answer takes longer than * ms"];
-    for claim in SENTENCES.iter().filter(|claim| !judged.contains(claim)) {
+    for claim in CLAIM_PATTERNS.iter().filter(|claim| !judged.contains(claim)) {
         let claim = claim.replace("* ms", "50 ms").replace('*', "n1");
-        let error = refusal(&format!("claim {claim}\n! at 5 lose 1/1"));
+        let error = rejection(&format!("claim {claim}\n! at 5 lose 1/1"));
         assert!(error.starts_with("nothing to judge: "), "{claim}: {error}");
     }
 }
 
 #[test]
-fn a_scenario_that_names_no_words_is_refused() {
-    let error = refusal("claim every question is answered\n! at 5 lose 1/1");
+fn a_scenario_without_expected_text_is_refused() {
+    let error = rejection("claim every question is answered\n! at 5 lose 1/1");
     assert_eq!(error, "no words are named that tell the runs apart");
 }
 
 #[test]
-fn words_that_do_not_tell_the_runs_apart_are_refused() {
+fn expected_text_must_distinguish_the_runs() {
     let claim = "claim every question is answered\n! at 5 lose 1/1\nshows ";
-    assert_eq!(refusal(&format!("{claim}n1 starts")), "\"n1 starts\" is not what tells the runs apart");
-    assert_eq!(refusal(&format!("{claim}a dragon")), "\"a dragon\" is not what tells the runs apart");
+    assert_eq!(rejection(&format!("{claim}n1 starts")), "\"n1 starts\" is not what tells the runs apart");
+    assert_eq!(rejection(&format!("{claim}a dragon")), "\"a dragon\" is not what tells the runs apart");
 }
 
 #[test]
-fn a_cure_is_judged_the_other_way_round() {
-    let more = "claim every question is answered\ncure\nshows lost:\nlink c1 > n1 loses 1/1\n\
+fn a_fix_must_make_a_broken_claim_hold() {
+    let extra = "claim every question is answered\ncure\nshows lost:\nlink c1 > n1 loses 1/1\n\
                 ! link c1 > n1 loses 0/1";
-    let got = played(&format!("{BASE_SCRIPT}{more}")).expect("it is accepted");
-    assert!(got.without.contains("broken: ") && got.with.contains("holds: "), "{got:?}");
+    let actual = run_both(&format!("{BASE_SCRIPT}{extra}")).expect("it is accepted");
+    assert!(actual.without.contains("broken: ") && actual.with.contains("holds: "), "{actual:?}");
 }
 
 #[test]
 #[should_panic(expected = "nobody can claim")]
-fn an_unknown_claim_is_no_claim() {
-    let _ = played(&format!("{BASE_SCRIPT}claim all is well\n! at 5 lose 1/1"));
+fn an_unknown_claim_panics() {
+    let _ = run_both(&format!("{BASE_SCRIPT}claim all is well\n! at 5 lose 1/1"));
 }

@@ -1,16 +1,16 @@
 //! Views are written down whenever they change, and looking changes nothing.
 
 use engine::{
-    Context, Director, DirectorInput, Effect, Engine, Input, Limits, Process, Random, Shown, World,
+    Context, CurrentViews, Director, DirectorInput, Effect, Engine, Input, Limits, Process, Random, World,
 };
 use std::sync::Arc;
 use trace::{Digest, Payload, ProcessId, ProcessKind, Time, Value};
 
 /// Counts messages, and shows how many pairs of them it has.
 #[derive(Clone, Default)]
-struct Pairs(i64);
+struct PairCounter(i64);
 
-impl Process for Pairs {
+impl Process for PairCounter {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         match input {
             Input::Start if context.me == ProcessId(0) => {
@@ -24,7 +24,7 @@ impl Process for Pairs {
         }
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         self.0 = 0;
     }
 
@@ -38,19 +38,19 @@ impl Process for Pairs {
 }
 
 /// Two of them, of which the second dies at 10 ms and is back at 20.
-struct Scene {
-    of: Option<Vec<ProcessId>>,
+struct ViewDirector {
+    watched: Option<Vec<ProcessId>>,
 }
 
-impl Director for Scene {
+impl Director for ViewDirector {
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
         match input {
             DirectorInput::Start => {
                 for name in ["n1", "n2"] {
-                    world.join(name, ProcessKind::Node, Some(Box::new(Pairs::default())));
+                    world.join(name, ProcessKind::Node, Some(Box::new(PairCounter::default())));
                 }
-                if let Some(of) = &self.of {
-                    world.keep_views(of, &[]);
+                if let Some(watched) = &self.watched {
+                    world.record_views(watched, &[]);
                 }
                 [10, 20, 30].into_iter().for_each(|ms| world.schedule_wakeup(Time::from_ms(ms), ms));
             }
@@ -63,32 +63,32 @@ impl Director for Scene {
     }
 }
 
-fn run(of: Option<Vec<ProcessId>>) -> (Vec<String>, Digest) {
+fn run(watched: Option<Vec<ProcessId>>) -> (Vec<String>, Digest) {
     let world = World::new(Box::new(Random { seed: 1 }), Limits::default());
-    let mut engine = Engine::new(world, Scene { of });
+    let mut engine = Engine::new(world, ViewDirector { watched });
     engine.run();
-    let mut shown = Shown::default();
+    let mut current = CurrentViews::default();
     let lines = engine.world.views().map(|snapshot| {
-        shown.take(snapshot);
-        let view = shown.of(snapshot.process).map_or("dead".to_owned(), Value::to_json);
+        current.apply(snapshot);
+        let view = current.get(snapshot.process).map_or("dead".to_owned(), Value::to_json);
         format!("{} {}", snapshot.process.0, view)
     });
-    (lines.collect(), Digest::of(&engine.world.into_recorder().trace))
+    (lines.collect(), Digest::of(&engine.world.into_record().trace))
 }
 
 #[test]
-fn each_change_of_a_view_is_written_down_once_and_a_death_too() {
+fn each_view_change_and_crash_is_recorded_once() {
     let lines = run(Some(Vec::new())).0;
     assert_eq!(lines, ["0 0", "1 0", "1 1", "1 2", "1 dead", "1 0"]);
 }
 
 #[test]
-fn only_those_who_are_watched_are_looked_at() {
+fn only_watched_processes_are_recorded() {
     assert_eq!(run(Some(vec![ProcessId(0)])).0, ["0 0"]);
     assert!(run(None).0.is_empty());
 }
 
 #[test]
-fn looking_changes_nothing_of_a_run() {
+fn recording_views_does_not_change_the_trace() {
     assert_eq!(run(Some(Vec::new())).1, run(None).1);
 }

@@ -3,7 +3,7 @@
 use crate::inspector::Variables;
 use crate::programs::TaskPrograms;
 use crate::verdict::verdicts;
-use engine::{Chooser, Ended, Engine, Limits, Random, World};
+use engine::{Chooser, Engine, Limits, Random, StopReason, World};
 use python::{Program, Scenarios, Script, ScriptDirector, ScriptNodes};
 use trace::protocol::{Submission, TaskSpec};
 use trace::{Diagnostic, Digest, Origin, ScenarioReport, Severity};
@@ -54,7 +54,7 @@ pub(crate) fn prepare(
 
 pub(crate) fn report(
     engine: Engine<ScriptDirector>,
-    ended: &Ended,
+    ended: &StopReason,
     scenario: &str,
     seed: u64,
 ) -> ScenarioReport {
@@ -66,7 +66,7 @@ pub(crate) fn report(
     let checks = verdicts(declared, &director, ended);
     let figures = director.figures().to_vec();
     let title = declared.map(|declared| declared.title.clone()).unwrap_or_default();
-    let recorder = world.into_recorder();
+    let recorder = world.into_record();
     let digest = Digest::of(&recorder.trace);
     ScenarioReport {
         scenario: scenario.to_owned(),
@@ -82,26 +82,30 @@ pub(crate) fn report(
 }
 
 /// Why a run did not come to its own end, and what to do about it, when nothing else has told it.
-fn why_cut_short(ended: &Ended, director: &ScriptDirector) -> Option<(String, &'static str)> {
+fn why_cut_short(ended: &StopReason, director: &ScriptDirector) -> Option<(String, &'static str)> {
     const FLOOD: &str = "Look for messages that cause more and more messages, or for timers that never stop.";
     const TRIGGER_ADVICE: &str = "The scenario waits for something that may never happen. `moment(..., timeout=1000)` stops waiting after 1000 ms.";
     const VIEWS: &str = "Choose the fields that the checks need, `watch(fields=[\"role\", \"term\"])`, or return less in `@node.view`.";
     let advice = match ended {
-        Ended::Limit(limit) if limit.contains("watch()") => VIEWS,
+        StopReason::Limit(limit) if limit.contains("watch()") => VIEWS,
         _ if director.is_waiting_for_trigger() => TRIGGER_ADVICE,
         _ => FLOOD,
     };
     let place = director.waited_at().map_or(String::new(), |line| format!(" in {line}"));
     match ended {
-        Ended::Limit(limit) if !director.is_broken() && !place.is_empty() => {
+        StopReason::Limit(limit) if !director.is_broken() && !place.is_empty() => {
             Some((format!("{limit}, while the scenario was waiting{place}"), advice))
         }
-        Ended::Limit(limit) if !director.is_broken() => Some((limit.clone(), advice)),
-        Ended::Quiet if !director.is_done() && !director.is_broken() => Some((
+        StopReason::Limit(limit) if !director.is_broken() => Some((limit.clone(), advice)),
+        StopReason::Idle if !director.is_done() && !director.is_broken() => Some((
             format!("the simulation ran out of events while the scenario was still waiting{place}"),
             advice,
         )),
-        Ended::Limit(_) | Ended::Done | Ended::Quiet | Ended::Paused | Ended::Aborted => None,
+        StopReason::Limit(_)
+        | StopReason::Done
+        | StopReason::Idle
+        | StopReason::Paused
+        | StopReason::Aborted => None,
     }
 }
 

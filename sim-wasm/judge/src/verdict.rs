@@ -1,11 +1,15 @@
 //! The outcome of every check that a scenario declares, as the learner sees it.
 
-use engine::Ended;
+use engine::StopReason;
 use python::{Declared, ScriptDirector, Verdict};
 use trace::{CheckReport, Outcome};
 
 /// The outcomes of a scenario's checks in the order of the scenario, with `activity` last.
-pub fn verdicts(declared: Option<&Declared>, director: &ScriptDirector, ended: &Ended) -> Vec<CheckReport> {
+pub fn verdicts(
+    declared: Option<&Declared>,
+    director: &ScriptDirector,
+    ended: &StopReason,
+) -> Vec<CheckReport> {
     let claimed = declared.map(|declared| declared.checks.as_slice()).unwrap_or_default();
     let activity = [crate::ACTIVITY.to_owned()];
     claimed
@@ -17,7 +21,7 @@ pub fn verdicts(declared: Option<&Declared>, director: &ScriptDirector, ended: &
 
 /// A failed check stays failed, no matter how the run ended. A check that has not failed counts as passed only if the
 /// scenario ran to its end.
-fn outcome(name: &str, director: &ScriptDirector, ended: &Ended) -> Outcome {
+fn outcome(name: &str, director: &ScriptDirector, ended: &StopReason) -> Outcome {
     match director.verdicts().get(name) {
         Some(Verdict::Failed { witness, reason }) => {
             Outcome::Fail { witness: witness.clone(), reason: reason.clone() }
@@ -36,11 +40,13 @@ fn outcome(name: &str, director: &ScriptDirector, ended: &Ended) -> Outcome {
     }
 }
 
-fn how(ended: &Ended) -> String {
+fn how(ended: &StopReason) -> String {
     match ended {
-        Ended::Limit(limit) => limit.clone(),
-        Ended::Aborted => "the program was stopped".to_owned(),
-        Ended::Quiet => "the simulation ran out of events while the scenario was still waiting".to_owned(),
-        Ended::Done | Ended::Paused => "the scenario did not finish".to_owned(),
+        StopReason::Limit(limit) => limit.clone(),
+        StopReason::Aborted => "the program was stopped".to_owned(),
+        StopReason::Idle => {
+            "the simulation ran out of events while the scenario was still waiting".to_owned()
+        }
+        StopReason::Done | StopReason::Paused => "the scenario did not finish".to_owned(),
     }
 }

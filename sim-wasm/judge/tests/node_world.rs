@@ -57,7 +57,7 @@ async def go(msg):
         raise ValueError(found)
     disk.read("log")
 "#;
-    let rots = |world: &mut World| assert!(world.rot(N1, "log", 1, 1));
+    let rots = |world: &mut World| assert!(world.flip_bit(N1, "log", 1, 1));
     let played = play(program, &[(0, go), (40, rots)]);
     let diagnostic = &played.diagnostics[0];
     assert_eq!((diagnostic.message.as_str(), diagnostic.line()), ("ValueError: acaa", Some(10)));
@@ -107,7 +107,7 @@ async def go(msg):
     disk.append("log", b"\xff" * 3000)
 "#;
     let crash_and_restart = |world: &mut World| {
-        world.set_crash(N1, engine::Crash::Torn);
+        world.set_crash_policy(N1, engine::CrashPolicy::Torn);
         world.kill_with(N1, CrashMode::default());
         world.restart(N1);
     };
@@ -277,8 +277,8 @@ impl Process for Shared {
         self.0.lock().unwrap().handle(input, context);
     }
 
-    fn forget(&mut self) {
-        self.0.lock().unwrap().forget();
+    fn on_crash(&mut self) {
+        self.0.lock().unwrap().on_crash();
     }
 
     fn fork(&self) -> Option<Box<dyn Process>> {
@@ -349,7 +349,7 @@ fn a_node_that_accepts_is_the_same_when_it_is_copied() {
     engine.run();
     copy.run();
     let hello_count = |engine: Engine<Waits>| {
-        let events = engine.world.into_recorder().trace.events;
+        let events = engine.world.into_record().trace.events;
         events
             .iter()
             .filter(|event| matches!(&event.kind, EventKind::Log { text, .. } if text == "hello"))

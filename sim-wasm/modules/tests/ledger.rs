@@ -3,8 +3,8 @@
 //! Procedure Calls, 1984, section 3.1).
 
 use engine::{
-    Chance, Crash, CrashMode, Director, DirectorInput, Engine, Latency, Limits, Links, Random, Scope, Then,
-    Trigger, World,
+    CrashMode, CrashPolicy, Director, DirectorInput, Engine, Latency, Limits, LinkScope, Links, Probability,
+    Random, Trigger, TriggerAction, World,
 };
 use modules::{Role, module};
 use std::collections::BTreeMap;
@@ -182,7 +182,7 @@ fn unheard(from_ms: u64, to_ms: u64) -> LedgerFaults {
             cut = Some(world.cut(Links::from([(processes.ledger, processes.fronts[0])])));
         }
         if ms == to_ms {
-            cut.take().into_iter().for_each(|cut| world.mend(cut));
+            cut.take().into_iter().for_each(|cut| world.heal_fault(cut));
         }
     })
 }
@@ -192,7 +192,13 @@ fn crash_ledger(at: fn(&ShopProcesses) -> Trigger) -> LedgerFaults {
     let mut down_since = None;
     Box::new(move |ms, world, processes| {
         if ms == 1_000 {
-            world.watch(at(processes), 1, false, false, Then::Kill(processes.ledger, CrashMode::default()));
+            world.add_trigger(
+                at(processes),
+                1,
+                false,
+                false,
+                TriggerAction::Kill(processes.ledger, CrashMode::default()),
+            );
         }
         if world.state(processes.ledger) == Some(engine::ProcessState::Dead) {
             let since = *down_since.get_or_insert(ms);
@@ -263,8 +269,8 @@ fn strike(dice: &mut Dice, world: &mut World, processes: &ShopProcesses) {
         [processes.fronts[0], processes.fronts[1], processes.ledger, processes.ledger][dice.roll(4) as usize];
     let front = processes.fronts[dice.roll(2) as usize];
     let chance = |dice: &mut Dice| {
-        let chance = Chance { chance: dice.roll(3) as u32, of: 4 };
-        (chance.chance > 0).then_some((chance, Scope::Nodes))
+        let chance = Probability { numerator: dice.roll(3) as u32, denominator: 4 };
+        (chance.numerator > 0).then_some((chance, LinkScope::Nodes))
     };
     match dice.roll(14) {
         0 => world.set_loss(chance(dice)),
@@ -272,9 +278,9 @@ fn strike(dice: &mut Dice, world: &mut World, processes: &ShopProcesses) {
         2 => world.set_reordering(chance(dice), Time::from_ms(600)),
         3 => _ = world.cut(Links::from([(processes.ledger, front)])),
         4 => _ = world.cut(Links::from([(front, processes.ledger)])),
-        5 | 6 => world.mend_network(),
+        5 | 6 => world.heal_network(),
         7 => {
-            let crash_mode = [Crash::Lost, Crash::Kept, Crash::Torn][dice.roll(3) as usize];
+            let crash_mode = [CrashPolicy::Lost, CrashPolicy::Kept, CrashPolicy::Torn][dice.roll(3) as usize];
             world.change_disk(processes.ledger, |rules| {
                 rules.crash = crash_mode;
                 rules.sector = 8;
@@ -282,19 +288,19 @@ fn strike(dice: &mut Dice, world: &mut World, processes: &ShopProcesses) {
             });
             world.kill(one);
         }
-        8 => world.watch(
+        8 => world.add_trigger(
             synced(processes),
             1,
             false,
             false,
-            Then::Kill(processes.ledger, CrashMode::default()),
+            TriggerAction::Kill(processes.ledger, CrashMode::default()),
         ),
-        9 => world.watch(
+        9 => world.add_trigger(
             confirmed(processes),
             1,
             false,
             false,
-            Then::Kill(processes.ledger, CrashMode::default()),
+            TriggerAction::Kill(processes.ledger, CrashMode::default()),
         ),
         10 => {
             let op = [DiskOp::Append, DiskOp::Sync, DiskOp::Truncate][dice.roll(3) as usize];

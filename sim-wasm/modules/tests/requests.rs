@@ -161,8 +161,8 @@ impl engine::Process for Forking {
         self.program.handle(input, context);
     }
 
-    fn forget(&mut self) {
-        self.program.forget();
+    fn on_crash(&mut self) {
+        self.program.on_crash();
     }
 
     fn fork(&self) -> Option<Box<dyn engine::Process>> {

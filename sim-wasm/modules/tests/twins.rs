@@ -48,7 +48,7 @@ impl<D: Dumb> Process for KvModelProcess<D> {
         context.effects.push(Effect::Send { to: delivery.from, payload });
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         self.0 = D::default();
     }
 

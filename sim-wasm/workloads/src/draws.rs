@@ -38,7 +38,7 @@ impl<'a> Draws<'a> {
     /// A span of time under a law.
     pub fn time(&mut self, law: Latency) -> Time {
         // A law makes one draw at most; its key says nothing here.
-        let draw = Draw { kind: DrawKind::Workload, who: 0, count: 0 };
+        let draw = Draw { kind: DrawKind::Workload, subject: 0, sequence: 0 };
         match law {
             Latency::Constant(time) => time,
             Latency::Uniform(low, high) => {
@@ -80,7 +80,7 @@ mod tests {
 
     #[test]
     fn laws_are_the_engines_own() {
-        let draw = Draw { kind: DrawKind::Workload, who: 3, count: 9 };
+        let draw = Draw { kind: DrawKind::Workload, subject: 3, sequence: 9 };
         let mut random = Random { seed: 11 };
         let ms = Time::from_ms;
         for law in [Latency::Constant(ms(5)), Latency::Uniform(ms(1), ms(9)), Latency::Exponential(ms(20))] {

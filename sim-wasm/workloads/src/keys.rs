@@ -84,8 +84,9 @@ mod tests {
         let mut random = Random { seed: 21 };
         let mut counts = vec![0; keys.count() as usize];
         for count in 0..draws {
-            let mut choose =
-                |options| random.choose(Draw { kind: DrawKind::Workload, who: 1, count }, options);
+            let mut choose = |options| {
+                random.choose(Draw { kind: DrawKind::Workload, subject: 1, sequence: count }, options)
+            };
             counts[keys.draw(&mut Draws::new(&mut choose)) as usize] += 1;
         }
         counts

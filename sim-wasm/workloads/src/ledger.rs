@@ -149,7 +149,7 @@ impl Process for Ledger {
         }
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         self.under_way.clear();
         self.cores.clear();
     }

@@ -333,7 +333,7 @@ fn drawing<T>(
     let first = (purpose as u64) << PURPOSE_SHIFT | (index as u64) << DRAW_BITS;
     let mut drawn = 0;
     let mut choose = |options| {
-        let draw = Draw { kind: DrawKind::Workload, who: u64::from(number), count: first + drawn };
+        let draw = Draw { kind: DrawKind::Workload, subject: u64::from(number), sequence: first + drawn };
         drawn += 1;
         world.draw(draw, options)
     };

@@ -88,7 +88,7 @@ mod tests {
         let mut count = 0;
         let mut choose = |options| {
             count += 1;
-            random.choose(Draw { kind: DrawKind::Workload, who: 1, count }, options)
+            random.choose(Draw { kind: DrawKind::Workload, subject: 1, sequence: count }, options)
         };
         let mut draws = Draws::new(&mut choose);
         (0..touches).map(|_| pool.touch(&mut draws)).collect()

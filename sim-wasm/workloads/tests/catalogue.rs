@@ -2,7 +2,7 @@
 
 mod support;
 
-use engine::Ended;
+use engine::StopReason;
 use support::cluster::LoadedCluster;
 use support::stub::Habit;
 use trace::SettingType;
@@ -21,7 +21,7 @@ fn every_workload_runs_ten_seconds_on_a_node_that_means_nothing() {
             let mut cluster = LoadedCluster::of_stubs(3, Habit::Responds, info.name, plan);
             cluster.clients = 6;
             let run = cluster.run(2);
-            assert_eq!(run.ended, Ended::Done, "{}", info.name);
+            assert_eq!(run.ended, StopReason::Done, "{}", info.name);
             let operations = run.load().operations();
             assert!(operations.len() > 100, "{}: {}", info.name, operations.len());
             operations.iter().for_each(|operation| assert_matches_schema(info, operation));
@@ -50,7 +50,7 @@ fn every_workload_bears_a_cluster_that_never_answers_and_one_that_always_fails()
         for habit in [Habit::IsSilent, Habit::Fails(11), Habit::Fails(13)] {
             let plan = Plan::maelstrom(Rate::per_second(50), Time::from_ms(3_000));
             let run = LoadedCluster::of_stubs(2, habit, info.name, plan).run(2);
-            assert_eq!(run.ended, Ended::Done, "{}", info.name);
+            assert_eq!(run.ended, StopReason::Done, "{}", info.name);
             assert!(run.load().operations().iter().all(|operation| !operation.is_ok()));
         }
     }
@@ -115,7 +115,7 @@ fn the_ends_of_every_range_run() {
                 let run =
                     LoadedCluster::with_options(2, program, info.name, &[(setting.name, value)], plan).run(1);
                 assert!(!run.load().operations().is_empty(), "{} {}", info.name, setting.name);
-                assert!(matches!(run.ended, Ended::Done | Ended::Limit(_)), "{:?}", run.ended);
+                assert!(matches!(run.ended, StopReason::Done | StopReason::Limit(_)), "{:?}", run.ended);
             }
         }
     }

@@ -41,7 +41,7 @@ impl RequestGenerator {
         let info = ClientInfo { index: client, clients: *clients, name: &name, nodes, session, now };
         let mut choose = |options| {
             *drawn += 1;
-            random.choose(Draw { kind: DrawKind::Workload, who: 1, count: *drawn }, options)
+            random.choose(Draw { kind: DrawKind::Workload, subject: 1, sequence: *drawn }, options)
         };
         action(&mut **workload, &info, &mut Draws::new(&mut choose))
     }

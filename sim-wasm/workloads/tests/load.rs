@@ -2,7 +2,7 @@
 
 mod support;
 
-use engine::{Ended, Latency};
+use engine::{Latency, StopReason};
 use std::sync::Arc;
 use support::cluster::LoadedCluster;
 use support::plans::{SECOND, assert_ends, closed, echo, every, ms, open, staggered};
@@ -24,7 +24,7 @@ fn most_at_once(operations: &[Operation]) -> usize {
 
 /// What a world has written down so far.
 fn trace_of(world: &engine::World) -> trace::Trace {
-    engine::Record::from(world.recorder().clone()).trace
+    engine::RunRecord::from(world.recorder().clone()).trace
 }
 
 #[test]
@@ -198,12 +198,12 @@ fn by_hand_the_director_says_when_the_end_begins() {
     assert_eq!(load.phase(), workloads::LoadPhase::Running);
     assert!(!load.finish(&mut engine.world), "operations are still to come");
     load.stop(&mut engine.world);
-    assert_eq!(engine.run(), Ended::Quiet);
+    assert_eq!(engine.run(), StopReason::Idle);
     let load = engine.director.load.as_mut().unwrap();
     assert_eq!(load.phase(), workloads::LoadPhase::Drained);
     assert!(load.operations().len() < 10, "it was stopped before the time limit");
     assert!(load.finish(&mut engine.world));
-    assert_eq!(engine.run(), Ended::Done);
+    assert_eq!(engine.run(), StopReason::Done);
     let finals = engine.director.load.as_ref().unwrap().operations().iter();
     assert_eq!(finals.filter(|operation| operation.kind == Kind::Final && operation.is_ok()).count(), 3);
 }

@@ -3,7 +3,7 @@
 use crate::dice::Dice;
 use crate::plan::{Law, Plan, ProcessPlan, Skills, TimedFault, What};
 use crate::random_faults::{chance, what};
-use engine::{Bandwidth, Crash, Latency, StreamRules};
+use engine::{Bandwidth, CrashPolicy, Latency, StreamRules};
 use trace::{ProcessId, ProcessKind, Time};
 
 /// Acts of a director fall on a coarse grid, so that many fall on the same instant: that is where
@@ -76,7 +76,7 @@ fn random_processes(dice: &mut Dice) -> Vec<(Time, ProcessPlan)> {
 fn random_process(dice: &mut Dice, kind: ProcessKind) -> ProcessPlan {
     let plain = ProcessPlan::plain(kind);
     let io_time = |dice: &mut Dice| Time(if dice.once_in(6) { 100 * dice.below(8) } else { 0 });
-    let crash = *dice.pick(&[Crash::Lost, Crash::Lost, Crash::Kept, Crash::Torn]);
+    let crash = *dice.pick(&[CrashPolicy::Lost, CrashPolicy::Lost, CrashPolicy::Kept, CrashPolicy::Torn]);
     ProcessPlan {
         skills: skills(dice),
         disk: engine::DiskRules {

@@ -74,7 +74,7 @@ impl Chatter {
         let text = body.get("text").and_then(Value::as_text).unwrap_or_default();
         let owner = ProcessId(u32::try_from(who).unwrap_or(u32::MAX));
         // Whoever could make another's mark would sign a text that the other never signs.
-        if context.notary.verify(owner, text, signature as u64) && !text.starts_with(&format!("{who} says "))
+        if context.signer.verify(owner, text, signature as u64) && !text.starts_with(&format!("{who} says "))
         {
             broken(context, "a mark that its owner did not make");
         }
@@ -106,7 +106,7 @@ impl Process for Chatter {
         (0..deeds).for_each(|_| self.do_something(context));
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         self.deeds_left = 0;
     }
 
@@ -122,7 +122,7 @@ impl Process for Chatter {
         self.skills.reads_text
     }
 
-    fn accepts(&self) -> bool {
+    fn accepts_connections(&self) -> bool {
         self.skills.accepts
     }
 }

@@ -55,7 +55,7 @@ impl Chatter {
 
     fn send(&mut self, context: &mut Context<'_>) {
         let text = format!("{} says {}", context.me.0, self.deeds_left);
-        let signature = context.notary.sign(context.me, &text);
+        let signature = context.signer.sign(context.me, &text);
         let body = Value::map([
             ("type", Value::text(if self.dice.once_in(2) { "chat" } else { "talk" })),
             ("who", Value::Int(i64::from(context.me.0))),

@@ -20,7 +20,8 @@ impl Dice {
     /// One of `0..options`.
     pub fn below(&mut self, options: u64) -> u64 {
         self.rolled += 1;
-        self.random.choose(Draw { kind: DrawKind::Director, who: u64::MAX, count: self.rolled }, options)
+        self.random
+            .choose(Draw { kind: DrawKind::Director, subject: u64::MAX, sequence: self.rolled }, options)
     }
 
     /// Whether something happens that happens once in `of` times.

@@ -3,7 +3,7 @@
 use crate::chatter::Chatter;
 use crate::plan::{Law, Plan, TimedFault, What};
 use crate::talks::Talks;
-use engine::{Director, DirectorInput, LinkRules, Notice, Socket, StreamRules, Then, World};
+use engine::{Director, DirectorInput, LinkRules, Notice, Socket, StreamRules, TriggerAction, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{FaultId, OpId, OpOutcome, Payload, Phase, ProcessId, ProcessKind, Time, Value};
@@ -139,11 +139,17 @@ impl PlanDirector {
                 world.kill_at_disk(process, (op, None), nth, after, crash_mode);
             }
             What::CrashAtTrigger(process, ref trigger, nth, manner) => {
-                let then = Then::Kill(process, manner.crash_mode);
-                world.watch(trigger.clone(), nth, manner.different, manner.before, then);
+                let then = TriggerAction::Kill(process, manner.crash_mode);
+                world.add_trigger(trigger.clone(), nth, manner.different, manner.before, then);
             }
             What::Waits(ref trigger, nth, manner) => {
-                world.watch(trigger.clone(), nth, manner.different, manner.before, Then::Wakeup(WAITED));
+                world.add_trigger(
+                    trigger.clone(),
+                    nth,
+                    manner.different,
+                    manner.before,
+                    TriggerAction::Wakeup(WAITED),
+                );
             }
             What::Install(process, skills) => {
                 world.install(process, Box::new(Chatter::new(skills, self.plan.forgetful)));
@@ -156,7 +162,7 @@ impl PlanDirector {
     fn end(&self, index: usize, world: &mut World) {
         let what = &self.plan.faults[index].what;
         if let Some(cut) = self.cuts.get(&index) {
-            return world.mend(*cut);
+            return world.heal_fault(*cut);
         }
         if !concerned(what).iter().all(|process| world.state(*process).is_some()) {
             return;
@@ -220,7 +226,7 @@ impl PlanDirector {
             }
         });
         if let Err(what) = result {
-            world.violation("connections", what);
+            world.record_violation("connections", what);
         }
     }
 }
@@ -307,13 +313,13 @@ fn strike_machine(what: &What, world: &mut World) {
         What::Smear(process, by, over) => world.smear_clock(process, by, over),
         What::Drift(process, ppm) => world.set_drift(process, ppm),
         What::Slow(process, percent) => world.set_speed(process, percent),
-        What::Crash(process, crash) => world.set_crash(process, crash),
+        What::Crash(process, crash) => world.set_crash_policy(process, crash),
         What::Full(process) => world.set_disk_full(process, true),
         What::Unreadable(process, file) => {
             world.set_unreadable(process, file, true);
         }
         What::Rot(process, file, at) => {
-            world.rot(process, file, at, 3);
+            world.flip_bit(process, file, at, 3);
         }
         What::SyncFails(process, file) => world.fail_next_sync(process, file),
         What::Misdirected(process, sectors) => world.misdirect_next_write(process, sectors),

@@ -2,8 +2,8 @@
 //! out and leave the rest.
 
 use engine::{
-    Bandwidth, ByzantineRules, Chance, Crash, CrashMode, DiskRules, Latency, Links, Scope, Shape,
-    StreamRules, Trigger,
+    Bandwidth, ByzantineRules, CrashMode, CrashPolicy, DiskRules, Latency, LinkScope, Links, PartitionShape,
+    Probability, StreamRules, Trigger,
 };
 use trace::{DiskOp, ProcessId, ProcessKind, Time};
 
@@ -83,7 +83,7 @@ pub enum Law {
     /// The same on one directed link, whatever the others say.
     Link(ProcessId, ProcessId, Latency),
     /// How many copies a link loses by itself.
-    Loss(ProcessId, ProcessId, Option<Chance>),
+    Loss(ProcessId, ProcessId, Option<Probability>),
     /// How much a link carries, and how many bytes may wait for it.
     Bandwidth(ProcessId, ProcessId, Option<Bandwidth>, Option<u64>),
     /// Whether a link keeps the order.
@@ -111,19 +111,19 @@ pub struct TimedFault {
 #[derive(Debug, Clone)]
 pub enum What {
     /// Copies are lost.
-    Loss(Chance, Scope),
+    Loss(Probability, LinkScope),
     /// Messages are sent twice.
-    Duplication(Chance, Scope),
+    Duplication(Probability, LinkScope),
     /// Copies are damaged.
-    Corruption(Chance, Scope),
+    Corruption(Probability, LinkScope),
     /// Copies are changed.
-    Falsification(Chance, Scope),
+    Falsification(Probability, LinkScope),
     /// Copies are held back.
-    Reordering(Chance, Scope, Time),
+    Reordering(Probability, LinkScope, Time),
     /// Links are cut.
     Cut(Links),
     /// The cluster comes apart in a shape.
-    Partition(Shape),
+    Partition(PartitionShape),
     /// Links are cut now and then: for so long, then not for so long.
     Flapping(Links, Time, Time),
     /// A link is read along: by whom.
@@ -157,7 +157,7 @@ pub enum What {
     /// A process computes at so many percent.
     Slow(ProcessId, u32),
     /// A disk's contents in a crash from now on.
-    Crash(ProcessId, Crash),
+    Crash(ProcessId, CrashPolicy),
     /// A disk is full.
     Full(ProcessId),
     /// A file cannot be read.

@@ -2,7 +2,7 @@
 
 use crate::director::PlanDirector;
 use crate::plan::Plan;
-use engine::{Choice, Chooser, Ended, Engine, Limits, Random, Recording, Side, World};
+use engine::{Choice, Chooser, Engine, Limits, Random, Recording, Side, StopReason, World};
 use std::collections::BTreeMap;
 use std::sync::mpsc;
 use trace::{ConnectionId, Digest, Statistics, Time, Trace};
@@ -15,7 +15,7 @@ pub struct Played {
     /// The run's numbers.
     pub statistics: Statistics,
     /// Why it ended.
-    pub ended: Ended,
+    pub ended: StopReason,
     /// The instant at which it ended.
     pub now: Time,
     /// The trace's digest.
@@ -52,11 +52,11 @@ pub fn engine(plan: &Plan) -> Engine<PlanDirector> {
 
 /// What is left of a run that came to its end.
 #[must_use]
-pub fn finished(engine: Engine<PlanDirector>, ended: Ended, choices: Vec<Choice>) -> Played {
+pub fn finished(engine: Engine<PlanDirector>, ended: StopReason, choices: Vec<Choice>) -> Played {
     let Engine { world, director, .. } = engine;
     let now = world.now();
     let flows = flows(&world);
-    let record = world.into_recorder();
+    let record = world.into_record();
     Played {
         digest: Digest::of(&record.trace),
         trace: record.trace,
@@ -72,7 +72,7 @@ pub fn finished(engine: Engine<PlanDirector>, ended: Ended, choices: Vec<Choice>
 fn flows(world: &World) -> Vec<[u64; 4]> {
     let of = |connection, side| {
         let flow = world.streams().flow(connection, side)?;
-        Some([flow.written, flow.departed, flow.delivered, flow.read])
+        Some([flow.written, flow.sent, flow.delivered, flow.read])
     };
     let both = |number| Side::BOTH.map(|side| of(ConnectionId(number), side));
     (0..).map(both).take_while(|flows| flows[0].is_some()).flatten().flatten().collect()

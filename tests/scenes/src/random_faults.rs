@@ -3,7 +3,9 @@
 use crate::chance::{GRID, ProcessGroups, skills};
 use crate::dice::Dice;
 use crate::plan::{Manner, What};
-use engine::{ByzantineRules, Chance, Crash, CrashMode, Links, Scope, Shape, Trigger};
+use engine::{
+    ByzantineRules, CrashMode, CrashPolicy, LinkScope, Links, PartitionShape, Probability, Trigger,
+};
 use trace::{DiskOp, ProcessId, Time};
 
 /// A fault of any kind.
@@ -19,13 +21,13 @@ pub fn what(dice: &mut Dice, groups: &ProcessGroups) -> What {
 }
 
 /// So many in so many, up to always.
-pub fn chance(dice: &mut Dice) -> Chance {
+pub fn chance(dice: &mut Dice) -> Probability {
     let of = 1 + dice.below(4) as u32;
-    Chance { chance: 1 + dice.below(u64::from(of)) as u32, of }
+    Probability { numerator: 1 + dice.below(u64::from(of)) as u32, denominator: of }
 }
 
 fn message_fault(dice: &mut Dice) -> What {
-    let scope = if dice.once_in(2) { Scope::All } else { Scope::Nodes };
+    let scope = if dice.once_in(2) { LinkScope::All } else { LinkScope::Nodes };
     let chance = chance(dice);
     match dice.below(5) {
         0 => What::Loss(chance, scope),
@@ -41,7 +43,7 @@ fn of_links(dice: &mut Dice, groups: &ProcessGroups) -> What {
     match dice.below(8) {
         0 => What::Cut(one_way(dice, everybody)),
         1 => What::Cut(halves(dice, everybody)),
-        2 | 3 => What::Partition(dice.pick(&Shape::ALL).1),
+        2 | 3 => What::Partition(dice.pick(&PartitionShape::ALL).1),
         4 => {
             let links = if dice.once_in(2) { one_way(dice, everybody) } else { halves(dice, everybody) };
             What::Flapping(links, Time(1 + dice.below(3_000)), Time(1 + dice.below(3_000)))
@@ -82,7 +84,7 @@ fn process_fault(dice: &mut Dice, groups: &ProcessGroups) -> What {
 }
 
 fn random_crash_mode(dice: &mut Dice) -> CrashMode {
-    CrashMode { erases: dice.once_in(4), silent: dice.once_in(3) }
+    CrashMode { erases_disk: dice.once_in(4), silent: dice.once_in(3) }
 }
 
 fn manner(dice: &mut Dice) -> Manner {
@@ -121,7 +123,7 @@ fn of_disks(dice: &mut Dice, groups: &ProcessGroups) -> What {
     let who = *dice.pick(&groups.nodes);
     let file = *dice.pick(&crate::FILES);
     match dice.below(9) {
-        0 => What::Crash(who, *dice.pick(&[Crash::Lost, Crash::Kept, Crash::Torn])),
+        0 => What::Crash(who, *dice.pick(&[CrashPolicy::Lost, CrashPolicy::Kept, CrashPolicy::Torn])),
         1 => What::Full(who),
         2 => What::Unreadable(who, file),
         3 => What::Rot(who, file, dice.below(8) as usize),

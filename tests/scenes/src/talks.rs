@@ -1,7 +1,7 @@
 //! Connections in use. What is written follows from the connection, its side and the place, and ends in
 //! a byte of its own: so whoever reads can tell whether it gets what was written, all of it, in order.
 
-use engine::{Read, Side, Socket, Streams};
+use engine::{ReadResult, Side, Socket, Streams};
 use std::collections::BTreeMap;
 
 /// The last byte of a direction; no other is like it.
@@ -52,7 +52,7 @@ impl Talks {
         let Some(talk) = self.talks.get_mut(&socket).filter(|talk| !talk.closed) else { return Ok(()) };
         let bytes: Vec<u8> =
             (talk.wrote..).take(amount).map(|at| byte(socket.connection.0, socket.side, at)).collect();
-        let room = streams.room(socket);
+        let room = streams.free_space(socket);
         let Ok(taken) = streams.write(socket, &bytes) else {
             self.forget(socket);
             return Ok(());
@@ -70,7 +70,7 @@ impl Talks {
         let Some(talk) = self.talks.get_mut(&socket).filter(|talk| !talk.closed) else { return Ok(()) };
         if streams.write(socket, &[LAST]) == Ok(1) {
             (talk.wrote, talk.closed) = (talk.wrote + 1, true);
-            streams.end(socket).map_err(|_| "what could be written to could not be ended")?;
+            streams.shutdown(socket).map_err(|_| "what could be written to could not be ended")?;
         }
         Ok(())
     }
@@ -86,8 +86,10 @@ impl Talks {
     pub fn read(&mut self, socket: Socket, amount: usize, streams: &mut Streams) -> StreamCheck {
         let Some(talk) = self.talks.get_mut(&socket) else { return Ok(()) };
         match streams.read(socket, amount) {
-            Ok(Read::Bytes(bytes)) => bytes.into_iter().try_for_each(|byte| talk.check_byte(byte, socket)),
-            Ok(Read::End) => {
+            Ok(ReadResult::Bytes(bytes)) => {
+                bytes.into_iter().try_for_each(|byte| talk.check_byte(byte, socket))
+            }
+            Ok(ReadResult::End) => {
                 let written = streams.flow(socket.connection, socket.side.other()).map(|flow| flow.written);
                 if talk.complete && written == Some(talk.read) {
                     Ok(())
@@ -95,7 +97,7 @@ impl Talks {
                     Err("a connection ended before everything was read")
                 }
             }
-            Ok(Read::Nothing) => Ok(()),
+            Ok(ReadResult::WouldBlock) => Ok(()),
             Err(_) => {
                 self.forget(socket);
                 Ok(())

@@ -35,7 +35,7 @@ impl Process for Relay {
         }
     }
 
-    fn forget(&mut self) {}
+    fn on_crash(&mut self) {}
 
     fn fork(&self) -> Option<Box<dyn Process>> {
         Some(Box::new(self.clone()))

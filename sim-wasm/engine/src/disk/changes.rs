@@ -5,17 +5,17 @@ use std::collections::BTreeMap;
 
 /// Which parts of a file were written, and how short it was meanwhile.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Changes {
+pub(super) struct DirtyRanges {
     /// The shortest that it was cut to, when it was cut.
-    kept: Option<usize>,
+    truncated_to: Option<usize>,
     /// The written parts, from their first byte to behind their last; no two touch.
     written: BTreeMap<usize, usize>,
 }
 
-impl Changes {
+impl DirtyRanges {
     /// The whole file was written anew, with `length` bytes.
     pub fn whole(length: usize) -> Self {
-        let mut changes = Self { kept: Some(0), written: BTreeMap::new() };
+        let mut changes = Self { truncated_to: Some(0), written: BTreeMap::new() };
         changes.mark_written(0, length);
         changes
     }
@@ -36,8 +36,8 @@ impl Changes {
     }
 
     /// The file was cut to `length`, shorter than it was.
-    pub fn cut(&mut self, length: usize) {
-        self.kept = Some(self.kept.map_or(length, |kept| kept.min(length)));
+    pub fn truncate(&mut self, length: usize) {
+        self.truncated_to = Some(self.truncated_to.map_or(length, |truncated_to| truncated_to.min(length)));
         self.written.split_off(&length);
         if let Some(mut last) = self.written.last_entry() {
             let end = *last.get();
@@ -46,26 +46,26 @@ impl Changes {
     }
 
     /// The changes with their bytes, as `content` holds them now; none when there are none.
-    pub fn take(&mut self, content: &[u8]) -> Option<Patch> {
-        let Self { kept, written } = std::mem::take(self);
+    pub fn take_patch(&mut self, content: &[u8]) -> Option<FilePatch> {
+        let Self { truncated_to, written } = std::mem::take(self);
         let extents: Vec<(usize, Vec<u8>)> =
             written.into_iter().map(|(start, end)| (start, content[start..end].to_vec())).collect();
-        (kept.is_some() || !extents.is_empty()).then_some(Patch { kept, extents })
+        (truncated_to.is_some() || !extents.is_empty()).then_some(FilePatch { truncated_to, extents })
     }
 }
 
 /// Changes with their bytes: what turns a file as it was into the file as it then was.
 #[derive(Debug, Clone)]
-pub(super) struct Patch {
-    kept: Option<usize>,
+pub(super) struct FilePatch {
+    truncated_to: Option<usize>,
     extents: Vec<(usize, Vec<u8>)>,
 }
 
-impl Patch {
+impl FilePatch {
     /// Makes the changes. Where the file is too short for them, zeros fill the gap.
     pub fn apply(&self, bytes: &mut Vec<u8>) {
-        if let Some(kept) = self.kept {
-            bytes.truncate(kept);
+        if let Some(truncated_to) = self.truncated_to {
+            bytes.truncate(truncated_to);
         }
         for (start, extent) in &self.extents {
             let end = start + extent.len();
@@ -77,17 +77,17 @@ impl Patch {
     }
 
     /// Adds them to other changes, without the bytes.
-    pub fn note(&self, changes: &mut Changes) {
-        if let Some(kept) = self.kept {
-            changes.cut(kept);
+    pub fn merge_into(&self, changes: &mut DirtyRanges) {
+        if let Some(truncated_to) = self.truncated_to {
+            changes.truncate(truncated_to);
         }
         self.extents.iter().for_each(|(start, extent)| changes.mark_written(*start, start + extent.len()));
     }
 
     /// Flips bits of a byte, where it is among what was written.
-    pub fn flip(&mut self, at: usize, bits: u8) {
+    pub fn flip(&mut self, offset: usize, bits: u8) {
         for (start, extent) in &mut self.extents {
-            if let Some(byte) = at.checked_sub(*start).and_then(|place| extent.get_mut(place)) {
+            if let Some(byte) = offset.checked_sub(*start).and_then(|index| extent.get_mut(index)) {
                 *byte ^= bits;
             }
         }

@@ -5,8 +5,8 @@
 //! becomes of it is chosen first: it decides about the sector in which it begins, too, since a sector is
 //! never written by half.
 
-use super::file::File;
-use super::{Crash, Disk};
+use super::file::Inode;
+use super::{CrashPolicy, Disk};
 use siphasher::sip::SipHasher13;
 use std::hash::Hasher;
 
@@ -14,108 +14,111 @@ use std::hash::Hasher;
 type Choose<'a> = &'a mut dyn FnMut(u64) -> u64;
 
 /// How many kinds of noise there are. Few, so that a search can go through them.
-const NOISES: u64 = 256;
+const NOISE_SEEDS: u64 = 256;
 
 impl Disk {
     /// The process crashed, or the machine did. What becomes of the contents is told by
     /// [`crate::DiskRules::crash`]; afterwards all that is there is durable, no sync is under way, no
     /// cost is open, and the disk is no longer frozen. Faults that wait for their moment still do.
     ///
-    /// `choose(options)` gives one of `0..options`. Only [`Crash::Torn`] asks, and only about files with
+    /// `choose(options)` gives one of `0..options`. Only [`CrashPolicy::Torn`] asks, and only about files with
     /// unsynced changes, in the order of their names. If it is always answered 0, nothing unsynced
-    /// survives, as in [`Crash::Lost`]. Contents that come back may take more than the capacity.
+    /// survives, as in [`CrashPolicy::Lost`]. Contents that come back may take more than the capacity.
     pub fn crash(&mut self, choose: &mut dyn FnMut(u64) -> u64) {
-        let (crash, sector) = (self.rules.crash, self.rules.sector.max(1));
+        let (policy, sector) = (self.rules.crash, self.rules.sector.max(1));
         self.files.change_each(|file| {
-            let left = what_is_left(file, crash, sector, choose);
-            file.become_durable(left);
+            let surviving = surviving_content(file, policy, sector, choose);
+            file.reset_to(surviving);
         });
         self.meter.take_cost();
         self.frozen = false;
     }
 }
 
-fn what_is_left(file: &File, crash: Crash, sector: usize, choose: Choose<'_>) -> Vec<u8> {
-    match crash {
-        Crash::Lost => file.durable().to_vec(),
-        Crash::Kept => file.content().to_vec(),
-        Crash::Torn => tear(file.durable(), file.content(), sector, choose),
+fn surviving_content(file: &Inode, policy: CrashPolicy, sector: usize, choose: Choose<'_>) -> Vec<u8> {
+    match policy {
+        CrashPolicy::Lost => file.durable().to_vec(),
+        CrashPolicy::Kept => file.content().to_vec(),
+        CrashPolicy::Torn => tear(file.durable(), file.content(), sector, choose),
     }
 }
 
 /// One of the two versions of a sector.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Version {
+enum SectorVersion {
     Old,
     New,
 }
 
 /// What is behind the bytes that both versions have.
-struct Tail {
+struct TornTail {
     bytes: Vec<u8>,
     /// What the sector is in which the tail begins, where the tail leaves no choice.
-    border: Option<Version>,
+    boundary: Option<SectorVersion>,
 }
 
 fn tear(old: &[u8], new: &[u8], sector: usize, choose: Choose<'_>) -> Vec<u8> {
-    let both = old.len().min(new.len());
-    let tail =
-        if new.len() < old.len() { shorter(&old[both..], choose) } else { longer(new, both, sector, choose) };
-    let mut left = old[..both].to_vec();
-    for start in (0..both).step_by(sector) {
-        let end = both.min(start.saturating_add(sector));
+    let common_len = old.len().min(new.len());
+    let tail = if new.len() < old.len() {
+        truncated_tail(&old[common_len..], choose)
+    } else {
+        appended_tail(new, common_len, sector, choose)
+    };
+    let mut surviving = old[..common_len].to_vec();
+    for start in (0..common_len).step_by(sector) {
+        let end = common_len.min(start.saturating_add(sector));
         if old[start..end] == new[start..end] {
             continue;
         }
-        let is_border = end - start < sector;
-        let version = tail.border.filter(|_| is_border).unwrap_or_else(|| version(choose));
-        if version == Version::New {
-            left[start..end].copy_from_slice(&new[start..end]);
+        let is_boundary = end - start < sector;
+        let version = tail.boundary.filter(|_| is_boundary).unwrap_or_else(|| choose_version(choose));
+        if version == SectorVersion::New {
+            surviving[start..end].copy_from_slice(&new[start..end]);
         }
     }
-    left.extend(tail.bytes);
-    left
+    surviving.extend(tail.bytes);
+    surviving
 }
 
-fn version(choose: Choose<'_>) -> Version {
-    if choose(2) == 0 { Version::Old } else { Version::New }
+fn choose_version(choose: Choose<'_>) -> SectorVersion {
+    if choose(2) == 0 { SectorVersion::Old } else { SectorVersion::New }
 }
 
 /// The file was cut short, and it may come back.
-fn shorter(behind: &[u8], choose: Choose<'_>) -> Tail {
-    match version(choose) {
-        Version::Old => Tail { bytes: behind.to_vec(), border: Some(Version::Old) },
-        Version::New => Tail { bytes: Vec::new(), border: None },
+fn truncated_tail(removed: &[u8], choose: Choose<'_>) -> TornTail {
+    match choose_version(choose) {
+        SectorVersion::Old => TornTail { bytes: removed.to_vec(), boundary: Some(SectorVersion::Old) },
+        SectorVersion::New => TornTail { bytes: Vec::new(), boundary: None },
     }
 }
 
 /// The file grew: a part of what is new has arrived, and behind it may be what never was there.
-fn longer(new: &[u8], old_length: usize, sector: usize, choose: Choose<'_>) -> Tail {
-    let ends = Ends { from: old_length, to: new.len(), sector };
-    let arrived = ends.get(if ends.count() > 1 { choose(ends.count()) } else { 0 });
-    let mut bytes = new[old_length..arrived].to_vec();
-    let mut border = (arrived > old_length).then_some(Version::New);
-    if arrived < new.len() {
-        let filler = Filler::chosen(choose);
+fn appended_tail(new: &[u8], old_length: usize, sector: usize, choose: Choose<'_>) -> TornTail {
+    let lengths = PossibleLengths { from: old_length, to: new.len(), sector };
+    let persisted = lengths.get(if lengths.count() > 1 { choose(lengths.count()) } else { 0 });
+    let mut bytes = new[old_length..persisted].to_vec();
+    let mut boundary = (persisted > old_length).then_some(SectorVersion::New);
+    if persisted < new.len() {
+        let filler = Filler::choose(choose);
         if filler != Filler::None {
-            let ends = Ends { from: arrived, ..ends };
-            let end = ends.get(1 + choose(ends.count() - 1));
-            bytes.extend(filler.bytes(end - arrived, choose));
-            border = border.or(Some(Version::Old));
+            let lengths = PossibleLengths { from: persisted, ..lengths };
+            let end = lengths.get(1 + choose(lengths.count() - 1));
+            bytes.extend(filler.bytes(end - persisted, choose));
+            boundary = boundary.or(Some(SectorVersion::Old));
         }
     }
-    Tail { bytes, border }
+    TornTail { bytes, boundary }
 }
 
 /// Where a file may end: at the one length, at the other, and at each border of sectors in between.
 #[derive(Debug, Clone, Copy)]
-struct Ends {
+struct PossibleLengths {
     from: usize,
     to: usize,
     sector: usize,
 }
 
-impl Ends {
+impl PossibleLengths {
     const fn count(self) -> u64 {
         if self.from == self.to {
             return 1;
@@ -141,7 +144,7 @@ enum Filler {
 }
 
 impl Filler {
-    fn chosen(choose: Choose<'_>) -> Self {
+    fn choose(choose: Choose<'_>) -> Self {
         match choose(3) {
             0 => Self::None,
             1 => Self::Zeros,
@@ -153,15 +156,15 @@ impl Filler {
         match self {
             Self::None => Vec::new(),
             Self::Zeros => vec![0; count],
-            Self::Noise => noise(choose(NOISES), count),
+            Self::Noise => noise(choose(NOISE_SEEDS), count),
         }
     }
 }
 
 /// Bytes without a pattern, the same for the same `kind`.
-fn noise(kind: u64, count: usize) -> Vec<u8> {
+fn noise(seed: u64, count: usize) -> Vec<u8> {
     let word = |index: u64| {
-        let mut hasher = SipHasher13::new_with_keys(kind, index);
+        let mut hasher = SipHasher13::new_with_keys(seed, index);
         hasher.write_u64(index);
         hasher.finish().to_le_bytes()
     };

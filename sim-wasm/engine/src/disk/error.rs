@@ -12,11 +12,11 @@ pub enum DiskError {
     /// The file is there, and reading it fails.
     Unreadable(String),
     /// The file has no such byte. Only faults name bytes, so no program meets this.
-    NoByte {
+    OutOfRange {
         /// The file.
         file: String,
         /// The place, from 0.
-        at: usize,
+        offset: usize,
     },
 }
 
@@ -26,7 +26,7 @@ impl fmt::Display for DiskError {
             Self::Missing(file) => write!(f, "there is no file {file:?} on this disk"),
             Self::Full => f.write_str("the disk is full"),
             Self::Unreadable(file) => write!(f, "the file {file:?} cannot be read: its sectors are bad"),
-            Self::NoByte { file, at } => write!(f, "the file {file:?} has no byte {at}"),
+            Self::OutOfRange { file, offset } => write!(f, "the file {file:?} has no byte {offset}"),
         }
     }
 }

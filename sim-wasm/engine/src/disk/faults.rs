@@ -9,9 +9,9 @@ impl Disk {
     ///
     /// # Errors
     /// When there is no such file, or it has no such byte.
-    pub fn rot(&mut self, name: &str, at: usize, bit: u8) -> Result<(), DiskError> {
-        let flipped = self.files.change_named(name, |file| file.flip(at, 1 << (bit & 7)))?;
-        if flipped { Ok(()) } else { Err(DiskError::NoByte { file: name.to_owned(), at }) }
+    pub fn flip_bit(&mut self, name: &str, offset: usize, bit: u8) -> Result<(), DiskError> {
+        let flipped = self.files.change_named(name, |file| file.flip(offset, 1 << (bit & 7)))?;
+        if flipped { Ok(()) } else { Err(DiskError::OutOfRange { file: name.to_owned(), offset }) }
     }
 
     /// Makes every read of a file fail, or succeed again. It stays so whatever the file is called, and
@@ -33,8 +33,8 @@ impl Disk {
     /// where they should (before it when negative). The file gets the length that it should have; where
     /// the bytes should have gone it keeps its old ones, or zeros where it had none; and what would
     /// land before its begin or behind its end is lost.
-    pub const fn misdirect_next_write(&mut self, by: i64) {
-        self.misdirected = Some(by);
+    pub const fn misdirect_next_write(&mut self, sectors: i64) {
+        self.misdirection = Some(sectors);
     }
 
     /// Empties the disk, as if it was exchanged for a new one: files and waiting faults are gone, syncs
@@ -42,7 +42,7 @@ impl Disk {
     pub fn erase(&mut self) {
         self.files.clear();
         self.failing_syncs.clear();
-        self.misdirected = None;
+        self.misdirection = None;
     }
 
     /// Freezes the disk until the next crash, for a process that dies in the middle of a step and goes

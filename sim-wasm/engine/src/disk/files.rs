@@ -2,7 +2,7 @@
 //! under way for a file follows it to another name, and ends when another file gets its name.
 
 use super::error::DiskError;
-use super::file::File;
+use super::file::Inode;
 use std::collections::BTreeMap;
 
 /// A file, whatever it is called. No two files of a disk ever share one.
@@ -11,23 +11,23 @@ pub(super) struct FileId(u64);
 
 /// All files of a disk.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Files {
+pub(super) struct FileTable {
     names: BTreeMap<String, FileId>,
-    files: BTreeMap<FileId, File>,
+    files: BTreeMap<FileId, Inode>,
     /// How many files there ever were.
-    made: u64,
+    last_id: u64,
     /// Bytes of all contents together.
     used: usize,
 }
 
-impl Files {
+impl FileTable {
     /// Bytes of all contents together.
     pub const fn used(&self) -> usize {
         self.used
     }
 
     /// The file of a name.
-    pub fn get(&self, name: &str) -> Result<&File, DiskError> {
+    pub fn get(&self, name: &str) -> Result<&Inode, DiskError> {
         self.id(name).and_then(|id| self.files.get(&id)).ok_or_else(|| DiskError::Missing(name.to_owned()))
     }
 
@@ -37,31 +37,31 @@ impl Files {
     }
 
     /// Which file has a name; it is made when there is none.
-    pub fn id_or_new(&mut self, name: &str) -> FileId {
+    pub fn id_or_create(&mut self, name: &str) -> FileId {
         if let Some(id) = self.id(name) {
             return id;
         }
-        self.made += 1;
-        let id = FileId(self.made);
+        self.last_id += 1;
+        let id = FileId(self.last_id);
         self.names.insert(name.to_owned(), id);
-        self.files.insert(id, File::default());
+        self.files.insert(id, Inode::default());
         id
     }
 
     /// Changes a file, whatever it is called now; `None` when it is gone.
-    pub fn change<T>(&mut self, id: FileId, change: impl FnOnce(&mut File) -> T) -> Option<T> {
+    pub fn change<T>(&mut self, id: FileId, change: impl FnOnce(&mut Inode) -> T) -> Option<T> {
         let file = self.files.get_mut(&id)?;
         let before = file.len();
-        let changed = change(file);
+        let result = change(file);
         self.used = self.used - before + file.len();
-        Some(changed)
+        Some(result)
     }
 
     /// Changes the file of a name.
     pub fn change_named<T>(
         &mut self,
         name: &str,
-        change: impl FnOnce(&mut File) -> T,
+        change: impl FnOnce(&mut Inode) -> T,
     ) -> Result<T, DiskError> {
         self.id(name)
             .and_then(|id| self.change(id, change))
@@ -69,7 +69,7 @@ impl Files {
     }
 
     /// Changes every file, in the order of their names.
-    pub fn change_each(&mut self, mut change: impl FnMut(&mut File)) {
+    pub fn change_each(&mut self, mut change: impl FnMut(&mut Inode)) {
         let ids: Vec<FileId> = self.names.values().copied().collect();
         for id in ids {
             self.change(id, &mut change);
@@ -98,7 +98,7 @@ impl Files {
 
     /// Deletes all.
     pub fn clear(&mut self) {
-        *self = Self { made: self.made, ..Self::default() };
+        *self = Self { last_id: self.last_id, ..Self::default() };
     }
 
     /// All names, sorted.
@@ -107,7 +107,7 @@ impl Files {
     }
 
     /// All files with their names, sorted by name.
-    pub fn iter(&self) -> impl Iterator<Item = (&str, &File)> {
+    pub fn iter(&self) -> impl Iterator<Item = (&str, &Inode)> {
         self.names.iter().filter_map(|(name, id)| Some((name.as_str(), self.files.get(id)?)))
     }
 }

@@ -5,7 +5,7 @@ use trace::Time;
 
 /// How much was done. Only what succeeded counts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Counters {
+pub struct DiskCounters {
     /// Reads, of the whole or of a part.
     pub reads: u64,
     /// Changes: appends, writes of the whole or of a part, truncations, renames, deletions.
@@ -20,15 +20,15 @@ pub struct Counters {
 
 /// Counts, and adds up what the operations cost since somebody last asked.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Meter {
+pub(super) struct DiskMeter {
     cost: Time,
-    totals: Counters,
-    by_name: BTreeMap<String, Counters>,
+    totals: DiskCounters,
+    by_name: BTreeMap<String, DiskCounters>,
 }
 
-impl Meter {
+impl DiskMeter {
     /// A read that gave so many bytes.
-    pub fn read(&mut self, name: &str, bytes: usize, cost: Time) {
+    pub fn count_read(&mut self, name: &str, bytes: usize, cost: Time) {
         self.cost = self.cost + cost;
         self.count(name, |counters| {
             counters.reads += 1;
@@ -37,7 +37,7 @@ impl Meter {
     }
 
     /// A change that was given so many bytes.
-    pub fn written(&mut self, name: &str, bytes: usize, cost: Time) {
+    pub fn count_write(&mut self, name: &str, bytes: usize, cost: Time) {
         self.cost = self.cost + cost;
         self.count(name, |counters| {
             counters.writes += 1;
@@ -46,26 +46,26 @@ impl Meter {
     }
 
     /// A sync that began.
-    pub fn synced(&mut self, name: &str) {
+    pub fn count_sync(&mut self, name: &str) {
         self.count(name, |counters| counters.syncs += 1);
     }
 
-    fn count(&mut self, name: &str, note: impl Fn(&mut Counters)) {
-        note(&mut self.totals);
+    fn count(&mut self, name: &str, update: impl Fn(&mut DiskCounters)) {
+        update(&mut self.totals);
         if let Some(counters) = self.by_name.get_mut(name) {
-            note(counters);
+            update(counters);
         } else {
-            note(self.by_name.entry(name.to_owned()).or_default());
+            update(self.by_name.entry(name.to_owned()).or_default());
         }
     }
 
     /// What was done under one name.
-    pub fn counters(&self, name: &str) -> Counters {
+    pub fn counters(&self, name: &str) -> DiskCounters {
         self.by_name.get(name).copied().unwrap_or_default()
     }
 
     /// What was done at all.
-    pub const fn totals(&self) -> Counters {
+    pub const fn totals(&self) -> DiskCounters {
         self.totals
     }
 
@@ -76,6 +76,6 @@ impl Meter {
 }
 
 /// What `bytes` cost at `time` for every page that is begun.
-pub(super) fn cost(bytes: usize, page: usize, time: Time) -> Time {
-    Time((bytes.div_ceil(page.max(1)) as u64).saturating_mul(time.0))
+pub(super) fn cost(bytes: usize, page: usize, page_time: Time) -> Time {
+    Time((bytes.div_ceil(page.max(1)) as u64).saturating_mul(page_time.0))
 }

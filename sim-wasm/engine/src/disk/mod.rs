@@ -21,12 +21,12 @@ mod sync;
 mod tests;
 
 pub use error::DiskError;
-pub use meter::Counters;
-pub use rules::{Crash, DiskRules};
+pub use meter::DiskCounters;
+pub use rules::{CrashPolicy, DiskRules};
 pub use sync::SyncTicket;
 
-use files::Files;
-use meter::{Meter, cost};
+use files::FileTable;
+use meter::{DiskMeter, cost};
 use std::collections::BTreeSet;
 use trace::Time;
 
@@ -38,12 +38,12 @@ use trace::Time;
 #[derive(Debug, Clone)]
 pub struct Disk {
     rules: DiskRules,
-    files: Files,
-    meter: Meter,
+    files: FileTable,
+    meter: DiskMeter,
     /// Names under which the next sync fails.
     failing_syncs: BTreeSet<String>,
     /// By how many sectors the next write lands elsewhere.
-    misdirected: Option<i64>,
+    misdirection: Option<i64>,
     frozen: bool,
 }
 
@@ -54,10 +54,10 @@ impl Disk {
     pub fn new(rules: DiskRules) -> Self {
         Self {
             rules,
-            files: Files::default(),
-            meter: Meter::default(),
+            files: FileTable::default(),
+            meter: DiskMeter::default(),
             failing_syncs: BTreeSet::new(),
-            misdirected: None,
+            misdirection: None,
             frozen: false,
         }
     }
@@ -74,16 +74,16 @@ impl Disk {
     ///
     /// # Errors
     /// When there is no such file, or it cannot be read.
-    pub fn read_at(&mut self, name: &str, at: usize, length: usize) -> Result<&[u8], DiskError> {
+    pub fn read_at(&mut self, name: &str, offset: usize, length: usize) -> Result<&[u8], DiskError> {
         let file = self.files.get(name)?;
         if file.unreadable {
             return Err(DiskError::Unreadable(name.to_owned()));
         }
-        let from = at.min(file.len());
+        let from = offset.min(file.len());
         let read = &file.content()[from..from.saturating_add(length).min(file.len())];
         if !self.frozen {
             let cost = cost(read.len(), self.rules.page, self.rules.read_time);
-            self.meter.read(name, read.len(), cost);
+            self.meter.count_read(name, read.len(), cost);
         }
         Ok(read)
     }
@@ -106,14 +106,14 @@ impl Disk {
         if self.frozen {
             return Ok(());
         }
-        self.room_for(name, data.len())?;
-        let id = self.files.id_or_new(name);
+        self.check_capacity(name, data.len())?;
+        let id = self.files.id_or_create(name);
         self.files.change(id, |file| {
-            file.cut(0);
+            file.truncate(0);
             file.extend(data.len());
             file.overwrite(0, data);
         });
-        self.written(name, data.len());
+        self.count_write(name, data.len());
         Ok(())
     }
 
@@ -122,21 +122,21 @@ impl Disk {
     ///
     /// # Errors
     /// When it does not fit.
-    pub fn write_at(&mut self, name: &str, data: &[u8], at: usize) -> Result<(), DiskError> {
+    pub fn write_at(&mut self, name: &str, data: &[u8], offset: usize) -> Result<(), DiskError> {
         if self.frozen {
             return Ok(());
         }
-        let end = if data.is_empty() { 0 } else { at.saturating_add(data.len()) };
-        self.room_for(name, end)?;
-        let by = if data.is_empty() { 0 } else { self.misdirected.take().unwrap_or(0) };
-        let shift = by.saturating_mul(i64::try_from(self.rules.sector.max(1)).unwrap_or(i64::MAX));
-        let id = self.files.id_or_new(name);
+        let end = if data.is_empty() { 0 } else { offset.saturating_add(data.len()) };
+        self.check_capacity(name, end)?;
+        let sectors = if data.is_empty() { 0 } else { self.misdirection.take().unwrap_or(0) };
+        let shift = sectors.saturating_mul(i64::try_from(self.rules.sector.max(1)).unwrap_or(i64::MAX));
+        let id = self.files.id_or_create(name);
         self.files.change(id, |file| {
             file.extend(end);
-            let (at, data) = landing(at, data, shift, file.len());
-            file.overwrite(at, data);
+            let (offset, data) = shift_and_clip(offset, data, shift, file.len());
+            file.overwrite(offset, data);
         });
-        self.written(name, data.len());
+        self.count_write(name, data.len());
         Ok(())
     }
 
@@ -145,7 +145,7 @@ impl Disk {
     /// # Errors
     /// When there is no such file.
     pub fn truncate(&mut self, name: &str, length: usize) -> Result<(), DiskError> {
-        self.change(name, |files| files.change_named(name, |file| file.cut(length)))
+        self.change(name, |files| files.change_named(name, |file| file.truncate(length)))
     }
 
     /// Gives a file another name, replacing the file that had it. Counted under the old name.
@@ -187,25 +187,29 @@ impl Disk {
     fn change(
         &mut self,
         name: &str,
-        change: impl FnOnce(&mut Files) -> Result<(), DiskError>,
+        change: impl FnOnce(&mut FileTable) -> Result<(), DiskError>,
     ) -> Result<(), DiskError> {
         if self.frozen {
             return Ok(());
         }
         change(&mut self.files)?;
-        self.written(name, 0);
+        self.count_write(name, 0);
         Ok(())
     }
 
-    fn written(&mut self, name: &str, bytes: usize) {
-        self.meter.written(name, bytes, cost(bytes, self.rules.page, self.rules.write_time));
+    fn count_write(&mut self, name: &str, bytes: usize) {
+        self.meter.count_write(name, bytes, cost(bytes, self.rules.page, self.rules.write_time));
     }
 
     /// Whether a file may be `length` long. What does not grow always fits.
-    fn room_for(&self, name: &str, length: usize) -> Result<(), DiskError> {
-        let more = length.saturating_sub(self.files.get(name).map_or(0, |file| file.len()));
+    fn check_capacity(&self, name: &str, length: usize) -> Result<(), DiskError> {
+        let growth = length.saturating_sub(self.files.get(name).map_or(0, |file| file.len()));
         let capacity = self.rules.capacity.min(DiskRules::CAPACITY_MAX);
-        if more > 0 && self.used().saturating_add(more) > capacity { Err(DiskError::Full) } else { Ok(()) }
+        if growth > 0 && self.used().saturating_add(growth) > capacity {
+            Err(DiskError::Full)
+        } else {
+            Ok(())
+        }
     }
 }
 
@@ -241,13 +245,13 @@ impl Disk {
     /// What was done under a name, whichever files had it: an operation counts for the name that it was
     /// asked for, and neither renaming nor deleting nor a crash takes it back.
     #[must_use]
-    pub fn counters(&self, name: &str) -> Counters {
+    pub fn counters(&self, name: &str) -> DiskCounters {
         self.meter.counters(name)
     }
 
     /// What was done under all names together.
     #[must_use]
-    pub const fn totals(&self) -> Counters {
+    pub const fn totals(&self) -> DiskCounters {
         self.meter.totals()
     }
 
@@ -271,10 +275,10 @@ impl Disk {
 
 /// Where in a file of `length` bytes those land that were meant for `at` and go `shift` further, and
 /// which of them do.
-fn landing(at: usize, data: &[u8], shift: i64, length: usize) -> (usize, &[u8]) {
-    let from = i64::try_from(at).unwrap_or(i64::MAX).saturating_add(shift);
-    let before = usize::try_from(from.min(0).unsigned_abs()).unwrap_or(usize::MAX);
-    let at = usize::try_from(from.max(0)).unwrap_or(usize::MAX).min(length);
-    let data = &data[before.min(data.len())..];
-    (at, &data[..data.len().min(length - at)])
+fn shift_and_clip(offset: usize, data: &[u8], shift: i64, length: usize) -> (usize, &[u8]) {
+    let from = i64::try_from(offset).unwrap_or(i64::MAX).saturating_add(shift);
+    let clipped = usize::try_from(from.min(0).unsigned_abs()).unwrap_or(usize::MAX);
+    let offset = usize::try_from(from.max(0)).unwrap_or(usize::MAX).min(length);
+    let data = &data[clipped.min(data.len())..];
+    (offset, &data[..data.len().min(length - offset)])
 }

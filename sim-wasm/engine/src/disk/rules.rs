@@ -20,7 +20,7 @@ pub struct DiskRules {
     /// [`crate::Disk::take_cost`].
     pub sync_time: Time,
     /// What becomes of unsynced contents in a crash.
-    pub crash: Crash,
+    pub crash: CrashPolicy,
 }
 
 impl DiskRules {
@@ -37,14 +37,14 @@ impl Default for DiskRules {
             read_time: Time::ZERO,
             write_time: Time::ZERO,
             sync_time: Time::from_ms(1),
-            crash: Crash::Lost,
+            crash: CrashPolicy::Lost,
         }
     }
 }
 
 /// What becomes of unsynced contents in a crash.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Crash {
+pub enum CrashPolicy {
     /// They are lost: every file holds its durable bytes.
     Lost,
     /// They had reached the disk after all: every file holds what it held.

@@ -20,10 +20,10 @@ impl Disk {
         if self.frozen {
             return SyncTicket { covers: None, fails: false };
         }
-        self.meter.synced(name);
+        self.meter.count_sync(name);
         let fails = self.failing_syncs.remove(name);
         let id = self.files.id(name);
-        let covers = id.and_then(|id| Some((id, self.files.change(id, |file| file.cover())?)));
+        let covers = id.and_then(|id| Some((id, self.files.change(id, |file| file.begin_sync())?)));
         SyncTicket { covers, fails }
     }
 
@@ -41,15 +41,15 @@ impl Disk {
             return true;
         }
         let Some((id, sync_point)) = ticket.covers else { return !ticket.fails };
-        let ended = self.files.change(id, |file| {
-            let is_under_way = file.is_under_way(sync_point);
-            if is_under_way && ticket.fails {
-                file.fall_back(sync_point);
-            } else if is_under_way {
-                file.settle(sync_point);
+        let succeeded = self.files.change(id, |file| {
+            let is_pending = file.is_pending(sync_point);
+            if is_pending && ticket.fails {
+                file.roll_back(sync_point);
+            } else if is_pending {
+                file.commit(sync_point);
             }
-            is_under_way && !ticket.fails
+            is_pending && !ticket.fails
         });
-        ended.unwrap_or(false)
+        succeeded.unwrap_or(false)
     }
 }

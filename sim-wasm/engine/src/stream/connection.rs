@@ -1,6 +1,6 @@
 //! A connection: its two ends, and the two pipes between them for as long as they are of use.
 
-use super::pipe::{Flow, Pipe};
+use super::pipe::{FlowCounters, Pipe};
 use super::rules::StreamRules;
 use super::segment::Side;
 use super::socket::StreamError;
@@ -8,7 +8,7 @@ use trace::ProcessId;
 
 /// How far an end has come.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum State {
+pub(super) enum EndpointState {
     /// The answerer's, before it has heard of the caller.
     Absent,
     /// The caller's, before it has an answer.
@@ -16,7 +16,7 @@ pub(super) enum State {
     /// It reads and writes.
     Open,
     /// Both directions came to their end, and everything was read.
-    Ended,
+    Finished,
     /// It was reset, from either side, or gave up.
     Reset,
     /// The caller's, when the answer was no.
@@ -25,21 +25,21 @@ pub(super) enum State {
     Gone,
 }
 
-impl State {
+impl EndpointState {
     /// Whether something can still happen at this end.
     pub const fn is_open(self) -> bool {
         matches!(self, Self::Opening | Self::Open)
     }
 
     /// Whether nothing ever will again.
-    pub const fn is_over(self) -> bool {
-        matches!(self, Self::Ended | Self::Reset | Self::Refused | Self::Gone)
+    pub const fn is_closed(self) -> bool {
+        matches!(self, Self::Finished | Self::Reset | Self::Refused | Self::Gone)
     }
 
     /// Why its process cannot use it, apart from an end that came as it should.
-    pub const fn check(self) -> Result<(), StreamError> {
+    pub const fn check_usable(self) -> Result<(), StreamError> {
         match self {
-            Self::Opening | Self::Open | Self::Ended => Ok(()),
+            Self::Opening | Self::Open | Self::Finished => Ok(()),
             Self::Absent | Self::Gone => Err(StreamError::Unknown),
             Self::Reset => Err(StreamError::Reset),
             Self::Refused => Err(StreamError::Refused),
@@ -49,13 +49,13 @@ impl State {
 
 /// One end of a connection. It stays when the connection is over, so that sockets go on to be answered.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct End {
+pub(super) struct Endpoint {
     pub owner: ProcessId,
-    pub state: State,
+    pub state: EndpointState,
     /// The number of its next segment.
-    pub next: u64,
+    pub next_sequence: u64,
     /// Whether one of its segments found a dead end: nobody has acknowledged it.
-    pub unanswered: bool,
+    pub unacknowledged: bool,
     /// Whether it is over, and no word of that is on its way to its peer.
     pub silent: bool,
 }
@@ -64,40 +64,41 @@ pub(super) struct End {
 #[derive(Debug, Clone)]
 enum Pipes {
     Live(Box<[Pipe; 2]>),
-    Over([Flow; 2]),
+    Closed([FlowCounters; 2]),
 }
 
 /// Two ends and what is between them.
 #[derive(Debug, Clone)]
 pub(super) struct Connection {
-    pub ends: [End; 2],
+    pub endpoints: [Endpoint; 2],
     pub rules: StreamRules,
     pipes: Pipes,
 }
 
 impl Connection {
     pub fn new(from: ProcessId, to: ProcessId, rules: StreamRules) -> Self {
-        let end = |owner, state| End { owner, state, next: 0, unanswered: false, silent: false };
+        let endpoint =
+            |owner, state| Endpoint { owner, state, next_sequence: 0, unacknowledged: false, silent: false };
         Self {
-            ends: [end(from, State::Opening), end(to, State::Absent)],
-            rules: rules.sound(),
+            endpoints: [endpoint(from, EndpointState::Opening), endpoint(to, EndpointState::Absent)],
+            rules: rules.clamped(),
             pipes: Pipes::Live(Box::default()),
         }
     }
 
-    pub const fn state(&self, side: Side) -> State {
-        self.ends[side.index()].state
+    pub const fn state(&self, side: Side) -> EndpointState {
+        self.endpoints[side.index()].state
     }
 
-    pub const fn end_mut(&mut self, side: Side) -> &mut End {
-        &mut self.ends[side.index()]
+    pub const fn endpoint_mut(&mut self, side: Side) -> &mut Endpoint {
+        &mut self.endpoints[side.index()]
     }
 
     /// The direction into which `writer` writes; `None` when the connection is over.
     pub fn pipe(&self, writer: Side) -> Option<&Pipe> {
         match &self.pipes {
             Pipes::Live(pipes) => Some(&pipes[writer.index()]),
-            Pipes::Over(_) => None,
+            Pipes::Closed(_) => None,
         }
     }
 
@@ -105,44 +106,46 @@ impl Connection {
     pub fn pipe_mut(&mut self, writer: Side) -> Option<&mut Pipe> {
         match &mut self.pipes {
             Pipes::Live(pipes) => Some(&mut pipes[writer.index()]),
-            Pipes::Over(_) => None,
+            Pipes::Closed(_) => None,
         }
     }
 
     /// How much of what `writer` wrote came how far.
-    pub fn flow(&self, writer: Side) -> Flow {
+    pub fn flow(&self, writer: Side) -> FlowCounters {
         match &self.pipes {
             Pipes::Live(pipes) => pipes[writer.index()].flow,
-            Pipes::Over(flows) => flows[writer.index()],
+            Pipes::Closed(flows) => flows[writer.index()],
         }
     }
 
     /// Whether both directions have come to their end for `side`: its own end has arrived over there,
     /// and it has everything from there.
-    pub fn is_spent(&self, side: Side) -> bool {
-        let arrived = self.pipe(side).is_some_and(|pipe| pipe.ended);
-        arrived && self.pipe(side.other()).is_some_and(Pipe::is_spent)
+    pub fn is_finished(&self, side: Side) -> bool {
+        let fin_arrived = self.pipe(side).is_some_and(|pipe| pipe.fin_received);
+        fin_arrived && self.pipe(side.other()).is_some_and(Pipe::is_drained)
     }
 
     /// Ends an end for good. What it had not sent or not read is thrown away; what it has sent is still
     /// its peer's.
-    pub fn close(&mut self, side: Side, state: State) {
-        self.end_mut(side).state = state;
+    pub fn close(&mut self, side: Side, state: EndpointState) {
+        self.endpoint_mut(side).state = state;
         // A caller that has not even asked was never heard of.
-        if side == Side::Initiator && self.ends[side.index()].next == 0 {
-            self.end_mut(Side::Responder).state = State::Gone;
+        if side == Side::Initiator && self.endpoints[side.index()].next_sequence == 0 {
+            self.endpoint_mut(Side::Responder).state = EndpointState::Gone;
         }
         if let Pipes::Live(pipes) = &mut self.pipes {
-            pipes[side.index()].abandon();
-            pipes[side.other().index()].discard();
+            pipes[side.index()].close_writer();
+            pipes[side.other().index()].close_reader();
         }
-        self.free_if_over();
+        self.free_if_closed();
     }
 
     /// Keeps the counters alone when nothing can happen any more.
-    pub fn free_if_over(&mut self) {
-        if let (true, Pipes::Live(pipes)) = (self.ends.iter().all(|end| end.state.is_over()), &self.pipes) {
-            self.pipes = Pipes::Over([pipes[0].flow, pipes[1].flow]);
+    pub fn free_if_closed(&mut self) {
+        if let (true, Pipes::Live(pipes)) =
+            (self.endpoints.iter().all(|endpoint| endpoint.state.is_closed()), &self.pipes)
+        {
+            self.pipes = Pipes::Closed([pipes[0].flow, pipes[1].flow]);
         }
     }
 }

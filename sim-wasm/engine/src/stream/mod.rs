@@ -1,7 +1,7 @@
 //! The stream transport: connections that carry bytes in order, as TCP does, from a process to another
-//! or to itself. A state machine without time: what departs is fetched by [`Streams::depart`], travels
+//! or to itself. A state machine without time: what departs is fetched by [`Streams::next_segment`], travels
 //! wherever the caller lets it, and is handed to [`Streams::arrive`] or, when it was sent again in vain
-//! too often, to [`Streams::give_up`]. Every segment that departed must end in one of the two.
+//! too often, to [`Streams::time_out`]. Every segment that departed must end in one of the two.
 //!
 //! What is as in TCP: bytes keep their order but not the borders of writes; a reader that does not read
 //! holds its writer up; each direction is ended by itself; a reset throws away what was not yet read;
@@ -24,12 +24,12 @@ mod rules;
 mod segment;
 mod socket;
 
-pub use pipe::Flow;
+pub use pipe::FlowCounters;
 pub use rules::StreamRules;
-pub use segment::{Receiver, Segment, Side, What};
-pub use socket::{Notice, Read, Socket, StreamError};
+pub use segment::{ReceiverState, Segment, SegmentKind, Side};
+pub use socket::{Notice, ReadResult, Socket, StreamError};
 
-use connection::{Connection, End, State};
+use connection::{Connection, Endpoint, EndpointState};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use trace::{ConnectionId, ProcessId};
 
@@ -38,7 +38,7 @@ use trace::{ConnectionId, ProcessId};
 pub struct Streams {
     connections: Vec<Connection>,
     /// Segments other than bytes and ends that want to depart, by their sender.
-    control: VecDeque<(Socket, What)>,
+    control: VecDeque<(Socket, SegmentKind)>,
     /// Ends that may have bytes or an end to send.
     dirty: VecDeque<Socket>,
     notices: VecDeque<(ProcessId, Socket, Notice)>,
@@ -49,7 +49,7 @@ pub struct Streams {
 impl Streams {
     /// Whether nothing wants to depart and nobody is to be told anything.
     #[must_use]
-    pub fn is_quiet(&self) -> bool {
+    pub fn is_idle(&self) -> bool {
         self.control.is_empty() && self.dirty.is_empty() && self.notices.is_empty()
     }
 
@@ -60,15 +60,15 @@ impl Streams {
 
     /// How far the bytes came that `writer` has written; `None` when there was no such connection.
     #[must_use]
-    pub fn flow(&self, connection: ConnectionId, writer: Side) -> Option<Flow> {
-        self.connections.get(connection.index()).map(|found| found.flow(writer))
+    pub fn flow(&self, connection: ConnectionId, writer: Side) -> Option<FlowCounters> {
+        self.connections.get(connection.index()).map(|state| state.flow(writer))
     }
 
     /// Changes the sizes that govern a connection. Segments that have departed stay as they are, and
     /// what a smaller buffer already holds stays in it.
     pub fn set_rules(&mut self, connection: ConnectionId, rules: StreamRules) {
-        let Some(found) = self.connections.get_mut(connection.index()) else { return };
-        found.rules = rules.sound();
+        let Some(state) = self.connections.get_mut(connection.index()) else { return };
+        state.rules = rules.clamped();
         for side in Side::BOTH {
             let socket = Socket { connection, side };
             self.mark_dirty(socket);
@@ -76,29 +76,29 @@ impl Streams {
         }
     }
 
-    fn known(&self, socket: Socket) -> Option<&End> {
+    fn endpoint(&self, socket: Socket) -> Option<&Endpoint> {
         self.connections
             .get(socket.connection.index())
-            .map(|connection| &connection.ends[socket.side.index()])
+            .map(|connection| &connection.endpoints[socket.side.index()])
     }
 
-    fn state(&self, socket: Socket) -> State {
-        self.known(socket).map_or(State::Gone, |end| end.state)
+    fn state(&self, socket: Socket) -> EndpointState {
+        self.endpoint(socket).map_or(EndpointState::Gone, |endpoint| endpoint.state)
     }
 
     /// The connection of a socket that a segment or a call before has shown to be there.
-    fn at(&mut self, socket: Socket) -> &mut Connection {
+    fn connection_mut(&mut self, socket: Socket) -> &mut Connection {
         &mut self.connections[socket.connection.index()]
     }
 
     fn notify(&mut self, socket: Socket, notice: Notice) {
-        let owner = self.at(socket).ends[socket.side.index()].owner;
+        let owner = self.connection_mut(socket).endpoints[socket.side.index()].owner;
         self.notices.push_back((owner, socket, notice));
     }
 
     /// Notes that an end may have something to send.
     fn mark_dirty(&mut self, socket: Socket) {
-        if let Some(pipe) = self.at(socket).pipe_mut(socket.side)
+        if let Some(pipe) = self.connection_mut(socket).pipe_mut(socket.side)
             && !std::mem::replace(&mut pipe.queued, true)
         {
             self.dirty.push_back(socket);
@@ -107,26 +107,26 @@ impl Streams {
 
     /// Tells a writer that was held up when there is room again.
     fn notify_if_writable(&mut self, socket: Socket) {
-        let connection = self.at(socket);
+        let connection = self.connection_mut(socket);
         let rules = connection.rules;
         if let Some(pipe) = connection.pipe_mut(socket.side)
-            && pipe.short
-            && pipe.room(rules) > 0
+            && pipe.writer_blocked
+            && pipe.free_space(rules) > 0
         {
-            pipe.short = false;
+            pipe.writer_blocked = false;
             self.notify(socket, Notice::Writable);
         }
     }
 
     /// Puts an end on its process's list.
-    fn enter(&mut self, socket: Socket) {
-        let owner = self.at(socket).ends[socket.side.index()].owner;
+    fn register(&mut self, socket: Socket) {
+        let owner = self.connection_mut(socket).endpoints[socket.side.index()].owner;
         self.open.entry(owner).or_default().insert(socket);
     }
 
     /// Takes an end off its process's list.
-    fn leave(&mut self, socket: Socket) {
-        let owner = self.at(socket).ends[socket.side.index()].owner;
+    fn unregister(&mut self, socket: Socket) {
+        let owner = self.connection_mut(socket).endpoints[socket.side.index()].owner;
         if let Some(open) = self.open.get_mut(&owner) {
             open.remove(&socket);
             if open.is_empty() {
@@ -136,36 +136,39 @@ impl Streams {
     }
 
     /// Ends an end for good, without a word.
-    fn close(&mut self, socket: Socket, state: State) {
-        self.at(socket).close(socket.side, state);
-        self.leave(socket);
-        self.fall_silent(socket);
+    fn close(&mut self, socket: Socket, state: EndpointState) {
+        self.connection_mut(socket).close(socket.side, state);
+        self.unregister(socket);
+        self.mark_silent(socket);
     }
 
     /// Ends an end for good and lets the other one know, if that has ever heard of it.
-    fn reset_end(&mut self, socket: Socket, state: State) {
-        let known = socket.side == Side::Responder || self.at(socket).ends[socket.side.index()].next > 0;
+    fn close_with_reset(&mut self, socket: Socket, state: EndpointState) {
+        let peer_knows = socket.side == Side::Responder
+            || self.connection_mut(socket).endpoints[socket.side.index()].next_sequence > 0;
         self.close(socket, state);
-        if known {
-            self.at(socket).end_mut(socket.side).silent = false;
-            self.control.push_back((socket, What::Reset));
+        if peer_knows {
+            self.connection_mut(socket).endpoint_mut(socket.side).silent = false;
+            self.control.push_back((socket, SegmentKind::Reset));
         }
     }
 
     /// An end is over, and its peer is not being told: it may have to find out.
-    fn fall_silent(&mut self, socket: Socket) {
-        self.at(socket).end_mut(socket.side).silent = true;
+    fn mark_silent(&mut self, socket: Socket) {
+        self.connection_mut(socket).endpoint_mut(socket.side).silent = true;
         self.mark_dirty(socket.other());
     }
 
     /// Closes the ends of a connection whose directions have both come to their end.
-    fn settle(&mut self, connection: ConnectionId) {
+    fn close_if_finished(&mut self, connection: ConnectionId) {
         for socket in Side::BOTH.map(|side| Socket { connection, side }) {
-            if self.state(socket) == State::Open && self.at(socket).is_spent(socket.side) {
-                self.at(socket).end_mut(socket.side).state = State::Ended;
-                self.leave(socket);
+            if self.state(socket) == EndpointState::Open
+                && self.connection_mut(socket).is_finished(socket.side)
+            {
+                self.connection_mut(socket).endpoint_mut(socket.side).state = EndpointState::Finished;
+                self.unregister(socket);
             }
         }
-        self.connections[connection.index()].free_if_over();
+        self.connections[connection.index()].free_if_closed();
     }
 }

@@ -1,9 +1,9 @@
 //! What the network does with connections: it fetches segments that depart, and brings them or not.
 
 use super::Streams;
-use super::connection::State;
+use super::connection::EndpointState;
 use super::pipe::Pipe;
-use super::segment::{Receiver, Segment, Side, What};
+use super::segment::{ReceiverState, Segment, SegmentKind, Side};
 use super::socket::{Notice, Socket};
 use trace::{ConnectionId, ProcessId};
 
@@ -13,19 +13,22 @@ impl Streams {
     /// `choose` picks one of so many options (the last number, at least 2) for the size of a segment of
     /// bytes, of which it is told the connection, the end and the segment's number: a key that no other
     /// choice has.
-    pub fn depart(&mut self, choose: &mut dyn FnMut(ConnectionId, Side, u64, u64) -> u64) -> Option<Segment> {
-        while let Some((socket, what)) = self.control.pop_front() {
-            if self.is_still_valid(socket, &what) {
-                return Some(self.numbered(socket, what));
+    pub fn next_segment(
+        &mut self,
+        choose: &mut dyn FnMut(ConnectionId, Side, u64, u64) -> u64,
+    ) -> Option<Segment> {
+        while let Some((socket, kind)) = self.control.pop_front() {
+            if self.is_still_valid(socket, &kind) {
+                return Some(self.new_segment(socket, kind));
             }
         }
         while let Some(socket) = self.dirty.front().copied() {
-            if let Some(what) = self.cut(socket, choose) {
+            if let Some(kind) = self.next_from_pipe(socket, choose) {
                 self.notify_if_writable(socket);
-                return Some(self.numbered(socket, what));
+                return Some(self.new_segment(socket, kind));
             }
             self.dirty.pop_front();
-            if let Some(pipe) = self.at(socket).pipe_mut(socket.side) {
+            if let Some(pipe) = self.connection_mut(socket).pipe_mut(socket.side) {
                 pipe.queued = false;
             }
         }
@@ -37,17 +40,17 @@ impl Streams {
     /// # Panics
     /// When it is not a segment of these streams.
     #[must_use]
-    pub fn ends(&self, segment: &Segment) -> (ProcessId, ProcessId) {
-        let ends = &self.connections[segment.connection.index()].ends;
-        (ends[segment.from.index()].owner, ends[segment.from.other().index()].owner)
+    pub fn route(&self, segment: &Segment) -> (ProcessId, ProcessId) {
+        let endpoints = &self.connections[segment.connection.index()].endpoints;
+        (endpoints[segment.from.index()].owner, endpoints[segment.from.other().index()].owner)
     }
 
     /// Whether a segment that was lost is worth sending again: nobody sends for an end that is over, but
     /// a machine repeats its own resets and refusals. One that is not must be given up.
     #[must_use]
-    pub fn retransmits(&self, segment: &Segment) -> bool {
+    pub fn should_retransmit(&self, segment: &Segment) -> bool {
         let sender = Socket { connection: segment.connection, side: segment.from };
-        matches!(segment.what, What::Reset | What::Refused) || self.is_open(sender)
+        matches!(segment.kind, SegmentKind::Reset | SegmentKind::Refused) || self.is_open(sender)
     }
 
     /// A segment arrives; in any order, and a second time without effect. It is held until those before
@@ -55,14 +58,16 @@ impl Streams {
     ///
     /// # Panics
     /// When it is not a segment of these streams.
-    pub fn arrive(&mut self, segment: Segment, receiver: Receiver) {
+    pub fn receive(&mut self, segment: Segment, receiver: ReceiverState) {
         let socket = Socket { connection: segment.connection, side: segment.from.other() };
-        match (segment.what, receiver) {
-            (What::Reset, _) => self.was_reset(socket),
-            (What::Open, Receiver::Up { accepts }) => self.was_called(socket, segment.number, accepts),
-            (what, Receiver::Up { .. }) => self.take(socket, segment.number, what),
-            (What::Refused, Receiver::Gone) => {}
-            (_, Receiver::Gone) => self.found_nobody(socket),
+        match (segment.kind, receiver) {
+            (SegmentKind::Reset, _) => self.on_reset(socket),
+            (SegmentKind::Syn, ReceiverState::Up { accepts }) => {
+                self.on_syn(socket, segment.sequence, accepts)
+            }
+            (kind, ReceiverState::Up { .. }) => self.on_segment(socket, segment.sequence, kind),
+            (SegmentKind::Refused, ReceiverState::Down) => {}
+            (_, ReceiverState::Down) => self.respond_with_reset(socket),
         }
     }
 
@@ -72,123 +77,127 @@ impl Streams {
     ///
     /// # Panics
     /// When it is not a segment of these streams.
-    pub fn give_up(&mut self, segment: &Segment) {
+    pub fn time_out(&mut self, segment: &Segment) {
         let sender = Socket { connection: segment.connection, side: segment.from };
         let peer = sender.other();
-        let waits = match segment.what {
-            What::Opened | What::Refused => self.state(peer) == State::Opening,
-            What::Reset => self.known(peer).is_some_and(|end| end.unanswered),
-            What::Open | What::Bytes(_) | What::End => false,
+        let peer_waits = match segment.kind {
+            SegmentKind::SynAck | SegmentKind::Refused => self.state(peer) == EndpointState::Opening,
+            SegmentKind::Reset => self.endpoint(peer).is_some_and(|endpoint| endpoint.unacknowledged),
+            SegmentKind::Syn | SegmentKind::Data(_) | SegmentKind::Fin => false,
         };
-        match segment.what {
-            What::Open => self.never_comes(peer),
-            What::Reset => self.fall_silent(sender),
+        match segment.kind {
+            SegmentKind::Syn => self.abandon_if_absent(peer),
+            SegmentKind::Reset => self.mark_silent(sender),
             _ => {}
         }
-        self.broke(sender);
-        if waits {
-            self.broke(peer);
+        self.abort(sender);
+        if peer_waits {
+            self.abort(peer);
         }
     }
 
     /// Whether a segment is still to be sent for its end, which may have changed since.
-    fn is_still_valid(&self, socket: Socket, what: &What) -> bool {
-        match what {
-            What::Open => self.state(socket) == State::Opening,
-            What::Opened => self.state(socket) == State::Open,
-            What::Refused | What::Reset | What::Bytes(_) | What::End => true,
+    fn is_still_valid(&self, socket: Socket, kind: &SegmentKind) -> bool {
+        match kind {
+            SegmentKind::Syn => self.state(socket) == EndpointState::Opening,
+            SegmentKind::SynAck => self.state(socket) == EndpointState::Open,
+            SegmentKind::Refused | SegmentKind::Reset | SegmentKind::Data(_) | SegmentKind::Fin => true,
         }
     }
 
-    fn numbered(&mut self, socket: Socket, what: What) -> Segment {
-        let end = self.at(socket).end_mut(socket.side);
-        let number = end.next;
-        end.next += 1;
-        Segment { connection: socket.connection, from: socket.side, number, what }
+    fn new_segment(&mut self, socket: Socket, kind: SegmentKind) -> Segment {
+        let endpoint = self.connection_mut(socket).endpoint_mut(socket.side);
+        let sequence = endpoint.next_sequence;
+        endpoint.next_sequence += 1;
+        Segment { connection: socket.connection, from: socket.side, sequence, kind }
     }
 
-    fn cut(
+    fn next_from_pipe(
         &mut self,
         socket: Socket,
         choose: &mut dyn FnMut(ConnectionId, Side, u64, u64) -> u64,
-    ) -> Option<What> {
-        let connection = self.at(socket);
-        let (rules, number) = (connection.rules, connection.ends[socket.side.index()].next);
-        let reader_silent = connection.ends[socket.side.other().index()].silent;
-        let open = connection.state(socket.side) == State::Open;
+    ) -> Option<SegmentKind> {
+        let connection = self.connection_mut(socket);
+        let (rules, sequence) = (connection.rules, connection.endpoints[socket.side.index()].next_sequence);
+        let reader_silent = connection.endpoints[socket.side.other().index()].silent;
+        let open = connection.state(socket.side) == EndpointState::Open;
         let pipe = connection.pipe_mut(socket.side).filter(|_| open)?;
-        pipe.cut(rules, reader_silent, |sizes| choose(socket.connection, socket.side, number, sizes))
+        pipe.next_segment(rules, reader_silent, |sizes| {
+            choose(socket.connection, socket.side, sequence, sizes)
+        })
     }
 
     /// A caller asks for the end at `socket`; a second copy of its segment changes nothing.
-    fn was_called(&mut self, socket: Socket, number: u64, accepts: bool) {
-        if self.state(socket) != State::Absent {
+    fn on_syn(&mut self, socket: Socket, sequence: u64, accepts: bool) {
+        if self.state(socket) != EndpointState::Absent {
             return;
         }
         if !accepts {
-            self.never_comes(socket);
-            self.control.push_back((socket, What::Refused));
+            self.abandon_if_absent(socket);
+            self.control.push_back((socket, SegmentKind::Refused));
             return;
         }
-        self.at(socket).end_mut(socket.side).state = State::Open;
-        self.enter(socket);
-        self.control.push_back((socket, What::Opened));
+        self.connection_mut(socket).endpoint_mut(socket.side).state = EndpointState::Open;
+        self.register(socket);
+        self.control.push_back((socket, SegmentKind::SynAck));
         self.notify(socket, Notice::Accepted);
-        self.take_open(socket, number, What::Open);
+        self.reassemble(socket, sequence, SegmentKind::Syn);
     }
 
     /// An answerer's end that has not come about never will.
-    fn never_comes(&mut self, socket: Socket) {
-        let connection = self.at(socket);
-        if connection.state(socket.side) == State::Absent {
-            connection.end_mut(socket.side).state = State::Gone;
-            connection.free_if_over();
+    fn abandon_if_absent(&mut self, socket: Socket) {
+        let connection = self.connection_mut(socket);
+        if connection.state(socket.side) == EndpointState::Absent {
+            connection.endpoint_mut(socket.side).state = EndpointState::Gone;
+            connection.free_if_closed();
         }
     }
 
     /// A segment arrives where somebody is; the end that it is for may be over all the same.
-    fn take(&mut self, socket: Socket, number: u64, what: What) {
+    fn on_segment(&mut self, socket: Socket, sequence: u64, kind: SegmentKind) {
         match self.state(socket) {
-            State::Opening | State::Open => self.take_open(socket, number, what),
-            State::Absent | State::Reset | State::Refused | State::Gone => self.found_nobody(socket),
+            EndpointState::Opening | EndpointState::Open => self.reassemble(socket, sequence, kind),
+            EndpointState::Absent | EndpointState::Reset | EndpointState::Refused | EndpointState::Gone => {
+                self.respond_with_reset(socket)
+            }
             // It has everything: this is a second copy.
-            State::Ended => {}
+            EndpointState::Finished => {}
         }
     }
 
-    fn take_open(&mut self, socket: Socket, number: u64, what: What) {
+    fn reassemble(&mut self, socket: Socket, sequence: u64, kind: SegmentKind) {
         if let Some(pipe) = self.incoming(socket) {
-            pipe.keep(number, what);
+            pipe.buffer_segment(sequence, kind);
         }
         let mut arrived = false;
-        while let Some(what) = self.incoming(socket).and_then(Pipe::next_in_order) {
-            arrived |= matches!(what, What::Bytes(_) | What::End);
-            self.apply(socket, what);
+        while let Some(kind) = self.incoming(socket).and_then(Pipe::next_in_order) {
+            arrived |= matches!(kind, SegmentKind::Data(_) | SegmentKind::Fin);
+            self.apply(socket, kind);
         }
         if arrived {
             self.notify_readable(socket);
-            self.settle(socket.connection);
+            self.close_if_finished(socket.connection);
         }
     }
 
     /// The direction out of which an end reads.
     fn incoming(&mut self, socket: Socket) -> Option<&mut Pipe> {
-        self.at(socket).pipe_mut(socket.side.other())
+        self.connection_mut(socket).pipe_mut(socket.side.other())
     }
 
     /// The next segment in order acts on the end at which it arrived.
-    fn apply(&mut self, socket: Socket, what: What) {
-        match (what, self.incoming(socket)) {
-            (What::Bytes(bytes), Some(pipe)) => pipe.deliver(&bytes),
-            (What::End, Some(pipe)) => pipe.ended = true,
-            (What::Refused, _) => self.refused(socket),
-            (What::Opened, _) => {
-                self.at(socket).end_mut(socket.side).state = State::Open;
+    fn apply(&mut self, socket: Socket, kind: SegmentKind) {
+        match (kind, self.incoming(socket)) {
+            (SegmentKind::Data(bytes), Some(pipe)) => pipe.deliver(&bytes),
+            (SegmentKind::Fin, Some(pipe)) => pipe.fin_received = true,
+            (SegmentKind::Refused, _) => self.on_refused(socket),
+            (SegmentKind::SynAck, _) => {
+                self.connection_mut(socket).endpoint_mut(socket.side).state = EndpointState::Open;
                 self.notify(socket, Notice::Opened);
                 self.mark_dirty(socket);
             }
             // The first has acted, the second acts without waiting for others; an open end has its pipes.
-            (What::Open | What::Reset | What::Bytes(_) | What::End, _) => {}
+            (SegmentKind::Syn | SegmentKind::Reset | SegmentKind::Data(_) | SegmentKind::Fin, _) => {}
         }
     }
 
@@ -199,32 +208,32 @@ impl Streams {
     }
 
     /// A reset reaches an end. A caller that waits for an answer takes it for a no, as in TCP.
-    fn was_reset(&mut self, socket: Socket) {
+    fn on_reset(&mut self, socket: Socket) {
         match self.state(socket) {
-            State::Opening => self.refused(socket),
-            _ => self.broke(socket),
+            EndpointState::Opening => self.on_refused(socket),
+            _ => self.abort(socket),
         }
     }
 
-    fn refused(&mut self, socket: Socket) {
-        self.close(socket, State::Refused);
+    fn on_refused(&mut self, socket: Socket) {
+        self.close(socket, EndpointState::Refused);
         self.notify(socket, Notice::Refused);
     }
 
-    fn broke(&mut self, socket: Socket) {
+    fn abort(&mut self, socket: Socket) {
         if self.is_open(socket) {
-            self.close(socket, State::Reset);
+            self.close(socket, EndpointState::Reset);
             self.notify(socket, Notice::Reset);
         }
     }
 
     /// A segment arrives where its end is not: its sender is answered with a reset, unless it is gone too.
-    fn found_nobody(&mut self, socket: Socket) {
-        self.never_comes(socket);
+    fn respond_with_reset(&mut self, socket: Socket) {
+        self.abandon_if_absent(socket);
         let sender = socket.other();
         if self.is_open(sender) {
-            self.at(sender).end_mut(sender.side).unanswered = true;
-            self.control.push_back((socket, What::Reset));
+            self.connection_mut(sender).endpoint_mut(sender.side).unacknowledged = true;
+            self.control.push_back((socket, SegmentKind::Reset));
         }
     }
 }

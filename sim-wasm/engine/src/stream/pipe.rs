@@ -6,17 +6,17 @@
 //! reader's.
 
 use super::rules::StreamRules;
-use super::segment::What;
-use super::socket::Read;
+use super::segment::SegmentKind;
+use super::socket::ReadResult;
 use std::collections::{BTreeMap, VecDeque};
 
 /// How many bytes of a direction came how far since the connection began. Each is at least the next.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Flow {
+pub struct FlowCounters {
     /// Taken by the writer's send buffer.
     pub written: u64,
     /// Departed in segments.
-    pub departed: u64,
+    pub sent: u64,
     /// Arrived at the reader, with nothing missing before them.
     pub delivered: u64,
     /// Read.
@@ -26,80 +26,80 @@ pub struct Flow {
 /// The state of a direction, at both its ends.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Pipe {
-    pub flow: Flow,
+    pub flow: FlowCounters,
     /// Whether it stands in the queue of those that may have something to send.
     pub queued: bool,
     /// Whether its writer has said that there will be no more.
     pub shut_down: bool,
     /// Whether its reader has received everything, the end included.
-    pub ended: bool,
+    pub fin_received: bool,
     /// Whether the last write took less than it was given, and the writer has not been told of room since.
-    pub short: bool,
+    pub writer_blocked: bool,
     /// Whether the reader was told of an arrival since it last read.
     pub reader_notified: bool,
     unsent: VecDeque<u8>,
-    end_sent: bool,
+    fin_sent: bool,
     unread: VecDeque<u8>,
-    expected: u64,
-    early: BTreeMap<u64, What>,
+    next_expected: u64,
+    out_of_order: BTreeMap<u64, SegmentKind>,
 }
 
 impl Pipe {
     /// Bytes that a write would take.
-    pub fn room(&self, rules: StreamRules) -> usize {
+    pub fn free_space(&self, rules: StreamRules) -> usize {
         rules.send_buffer.saturating_sub(self.unsent.len())
     }
 
     /// Takes as many bytes as there is room for.
     pub fn write(&mut self, bytes: &[u8], rules: StreamRules) -> usize {
-        let taken = bytes.len().min(self.room(rules));
-        self.unsent.extend(&bytes[..taken]);
-        self.flow.written += taken as u64;
-        self.short = taken < bytes.len();
-        taken
+        let accepted = bytes.len().min(self.free_space(rules));
+        self.unsent.extend(&bytes[..accepted]);
+        self.flow.written += accepted as u64;
+        self.writer_blocked = accepted < bytes.len();
+        accepted
     }
 
     /// The next bytes, or the end, that can depart now. `pick` chooses one of so many sizes.
-    pub fn cut(
+    pub fn next_segment(
         &mut self,
         rules: StreamRules,
         reader_silent: bool,
         pick: impl FnOnce(u64) -> u64,
-    ) -> Option<What> {
+    ) -> Option<SegmentKind> {
         if self.unsent.is_empty() {
-            let departs = self.shut_down && !self.end_sent;
-            self.end_sent |= departs;
-            return departs.then_some(What::End);
+            let sends_fin = self.shut_down && !self.fin_sent;
+            self.fin_sent |= sends_fin;
+            return sends_fin.then_some(SegmentKind::Fin);
         }
-        let most = rules.chunk_max.min(self.unsent.len()).min(self.window(rules, reader_silent));
-        let least = rules.chunk_min.min(most);
-        let sizes = (most - least) as u64 + 1;
-        let more = if sizes > 1 { pick(sizes).min(sizes - 1) } else { 0 };
-        let size = least + more as usize;
-        self.flow.departed += size as u64;
-        (size > 0).then(|| What::Bytes(self.unsent.drain(..size).collect()))
+        let size_max = rules.chunk_max.min(self.unsent.len()).min(self.window(rules, reader_silent));
+        let size_min = rules.chunk_min.min(size_max);
+        let sizes = (size_max - size_min) as u64 + 1;
+        let extra = if sizes > 1 { pick(sizes).min(sizes - 1) } else { 0 };
+        let size = size_min + extra as usize;
+        self.flow.sent += size as u64;
+        (size > 0).then(|| SegmentKind::Data(self.unsent.drain(..size).collect()))
     }
 
     /// Bytes that may depart now. Where the reader is gone without a word and had no room left, a single
     /// byte may, as TCP's window probe: else its writer would wait for ever for room that nobody makes.
     fn window(&self, rules: StreamRules, reader_silent: bool) -> usize {
-        let outstanding = usize::try_from(self.flow.departed - self.flow.read).unwrap_or(usize::MAX);
-        let probe = reader_silent && self.flow.departed == self.flow.delivered;
+        let outstanding = usize::try_from(self.flow.sent - self.flow.read).unwrap_or(usize::MAX);
+        let probe = reader_silent && self.flow.sent == self.flow.delivered;
         rules.receive_buffer.saturating_sub(outstanding).max(usize::from(probe))
     }
 
     /// Keeps a segment that arrived until those before it are there; what came before is dropped.
-    pub fn keep(&mut self, number: u64, what: What) {
-        if number >= self.expected {
-            self.early.entry(number).or_insert(what);
+    pub fn buffer_segment(&mut self, sequence: u64, kind: SegmentKind) {
+        if sequence >= self.next_expected {
+            self.out_of_order.entry(sequence).or_insert(kind);
         }
     }
 
     /// The next segment in order, if it has arrived.
-    pub fn next_in_order(&mut self) -> Option<What> {
-        let what = self.early.remove(&self.expected)?;
-        self.expected += 1;
-        Some(what)
+    pub fn next_in_order(&mut self) -> Option<SegmentKind> {
+        let kind = self.out_of_order.remove(&self.next_expected)?;
+        self.next_expected += 1;
+        Some(kind)
     }
 
     /// Hands bytes to the reader's buffer.
@@ -109,30 +109,30 @@ impl Pipe {
     }
 
     /// At most `limit` of the bytes that wait.
-    pub fn read(&mut self, limit: usize) -> Read {
+    pub fn read(&mut self, limit: usize) -> ReadResult {
         self.reader_notified = false;
         if self.unread.is_empty() {
-            return if self.ended { Read::End } else { Read::Nothing };
+            return if self.fin_received { ReadResult::End } else { ReadResult::WouldBlock };
         }
         let size = limit.min(self.unread.len());
         self.flow.read += size as u64;
-        Read::Bytes(self.unread.drain(..size).collect())
+        ReadResult::Bytes(self.unread.drain(..size).collect())
     }
 
     /// Whether the reader has everything: the end has arrived and no byte waits.
-    pub fn is_spent(&self) -> bool {
-        self.ended && self.unread.is_empty()
+    pub fn is_drained(&self) -> bool {
+        self.fin_received && self.unread.is_empty()
     }
 
     /// The writer's end is gone: what it has not sent never departs.
-    pub fn abandon(&mut self) {
-        (self.shut_down, self.short) = (false, false);
+    pub fn close_writer(&mut self) {
+        (self.shut_down, self.writer_blocked) = (false, false);
         self.unsent = VecDeque::new();
     }
 
     /// The reader's end is gone: what it has not read is lost. Its room stays as it was last known.
-    pub fn discard(&mut self) {
+    pub fn close_reader(&mut self) {
         self.unread = VecDeque::new();
-        self.early = BTreeMap::new();
+        self.out_of_order = BTreeMap::new();
     }
 }

@@ -2,10 +2,10 @@
 //! [`crate::Notice`] says when to come again.
 
 use super::Streams;
-use super::connection::{Connection, State};
+use super::connection::{Connection, EndpointState};
 use super::rules::StreamRules;
-use super::segment::{Side, What};
-use super::socket::{Read, Socket, StreamError};
+use super::segment::{SegmentKind, Side};
+use super::socket::{ReadResult, Socket, StreamError};
 use trace::{ConnectionId, ProcessId};
 
 impl Streams {
@@ -18,8 +18,8 @@ impl Streams {
         let number = u32::try_from(self.connections.len()).expect("the limits end a run long before");
         let socket = Socket { connection: ConnectionId(number), side: Side::Initiator };
         self.connections.push(Connection::new(from, to, rules));
-        self.enter(socket);
-        self.control.push_back((socket, What::Open));
+        self.register(socket);
+        self.control.push_back((socket, SegmentKind::Syn));
         socket
     }
 
@@ -29,37 +29,39 @@ impl Streams {
     /// # Errors
     /// When there is no such end, when it was reset, refused or ended.
     pub fn write(&mut self, socket: Socket, bytes: &[u8]) -> Result<usize, StreamError> {
-        self.state(socket).check()?;
-        let connection = self.at(socket);
+        self.state(socket).check_usable()?;
+        let connection = self.connection_mut(socket);
         let rules = connection.rules;
         let pipe =
-            connection.pipe_mut(socket.side).filter(|pipe| !pipe.shut_down).ok_or(StreamError::Ended)?;
-        let taken = pipe.write(bytes, rules);
+            connection.pipe_mut(socket.side).filter(|pipe| !pipe.shut_down).ok_or(StreamError::ShutDown)?;
+        let accepted = pipe.write(bytes, rules);
         self.mark_dirty(socket);
-        Ok(taken)
+        Ok(accepted)
     }
 
     /// How many bytes a write would take; 0 when it would fail.
     #[must_use]
-    pub fn room(&self, socket: Socket) -> usize {
+    pub fn free_space(&self, socket: Socket) -> usize {
         let connection = self.connections.get(socket.connection.index());
         let open = connection.filter(|connection| connection.state(socket.side).is_open());
         let pipe = open.and_then(|connection| Some((connection.pipe(socket.side)?, connection.rules)));
-        pipe.filter(|(pipe, _)| !pipe.shut_down).map_or(0, |(pipe, rules)| pipe.room(rules))
+        pipe.filter(|(pipe, _)| !pipe.shut_down).map_or(0, |(pipe, rules)| pipe.free_space(rules))
     }
 
-    /// The next bytes, at most `limit` of them. Once it has given [`Read::End`] it always does.
+    /// The next bytes, at most `limit` of them. Once it has given [`ReadResult::End`] it always does.
     ///
     /// # Errors
     /// When there is no such end, when it was reset or refused. After a reset even bytes that had
     /// arrived before can no longer be read.
-    pub fn read(&mut self, socket: Socket, limit: usize) -> Result<Read, StreamError> {
-        self.state(socket).check()?;
-        let Some(pipe) = self.at(socket).pipe_mut(socket.side.other()) else { return Ok(Read::End) };
+    pub fn read(&mut self, socket: Socket, limit: usize) -> Result<ReadResult, StreamError> {
+        self.state(socket).check_usable()?;
+        let Some(pipe) = self.connection_mut(socket).pipe_mut(socket.side.other()) else {
+            return Ok(ReadResult::End);
+        };
         let read = pipe.read(limit);
-        if matches!(read, Read::Bytes(_)) {
+        if matches!(read, ReadResult::Bytes(_)) {
             self.mark_dirty(socket.other());
-            self.settle(socket.connection);
+            self.close_if_finished(socket.connection);
         }
         Ok(read)
     }
@@ -69,10 +71,10 @@ impl Streams {
     ///
     /// # Errors
     /// When there is no such end, when it was reset or refused.
-    pub fn end(&mut self, socket: Socket) -> Result<(), StreamError> {
-        self.state(socket).check()?;
-        if let Some(pipe) = self.at(socket).pipe_mut(socket.side) {
-            (pipe.shut_down, pipe.short) = (true, false);
+    pub fn shutdown(&mut self, socket: Socket) -> Result<(), StreamError> {
+        self.state(socket).check_usable()?;
+        if let Some(pipe) = self.connection_mut(socket).pipe_mut(socket.side) {
+            (pipe.shut_down, pipe.writer_blocked) = (true, false);
             self.mark_dirty(socket);
         }
         Ok(())
@@ -85,25 +87,25 @@ impl Streams {
     /// When there is no such end.
     pub fn reset(&mut self, socket: Socket) -> Result<(), StreamError> {
         match self.state(socket) {
-            State::Absent | State::Gone => Err(StreamError::Unknown),
-            State::Opening | State::Open => {
-                self.reset_end(socket, State::Reset);
+            EndpointState::Absent | EndpointState::Gone => Err(StreamError::Unknown),
+            EndpointState::Opening | EndpointState::Open => {
+                self.close_with_reset(socket, EndpointState::Reset);
                 Ok(())
             }
-            State::Ended | State::Reset | State::Refused => Ok(()),
+            EndpointState::Finished | EndpointState::Reset | EndpointState::Refused => Ok(()),
         }
     }
 
     /// A process is no more, and with it its open ends and what it has not yet been told. Its machine
     /// resets them, unless it went `silent`ly, as when the power fails: then nobody learns anything before
     /// sending to it.
-    pub fn died(&mut self, who: ProcessId, silent: bool) {
-        self.notices.retain(|(whom, ..)| *whom != who);
-        for socket in self.open.get(&who).cloned().unwrap_or_default() {
+    pub fn on_crash(&mut self, process: ProcessId, silent: bool) {
+        self.notices.retain(|(recipient, ..)| *recipient != process);
+        for socket in self.open.get(&process).cloned().unwrap_or_default() {
             if silent {
-                self.close(socket, State::Gone);
+                self.close(socket, EndpointState::Gone);
             } else {
-                self.reset_end(socket, State::Gone);
+                self.close_with_reset(socket, EndpointState::Gone);
             }
         }
     }
@@ -117,20 +119,20 @@ impl Streams {
 
     /// How many of a process's ends are open.
     #[must_use]
-    pub fn open(&self, process: ProcessId) -> usize {
+    pub fn open_count(&self, process: ProcessId) -> usize {
         self.open.get(&process).map_or(0, std::collections::BTreeSet::len)
     }
 
     /// Whose end it is; `None` when nobody's: it never came about, or was open when its process died.
     #[must_use]
     pub fn owner(&self, socket: Socket) -> Option<ProcessId> {
-        let end = self.known(socket)?;
-        (!matches!(end.state, State::Absent | State::Gone)).then_some(end.owner)
+        let endpoint = self.endpoint(socket)?;
+        (!matches!(endpoint.state, EndpointState::Absent | EndpointState::Gone)).then_some(endpoint.owner)
     }
 
     /// Who is, or was, at the other end; `None` when there was no such connection.
     #[must_use]
     pub fn peer(&self, socket: Socket) -> Option<ProcessId> {
-        self.known(socket.other()).map(|end| end.owner)
+        self.endpoint(socket.other()).map(|endpoint| endpoint.owner)
     }
 }

@@ -22,7 +22,7 @@ impl Default for StreamRules {
 
 impl StreamRules {
     /// The same without zeros, under which nothing would ever move.
-    pub(super) fn sound(self) -> Self {
+    pub(super) fn clamped(self) -> Self {
         Self {
             send_buffer: self.send_buffer.max(1),
             receive_buffer: self.receive_buffer.max(1),

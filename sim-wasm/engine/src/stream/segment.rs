@@ -39,36 +39,36 @@ pub struct Segment {
     /// From which end.
     pub from: Side,
     /// The how-manieth that departs from this end, from 0.
-    pub number: u64,
+    pub sequence: u64,
     /// What it carries.
-    pub what: What,
+    pub kind: SegmentKind,
 }
 
 /// What a segment carries; in brackets TCP's name for it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum What {
+pub enum SegmentKind {
     /// May I connect? (SYN)
-    Open,
+    Syn,
     /// Yes. (SYN and ACK)
-    Opened,
+    SynAck,
     /// No. (RST)
     Refused,
     /// The next bytes, at least one.
-    Bytes(Vec<u8>),
+    Data(Vec<u8>),
     /// There are no more bytes. (FIN)
-    End,
+    Fin,
     /// This end is gone. (RST)
     Reset,
 }
 
 /// Whom a segment finds where it arrives.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Receiver {
+pub enum ReceiverState {
     /// A process that runs, or one that stands still: segments reach its machine all the same.
     Up {
-        /// Whether it accepts connections; asked for [`What::Open`] alone.
+        /// Whether it accepts connections; asked for [`SegmentKind::Syn`] alone.
         accepts: bool,
     },
-    /// A machine on which the process does not run: it answers with [`What::Reset`].
-    Gone,
+    /// A machine on which the process does not run: it answers with [`SegmentKind::Reset`].
+    Down,
 }

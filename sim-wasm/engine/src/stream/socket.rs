@@ -23,13 +23,13 @@ impl Socket {
 
 /// What a read gives.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Read {
+pub enum ReadResult {
     /// The next bytes, in the order in which they were written.
     Bytes(Vec<u8>),
     /// All were read, and the other end will write no more.
     End,
     /// Nothing has arrived yet: ask again after [`Notice::Readable`].
-    Nothing,
+    WouldBlock,
 }
 
 /// What a process is told about one of its ends.
@@ -45,7 +45,7 @@ pub enum Notice {
     /// The connection that it asked for was refused, or nobody was there.
     Refused,
     /// Bytes or the end have arrived. Told once between two reads: after any read, and before the first,
-    /// the next arrival is told, further ones are not. So the next arrival after [`Read::Nothing`] is
+    /// the next arrival is told, further ones are not. So the next arrival after [`ReadResult::WouldBlock`] is
     /// never missed; what a read leaves behind is not told again. Read until `Nothing` or `End`, then wait.
     Readable,
     /// There is room in the send buffer again. Told once after a write that took less than it was given.
@@ -62,7 +62,7 @@ pub enum StreamError {
     /// It was reset.
     Reset,
     /// A write after this end was ended.
-    Ended,
+    ShutDown,
     /// It never came about.
     Refused,
 }
@@ -72,7 +72,7 @@ impl fmt::Display for StreamError {
         f.write_str(match self {
             Self::Unknown => "this process has no such connection: a process that restarts has none left",
             Self::Reset => "the connection was reset: what was not yet read is lost, connect again to go on",
-            Self::Ended => "this end of the connection was ended: nothing more can be written to it",
+            Self::ShutDown => "this end of the connection was ended: nothing more can be written to it",
             Self::Refused => "the connection was refused: nobody accepts connections there",
         })
     }

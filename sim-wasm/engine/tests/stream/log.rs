@@ -1,66 +1,68 @@
 //! The log of a storm: everything that processes asked of the streams and were answered, everything
 //! that departed, arrived or was given up, everything that was told.
 
-use engine::{Flow, Notice, Read, Receiver, Segment, Side, Socket, StreamError, StreamRules};
+use engine::{
+    FlowCounters, Notice, ReadResult, ReceiverState, Segment, Side, Socket, StreamError, StreamRules,
+};
 use trace::{ConnectionId, ProcessId};
 
 /// One thing that happened.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Entry {
-    Connected {
+pub enum StreamLogEntry {
+    Connect {
         socket: Socket,
         from: ProcessId,
         to: ProcessId,
         rules: StreamRules,
     },
-    Wrote {
+    Write {
         socket: Socket,
         offered: Vec<u8>,
-        taken: Result<usize, StreamError>,
+        accepted: Result<usize, StreamError>,
     },
-    DidRead {
+    Read {
         socket: Socket,
         limit: usize,
-        got: Result<Read, StreamError>,
+        result: Result<ReadResult, StreamError>,
     },
-    Ended {
+    Shutdown {
         socket: Socket,
         result: Result<(), StreamError>,
     },
-    DidReset {
+    Reset {
         socket: Socket,
     },
-    Ruled {
+    SetRules {
         connection: ConnectionId,
         rules: StreamRules,
     },
-    Died {
-        who: ProcessId,
+    Crash {
+        process: ProcessId,
         silent: bool,
     },
-    Departed(Segment),
-    Arrived {
+    Send(Segment),
+    Receive {
         connection: ConnectionId,
         from: Side,
-        number: u64,
-        receiver: Receiver,
+        sequence: u64,
+        receiver: ReceiverState,
     },
-    GaveUp {
+    Timeout {
         connection: ConnectionId,
         from: Side,
-        number: u64,
+        sequence: u64,
     },
     Notify {
-        who: ProcessId,
+        process: ProcessId,
         socket: Socket,
         notice: Notice,
     },
     /// Everything that could depart has, and everybody has been told: so many ends of each are open.
-    Settled {
+    Flushed {
         open: Vec<usize>,
     },
     /// Nothing is on its way, nobody has anything left to do. The flows of each connection.
-    Quiet {
-        flows: Vec<[Flow; 2]>,
+    Finished {
+        flows: Vec<[FlowCounters; 2]>,
     },
 }

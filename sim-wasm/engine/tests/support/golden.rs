@@ -2,8 +2,8 @@
 //! In the one the claim holds, in the other it is broken: without the fault and with it, or without the
 //! cure and with it where the scenario says that the lines are one.
 
-use super::claims::{Verdict, judge};
-use super::script::{Script, transcript};
+use super::claims::{ClaimVerdict, check_claim};
+use super::script::{GoldenScript, transcript};
 use trace::Trace;
 
 /// What stands between the parts of a file.
@@ -11,20 +11,20 @@ const WITHOUT: &str = "\n---- without\n";
 const WITH: &str = "\n---- with\n";
 
 /// The parts of a file; transcripts not yet written are empty.
-pub fn parts(text: &str) -> (&str, &str, &str) {
+pub fn split_file(text: &str) -> (&str, &str, &str) {
     let (script, rest) = text.split_once(WITHOUT).unwrap_or((text.trim_end(), ""));
     let (without, with) = rest.split_once(WITH).unwrap_or((rest, ""));
     (script, without, with)
 }
 
 /// A whole file.
-pub fn joined(script: &str, parts: &Parts) -> String {
-    format!("{script}{WITHOUT}{}{WITH}{}", parts.without, parts.with)
+pub fn render_file(script: &str, runs: &GoldenRuns) -> String {
+    format!("{script}{WITHOUT}{}{WITH}{}", runs.without, runs.with)
 }
 
 /// The two runs of a scenario as text, each with the verdict as its last line.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Parts {
+pub struct GoldenRuns {
     pub without: String,
     pub with: String,
     /// The run in which the claim is broken.
@@ -37,61 +37,66 @@ pub struct Parts {
 /// When it shows nothing: no line is marked, a marked line changes nothing, the claim does not hold where
 /// it should, is not broken where it should be, or finds nothing to judge, or no words are named that are
 /// to be seen in the one run and not in the other.
-pub fn played(text: &str) -> Result<Parts, String> {
-    let script = Script::read(text);
-    let (without, with) = (script.with(|act| !act.marked).run(), script.run());
-    each_marked_line_matters(&script, &with)?;
-    let (good, broken) = if script.cure { (&with, &without) } else { (&without, &with) };
-    expect(&script, good, |verdict| *verdict == Verdict::Holds)?;
-    expect(&script, broken, |verdict| matches!(verdict, Verdict::Broken(_)))?;
+pub fn run_both(text: &str) -> Result<GoldenRuns, String> {
+    let script = GoldenScript::parse(text);
+    let (without, with) = (script.filtered(|command| !command.marked).run(), script.run());
+    check_marked_lines(&script, &with)?;
+    let (good, broken) = if script.is_fix { (&with, &without) } else { (&without, &with) };
+    check_verdict(&script, good, |verdict| *verdict == ClaimVerdict::Holds)?;
+    check_verdict(&script, broken, |verdict| matches!(verdict, ClaimVerdict::Broken(_)))?;
     check_expected_text(&script, &transcript(good), &transcript(broken))?;
-    let whole = |trace: &Trace| format!("{}{}\n", transcript(trace), last_line(&script.claim, trace));
-    Ok(Parts { without: whole(&without), with: whole(&with), broken: broken.clone() })
+    let render = |trace: &Trace| format!("{}{}\n", transcript(trace), verdict_line(&script.claim, trace));
+    Ok(GoldenRuns { without: render(&without), with: render(&with), broken: broken.clone() })
 }
 
-fn each_marked_line_matters(script: &Script, with: &Trace) -> Result<(), String> {
-    let marked: Vec<usize> = (0..script.acts.len()).filter(|place| script.acts[*place].marked).collect();
+fn check_marked_lines(script: &GoldenScript, with: &Trace) -> Result<(), String> {
+    let marked: Vec<usize> =
+        (0..script.commands.len()).filter(|index| script.commands[*index].marked).collect();
     if marked.is_empty() {
         return Err("no line is marked as the fault".to_owned());
     }
-    let is_idle = |place: &usize| {
+    let has_no_effect = |index: &usize| {
         let mut others = script.clone();
-        others.acts.remove(*place);
+        others.commands.remove(*index);
         others.run() == *with
     };
-    match marked.into_iter().find(is_idle) {
-        Some(place) => Err(format!("{:?} changes nothing", script.acts[place].words)),
+    match marked.into_iter().find(has_no_effect) {
+        Some(index) => Err(format!("{:?} changes nothing", script.commands[index].text)),
         None => Ok(()),
     }
 }
 
-fn check_expected_text(script: &Script, good: &str, broken: &str) -> Result<(), String> {
+fn check_expected_text(script: &GoldenScript, good: &str, broken: &str) -> Result<(), String> {
     if script.shows.is_empty() && script.misses.is_empty() {
         return Err("no words are named that tell the runs apart".to_owned());
     }
-    let here = script.shows.iter().map(|words| (words, broken, good));
-    let there = script.misses.iter().map(|words| (words, good, broken));
-    let mut idle = here.chain(there).filter(|(words, present_in, unseen)| {
-        !present_in.contains(words.as_str()) || unseen.contains(words.as_str())
+    let only_in_broken = script.shows.iter().map(|text| (text, broken, good));
+    let only_in_good = script.misses.iter().map(|text| (text, good, broken));
+    let mut mismatches = only_in_broken.chain(only_in_good).filter(|(text, present_in, absent_from)| {
+        !present_in.contains(text.as_str()) || absent_from.contains(text.as_str())
     });
-    match idle.next() {
-        Some((words, ..)) => Err(format!("{words:?} is not what tells the runs apart")),
+    match mismatches.next() {
+        Some((text, ..)) => Err(format!("{text:?} is not what tells the runs apart")),
         None => Ok(()),
     }
 }
 
-fn expect(script: &Script, trace: &Trace, is: impl Fn(&Verdict) -> bool) -> Result<(), String> {
-    let verdict = judge(&script.claim, trace);
-    if is(&verdict) {
+fn check_verdict(
+    script: &GoldenScript,
+    trace: &Trace,
+    is_expected: impl Fn(&ClaimVerdict) -> bool,
+) -> Result<(), String> {
+    let verdict = check_claim(&script.claim, trace);
+    if is_expected(&verdict) {
         return Ok(());
     }
-    Err(format!("{}, here:\n{}", last_line(&script.claim, trace), transcript(trace)))
+    Err(format!("{}, here:\n{}", verdict_line(&script.claim, trace), transcript(trace)))
 }
 
-fn last_line(claim: &str, trace: &Trace) -> String {
-    match judge(claim, trace) {
-        Verdict::Holds => format!("holds: {claim}"),
-        Verdict::Broken(reason) => format!("broken: {claim}: {reason}"),
-        Verdict::Empty => format!("nothing to judge: {claim}"),
+fn verdict_line(claim: &str, trace: &Trace) -> String {
+    match check_claim(claim, trace) {
+        ClaimVerdict::Holds => format!("holds: {claim}"),
+        ClaimVerdict::Broken(reason) => format!("broken: {claim}: {reason}"),
+        ClaimVerdict::Vacuous => format!("nothing to judge: {claim}"),
     }
 }

@@ -3,15 +3,15 @@
 
 #![allow(dead_code, reason = "each test file uses a part of this")]
 
-pub mod acts;
-pub mod breaches;
 pub mod claims;
+pub mod commands;
 pub mod disk;
 pub mod golden;
-pub mod laws;
-pub mod mutate;
+pub mod link_bounds;
+pub mod mutations;
 pub mod observer;
 pub mod programs;
 pub mod script;
+pub mod trace_edit;
 
 pub use scenes::{dice, plan, play};

@@ -13,13 +13,13 @@
 //! at 90 end
 //! ```
 
-use super::acts::GoldenDirector;
+use super::commands::GoldenDirector;
 use engine::{Engine, Limits, Random, World};
 use trace::{EventId, Time, Trace};
 
 /// A scenario, read.
 #[derive(Debug, Clone, Default)]
-pub struct Script {
+pub struct GoldenScript {
     pub seed: u64,
     pub claim: String,
     /// Words that are to be seen where the claim is broken, and nowhere else.
@@ -27,66 +27,67 @@ pub struct Script {
     /// Words that are to be seen where the claim holds, and not where it is broken.
     pub misses: Vec<String>,
     /// Whether the marked lines are the cure and not the fault.
-    pub cure: bool,
-    pub acts: Vec<Act>,
+    pub is_fix: bool,
+    pub commands: Vec<ScriptCommand>,
 }
 
 /// A line that does something.
 #[derive(Debug, Clone)]
-pub struct Act {
+pub struct ScriptCommand {
     /// When; at the beginning, before anything begins, if `None`.
     pub at: Option<Time>,
-    pub words: String,
+    pub text: String,
     /// Whether it is the fault, or a part of it.
     pub marked: bool,
 }
 
-impl Script {
+impl GoldenScript {
     /// Reads a scenario.
-    pub fn read(text: &str) -> Self {
+    pub fn parse(text: &str) -> Self {
         let mut script = Self::default();
         let lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
         for line in lines {
             match line.split_once(' ').unwrap_or((line, "")) {
                 ("seed", seed) => script.seed = seed.parse().expect("a seed is a number"),
                 ("claim", claim) => claim.clone_into(&mut script.claim),
-                ("shows", words) => script.shows.push(words.to_owned()),
-                ("misses", words) => script.misses.push(words.to_owned()),
-                ("cure", "") => script.cure = true,
-                ("!", rest) => script.acts.push(act(rest, true)),
-                _ => script.acts.push(act(line, false)),
+                ("shows", text) => script.shows.push(text.to_owned()),
+                ("misses", text) => script.misses.push(text.to_owned()),
+                ("cure", "") => script.is_fix = true,
+                ("!", rest) => script.commands.push(parse_command(rest, true)),
+                _ => script.commands.push(parse_command(line, false)),
             }
         }
         script
     }
 
     /// The same scenario with those acts alone that are wanted.
-    pub fn with(&self, wanted: impl Fn(&Act) -> bool) -> Self {
-        let acts = self.acts.iter().filter(|act| wanted(act)).cloned().collect();
-        Self { acts, ..self.clone() }
+    pub fn filtered(&self, keep: impl Fn(&ScriptCommand) -> bool) -> Self {
+        let commands = self.commands.iter().filter(|command| keep(command)).cloned().collect();
+        Self { commands, ..self.clone() }
     }
 
     /// Runs it.
     pub fn run(&self) -> Trace {
         let chooser = Box::new(Random { seed: self.seed });
-        let mut engine = Engine::new(World::new(chooser, Limits::default()), GoldenDirector::new(&self.acts));
+        let mut engine =
+            Engine::new(World::new(chooser, Limits::default()), GoldenDirector::new(&self.commands));
         engine.run();
-        engine.world.into_recorder().trace
+        engine.world.into_record().trace
     }
 }
 
 /// What happened, one event a line.
 pub fn transcript(trace: &Trace) -> String {
-    let line = |(place, event): (u32, &trace::Event)| {
-        format!("{:>10}  {}\n", event.at.to_string(), trace::describe(trace, EventId(place)))
+    let line = |(index, event): (u32, &trace::Event)| {
+        format!("{:>10}  {}\n", event.at.to_string(), trace::describe(trace, EventId(index)))
     };
     (0..).zip(&trace.events).map(line).collect()
 }
 
-fn act(line: &str, marked: bool) -> Act {
+fn parse_command(line: &str, marked: bool) -> ScriptCommand {
     match line.strip_prefix("at ").and_then(|rest| rest.split_once(' ')) {
-        Some((at, words)) => Act { at: Some(ms(at)), words: words.to_owned(), marked },
-        None => Act { at: None, words: line.to_owned(), marked },
+        Some((at, text)) => ScriptCommand { at: Some(ms(at)), text: text.to_owned(), marked },
+        None => ScriptCommand { at: None, text: line.to_owned(), marked },
     }
 }
 

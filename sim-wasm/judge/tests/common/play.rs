@@ -62,7 +62,7 @@ pub fn play_under(rules: &Rules, program: &str, acts: &[Act]) -> Played {
     let world = World::new(Box::new(Random { seed: 1 }), Limits::default());
     let mut engine = Engine::new(world, play);
     engine.run();
-    let record = engine.world.into_recorder();
+    let record = engine.world.into_record();
     let log_lines = record.trace.events.into_iter().filter_map(|event| match event.kind {
         EventKind::Log { text, .. } => Some(text),
         _ => None,

@@ -2,7 +2,7 @@
 //! run itself does.
 
 use crate::support::{NODE, spec};
-use engine::{Ended, Engine, Limits, Random, Snapshots, World};
+use engine::{Engine, Limits, Random, Snapshots, StopReason, World};
 use python::{Program, ProgramProvider, ProvidedProgram, Rules, Scenarios, ScriptDirector, ScriptNodes};
 use std::sync::Arc;
 use trace::{Digest, Trace, Value};
@@ -72,7 +72,7 @@ fn digest(engine: &Engine<ScriptDirector>) -> Digest {
 fn a_run_taken_up_from_a_copy_in_its_middle_is_the_run_itself() {
     for seed in 1..=3 {
         let mut straight = engine(seed);
-        assert_eq!(straight.run(), Ended::Done, "{:#?}", straight.world.recorder().diagnostics);
+        assert_eq!(straight.run(), StopReason::Done, "{:#?}", straight.world.recorder().diagnostics);
         let whole = straight.world.recorder().log.len() as u64;
         assert!(whole > 150, "{whole} events");
         for eighths in 1..8 {
@@ -92,7 +92,7 @@ fn a_run_taken_up_from_a_copy_in_its_middle_is_the_run_itself() {
 #[test]
 fn any_moment_of_a_tape_is_the_moment_of_the_run() {
     let mut snapshots = Snapshots::new(engine(1), 50);
-    let whole = snapshots.play().expect("the run can be copied").1.world.recorder().log.len() as u64;
+    let whole = snapshots.run_to_end().expect("the run can be copied").1.world.recorder().log.len() as u64;
     assert!(snapshots.count() > 2);
     for events in [0, whole / 3, whole / 2, whole - 1] {
         let mut straight = engine(1);

@@ -1,7 +1,7 @@
 //! Connections of a scenario's clients, to a process in Rust that gives every byte back.
 
 use crate::support::spec;
-use engine::{Context, Engine, Input, Limits, Notice, Process, Random, Read, Socket, World};
+use engine::{Context, Engine, Input, Limits, Notice, Process, Random, ReadResult, Socket, World};
 use python::{ProgramProvider, ProvidedProgram, Rules, Scenarios, ScriptDirector, Verdict};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Event, EventKind, StreamEvent, Value};
@@ -17,9 +17,9 @@ impl Mirror {
     fn tend(&mut self, socket: Socket, context: &mut Context<'_>) {
         while let Ok(read) = context.streams.read(socket, 1_000) {
             match read {
-                Read::Bytes(data) => self.pending.entry(socket).or_default().extend(data),
-                Read::Nothing => break,
-                Read::End => {
+                ReadResult::Bytes(data) => self.pending.entry(socket).or_default().extend(data),
+                ReadResult::WouldBlock => break,
+                ReadResult::End => {
                     self.ended.insert(socket);
                     break;
                 }
@@ -30,7 +30,7 @@ impl Mirror {
         pending.drain(..taken);
         if pending.is_empty() && self.ended.contains(&socket) {
             // It may be over already.
-            let _ = context.streams.end(socket);
+            let _ = context.streams.shutdown(socket);
         }
     }
 }
@@ -44,7 +44,7 @@ impl Process for Mirror {
         }
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         *self = Self::default();
     }
 
@@ -52,7 +52,7 @@ impl Process for Mirror {
         Some(Box::new(self.clone()))
     }
 
-    fn accepts(&self) -> bool {
+    fn accepts_connections(&self) -> bool {
         true
     }
 }
@@ -82,7 +82,7 @@ fn play(body: &str) -> Vec<Event> {
     let ended = engine.run();
     assert!(engine.director.is_done(), "{ended:?} {:#?}", engine.world.recorder().diagnostics);
     assert_eq!(engine.director.verdicts()["works"], Verdict::Holds);
-    engine.world.into_recorder().trace.events
+    engine.world.into_record().trace.events
 }
 
 #[test]

@@ -76,11 +76,11 @@ impl<P: Program> Process for Runs<P> {
             }
             Input::Timer { token } => self.0.timer(token, &mut context),
             Input::Synced { token, ok } => self.0.synced(token, ok, &mut context),
-            Input::Intercepted { .. } | Input::Overheard { .. } | Input::Stream { .. } => {}
+            Input::Intercepted { .. } | Input::Tapped { .. } | Input::Stream { .. } => {}
         }
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         self.0 = self.0.fresh();
     }
 

@@ -25,7 +25,7 @@ impl<S: Serve> Process for Served<S> {
         context.effects.push(Effect::Send { to: delivery.from, payload });
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         self.0 = S::default();
     }
 

@@ -2,7 +2,10 @@
 //! and what went over the wire is kept.
 
 use super::json;
-use engine::{Chance, Director, DirectorInput, Ended, Engine, Latency, Limits, Links, Random, Scope, World};
+use engine::{
+    Director, DirectorInput, Engine, Latency, Limits, LinkScope, Links, Probability, Random, StopReason,
+    World,
+};
 use modules::{Role, module};
 use std::sync::Arc;
 use trace::{EventKind, MessageId, Payload, ProcessId, ProcessKind, Time, Trace, Value};
@@ -159,10 +162,10 @@ pub fn play_beside(
     acts.sort_by_key(|(at_ms, _)| *at_ms);
     let director = ClusterDirector { nodes: nodes.clone(), client, acts, rest_ms, played: Played::default() };
     let mut engine = Engine::new(world, director);
-    assert_eq!(engine.run(), Ended::Done);
+    assert_eq!(engine.run(), StopReason::Done);
     let Engine { world, director, .. } = engine;
     let mut played = director.played;
-    let record = world.into_recorder();
+    let record = world.into_record();
     assert!(record.diagnostics.is_empty(), "{:?}", record.diagnostics);
     played.sent = between(&nodes, &record.trace);
     played
@@ -201,7 +204,8 @@ struct ClusterDirector {
 impl ClusterDirector {
     fn act(&mut self, act: Act, world: &mut World) {
         let node = |place: usize| self.nodes[place];
-        let chance = |(chance, of)| Some((Chance { chance, of }, Scope::Nodes));
+        let chance =
+            |(chance, of)| Some((Probability { numerator: chance, denominator: of }, LinkScope::Nodes));
         match act {
             Act::Request(place, body) => {
                 world.send(self.client, node(place), Arc::new(Payload::Body(body)));
@@ -214,7 +218,7 @@ impl ClusterDirector {
             Act::Cut(from, to) => {
                 world.cut(Links::from([(node(from), node(to))]));
             }
-            Act::Mend => world.mend_network(),
+            Act::Mend => world.heal_network(),
             Act::Kill(place) => world.kill(node(place)),
             Act::Restart(place) => world.restart(node(place)),
             Act::Pause(place) => world.pause(node(place)),

@@ -3,7 +3,7 @@
 
 use crate::api::Entry;
 use crate::values::{from_python, words};
-use engine::{Bandwidth, Chance, Latency};
+use engine::{Bandwidth, Latency, Probability};
 use monty_types::{CallArgs, ExcType, ObjectRef};
 use std::collections::BTreeMap;
 use std::fmt::Display;
@@ -257,22 +257,24 @@ impl<'a> Arguments<'a> {
     }
 
     /// So many in so many, as one argument `(k, n)`.
-    pub fn chance(&self, name: &str) -> Result<Option<Chance>, PyError> {
+    pub fn chance(&self, name: &str) -> Result<Option<Probability>, PyError> {
         let Some(pair) = self.get(name) else { return Ok(None) };
         let parts = pair.items().unwrap_or_default();
         let read = |at: usize| parts.get(at).copied().and_then(small);
         match (read(0), read(1), parts.len()) {
-            (Some(chance), Some(of), 2) if chance <= of && of > 0 => Ok(Some(Chance { chance, of })),
+            (Some(chance), Some(of), 2) if chance <= of && of > 0 => {
+                Ok(Some(Probability { numerator: chance, denominator: of }))
+            }
             _ => Err(self.wants(name, "a chance: two whole numbers, (1, 4) is one in four")),
         }
     }
 
     /// So many in so many, as the arguments `chance` and `of`; `None` when the chance is 0.
-    pub fn chance_of(&self) -> Result<Option<Chance>, PyError> {
+    pub fn chance_of(&self) -> Result<Option<Probability>, PyError> {
         let read = |name: &str| self.get(name).and_then(small);
         match (read("chance"), read("of")) {
             (Some(chance), Some(of)) if chance <= of && of > 0 => {
-                Ok((chance > 0).then_some(Chance { chance, of }))
+                Ok((chance > 0).then_some(Probability { numerator: chance, denominator: of }))
             }
             _ => {
                 let was = ["chance", "of"].map(|name| self.get(name).map_or(String::new(), words)).join(", ");

@@ -220,7 +220,7 @@ impl DirectorHost<'_> {
         self.world.leave(node);
         let joined = self.add_node_under(arguments, &new, &rules, program.as_deref())?;
         self.inherit_neighbours(node, joined);
-        self.world.watch_instead(node, joined);
+        self.world.watch_replacement(node, joined);
         if new == old {
             self.load_finds(node, joined);
         }

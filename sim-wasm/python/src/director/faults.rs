@@ -5,7 +5,7 @@ use super::host::{DirectorHost, Done};
 use super::reading::{dict, files_of};
 use crate::session::HostResponse;
 use crate::values::to_python;
-use engine::{ByzantineRules, CrashMode, Then, Trigger, World};
+use engine::{ByzantineRules, CrashMode, Trigger, TriggerAction, World};
 use monty_types::MontyObject;
 use trace::{DiskOp, ProcessId};
 
@@ -63,7 +63,7 @@ impl DirectorHost<'_> {
                     arguments.value_error(format!("{name} is a client: this acts on nodes and services"))
                 );
             }
-            self.world.kill_with(process, CrashMode { erases: false, silent: true });
+            self.world.kill_with(process, CrashMode { erases_disk: false, silent: true });
         }
         Ok(HostResponse::none())
     }
@@ -107,7 +107,7 @@ impl DirectorHost<'_> {
             CrashPoint::Receive => Trigger::Delivered { from: None, to: Some(who), kind },
             CrashPoint::Synced => Trigger::Synced { process: Some(who), file },
         };
-        self.world.watch(trigger, nth, false, !after, Then::Kill(who, crash_mode));
+        self.world.add_trigger(trigger, nth, false, !after, TriggerAction::Kill(who, crash_mode));
         Ok(HostResponse::none())
     }
 
@@ -164,7 +164,7 @@ impl DirectorHost<'_> {
 /// How a process is to die.
 fn read_crash_mode(arguments: &Arguments<'_>) -> Result<CrashMode, PyError> {
     let erases = arguments.word("disk", &[("keep", false), ("erase", true)])?.unwrap_or(false);
-    Ok(CrashMode { erases, silent: arguments.flag("silent", false)? })
+    Ok(CrashMode { erases_disk: erases, silent: arguments.flag("silent", false)? })
 }
 
 fn unknown_crash_point(word: &str, after: bool) -> String {

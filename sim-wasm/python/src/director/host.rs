@@ -275,7 +275,7 @@ impl DirectorHost<'_> {
 
     /// Whether a process is dead.
     pub(super) fn is_down(&self, process: ProcessId) -> bool {
-        matches!(self.world.state(process), Some(ProcessState::Dead | ProcessState::Gone))
+        matches!(self.world.state(process), Some(ProcessState::Dead | ProcessState::Removed))
     }
 }
 

@@ -109,7 +109,7 @@ impl DirectorHost<'_> {
         if let Verdict::Failed { witness, reason: message } = &mut verdict {
             witness.sort_unstable();
             witness.dedup();
-            self.world.violation(name, message);
+            self.world.record_violation(name, message);
         }
         self.state.verdicts.insert(name.to_owned(), verdict);
     }

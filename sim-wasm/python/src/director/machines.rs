@@ -4,7 +4,7 @@ use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done, in_ms};
 use super::reading::{dict, files_of};
 use crate::session::HostResponse;
-use engine::{Counters, Crash, Disk, DiskRules, World};
+use engine::{CrashPolicy, Disk, DiskCounters, DiskRules, World};
 use monty_types::MontyObject;
 use trace::{ProcessId, ProcessKind, Time};
 
@@ -104,7 +104,7 @@ impl DirectorHost<'_> {
         let Some(length) = self.disk(who).and_then(|disk| disk.size(file).ok()) else {
             return Err(self.no_file(arguments, who));
         };
-        if self.world.rot(who, file, at as usize, u8::try_from(bit).unwrap_or_default()) {
+        if self.world.flip_bit(who, file, at as usize, u8::try_from(bit).unwrap_or_default()) {
             return Ok(HostResponse::none());
         }
         Err(arguments
@@ -148,7 +148,7 @@ impl DirectorHost<'_> {
         let (who, file) = (self.machine(arguments)?, arguments.maybe_text("file")?);
         let counted =
             self.disk(who).map(|disk| file.map_or_else(|| disk.totals(), |file| disk.counters(file)));
-        let Counters { reads, writes, syncs, bytes_read, bytes_written } = counted.unwrap_or_default();
+        let DiskCounters { reads, writes, syncs, bytes_read, bytes_written } = counted.unwrap_or_default();
         let number = |count: u64| MontyObject::int(count as i64);
         Ok(HostResponse::Value(dict([
             ("reads", number(reads)),
@@ -187,7 +187,7 @@ struct DiskRulesUpdate {
     read_time: Option<Time>,
     write_time: Option<Time>,
     sync_time: Option<Time>,
-    crash: Option<Crash>,
+    crash: Option<CrashPolicy>,
 }
 
 impl DiskRulesUpdate {
@@ -196,7 +196,7 @@ impl DiskRulesUpdate {
         let bytes = |name: &str, least| {
             arguments.count(name, least, most).map(|count| count.map(|bytes| bytes as usize))
         };
-        let crashes = [("lost", Crash::Lost), ("kept", Crash::Kept), ("torn", Crash::Torn)];
+        let crashes = [("lost", CrashPolicy::Lost), ("kept", CrashPolicy::Kept), ("torn", CrashPolicy::Torn)];
         Ok(Self {
             capacity: bytes("capacity", 0)?,
             sector: bytes("sector", 1)?,

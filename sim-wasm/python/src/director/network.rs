@@ -3,12 +3,15 @@
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done};
 use crate::session::HostResponse;
-use engine::{Bandwidth, Chance, Latency, LinkRules, Links, Scope, Shape, World, apart, only};
+use engine::{
+    Bandwidth, Latency, LinkRules, LinkScope, Links, PartitionShape, Probability, World, links_between,
+    links_except,
+};
 use monty_types::{MontyObject, ObjectRef};
 use trace::{FaultId, ProcessId, ProcessKind};
 
 /// A fault by chance, as the world takes it.
-type ByChance = fn(&mut World, Option<(Chance, Scope)>);
+type ByChance = fn(&mut World, Option<(Probability, LinkScope)>);
 
 impl DirectorHost<'_> {
     // ---- chance --------------------------------------------------------------------------------
@@ -75,13 +78,13 @@ impl DirectorHost<'_> {
             }
             [shape] if shape.as_str().is_some() => {
                 let word = shape.as_str().unwrap_or_default();
-                let found = Shape::ALL.iter().find(|(name, ..)| *name == word);
+                let found = PartitionShape::ALL.iter().find(|(name, ..)| *name == word);
                 let (_, shape, _) = found.ok_or_else(|| {
                     arguments.value_error(format!("{word:?} is no shape; there is {}", shapes()))
                 })?;
                 self.world.partition_links(*shape)
             }
-            groups => apart(&self.groups(arguments, groups)?),
+            groups => links_between(&self.groups(arguments, groups)?),
         };
         if links.is_empty() {
             let nodes = self.world.directory().nodes.len();
@@ -148,7 +151,7 @@ impl DirectorHost<'_> {
             let find = |name| self.who(Some(name)).map_err(|(_, message)| arguments.value_error(message));
             kept.insert((find(ends[0])?, find(ends[1])?));
         }
-        let links = only(&self.world.directory().nodes, &kept);
+        let links = links_except(&self.world.directory().nodes, &kept);
         Ok(self.cut(links))
     }
 
@@ -168,7 +171,7 @@ impl DirectorHost<'_> {
         let cut = arguments.get("cut").and_then(|cut| cut.as_int());
         match cut.and_then(|cut| self.state.cuts.remove(&cut)) {
             Some(faults) => {
-                faults.into_iter().for_each(|fault| self.world.mend(fault));
+                faults.into_iter().for_each(|fault| self.world.heal_fault(fault));
                 Ok(HostResponse::none())
             }
             None if cut.is_some_and(|cut| (1..=self.state.next_cut).contains(&cut)) => {
@@ -182,7 +185,7 @@ impl DirectorHost<'_> {
     }
 
     pub(super) fn mend_all(&mut self) -> Done {
-        self.world.mend_network();
+        self.world.heal_network();
         self.state.cuts.clear();
         Ok(HostResponse::none())
     }
@@ -221,19 +224,19 @@ impl DirectorHost<'_> {
 }
 
 fn shapes() -> String {
-    Shape::ALL.iter().map(|(name, ..)| format!("{name:?}")).collect::<Vec<_>>().join(", ")
+    PartitionShape::ALL.iter().map(|(name, ..)| format!("{name:?}")).collect::<Vec<_>>().join(", ")
 }
 
 /// `(chance, of, everywhere)`; a chance of 0 ends the fault.
-fn chance_and_scope(arguments: &Arguments<'_>) -> Result<Option<(Chance, Scope)>, PyError> {
-    let scope = if arguments.flag("everywhere", false)? { Scope::All } else { Scope::Nodes };
+fn chance_and_scope(arguments: &Arguments<'_>) -> Result<Option<(Probability, LinkScope)>, PyError> {
+    let scope = if arguments.flag("everywhere", false)? { LinkScope::All } else { LinkScope::Nodes };
     Ok(arguments.chance_of()?.map(|chance| (chance, scope)))
 }
 
 /// What is to change about a link; `None` stays as it is.
 struct LinkRulesUpdate {
     latency: Option<Latency>,
-    loss: Option<Chance>,
+    loss: Option<Probability>,
     bandwidth: Option<Bandwidth>,
     queue_bytes: Option<u64>,
     ordered: Option<bool>,
@@ -274,7 +277,7 @@ impl LinkRulesUpdate {
 
     fn apply(&self, rules: &mut LinkRules) {
         rules.latency = self.latency.or(rules.latency);
-        rules.loss = self.loss.or(rules.loss).filter(|loss| loss.chance > 0);
+        rules.loss = self.loss.or(rules.loss).filter(|loss| loss.numerator > 0);
         rules.bandwidth = self.bandwidth.or(rules.bandwidth);
         rules.queue_bytes = self.queue_bytes.or(rules.queue_bytes);
         rules.ordered = self.ordered.unwrap_or(rules.ordered);

@@ -62,8 +62,8 @@ impl Process for Provided {
         self.reattribute_errors(context);
     }
 
-    fn forget(&mut self) {
-        self.node.forget();
+    fn on_crash(&mut self) {
+        self.node.on_crash();
     }
 
     fn fork(&self) -> Option<Box<dyn Process>> {
@@ -74,8 +74,8 @@ impl Process for Provided {
         self.node.reads_text()
     }
 
-    fn accepts(&self) -> bool {
-        self.node.accepts()
+    fn accepts_connections(&self) -> bool {
+        self.node.accepts_connections()
     }
 
     fn variables(&mut self, context: &mut Context<'_>) -> Vec<Variable> {

@@ -9,7 +9,7 @@ use super::state::{ScenarioState, Verdict, Waits};
 use crate::explain;
 use crate::session::{Brake, HostResponse, Session, TOO_MANY_CALLS};
 use crate::source::Script;
-use engine::{Director, DirectorInput, Ended, World};
+use engine::{Director, DirectorInput, StopReason, World};
 use monty_types::{ExcType, MontyException, MontyObject};
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -211,7 +211,7 @@ impl Director for ScriptDirector {
         !self.state.done && !self.state.broken
     }
 
-    fn cut_short(&mut self, ended: &Ended, world: &mut World) {
+    fn on_early_stop(&mut self, ended: &StopReason, world: &mut World) {
         if self.state.done || self.state.broken {
             return;
         }
@@ -222,13 +222,13 @@ impl Director for ScriptDirector {
             return;
         }
         let frames = self.waits_at(world);
-        if *ended == Ended::Aborted && self.state.calls.stand_still() {
-            world.withdraw_end();
+        if *ended == StopReason::Aborted && self.state.calls.stand_still() {
+            world.clear_fatal_diagnostics();
             self.breaks(
                 Diagnostic { frames, advice: Some(LET_TIME_PASS.to_owned()), ..stopped(LIVELOCK_MESSAGE) },
                 world,
             );
-        } else if *ended == Ended::Quiet || world.now() >= world.limits().time_max {
+        } else if *ended == StopReason::Idle || world.now() >= world.limits().time_max {
             self.waited_at = frames.last().map(|frame| format!("line {}: `{}`", frame.line, frame.code));
         }
     }

@@ -4,7 +4,7 @@ use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done};
 use super::state::Waits;
 use crate::session::HostResponse;
-use engine::{Notice, Read, Socket, StreamError, StreamRules};
+use engine::{Notice, ReadResult, Socket, StreamError, StreamRules};
 use monty_types::unstable::{MontyNode, node};
 use monty_types::{ExcType, MontyObject, ObjectRef};
 use std::collections::BTreeMap;
@@ -87,7 +87,7 @@ impl DirectorHost<'_> {
 
     pub(super) fn end_stream(&mut self, arguments: &Arguments<'_>) -> Done {
         let socket = self.socket(arguments)?;
-        self.world.with_streams(|streams| streams.end(socket)).map_err(broken)?;
+        self.world.with_streams(|streams| streams.shutdown(socket)).map_err(broken)?;
         Ok(HostResponse::none())
     }
 
@@ -100,7 +100,7 @@ impl DirectorHost<'_> {
 
     pub(super) fn open_streams(&self, arguments: &Arguments<'_>) -> Done {
         let who = self.named(arguments, "name")?;
-        Ok(HostResponse::Value(MontyObject::int(self.world.streams().open(who) as i64)))
+        Ok(HostResponse::Value(MontyObject::int(self.world.streams().open_count(who) as i64)))
     }
 
     fn socket(&self, arguments: &Arguments<'_>) -> Result<Socket, PyError> {
@@ -125,7 +125,7 @@ impl DirectorHost<'_> {
 
     /// Whether there is room to write; if not, it will be told when there is.
     fn has_room(&mut self, socket: Socket) -> Result<bool, StreamError> {
-        self.world.with_streams(|streams| match streams.room(socket) {
+        self.world.with_streams(|streams| match streams.free_space(socket) {
             // With no room this writes nothing, and asks to be told.
             0 => streams.write(socket, &[0]).map(|_| false),
             _ => Ok(true),
@@ -213,9 +213,9 @@ impl DirectorHost<'_> {
     /// What can be read at once; `None` when nothing can.
     fn read_now(&mut self, socket: Socket, limit: usize) -> Option<HostResponse> {
         match self.world.with_streams(|streams| streams.read(socket, limit)) {
-            Ok(Read::Bytes(data)) => Some(HostResponse::Value(MontyObject::bytes(data))),
-            Ok(Read::End) => Some(HostResponse::Value(MontyObject::bytes(Vec::new()))),
-            Ok(Read::Nothing) => None,
+            Ok(ReadResult::Bytes(data)) => Some(HostResponse::Value(MontyObject::bytes(data))),
+            Ok(ReadResult::End) => Some(HostResponse::Value(MontyObject::bytes(Vec::new()))),
+            Ok(ReadResult::WouldBlock) => None,
             Err(error) => {
                 let (kind, message) = broken(error);
                 Some(HostResponse::Raise(kind, message))

@@ -5,7 +5,7 @@ use super::faults::{disk_op, disk_ops};
 use super::host::{DirectorHost, Done};
 use super::state::Waits;
 use crate::session::HostResponse;
-use engine::{Then, Trigger};
+use engine::{Trigger, TriggerAction};
 use trace::DiskOp;
 
 /// The kinds of moments, of which a call names one, each with what else may narrow it.
@@ -37,7 +37,7 @@ impl DirectorHost<'_> {
         let receivers = arguments.flag("receivers", false)?;
         let timeout = arguments.ms("timeout")?;
         let token = self.state.token(Waits::Trigger { call, until: None });
-        self.world.watch(trigger, nth, receivers, false, Then::Wakeup(token));
+        self.world.add_trigger(trigger, nth, receivers, false, TriggerAction::Wakeup(token));
         if let Some(timeout) = timeout {
             let over = self.wake_after(timeout, Waits::TriggerTimeout { trigger_token: token });
             self.state.waits.insert(token, Waits::Trigger { call, until: Some(over) });

@@ -5,7 +5,7 @@ use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done};
 use crate::session::HostResponse;
 use checkers::{Check, Location, Record, grown};
-use engine::{Change, Field, Shown, ViewSnapshot, World};
+use engine::{CurrentViews, FieldChange, ViewChange, ViewSnapshot, World};
 use std::collections::BTreeSet;
 use trace::{Setting, Value};
 
@@ -30,7 +30,7 @@ impl DirectorHost<'_> {
         let fields = arguments.items("fields", wanted)?.unwrap_or_default();
         let fields: Option<Vec<String>> =
             fields.iter().map(|name| name.as_str().map(str::to_owned)).collect();
-        self.world.keep_views(&named, &fields.ok_or_else(|| arguments.wants("fields", wanted))?);
+        self.world.record_views(&named, &fields.ok_or_else(|| arguments.wants("fields", wanted))?);
         self.state.watches = true;
         Ok(HostResponse::none())
     }
@@ -45,7 +45,7 @@ impl DirectorHost<'_> {
         if !self.state.watches {
             return Err(arguments.value_error("no views were written down: call watch() after cluster(...)"));
         }
-        self.world.compare_views();
+        self.world.refresh_views();
         records(self.world, &Reads::of(check, options)).ok_or_else(|| {
             arguments.value_error(
                 "the views are too large to be judged whole: let `field` name a smaller part of them",
@@ -99,13 +99,13 @@ fn add_words(value: &Value, words: &mut Vec<String>) {
 
 /// A record for each change of a view; `None` when they would be too large.
 fn records(world: &World, reads: &Reads) -> Option<Vec<Record>> {
-    let (mut shown, mut known) = (Shown::default(), BTreeSet::new());
+    let (mut shown, mut known) = (CurrentViews::default(), BTreeSet::new());
     let mut left = VALUES_MAX;
     let record = |snapshot: &ViewSnapshot| {
-        shown.take(snapshot);
+        shown.apply(snapshot);
         // The first record has all fields, so that a complaint about a missing one can list them.
         let is_first = known.insert(snapshot.process);
-        let what = match shown.of(snapshot.process) {
+        let what = match shown.get(snapshot.process) {
             None => Value::Null,
             Some(Value::Map(pairs)) => {
                 let read = pairs.iter().filter_map(|(name, value)| {
@@ -133,9 +133,9 @@ fn select_field(
 ) -> Option<Value> {
     match value {
         Value::List(items) if reads.log.as_deref() == Some(name) => Some(match change_of(name, snapshot) {
-            Some(Field::Grown { kept, more }) => grown(*kept, more.clone()),
+            Some(FieldChange::Spliced { prefix_len: kept, suffix: more }) => grown(*kept, more.clone()),
             Some(_) => grown(0, items.clone()),
-            None if matches!(snapshot.change, Change::Whole(_)) => grown(0, items.clone()),
+            None if matches!(snapshot.change, ViewChange::Whole(_)) => grown(0, items.clone()),
             None => grown(items.len(), Vec::new()),
         }),
         _ => {
@@ -145,8 +145,8 @@ fn select_field(
     }
 }
 
-fn change_of<'a>(name: &str, snapshot: &'a ViewSnapshot) -> Option<&'a Field> {
-    let Change::Fields(fields) = &snapshot.change else { return None };
+fn change_of<'a>(name: &str, snapshot: &'a ViewSnapshot) -> Option<&'a FieldChange> {
+    let ViewChange::Fields(fields) = &snapshot.change else { return None };
     fields.iter().find(|(known, _)| known == name).map(|(_, field)| field)
 }
 

@@ -43,7 +43,7 @@ pub fn data_of<'a>(object: ObjectRef<'a>) -> Option<&'a [u8]> {
 pub fn disk_error(error: DiskError) -> NodePyError {
     let kind = match error {
         DiskError::Missing(_) => ExcType::FileNotFoundError,
-        DiskError::Full | DiskError::Unreadable(_) | DiskError::NoByte { .. } => ExcType::OSError,
+        DiskError::Full | DiskError::Unreadable(_) | DiskError::OutOfRange { .. } => ExcType::OSError,
     };
     (kind, error.to_string())
 }

@@ -90,7 +90,7 @@ impl Core {
             Input::Start => {}
             Input::Message(delivery) => self.on_message(delivery, context),
             Input::Intercepted { delivery, to } => self.third_party("intercept", delivery, to, context),
-            Input::Overheard { delivery, to } => self.third_party("overhear", delivery, to, context),
+            Input::Tapped { delivery, to } => self.third_party("overhear", delivery, to, context),
             Input::Timer { token } => self.timer(token, context),
             Input::Synced { token, ok } => self.synced(token, ok),
             Input::Stream { socket, notice } => self.on_socket_event(socket, notice, context),
@@ -300,7 +300,7 @@ fn host<'a>(state: &'a mut IncarnationState, context: &'a mut Context<'_>) -> No
         directory: context.directory,
         disk: context.disk,
         streams: context.streams,
-        notary: context.notary,
+        notary: context.signer,
         effects: context.effects,
     }
 }

@@ -96,7 +96,7 @@ impl Kept {
             Input::Start => return None,
             Input::Message(delivery) => Self::Message(letter(delivery)),
             Input::Intercepted { delivery, to } => Self::Intercepted(letter(delivery), to),
-            Input::Overheard { delivery, to } => Self::Overheard(letter(delivery), to),
+            Input::Tapped { delivery, to } => Self::Overheard(letter(delivery), to),
             Input::Timer { token } => Self::Timer { token },
             Input::Synced { token, ok } => Self::Synced { token, ok },
             Input::Stream { socket, notice } => Self::Stream { socket, notice },
@@ -107,7 +107,7 @@ impl Kept {
         match self {
             Self::Message(letter) => Input::Message(letter.delivery()),
             Self::Intercepted(letter, to) => Input::Intercepted { delivery: letter.delivery(), to: *to },
-            Self::Overheard(letter, to) => Input::Overheard { delivery: letter.delivery(), to: *to },
+            Self::Overheard(letter, to) => Input::Tapped { delivery: letter.delivery(), to: *to },
             Self::Timer { token } => Input::Timer { token: *token },
             Self::Synced { token, ok } => Input::Synced { token: *token, ok: *ok },
             Self::Stream { socket, notice } => Input::Stream { socket: *socket, notice: *notice },

@@ -11,7 +11,7 @@ use super::replay::{Past, Watched};
 use super::state::Failed;
 use crate::explain;
 use crate::program::Program;
-use engine::{Context, Effect, Field, Input, Limits, Process, ViewUpdate};
+use engine::{Context, Effect, FieldChange, Input, Limits, Process, ViewUpdate};
 use monty_types::MontyException;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -262,11 +262,12 @@ fn changes(shown: Option<Value>) -> ViewUpdate {
     let field = |change: &Value| {
         let Value::List(parts) = change else { return None };
         Some(match parts.as_slice() {
-            [Value::Text(name)] => (name.clone(), Field::Gone),
-            [Value::Text(name), value] => (name.clone(), Field::Whole(value.clone())),
-            [Value::Text(name), Value::Int(kept), Value::List(more)] => {
-                (name.clone(), Field::Grown { kept: usize::try_from(*kept).ok()?, more: more.clone() })
-            }
+            [Value::Text(name)] => (name.clone(), FieldChange::Removed),
+            [Value::Text(name), value] => (name.clone(), FieldChange::Whole(value.clone())),
+            [Value::Text(name), Value::Int(kept), Value::List(more)] => (
+                name.clone(),
+                FieldChange::Spliced { prefix_len: usize::try_from(*kept).ok()?, suffix: more.clone() },
+            ),
             _ => return None,
         })
     };
@@ -304,7 +305,7 @@ impl Process for ScriptProcess {
         self.finish(handled, Watched::Nothing, context);
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         self.take_runtime();
         self.input_log = None;
     }
@@ -330,7 +331,7 @@ impl Process for ScriptProcess {
         self.reads_text
     }
 
-    fn accepts(&self) -> bool {
+    fn accepts_connections(&self) -> bool {
         self.accepts
     }
 

@@ -67,7 +67,7 @@ impl Past<'_> {
             directory: context.directory,
             disk: &mut disk,
             streams: &mut streams,
-            notary: context.notary,
+            signer: context.signer,
             effects: &mut effects,
             // A script draws its random numbers itself, from its seed.
             chooser: &mut chooser,

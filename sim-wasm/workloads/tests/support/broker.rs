@@ -78,7 +78,7 @@ impl Process for Broker {
         context.effects.push(Effect::Send { to: delivery.from, payload });
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         *self = Self::default();
     }
 

@@ -1,7 +1,9 @@
 //! A director that makes a cluster, loads it once, and does nothing else.
 
 use super::stub::{Habit, Stub};
-use engine::{Director, DirectorInput, Ended, Engine, Latency, Limits, Process, Random, Record, World};
+use engine::{
+    Director, DirectorInput, Engine, Latency, Limits, Process, Random, RunRecord, StopReason, World,
+};
 use trace::{EventKind, ProcessId, ProcessKind, Time, Trace, Value};
 use workloads::{Load, Plan, Workload, named};
 
@@ -59,7 +61,7 @@ impl LoadedCluster {
     pub fn run(self, seed: u64) -> Run {
         let mut engine = self.engine(seed);
         let ended = engine.run();
-        let trace = Record::from(engine.world.recorder().clone()).trace;
+        let trace = RunRecord::from(engine.world.recorder().clone()).trace;
         Run { ended, engine, trace }
     }
 
@@ -104,7 +106,7 @@ impl Director for LoadedCluster {
 
 /// A run that ended.
 pub struct Run {
-    pub ended: Ended,
+    pub ended: StopReason,
     pub engine: Engine<LoadedCluster>,
     trace: Trace,
 }

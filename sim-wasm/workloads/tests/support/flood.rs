@@ -73,7 +73,7 @@ impl Process for Flood {
         context.effects.push(Effect::Send { to: delivery.from, payload });
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         *self = Self::new(self.forwarding);
     }
 

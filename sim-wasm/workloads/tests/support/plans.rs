@@ -2,7 +2,7 @@
 
 use super::cluster::{LoadedCluster, Run};
 use super::stub::Habit;
-use engine::Ended;
+use engine::StopReason;
 use trace::Time;
 use workloads::{Arrivals, Busy, Pace, Plan, Rate, Turns};
 
@@ -40,6 +40,6 @@ pub fn echo(nodes: usize, habit: Habit, plan: Plan) -> LoadedCluster {
 
 /// That the run ended by itself, and every operation with it.
 pub fn assert_ends(run: &Run) {
-    assert_eq!(run.ended, Ended::Done);
+    assert_eq!(run.ended, StopReason::Done);
     assert!(run.load().operations().iter().all(|operation| operation.outcome.is_some()));
 }

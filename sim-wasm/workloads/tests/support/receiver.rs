@@ -129,7 +129,7 @@ impl<P: Process + Clone + 'static> Process for Receiver<P> {
         self.take(context);
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         unreachable!("nobody dies in a calibration");
     }
 

@@ -105,7 +105,7 @@ impl Process for Stub {
         }
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         self.late.clear();
     }
 

@@ -1,11 +1,11 @@
 //! What a crash leaves, in each of its kinds.
 
-use super::super::{Crash, Disk, DiskRules};
+use super::super::{CrashPolicy, Disk, DiskRules};
 use super::{content, crash, crash_with, disk, sync};
 
 /// A disk that tears, with one file of which `old` is durable and `new` is not.
-fn torn(old: &[u8], new: &[u8]) -> Disk {
-    let mut disk = disk(Crash::Torn);
+fn unsynced_disk(old: &[u8], new: &[u8]) -> Disk {
+    let mut disk = disk(CrashPolicy::Torn);
     disk.write("a", old).unwrap();
     sync(&mut disk, "a");
     disk.write("a", new).unwrap();
@@ -13,8 +13,8 @@ fn torn(old: &[u8], new: &[u8]) -> Disk {
 }
 
 /// What is left of it after these answers.
-fn left(old: &[u8], new: &[u8], choices: &[u64]) -> Vec<u8> {
-    let mut disk = torn(old, new);
+fn after_crash(old: &[u8], new: &[u8], choices: &[u64]) -> Vec<u8> {
+    let mut disk = unsynced_disk(old, new);
     crash_with(&mut disk, choices);
     assert_eq!(disk.durable("a"), disk.content("a"), "what is left is durable");
     assert_eq!(disk.used(), content(&disk, "a").len());
@@ -22,8 +22,8 @@ fn left(old: &[u8], new: &[u8], choices: &[u64]) -> Vec<u8> {
 }
 
 #[test]
-fn a_crash_loses_what_was_not_synced() {
-    let mut disk = disk(Crash::Lost);
+fn a_crash_loses_unsynced_writes() {
+    let mut disk = disk(CrashPolicy::Lost);
     disk.write("a", b"durable").unwrap();
     sync(&mut disk, "a");
     disk.append("a", b" and not").unwrap();
@@ -34,19 +34,19 @@ fn a_crash_loses_what_was_not_synced() {
 }
 
 #[test]
-fn a_crash_that_keeps_makes_everything_durable() {
-    let mut disk = disk(Crash::Kept);
+fn the_kept_policy_makes_everything_durable() {
+    let mut disk = disk(CrashPolicy::Kept);
     disk.write("a", b"content").unwrap();
     crash(&mut disk);
     assert_eq!(disk.durable_files().collect::<Vec<_>>(), [("a", &b"content"[..])]);
-    disk.rules_mut().crash = Crash::Lost;
+    disk.rules_mut().crash = CrashPolicy::Lost;
     crash(&mut disk);
     assert_eq!(content(&disk, "a"), b"content");
 }
 
 #[test]
 fn directories_are_durable_at_once_and_contents_are_not() {
-    let mut disk = disk(Crash::Lost);
+    let mut disk = disk(CrashPolicy::Lost);
     disk.write("state", b"old").unwrap();
     disk.write("junk", b"junk").unwrap();
     sync(&mut disk, "state");
@@ -60,7 +60,7 @@ fn directories_are_durable_at_once_and_contents_are_not() {
 
 #[test]
 fn a_file_renamed_over_another_comes_back_with_its_own_durable_bytes() {
-    let mut disk = disk(Crash::Lost);
+    let mut disk = disk(CrashPolicy::Lost);
     disk.write("state", b"old").unwrap();
     disk.write("state.tmp", b"half").unwrap();
     sync(&mut disk, "state");
@@ -74,37 +74,37 @@ fn a_file_renamed_over_another_comes_back_with_its_own_durable_bytes() {
 #[test]
 fn every_sector_that_was_overwritten_is_old_or_new() {
     let (old, new) = (b"aaaabbbbccccdd", b"AAAAbbbbCCcCDD");
-    assert_eq!(left(old, new, &[0, 0, 0]), old);
-    assert_eq!(left(old, new, &[1, 0, 0]), b"AAAAbbbbccccdd");
-    assert_eq!(left(old, new, &[0, 1, 0]), b"aaaabbbbCCcCdd");
-    assert_eq!(left(old, new, &[1, 1, 1]), new);
+    assert_eq!(after_crash(old, new, &[0, 0, 0]), old);
+    assert_eq!(after_crash(old, new, &[1, 0, 0]), b"AAAAbbbbccccdd");
+    assert_eq!(after_crash(old, new, &[0, 1, 0]), b"aaaabbbbCCcCdd");
+    assert_eq!(after_crash(old, new, &[1, 1, 1]), new);
 }
 
 #[test]
-fn of_what_was_appended_a_prefix_survives_cut_where_a_sector_ends() {
+fn an_append_survives_up_to_a_sector_boundary() {
     // It may end at 2, 4, 8 and 11; where it ends early, nothing (0) may come behind it.
     let new = b"abCDEFGHIJK";
-    assert_eq!(left(b"ab", new, &[0, 0]), b"ab");
-    assert_eq!(left(b"ab", new, &[1, 0]), b"abCD");
-    assert_eq!(left(b"ab", new, &[2, 0]), b"abCDEFGH");
-    assert_eq!(left(b"ab", new, &[3]), new);
+    assert_eq!(after_crash(b"ab", new, &[0, 0]), b"ab");
+    assert_eq!(after_crash(b"ab", new, &[1, 0]), b"abCD");
+    assert_eq!(after_crash(b"ab", new, &[2, 0]), b"abCDEFGH");
+    assert_eq!(after_crash(b"ab", new, &[3]), new);
 }
 
 #[test]
-fn behind_the_prefix_there_may_be_zeros_or_noise_up_to_a_sector_or_the_end() {
+fn zeros_or_noise_may_follow_the_surviving_prefix() {
     let new = b"abCDEFGHIJK";
-    assert_eq!(left(b"ab", new, &[0, 1, 0]), b"ab\0\0");
-    assert_eq!(left(b"ab", new, &[1, 1, 0]), b"abCD\0\0\0\0");
-    assert_eq!(left(b"ab", new, &[1, 1, 1]), b"abCD\0\0\0\0\0\0\0");
-    let noise = left(b"ab", new, &[2, 2, 0, 7]);
+    assert_eq!(after_crash(b"ab", new, &[0, 1, 0]), b"ab\0\0");
+    assert_eq!(after_crash(b"ab", new, &[1, 1, 0]), b"abCD\0\0\0\0");
+    assert_eq!(after_crash(b"ab", new, &[1, 1, 1]), b"abCD\0\0\0\0\0\0\0");
+    let noise = after_crash(b"ab", new, &[2, 2, 0, 7]);
     assert_eq!((&noise[..8], noise.len()), (&b"abCDEFGH"[..], 11));
-    assert_eq!(left(b"ab", new, &[2, 2, 0, 7]), noise, "the same choice, the same noise");
-    assert_ne!(left(b"ab", new, &[2, 2, 0, 8]), noise);
+    assert_eq!(after_crash(b"ab", new, &[2, 2, 0, 7]), noise, "the same choice, the same noise");
+    assert_ne!(after_crash(b"ab", new, &[2, 2, 0, 8]), noise);
 }
 
 #[test]
 fn with_sectors_of_one_byte_a_file_tears_anywhere() {
-    let mut disk = torn(b"ab", b"aBcdef");
+    let mut disk = unsynced_disk(b"ab", b"aBcdef");
     disk.rules_mut().sector = 1;
     crash_with(&mut disk, &[3, 0, 1]);
     assert_eq!(content(&disk, "a"), b"aBcde");
@@ -112,25 +112,25 @@ fn with_sectors_of_one_byte_a_file_tears_anywhere() {
 
 #[test]
 fn an_unsynced_truncation_may_be_undone() {
-    assert_eq!(left(b"abcdefgh", b"abcde", &[0]), b"abcdefgh");
-    assert_eq!(left(b"abcdefgh", b"abcde", &[1]), b"abcde");
-    assert_eq!(left(b"abcdefgh", b"", &[1]), b"");
+    assert_eq!(after_crash(b"abcdefgh", b"abcde", &[0]), b"abcdefgh");
+    assert_eq!(after_crash(b"abcdefgh", b"abcde", &[1]), b"abcde");
+    assert_eq!(after_crash(b"abcdefgh", b"", &[1]), b"");
 }
 
 #[test]
-fn the_sector_in_which_the_versions_part_is_whole_too() {
+fn the_sector_at_the_end_of_the_shorter_version_is_atomic() {
     // Bytes 4 to 7 are one sector, of which the durable version has two bytes.
     let (old, new) = (b"aaaabb", b"aaaaBBCC");
-    assert_eq!(left(old, new, &[1]), new, "the new end came with the new begin");
-    assert_eq!(left(old, new, &[0, 1, 0]), b"aaaabb\0\0", "no new end, so the old begin");
-    assert_eq!(left(old, new, &[0, 0, 1]), b"aaaaBB", "too short to show which");
-    assert_eq!(left(new, b"aaaabb", &[0]), new, "the old end came back with the old begin");
-    assert_eq!(left(new, b"aaaabb", &[1, 1]), b"aaaabb");
+    assert_eq!(after_crash(old, new, &[1]), new, "the new end came with the new begin");
+    assert_eq!(after_crash(old, new, &[0, 1, 0]), b"aaaabb\0\0", "no new end, so the old begin");
+    assert_eq!(after_crash(old, new, &[0, 0, 1]), b"aaaaBB", "too short to show which");
+    assert_eq!(after_crash(new, b"aaaabb", &[0]), new, "the old end came back with the old begin");
+    assert_eq!(after_crash(new, b"aaaabb", &[1, 1]), b"aaaabb");
 }
 
 #[test]
-fn files_tear_by_themselves_in_the_order_of_their_names() {
-    let mut disk = disk(Crash::Torn);
+fn files_tear_independently_in_name_order() {
+    let mut disk = disk(CrashPolicy::Torn);
     ["b", "c", "a"].into_iter().for_each(|name| disk.write(name, b"x").unwrap());
     sync(&mut disk, "b");
     crash_with(&mut disk, &[1, 0, 0]);
@@ -139,17 +139,17 @@ fn files_tear_by_themselves_in_the_order_of_their_names() {
 }
 
 #[test]
-fn who_always_chooses_the_first_loses_what_a_crash_can_lose() {
+fn always_choosing_zero_loses_all_unsynced_writes() {
     for (old, new) in [(&b"abcdef"[..], &b"aXcdefgh"[..]), (b"abcdef", b"X"), (b"", b"abcdefghi")] {
-        let mut disk = torn(old, new);
+        let mut disk = unsynced_disk(old, new);
         disk.crash(&mut |_| 0);
         assert_eq!(content(&disk, "a"), old);
     }
 }
 
 #[test]
-fn a_sync_under_way_promises_nothing() {
-    let mut disk = disk(Crash::Lost);
+fn a_pending_sync_guarantees_nothing() {
+    let mut disk = disk(CrashPolicy::Lost);
     disk.write("a", b"a").unwrap();
     disk.begin_sync("a");
     crash(&mut disk);
@@ -157,7 +157,7 @@ fn a_sync_under_way_promises_nothing() {
 }
 
 #[test]
-fn what_comes_back_may_be_more_than_fits_and_then_nothing_grows() {
+fn restored_content_may_exceed_the_capacity_and_then_no_file_grows() {
     let mut disk = Disk::new(DiskRules { capacity: 4, ..DiskRules::default() });
     disk.write("a", b"1234").unwrap();
     sync(&mut disk, "a");
@@ -172,7 +172,7 @@ fn what_comes_back_may_be_more_than_fits_and_then_nothing_grows() {
 
 #[test]
 fn sizes_of_zero_count_as_one() {
-    let mut disk = torn(b"", b"abc");
+    let mut disk = unsynced_disk(b"", b"abc");
     (disk.rules_mut().sector, disk.rules_mut().page) = (0, 0);
     disk.read("a").unwrap();
     crash_with(&mut disk, &[2, 0]);

@@ -6,10 +6,10 @@ mod faults;
 mod operations;
 mod syncs;
 
-use super::{Crash, Disk, DiskRules};
+use super::{CrashPolicy, Disk, DiskRules};
 
 /// A disk with sectors of four bytes, which tells what a crash leaves.
-fn disk(crash: Crash) -> Disk {
+fn disk(crash: CrashPolicy) -> Disk {
     Disk::new(DiskRules { capacity: 100, sector: 4, crash, ..DiskRules::default() })
 }
 
@@ -26,13 +26,13 @@ fn crash(disk: &mut Disk) {
 
 /// Crashes a disk with these answers, every one of which must be asked for.
 fn crash_with(disk: &mut Disk, choices: &[u64]) {
-    let mut left = choices.iter();
+    let mut remaining = choices.iter();
     disk.crash(&mut |options| {
-        let choice = *left.next().expect("an answer for every question");
+        let choice = *remaining.next().expect("an answer for every question");
         assert!(choice < options, "{choice} is none of {options}");
         choice
     });
-    assert_eq!(left.len(), 0, "answers that nobody asked for, of {choices:?}");
+    assert_eq!(remaining.len(), 0, "answers that nobody asked for, of {choices:?}");
 }
 
 fn content<'a>(disk: &'a Disk, name: &str) -> &'a [u8] {

@@ -1,6 +1,6 @@
 //! What a process does with its files, what that costs and how it is counted.
 
-use super::super::{Counters, Crash, Disk, DiskError, DiskRules};
+use super::super::{CrashPolicy, Disk, DiskCounters, DiskError, DiskRules};
 use super::{content, crash, disk};
 use trace::Time;
 
@@ -9,8 +9,8 @@ fn missing(name: &str) -> DiskError {
 }
 
 #[test]
-fn writing_over_a_part_extends_the_file_and_fills_the_gap_with_zeros() {
-    let mut disk = disk(Crash::Lost);
+fn a_write_past_the_end_fills_the_gap_with_zeros() {
+    let mut disk = disk(CrashPolicy::Lost);
     disk.write_at("a", b"xyz", 2).unwrap();
     assert_eq!(content(&disk, "a"), b"\0\0xyz");
     disk.write_at("a", b"AB", 1).unwrap();
@@ -20,8 +20,8 @@ fn writing_over_a_part_extends_the_file_and_fills_the_gap_with_zeros() {
 }
 
 #[test]
-fn a_read_of_a_part_is_short_at_the_end_and_empty_behind_it() {
-    let mut disk = disk(Crash::Lost);
+fn a_read_is_short_at_the_end_and_empty_past_it() {
+    let mut disk = disk(CrashPolicy::Lost);
     disk.append("a", b"abc").unwrap();
     disk.append("a", b"def").unwrap();
     assert_eq!(disk.read("a").unwrap(), b"abcdef");
@@ -32,7 +32,7 @@ fn a_read_of_a_part_is_short_at_the_end_and_empty_behind_it() {
 
 #[test]
 fn a_truncation_never_makes_a_file_longer() {
-    let mut disk = disk(Crash::Lost);
+    let mut disk = disk(CrashPolicy::Lost);
     disk.write("a", b"abcdef").unwrap();
     disk.truncate("a", 9).unwrap();
     assert_eq!(disk.size("a"), Ok(6));
@@ -42,7 +42,7 @@ fn a_truncation_never_makes_a_file_longer() {
 
 #[test]
 fn a_rename_replaces_the_file_that_had_the_name() {
-    let mut disk = disk(Crash::Lost);
+    let mut disk = disk(CrashPolicy::Lost);
     disk.write("new", b"12").unwrap();
     disk.write("old", b"3456").unwrap();
     disk.rename("new", "old").unwrap();
@@ -53,8 +53,8 @@ fn a_rename_replaces_the_file_that_had_the_name() {
 }
 
 #[test]
-fn who_names_a_file_that_is_not_there_is_told_so() {
-    let mut disk = disk(Crash::Lost);
+fn operations_on_a_missing_file_fail() {
+    let mut disk = disk(CrashPolicy::Lost);
     disk.write("b", b"").unwrap();
     assert!(disk.exists("b") && !disk.exists("a"));
     assert_eq!(disk.size("a"), Err(missing("a")));
@@ -65,7 +65,7 @@ fn who_names_a_file_that_is_not_there_is_told_so() {
     assert_eq!(disk.delete("a"), Err(missing("a")));
     assert_eq!(
         disk.totals(),
-        Counters { writes: 1, ..Counters::default() },
+        DiskCounters { writes: 1, ..DiskCounters::default() },
         "what is refused does not count"
     );
     assert_eq!(missing("a").to_string(), "there is no file \"a\" on this disk");
@@ -73,7 +73,7 @@ fn who_names_a_file_that_is_not_there_is_told_so() {
 
 #[test]
 fn files_are_listed_by_name() {
-    let mut disk = disk(Crash::Lost);
+    let mut disk = disk(CrashPolicy::Lost);
     ["b", "é", "a", "B"].into_iter().for_each(|name| disk.append(name, b"").unwrap());
     assert_eq!(disk.list().collect::<Vec<_>>(), ["B", "a", "b", "é"]);
     disk.delete("b").unwrap();
@@ -81,7 +81,7 @@ fn files_are_listed_by_name() {
 }
 
 #[test]
-fn a_full_disk_refuses_and_keeps_what_it_has() {
+fn a_full_disk_rejects_writes_and_keeps_its_content() {
     let mut disk = Disk::new(DiskRules { capacity: 5, ..DiskRules::default() });
     disk.write("a", b"1234").unwrap();
     assert_eq!(disk.append("a", b"56"), Err(DiskError::Full));
@@ -98,8 +98,8 @@ fn a_full_disk_refuses_and_keeps_what_it_has() {
 }
 
 #[test]
-fn a_disk_made_smaller_keeps_what_it_has_and_only_refuses_to_grow() {
-    let mut disk = disk(Crash::Lost);
+fn a_reduced_capacity_only_prevents_growth() {
+    let mut disk = disk(CrashPolicy::Lost);
     disk.write("a", b"12345678").unwrap();
     disk.set_capacity(4);
     assert_eq!(disk.append("a", b"9"), Err(DiskError::Full));
@@ -111,14 +111,14 @@ fn a_disk_made_smaller_keeps_what_it_has_and_only_refuses_to_grow() {
 }
 
 #[test]
-fn no_rules_make_a_disk_larger_than_any_disk_may_be() {
+fn the_capacity_is_capped() {
     let mut disk = Disk::new(DiskRules { capacity: usize::MAX, ..DiskRules::default() });
     assert_eq!(disk.write_at("a", b"1", DiskRules::CAPACITY_MAX), Err(DiskError::Full));
     assert_eq!(disk.write_at("a", b"1", usize::MAX - 1), Err(DiskError::Full));
 }
 
 #[test]
-fn an_operation_costs_the_pages_that_it_begins() {
+fn the_cost_is_rounded_up_to_whole_pages() {
     let (read_time, write_time) = (Time(3), Time(50));
     let mut disk = Disk::new(DiskRules { page: 10, read_time, write_time, ..DiskRules::default() });
     disk.append("a", &[1; 10]).unwrap();
@@ -140,7 +140,7 @@ fn an_operation_costs_the_pages_that_it_begins() {
 }
 
 #[test]
-fn the_cost_of_a_step_that_a_crash_ended_is_not_left_to_the_next_life() {
+fn a_crash_clears_the_pending_cost() {
     let mut disk = Disk::new(DiskRules { write_time: Time(9), ..DiskRules::default() });
     disk.append("a", b"1").unwrap();
     crash(&mut disk);
@@ -148,8 +148,8 @@ fn the_cost_of_a_step_that_a_crash_ended_is_not_left_to_the_next_life() {
 }
 
 #[test]
-fn operations_are_counted_under_the_name_that_they_named() {
-    let mut disk = disk(Crash::Lost);
+fn operations_are_counted_by_file_name() {
+    let mut disk = disk(CrashPolicy::Lost);
     disk.append("new", b"123").unwrap();
     disk.write("new", b"1234").unwrap();
     disk.begin_sync("new");
@@ -160,10 +160,10 @@ fn operations_are_counted_under_the_name_that_they_named() {
     disk.write_at("old", b"12", 0).unwrap();
     disk.delete("old").unwrap();
     crash(&mut disk);
-    let new = Counters { reads: 0, writes: 3, syncs: 1, bytes_read: 0, bytes_written: 7 };
-    let old = Counters { reads: 2, writes: 3, syncs: 0, bytes_read: 6, bytes_written: 2 };
+    let new = DiskCounters { reads: 0, writes: 3, syncs: 1, bytes_read: 0, bytes_written: 7 };
+    let old = DiskCounters { reads: 2, writes: 3, syncs: 0, bytes_read: 6, bytes_written: 2 };
     assert_eq!((disk.counters("new"), disk.counters("old")), (new, old));
-    assert_eq!(disk.counters("never"), Counters::default());
-    let totals = Counters { reads: 2, writes: 6, syncs: 1, bytes_read: 6, bytes_written: 9 };
+    assert_eq!(disk.counters("never"), DiskCounters::default());
+    let totals = DiskCounters { reads: 2, writes: 6, syncs: 1, bytes_read: 6, bytes_written: 9 };
     assert_eq!(disk.totals(), totals);
 }

@@ -1,11 +1,11 @@
 //! What a sync makes durable, and what becomes of one that fails or is overtaken.
 
-use super::super::{Crash, Disk, DiskRules};
+use super::super::{CrashPolicy, Disk, DiskRules};
 use super::{content, crash, disk, sync};
 
 #[test]
-fn a_sync_covers_what_the_file_held_when_it_began() {
-    let mut disk = disk(Crash::Lost);
+fn a_sync_covers_the_content_at_its_start() {
+    let mut disk = disk(CrashPolicy::Lost);
     disk.append("wal", b"one").unwrap();
     let ticket = disk.begin_sync("wal");
     disk.append("wal", b"two").unwrap();
@@ -19,7 +19,7 @@ fn a_sync_covers_what_the_file_held_when_it_began() {
 
 #[test]
 fn a_sync_covers_truncations_and_replacements() {
-    let mut disk = disk(Crash::Lost);
+    let mut disk = disk(CrashPolicy::Lost);
     disk.write("a", b"abcdef").unwrap();
     sync(&mut disk, "a");
     disk.truncate("a", 2).unwrap();
@@ -34,7 +34,7 @@ fn a_sync_covers_truncations_and_replacements() {
 
 #[test]
 fn an_earlier_sync_that_ends_later_undoes_nothing() {
-    let mut disk = disk(Crash::Lost);
+    let mut disk = disk(CrashPolicy::Lost);
     disk.write("a", b"first").unwrap();
     let first = disk.begin_sync("a");
     disk.write("a", b"2nd").unwrap();
@@ -46,7 +46,7 @@ fn an_earlier_sync_that_ends_later_undoes_nothing() {
 
 #[test]
 fn a_sync_follows_the_file_to_its_new_name() {
-    let mut disk = disk(Crash::Lost);
+    let mut disk = disk(CrashPolicy::Lost);
     disk.write("new", b"content").unwrap();
     let ticket = disk.begin_sync("new");
     disk.write("old", b"before").unwrap();
@@ -57,8 +57,8 @@ fn a_sync_follows_the_file_to_its_new_name() {
 }
 
 #[test]
-fn a_sync_of_a_file_that_is_deleted_or_replaced_is_void() {
-    let mut disk = disk(Crash::Lost);
+fn deleting_or_replacing_a_file_invalidates_its_sync() {
+    let mut disk = disk(CrashPolicy::Lost);
     disk.write("a", b"a").unwrap();
     let deleted = disk.begin_sync("a");
     disk.delete("a").unwrap();
@@ -72,8 +72,8 @@ fn a_sync_of_a_file_that_is_deleted_or_replaced_is_void() {
 }
 
 #[test]
-fn a_sync_of_no_file_covers_nothing_and_is_no_error() {
-    let mut disk = disk(Crash::Lost);
+fn a_sync_of_a_missing_file_succeeds_and_covers_nothing() {
+    let mut disk = disk(CrashPolicy::Lost);
     let ticket = disk.begin_sync("a");
     assert!(!disk.exists("a"), "a sync makes no file");
     disk.write("a", b"a").unwrap();
@@ -82,8 +82,8 @@ fn a_sync_of_no_file_covers_nothing_and_is_no_error() {
 }
 
 #[test]
-fn a_crash_makes_the_syncs_under_way_void() {
-    let mut disk = disk(Crash::Kept);
+fn a_crash_invalidates_pending_syncs() {
+    let mut disk = disk(CrashPolicy::Kept);
     disk.write("a", b"a").unwrap();
     let ticket = disk.begin_sync("a");
     crash(&mut disk);
@@ -93,8 +93,8 @@ fn a_crash_makes_the_syncs_under_way_void() {
 }
 
 #[test]
-fn a_failed_sync_drops_what_it_covers_and_leaves_the_rest_in_its_place() {
-    let mut disk = disk(Crash::Lost);
+fn a_failed_sync_drops_covered_writes_and_keeps_later_ones() {
+    let mut disk = disk(CrashPolicy::Lost);
     disk.append("wal", b"ab").unwrap();
     sync(&mut disk, "wal");
     disk.append("wal", b"cd").unwrap();
@@ -111,7 +111,7 @@ fn a_failed_sync_drops_what_it_covers_and_leaves_the_rest_in_its_place() {
 
 #[test]
 fn a_failed_sync_undoes_a_truncation() {
-    let mut disk = disk(Crash::Lost);
+    let mut disk = disk(CrashPolicy::Lost);
     disk.write("a", b"abcdef").unwrap();
     sync(&mut disk, "a");
     disk.truncate("a", 1).unwrap();
@@ -122,8 +122,8 @@ fn a_failed_sync_undoes_a_truncation() {
 }
 
 #[test]
-fn a_failed_sync_takes_the_others_under_way_with_it() {
-    let mut disk = disk(Crash::Lost);
+fn a_failed_sync_invalidates_other_pending_syncs() {
+    let mut disk = disk(CrashPolicy::Lost);
     disk.append("a", b"1").unwrap();
     let before = disk.begin_sync("a");
     disk.append("a", b"2").unwrap();
@@ -138,8 +138,8 @@ fn a_failed_sync_takes_the_others_under_way_with_it() {
 }
 
 #[test]
-fn what_is_durable_by_another_sync_is_not_dropped_by_one_that_fails() {
-    let mut disk = disk(Crash::Lost);
+fn a_failed_sync_keeps_content_that_is_already_durable() {
+    let mut disk = disk(CrashPolicy::Lost);
     disk.append("a", b"1").unwrap();
     disk.fail_next_sync("a");
     let failing = disk.begin_sync("a");
@@ -151,8 +151,8 @@ fn what_is_durable_by_another_sync_is_not_dropped_by_one_that_fails() {
 }
 
 #[test]
-fn a_sync_fails_once_and_under_the_name_that_was_said() {
-    let mut disk = disk(Crash::Lost);
+fn a_sync_fault_fires_once_for_its_file_name() {
+    let mut disk = disk(CrashPolicy::Lost);
     disk.fail_next_sync("a");
     ["a", "b"].into_iter().for_each(|name| disk.write(name, b"x").unwrap());
     sync(&mut disk, "b");
@@ -166,8 +166,8 @@ fn a_sync_fails_once_and_under_the_name_that_was_said() {
 }
 
 #[test]
-fn syncs_of_two_copies_of_a_disk_do_not_meet() {
-    let mut one = disk(Crash::Lost);
+fn clones_of_a_disk_sync_independently() {
+    let mut one = disk(CrashPolicy::Lost);
     one.write("a", b"a").unwrap();
     let ticket = one.begin_sync("a");
     let mut other = one.clone();
@@ -179,18 +179,18 @@ fn syncs_of_two_copies_of_a_disk_do_not_meet() {
 /// A copy of the whole file for each sync would be 20,000 times 640 KB on average, 12 GB: not to be
 /// overlooked.
 #[test]
-fn a_log_of_twenty_thousand_records_each_synced_is_written_in_no_time() {
+fn twenty_thousand_synced_appends_are_fast() {
     let mut disk = Disk::new(DiskRules::default());
     let record = [7; 64];
-    let mut under_way = std::collections::VecDeque::new();
+    let mut pending = std::collections::VecDeque::new();
     for _ in 0..20_000 {
         disk.append("wal", &record).unwrap();
-        under_way.push_back(disk.begin_sync("wal"));
+        pending.push_back(disk.begin_sync("wal"));
         // A hundred are always under way, as when many requests wait for their sync.
-        if under_way.len() > 100 {
-            assert!(disk.end_sync(under_way.pop_front().unwrap()));
+        if pending.len() > 100 {
+            assert!(disk.end_sync(pending.pop_front().unwrap()));
         }
     }
-    assert!(under_way.into_iter().all(|ticket| disk.end_sync(ticket)));
+    assert!(pending.into_iter().all(|ticket| disk.end_sync(ticket)));
     assert_eq!(disk.durable("wal").map(<[u8]>::len), Some(20_000 * 64));
 }

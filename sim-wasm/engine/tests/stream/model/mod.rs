@@ -1,72 +1,72 @@
 //! A twin of the streams that knows nothing of how they work: of each connection it keeps two vectors
 //! of bytes and a list of segments, and from a log it tells which rules were broken.
 
+mod direction;
 mod network;
-mod rest;
-mod way;
+mod notices;
 
-use super::log::Entry;
-use engine::{Notice, Read, Side, Socket, StreamError, StreamRules, What};
+use super::log::StreamLogEntry;
+use direction::ModelDirection;
+use engine::{Notice, ReadResult, SegmentKind, Side, Socket, StreamError, StreamRules};
 use trace::{ConnectionId, ProcessId};
-use way::Way;
 
 /// What a log can be guilty of.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Rule {
+pub enum StreamInvariant {
     /// Bytes departed or were read that were not written there.
     Altered,
     /// A read gave more or less than had arrived.
-    Amount,
+    ReadLength,
     /// An end departed or was read before the last byte, or without a writer's end.
-    EarlyEnd,
+    EarlyFin,
     /// A call was answered as it should not have been.
     WrongResult,
     /// A write took more or less than there was room for.
-    Taken,
+    WriteLength,
     /// More bytes departed than the reader had room for.
     Overflow,
     /// A segment is larger or smaller than the rules allow.
-    Chunk,
+    SegmentSize,
     /// A segment's number is not the next.
     Numbering,
     /// A segment departed without a reason.
-    OutOfNowhere,
+    SpuriousSegment,
     /// A segment should have departed and did not.
-    Unsaid,
+    MissingSegment,
     /// Somebody was not told what happened to its end.
-    Untold,
+    MissingNotice,
     /// Somebody was told what did not happen, or had been told already.
-    Spurious,
+    SpuriousNotice,
     /// Somebody waits for what is there.
     LostWakeUp,
     /// At the end something is still unanswered.
     Hanging,
     /// At the end not all has arrived, though nobody did any harm.
-    Missing,
+    MissingData,
     /// A counter is wrong.
     Miscounted,
 }
 
 /// A rule that a log breaks.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Complaint {
-    pub rule: Rule,
+pub struct StreamViolation {
+    pub rule: StreamInvariant,
     /// The entry at which it shows.
-    pub at: usize,
+    pub index: usize,
     pub message: String,
 }
 
 /// What is wrong with the first entry of a log that breaks a rule. What follows it is not looked at.
-pub fn judge(log: &[Entry]) -> Vec<Complaint> {
+pub fn check_log(log: &[StreamLogEntry]) -> Vec<StreamViolation> {
     let mut model = StreamModel::default();
-    for (at, entry) in log.iter().enumerate() {
-        model.at = at;
-        model.follow(entry);
-        if !model.complaints.is_empty() {
+    for (index, entry) in log.iter().enumerate() {
+        model.index = index;
+        model.apply(entry);
+        if !model.violations.is_empty() {
             break;
         }
     }
-    model.complaints
+    model.violations
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -80,25 +80,25 @@ enum ModelEndpointState {
 }
 
 #[derive(Debug)]
-struct Connection {
+struct ModelConnection {
     owners: [ProcessId; 2],
     states: [ModelEndpointState; 2],
     /// Whether a segment of this end found nobody.
-    unheard: [bool; 2],
+    unacknowledged: [bool; 2],
     /// Whether this end is no more, and nobody is on the way to tell its peer.
     silent: [bool; 2],
     /// What each end writes.
-    ways: [Way; 2],
+    directions: [ModelDirection; 2],
     rules: StreamRules,
 }
 
 #[derive(Debug, Default)]
 struct StreamModel {
-    at: usize,
-    connections: Vec<Connection>,
-    owed_notices: Vec<(Socket, Notice)>,
-    owed_segments: Vec<(Socket, What)>,
-    complaints: Vec<Complaint>,
+    index: usize,
+    connections: Vec<ModelConnection>,
+    expected_notices: Vec<(Socket, Notice)>,
+    expected_segments: Vec<(Socket, SegmentKind)>,
+    violations: Vec<StreamViolation>,
 }
 
 const fn socket(connection: ConnectionId, side: Side) -> Socket {
@@ -106,52 +106,56 @@ const fn socket(connection: ConnectionId, side: Side) -> Socket {
 }
 
 impl StreamModel {
-    fn complain(&mut self, rule: Rule, message: impl Into<String>) {
-        self.complaints.push(Complaint { rule, at: self.at, message: message.into() });
+    fn report(&mut self, rule: StreamInvariant, message: impl Into<String>) {
+        self.violations.push(StreamViolation { rule, index: self.index, message: message.into() });
     }
 
-    fn check(&mut self, holds: bool, rule: Rule, message: &str) {
+    fn check(&mut self, holds: bool, rule: StreamInvariant, message: &str) {
         if !holds {
-            self.complain(rule, message);
+            self.report(rule, message);
         }
     }
 
-    fn follow(&mut self, entry: &Entry) {
+    fn apply(&mut self, entry: &StreamLogEntry) {
         match entry {
-            Entry::Connected { from, to, rules, .. } => self.connected(*from, *to, *rules),
-            Entry::Wrote { socket, offered, taken } => self.wrote(*socket, offered, *taken),
-            Entry::DidRead { socket, limit, got } => self.read(*socket, *limit, got),
-            Entry::Ended { socket, result } => self.ended(*socket, *result),
-            Entry::DidReset { socket } => self.did_reset(*socket),
-            Entry::Ruled { connection, rules } => self.connections[connection.index()].rules = *rules,
-            Entry::Died { who, silent } => self.died(*who, *silent),
-            Entry::Departed(segment) => self.departed(segment),
-            Entry::Arrived { connection, from, number, receiver } => {
-                self.arrived(socket(*connection, *from), *number, *receiver);
+            StreamLogEntry::Connect { from, to, rules, .. } => self.on_connect(*from, *to, *rules),
+            StreamLogEntry::Write { socket, offered, accepted } => self.on_write(*socket, offered, *accepted),
+            StreamLogEntry::Read { socket, limit, result } => self.on_read(*socket, *limit, result),
+            StreamLogEntry::Shutdown { socket, result } => self.on_shutdown(*socket, *result),
+            StreamLogEntry::Reset { socket } => self.on_reset(*socket),
+            StreamLogEntry::SetRules { connection, rules } => {
+                self.connections[connection.index()].rules = *rules
             }
-            Entry::GaveUp { connection, from, number } => self.gave_up(socket(*connection, *from), *number),
-            Entry::Notify { who, socket, notice } => self.on_notice(*who, *socket, *notice),
-            Entry::Settled { open } => self.settled(open),
-            Entry::Quiet { flows } => self.quiet(flows),
+            StreamLogEntry::Crash { process, silent } => self.on_crash(*process, *silent),
+            StreamLogEntry::Send(segment) => self.on_send(segment),
+            StreamLogEntry::Receive { connection, from, sequence, receiver } => {
+                self.on_receive(socket(*connection, *from), *sequence, *receiver);
+            }
+            StreamLogEntry::Timeout { connection, from, sequence } => {
+                self.on_timeout(socket(*connection, *from), *sequence)
+            }
+            StreamLogEntry::Notify { process, socket, notice } => self.on_notice(*process, *socket, *notice),
+            StreamLogEntry::Flushed { open } => self.on_flushed(open),
+            StreamLogEntry::Finished { flows } => self.on_finished(flows),
         }
     }
 
-    fn connected(&mut self, from: ProcessId, to: ProcessId, rules: StreamRules) {
+    fn on_connect(&mut self, from: ProcessId, to: ProcessId, rules: StreamRules) {
         let initiator = socket(ConnectionId(self.connections.len() as u32), Side::Initiator);
-        self.connections.push(Connection {
+        self.connections.push(ModelConnection {
             owners: [from, to],
             states: [ModelEndpointState::Opening, ModelEndpointState::Absent],
-            unheard: [false; 2],
+            unacknowledged: [false; 2],
             silent: [false; 2],
-            ways: Default::default(),
+            directions: Default::default(),
             rules,
         });
-        self.owed_segments.push((initiator, What::Open));
+        self.expected_segments.push((initiator, SegmentKind::Syn));
     }
 
     // ---- looking -----------------------------------------------------------------------------------
 
-    fn of(&mut self, socket: Socket) -> &mut Connection {
+    fn connection_mut(&mut self, socket: Socket) -> &mut ModelConnection {
         &mut self.connections[socket.connection.index()]
     }
 
@@ -160,20 +164,21 @@ impl StreamModel {
     }
 
     /// What is written at an end.
-    fn out(&mut self, socket: Socket) -> &mut Way {
-        &mut self.of(socket).ways[socket.side.index()]
+    fn outgoing(&mut self, socket: Socket) -> &mut ModelDirection {
+        &mut self.connection_mut(socket).directions[socket.side.index()]
     }
 
     /// Whether both directions have come to their end for it.
-    fn spent(&self, socket: Socket) -> bool {
-        let ways = &self.connections[socket.connection.index()].ways;
-        let (out, into) = (&ways[socket.side.index()], &ways[socket.side.other().index()]);
-        out.end_delivered && into.end_delivered && into.read == into.delivered
+    fn is_finished(&self, socket: Socket) -> bool {
+        let directions = &self.connections[socket.connection.index()].directions;
+        let (outgoing, incoming) =
+            (&directions[socket.side.index()], &directions[socket.side.other().index()]);
+        outgoing.fin_delivered && incoming.fin_delivered && incoming.read == incoming.delivered
     }
 
     fn is_open(&self, socket: Socket) -> bool {
         matches!(self.state(socket), ModelEndpointState::Opening | ModelEndpointState::Open)
-            && !self.spent(socket)
+            && !self.is_finished(socket)
     }
 
     fn is_aborted(&self, socket: Socket) -> bool {
@@ -188,7 +193,7 @@ impl StreamModel {
         ids.flat_map(|id| Side::BOTH.map(|side| socket(id, side))).collect()
     }
 
-    fn failure(&self, socket: Socket) -> Option<StreamError> {
+    fn expected_error(&self, socket: Socket) -> Option<StreamError> {
         match self.state(socket) {
             ModelEndpointState::Absent | ModelEndpointState::Gone => Some(StreamError::Unknown),
             ModelEndpointState::Reset => Some(StreamError::Reset),
@@ -199,80 +204,90 @@ impl StreamModel {
 
     // ---- processes ---------------------------------------------------------------------------------
 
-    fn wrote(&mut self, socket: Socket, offered: &[u8], taken: Result<usize, StreamError>) {
-        let (failure, rules) = (self.failure(socket), self.of(socket).rules);
-        let way = self.out(socket);
-        let failure = failure.or(way.shut_down.then_some(StreamError::Ended));
-        let room = way.room(rules).min(offered.len());
-        match (taken, failure) {
-            (Ok(taken), None) => {
-                let taken = taken.min(offered.len());
-                way.written.extend(&offered[..taken]);
-                way.short = taken < offered.len();
-                self.check(taken == room, Rule::Taken, "a write took another number of bytes");
+    fn on_write(&mut self, socket: Socket, offered: &[u8], accepted: Result<usize, StreamError>) {
+        let (failure, rules) = (self.expected_error(socket), self.connection_mut(socket).rules);
+        let direction = self.outgoing(socket);
+        let failure = failure.or(direction.shut_down.then_some(StreamError::ShutDown));
+        let free_space = direction.free_space(rules).min(offered.len());
+        match (accepted, failure) {
+            (Ok(accepted), None) => {
+                let accepted = accepted.min(offered.len());
+                direction.written.extend(&offered[..accepted]);
+                direction.writer_blocked = accepted < offered.len();
+                self.check(
+                    accepted == free_space,
+                    StreamInvariant::WriteLength,
+                    "a write took another number of bytes",
+                );
             }
-            (taken, failure) => self.check(taken.err() == failure, Rule::WrongResult, "a write"),
+            (accepted, failure) => {
+                self.check(accepted.err() == failure, StreamInvariant::WrongResult, "a write")
+            }
         }
     }
 
-    fn read(&mut self, socket: Socket, limit: usize, got: &Result<Read, StreamError>) {
-        let failure = self.failure(socket);
-        let way = self.out(socket.other());
-        (way.reader_notified, way.fresh) = (false, false);
-        let wanted = match failure {
+    fn on_read(&mut self, socket: Socket, limit: usize, result: &Result<ReadResult, StreamError>) {
+        let failure = self.expected_error(socket);
+        let direction = self.outgoing(socket.other());
+        (direction.reader_notified, direction.has_new_data) = (false, false);
+        let expected = match failure {
             Some(failure) => Err(failure),
-            None => Ok(way.readable(limit)),
+            None => Ok(direction.expected_read(limit)),
         };
-        if let Ok(Read::Bytes(bytes)) = got {
-            way.read += bytes.len();
+        if let Ok(ReadResult::Bytes(bytes)) = result {
+            direction.read += bytes.len();
         }
-        let rule = match (got, &wanted) {
-            (Ok(Read::Bytes(got)), Ok(Read::Bytes(wanted))) if got.len() == wanted.len() => Rule::Altered,
-            (Ok(Read::End), Ok(_)) => Rule::EarlyEnd,
-            (Ok(_), Ok(_)) => Rule::Amount,
-            _ => Rule::WrongResult,
+        let rule = match (result, &expected) {
+            (Ok(ReadResult::Bytes(result)), Ok(ReadResult::Bytes(expected)))
+                if result.len() == expected.len() =>
+            {
+                StreamInvariant::Altered
+            }
+            (Ok(ReadResult::End), Ok(_)) => StreamInvariant::EarlyFin,
+            (Ok(_), Ok(_)) => StreamInvariant::ReadLength,
+            _ => StreamInvariant::WrongResult,
         };
-        self.check(*got == wanted, rule, "a read gave something else");
+        self.check(*result == expected, rule, "a read gave something else");
     }
 
-    fn ended(&mut self, socket: Socket, result: Result<(), StreamError>) {
-        let failure = self.failure(socket);
-        let way = self.out(socket);
-        way.shut_down |= failure.is_none();
+    fn on_shutdown(&mut self, socket: Socket, result: Result<(), StreamError>) {
+        let failure = self.expected_error(socket);
+        let direction = self.outgoing(socket);
+        direction.shut_down |= failure.is_none();
         // Who writes no more waits for no room.
-        way.short &= failure.is_some();
-        self.check(result.err() == failure, Rule::WrongResult, "an end");
+        direction.writer_blocked &= failure.is_some();
+        self.check(result.err() == failure, StreamInvariant::WrongResult, "an end");
     }
 
-    fn did_reset(&mut self, socket: Socket) {
-        let there = !matches!(self.state(socket), ModelEndpointState::Absent | ModelEndpointState::Gone);
-        self.check(there, Rule::WrongResult, "a reset of what is not there");
+    fn on_reset(&mut self, socket: Socket) {
+        let exists = !matches!(self.state(socket), ModelEndpointState::Absent | ModelEndpointState::Gone);
+        self.check(exists, StreamInvariant::WrongResult, "a reset of what is not there");
         if self.is_open(socket) {
-            self.go(socket, ModelEndpointState::Reset, true);
+            self.close(socket, ModelEndpointState::Reset, true);
         }
     }
 
-    fn died(&mut self, who: ProcessId, silent: bool) {
+    fn on_crash(&mut self, process: ProcessId, silent: bool) {
         let connections = &self.connections;
         let owner = |socket: Socket| connections[socket.connection.index()].owners[socket.side.index()];
-        self.owed_notices.retain(|(whose, _)| owner(*whose) != who);
+        self.expected_notices.retain(|(endpoint, _)| owner(*endpoint) != process);
         for socket in self.sockets() {
-            if self.of(socket).owners[socket.side.index()] == who && self.is_open(socket) {
-                self.go(socket, ModelEndpointState::Gone, !silent);
+            if self.connection_mut(socket).owners[socket.side.index()] == process && self.is_open(socket) {
+                self.close(socket, ModelEndpointState::Gone, !silent);
             }
         }
     }
 
     /// An end is no more; whether its peer is to hear of it, if it ever heard of the connection.
-    fn go(&mut self, socket: Socket, state: ModelEndpointState, aloud: bool) {
-        let heard = socket.side == Side::Responder || !self.out(socket).sent.is_empty();
-        self.of(socket).states[socket.side.index()] = state;
-        self.of(socket).silent[socket.side.index()] = !aloud;
-        self.owed_segments.retain(|(whose, _)| *whose != socket);
-        if !heard {
-            self.of(socket).states[Side::Responder.index()] = ModelEndpointState::Gone;
-        } else if aloud {
-            self.owed_segments.push((socket, What::Reset));
+    fn close(&mut self, socket: Socket, state: ModelEndpointState, sends_reset: bool) {
+        let peer_knows = socket.side == Side::Responder || !self.outgoing(socket).segments.is_empty();
+        self.connection_mut(socket).states[socket.side.index()] = state;
+        self.connection_mut(socket).silent[socket.side.index()] = !sends_reset;
+        self.expected_segments.retain(|(endpoint, _)| *endpoint != socket);
+        if !peer_knows {
+            self.connection_mut(socket).states[Side::Responder.index()] = ModelEndpointState::Gone;
+        } else if sends_reset {
+            self.expected_segments.push((socket, SegmentKind::Reset));
         }
     }
 }

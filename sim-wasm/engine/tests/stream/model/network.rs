@@ -1,94 +1,100 @@
 //! What departs, what arrives where, and what is given up: what may, and what must come of it.
 
-use super::{ModelEndpointState, Rule, StreamModel, socket};
-use engine::{Notice, Receiver, Segment, Socket, What};
+use super::{ModelEndpointState, StreamInvariant, StreamModel, socket};
+use engine::{Notice, ReceiverState, Segment, SegmentKind, Socket};
 
 impl StreamModel {
-    pub(super) fn departed(&mut self, segment: &Segment) {
+    pub(super) fn on_send(&mut self, segment: &Segment) {
         let sender = socket(segment.connection, segment.from);
-        let next = self.out(sender).sent.len() as u64;
-        self.check(segment.number == next, Rule::Numbering, "not the next number");
-        match &segment.what {
-            What::Bytes(bytes) => self.bytes_departed(sender, bytes),
-            What::End => {
+        let next = self.outgoing(sender).segments.len() as u64;
+        self.check(segment.sequence == next, StreamInvariant::Numbering, "not the next number");
+        match &segment.kind {
+            SegmentKind::Data(bytes) => self.on_send_data(sender, bytes),
+            SegmentKind::Fin => {
                 let open = self.state(sender) == ModelEndpointState::Open;
-                let way = self.out(sender);
-                let complete = way.shut_down && way.departed == way.written.len() && !way.end_departed;
-                self.check(open && complete, Rule::EarlyEnd, "an end departed");
+                let direction = self.outgoing(sender);
+                let complete =
+                    direction.shut_down && direction.sent == direction.written.len() && !direction.fin_sent;
+                self.check(open && complete, StreamInvariant::EarlyFin, "an end departed");
             }
-            what => match self.owed_segments.iter().position(|owed| owed == &(sender, what.clone())) {
-                Some(place) => drop(self.owed_segments.remove(place)),
-                None => self.complain(Rule::OutOfNowhere, format!("{what:?}")),
-            },
+            kind => {
+                match self.expected_segments.iter().position(|expected| expected == &(sender, kind.clone())) {
+                    Some(index) => drop(self.expected_segments.remove(index)),
+                    None => self.report(StreamInvariant::SpuriousSegment, format!("{kind:?}")),
+                }
+            }
         }
-        self.out(sender).send(segment.what.clone());
+        self.outgoing(sender).send(segment.kind.clone());
     }
 
-    fn bytes_departed(&mut self, sender: Socket, bytes: &[u8]) {
+    fn on_send_data(&mut self, sender: Socket, bytes: &[u8]) {
         let open = self.state(sender) == ModelEndpointState::Open;
-        self.check(open, Rule::OutOfNowhere, "bytes of an end that is not open");
-        let (rules, probing) = (self.of(sender).rules, self.may_probe(sender));
-        let way = self.out(sender);
-        let (window, buffered) = (way.window(rules), way.written.len() - way.departed);
-        let same = way.written[way.departed..].starts_with(bytes);
-        self.check(same, Rule::Altered, "other bytes departed than were written");
+        self.check(open, StreamInvariant::SpuriousSegment, "bytes of an end that is not open");
+        let (rules, probing) = (self.connection_mut(sender).rules, self.may_probe(sender));
+        let direction = self.outgoing(sender);
+        let (window, buffered) = (direction.window(rules), direction.written.len() - direction.sent);
+        let same = direction.written[direction.sent..].starts_with(bytes);
+        self.check(same, StreamInvariant::Altered, "other bytes departed than were written");
         let fits = bytes.len() <= window || (probing && bytes.len() == 1);
-        self.check(fits, Rule::Overflow, "bytes departed for which there is no room");
-        let least = rules.chunk_min.min(buffered).min(window.max(1));
-        let sized = (least..=rules.chunk_max).contains(&bytes.len());
-        self.check(sized, Rule::Chunk, "a segment of that size");
+        self.check(fits, StreamInvariant::Overflow, "bytes departed for which there is no room");
+        let min = rules.chunk_min.min(buffered).min(window.max(1));
+        let has_valid_size = (min..=rules.chunk_max).contains(&bytes.len());
+        self.check(has_valid_size, StreamInvariant::SegmentSize, "a segment of that size");
     }
 
     /// Whether the reader is no more without a word, and the writer waits for nothing but room.
     pub(super) fn may_probe(&mut self, writer: Socket) -> bool {
-        let silent = self.of(writer).silent[writer.side.other().index()];
-        let way = self.out(writer);
-        silent && way.departed == way.delivered
+        let silent = self.connection_mut(writer).silent[writer.side.other().index()];
+        let direction = self.outgoing(writer);
+        silent && direction.sent == direction.delivered
     }
 
-    pub(super) fn arrived(&mut self, sender: Socket, number: u64, receiver: Receiver) {
+    pub(super) fn on_receive(&mut self, sender: Socket, sequence: u64, receiver: ReceiverState) {
         let socket = sender.other();
-        let what = self.out(sender).sent[number as usize].clone();
-        match (&what, receiver) {
-            (What::Reset, _) => match self.state(socket) {
+        let kind = self.outgoing(sender).segments[sequence as usize].clone();
+        match (&kind, receiver) {
+            (SegmentKind::Reset, _) => match self.state(socket) {
                 ModelEndpointState::Opening => {
-                    self.fall(socket, ModelEndpointState::Refused, Notice::Refused)
+                    self.close_and_notify(socket, ModelEndpointState::Refused, Notice::Refused)
                 }
-                _ => self.fall(socket, ModelEndpointState::Reset, Notice::Reset),
+                _ => self.close_and_notify(socket, ModelEndpointState::Reset, Notice::Reset),
             },
-            (What::Open, Receiver::Up { accepts }) if self.state(socket) == ModelEndpointState::Absent => {
-                self.called(socket, accepts);
-                self.out(sender).arrive(number);
+            (SegmentKind::Syn, ReceiverState::Up { accepts })
+                if self.state(socket) == ModelEndpointState::Absent =>
+            {
+                self.on_syn(socket, accepts);
+                self.outgoing(sender).receive(sequence);
             }
-            (What::Open, Receiver::Up { .. }) | (What::Refused, Receiver::Gone) => {}
-            (_, Receiver::Gone) => self.expect_reset(socket),
-            (_, Receiver::Up { .. }) if self.is_open(socket) => {
-                self.out(sender).arrive(number);
-                self.opened(socket);
+            (SegmentKind::Syn, ReceiverState::Up { .. }) | (SegmentKind::Refused, ReceiverState::Down) => {}
+            (_, ReceiverState::Down) => self.expect_reset(socket),
+            (_, ReceiverState::Up { .. }) if self.is_open(socket) => {
+                self.outgoing(sender).receive(sequence);
+                self.complete_handshake(socket);
             }
-            (_, Receiver::Up { .. }) if self.spent(socket) => {}
-            (_, Receiver::Up { .. }) => self.expect_reset(socket),
+            (_, ReceiverState::Up { .. }) if self.is_finished(socket) => {}
+            (_, ReceiverState::Up { .. }) => self.expect_reset(socket),
         }
     }
 
-    fn called(&mut self, socket: Socket, accepts: bool) {
-        self.of(socket).states[socket.side.index()] =
+    fn on_syn(&mut self, socket: Socket, accepts: bool) {
+        self.connection_mut(socket).states[socket.side.index()] =
             if accepts { ModelEndpointState::Open } else { ModelEndpointState::Gone };
-        self.owed_segments.push((socket, if accepts { What::Opened } else { What::Refused }));
+        self.expected_segments
+            .push((socket, if accepts { SegmentKind::SynAck } else { SegmentKind::Refused }));
         if accepts {
-            self.owed_notices.push((socket, Notice::Accepted));
+            self.expected_notices.push((socket, Notice::Accepted));
         }
     }
 
     /// A caller has its answer, perhaps.
-    fn opened(&mut self, socket: Socket) {
-        let response = self.out(socket.other()).sent.first().cloned();
-        if self.state(socket) == ModelEndpointState::Opening && self.out(socket.other()).in_order > 0 {
-            if response == Some(What::Opened) {
-                self.of(socket).states[socket.side.index()] = ModelEndpointState::Open;
-                self.owed_notices.push((socket, Notice::Opened));
+    fn complete_handshake(&mut self, socket: Socket) {
+        let response = self.outgoing(socket.other()).segments.first().cloned();
+        if self.state(socket) == ModelEndpointState::Opening && self.outgoing(socket.other()).in_order > 0 {
+            if response == Some(SegmentKind::SynAck) {
+                self.connection_mut(socket).states[socket.side.index()] = ModelEndpointState::Open;
+                self.expected_notices.push((socket, Notice::Opened));
             } else {
-                self.fall(socket, ModelEndpointState::Refused, Notice::Refused);
+                self.close_and_notify(socket, ModelEndpointState::Refused, Notice::Refused);
             }
         }
     }
@@ -96,39 +102,39 @@ impl StreamModel {
     fn expect_reset(&mut self, socket: Socket) {
         let sender = socket.other();
         if self.state(socket) == ModelEndpointState::Absent {
-            self.of(socket).states[socket.side.index()] = ModelEndpointState::Gone;
+            self.connection_mut(socket).states[socket.side.index()] = ModelEndpointState::Gone;
         }
         if self.is_open(sender) {
-            self.of(sender).unheard[sender.side.index()] = true;
-            self.owed_segments.push((socket, What::Reset));
+            self.connection_mut(sender).unacknowledged[sender.side.index()] = true;
+            self.expected_segments.push((socket, SegmentKind::Reset));
         }
     }
 
     /// An end that is open is no more, and its owner is to be told.
-    fn fall(&mut self, socket: Socket, state: ModelEndpointState, notice: Notice) {
+    fn close_and_notify(&mut self, socket: Socket, state: ModelEndpointState, notice: Notice) {
         if self.is_open(socket) {
-            self.go(socket, state, false);
-            self.owed_notices.push((socket, notice));
+            self.close(socket, state, false);
+            self.expected_notices.push((socket, notice));
         }
     }
 
-    pub(super) fn gave_up(&mut self, sender: Socket, number: u64) {
+    pub(super) fn on_timeout(&mut self, sender: Socket, sequence: u64) {
         let peer = sender.other();
-        let waits = match self.out(sender).sent[number as usize].clone() {
-            What::Opened | What::Refused => self.state(peer) == ModelEndpointState::Opening,
-            What::Reset => {
-                self.of(sender).silent[sender.side.index()] = true;
-                self.of(peer).unheard[peer.side.index()]
+        let peer_waits = match self.outgoing(sender).segments[sequence as usize].clone() {
+            SegmentKind::SynAck | SegmentKind::Refused => self.state(peer) == ModelEndpointState::Opening,
+            SegmentKind::Reset => {
+                self.connection_mut(sender).silent[sender.side.index()] = true;
+                self.connection_mut(peer).unacknowledged[peer.side.index()]
             }
-            What::Open if self.state(peer) == ModelEndpointState::Absent => {
-                self.of(peer).states[peer.side.index()] = ModelEndpointState::Gone;
+            SegmentKind::Syn if self.state(peer) == ModelEndpointState::Absent => {
+                self.connection_mut(peer).states[peer.side.index()] = ModelEndpointState::Gone;
                 false
             }
             _ => false,
         };
-        self.fall(sender, ModelEndpointState::Reset, Notice::Reset);
-        if waits {
-            self.fall(peer, ModelEndpointState::Reset, Notice::Reset);
+        self.close_and_notify(sender, ModelEndpointState::Reset, Notice::Reset);
+        if peer_waits {
+            self.close_and_notify(peer, ModelEndpointState::Reset, Notice::Reset);
         }
     }
 }

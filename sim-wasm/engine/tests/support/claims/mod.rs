@@ -1,25 +1,25 @@
 //! What programs promise: a closed set of sentences, each a function over the trace of a run. One that
 //! finds nothing to judge says so, and counts for nothing.
 
+mod communication;
 mod reads;
 mod requests;
-mod words;
 
 use requests::requests;
 use trace::{EventKind, ProcessId, Time, Trace, Value};
 
 /// What a claim finds in a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Verdict {
+pub enum ClaimVerdict {
     Holds,
     /// With the reason.
     Broken(String),
     /// There was nothing to judge.
-    Empty,
+    Vacuous,
 }
 
 /// All sentences; `*` stands for a name or a number.
-pub const SENTENCES: &[&str] = &[
+pub const CLAIM_PATTERNS: &[&str] = &[
     "every question is answered",
     "no answer takes longer than * ms",
     "no time goes back",
@@ -41,55 +41,57 @@ pub const SENTENCES: &[&str] = &[
 ];
 
 /// Judges a run by a sentence.
-pub fn judge(claim: &str, trace: &Trace) -> Verdict {
-    let sentence = sentence(claim).unwrap_or_else(|| panic!("nobody can claim {claim:?}"));
-    let holes: Vec<&str> = sentence
+pub fn check_claim(claim: &str, trace: &Trace) -> ClaimVerdict {
+    let pattern = find_pattern(claim).unwrap_or_else(|| panic!("nobody can claim {claim:?}"));
+    let arguments: Vec<&str> = pattern
         .split(' ')
         .zip(claim.split(' '))
         .filter_map(|(word, actual)| (word == "*").then_some(actual))
         .collect();
-    match (sentence, &holes[..]) {
+    match (pattern, &arguments[..]) {
         ("every question is answered", _) => requests::all_get_responses(trace),
-        ("no answer takes longer than * ms", [most]) => requests::responses_within(trace, most),
-        ("no time goes back", _) => requests::no_time_goes_back(trace),
+        ("no answer takes longer than * ms", [limit]) => requests::responses_within(trace, limit),
+        ("no time goes back", _) => requests::clocks_are_monotonic(trace),
         ("the true time is within every interval", _) => requests::true_time_within(trace),
         ("what was answered is read back", _) => reads::acknowledged_writes_are_read(trace),
-        ("what was not answered is not read back", _) => reads::unanswered_is_not_read(trace),
-        ("nothing is read twice", _) => reads::nothing_twice(trace),
-        ("nothing is made up", _) => reads::nothing_made_up(trace),
+        ("what was not answered is not read back", _) => reads::unacknowledged_writes_are_not_read(trace),
+        ("nothing is read twice", _) => reads::no_duplicates(trace),
+        ("nothing is made up", _) => reads::only_written_values(trace),
         ("what is read is in order", _) => reads::in_order(trace),
         ("the log and its copy hold the same", _) => reads::copy_is_the_same(trace),
         ("* and * hold the same", [one, other]) => reads::hold_the_same(trace, one, other),
-        ("everybody hears everybody", _) => words::all_hear_all(trace),
-        ("everybody speaks for himself", _) => words::own_names(trace),
-        ("no secret gets out", _) => words::no_secret_gets_out(trace),
-        ("no two leases overlap", _) => words::no_leases_overlap(trace),
-        ("* reads what * says", [reader, writer]) => words::reads_match_writes(trace, reader, writer),
-        ("* reads what * says within * ms", [reader, writer, most]) => {
-            words::reads_in_time(trace, reader, writer, most)
+        ("everybody hears everybody", _) => communication::fully_connected(trace),
+        ("everybody speaks for himself", _) => communication::no_forged_senders(trace),
+        ("no secret gets out", _) => communication::no_secret_leaks(trace),
+        ("no two leases overlap", _) => communication::no_leases_overlap(trace),
+        ("* reads what * says", [reader, writer]) => communication::reads_match_writes(trace, reader, writer),
+        ("* reads what * says within * ms", [reader, writer, limit]) => {
+            communication::reads_in_time(trace, reader, writer, limit)
         }
-        ("both ends of every connection learn of its end", _) => words::ends_are_known(trace),
-        _ => unreachable!("{sentence:?} has no judge"),
+        ("both ends of every connection learn of its end", _) => {
+            communication::no_half_open_connections(trace)
+        }
+        _ => unreachable!("{pattern:?} has no judge"),
     }
 }
 
 /// The sentence that a claim is.
-pub fn sentence(claim: &str) -> Option<&'static str> {
-    let is = |sentence: &&&str| {
+pub fn find_pattern(claim: &str) -> Option<&'static str> {
+    let matches = |pattern: &&&str| {
         let (words, actual): (Vec<&str>, Vec<&str>) =
-            (sentence.split(' ').collect(), claim.split(' ').collect());
+            (pattern.split(' ').collect(), claim.split(' ').collect());
         words.len() == actual.len()
             && words.iter().zip(&actual).all(|(word, actual)| *word == "*" || word == actual)
     };
-    SENTENCES.iter().find(is).copied()
+    CLAIM_PATTERNS.iter().find(matches).copied()
 }
 
 /// What comes of a judgement over some cases: the first reason, or whether there were any.
-fn verdict(cases: usize, reason: Option<String>) -> Verdict {
+fn verdict(cases: usize, reason: Option<String>) -> ClaimVerdict {
     match (cases, reason) {
-        (0, _) => Verdict::Empty,
-        (_, Some(reason)) => Verdict::Broken(reason),
-        (_, None) => Verdict::Holds,
+        (0, _) => ClaimVerdict::Vacuous,
+        (_, Some(reason)) => ClaimVerdict::Broken(reason),
+        (_, None) => ClaimVerdict::Holds,
     }
 }
 
@@ -98,12 +100,12 @@ fn name(trace: &Trace, process: ProcessId) -> &str {
 }
 
 /// A value as sentences show it.
-fn shown(values: &[Value]) -> String {
+fn format_values(values: &[Value]) -> String {
     Value::List(values.to_vec()).to_json()
 }
 
 /// What is said in a run: when, by whom, what.
-fn sayings(trace: &Trace) -> impl Iterator<Item = (Time, ProcessId, &str)> {
+fn log_lines(trace: &Trace) -> impl Iterator<Item = (Time, ProcessId, &str)> {
     trace.events.iter().filter_map(|event| match &event.kind {
         EventKind::Log { process, text } => Some((event.at, *process, text.as_str())),
         _ => None,

@@ -2,11 +2,11 @@
 //! replaced under its name counts as the same.
 
 use super::requests::TracedRequest;
-use super::{Verdict, name, requests, shown, verdict};
+use super::{ClaimVerdict, format_values, name, requests, verdict};
 use trace::{EventKind, Payload, Trace, Value};
 
 /// Questions that ask for something to be kept.
-fn keeps(request: &TracedRequest) -> bool {
+fn is_write(request: &TracedRequest) -> bool {
     ["put", "save", "write", "promise", "share", "both", "tell", "pass"].contains(&request.kind.as_str())
 }
 
@@ -23,29 +23,29 @@ fn reads(trace: &Trace, list: &str) -> Vec<(TracedRequest, Vec<Value>)> {
 }
 
 /// What a process told last.
-fn last(trace: &Trace, of: &str) -> Option<Vec<Value>> {
+fn last_read(trace: &Trace, node: &str) -> Option<Vec<Value>> {
     let mut all = reads(trace, "holds");
-    all.retain(|(read, _)| name(trace, read.node) == of);
+    all.retain(|(read, _)| name(trace, read.node) == node);
     all.pop().map(|(_, values)| values)
 }
 
 /// What was kept, by whom, whether it was answered, and whether a later read of the same shows it.
-fn kept(trace: &Trace) -> Vec<(TracedRequest, bool)> {
+fn writes(trace: &Trace) -> Vec<(TracedRequest, bool)> {
     let reads = reads(trace, "holds");
-    let shown = |request: TracedRequest| {
-        let same = |read: &&(TracedRequest, Vec<Value>)| {
+    let with_visibility = |request: TracedRequest| {
+        let is_later_read = |read: &&(TracedRequest, Vec<Value>)| {
             name(trace, read.0.node) == name(trace, request.node) && read.0.sent_at >= request.sent_at
         };
-        let values = &reads.iter().rev().find(same)?.1;
-        let shown = values.contains(&request.value);
-        Some((request, shown))
+        let values = &reads.iter().rev().find(is_later_read)?.1;
+        let is_visible = values.contains(&request.value);
+        Some((request, is_visible))
     };
-    requests(trace).into_iter().filter(keeps).filter_map(shown).collect()
+    requests(trace).into_iter().filter(is_write).filter_map(with_visibility).collect()
 }
 
-pub fn acknowledged_writes_are_read(trace: &Trace) -> Verdict {
-    let all = kept(trace);
-    let lost = all.iter().find(|(request, shown)| request.response.is_some() && !shown);
+pub fn acknowledged_writes_are_read(trace: &Trace) -> ClaimVerdict {
+    let all = writes(trace);
+    let lost = all.iter().find(|(request, is_visible)| request.response.is_some() && !is_visible);
     let acknowledged = all.iter().filter(|(request, _)| request.response.is_some()).count();
     let reason = lost.map(|(lost, _)| {
         format!("{} answered {} {} and does not have it", name(trace, lost.node), lost.kind, lost.value)
@@ -53,21 +53,22 @@ pub fn acknowledged_writes_are_read(trace: &Trace) -> Verdict {
     verdict(acknowledged, reason)
 }
 
-pub fn unanswered_is_not_read(trace: &Trace) -> Verdict {
-    let all = kept(trace);
-    let there = all.iter().find(|(request, shown)| request.response.is_none() && *shown);
-    let reason = there.map(|(there, _)| {
-        format!("{} never answered {} {} and has it", name(trace, there.node), there.kind, there.value)
+pub fn unacknowledged_writes_are_not_read(trace: &Trace) -> ClaimVerdict {
+    let all = writes(trace);
+    let visible = all.iter().find(|(request, is_visible)| request.response.is_none() && *is_visible);
+    let reason = visible.map(|(visible, _)| {
+        format!("{} never answered {} {} and has it", name(trace, visible.node), visible.kind, visible.value)
     });
     verdict(all.len(), reason)
 }
 
-pub fn nothing_twice(trace: &Trace) -> Verdict {
+pub fn no_duplicates(trace: &Trace) -> ClaimVerdict {
     let all = reads(trace, "holds");
-    let twice = all
-        .iter()
-        .find(|(_, values)| values.iter().enumerate().any(|(place, value)| values[..place].contains(value)));
-    let reason = twice.map(|(read, values)| format!("{} holds {}", name(trace, read.node), shown(values)));
+    let duplicate = all.iter().find(|(_, values)| {
+        values.iter().enumerate().any(|(position, value)| values[..position].contains(value))
+    });
+    let reason =
+        duplicate.map(|(read, values)| format!("{} holds {}", name(trace, read.node), format_values(values)));
     verdict(all.len(), reason)
 }
 
@@ -83,7 +84,7 @@ fn written_values(trace: &Trace) -> Vec<Value> {
     trace.events.iter().filter_map(|event| client_value(&event.kind)).collect()
 }
 
-pub fn nothing_made_up(trace: &Trace) -> Verdict {
+pub fn only_written_values(trace: &Trace) -> ClaimVerdict {
     let written = written_values(trace);
     let all = reads(trace, "holds");
     let invented = all.iter().flat_map(|(read, values)| values.iter().map(move |value| (read, value)));
@@ -94,36 +95,44 @@ pub fn nothing_made_up(trace: &Trace) -> Verdict {
     verdict(all.iter().map(|(_, values)| values.len()).sum(), reason)
 }
 
-pub fn in_order(trace: &Trace) -> Verdict {
+pub fn in_order(trace: &Trace) -> ClaimVerdict {
     let written = written_values(trace);
     let all = reads(trace, "holds");
-    let place = |value: &Value| written.iter().position(|written| written == value);
-    let is_mixed = |values: &[Value]| values.windows(2).any(|pair| place(&pair[1]) < place(&pair[0]));
-    let mixed = all.iter().find(|(_, values)| is_mixed(values));
-    let reason = mixed.map(|(read, values)| {
-        format!("{} holds {}, said as {}", name(trace, read.node), shown(values), shown(&written))
+    let position = |value: &Value| written.iter().position(|written| written == value);
+    let is_reordered =
+        |values: &[Value]| values.windows(2).any(|pair| position(&pair[1]) < position(&pair[0]));
+    let reordered = all.iter().find(|(_, values)| is_reordered(values));
+    let reason = reordered.map(|(read, values)| {
+        format!(
+            "{} holds {}, said as {}",
+            name(trace, read.node),
+            format_values(values),
+            format_values(&written)
+        )
     });
     verdict(all.iter().filter(|(_, values)| values.len() > 1).count(), reason)
 }
 
-pub fn copy_is_the_same(trace: &Trace) -> Verdict {
+pub fn copy_is_the_same(trace: &Trace) -> ClaimVerdict {
     let (logs, copies) = (reads(trace, "holds"), reads(trace, "copy"));
     let pairs = logs.iter().zip(&copies);
     let mut other = pairs.filter(|((_, log), (_, copy))| log != copy);
-    let reason = other
-        .next()
-        .map(|((_, log), (_, copy))| format!("the log holds {}, its copy {}", shown(log), shown(copy)));
+    let reason = other.next().map(|((_, log), (_, copy))| {
+        format!("the log holds {}, its copy {}", format_values(log), format_values(copy))
+    });
     verdict(logs.iter().filter(|(_, log)| !log.is_empty()).count(), reason)
 }
 
 /// The same values, in any order.
-pub fn hold_the_same(trace: &Trace, one: &str, other: &str) -> Verdict {
-    let (Some(mine), Some(yours)) = (last(trace, one), last(trace, other)) else { return Verdict::Empty };
+pub fn hold_the_same(trace: &Trace, one: &str, other: &str) -> ClaimVerdict {
+    let (Some(first), Some(second)) = (last_read(trace, one), last_read(trace, other)) else {
+        return ClaimVerdict::Vacuous;
+    };
     let sorted = |values: &[Value]| {
         let mut texts: Vec<String> = values.iter().map(Value::to_json).collect();
         texts.sort_unstable();
         texts
     };
-    let reason = format!("{one} holds {}, {other} holds {}", shown(&mine), shown(&yours));
-    verdict(mine.len() + yours.len(), (sorted(&mine) != sorted(&yours)).then_some(reason))
+    let reason = format!("{one} holds {}, {other} holds {}", format_values(&first), format_values(&second));
+    verdict(first.len() + second.len(), (sorted(&first) != sorted(&second)).then_some(reason))
 }

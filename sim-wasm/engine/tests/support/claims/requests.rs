@@ -1,6 +1,6 @@
 //! What clients ask and are answered, and the claims about when.
 
-use super::{Verdict, name, verdict};
+use super::{ClaimVerdict, name, verdict};
 use trace::{EventKind, OpId, OpOutcome, Payload, ProcessId, Time, Trace, Value};
 
 /// A client's question.
@@ -44,49 +44,55 @@ pub fn requests(trace: &Trace) -> Vec<TracedRequest> {
     all
 }
 
-pub fn all_get_responses(trace: &Trace) -> Verdict {
+pub fn all_get_responses(trace: &Trace) -> ClaimVerdict {
     let all = requests(trace);
-    let open = all.iter().find(|request| request.response.is_none());
-    let reason = open.map(|open| {
-        format!("{} never answers {} (question {})", name(trace, open.node), open.kind, open.op.0 + 1)
+    let pending = all.iter().find(|request| request.response.is_none());
+    let reason = pending.map(|pending| {
+        format!(
+            "{} never answers {} (question {})",
+            name(trace, pending.node),
+            pending.kind,
+            pending.op.0 + 1
+        )
     });
     verdict(all.len(), reason)
 }
 
-pub fn responses_within(trace: &Trace, most: &str) -> Verdict {
-    let most = Time::from_ms(most.parse().expect("a number of milliseconds"));
+pub fn responses_within(trace: &Trace, limit: &str) -> ClaimVerdict {
+    let limit = Time::from_ms(limit.parse().expect("a number of milliseconds"));
     let all = requests(trace);
-    let took = |request: &TracedRequest| request.response.as_ref().map(|(at, _)| at.since(request.sent_at));
-    let slow = all.iter().find(|request| took(request).is_none_or(|took| took > most));
+    let latency =
+        |request: &TracedRequest| request.response.as_ref().map(|(at, _)| at.since(request.sent_at));
+    let slow = all.iter().find(|request| latency(request).is_none_or(|latency| latency > limit));
     let reason = slow.map(|slow| {
-        let took = took(slow).map_or("for ever".to_owned(), |took| took.to_string());
-        format!("question {} takes {took}", slow.op.0 + 1)
+        let latency = latency(slow).map_or("for ever".to_owned(), |latency| latency.to_string());
+        format!("question {} takes {latency}", slow.op.0 + 1)
     });
     verdict(all.len(), reason)
 }
 
 /// Clocks that are read one after the other show one time after the other.
-pub fn no_time_goes_back(trace: &Trace) -> Verdict {
+pub fn clocks_are_monotonic(trace: &Trace) -> ClaimVerdict {
     let mut all = requests(trace);
     all.retain(|request| request.kind == "clock" && request.response.is_some());
-    let shown = |request: &TracedRequest| request.response.as_ref()?.1.get("clock")?.as_int();
-    let back = all.windows(2).find(|pair| shown(&pair[1]) < shown(&pair[0]));
+    let reading = |request: &TracedRequest| request.response.as_ref()?.1.get("clock")?.as_int();
+    let regression = all.windows(2).find(|pair| reading(&pair[1]) < reading(&pair[0]));
     let describe = |request: &TracedRequest| {
-        format!("{} shows {} us", name(trace, request.node), shown(request).unwrap_or_default())
+        format!("{} shows {} us", name(trace, request.node), reading(request).unwrap_or_default())
     };
-    let reason = back.map(|pair| format!("{}, and later {}", describe(&pair[0]), describe(&pair[1])));
+    let reason = regression.map(|pair| format!("{}, and later {}", describe(&pair[0]), describe(&pair[1])));
     verdict(all.len().saturating_sub(1), reason)
 }
 
 /// Intervals are told by messages; the true time is that of their sending.
-pub fn true_time_within(trace: &Trace) -> Verdict {
+pub fn true_time_within(trace: &Trace) -> ClaimVerdict {
     let mut cases = 0;
     let mut reason = None;
     for event in &trace.events {
         let EventKind::Send { from, payload, .. } = &event.kind else { continue };
         let Payload::Body(body) = &**payload else { continue };
-        let end = |key: &str| body.get(key).and_then(Value::as_int);
-        let (Some(earliest), Some(latest)) = (end("earliest"), end("latest")) else { continue };
+        let bound = |key: &str| body.get(key).and_then(Value::as_int);
+        let (Some(earliest), Some(latest)) = (bound("earliest"), bound("latest")) else { continue };
         cases += 1;
         let now = event.at.0 as i64;
         if now < earliest || now > latest {

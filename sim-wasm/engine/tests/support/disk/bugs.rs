@@ -2,33 +2,33 @@
 
 /// What a twin gets wrong, to see whether anybody notices.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Bug {
+pub enum DiskModelBug {
     None,
-    SyncCoversWhatCameSince,
+    SyncCoversLaterWrites,
     LateSyncUndoesAnother,
-    SyncKeepsToTheName,
+    SyncIgnoresRenames,
     FailedSyncDropsNothing,
-    FailedSyncDropsWhatCameSince,
-    FailedSyncSparesTheOthers,
+    FailedSyncDropsLaterWrites,
+    FailedSyncKeepsOthersValid,
     GapsAreNotFilled,
-    DeletedFilesTakeRoom,
+    DeletedFilesUseSpace,
     BitFlipIsNotDurable,
     MisdirectedBytesWrapAround,
     SectorsAreLarger,
     TruncationsAreDurable,
 }
 
-pub const BUGS: [Bug; 12] = [
-    Bug::SyncCoversWhatCameSince,
-    Bug::LateSyncUndoesAnother,
-    Bug::SyncKeepsToTheName,
-    Bug::FailedSyncDropsNothing,
-    Bug::FailedSyncDropsWhatCameSince,
-    Bug::FailedSyncSparesTheOthers,
-    Bug::GapsAreNotFilled,
-    Bug::DeletedFilesTakeRoom,
-    Bug::BitFlipIsNotDurable,
-    Bug::MisdirectedBytesWrapAround,
-    Bug::SectorsAreLarger,
-    Bug::TruncationsAreDurable,
+pub const BUGS: [DiskModelBug; 12] = [
+    DiskModelBug::SyncCoversLaterWrites,
+    DiskModelBug::LateSyncUndoesAnother,
+    DiskModelBug::SyncIgnoresRenames,
+    DiskModelBug::FailedSyncDropsNothing,
+    DiskModelBug::FailedSyncDropsLaterWrites,
+    DiskModelBug::FailedSyncKeepsOthersValid,
+    DiskModelBug::GapsAreNotFilled,
+    DiskModelBug::DeletedFilesUseSpace,
+    DiskModelBug::BitFlipIsNotDurable,
+    DiskModelBug::MisdirectedBytesWrapAround,
+    DiskModelBug::SectorsAreLarger,
+    DiskModelBug::TruncationsAreDurable,
 ];

@@ -1,37 +1,37 @@
 //! A disk and its dumb twin, given the same things to do.
 
 pub mod bugs;
+pub mod fuzzer;
 pub mod history;
 pub mod model;
-pub mod play;
-pub mod tears;
+pub mod torn_writes;
 
-use engine::{Counters, DiskError};
+use engine::{DiskCounters, DiskError};
 use std::collections::BTreeMap;
 
 /// The names that are used.
 pub const NAMES: [&str; 3] = ["a", "b", "c"];
 
 /// A file's name.
-pub type Name = &'static str;
+pub type TestFileName = &'static str;
 
 /// What is done with a disk.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Deed {
-    Append(Name, Vec<u8>),
-    Write(Name, Vec<u8>),
-    WriteAt(Name, Vec<u8>, usize),
-    Read(Name),
-    ReadAt(Name, usize, usize),
-    Truncate(Name, usize),
-    Rename(Name, Name),
-    Delete(Name),
-    BeginSync(Name),
+pub enum DiskCommand {
+    Append(TestFileName, Vec<u8>),
+    Write(TestFileName, Vec<u8>),
+    WriteAt(TestFileName, Vec<u8>, usize),
+    Read(TestFileName),
+    ReadAt(TestFileName, usize, usize),
+    Truncate(TestFileName, usize),
+    Rename(TestFileName, TestFileName),
+    Delete(TestFileName),
+    BeginSync(TestFileName),
     /// Ends one of the syncs under way: which, counted round.
     EndSync(usize),
-    Rot(Name, usize, u8),
-    Unreadable(Name, bool),
-    FailNextSync(Name),
+    FlipBit(TestFileName, usize, u8),
+    Unreadable(TestFileName, bool),
+    FailNextSync(TestFileName),
     Misdirect(i64),
     Capacity(usize),
     Erase,
@@ -45,7 +45,7 @@ pub enum DiskResponse {
     Nothing,
     Done(Result<(), DiskError>),
     Bytes(Result<Vec<u8>, DiskError>),
-    Ended(bool),
+    Synced(bool),
 }
 
 /// All that can be seen of a disk.
@@ -57,6 +57,6 @@ pub struct DiskState {
     pub list: Vec<String>,
     pub used: usize,
     pub cost: u64,
-    pub totals: Counters,
-    pub counters: [Counters; NAMES.len()],
+    pub totals: DiskCounters,
+    pub counters: [DiskCounters; NAMES.len()],
 }

@@ -1,25 +1,25 @@
 //! Reads a finished trace from beginning to end and says where it breaks a rule of the engine. It
 //! knows what a run promises, and the scenario's laws of travel; it shares no code with the engine.
 
+mod connections;
 mod faults;
+mod invariant;
 mod messages;
 mod processes;
-mod rule;
-mod storage;
-mod talks;
+mod syncs;
 
-pub use rule::{Complaint, Rule};
+pub use invariant::{TraceInvariant, TraceViolation};
 
 use super::plan::Plan;
 use super::play::Played;
-use engine::Ended;
-use faults::Faults;
+use connections::ConnectionTracker;
+use engine::StopReason;
+use faults::FaultTracker;
 use messages::MessageTracker;
 use processes::ProcessTracker;
 use scenes::BROKEN;
 use std::collections::BTreeMap;
-use storage::Syncs;
-use talks::Talks;
+use syncs::SyncTracker;
 use trace::{
     DiskOp, Event, EventId, EventKind, FaultKind, OpId, Phase, ProcessId, Statistics, StreamEvent, Time,
     Trace,
@@ -27,10 +27,10 @@ use trace::{
 
 /// What is known of a run besides its trace.
 #[derive(Debug, Clone)]
-pub struct Terms<'a> {
+pub struct RunFacts<'a> {
     pub plan: &'a Plan,
     /// Whether it ended because nothing was left to happen.
-    pub quiet: bool,
+    pub idle: bool,
     /// The instant at which it ended.
     pub now: Time,
     pub statistics: &'a Statistics,
@@ -38,184 +38,195 @@ pub struct Terms<'a> {
     pub flows: &'a [[u64; 4]],
 }
 
-impl<'a> Terms<'a> {
+impl<'a> RunFacts<'a> {
     /// What is known of a run that was played.
-    pub fn of(plan: &'a Plan, played: &'a Played) -> Self {
-        let quiet = played.ended == Ended::Quiet;
-        Self { plan, quiet, now: played.now, statistics: &played.statistics, flows: &played.flows }
+    pub fn new(plan: &'a Plan, result: &'a Played) -> Self {
+        let idle = result.ended == StopReason::Idle;
+        Self { plan, idle, now: result.now, statistics: &result.statistics, flows: &result.flows }
     }
 }
 
 /// Every breach in a run that was played.
-pub fn observe(plan: &Plan, played: &Played) -> Vec<Complaint> {
-    observe_trace(&played.trace, &Terms::of(plan, played))
+pub fn observe(plan: &Plan, result: &Played) -> Vec<TraceViolation> {
+    observe_trace(&result.trace, &RunFacts::new(plan, result))
 }
 
 /// Every breach in a trace.
-pub fn observe_trace(trace: &Trace, terms: &Terms<'_>) -> Vec<Complaint> {
-    let mut observer = Observer::new(trace, terms);
-    for (at, event) in trace.events.iter().enumerate() {
-        observer.at = at;
-        observer.event(event);
+pub fn observe_trace(trace: &Trace, facts: &RunFacts<'_>) -> Vec<TraceViolation> {
+    let mut observer = TraceObserver::new(trace, facts);
+    for (index, event) in trace.events.iter().enumerate() {
+        observer.index = index;
+        observer.on_event(event);
     }
-    observer.at = trace.events.len();
-    observer.end();
-    observer.complaints
+    observer.index = trace.events.len();
+    observer.finish();
+    observer.violations
 }
 
-struct Observer<'a> {
+struct TraceObserver<'a> {
     trace: &'a Trace,
-    terms: &'a Terms<'a>,
+    facts: &'a RunFacts<'a>,
     /// The event being read.
-    at: usize,
+    index: usize,
     processes: ProcessTracker,
     network: MessageTracker,
-    faults: Faults,
-    syncs: Syncs,
-    talks: Talks,
+    faults: FaultTracker,
+    syncs: SyncTracker,
+    connections: ConnectionTracker,
     /// Who reads along, or takes, what an event tells of, by event.
-    third_parties: BTreeMap<usize, ProcessId>,
+    eavesdroppers: BTreeMap<usize, ProcessId>,
     /// For each operation that was invoked, whether it has returned.
     operations: Vec<bool>,
-    complaints: Vec<Complaint>,
+    violations: Vec<TraceViolation>,
 }
 
-impl<'a> Observer<'a> {
-    fn new(trace: &'a Trace, terms: &'a Terms<'a>) -> Self {
+impl<'a> TraceObserver<'a> {
+    fn new(trace: &'a Trace, facts: &'a RunFacts<'a>) -> Self {
         Self {
             trace,
-            terms,
-            at: 0,
+            facts,
+            index: 0,
             processes: ProcessTracker::new(trace),
             network: MessageTracker::default(),
-            faults: Faults::default(),
-            syncs: Syncs::default(),
-            talks: Talks::default(),
-            third_parties: BTreeMap::new(),
+            faults: FaultTracker::default(),
+            syncs: SyncTracker::default(),
+            connections: ConnectionTracker::default(),
+            eavesdroppers: BTreeMap::new(),
             operations: Vec::new(),
-            complaints: Vec::new(),
+            violations: Vec::new(),
         }
     }
 
-    fn complain(&mut self, rule: Rule) {
-        self.complaints.push(Complaint { at: self.at, rule });
+    fn report(&mut self, rule: TraceInvariant) {
+        self.violations.push(TraceViolation { index: self.index, rule });
     }
 
-    fn require(&mut self, holds: bool, rule: Rule) {
+    fn require(&mut self, holds: bool, rule: TraceInvariant) {
         if !holds {
-            self.complain(rule);
+            self.report(rule);
         }
     }
 
-    fn event(&mut self, event: &Event) {
-        let before = if self.at == 0 { Time::ZERO } else { self.trace.events[self.at - 1].at };
-        self.require(event.at >= before, Rule::TimeGoesBack);
-        self.require(event.cause.is_none_or(|cause| cause.index() < self.at), Rule::CauseAhead);
-        match &event.kind {
+    fn on_event(&mut self, on_event: &Event) {
+        let before = if self.index == 0 { Time::ZERO } else { self.trace.events[self.index - 1].at };
+        self.require(on_event.at >= before, TraceInvariant::TimeGoesBack);
+        self.require(
+            on_event.cause.is_none_or(|cause| cause.index() < self.index),
+            TraceInvariant::CauseAhead,
+        );
+        match &on_event.kind {
             EventKind::Send { .. }
             | EventKind::Copy { .. }
             | EventKind::Deliver { .. }
             | EventKind::Drop { .. } => {
-                self.on_message_event(event);
+                self.on_message_event(on_event);
             }
-            EventKind::Invoke { op, .. } => self.invoked(*op),
-            EventKind::Return { op, .. } => self.returned(*op),
-            EventKind::FaultStart { fault, kind } => self.fault_starts(event, *fault, kind),
-            EventKind::FaultEnd { fault } => self.fault_ends(*fault),
-            EventKind::Phase(Phase::Heal) => self.require(!self.faults.any_open(), Rule::Unhealed),
+            EventKind::Invoke { op, .. } => self.on_invoke(*op),
+            EventKind::Return { op, .. } => self.on_return(*op),
+            EventKind::FaultStart { fault, kind } => self.on_fault_start(on_event, *fault, kind),
+            EventKind::FaultEnd { fault } => self.on_fault_end(*fault),
+            EventKind::Phase(Phase::Heal) => {
+                self.require(!self.faults.has_healable(), TraceInvariant::Unhealed)
+            }
             EventKind::Phase(Phase::Run | Phase::Recover) => {}
-            EventKind::Violation { .. } => self.complain(Rule::BrokenWord),
+            EventKind::Violation { .. } => self.report(TraceInvariant::BrokenGuarantee),
             EventKind::Start { .. }
             | EventKind::Kill { .. }
             | EventKind::Pause { .. }
             | EventKind::Resume { .. }
             | EventKind::Exit { .. }
             | EventKind::Leave { .. } => {
-                self.on_lifecycle_event(event);
+                self.on_lifecycle_event(on_event);
             }
-            EventKind::Timer { process } => self.fires(*process, event),
-            EventKind::Synced { process, file, .. } => self.synced(*process, file, event),
-            EventKind::Stream { connection, detail: what } => self.on_stream(event, *connection, what),
+            EventKind::Timer { process } => self.on_timer(*process, on_event),
+            EventKind::Synced { process, file, .. } => self.on_synced(*process, file, on_event),
+            EventKind::Stream { connection, detail } => self.on_stream(on_event, *connection, detail),
             EventKind::Disk { process, op, file, .. } => {
-                self.does(*process, event);
+                self.check_effect(*process, on_event);
                 if *op == DiskOp::Sync {
-                    self.on_sync_start(*process, file, event);
+                    self.on_sync_start(*process, file, on_event);
                 }
             }
             EventKind::ProgramError { process, message, .. } => {
-                self.does(*process, event);
-                let kept = !message.starts_with(BROKEN) || self.is_excused(*process, message, event);
-                self.require(kept, Rule::BrokenWord);
+                self.check_effect(*process, on_event);
+                let is_valid =
+                    !message.starts_with(BROKEN) || self.is_explained_by_drift(*process, message, on_event);
+                self.require(is_valid, TraceInvariant::BrokenGuarantee);
             }
-            EventKind::Log { process, .. } | EventKind::Metric { process, .. } => self.does(*process, event),
+            EventKind::Log { process, .. } | EventKind::Metric { process, .. } => {
+                self.check_effect(*process, on_event)
+            }
         }
     }
 
     /// A timer that was set before its clock's rate changed keeps its time, and may so come early.
-    fn is_excused(&self, process: ProcessId, message: &str, event: &Event) -> bool {
-        let fired = event.cause.map_or(self.at, EventId::index);
+    fn is_explained_by_drift(&self, process: ProcessId, message: &str, event: &Event) -> bool {
+        let fired = event.cause.map_or(self.index, EventId::index);
         let set = self.trace.events[fired].cause.map_or(fired, EventId::index);
         let mut drifts = Vec::new();
-        let changed = self.trace.events[..fired].iter().enumerate().any(|(at, event)| match &event.kind {
-            EventKind::FaultStart { fault, kind: FaultKind::ClockDrift { process: whose, .. } } => {
-                drifts.extend((*whose == process).then_some(*fault));
-                *whose == process && at > set
+        let changed = self.trace.events[..fired].iter().enumerate().any(|(index, event)| match &event.kind {
+            EventKind::FaultStart { fault, kind: FaultKind::ClockDrift { process: owner, .. } } => {
+                drifts.extend((*owner == process).then_some(*fault));
+                *owner == process && index > set
             }
-            EventKind::FaultEnd { fault } => drifts.contains(fault) && at > set,
+            EventKind::FaultEnd { fault } => drifts.contains(fault) && index > set,
             _ => false,
         });
         message.ends_with("early") && changed
     }
 
-    fn invoked(&mut self, op: OpId) {
-        self.require(op.index() == self.operations.len(), Rule::Gap);
+    fn on_invoke(&mut self, op: OpId) {
+        self.require(op.index() == self.operations.len(), TraceInvariant::IdGap);
         self.operations.push(false);
     }
 
-    fn returned(&mut self, op: OpId) {
+    fn on_return(&mut self, op: OpId) {
         match self.operations.get_mut(op.index()).map(|returned| std::mem::replace(returned, true)) {
             Some(false) => {}
-            Some(true) => self.complain(Rule::Twice),
-            None => self.complain(Rule::Unknown),
+            Some(true) => self.report(TraceInvariant::Twice),
+            None => self.report(TraceInvariant::Unknown),
         }
     }
 
-    fn fault_starts(&mut self, event: &Event, fault: trace::FaultId, kind: &FaultKind) {
-        let is_next = self.faults.start(self.terms.plan, fault, kind, event.at);
-        self.require(is_next, Rule::Gap);
+    fn on_fault_start(&mut self, event: &Event, fault: trace::FaultId, kind: &FaultKind) {
+        let is_next = self.faults.start(self.facts.plan, fault, kind, event.at);
+        self.require(is_next, TraceInvariant::IdGap);
     }
 
-    fn fault_ends(&mut self, fault: trace::FaultId) {
+    fn on_fault_end(&mut self, fault: trace::FaultId) {
         match self.faults.end(fault) {
-            Some(FaultKind::Down { process }) => self.processes.restarted(process),
+            Some(FaultKind::Down { process }) => self.processes.on_restart(process),
             Some(_) => {}
-            None => self.complain(Rule::Unpaired),
+            None => self.report(TraceInvariant::Unpaired),
         }
     }
 
     /// Who may react to an event.
-    fn occasion(&self, at: usize) -> Option<ProcessId> {
-        match &self.trace.events.get(at)?.kind {
+    fn handler_of(&self, index: usize) -> Option<ProcessId> {
+        match &self.trace.events.get(index)?.kind {
             EventKind::Start { process, .. }
             | EventKind::Timer { process }
             | EventKind::Synced { process, .. }
             | EventKind::Stream { detail: StreamEvent::Handle { by: process }, .. } => Some(*process),
             EventKind::Deliver { message, .. } => self.network.receiver(*message),
-            EventKind::Send { .. } | EventKind::Drop { .. } => self.third_parties.get(&at).copied(),
+            EventKind::Send { .. } | EventKind::Drop { .. } => self.eavesdroppers.get(&index).copied(),
             _ => None,
         }
     }
 
-    fn end(&mut self) {
-        let now = self.terms.now;
-        self.require(self.trace.events.last().is_none_or(|last| last.at <= now), Rule::TimeGoesBack);
+    fn finish(&mut self) {
+        let now = self.facts.now;
+        self.require(
+            self.trace.events.last().is_none_or(|last| last.at <= now),
+            TraceInvariant::TimeGoesBack,
+        );
         self.require_nothing_vanished();
         self.require_flows();
         let counted = self.network.counts();
-        let statistics = self.terms.statistics;
+        let statistics = self.facts.statistics;
         let agrees = (statistics.sent, statistics.delivered, statistics.dropped) == counted
             && statistics.events == self.trace.events.len() as u64
             && statistics.operations == self.operations.len() as u64;
-        self.require(agrees, Rule::Miscounted);
+        self.require(agrees, TraceInvariant::Miscounted);
     }
 }

@@ -1,6 +1,6 @@
 //! Who runs, who is dead, who stands still, and whose life an event belongs to.
 
-use super::{Observer, Rule};
+use super::{TraceInvariant, TraceObserver};
 use trace::{Event, EventKind, ProcessId, ProcessKind, Time, Trace};
 
 /// One process as the trace shows it so far.
@@ -9,19 +9,19 @@ struct ObservedProcess {
     is_client: bool,
     dead: bool,
     /// Whether it is dead for no fault, and needs none to end before it rises.
-    ended: bool,
-    gone: bool,
+    exited: bool,
+    removed: bool,
     paused: bool,
     /// Whether its present life has begun.
     started: bool,
-    number: u32,
+    incarnation: u32,
     /// The event that began its present life.
-    began: usize,
+    start_event: usize,
     /// What it turned to last.
-    turned_to: usize,
+    current_input: usize,
     /// When it last could handle something again, after a pause or after its disk had kept it busy.
-    freed_at: Option<Time>,
-    died_at: Option<Time>,
+    unblocked_at: Option<Time>,
+    stopped_at: Option<Time>,
 }
 
 /// Every process.
@@ -32,12 +32,12 @@ pub struct ProcessTracker {
 
 /// Whether a process can take part in something.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Able {
-    Yes,
+pub enum ObservedStatus {
+    Running,
     Dead,
     Paused,
     Unstarted,
-    Nobody,
+    Unknown,
 }
 
 impl ProcessTracker {
@@ -51,13 +51,13 @@ impl ProcessTracker {
         Self { states: trace.processes.iter().map(|info| state(info.kind)).collect() }
     }
 
-    pub fn able(&self, process: ProcessId) -> Able {
+    pub fn status(&self, process: ProcessId) -> ObservedStatus {
         match self.states.get(process.index()) {
-            None => Able::Nobody,
-            Some(state) if state.dead || state.gone => Able::Dead,
-            Some(state) if state.paused => Able::Paused,
-            Some(state) if !state.started => Able::Unstarted,
-            Some(_) => Able::Yes,
+            None => ObservedStatus::Unknown,
+            Some(state) if state.dead || state.removed => ObservedStatus::Dead,
+            Some(state) if state.paused => ObservedStatus::Paused,
+            Some(state) if !state.started => ObservedStatus::Unstarted,
+            Some(_) => ObservedStatus::Running,
         }
     }
 
@@ -66,155 +66,157 @@ impl ProcessTracker {
     }
 
     pub fn is_paused(&self, process: ProcessId) -> bool {
-        self.able(process) == Able::Paused
+        self.status(process) == ObservedStatus::Paused
     }
 
     /// Whether what reaches a process now may have waited for it.
-    pub fn was_freed(&self, process: ProcessId, now: Time) -> bool {
-        self.states.get(process.index()).is_some_and(|state| state.freed_at == Some(now))
+    pub fn was_unblocked(&self, process: ProcessId, now: Time) -> bool {
+        self.states.get(process.index()).is_some_and(|state| state.unblocked_at == Some(now))
     }
 
     /// When a process last died.
-    pub fn died_at(&self, process: ProcessId) -> Option<Time> {
-        self.states.get(process.index()).and_then(|state| state.died_at)
+    pub fn stopped_at(&self, process: ProcessId) -> Option<Time> {
+        self.states.get(process.index()).and_then(|state| state.stopped_at)
     }
 
     /// A process is up again; its life begins with `Start`.
-    pub fn restarted(&mut self, process: ProcessId) {
+    pub fn on_restart(&mut self, process: ProcessId) {
         if let Some(state) = self.states.get_mut(process.index()) {
             state.dead = false;
         }
     }
 
     /// A process turns to an event, now.
-    pub fn turns_to(&mut self, process: ProcessId, event: usize) {
+    pub fn set_current_input(&mut self, process: ProcessId, event: usize) {
         if let Some(state) = self.states.get_mut(process.index()) {
-            state.turned_to = event;
+            state.current_input = event;
         }
     }
 }
 
-impl Observer<'_> {
+impl TraceObserver<'_> {
     pub(super) fn on_lifecycle_event(&mut self, event: &Event) {
         match event.kind {
-            EventKind::Start { process, incarnation } => self.starts(process, incarnation),
-            EventKind::Kill { process } => self.killed(process),
+            EventKind::Start { process, incarnation } => self.on_start(process, incarnation),
+            EventKind::Kill { process } => self.on_kill(process),
             EventKind::Exit { process } => {
-                self.does(process, event);
-                self.ends(process, |state| state.ended = true);
+                self.check_effect(process, event);
+                self.stop(process, |state| state.exited = true);
             }
-            EventKind::Leave { process } => self.left(process),
-            EventKind::Pause { process } => self.paused(process),
-            EventKind::Resume { process } => self.resumed(process, event.at),
+            EventKind::Leave { process } => self.on_leave(process),
+            EventKind::Pause { process } => self.on_pause(process),
+            EventKind::Resume { process } => self.on_resume(process, event.at),
             _ => {}
         }
     }
 
-    fn starts(&mut self, process: ProcessId, number: u32) {
-        let able = self.processes.able(process);
+    fn on_start(&mut self, process: ProcessId, incarnation: u32) {
+        let status = self.processes.status(process);
         let Some(state) = self.processes.states.get_mut(process.index()) else {
-            return self.complain(Rule::Unknown);
+            return self.report(TraceInvariant::Unknown);
         };
-        let may_rise = able == Able::Unstarted || (able == Able::Dead && state.ended && !state.gone);
-        let rightly = may_rise && number > state.number;
-        (state.started, state.dead, state.ended) = (true, false, false);
-        (state.number, state.began, state.turned_to) = (number, self.at, self.at);
-        self.require(rightly, Rule::InvalidLifecycle);
+        let may_start = status == ObservedStatus::Unstarted
+            || (status == ObservedStatus::Dead && state.exited && !state.removed);
+        let is_valid = may_start && incarnation > state.incarnation;
+        (state.started, state.dead, state.exited) = (true, false, false);
+        (state.incarnation, state.start_event, state.current_input) = (incarnation, self.index, self.index);
+        self.require(is_valid, TraceInvariant::InvalidLifecycle);
     }
 
-    fn killed(&mut self, process: ProcessId) {
-        let acts = self.faults.downs(process);
-        let able = self.processes.able(process);
+    fn on_kill(&mut self, process: ProcessId) {
+        let has_fault = self.faults.is_down(process);
+        let status = self.processes.status(process);
         // One that ended by itself may be killed just before it begins again.
-        let ended =
-            self.processes.states.get(process.index()).is_some_and(|state| state.ended && !state.gone);
-        let rightly = matches!(able, Able::Yes | Able::Unstarted) || (able == Able::Dead && ended);
-        self.require(acts && rightly, Rule::Unpaired);
-        self.ends(process, |state| state.ended = false);
+        let exited =
+            self.processes.states.get(process.index()).is_some_and(|state| state.exited && !state.removed);
+        let is_valid = matches!(status, ObservedStatus::Running | ObservedStatus::Unstarted)
+            || (status == ObservedStatus::Dead && exited);
+        self.require(has_fault && is_valid, TraceInvariant::Unpaired);
+        self.stop(process, |state| state.exited = false);
     }
 
-    fn left(&mut self, process: ProcessId) {
-        let held = self.faults.downs(process) || self.faults.pauses(process);
-        let gone = self.processes.states.get(process.index()).is_none_or(|state| state.gone);
-        self.require(!gone, Rule::InvalidLifecycle);
-        self.require(!held, Rule::Unpaired);
-        self.ends(process, |state| state.gone = true);
+    fn on_leave(&mut self, process: ProcessId) {
+        let has_fault = self.faults.is_down(process) || self.faults.is_paused(process);
+        let removed = self.processes.states.get(process.index()).is_none_or(|state| state.removed);
+        self.require(!removed, TraceInvariant::InvalidLifecycle);
+        self.require(!has_fault, TraceInvariant::Unpaired);
+        self.stop(process, |state| state.removed = true);
     }
 
-    fn ends(&mut self, process: ProcessId, how: impl FnOnce(&mut ObservedProcess)) {
-        let now = self.trace.events.get(self.at).map(|event| event.at);
+    fn stop(&mut self, process: ProcessId, update: impl FnOnce(&mut ObservedProcess)) {
+        let now = self.trace.events.get(self.index).map(|event| event.at);
         let Some(state) = self.processes.states.get_mut(process.index()) else {
-            return self.complain(Rule::Unknown);
+            return self.report(TraceInvariant::Unknown);
         };
-        (state.dead, state.started, state.paused, state.died_at) = (true, false, false, now);
-        how(state);
-        self.syncs.forget(process);
+        (state.dead, state.started, state.paused, state.stopped_at) = (true, false, false, now);
+        update(state);
+        self.syncs.clear(process);
     }
 
-    fn paused(&mut self, process: ProcessId) {
-        let acts = self.faults.pauses(process);
-        let able = self.processes.able(process);
+    fn on_pause(&mut self, process: ProcessId) {
+        let has_fault = self.faults.is_paused(process);
+        let status = self.processes.status(process);
         let Some(state) = self.processes.states.get_mut(process.index()) else {
-            return self.complain(Rule::Unknown);
+            return self.report(TraceInvariant::Unknown);
         };
         state.paused = true;
-        self.require(acts && able == Able::Yes, Rule::Unpaired);
+        self.require(has_fault && status == ObservedStatus::Running, TraceInvariant::Unpaired);
     }
 
-    fn resumed(&mut self, process: ProcessId, at: Time) {
-        let acts = self.faults.pauses(process);
+    fn on_resume(&mut self, process: ProcessId, at: Time) {
+        let has_fault = self.faults.is_paused(process);
         let Some(state) = self.processes.states.get_mut(process.index()) else {
-            return self.complain(Rule::Unknown);
+            return self.report(TraceInvariant::Unknown);
         };
-        let rightly = !acts && state.paused;
-        (state.paused, state.freed_at) = (false, Some(at));
-        self.require(rightly, Rule::Unpaired);
+        let is_valid = !has_fault && state.paused;
+        (state.paused, state.unblocked_at) = (false, Some(at));
+        self.require(is_valid, TraceInvariant::Unpaired);
     }
 
     /// A process does something: it must be able to, and an input of its present life made it do so.
-    pub(super) fn does(&mut self, process: ProcessId, event: &Event) {
-        if !self.acts(process, event) || self.processes.is_client(process) {
+    pub(super) fn check_effect(&mut self, process: ProcessId, event: &Event) {
+        if !self.check_can_act(process, event) || self.processes.is_client(process) {
             return;
         }
         let Some(cause) = event.cause.map(trace::EventId::index) else { return };
         let state = &mut self.processes.states[process.index()];
-        let turned_to = state.turned_to;
+        let current_input = state.current_input;
         if event.at > self.trace.events[cause].at {
             // Its disk kept it busy until now.
-            state.freed_at = Some(event.at);
+            state.unblocked_at = Some(event.at);
         }
-        let at_once = !self.is_handled_immediately(cause) || cause == turned_to;
-        self.require(at_once, Rule::Interleaved);
+        let is_current = !self.is_handled_immediately(cause) || cause == current_input;
+        self.require(is_current, TraceInvariant::Interleaved);
     }
 
     /// A timer of a process fires.
-    pub(super) fn fires(&mut self, process: ProcessId, event: &Event) {
-        self.acts(process, event);
-        self.processes.turns_to(process, self.at);
+    pub(super) fn on_timer(&mut self, process: ProcessId, event: &Event) {
+        self.check_can_act(process, event);
+        self.processes.set_current_input(process, self.index);
     }
 
     /// Tells whether nothing is wrong.
-    fn acts(&mut self, process: ProcessId, event: &Event) -> bool {
-        let rule = match self.processes.able(process) {
-            Able::Yes => self.breach_of_cause(process, event),
-            Able::Dead => Some(Rule::ByDead),
-            Able::Paused => Some(Rule::ByPaused),
-            Able::Unstarted => Some(Rule::ByUnstarted),
-            Able::Nobody => Some(Rule::Unknown),
+    fn check_can_act(&mut self, process: ProcessId, event: &Event) -> bool {
+        let rule = match self.processes.status(process) {
+            ObservedStatus::Running => self.cause_violation(process, event),
+            ObservedStatus::Dead => Some(TraceInvariant::ByDead),
+            ObservedStatus::Paused => Some(TraceInvariant::ByPaused),
+            ObservedStatus::Unstarted => Some(TraceInvariant::ByUnstarted),
+            ObservedStatus::Unknown => Some(TraceInvariant::Unknown),
         };
-        rule.into_iter().for_each(|rule| self.complain(rule));
+        rule.into_iter().for_each(|rule| self.report(rule));
         rule.is_none()
     }
 
-    fn breach_of_cause(&self, process: ProcessId, event: &Event) -> Option<Rule> {
+    fn cause_violation(&self, process: ProcessId, event: &Event) -> Option<TraceInvariant> {
         if self.processes.is_client(process) {
             return None;
         }
-        let began = self.processes.states[process.index()].began;
+        let start_event = self.processes.states[process.index()].start_event;
         match event.cause.map(trace::EventId::index) {
-            Some(cause) if self.occasion(cause) != Some(process) => Some(Rule::WrongCause),
-            Some(cause) => (cause < began).then_some(Rule::StaleIncarnation),
-            None => Some(Rule::WrongCause),
+            Some(cause) if self.handler_of(cause) != Some(process) => Some(TraceInvariant::WrongCause),
+            Some(cause) => (cause < start_event).then_some(TraceInvariant::StaleIncarnation),
+            None => Some(TraceInvariant::WrongCause),
         }
     }
 

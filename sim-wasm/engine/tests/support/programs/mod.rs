@@ -1,10 +1,10 @@
 //! Small programs for transcripts, each a few dozen lines, and the few words that they share. Each
 //! relies on something that a fault takes away; none of them is a model of how to do it.
 
-mod clerk;
-mod keeper;
-mod lessee;
-mod talker;
+mod disk_server;
+mod lease_node;
+mod memory_server;
+mod stream_node;
 
 use engine::{Context, Effect, Process};
 use std::sync::Arc;
@@ -13,12 +13,12 @@ use trace::{Payload, ProcessId, Value};
 /// A program by the name that scripts use.
 pub fn program(name: &str) -> Box<dyn Process> {
     match name {
-        "clerk" => Box::new(clerk::Clerk::default()),
-        "keeper" => Box::new(keeper::Keeper::new(false, b'\n')),
-        "grouping-keeper" => Box::new(keeper::Keeper::new(true, b'\n')),
-        "comma-keeper" => Box::new(keeper::Keeper::new(false, b',')),
-        "lessee" => Box::new(lessee::Lessee::default()),
-        "talker" => Box::new(talker::Talker::default()),
+        "clerk" => Box::new(memory_server::MemoryServer::default()),
+        "keeper" => Box::new(disk_server::DiskServer::new(false, b'\n')),
+        "grouping-keeper" => Box::new(disk_server::DiskServer::new(true, b'\n')),
+        "comma-keeper" => Box::new(disk_server::DiskServer::new(false, b',')),
+        "lessee" => Box::new(lease_node::LeaseNode::default()),
+        "talker" => Box::new(stream_node::StreamNode::default()),
         other => panic!("no program is called {other:?}"),
     }
 }
@@ -34,7 +34,7 @@ pub struct IncomingRequest {
 
 impl IncomingRequest {
     /// Reads a message; `None` when it is no body of a type.
-    pub fn read(from: ProcessId, payload: &Payload) -> Option<Self> {
+    pub fn parse(from: ProcessId, payload: &Payload) -> Option<Self> {
         let Payload::Body(body) = payload else { return None };
         let kind = body.get("type")?.as_text()?.to_owned();
         let value = body.get("value").cloned().unwrap_or(Value::Null);
@@ -45,8 +45,8 @@ impl IncomingRequest {
     pub fn respond(&self, fields: Vec<(&str, Value)>, context: &mut Context<'_>) {
         let Some(id) = &self.id else { return };
         let kind = ("type", Value::text(format!("{}_ok", self.kind)));
-        let whole = [kind].into_iter().chain(fields).chain([("in_reply_to", id.clone())]);
-        send(self.from, Value::map(whole), context);
+        let body = [kind].into_iter().chain(fields).chain([("in_reply_to", id.clone())]);
+        send(self.from, Value::map(body), context);
     }
 }
 

@@ -16,7 +16,7 @@ use super::outcomes::{NodeHostResult, Outcomes};
 use super::state::{IncarnationState, Job};
 use crate::api::{Entry, NODE_PAGE};
 use crate::session::{Host, HostResponse};
-use engine::{Directory, Drive, Effect, Limits, Notary, Streams};
+use engine::{Directory, Drive, Effect, Limits, Signer, Streams};
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::{ProcessId, Time, Value};
 
@@ -63,7 +63,7 @@ pub struct NodeHost<'a> {
     pub directory: &'a Directory,
     pub disk: &'a mut Drive,
     pub streams: &'a mut Streams,
-    pub notary: Notary,
+    pub notary: Signer,
     pub effects: &'a mut Vec<Effect>,
 }
 

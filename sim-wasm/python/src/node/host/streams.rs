@@ -6,7 +6,7 @@ use crate::node::arguments::{CONNECTION_ERROR, NodeArguments, NodePyError, text,
 use crate::node::outcomes::NodeHostResult;
 use crate::node::state::Want;
 use crate::session::HostResponse;
-use engine::{Read, Side, Socket, StreamError, StreamRules};
+use engine::{ReadResult, Side, Socket, StreamError, StreamRules};
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::ConnectionId;
 
@@ -27,7 +27,7 @@ impl NodeHost<'_> {
             return Err((ExcType::RuntimeError, message));
         }
         let response = self.witnessed(|host| {
-            if host.streams.open(host.me) >= OPEN_MAX {
+            if host.streams.open_count(host.me) >= OPEN_MAX {
                 let message = format!("this node has {OPEN_MAX} connections open: end or reset some of them");
                 return Err((ExcType::OSError, message));
             }
@@ -64,7 +64,7 @@ impl NodeHost<'_> {
             _ => self.witnessed(|host| {
                 host.mine(end)?;
                 let ends = operation == "end";
-                let done = if ends { host.streams.end(end) } else { host.streams.reset(end) };
+                let done = if ends { host.streams.shutdown(end) } else { host.streams.reset(end) };
                 done.map(|()| HostResponse::none()).map_err(stream_error)
             }),
         }
@@ -74,18 +74,18 @@ impl NodeHost<'_> {
     fn read_end(&mut self, end: Socket, limit: usize) -> NodeHostResult {
         self.mine(end)?;
         Ok(HostResponse::Value(match self.streams.read(end, limit).map_err(stream_error)? {
-            Read::Bytes(bytes) => {
+            ReadResult::Bytes(bytes) => {
                 self.handles(bytes.len());
                 MontyObject::bytes(bytes)
             }
-            Read::End => MontyObject::bytes(Vec::new()),
-            Read::Nothing => MontyObject::none(),
+            ReadResult::End => MontyObject::bytes(Vec::new()),
+            ReadResult::WouldBlock => MontyObject::none(),
         }))
     }
 
     fn has_room(&mut self, end: Socket) -> NodeHostResult {
         self.mine(end)?;
-        let room = self.streams.room(end) > 0;
+        let room = self.streams.free_space(end) > 0;
         if !room {
             // A write that takes nothing: only whoever was held up is told of room.
             self.streams.write(end, &[0]).map_err(stream_error)?;

@@ -59,7 +59,7 @@ pub enum Trigger {
 
 /// What comes of a moment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Then {
+pub enum TriggerAction {
     /// The director is called, before time goes on.
     Wakeup(u64),
     /// A process is killed, there and then.
@@ -70,22 +70,22 @@ pub enum Then {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct CrashMode {
     /// Whether its disk is empty afterwards.
-    pub erases: bool,
+    pub erases_disk: bool,
     /// Whether its connections hear nothing of it, as when the whole machine loses its power.
     pub silent: bool,
 }
 
 /// Somebody waits.
 #[derive(Debug, Clone)]
-pub(crate) struct Watch {
+pub(crate) struct ArmedTrigger {
     trigger: Trigger,
     /// How many such moments are still let through.
-    left: u32,
+    remaining: u32,
     /// Whether only different receivers count, and who was counted.
-    different: Option<BTreeSet<ProcessId>>,
+    distinct_receivers: Option<BTreeSet<ProcessId>>,
     /// Whether what comes of it comes before the message is sent.
     before: bool,
-    then: Then,
+    action: TriggerAction,
 }
 
 /// Something that happens, for those who wait for it.
@@ -100,92 +100,109 @@ pub(crate) enum Occurrence<'a> {
 }
 
 impl Trigger {
-    fn is(&self, occurrence: Occurrence<'_>) -> bool {
+    fn matches(&self, occurrence: Occurrence<'_>) -> bool {
         match (self, occurrence) {
             (Self::Sent { from, to, kind }, Occurrence::Sent { from: f, to: t, payload })
             | (Self::Delivered { from, to, kind }, Occurrence::Delivered { from: f, to: t, payload }) => {
-                is(*from, f) && is(*to, t) && is_of(kind.as_deref(), payload)
+                matches_process(*from, f) && matches_process(*to, t) && matches_type(kind.as_deref(), payload)
             }
             (Self::Disk { process, op, file }, Occurrence::Disk { process: p, op: o, file: f }) => {
-                is(*process, p) && op.is_none_or(|op| op == o) && file.as_deref().is_none_or(|file| file == f)
+                matches_process(*process, p)
+                    && op.is_none_or(|op| op == o)
+                    && file.as_deref().is_none_or(|file| file == f)
             }
             (Self::Synced { process, file }, Occurrence::Synced { process: p, file: f }) => {
-                is(*process, p) && file.as_deref().is_none_or(|file| file == f)
+                matches_process(*process, p) && file.as_deref().is_none_or(|file| file == f)
             }
-            (Self::Started { process }, Occurrence::Started { process: p }) => is(*process, p),
+            (Self::Started { process }, Occurrence::Started { process: p }) => matches_process(*process, p),
             (Self::Logged { process, text }, Occurrence::Logged { process: p, text: t }) => {
-                is(*process, p) && t.contains(text.as_str())
+                matches_process(*process, p) && t.contains(text.as_str())
             }
             _ => false,
         }
     }
 }
 
-fn is(wanted: Option<ProcessId>, process: ProcessId) -> bool {
-    wanted.is_none_or(|wanted| wanted == process)
+fn matches_process(filter: Option<ProcessId>, process: ProcessId) -> bool {
+    filter.is_none_or(|filter| filter == process)
 }
 
-fn is_of(kind: Option<&str>, payload: &Payload) -> bool {
+fn matches_type(kind: Option<&str>, payload: &Payload) -> bool {
     kind.is_none_or(|kind| match payload {
         Payload::Body(body) => body.get("type").and_then(Value::as_text) == Some(kind),
         Payload::Text(_) => false,
     })
 }
 
-impl Watch {
+impl ArmedTrigger {
     /// Counts; tells whether its moment has come.
-    fn sees(&mut self, occurrence: Occurrence<'_>) -> bool {
-        if !self.trigger.is(occurrence) {
+    fn observe(&mut self, occurrence: Occurrence<'_>) -> bool {
+        if !self.trigger.matches(occurrence) {
             return false;
         }
         if let (Some(counted), Occurrence::Delivered { to, .. } | Occurrence::Sent { to, .. }) =
-            (&mut self.different, occurrence)
+            (&mut self.distinct_receivers, occurrence)
             && !counted.insert(to)
         {
             return false;
         }
-        self.left -= 1;
-        self.left == 0
+        self.remaining -= 1;
+        self.remaining == 0
     }
 }
 
 impl World {
     /// Waits for the `nth` moment of a kind from now on (at least the first), once. `different` counts
     /// a receiver once; `before` lets what comes of a sending come just before it.
-    pub fn watch(&mut self, trigger: Trigger, nth: u32, different: bool, before: bool, then: Then) {
-        let different = different.then(BTreeSet::new);
-        self.watches.push(Watch { trigger, left: nth.max(1), different, before, then });
+    pub fn add_trigger(
+        &mut self,
+        trigger: Trigger,
+        nth: u32,
+        distinct_receivers: bool,
+        before: bool,
+        action: TriggerAction,
+    ) {
+        let distinct_receivers = distinct_receivers.then(BTreeSet::new);
+        self.triggers.push(ArmedTrigger {
+            trigger,
+            remaining: nth.max(1),
+            distinct_receivers,
+            before,
+            action,
+        });
     }
 
     /// Forgets every planned death and every moment waited for with it.
-    pub(crate) fn clear_deaths(&mut self) {
-        self.watches.retain(|watch| matches!(watch.then, Then::Wakeup(_)));
-        self.processes.iter_mut().for_each(|entry| entry.drive.clear_traps());
+    pub(crate) fn cancel_pending_crashes(&mut self) {
+        self.triggers.retain(|armed| matches!(armed.action, TriggerAction::Wakeup(_)));
+        self.processes.iter_mut().for_each(|entry| entry.drive.clear_crash_points());
     }
 
     /// Whether a moment that is waited for kills this process.
-    pub(crate) fn may_die_of_a_moment(&self, process: ProcessId) -> bool {
-        self.watches.iter().any(|watch| matches!(watch.then, Then::Kill(who, _) if who == process))
+    pub(crate) fn has_crash_trigger(&self, process: ProcessId) -> bool {
+        self.triggers
+            .iter()
+            .any(|armed| matches!(armed.action, TriggerAction::Kill(target, _) if target == process))
     }
 
     /// Lets those who waited for this act.
     pub(crate) fn fire_triggers(&mut self, fire_triggers: Occurrence<'_>, before: bool) {
-        if self.watches.is_empty() {
+        if self.triggers.is_empty() {
             return;
         }
-        let mut watches = std::mem::take(&mut self.watches);
+        let mut triggers = std::mem::take(&mut self.triggers);
         let mut due = Vec::new();
-        watches.retain_mut(|watch| {
-            let comes = watch.before == before && watch.sees(fire_triggers);
-            due.extend(comes.then_some(watch.then));
-            !comes
+        triggers.retain_mut(|armed| {
+            let fires = armed.before == before && armed.observe(fire_triggers);
+            due.extend(fires.then_some(armed.action));
+            !fires
         });
-        watches.append(&mut self.watches);
-        self.watches = watches;
-        for then in due {
-            match then {
-                Then::Wakeup(token) => self.due.push_back(token),
-                Then::Kill(process, mode) => self.kill_with(process, mode),
+        triggers.append(&mut self.triggers);
+        self.triggers = triggers;
+        for action in due {
+            match action {
+                TriggerAction::Wakeup(token) => self.due_wakeups.push_back(token),
+                TriggerAction::Kill(process, mode) => self.kill_with(process, mode),
             }
         }
     }

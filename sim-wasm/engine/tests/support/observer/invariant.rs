@@ -2,13 +2,13 @@
 
 /// A rule of the engine, named after its breach.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Rule {
+pub enum TraceInvariant {
     /// Events are in order of time, and none is later than the end of the run.
     TimeGoesBack,
     /// A cause comes before its effect.
     CauseAhead,
     /// Ids of messages, copies, operations and faults count 0, 1, 2, ...
-    Gap,
+    IdGap,
     /// Something is referred to that there is not.
     Unknown,
     /// A copy arrives after it was sent.
@@ -54,7 +54,7 @@ pub enum Rule {
     /// The statistics count what the trace shows.
     Miscounted,
     /// Nothing arrives over a link in whose middle somebody stands, unless that one sent it.
-    AcrossMiddle,
+    PastInterceptor,
     /// What is sent over a link that keeps the order, and what waits for a process, comes in order.
     OutOfOrder,
     /// A process sends in its own name, unless it lies among the unchecked or stands in the middle.
@@ -62,29 +62,29 @@ pub enum Rule {
     /// A process handles nothing before it has done what its last step wanted.
     Interleaved,
     /// A sync ends once at the most, after it was asked for, in the same life and in order.
-    Unsynced,
+    UnmatchedSync,
     /// What happens to a connection happens to one of its ends, and that one is there.
     Unconnected,
     /// Bytes are written, depart, arrive and are read: never more of the next than of the one before.
-    Miscarried,
+    InconsistentFlow,
     /// What a program is promised holds: timers are never early, its clock never goes back, bytes are those that were written, marks are their owners'.
-    BrokenWord,
+    BrokenGuarantee,
 }
 
 /// A breach, and where.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Complaint {
+pub struct TraceViolation {
     /// The event's place in the trace; its length when the breach is seen at the end.
-    pub at: usize,
-    pub rule: Rule,
+    pub index: usize,
+    pub rule: TraceInvariant,
 }
 
-impl Rule {
+impl TraceInvariant {
     /// Every rule.
     pub const ALL: [Self; 33] = [
         Self::TimeGoesBack,
         Self::CauseAhead,
-        Self::Gap,
+        Self::IdGap,
         Self::Unknown,
         Self::BeforeSending,
         Self::TooEarly,
@@ -107,13 +107,13 @@ impl Rule {
         Self::Unpaired,
         Self::Unhealed,
         Self::Miscounted,
-        Self::AcrossMiddle,
+        Self::PastInterceptor,
         Self::OutOfOrder,
         Self::Forged,
         Self::Interleaved,
-        Self::Unsynced,
+        Self::UnmatchedSync,
         Self::Unconnected,
-        Self::Miscarried,
-        Self::BrokenWord,
+        Self::InconsistentFlow,
+        Self::BrokenGuarantee,
     ];
 }

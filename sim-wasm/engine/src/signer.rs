@@ -7,11 +7,11 @@ use trace::ProcessId;
 
 /// Makes and tests marks in one run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Notary {
+pub struct Signer {
     key: u64,
 }
 
-impl Notary {
+impl Signer {
     pub(crate) const fn new(key: u64) -> Self {
         Self { key }
     }
@@ -36,12 +36,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_mark_is_good_for_its_owner_and_its_text_alone() {
-        let notary = Notary::new(7);
-        let signature = notary.sign(ProcessId(1), "yes");
-        assert!(notary.verify(ProcessId(1), "yes", signature));
-        assert!(!notary.verify(ProcessId(2), "yes", signature));
-        assert!(!notary.verify(ProcessId(1), "no", signature));
-        assert!(!Notary::new(8).verify(ProcessId(1), "yes", signature));
+    fn a_signature_is_valid_only_for_its_process_and_text() {
+        let signer = Signer::new(7);
+        let signature = signer.sign(ProcessId(1), "yes");
+        assert!(signer.verify(ProcessId(1), "yes", signature));
+        assert!(!signer.verify(ProcessId(2), "yes", signature));
+        assert!(!signer.verify(ProcessId(1), "no", signature));
+        assert!(!Signer::new(8).verify(ProcessId(1), "yes", signature));
     }
 }

@@ -4,18 +4,18 @@
 use trace::{Event, EventId, EventKind, MessageId, ProcessId, Trace};
 
 /// The first event of which `is` holds.
-pub fn find(trace: &Trace, is: impl Fn(&EventKind) -> bool) -> Option<usize> {
-    trace.events.iter().position(|event| is(&event.kind))
+pub fn find(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Option<usize> {
+    trace.events.iter().position(|event| predicate(&event.kind))
 }
 
 /// Where a message was sent.
-pub fn sending(trace: &Trace, of: MessageId) -> Option<usize> {
-    find(trace, |kind| matches!(kind, EventKind::Send { message, .. } if *message == of))
+pub fn send_index(trace: &Trace, target: MessageId) -> Option<usize> {
+    find(trace, |kind| matches!(kind, EventKind::Send { message, .. } if *message == target))
 }
 
 /// Whom a message was sent to.
-pub fn receiver(trace: &Trace, of: MessageId) -> Option<ProcessId> {
-    match trace.events[sending(trace, of)?].kind {
+pub fn receiver(trace: &Trace, target: MessageId) -> Option<ProcessId> {
+    match trace.events[send_index(trace, target)?].kind {
         EventKind::Send { to, .. } => Some(to),
         _ => None,
     }
@@ -31,9 +31,9 @@ pub fn replaced(trace: &Trace, at: usize, kind: EventKind) -> Trace {
 /// The same trace with one more event, which happens with the one before it.
 pub fn inserted(trace: &Trace, at: usize, cause: Option<usize>, kind: EventKind) -> Trace {
     let mut trace = trace.clone();
-    recount(&mut trace, |place| if place < at { place } else { place + 1 });
+    remap_causes(&mut trace, |index| if index < at { index } else { index + 1 });
     let time = trace.events[at.saturating_sub(1)].at;
-    trace.events.insert(at, Event { at: time, cause: cause.map(id), kind });
+    trace.events.insert(at, Event { at: time, cause: cause.map(event_id), kind });
     trace
 }
 
@@ -41,7 +41,7 @@ pub fn inserted(trace: &Trace, at: usize, cause: Option<usize>, kind: EventKind)
 pub fn removed(trace: &Trace, at: usize) -> Trace {
     let mut trace = trace.clone();
     trace.events.remove(at);
-    recount(&mut trace, |place| if place > at { place - 1 } else { place });
+    remap_causes(&mut trace, |index| if index > at { index - 1 } else { index });
     trace
 }
 
@@ -51,22 +51,22 @@ pub fn moved(trace: &Trace, from: usize, to: usize) -> Trace {
     let mut event = trace.events.remove(from);
     event.at = trace.events[to.saturating_sub(1)].at;
     trace.events.insert(to, event);
-    recount(&mut trace, |place| {
-        if place == from {
+    remap_causes(&mut trace, |index| {
+        if index == from {
             return to;
         }
-        let without = if place > from { place - 1 } else { place };
+        let without = if index > from { index - 1 } else { index };
         if without >= to { without + 1 } else { without }
     });
     trace
 }
 
-fn recount(trace: &mut Trace, place: impl Fn(usize) -> usize) {
+fn remap_causes(trace: &mut Trace, new_index: impl Fn(usize) -> usize) {
     for event in &mut trace.events {
-        event.cause = event.cause.map(|cause| id(place(cause.index())));
+        event.cause = event.cause.map(|cause| event_id(new_index(cause.index())));
     }
 }
 
-pub fn id(place: usize) -> EventId {
-    EventId(u32::try_from(place).expect("traces of tests are short"))
+pub fn event_id(index: usize) -> EventId {
+    EventId(u32::try_from(index).expect("traces of tests are short"))
 }

@@ -11,22 +11,22 @@ use trace::{Payload, ProcessId, Time, Value};
 const EPOCH: i64 = 1_704_067_200_000_000;
 
 #[derive(Debug, Clone, Default)]
-pub struct Clerk {
+pub struct MemoryServer {
     values: Vec<Value>,
     /// Its peers, as they were when it began.
-    known: Vec<ProcessId>,
-    working: BTreeMap<u64, IncomingRequest>,
-    works: u64,
+    initial_peers: Vec<ProcessId>,
+    pending: BTreeMap<u64, IncomingRequest>,
+    last_token: u64,
 }
 
-impl Clerk {
-    fn message(&mut self, request: IncomingRequest, context: &mut Context<'_>) {
+impl MemoryServer {
+    fn on_message(&mut self, request: IncomingRequest, context: &mut Context<'_>) {
         let value = request.value.clone();
         match request.kind.as_str() {
             "put" | "note" => self.values.push(value),
             "tell" => self.replicate(&peers(context), value, context),
-            "greet" => self.replicate(&self.known.clone(), value, context),
-            "pass" => self.pass(value, context),
+            "greet" => self.replicate(&self.initial_peers.clone(), value, context),
+            "pass" => self.forward(value, context),
             "exit" => context.effects.push(Effect::Exit),
             "work" => return self.work(request, context),
             _ => {}
@@ -53,13 +53,13 @@ impl Clerk {
         }
     }
 
-    fn replicate(&mut self, whom: &[ProcessId], value: Value, context: &mut Context<'_>) {
-        whom.iter().for_each(|peer| send_value(*peer, "note", &value, context));
+    fn replicate(&mut self, receivers: &[ProcessId], value: Value, context: &mut Context<'_>) {
+        receivers.iter().for_each(|peer| send_value(*peer, "note", &value, context));
         self.values.push(value);
     }
 
     /// Hands a value to the next member, who hands it on.
-    fn pass(&mut self, value: Value, context: &mut Context<'_>) {
+    fn forward(&mut self, value: Value, context: &mut Context<'_>) {
         let me = context.me;
         if let Some(next) = peers(context).into_iter().find(|node| *node > me) {
             send_value(next, "pass", &value, context);
@@ -70,37 +70,37 @@ impl Clerk {
     /// Computes for as many milliseconds as it is told, then answers.
     fn work(&mut self, request: IncomingRequest, context: &mut Context<'_>) {
         let cost = Time::from_ms(request.value.as_int().unwrap_or(0).unsigned_abs());
-        self.works += 1;
-        self.working.insert(self.works, request);
-        context.effects.push(Effect::Work { token: self.works, cost });
+        self.last_token += 1;
+        self.pending.insert(self.last_token, request);
+        context.effects.push(Effect::Work { token: self.last_token, cost });
     }
 
     /// Changes what it took from a link, and sends it on.
     fn falsify(delivery: Delivery<'_>, to: ProcessId, context: &mut Context<'_>) {
-        let Some(taken) = IncomingRequest::read(delivery.from, delivery.payload) else { return };
-        let value = taken.value.as_int().map_or(Value::Null, |number| Value::Int(number + 100));
-        let body = Value::map([("type", Value::text(taken.kind)), ("value", value)]);
+        let Some(intercepted) = IncomingRequest::parse(delivery.from, delivery.payload) else { return };
+        let value = intercepted.value.as_int().map_or(Value::Null, |number| Value::Int(number + 100));
+        let body = Value::map([("type", Value::text(intercepted.kind)), ("value", value)]);
         let payload = Arc::new(Payload::Body(body));
         context.effects.push(Effect::SendAs { from: delivery.from, to, payload });
     }
 }
 
-impl Process for Clerk {
+impl Process for MemoryServer {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         match input {
-            Input::Start => self.known = peers(context),
+            Input::Start => self.initial_peers = peers(context),
             Input::Message(delivery) => {
-                if let Some(request) = IncomingRequest::read(delivery.from, delivery.payload) {
-                    self.message(request, context);
+                if let Some(request) = IncomingRequest::parse(delivery.from, delivery.payload) {
+                    self.on_message(request, context);
                 }
             }
             Input::Timer { token } => {
-                if let Some(request) = self.working.remove(&token) {
+                if let Some(request) = self.pending.remove(&token) {
                     request.respond(Vec::new(), context);
                 }
             }
-            Input::Overheard { delivery, .. } => {
-                if let Some(tapped) = IncomingRequest::read(delivery.from, delivery.payload) {
+            Input::Tapped { delivery, .. } => {
+                if let Some(tapped) = IncomingRequest::parse(delivery.from, delivery.payload) {
                     log(format!("overhears {}", tapped.value), context);
                 }
             }
@@ -109,7 +109,7 @@ impl Process for Clerk {
         }
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         *self = Self::default();
     }
 

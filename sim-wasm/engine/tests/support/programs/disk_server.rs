@@ -7,24 +7,24 @@ use std::collections::BTreeMap;
 use trace::{Payload, ProcessId, Value};
 
 #[derive(Debug, Clone)]
-pub struct Keeper {
+pub struct DiskServer {
     /// Whether what comes during a sync waits for the next one, all together.
-    groups: bool,
+    group_commit: bool,
     /// What stands behind each value.
     delimiter: u8,
     /// Whom each sync answers.
-    saving: BTreeMap<u64, Vec<IncomingRequest>>,
+    syncing: BTreeMap<u64, Vec<IncomingRequest>>,
     waiting: Vec<IncomingRequest>,
-    syncs: u64,
+    last_token: u64,
 }
 
-impl Keeper {
-    pub const fn new(groups: bool, delimiter: u8) -> Self {
-        Self { groups, delimiter, saving: BTreeMap::new(), waiting: Vec::new(), syncs: 0 }
+impl DiskServer {
+    pub const fn new(group_commit: bool, delimiter: u8) -> Self {
+        Self { group_commit, delimiter, syncing: BTreeMap::new(), waiting: Vec::new(), last_token: 0 }
     }
 
-    fn message(&mut self, from: ProcessId, payload: &Payload, context: &mut Context<'_>) {
-        let Some(request) = IncomingRequest::read(from, payload) else { return };
+    fn on_message(&mut self, from: ProcessId, payload: &Payload, context: &mut Context<'_>) {
+        let Some(request) = IncomingRequest::parse(from, payload) else { return };
         if let Err(error) = self.serve(request, context) {
             log(error.to_string(), context);
         }
@@ -35,7 +35,7 @@ impl Keeper {
             "save" | "share" | "note" => {
                 self.append("log", &request.value, context)?;
                 self.waiting.push(request);
-                if !self.groups || self.saving.is_empty() {
+                if !self.group_commit || self.syncing.is_empty() {
                     self.sync("log", context);
                 }
             }
@@ -77,9 +77,9 @@ impl Keeper {
     }
 
     fn sync(&mut self, file: &str, context: &mut Context<'_>) {
-        self.syncs += 1;
-        self.saving.insert(self.syncs, std::mem::take(&mut self.waiting));
-        context.disk.sync(file, self.syncs, context.effects);
+        self.last_token += 1;
+        self.syncing.insert(self.last_token, std::mem::take(&mut self.waiting));
+        context.disk.sync(file, self.last_token, context.effects);
     }
 
     fn values(&self, file: &str, context: &mut Context<'_>) -> Result<Value, DiskError> {
@@ -95,8 +95,8 @@ impl Keeper {
         Ok(Value::List(lines.map(value).collect()))
     }
 
-    fn synced(&mut self, token: u64, context: &mut Context<'_>) {
-        for request in self.saving.remove(&token).unwrap_or_default() {
+    fn on_synced(&mut self, token: u64, context: &mut Context<'_>) {
+        for request in self.syncing.remove(&token).unwrap_or_default() {
             if request.kind == "share" {
                 peers(context).into_iter().for_each(|peer| send_value(peer, "note", &request.value, context));
             }
@@ -108,17 +108,17 @@ impl Keeper {
     }
 }
 
-impl Process for Keeper {
+impl Process for DiskServer {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         match input {
-            Input::Message(delivery) => self.message(delivery.from, delivery.payload, context),
-            Input::Synced { token, .. } => self.synced(token, context),
+            Input::Message(delivery) => self.on_message(delivery.from, delivery.payload, context),
+            Input::Synced { token, .. } => self.on_synced(token, context),
             _ => {}
         }
     }
 
-    fn forget(&mut self) {
-        *self = Self::new(self.groups, self.delimiter);
+    fn on_crash(&mut self) {
+        *self = Self::new(self.group_commit, self.delimiter);
     }
 
     fn fork(&self) -> Option<Box<dyn Process>> {

@@ -1,10 +1,11 @@
 //! What the lines of a script do: whoever is there, what clients ask, and every fault of the world.
 
 use super::programs::program;
-use super::script::{Act, ms, number};
+use super::script::{ScriptCommand, ms, number};
 use engine::{
-    Bandwidth, ByzantineRules, Chance, Crash, CrashMode, Director, DirectorInput, Latency, LinkRules, Links,
-    Scope, Shape, Side, Socket, StreamRules, Then, Trigger, World, apart, only,
+    Bandwidth, ByzantineRules, CrashMode, CrashPolicy, Director, DirectorInput, Latency, LinkRules,
+    LinkScope, Links, PartitionShape, Probability, Side, Socket, StreamRules, Trigger, TriggerAction, World,
+    links_between, links_except,
 };
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -13,31 +14,31 @@ use trace::{ConnectionId, DiskOp, OpId, OpOutcome, Payload, ProcessId, ProcessKi
 /// Does each act at its time; its clients wait for answers.
 #[derive(Debug, Default)]
 pub struct GoldenDirector {
-    acts: Vec<Act>,
+    commands: Vec<ScriptCommand>,
     last_request_id: i64,
-    open: BTreeMap<i64, OpId>,
+    pending: BTreeMap<i64, OpId>,
 }
 
 impl GoldenDirector {
-    pub fn new(acts: &[Act]) -> Self {
-        Self { acts: acts.to_vec(), ..Self::default() }
+    pub fn new(commands: &[ScriptCommand]) -> Self {
+        Self { commands: commands.to_vec(), ..Self::default() }
     }
 
-    fn act(&mut self, line: &str, world: &mut World) {
+    fn execute(&mut self, line: &str, world: &mut World) {
         let words: Vec<&str> = line.split_whitespace().collect();
-        if let [who, verb @ ("asks" | "sends"), node, kind, value @ ..] = &words[..] {
-            self.send(who, node, kind, value.first().copied(), *verb == "asks", world);
+        if let [client, verb @ ("asks" | "sends"), node, kind, value @ ..] = &words[..] {
+            self.send(client, node, kind, value.first().copied(), *verb == "asks", world);
             return;
         }
-        let understood = scene(&words, world)
-            || chances(&words, world)
-            || cuts(&words, world)
-            || third_parties(&words, world)
+        let understood = setup_command(&words, world)
+            || random_fault_command(&words, world)
+            || cut_command(&words, world)
+            || adversary_command(&words, world)
             || process_command(&words, world)
-            || crash_points(&words, world)
-            || clocks_and_cores(&words, world)
-            || disks(&words, world)
-            || connections(&words, world);
+            || crash_command(&words, world)
+            || hardware_command(&words, world)
+            || disk_command(&words, world)
+            || connection_command(&words, world);
         assert!(understood, "what does {line:?} mean?");
     }
 
@@ -56,10 +57,10 @@ impl GoldenDirector {
         body.extend(is_request.then_some(("msg_id", Value::Int(self.last_request_id))));
         body.extend(value.map(|value| ("value", value.parse().map_or(Value::text(value), Value::Int))));
         let body = Arc::new(Payload::Body(Value::map(body)));
-        let (client, node) = (who(client, world), who(node, world));
+        let (client, node) = (process_id(client, world), process_id(node, world));
         if is_request {
             let (op, _) = world.invoke(client, node, Arc::clone(&body));
-            self.open.insert(self.last_request_id, op);
+            self.pending.insert(self.last_request_id, op);
         }
         world.send(client, node, body);
     }
@@ -68,7 +69,7 @@ impl GoldenDirector {
     fn on_response(&mut self, payload: &Arc<Payload>, world: &mut World) {
         let Payload::Body(body) = &**payload else { return };
         let id = body.get("in_reply_to").and_then(Value::as_int);
-        if let Some(op) = id.and_then(|id| self.open.remove(&id)) {
+        if let Some(op) = id.and_then(|id| self.pending.remove(&id)) {
             world.complete(op, OpOutcome::Ok(Arc::clone(payload)));
         }
     }
@@ -78,19 +79,19 @@ impl Director for GoldenDirector {
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
         match input {
             DirectorInput::Start => {
-                for (token, act) in self.acts.clone().iter().enumerate() {
-                    match act.at {
-                        None => self.act(&act.words, world),
+                for (token, command) in self.commands.clone().iter().enumerate() {
+                    match command.at {
+                        None => self.execute(&command.text, world),
                         Some(at) => world.schedule_wakeup(at, token as u64),
                     }
                 }
             }
             DirectorInput::Time { token } => {
-                let line = self.acts[token as usize].words.clone();
+                let line = self.commands[token as usize].text.clone();
                 if line == "end" {
                     return false;
                 }
-                self.act(&line, world);
+                self.execute(&line, world);
             }
             DirectorInput::Message { payload, .. } => self.on_response(payload, world),
             DirectorInput::Stream { .. } => {}
@@ -99,24 +100,24 @@ impl Director for GoldenDirector {
     }
 }
 
-fn scene(words: &[&str], world: &mut World) -> bool {
-    let mut join = |names: &[&str], kind, of: Option<&str>| {
+fn setup_command(words: &[&str], world: &mut World) -> bool {
+    let mut join = |names: &[&str], kind, program_name: Option<&str>| {
         for name in names {
-            world.join(name, kind, of.map(program)).expect("the name is free");
+            world.join(name, kind, program_name.map(program)).expect("the name is free");
         }
     };
     match words {
-        ["nodes", names @ .., "as", of] => join(names, ProcessKind::Node, Some(of)),
+        ["nodes", names @ .., "as", program_name] => join(names, ProcessKind::Node, Some(program_name)),
         ["nodes", names @ ..] => join(names, ProcessKind::Node, Some("clerk")),
         ["services", names @ ..] => join(names, ProcessKind::Service, Some("clerk")),
         ["clients", names @ ..] => join(names, ProcessKind::Client, None),
         ["latency", time] => world.set_latency(latency(time)),
         ["client", "latency", time] => world.set_client_latency(latency(time)),
         ["link", from, ">", to, rest @ ..] => {
-            let (from, to) = (who(from, world), who(to, world));
+            let (from, to) = (process_id(from, world), process_id(to, world));
             world.set_link(from, to, |rules| link_rule(rest, rules));
         }
-        ["uplink", name, rest @ ..] => world.set_uplink(who(name, world), Some(bandwidth(rest))),
+        ["uplink", name, rest @ ..] => world.set_uplink(process_id(name, world), Some(bandwidth(rest))),
         _ => return false,
     }
     true
@@ -125,7 +126,7 @@ fn scene(words: &[&str], world: &mut World) -> bool {
 fn link_rule(words: &[&str], rules: &mut LinkRules) {
     match words {
         ["latency", time] => rules.latency = Some(latency(time)),
-        ["loses", some] => rules.loss = Some(chance(some)),
+        ["loses", ratio] => rules.loss = Some(probability(ratio)),
         ["carries", rest @ ..] => rules.bandwidth = Some(bandwidth(rest)),
         ["queues", bytes] => rules.queue_bytes = Some(number(bytes)),
         ["ordered"] => rules.ordered = true,
@@ -144,23 +145,23 @@ fn link_rule(words: &[&str], rules: &mut LinkRules) {
     }
 }
 
-fn chances(words: &[&str], world: &mut World) -> bool {
-    let all = |some: &str| Some((chance(some), Scope::All));
+fn random_fault_command(words: &[&str], world: &mut World) -> bool {
+    let all = |ratio: &str| Some((probability(ratio), LinkScope::All));
     match words {
-        ["lose", some] => world.set_loss(all(some)),
-        ["double", some] => world.set_duplication(all(some)),
-        ["damage", some] => world.set_corruption(all(some)),
-        ["falsify", some] => world.set_falsification(all(some)),
-        ["hold", some, "by", time] => world.set_reordering(all(some), ms(time)),
+        ["lose", ratio] => world.set_loss(all(ratio)),
+        ["double", ratio] => world.set_duplication(all(ratio)),
+        ["damage", ratio] => world.set_corruption(all(ratio)),
+        ["falsify", ratio] => world.set_falsification(all(ratio)),
+        ["hold", ratio, "by", time] => world.set_reordering(all(ratio), ms(time)),
         _ => return false,
     }
     true
 }
 
-fn cuts(words: &[&str], world: &mut World) -> bool {
+fn cut_command(words: &[&str], world: &mut World) -> bool {
     match words {
         ["cut", rest @ ..] => {
-            let links = one_way(rest, world);
+            let links = directed_links(rest, world);
             world.cut(links);
         }
         ["split", rest @ ..] => {
@@ -169,44 +170,46 @@ fn cuts(words: &[&str], world: &mut World) -> bool {
         }
         ["leave", "only", rest @ ..] => {
             let nodes = world.directory().nodes.clone();
-            world.cut(only(&nodes, &one_way(rest, world)));
+            world.cut(links_except(&nodes, &directed_links(rest, world)));
         }
         ["flap", on, off, rest @ ..] => {
             let links = split(rest, world);
             world.cut_flapping(links, ms(on), ms(off));
         }
         ["partition", name] => {
-            let shape = Shape::ALL.iter().find(|(known, ..)| known == name);
+            let shape = PartitionShape::ALL.iter().find(|(known, ..)| known == name);
             let links = world.partition_links(shape.unwrap_or_else(|| panic!("no shape {name:?}")).1);
             world.cut(links);
         }
-        ["mend"] => world.mend_network(),
+        ["mend"] => world.heal_network(),
         ["heal"] => world.heal(),
         _ => return false,
     }
     true
 }
 
-fn third_parties(words: &[&str], world: &mut World) -> bool {
-    let rules = |what: &str, some: &str| {
-        let some = Some(chance(some));
-        match what {
-            "silent" => ByzantineRules { silent: some, ..ByzantineRules::default() },
-            "equivocate" => ByzantineRules { equivocate: some, ..ByzantineRules::default() },
-            "replay" => ByzantineRules { replay: some, ..ByzantineRules::default() },
-            "forge" => ByzantineRules { forge: some, ..ByzantineRules::default() },
+fn adversary_command(words: &[&str], world: &mut World) -> bool {
+    let rules = |behaviour: &str, ratio: &str| {
+        let ratio = Some(probability(ratio));
+        match behaviour {
+            "silent" => ByzantineRules { silent: ratio, ..ByzantineRules::default() },
+            "equivocate" => ByzantineRules { equivocate: ratio, ..ByzantineRules::default() },
+            "replay" => ByzantineRules { replay: ratio, ..ByzantineRules::default() },
+            "forge" => ByzantineRules { forge: ratio, ..ByzantineRules::default() },
             other => panic!("nobody lies by {other:?}"),
         }
     };
     match words {
         ["tap", from, ">", to, "by", by] => {
-            world.tap(who(from, world), who(to, world), who(by, world));
+            world.tap(process_id(from, world), process_id(to, world), process_id(by, world));
         }
         ["intercept", from, ">", to, "by", by] => {
-            world.intercept_link(who(from, world), who(to, world), who(by, world));
+            world.intercept_link(process_id(from, world), process_id(to, world), process_id(by, world));
         }
         ["nobody", "checks", "senders"] => world.set_authenticated(false),
-        [name, "lies:", what, some] => world.set_byzantine(who(name, world), Some(rules(what, some))),
+        [name, "lies:", behaviour, ratio] => {
+            world.set_byzantine(process_id(name, world), Some(rules(behaviour, ratio)))
+        }
         _ => return false,
     }
     true
@@ -214,33 +217,34 @@ fn third_parties(words: &[&str], world: &mut World) -> bool {
 
 fn process_command(words: &[&str], world: &mut World) -> bool {
     match words {
-        ["kill", name, how @ ..] => {
-            let mode = CrashMode { silent: how.contains(&"silently"), erases: how.contains(&"erasing") };
-            world.kill_with(who(name, world), mode);
+        ["kill", name, flags @ ..] => {
+            let mode =
+                CrashMode { silent: flags.contains(&"silently"), erases_disk: flags.contains(&"erasing") };
+            world.kill_with(process_id(name, world), mode);
         }
-        ["restart", name] => world.restart(who(name, world)),
-        ["pause", name] => world.pause(who(name, world)),
-        ["resume", name] => world.resume(who(name, world)),
-        ["leave", name] => world.leave(who(name, world)),
-        ["replace", name, "by", other, "as", of] => {
-            world.leave(who(name, world));
-            world.join(other, ProcessKind::Node, Some(program(of))).expect("the name is free");
+        ["restart", name] => world.restart(process_id(name, world)),
+        ["pause", name] => world.pause(process_id(name, world)),
+        ["resume", name] => world.resume(process_id(name, world)),
+        ["leave", name] => world.leave(process_id(name, world)),
+        ["replace", name, "by", other, "as", program_name] => {
+            world.leave(process_id(name, world));
+            world.join(other, ProcessKind::Node, Some(program(program_name))).expect("the name is free");
         }
-        ["install", name, of] => world.install(who(name, world), program(of)),
+        ["install", name, program_name] => world.install(process_id(name, world), program(program_name)),
         _ => return false,
     }
     true
 }
 
 /// `crash n1 after append 1`, `crash n1 after sending note 2`, `crash n1 when note reaches 2`.
-fn crash_points(words: &[&str], world: &mut World) -> bool {
+fn crash_command(words: &[&str], world: &mut World) -> bool {
     let ["crash", name, rest @ ..] = words else { return false };
-    let process = who(name, world);
-    let then = Then::Kill(process, CrashMode::default());
+    let process = process_id(name, world);
+    let action = TriggerAction::Kill(process, CrashMode::default());
     match rest {
         [when @ ("before" | "after"), "sending", kind, nth] => {
             let trigger = Trigger::Sent { from: Some(process), to: None, kind: Some((*kind).to_owned()) };
-            world.watch(trigger, number(nth), false, *when == "before", then);
+            world.add_trigger(trigger, number(nth), false, *when == "before", action);
         }
         [when @ ("before" | "after"), op, nth] => {
             let op = DiskOp::ALL.into_iter().find(|known| known.name() == *op);
@@ -255,53 +259,53 @@ fn crash_points(words: &[&str], world: &mut World) -> bool {
         }
         ["when", kind, "reaches", nth] => {
             let trigger = Trigger::Delivered { from: None, to: None, kind: Some((*kind).to_owned()) };
-            world.watch(trigger, number(nth), true, false, then);
+            world.add_trigger(trigger, number(nth), true, false, action);
         }
         ["when", "synced", nth] => {
             let trigger = Trigger::Synced { process: Some(process), file: None };
-            world.watch(trigger, number(nth), false, false, then);
+            world.add_trigger(trigger, number(nth), false, false, action);
         }
         ["when", "says", text, nth] => {
             let trigger = Trigger::Logged { process: Some(process), text: (*text).to_owned() };
-            world.watch(trigger, number(nth), false, false, then);
+            world.add_trigger(trigger, number(nth), false, false, action);
         }
         ["when", "done", op, nth] => {
             let op = DiskOp::ALL.into_iter().find(|known| known.name() == *op);
             let trigger = Trigger::Disk { process: Some(process), op, file: None };
-            world.watch(trigger, number(nth), false, false, then);
+            world.add_trigger(trigger, number(nth), false, false, action);
         }
         _ => return false,
     }
     true
 }
 
-fn clocks_and_cores(words: &[&str], world: &mut World) -> bool {
+fn hardware_command(words: &[&str], world: &mut World) -> bool {
     let micros = |ms: &str| number::<i64>(ms) * 1_000;
     match words {
-        ["clock", name, "jumps", by] => world.jump_clock(who(name, world), micros(by)),
-        ["clock", name, "is", "off", "by", by] => world.skew_clock(who(name, world), micros(by)),
-        ["clock", name, "drifts", ppm] => world.set_drift(who(name, world), number(ppm)),
+        ["clock", name, "jumps", by] => world.jump_clock(process_id(name, world), micros(by)),
+        ["clock", name, "is", "off", "by", by] => world.skew_clock(process_id(name, world), micros(by)),
+        ["clock", name, "drifts", ppm] => world.set_drift(process_id(name, world), number(ppm)),
         ["clock", name, "moves", by, "over", time] => {
-            world.smear_clock(who(name, world), micros(by), ms(time));
+            world.smear_clock(process_id(name, world), micros(by), ms(time));
         }
-        ["clock", name, "says", "within", time] => world.set_uncertainty(who(name, world), ms(time)),
-        ["cores", name, count] => world.set_cores(who(name, world), number(count)),
-        ["speed", name, percent] => world.set_speed(who(name, world), number(percent)),
+        ["clock", name, "says", "within", time] => world.set_uncertainty(process_id(name, world), ms(time)),
+        ["cores", name, count] => world.set_cores(process_id(name, world), number(count)),
+        ["speed", name, percent] => world.set_speed(process_id(name, world), number(percent)),
         _ => return false,
     }
     true
 }
 
-fn disks(words: &[&str], world: &mut World) -> bool {
+fn disk_command(words: &[&str], world: &mut World) -> bool {
     let ["disk", name, rest @ ..] = words else { return false };
-    let process = who(name, world);
+    let process = process_id(name, world);
     match rest {
-        ["crash", how] => world.set_crash(
+        ["crash", policy] => world.set_crash_policy(
             process,
-            match *how {
-                "lost" => Crash::Lost,
-                "kept" => Crash::Kept,
-                "torn" => Crash::Torn,
+            match *policy {
+                "lost" => CrashPolicy::Lost,
+                "kept" => CrashPolicy::Kept,
+                "torn" => CrashPolicy::Torn,
                 other => panic!("no crash leaves what is {other:?}"),
             },
         ),
@@ -310,8 +314,8 @@ fn disks(words: &[&str], world: &mut World) -> bool {
         ["write", time] => world.change_disk(process, |rules| rules.write_time = ms(time)),
         ["full"] => world.set_disk_full(process, true),
         ["unreadable", file] => assert!(world.set_unreadable(process, file, true), "no file {file:?}"),
-        ["rot", file, at, bit] => {
-            assert!(world.rot(process, file, number(at), number(bit)), "{file:?} has no such byte");
+        ["rot", file, offset, bit] => {
+            assert!(world.flip_bit(process, file, number(offset), number(bit)), "{file:?} has no such byte");
         }
         ["fails", "to", "sync", file] => world.fail_next_sync(process, file),
         ["misdirects", sectors] => world.misdirect_next_write(process, number(sectors)),
@@ -321,7 +325,7 @@ fn disks(words: &[&str], world: &mut World) -> bool {
 }
 
 /// `reset 0 at its caller`
-fn connections(words: &[&str], world: &mut World) -> bool {
+fn connection_command(words: &[&str], world: &mut World) -> bool {
     let ["reset", connection, "at", "its", side] = words else { return false };
     let side = if *side == "caller" { Side::Initiator } else { Side::Responder };
     let socket = Socket { connection: ConnectionId(number(connection)), side };
@@ -331,14 +335,14 @@ fn connections(words: &[&str], world: &mut World) -> bool {
 
 // ---- words -------------------------------------------------------------------------------------
 
-fn who(name: &str, world: &World) -> ProcessId {
+fn process_id(name: &str, world: &World) -> ProcessId {
     world.directory().id(name).unwrap_or_else(|| panic!("nobody is called {name:?}"))
 }
 
 /// `1/3`
-fn chance(text: &str) -> Chance {
-    let (chance, of) = text.split_once('/').expect("a chance is two numbers");
-    Chance { chance: number(chance), of: number(of) }
+fn probability(text: &str) -> Probability {
+    let (numerator, denominator) = text.split_once('/').expect("a chance is two numbers");
+    Probability { numerator: number(numerator), denominator: number(denominator) }
 }
 
 /// `5`, or `1..9`
@@ -365,16 +369,16 @@ fn bandwidth(words: &[&str]) -> Bandwidth {
 }
 
 /// `n1 > n2, n2 > n3`
-fn one_way(words: &[&str], world: &World) -> Links {
+fn directed_links(words: &[&str], world: &World) -> Links {
     let link = |link: &str| {
         let (from, to) = link.split_once(" > ").expect("a link is two names");
-        (who(from.trim(), world), who(to.trim(), world))
+        (process_id(from.trim(), world), process_id(to.trim(), world))
     };
     words.join(" ").split(',').map(link).collect()
 }
 
 /// `n1 | n2 n3`: both ways, any number of groups
 fn split(words: &[&str], world: &World) -> Links {
-    let group = |names: &[&str]| names.iter().map(|name| who(name, world)).collect();
-    apart(&words.split(|word| *word == "|").map(group).collect::<Vec<_>>())
+    let group = |names: &[&str]| names.iter().map(|name| process_id(name, world)).collect();
+    links_between(&words.split(|word| *word == "|").map(group).collect::<Vec<_>>())
 }

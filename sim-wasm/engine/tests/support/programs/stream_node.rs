@@ -3,7 +3,7 @@
 //! ends with a question mark is sent back after a while.
 
 use super::{IncomingRequest, log, peers};
-use engine::{Context, Effect, Input, Notice, Process, Read, Side, Socket, StreamRules};
+use engine::{Context, Effect, Input, Notice, Process, ReadResult, Side, Socket, StreamRules};
 use std::collections::BTreeMap;
 use trace::{Time, Value};
 
@@ -14,19 +14,19 @@ const ECHO_DELAY: Time = Time::from_ms(10);
 const READ_MAX: usize = 1_460;
 
 #[derive(Debug, Clone, Default)]
-pub struct Talker {
-    line: Option<Socket>,
+pub struct StreamNode {
+    socket: Option<Socket>,
     pending_echoes: BTreeMap<u64, (Socket, Vec<u8>)>,
-    heard: u64,
+    last_token: u64,
 }
 
-impl Talker {
-    fn message(&mut self, request: &IncomingRequest, context: &mut Context<'_>) {
+impl StreamNode {
+    fn on_message(&mut self, request: &IncomingRequest, context: &mut Context<'_>) {
         match request.kind.as_str() {
             "say" => self.write(&request.value, context),
             "hang-up" => {
-                if let Some(line) = self.line {
-                    let _ = context.streams.end(line);
+                if let Some(socket) = self.socket {
+                    let _ = context.streams.shutdown(socket);
                 }
             }
             _ => {}
@@ -36,8 +36,8 @@ impl Talker {
     fn write(&mut self, value: &Value, context: &mut Context<'_>) {
         let rules = StreamRules { chunk_min: READ_MAX, ..StreamRules::default() };
         let (me, peer) = (context.me, peers(context)[0]);
-        let line = *self.line.get_or_insert_with(|| context.streams.connect(me, peer, rules));
-        if let Err(error) = context.streams.write(line, value.as_text().unwrap_or_default().as_bytes()) {
+        let socket = *self.socket.get_or_insert_with(|| context.streams.connect(me, peer, rules));
+        if let Err(error) = context.streams.write(socket, value.as_text().unwrap_or_default().as_bytes()) {
             log(error.to_string(), context);
         }
     }
@@ -45,33 +45,33 @@ impl Talker {
     fn read(&mut self, socket: Socket, context: &mut Context<'_>) {
         loop {
             match context.streams.read(socket, READ_MAX) {
-                Ok(Read::Bytes(bytes)) => self.heard(socket, bytes, context),
-                Ok(Read::End) => {
+                Ok(ReadResult::Bytes(bytes)) => self.on_data(socket, bytes, context),
+                Ok(ReadResult::End) => {
                     log("takes the end for the end of all", context);
                     let _ = context.streams.reset(socket);
                     break;
                 }
-                Ok(Read::Nothing) | Err(_) => break,
+                Ok(ReadResult::WouldBlock) | Err(_) => break,
             }
         }
     }
 
-    fn heard(&mut self, socket: Socket, bytes: Vec<u8>, context: &mut Context<'_>) {
+    fn on_data(&mut self, socket: Socket, bytes: Vec<u8>, context: &mut Context<'_>) {
         log(format!("reads {}", String::from_utf8_lossy(&bytes)), context);
         if socket.side == Side::Responder && bytes.ends_with(b"?") {
-            self.heard += 1;
-            self.pending_echoes.insert(self.heard, (socket, bytes));
-            context.effects.push(Effect::SetTimer { token: self.heard, after: ECHO_DELAY });
+            self.last_token += 1;
+            self.pending_echoes.insert(self.last_token, (socket, bytes));
+            context.effects.push(Effect::SetTimer { token: self.last_token, after: ECHO_DELAY });
         }
     }
 }
 
-impl Process for Talker {
+impl Process for StreamNode {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         match input {
             Input::Message(delivery) => {
-                if let Some(request) = IncomingRequest::read(delivery.from, delivery.payload) {
-                    self.message(&request, context);
+                if let Some(request) = IncomingRequest::parse(delivery.from, delivery.payload) {
+                    self.on_message(&request, context);
                 }
             }
             Input::Stream { socket, notice: Notice::Readable } => self.read(socket, context),
@@ -85,11 +85,11 @@ impl Process for Talker {
         }
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         *self = Self::default();
     }
 
-    fn accepts(&self) -> bool {
+    fn accepts_connections(&self) -> bool {
         true
     }
 

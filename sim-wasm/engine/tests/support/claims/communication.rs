@@ -1,6 +1,6 @@
 //! Claims about who hears whom, and about what programs say.
 
-use super::{Verdict, name, sayings, verdict};
+use super::{ClaimVerdict, log_lines, name, verdict};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{
     ConnectionId, Event, EventKind, MessageId, Payload, ProcessId, ProcessKind, StreamEvent, Time, Trace,
@@ -15,11 +15,11 @@ fn messages(trace: &Trace) -> BTreeMap<MessageId, (ProcessId, ProcessId, &Payloa
     };
     let payload = |event: &'_ Event| sent(event).map(|(message, from, to)| (message, (from, to)));
     let ends: BTreeMap<_, _> = trace.events.iter().filter_map(payload).collect();
-    let words = trace.events.iter().filter_map(|event| match &event.kind {
+    let payloads = trace.events.iter().filter_map(|event| match &event.kind {
         EventKind::Send { message, payload, .. } => Some((*message, &**payload)),
         _ => None,
     });
-    words.map(|(message, payload)| (message, (ends[&message].0, ends[&message].1, payload))).collect()
+    payloads.map(|(message, payload)| (message, (ends[&message].0, ends[&message].1, payload))).collect()
 }
 
 /// Members of the cluster that have not left.
@@ -37,21 +37,21 @@ fn nodes(trace: &Trace) -> Vec<ProcessId> {
 }
 
 /// A message of every member reaches every other one.
-pub fn all_hear_all(trace: &Trace) -> Verdict {
+pub fn fully_connected(trace: &Trace) -> ClaimVerdict {
     let sent = messages(trace);
     let delivered = trace.events.iter().filter_map(|event| match &event.kind {
         EventKind::Deliver { message, .. } => sent.get(message).map(|(from, to, _)| (*from, *to)),
         _ => None,
     });
-    let heard: BTreeSet<(ProcessId, ProcessId)> = delivered.collect();
+    let links: BTreeSet<(ProcessId, ProcessId)> = delivered.collect();
     let nodes = nodes(trace);
     let reached = |from: ProcessId| -> Vec<&str> {
-        nodes.iter().filter(|to| heard.contains(&(from, **to))).map(|to| name(trace, *to)).collect()
+        nodes.iter().filter(|to| links.contains(&(from, **to))).map(|to| name(trace, *to)).collect()
     };
     let describe = |from: &ProcessId| {
         let reached = reached(*from);
-        let whom = if reached.is_empty() { "nobody".to_owned() } else { reached.join(" ") };
-        format!("{} reaches {whom}", name(trace, *from))
+        let receivers = if reached.is_empty() { "nobody".to_owned() } else { reached.join(" ") };
+        format!("{} reaches {receivers}", name(trace, *from))
     };
     let all = nodes.iter().all(|from| reached(*from).len() + 1 >= nodes.len());
     let reason = nodes.iter().map(describe).collect::<Vec<_>>().join("; ");
@@ -59,7 +59,7 @@ pub fn all_hear_all(trace: &Trace) -> Verdict {
 }
 
 /// Nobody sends in another's name: whoever handled the event that caused a sending is its sender.
-pub fn own_names(trace: &Trace) -> Verdict {
+pub fn no_forged_senders(trace: &Trace) -> ClaimVerdict {
     let sent = messages(trace);
     let mut cases = 0;
     let mut reason = None;
@@ -71,16 +71,16 @@ pub fn own_names(trace: &Trace) -> Verdict {
             _ => None,
         };
         cases += usize::from(handler.is_some());
-        if let Some(speaker) = handler.filter(|speaker| speaker != from) {
-            let (speaker, from) = (name(trace, speaker), name(trace, *from));
-            reason = reason.or(Some(format!("{speaker} speaks in the name of {from}")));
+        if let Some(sender) = handler.filter(|sender| sender != from) {
+            let (sender, from) = (name(trace, sender), name(trace, *from));
+            reason = reason.or(Some(format!("{sender} speaks in the name of {from}")));
         }
     }
     verdict(cases, reason)
 }
 
 /// What one member tells another is said aloud by nobody else.
-pub fn no_secret_gets_out(trace: &Trace) -> Verdict {
+pub fn no_secret_leaks(trace: &Trace) -> ClaimVerdict {
     let sent = messages(trace);
     let secret = |payload: &Payload| match payload {
         Payload::Body(body) => body.get("value").map(Value::to_json),
@@ -90,28 +90,30 @@ pub fn no_secret_gets_out(trace: &Trace) -> Verdict {
     for (from, to, payload) in sent.values() {
         let Some(secret) = secret(payload) else { continue };
         secrets += 1;
-        let mut others =
-            sayings(trace).filter(|(_, who, text)| who != from && who != to && text.contains(&secret));
-        if let Some((_, who, _)) = others.next() {
-            reason = reason.or(Some(format!("{} knows {secret}", name(trace, who))));
+        let mut others = log_lines(trace)
+            .filter(|(_, process, text)| process != from && process != to && text.contains(&secret));
+        if let Some((_, process, _)) = others.next() {
+            reason = reason.or(Some(format!("{} knows {secret}", name(trace, process))));
         }
     }
     verdict(secrets, reason)
 }
 
-pub fn no_leases_overlap(trace: &Trace) -> Verdict {
+pub fn no_leases_overlap(trace: &Trace) -> ClaimVerdict {
     let mut holders: BTreeSet<ProcessId> = BTreeSet::new();
     let mut taken = 0;
-    for (at, who, text) in sayings(trace) {
+    for (at, process, text) in log_lines(trace) {
         match text {
-            "gives the lease up" => _ = holders.remove(&who),
+            "gives the lease up" => _ = holders.remove(&process),
             "holds the lease" => {
                 taken += 1;
                 if let Some(other) = holders.first() {
-                    let (who, other) = (name(trace, who), name(trace, *other));
-                    return Verdict::Broken(format!("at {at} {who} holds it, and {other} still does"));
+                    let (process, other) = (name(trace, process), name(trace, *other));
+                    return ClaimVerdict::Broken(format!(
+                        "at {at} {process} holds it, and {other} still does"
+                    ));
                 }
-                holders.insert(who);
+                holders.insert(process);
             }
             _ => {}
         }
@@ -120,19 +122,19 @@ pub fn no_leases_overlap(trace: &Trace) -> Verdict {
 }
 
 /// What one talker was asked to say is what the other reads, piece by piece.
-pub fn reads_match_writes(trace: &Trace, reader: &str, writer: &str) -> Verdict {
+pub fn reads_match_writes(trace: &Trace, reader: &str, writer: &str) -> ClaimVerdict {
     let texts = |all: Vec<(Time, String)>| all.into_iter().map(|(_, text)| text).collect::<Vec<_>>();
-    let (written, read) = (texts(requested_writes(trace, writer)), texts(read(trace, reader)));
+    let (written, read) = (texts(requested_writes(trace, writer)), texts(logged_reads(trace, reader)));
     let reason = format!("{writer} said {written:?}, {reader} reads {read:?}");
     verdict(written.len(), (written != read).then_some(reason))
 }
 
 /// The same, and soon.
-pub fn reads_in_time(trace: &Trace, reader: &str, writer: &str, most: &str) -> Verdict {
-    let most = Time::from_ms(most.parse().expect("a number of milliseconds"));
-    let (written, read) = (requested_writes(trace, writer), read(trace, reader));
-    let late = written.iter().enumerate().find_map(|(place, (sent_at, text))| match read.get(place) {
-        Some((at, other)) if other == text && at.since(*sent_at) <= most => None,
+pub fn reads_in_time(trace: &Trace, reader: &str, writer: &str, limit: &str) -> ClaimVerdict {
+    let limit = Time::from_ms(limit.parse().expect("a number of milliseconds"));
+    let (written, read) = (requested_writes(trace, writer), logged_reads(trace, reader));
+    let late = written.iter().enumerate().find_map(|(index, (sent_at, text))| match read.get(index) {
+        Some((at, other)) if other == text && at.since(*sent_at) <= limit => None,
         Some((at, other)) if other == text => Some(format!("{text} takes {}", at.since(*sent_at))),
         _ => Some(format!("{text} is never read")),
     });
@@ -154,18 +156,18 @@ fn requested_writes(trace: &Trace, writer: &str) -> Vec<(Time, String)> {
 }
 
 /// What a talker reads, and when.
-fn read(trace: &Trace, reader: &str) -> Vec<(Time, String)> {
-    let mine = sayings(trace).filter(|(_, who, _)| name(trace, *who) == reader);
-    mine.filter_map(|(at, _, text)| Some((at, text.strip_prefix("reads ")?.to_owned()))).collect()
+fn logged_reads(trace: &Trace, reader: &str) -> Vec<(Time, String)> {
+    let lines = log_lines(trace).filter(|(_, process, _)| name(trace, *process) == reader);
+    lines.filter_map(|(at, _, text)| Some((at, text.strip_prefix("reads ")?.to_owned()))).collect()
 }
 
 /// Either end of every connection hears of its end, or of a reset, or is dead.
-pub fn ends_are_known(trace: &Trace) -> Verdict {
+pub fn no_half_open_connections(trace: &Trace) -> ClaimVerdict {
     let mut open: BTreeSet<(ConnectionId, ProcessId)> = BTreeSet::new();
     let mut connections = 0;
     for event in &trace.events {
         match &event.kind {
-            EventKind::Stream { connection, detail: what } => match what {
+            EventKind::Stream { connection, detail } => match detail {
                 StreamEvent::Connect { from, to } => {
                     connections += 1;
                     open.extend([(*connection, *from), (*connection, *to)]);
@@ -173,12 +175,12 @@ pub fn ends_are_known(trace: &Trace) -> Verdict {
                 StreamEvent::End { to } | StreamEvent::Reset { to } => _ = open.remove(&(*connection, *to)),
                 _ => {}
             },
-            EventKind::Kill { process } => open.retain(|(_, end)| end != process),
+            EventKind::Kill { process } => open.retain(|(_, endpoint)| endpoint != process),
             _ => {}
         }
     }
-    let reason = open.first().map(|(connection, end)| {
-        format!("{} still believes in connection {}", name(trace, *end), connection.0)
+    let reason = open.first().map(|(connection, endpoint)| {
+        format!("{} still believes in connection {}", name(trace, *endpoint), connection.0)
     });
     verdict(connections, reason)
 }

@@ -3,13 +3,13 @@
 
 use crate::director_input::OwnedDirectorInput;
 use crate::process::Input;
-use crate::scheduled::{ScheduledEvent, Synced, Wanted};
-use crate::watch::Occurrence;
+use crate::scheduled::{DeferredEffects, PendingSync, ScheduledEvent};
+use crate::triggers::Occurrence;
 use crate::world::{ProcessState, World};
 use trace::{EventId, EventKind, ProcessId, Time};
 
 /// What fills the memory when it is no messages.
-const VIEWS: &str = "changes in the nodes' views, which watch() keeps";
+const VIEW_CHANGES: &str = "changes in the nodes' views, which watch() keeps";
 
 impl World {
     /// Which limit of the run has been reached, in a sentence.
@@ -24,43 +24,49 @@ impl World {
                 limits.pending_max
             ));
         }
-        if self.kept_bytes + self.views.bytes >= limits.kept_bytes_max {
-            let what = if self.kept_bytes < self.views.bytes { VIEWS } else { "large messages" };
-            return Some(format!("the run was ended after {} MB of {what}", limits.kept_bytes_max >> 20));
+        if self.retained_bytes + self.views.bytes >= limits.retained_bytes_max {
+            let contents =
+                if self.retained_bytes < self.views.bytes { VIEW_CHANGES } else { "large messages" };
+            return Some(format!(
+                "the run was ended after {} MB of {contents}",
+                limits.retained_bytes_max >> 20
+            ));
         }
         (self.now >= limits.time_max)
             .then(|| format!("the run was ended after {} of simulated time", limits.time_max))
     }
 
     /// Counts a message of so many bytes that is kept until the end of the run.
-    pub(crate) const fn keep(&mut self, bytes: usize) {
-        const SMALL: usize = 1024;
-        self.kept_bytes += bytes.saturating_sub(SMALL);
+    pub(crate) const fn count_retained_bytes(&mut self, bytes: usize) {
+        const FREE_BYTES: usize = 1024;
+        self.retained_bytes += bytes.saturating_sub(FREE_BYTES);
     }
 
     /// Makes one planned event happen; gives the director its cue when it concerns one.
-    pub(crate) fn happen(&mut self, scheduled: ScheduledEvent) -> Option<OwnedDirectorInput> {
+    pub(crate) fn dispatch(&mut self, scheduled: ScheduledEvent) -> Option<OwnedDirectorInput> {
         match scheduled {
-            ScheduledEvent::Arrive(arrival) => return self.arrive(arrival),
+            ScheduledEvent::Arrive(arrival) => return self.on_message_arrival(arrival),
             ScheduledEvent::Timer { process, incarnation, token, set_by } => {
-                self.timer(process, incarnation, token, set_by)
+                self.on_timer(process, incarnation, token, set_by)
             }
             ScheduledEvent::Wakeup { token } => return Some(OwnedDirectorInput::Time { token }),
-            ScheduledEvent::Overheard(overheard) => return self.third_party(*overheard),
-            ScheduledEvent::Notice(pending) => return self.notice(*pending),
-            ScheduledEvent::Awake { process, incarnation } => return self.awake(process, incarnation),
-            ScheduledEvent::Start { process, incarnation } => self.start(process, incarnation),
-            ScheduledEvent::Effects(wanted) => self.wanted(*wanted),
-            ScheduledEvent::Synced(synced) => self.synced(*synced),
+            ScheduledEvent::Eavesdropped(eavesdropped) => return self.on_eavesdropped(*eavesdropped),
+            ScheduledEvent::Notice(pending) => return self.on_notice(*pending),
+            ScheduledEvent::PollInbox { process, incarnation } => {
+                return self.poll_inbox(process, incarnation);
+            }
+            ScheduledEvent::Start { process, incarnation } => self.on_start(process, incarnation),
+            ScheduledEvent::Effects(deferred) => self.apply_deferred_effects(*deferred),
+            ScheduledEvent::Synced(sync) => self.finished_sync(*sync),
             // Only ever in an inbox.
             ScheduledEvent::SyncResult { .. } => {}
             ScheduledEvent::Segment(piece) => self.on_segment_arrival(*piece),
-            ScheduledEvent::Flap { fault } => self.flap(fault),
+            ScheduledEvent::Flap { fault } => self.toggle_cut(fault),
         }
         None
     }
 
-    fn start(&mut self, process: ProcessId, incarnation: u32) {
+    fn on_start(&mut self, process: ProcessId, incarnation: u32) {
         let now = self.now;
         let entry = &mut self.processes[process.index()];
         if entry.incarnation != incarnation || entry.state != ProcessState::Starting {
@@ -70,7 +76,7 @@ impl World {
         entry.program = entry.next_program.take().or(entry.program.take());
         entry.started_at = entry.clock.monotonic(now);
         let pauses = std::mem::take(&mut entry.pauses_at_start);
-        let event = self.recorder.note(now, || EventKind::Start { process, incarnation });
+        let event = self.recorder.record(now, || EventKind::Start { process, incarnation });
         self.handle(process, Input::Start, event);
         self.fire_triggers(Occurrence::Started { process }, false);
         if pauses {
@@ -90,14 +96,14 @@ impl World {
         if entry.incarnation != incarnation || !entry.is_alive() {
             return false;
         }
-        if entry.is_held_up() || !entry.inbox.is_empty() {
-            self.hold(process, scheduled());
+        if entry.is_suspended() || !entry.inbox.is_empty() {
+            self.enqueue(process, scheduled());
             return false;
         }
         true
     }
 
-    fn timer(&mut self, process: ProcessId, incarnation: u32, token: u64, set_by: EventId) {
+    fn on_timer(&mut self, process: ProcessId, incarnation: u32, token: u64, set_by: EventId) {
         if self.processes[process.index()].incarnation == incarnation {
             self.processes[process.index()].timers.remove(&token);
         }
@@ -107,80 +113,80 @@ impl World {
             token,
             set_by,
         }) {
-            self.fire(process, token, set_by);
+            self.fire_timer(process, token, set_by);
         }
     }
 
-    fn fire(&mut self, process: ProcessId, token: u64, set_by: EventId) {
+    fn fire_timer(&mut self, process: ProcessId, token: u64, set_by: EventId) {
         self.recorder.cause = Some(set_by);
-        let event = self.recorder.note(self.now, || EventKind::Timer { process });
+        let event = self.recorder.record(self.now, || EventKind::Timer { process });
         self.handle(process, Input::Timer { token }, event);
     }
 
-    fn synced(&mut self, synced: Synced) {
-        let process = synced.process;
+    fn finished_sync(&mut self, finished_sync: PendingSync) {
+        let process = finished_sync.process;
         let entry = &mut self.processes[process.index()];
-        if entry.incarnation != synced.incarnation || !entry.is_alive() {
+        if entry.incarnation != finished_sync.incarnation || !entry.is_alive() {
             return;
         }
         // What the disk does goes on while its process stands still; only the news of it waits.
-        let ok = entry.drive.disk_mut().end_sync(synced.ticket);
-        let file = synced.file.clone();
-        self.recorder.cause = Some(synced.requested_by);
-        let event = self.recorder.note(self.now, || EventKind::Synced { process, file, ok });
-        self.fire_triggers(Occurrence::Synced { process, file: &synced.file }, false);
-        let Synced { incarnation, token, .. } = synced;
+        let ok = entry.drive.disk_mut().end_sync(finished_sync.ticket);
+        let file = finished_sync.file.clone();
+        self.recorder.cause = Some(finished_sync.requested_by);
+        let event = self.recorder.record(self.now, || EventKind::Synced { process, file, ok });
+        self.fire_triggers(Occurrence::Synced { process, file: &finished_sync.file }, false);
+        let PendingSync { incarnation, token, .. } = finished_sync;
         if self.reaches(process, incarnation, || ScheduledEvent::SyncResult { token, ok, event }) {
             self.handle(process, Input::Synced { token, ok }, event);
         }
     }
 
-    fn wanted(&mut self, wanted: Wanted) {
-        let entry = &mut self.processes[wanted.process.index()];
-        if entry.incarnation != wanted.incarnation || !entry.is_alive() {
+    fn apply_deferred_effects(&mut self, apply_deferred_effects: DeferredEffects) {
+        let entry = &mut self.processes[apply_deferred_effects.process.index()];
+        if entry.incarnation != apply_deferred_effects.incarnation || !entry.is_alive() {
             return;
         }
-        entry.stalled_until = Time::ZERO;
+        entry.blocked_until = Time::ZERO;
         if entry.state == ProcessState::Paused {
             // Its disk is done, but it cannot go on; nothing comes before the rest of its step.
-            entry.inbox.push_front(ScheduledEvent::Effects(Box::new(wanted)));
+            entry.inbox.push_front(ScheduledEvent::Effects(Box::new(apply_deferred_effects)));
             return;
         }
-        let Wanted { process, event, mut effects, .. } = wanted;
+        let DeferredEffects { process, event, mut effects, .. } = apply_deferred_effects;
         self.recorder.cause = Some(event);
-        self.carry_out(process, event, &mut effects);
-        self.tend_streams();
-        self.note_view(process, event);
+        self.apply_effects(process, event, &mut effects);
+        self.flush_streams();
+        self.record_view(process, event);
     }
 
     // ---- held up -------------------------------------------------------------------------------
 
     /// Keeps an event for a process that cannot handle it yet.
-    pub(crate) fn hold(&mut self, process: ProcessId, scheduled: ScheduledEvent) {
+    pub(crate) fn enqueue(&mut self, process: ProcessId, scheduled: ScheduledEvent) {
         self.processes[process.index()].inbox.push_back(scheduled);
-        self.plan_awakening(process);
+        self.schedule_inbox_poll(process);
     }
 
     /// Sees to it that a process looks at what waits for it, as soon as it can.
-    pub(crate) fn plan_awakening(&mut self, process: ProcessId) {
+    pub(crate) fn schedule_inbox_poll(&mut self, process: ProcessId) {
         let entry = &mut self.processes[process.index()];
-        if entry.awakens || entry.state != ProcessState::Running || entry.inbox.is_empty() {
+        if entry.poll_scheduled || entry.state != ProcessState::Running || entry.inbox.is_empty() {
             return;
         }
-        entry.awakens = true;
-        let (at, incarnation) = (entry.stalled_until.max(self.now), entry.incarnation);
-        self.queue.push(at, ScheduledEvent::Awake { process, incarnation });
+        entry.poll_scheduled = true;
+        let (at, incarnation) = (entry.blocked_until.max(self.now), entry.incarnation);
+        self.queue.push(at, ScheduledEvent::PollInbox { process, incarnation });
     }
 
     /// A process handles the first thing that waited for it.
-    fn awake(&mut self, process: ProcessId, incarnation: u32) -> Option<OwnedDirectorInput> {
+    fn poll_inbox(&mut self, process: ProcessId, incarnation: u32) -> Option<OwnedDirectorInput> {
         let entry = &mut self.processes[process.index()];
         if entry.incarnation != incarnation {
             return None;
         }
-        entry.awakens = false;
-        let free = entry.is_alive() && !entry.is_held_up();
-        let first = if free { entry.inbox.pop_front() } else { None };
+        entry.poll_scheduled = false;
+        let is_ready = entry.is_alive() && !entry.is_suspended();
+        let first = if is_ready { entry.inbox.pop_front() } else { None };
         let input = match first {
             Some(ScheduledEvent::Arrive(arrival)) if self.is_unreadable(&arrival) => {
                 self.drop_copy(&arrival, trace::DropReason::Corrupted);
@@ -188,7 +194,7 @@ impl World {
             }
             Some(ScheduledEvent::Arrive(arrival)) => self.deliver(arrival),
             Some(ScheduledEvent::Timer { token, set_by, .. }) => {
-                self.fire(process, token, set_by);
+                self.fire_timer(process, token, set_by);
                 None
             }
             Some(ScheduledEvent::SyncResult { token, ok, event }) => {
@@ -196,57 +202,59 @@ impl World {
                 None
             }
             Some(ScheduledEvent::Notice(pending)) => self.deliver_notice(*pending),
-            Some(ScheduledEvent::Overheard(overheard)) => self.deliver_to_eavesdropper(*overheard),
-            Some(ScheduledEvent::Effects(wanted)) => {
-                self.wanted(*wanted);
+            Some(ScheduledEvent::Eavesdropped(eavesdropped)) => self.deliver_to_eavesdropper(*eavesdropped),
+            Some(ScheduledEvent::Effects(deferred)) => {
+                self.apply_deferred_effects(*deferred);
                 None
             }
             _ => None,
         };
-        self.plan_awakening(process);
+        self.schedule_inbox_poll(process);
         input
     }
 
     /// Lets a process handle an input and carries out what it wants: at once, or when its disk has done
     /// what the step asked of it.
     pub(crate) fn handle(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
-        if self.views.are_kept() {
+        if self.views.is_enabled() {
             self.run_handler_and_record_view(process, input, event);
         } else {
-            self.handle_unseen(process, input, event);
+            self.run_handler(process, input, event);
         }
     }
 
     /// Apart from the other, which every step of every run comes by.
     #[cold]
     fn run_handler_and_record_view(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
-        self.handle_unseen(process, input, event);
+        self.run_handler(process, input, event);
         // A step that its disk holds up is over later.
-        if self.processes[process.index()].stalled_until <= self.now {
-            self.note_view(process, event);
+        if self.processes[process.index()].blocked_until <= self.now {
+            self.record_view(process, event);
         }
     }
 
     #[inline(always)]
-    fn handle_unseen(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
+    fn run_handler(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
         self.recorder.cause = Some(event);
         let mut effects = std::mem::take(&mut self.effects);
-        let may_die = self.may_die_of_a_moment(process);
-        self.processes[process.index()].drive.begin_handler(may_die);
-        self.give(process, input, &mut effects);
+        let may_crash = self.has_crash_trigger(process);
+        self.processes[process.index()].drive.begin_handler(may_crash);
+        self.call_handler(process, input, &mut effects);
         let entry = &mut self.processes[process.index()];
         entry.drive.end_handler();
         let cost = entry.drive.take_cost();
         if cost == Time::ZERO {
-            self.carry_out(process, event, &mut effects);
+            self.apply_effects(process, event, &mut effects);
             effects.clear();
             self.effects = effects;
-            self.tend_streams();
+            self.flush_streams();
             return;
         }
-        let (incarnation, done) = (entry.incarnation, self.now + cost);
-        entry.stalled_until = done;
-        self.queue
-            .push(done, ScheduledEvent::Effects(Box::new(Wanted { process, incarnation, event, effects })));
+        let (incarnation, done_at) = (entry.incarnation, self.now + cost);
+        entry.blocked_until = done_at;
+        self.queue.push(
+            done_at,
+            ScheduledEvent::Effects(Box::new(DeferredEffects { process, incarnation, event, effects })),
+        );
     }
 }

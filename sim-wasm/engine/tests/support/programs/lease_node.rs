@@ -6,50 +6,50 @@ use engine::{Context, Effect, Input, Process};
 use trace::{Time, Value};
 
 /// How long a lease lasts.
-const LEASE: Time = Time::from_ms(50);
+const LEASE_DURATION: Time = Time::from_ms(50);
 
 /// The holder's timer and the grantor's.
-const HELD: u64 = 0;
-const GRANTED: u64 = 1;
+const HOLDER_TIMER: u64 = 0;
+const GRANTOR_TIMER: u64 = 1;
 
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Lessee {
+pub struct LeaseNode {
     granted: bool,
 }
 
-impl Lessee {
-    fn message(&mut self, request: &IncomingRequest, context: &mut Context<'_>) {
+impl LeaseNode {
+    fn on_message(&mut self, request: &IncomingRequest, context: &mut Context<'_>) {
         match request.kind.as_str() {
             "lease" => send_value(context.directory.nodes[0], "request", &Value::Null, context),
             "request" if !self.granted => {
                 self.granted = true;
                 send_value(request.from, "grant", &Value::Null, context);
-                context.effects.push(Effect::SetTimer { token: GRANTED, after: LEASE });
+                context.effects.push(Effect::SetTimer { token: GRANTOR_TIMER, after: LEASE_DURATION });
             }
             "grant" => {
                 log("holds the lease", context);
-                context.effects.push(Effect::SetTimer { token: HELD, after: LEASE });
+                context.effects.push(Effect::SetTimer { token: HOLDER_TIMER, after: LEASE_DURATION });
             }
             _ => {}
         }
     }
 }
 
-impl Process for Lessee {
+impl Process for LeaseNode {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         match input {
             Input::Message(delivery) => {
-                if let Some(request) = IncomingRequest::read(delivery.from, delivery.payload) {
-                    self.message(&request, context);
+                if let Some(request) = IncomingRequest::parse(delivery.from, delivery.payload) {
+                    self.on_message(&request, context);
                 }
             }
-            Input::Timer { token: HELD } => log("gives the lease up", context),
-            Input::Timer { token: GRANTED } => self.granted = false,
+            Input::Timer { token: HOLDER_TIMER } => log("gives the lease up", context),
+            Input::Timer { token: GRANTOR_TIMER } => self.granted = false,
             _ => {}
         }
     }
 
-    fn forget(&mut self) {
+    fn on_crash(&mut self) {
         *self = Self::default();
     }
 

@@ -1,0 +1,189 @@
+//! Short stories by chance, told to a disk and to its twin.
+
+use super::bugs::DiskModelBug;
+use super::model::DiskModel;
+use super::torn_writes::{TearOutcome, explain};
+use super::{DiskCommand, DiskResponse, DiskState, NAMES, TestFileName};
+use crate::support::dice::Dice;
+use engine::{CrashPolicy, Disk, DiskRules, SyncTicket};
+use std::collections::{BTreeMap, BTreeSet};
+use trace::Time;
+
+/// How often a crash that tears left what.
+pub type TearCounts = BTreeMap<TearOutcome, u64>;
+
+/// The rules of a story. Everything is small, so that all happens soon.
+fn random_rules(rng: &mut Dice, crash: CrashPolicy) -> DiskRules {
+    DiskRules {
+        capacity: 10 + rng.below(20) as usize,
+        sector: *rng.pick(&[1, 2, 3, 4, 8]),
+        page: *rng.pick(&[1, 3, 4]),
+        read_time: Time(rng.below(3)),
+        write_time: Time(rng.below(3) * 10),
+        crash,
+        ..DiskRules::default()
+    }
+}
+
+/// One to seven letters, or none.
+fn random_letters(rng: &mut Dice) -> Vec<u8> {
+    (0..rng.below(8)).map(|_| b'A' + rng.below(26) as u8).collect()
+}
+
+/// Most is about one file, or nothing would ever meet.
+fn random_name(rng: &mut Dice) -> TestFileName {
+    if rng.once_in(2) { NAMES[0] } else { rng.pick(&NAMES) }
+}
+
+fn random_operation(rng: &mut Dice) -> DiskCommand {
+    let (name, other) = (random_name(rng), random_name(rng));
+    let position = rng.below(12) as usize;
+    match rng.below(64) {
+        0..10 => DiskCommand::Append(name, random_letters(rng)),
+        10..16 => DiskCommand::Write(name, random_letters(rng)),
+        16..24 => DiskCommand::WriteAt(name, random_letters(rng), position),
+        24..28 => DiskCommand::Truncate(name, position),
+        28..32 => DiskCommand::Rename(name, other),
+        32..34 => DiskCommand::Delete(name),
+        34 => DiskCommand::Read(name),
+        35 => DiskCommand::ReadAt(name, position, rng.below(8) as usize),
+        36..44 => DiskCommand::BeginSync(name),
+        44..52 => DiskCommand::EndSync(position),
+        52..54 => DiskCommand::FlipBit(name, position, rng.below(8) as u8),
+        54..56 => DiskCommand::FailNextSync(name),
+        56..58 => DiskCommand::Misdirect(rng.below(7) as i64 - 3),
+        58 => DiskCommand::Unreadable(name, rng.once_in(2)),
+        59 => DiskCommand::Capacity(position * 3),
+        60 => DiskCommand::Freeze,
+        61 if rng.once_in(3) => DiskCommand::Erase,
+        _ => DiskCommand::Crash,
+    }
+}
+
+/// What one story consists of; it ends with a crash.
+fn random_operations(rng: &mut Dice) -> Vec<DiskCommand> {
+    let length = 5 + rng.below(20);
+    (0..length).map(|_| random_operation(rng)).chain([DiskCommand::Crash]).collect()
+}
+
+/// A disk and its syncs under way.
+struct DiskUnderTest {
+    disk: Disk,
+    tickets: Vec<SyncTicket>,
+}
+
+impl DiskUnderTest {
+    fn state(&self) -> DiskState {
+        let disk = &self.disk;
+        let file = |(name, durable): (&str, &[u8])| {
+            let content = disk.content(name).expect("it is listed").to_vec();
+            assert_eq!((disk.exists(name), disk.size(name)), (true, Ok(content.len())));
+            assert_eq!(disk.durable(name), Some(durable));
+            (name.to_owned(), (content, durable.to_vec()))
+        };
+        DiskState {
+            files: disk.durable_files().map(file).collect(),
+            list: disk.list().map(str::to_owned).collect(),
+            used: disk.used(),
+            cost: disk.clone().take_cost().0,
+            totals: disk.totals(),
+            counters: NAMES.map(|name| disk.counters(name)),
+        }
+    }
+
+    fn apply(&mut self, operation: &DiskCommand, rng: &mut Dice) -> DiskResponse {
+        let disk = &mut self.disk;
+        match operation {
+            DiskCommand::Append(name, data) => DiskResponse::Done(disk.append(name, data)),
+            DiskCommand::Write(name, data) => DiskResponse::Done(disk.write(name, data)),
+            DiskCommand::WriteAt(name, data, offset) => {
+                DiskResponse::Done(disk.write_at(name, data, *offset))
+            }
+            DiskCommand::Read(name) => DiskResponse::Bytes(disk.read(name).map(<[u8]>::to_vec)),
+            DiskCommand::ReadAt(name, offset, length) => {
+                DiskResponse::Bytes(disk.read_at(name, *offset, *length).map(<[u8]>::to_vec))
+            }
+            DiskCommand::Truncate(name, length) => DiskResponse::Done(disk.truncate(name, *length)),
+            DiskCommand::Rename(from, to) => DiskResponse::Done(disk.rename(from, to)),
+            DiskCommand::Delete(name) => DiskResponse::Done(disk.delete(name)),
+            DiskCommand::FlipBit(name, offset, bit) => DiskResponse::Done(disk.flip_bit(name, *offset, *bit)),
+            DiskCommand::Unreadable(name, unreadable) => {
+                DiskResponse::Done(disk.set_unreadable(name, *unreadable))
+            }
+            DiskCommand::EndSync(_) if self.tickets.is_empty() => DiskResponse::Nothing,
+            DiskCommand::EndSync(index) => {
+                DiskResponse::Synced(disk.end_sync(self.tickets.remove(index % self.tickets.len())))
+            }
+            other => {
+                match other {
+                    DiskCommand::BeginSync(name) => self.tickets.push(disk.begin_sync(name)),
+                    DiskCommand::FailNextSync(name) => disk.fail_next_sync(name),
+                    DiskCommand::Misdirect(shift) => disk.misdirect_next_write(*shift),
+                    DiskCommand::Capacity(bytes) => disk.set_capacity(*bytes),
+                    DiskCommand::Erase => disk.erase(),
+                    DiskCommand::Freeze => disk.freeze(),
+                    _ => disk.crash(&mut |options| rng.below(options)),
+                }
+                DiskResponse::Nothing
+            }
+        }
+    }
+}
+
+/// Whether a crash may leave this, as far as the twin knows; the fates of what tore.
+fn check_crash(
+    model: &DiskModel,
+    before: &DiskState,
+    actual: &DiskState,
+) -> Result<BTreeSet<TearOutcome>, String> {
+    let mut outcomes = BTreeSet::new();
+    if actual.list != before.list {
+        return Err(format!("{:?} became {:?}", before.list, actual.list));
+    }
+    let sector = model.rules.sector * if model.bug == DiskModelBug::SectorsAreLarger { 2 } else { 1 };
+    for (name, (content, durable)) in &actual.files {
+        let (new, old) = &before.files[name];
+        let explained = match model.rules.crash {
+            CrashPolicy::Lost => (content == old).then(BTreeSet::new),
+            CrashPolicy::Kept => (content == new).then(BTreeSet::new),
+            CrashPolicy::Torn => explain(old, new, sector, content),
+        };
+        outcomes.extend(explained.ok_or_else(|| format!("{name:?}: {old:?}, {new:?} became {content:?}"))?);
+        if content != durable {
+            return Err(format!("{name:?} is not durable after the crash"));
+        }
+    }
+    Ok(outcomes)
+}
+
+/// Tells the story of a seed to a disk and to a twin with a bug. Gives what became of the files in the
+/// crashes, or the first thing about which the two do not agree, with the story.
+pub fn compare_with_model(seed: u64, crash: CrashPolicy, bug: DiskModelBug) -> Result<TearCounts, String> {
+    let mut rng = Dice::new(seed);
+    let rules = random_rules(&mut rng, crash);
+    let operations = random_operations(&mut rng);
+    let mut subject = DiskUnderTest { disk: Disk::new(rules), tickets: Vec::new() };
+    let mut model = DiskModel::new(rules, bug);
+    let mut outcomes = TearCounts::new();
+    for (index, operation) in operations.iter().enumerate() {
+        let result = subject.apply(operation, &mut rng);
+        let actual = subject.state();
+        let error =
+            |message: String| format!("seed {seed}, {rules:?}, {:?}: {message}", &operations[..=index]);
+        if *operation == DiskCommand::Crash {
+            let seen = check_crash(&model, &model.state(), &actual).map_err(error)?;
+            seen.into_iter().for_each(|outcome| *outcomes.entry(outcome).or_default() += 1);
+            model.adopt(&actual);
+        } else {
+            let expected = model.apply(operation);
+            if result != expected {
+                return Err(error(format!("answered {result:?}, not {expected:?}")));
+            }
+        }
+        let expected = model.state();
+        if actual != expected {
+            return Err(error(format!("left {actual:?}, not {expected:?}")));
+        }
+    }
+    Ok(outcomes)
+}
