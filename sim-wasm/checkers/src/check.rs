@@ -1,7 +1,7 @@
 //! What a check is, and all there are.
 
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Malformed};
+use crate::verdict::{Finding, MalformedEvidence};
 use crate::{delivery, linear, maelstrom, numbers, progress, protocols, sessions, transactions};
 use trace::{Setting, SettingType, Settings, Value, nearest};
 
@@ -11,21 +11,21 @@ pub struct Check {
     /// Its name: `check.linearizable(...)`, `./dev check linearizable`.
     pub name: &'static str,
     /// What it judges by.
-    pub needs: Needs,
+    pub needs: EvidenceKind,
     /// What may be set.
     pub settings: &'static [Setting],
     /// What it claims, exactly; what its results are; where it comes from. Full sentences.
     pub description: &'static str,
     /// Whether it is a number (in `results` as `value`) that is judged by `at_most` and `at_least`, one of which must
     /// then be set.
-    pub is_number: bool,
+    pub is_measurement: bool,
     /// Judges.
-    pub run: fn(&Evidence, &Settings) -> Result<Finding, Malformed>,
+    pub run: fn(&Evidence, &Settings) -> Result<Finding, MalformedEvidence>,
 }
 
 /// What a check judges by.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Needs {
+pub enum EvidenceKind {
     /// [`Evidence::history`].
     History,
     /// [`Evidence::records`].
@@ -58,12 +58,12 @@ pub const FAMILIES: &[Family] = &[
 ];
 
 /// All checks.
-pub fn checks() -> impl Iterator<Item = &'static Check> {
+pub fn all_checks() -> impl Iterator<Item = &'static Check> {
     FAMILIES.iter().flat_map(|family| family.checks)
 }
 
 /// What may be set about every check that judges a history.
-pub const OF_HISTORIES: [Setting; 2] = [
+pub const HISTORY_SETTINGS: [Setting; 2] = [
     Setting {
         name: "functions",
         value_type: SettingType::NameMap,
@@ -80,29 +80,29 @@ pub const OF_HISTORIES: [Setting; 2] = [
 ///
 /// # Errors
 /// When there is none: a sentence that names what was probably meant.
-pub fn check(name: &str) -> Result<&'static Check, String> {
-    checks().find(|check| check.name == name).ok_or_else(|| {
+pub fn find_check(name: &str) -> Result<&'static Check, String> {
+    all_checks().find(|check| check.name == name).ok_or_else(|| {
         format!(
             "there is no check \"{name}\"; did you mean \"{}\"?",
-            nearest(name, checks().map(|check| check.name))
+            nearest(name, all_checks().map(|check| check.name))
         )
     })
 }
 
 /// Why there is no finding.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Refused {
+pub enum CheckError {
     /// What was set is wrong.
     Settings(String),
     /// The evidence is.
-    Evidence(Malformed),
+    Evidence(MalformedEvidence),
 }
 
 impl Check {
     /// Everything that may be set about it.
     #[must_use]
     pub fn all_settings(&self) -> Vec<Setting> {
-        let common: &[Setting] = if self.needs == Needs::History { &OF_HISTORIES } else { &[] };
+        let common: &[Setting] = if self.needs == EvidenceKind::History { &HISTORY_SETTINGS } else { &[] };
         self.settings.iter().chain(common).copied().collect()
     }
 
@@ -110,17 +110,25 @@ impl Check {
     ///
     /// # Errors
     /// When a setting is wrong, or the evidence is none for this check.
-    pub fn judge(&self, evidence: &Evidence, options: &[(String, Value)]) -> Result<Finding, Refused> {
-        let whose = format!("check \"{}\"", self.name);
-        let settings = Settings::read(&whose, &self.all_settings(), options).map_err(Refused::Settings)?;
-        let renamed = if self.needs == Needs::History { renamed(evidence, &settings) } else { None };
-        (self.run)(renamed.as_ref().unwrap_or(evidence), &settings).map_err(Refused::Evidence)
+    pub fn judge(&self, evidence: &Evidence, options: &[(String, Value)]) -> Result<Finding, CheckError> {
+        let subject = format!("check \"{}\"", self.name);
+        let settings =
+            Settings::read(&subject, &self.all_settings(), options).map_err(CheckError::Settings)?;
+        let renamed = if self.needs == EvidenceKind::History {
+            apply_history_settings(evidence, &settings)
+        } else {
+            None
+        };
+        (self.run)(renamed.as_ref().unwrap_or(evidence), &settings).map_err(CheckError::Evidence)
     }
 }
 
-/// The history as [`OF_HISTORIES`] have it, where they were set.
-fn renamed(evidence: &Evidence, settings: &Settings) -> Option<Evidence> {
+/// The history as [`HISTORY_SETTINGS`] have it, where they were set.
+fn apply_history_settings(evidence: &Evidence, settings: &Settings) -> Option<Evidence> {
     let (functions, only) = (settings.names("functions"), settings.words("only"));
     let is_set = !functions.is_empty() || !only.is_empty();
-    is_set.then(|| Evidence { history: evidence.history.renamed(&functions, &only), ..Evidence::default() })
+    is_set.then(|| Evidence {
+        history: evidence.history.with_renamed_functions(&functions, &only),
+        ..Evidence::default()
+    })
 }

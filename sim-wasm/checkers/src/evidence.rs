@@ -33,34 +33,36 @@ pub struct Record {
     /// When.
     pub at: Time,
     /// Of whom, or from whom.
-    pub who: String,
+    pub node: String,
     /// What: mostly a map.
-    pub what: Value,
+    pub value: Value,
 }
 
 impl Record {
     /// A field of what is known.
     #[must_use]
     pub fn get(&self, field: &str) -> Option<&Value> {
-        self.what.get(field)
+        self.value.get(field)
     }
 }
 
-const KEPT: &str = "kept";
-const MORE: &str = "more";
+const PREFIX_LENGTH_FIELD: &str = "kept";
+const SUFFIX_FIELD: &str = "more";
 
 /// A list that grew, where a record of each whole list would take too much memory: the first `kept` items of what the
 /// same node's record before had in this field, and `more` behind them. Raft's checks read logs in this form, too.
 #[must_use]
-pub fn grown(kept: usize, more: Vec<Value>) -> Value {
-    let kept = i64::try_from(kept).unwrap_or(i64::MAX);
-    Value::map([(KEPT, Value::Int(kept)), (MORE, Value::List(more))])
+pub fn list_delta(prefix_length: usize, suffix: Vec<Value>) -> Value {
+    let prefix_length = i64::try_from(prefix_length).unwrap_or(i64::MAX);
+    Value::map([(PREFIX_LENGTH_FIELD, Value::Int(prefix_length)), (SUFFIX_FIELD, Value::List(suffix))])
 }
 
-/// What [`grown`] was given; `None` of any other value.
-pub(crate) fn as_grown(value: &Value) -> Option<(usize, &[Value])> {
-    match (value.get(KEPT), value.get(MORE)) {
-        (Some(Value::Int(kept)), Some(Value::List(more))) => Some((usize::try_from(*kept).ok()?, more)),
+/// What [`list_delta`] was given; `None` of any other value.
+pub(crate) fn as_list_delta(value: &Value) -> Option<(usize, &[Value])> {
+    match (value.get(PREFIX_LENGTH_FIELD), value.get(SUFFIX_FIELD)) {
+        (Some(Value::Int(prefix_length)), Some(Value::List(suffix))) => {
+            Some((usize::try_from(*prefix_length).ok()?, suffix))
+        }
         _ => None,
     }
 }

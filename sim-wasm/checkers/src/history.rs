@@ -1,8 +1,8 @@
 //! What clients asked and were answered: a history. An operation's call and its return are places in what
 //! was read, and only these say what came before what.
 
-use crate::verdict::{Location, Malformed};
-use crate::words::listed;
+use crate::phrases::join_and;
+use crate::verdict::{Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{EventKind, OpId, OpOutcome, Payload, Phase, ProcessId, Time, Trace, Value};
@@ -28,7 +28,7 @@ pub struct Operation {
     /// The node that was asked, by name; `None` where the history does not say.
     pub node: Option<Arc<str>>,
     /// Which function: `write`, `txn`; of a message its `type`.
-    pub f: String,
+    pub function: String,
     /// Its arguments: a map, of a message its body. By Maelstrom's names: `key`, `value`, `from`, `to`, `element`,
     /// `delta`, `txn`.
     pub input: Value,
@@ -53,12 +53,12 @@ pub enum Completion {
     /// It happened, and gave this: a map, of a message its body (`null` where nothing was given).
     Ok(Value),
     /// It did not happen.
-    Failed {
+    Fail {
         /// What was given instead: an error's body, or `null`.
-        with: Value,
+        error: Value,
     },
     /// Nobody knows whether it happened.
-    Open,
+    Info,
 }
 
 impl Operation {
@@ -80,13 +80,13 @@ impl Operation {
     /// Whether it did not happen.
     #[must_use]
     pub const fn is_failed(&self) -> bool {
-        matches!(self.completion, Completion::Failed { .. })
+        matches!(self.completion, Completion::Fail { .. })
     }
 
     /// Whether nobody knows whether it happened.
     #[must_use]
     pub const fn is_open(&self) -> bool {
-        matches!(self.completion, Completion::Open)
+        matches!(self.completion, Completion::Info)
     }
 
     /// An argument by its name.
@@ -99,10 +99,10 @@ impl Operation {
     ///
     /// # Errors
     /// When it is not.
-    pub fn required(&self, name: &str) -> Result<&Value, Malformed> {
+    pub fn required_argument(&self, name: &str) -> Result<&Value, MalformedEvidence> {
         self.argument(name).ok_or_else(|| {
-            let message = format!("the `{}` request has no field `{name}`: {}", self.f, self.input);
-            Malformed::at(self.called, message)
+            let message = format!("the `{}` request has no field `{name}`: {}", self.function, self.input);
+            MalformedEvidence::at(self.called, message)
         })
     }
 
@@ -110,12 +110,12 @@ impl Operation {
     ///
     /// # Errors
     /// When it happened and gave no such field.
-    pub fn response_field(&self, name: &str) -> Result<Option<&Value>, Malformed> {
+    pub fn response_field(&self, name: &str) -> Result<Option<&Value>, MalformedEvidence> {
         let Some(output) = self.output() else { return Ok(None) };
-        let place = self.returned.unwrap_or(self.called);
+        let location = self.returned.unwrap_or(self.called);
         output.get(name).map(Some).ok_or_else(|| {
-            let message = format!("the response to `{}` has no field `{name}`: {output}", self.f);
-            Malformed::at(place, message)
+            let message = format!("the response to `{}` has no field `{name}`: {output}", self.function);
+            MalformedEvidence::at(location, message)
         })
     }
 
@@ -126,15 +126,15 @@ impl Operation {
 
     /// A function that a check does not know.
     #[must_use]
-    pub fn unknown_function(&self, known: &[&str]) -> Malformed {
-        let near = trace::nearest(&self.f, known.iter().copied());
+    pub fn unknown_function(&self, known: &[&str]) -> MalformedEvidence {
+        let suggestion = trace::nearest(&self.function, known.iter().copied());
         let message = format!(
-            "unknown function `{}`; did you mean `{near}`? It judges {}. If yours has another name, set \
+            "unknown function `{}`; did you mean `{suggestion}`? It judges {}. If yours has another name, set \
              `functions`",
-            self.f,
-            listed(known, "nothing")
+            self.function,
+            join_and(known, "nothing")
         );
-        Malformed::at(self.called, message)
+        MalformedEvidence::at(self.called, message)
     }
 }
 
@@ -146,7 +146,7 @@ impl History {
     }
 
     /// The number of a process; a new name is taken in.
-    pub fn process_number(&mut self, name: &str) -> u32 {
+    pub fn intern_process(&mut self, name: &str) -> u32 {
         let found = self.processes.iter().position(|known| known == name);
         let index = found.unwrap_or_else(|| {
             self.processes.push(name.to_owned());
@@ -157,40 +157,40 @@ impl History {
 
     /// The operations that clients invoked in a trace, of those that `wanted` takes. Marks are event ids.
     #[must_use]
-    pub fn of_trace(trace: &Trace, wanted: impl Fn(OpId) -> bool) -> Self {
-        let mut reading = Reading::default();
+    pub fn from_trace(trace: &Trace, include: impl Fn(OpId) -> bool) -> Self {
+        let mut builder = TraceHistoryBuilder::default();
         for (index, event) in trace.events.iter().enumerate() {
             let location = Location(u32::try_from(index).unwrap_or(u32::MAX));
             match &event.kind {
-                EventKind::Invoke { op, client, node, body } if wanted(*op) => {
-                    reading.call(*op, (*client, *node), trace, body, (location, event.at));
+                EventKind::Invoke { op, client, node, body } if include(*op) => {
+                    builder.invoke(*op, (*client, *node), trace, body, (location, event.at));
                 }
-                EventKind::Return { op, outcome } => reading.end(*op, outcome, (location, event.at)),
-                EventKind::Phase(phase) => reading.is_final = *phase == Phase::Recover,
+                EventKind::Return { op, outcome } => builder.complete(*op, outcome, (location, event.at)),
+                EventKind::Phase(phase) => builder.is_final = *phase == Phase::Recover,
                 _ => {}
             }
         }
-        let Reading { processes, operations, .. } = reading;
+        let TraceHistoryBuilder { processes, operations, .. } = builder;
         Self { processes, operations, is_timed: true }
     }
 
     /// The same with functions under other names, and only those that are wanted (all when none is named).
     #[must_use]
-    pub fn renamed(&self, functions: &[(&str, &str)], only: &[&str]) -> Self {
+    pub fn with_renamed_functions(&self, functions: &[(&str, &str)], only: &[&str]) -> Self {
         let mut renamed = self.clone();
         for operation in &mut renamed.operations {
-            if let Some((_, name)) = functions.iter().find(|(from, _)| *from == operation.f) {
-                operation.f = (*name).to_owned();
+            if let Some((_, name)) = functions.iter().find(|(from, _)| *from == operation.function) {
+                operation.function = (*name).to_owned();
             }
         }
-        renamed.operations.retain(|operation| only.is_empty() || only.contains(&operation.f.as_str()));
+        renamed.operations.retain(|operation| only.is_empty() || only.contains(&operation.function.as_str()));
         renamed
     }
 }
 
 /// A history while a trace is read.
 #[derive(Default)]
-struct Reading {
+struct TraceHistoryBuilder {
     processes: Vec<String>,
     operations: Vec<Operation>,
     is_final: bool,
@@ -202,8 +202,8 @@ struct Reading {
     nodes: BTreeMap<ProcessId, Arc<str>>,
 }
 
-impl Reading {
-    fn call(
+impl TraceHistoryBuilder {
+    fn invoke(
         &mut self,
         op: OpId,
         (client, node): (ProcessId, ProcessId),
@@ -211,16 +211,16 @@ impl Reading {
         body: &Payload,
         (location, at): (Location, Time),
     ) {
-        let input = value_of(body);
-        let process = self.free_process(client, trace);
+        let input = payload_value(body);
+        let process = self.allocate_process(client, trace);
         let node = self.node(client, node, trace);
         self.open.insert(op, (client, self.operations.len()));
         self.operations.push(Operation {
             process,
             node,
-            f: input.get("type").and_then(Value::as_text).unwrap_or_default().to_owned(),
+            function: input.get("type").and_then(Value::as_text).unwrap_or_default().to_owned(),
             input,
-            completion: Completion::Open,
+            completion: Completion::Info,
             called: location,
             returned: None,
             called_at: at,
@@ -235,7 +235,7 @@ impl Reading {
         Some(Arc::clone(self.nodes.entry(node).or_insert_with(|| info.name.as_str().into())))
     }
 
-    fn free_process(&mut self, client: ProcessId, trace: &Trace) -> u32 {
+    fn allocate_process(&mut self, client: ProcessId, trace: &Trace) -> u32 {
         let (free, count) = self.clients.entry(client).or_default();
         if let Some(process) = free.pop() {
             return process;
@@ -246,13 +246,13 @@ impl Reading {
         u32::try_from(self.processes.len() - 1).expect("a history has fewer processes than 2^32")
     }
 
-    fn end(&mut self, op: OpId, outcome: &OpOutcome, (location, at): (Location, Time)) {
+    fn complete(&mut self, op: OpId, outcome: &OpOutcome, (location, at): (Location, Time)) {
         let Some((client, index)) = self.open.remove(&op) else { return };
         let operation = &mut self.operations[index];
         operation.returned_at = Some(at);
         operation.completion = match outcome {
-            OpOutcome::Ok(payload) => Completion::Ok(value_of(payload)),
-            OpOutcome::Refused { body, .. } => Completion::Failed { with: value_of(body) },
+            OpOutcome::Ok(payload) => Completion::Ok(payload_value(payload)),
+            OpOutcome::Refused { body, .. } => Completion::Fail { error: payload_value(body) },
             OpOutcome::Unknown { .. } => return,
         };
         operation.returned = Some(location);
@@ -262,7 +262,7 @@ impl Reading {
     }
 }
 
-fn value_of(payload: &Payload) -> Value {
+fn payload_value(payload: &Payload) -> Value {
     match payload {
         Payload::Body(value) => value.clone(),
         Payload::Text(text) => Value::text(text.as_str()),

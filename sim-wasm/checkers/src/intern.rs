@@ -8,13 +8,13 @@ use trace::Value;
 /// another order are one value, as [`Value`]'s equality has it.
 #[derive(Debug, Default)]
 pub struct Interner {
-    known: IndexSet<Key, FxBuildHasher>,
+    keys: IndexSet<InternKey, FxBuildHasher>,
     values: Vec<Value>,
 }
 
 /// A value as something to hash: whole numbers as they are, everything else by its canonical text.
 #[derive(Debug, PartialEq, Eq, Hash)]
-enum Key {
+enum InternKey {
     Int(i64),
     Text(String),
     Other(String),
@@ -22,9 +22,9 @@ enum Key {
 
 impl Interner {
     /// The number of a value.
-    pub fn number(&mut self, value: &Value) -> u32 {
-        let (index, new) = self.known.insert_full(key(value));
-        if new {
+    pub fn intern(&mut self, value: &Value) -> u32 {
+        let (index, is_new) = self.keys.insert_full(key(value));
+        if is_new {
             self.values.push(value.clone());
         }
         u32::try_from(index).expect("a history has fewer values than 2^32")
@@ -33,13 +33,13 @@ impl Interner {
     /// The number of a value that was seen.
     #[must_use]
     pub fn find(&self, value: &Value) -> Option<u32> {
-        self.known.get_index_of(&key(value)).and_then(|index| u32::try_from(index).ok())
+        self.keys.get_index_of(&key(value)).and_then(|index| u32::try_from(index).ok())
     }
 
     /// The value behind a number.
     #[must_use]
-    pub fn value(&self, number: u32) -> &Value {
-        &self.values[number as usize]
+    pub fn value(&self, id: u32) -> &Value {
+        &self.values[id as usize]
     }
 
     /// How many different values were seen.
@@ -55,25 +55,25 @@ impl Interner {
     }
 }
 
-fn key(value: &Value) -> Key {
+fn key(value: &Value) -> InternKey {
     match value {
-        Value::Int(int) => Key::Int(*int),
-        Value::Text(text) => Key::Text(text.clone()),
+        Value::Int(int) => InternKey::Int(*int),
+        Value::Text(text) => InternKey::Text(text.clone()),
         _ => {
             let mut text = String::new();
-            canonical(value, &mut text);
-            Key::Other(text)
+            write_canonical(value, &mut text);
+            InternKey::Other(text)
         }
     }
 }
 
 /// As JSON, with the keys of maps in their order.
-fn canonical(value: &Value, out: &mut String) {
+fn write_canonical(value: &Value, out: &mut String) {
     match value {
         Value::List(items) => {
             out.push('[');
             for item in items {
-                canonical(item, out);
+                write_canonical(item, out);
                 out.push(',');
             }
             out.push(']');
@@ -85,7 +85,7 @@ fn canonical(value: &Value, out: &mut String) {
             for (key, value) in pairs {
                 out.push_str(&Value::text(key.as_str()).to_json());
                 out.push(':');
-                canonical(value, out);
+                write_canonical(value, out);
                 out.push(',');
             }
             out.push('}');
@@ -99,14 +99,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn equal_values_have_one_number_and_unequal_ones_have_two() {
+    fn values_share_an_id_exactly_when_they_are_equal() {
         let json = |text| Value::from_json(text).unwrap();
         let mut interner = Interner::default();
-        let first = interner.number(&json(r#"{"a": 1, "b": [2]}"#));
-        assert_eq!(interner.number(&json(r#"{"b": [2], "a": 1}"#)), first);
+        let first = interner.intern(&json(r#"{"a": 1, "b": [2]}"#));
+        assert_eq!(interner.intern(&json(r#"{"b": [2], "a": 1}"#)), first);
         let different = ["1", "1.0", "\"1\"", "null", "true", "[]", "[[]]", "{}", "[1, 2]", "[12]"];
         for (index, text) in different.iter().enumerate() {
-            assert_eq!(interner.number(&json(text)), index as u32 + 1, "{text}");
+            assert_eq!(interner.intern(&json(text)), index as u32 + 1, "{text}");
             assert_eq!(interner.value(index as u32 + 1), &json(text));
         }
         assert_eq!(

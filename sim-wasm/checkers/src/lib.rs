@@ -6,7 +6,7 @@
 //! Architecture Invariant: nothing here knows an engine, an interpreter or a browser. A check is a pure
 //! function: the same evidence and settings give the same finding, everywhere. It counts the steps of its
 //! search, never the time; a search that is given up is `Unknown`, and `Unknown` is never a pass. What is
-//! not evidence at all (a function that the model does not have) is [`Malformed`], never a verdict.
+//! not evidence at all (a function that the model does not have) is [`MalformedEvidence`], never a verdict.
 
 mod budget;
 mod check;
@@ -18,16 +18,20 @@ mod intern;
 pub mod linear;
 pub mod maelstrom;
 pub mod numbers;
+mod phrases;
 pub mod progress;
 pub mod protocols;
 pub mod sessions;
 pub mod transactions;
 mod verdict;
-mod words;
 
-pub use budget::{Budget, Spent};
-pub use check::{Check, FAMILIES, Family, Needs, OF_HISTORIES, Refused, check, checks};
-pub use evidence::{Evidence, Record, grown};
+pub use budget::{Budget, BudgetExhausted};
+pub use check::{
+    Check, CheckError, EvidenceKind, FAMILIES, Family, HISTORY_SETTINGS, all_checks, find_check,
+};
+pub use evidence::{Evidence, Record, list_delta};
 pub use history::{Completion, History, Operation};
 pub use intern::Interner;
-pub use verdict::{Anomaly, Failure, Finding, HistoryDiagram, Interval, Location, Malformed, Verdict};
+pub use verdict::{
+    Anomaly, Failure, Finding, HistoryDiagram, Interval, Location, MalformedEvidence, Verdict,
+};

@@ -8,21 +8,21 @@ pub struct Location(pub u32);
 
 /// What is no evidence for a check: it cannot be judged, so there is no verdict.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Malformed {
+pub struct MalformedEvidence {
     /// Where, if it is at one place.
     pub location: Option<Location>,
     /// What is wrong and what was expected, in a sentence without a full stop.
     pub message: String,
 }
 
-impl Malformed {
+impl MalformedEvidence {
     /// Something wrong at a place.
     pub fn at(location: Location, message: impl Into<String>) -> Self {
         Self { location: Some(location), message: message.into() }
     }
 
     /// Something wrong as a whole.
-    pub fn whole(message: impl Into<String>) -> Self {
+    pub fn new(message: impl Into<String>) -> Self {
         Self { location: None, message: message.into() }
     }
 }
@@ -48,7 +48,7 @@ pub enum Verdict {
     /// Nobody can say: a budget ran out, or there was nothing to judge.
     Unknown {
         /// Why, in a sentence.
-        why: String,
+        reason: String,
     },
 }
 
@@ -93,33 +93,33 @@ pub struct Interval {
     /// Where it returned; `None` when nobody knows whether and when it happened.
     pub returned: Option<Location>,
     /// Its place in the longest order that explains the history, from 0; `None` when it is not in it.
-    pub point: Option<u32>,
+    pub order_index: Option<u32>,
     /// Whether it is one of those that could come next in that order, and cannot.
-    pub stuck: bool,
+    pub is_stuck: bool,
     /// Why it cannot come next.
-    pub why: Option<String>,
+    pub reason: Option<String>,
 }
 
 impl Finding {
     /// It held.
     #[must_use]
     pub const fn pass() -> Self {
-        Self::of(Verdict::Pass)
+        Self::new(Verdict::Pass)
     }
 
     /// It did not hold, in full sentences and by these places.
     pub fn fail(reason: impl Into<String>, witness: Vec<Location>) -> Self {
-        Self::of(Verdict::Fail(Failure { reason: reason.into(), witness, anomalies: Vec::new() }))
+        Self::new(Verdict::Fail(Failure { reason: reason.into(), witness, anomalies: Vec::new() }))
     }
 
     /// Nobody can say.
-    pub fn unknown(why: impl Into<String>) -> Self {
-        Self::of(Verdict::Unknown { why: why.into() })
+    pub fn unknown(reason: impl Into<String>) -> Self {
+        Self::new(Verdict::Unknown { reason: reason.into() })
     }
 
     /// A verdict alone.
     #[must_use]
-    pub const fn of(verdict: Verdict) -> Self {
+    pub const fn new(verdict: Verdict) -> Self {
         Self { verdict, results: Vec::new(), diagram: None }
     }
 
@@ -160,7 +160,7 @@ impl Finding {
     /// What shows the verdict, as a map: `witness` (marks), `anomalies` (`name`, `says`, `witness`), and `picture`, the
     /// intervals with `process`, `label`, `called`, `returned`, `point`, `stuck` and `why`; null where there is none.
     #[must_use]
-    pub fn shown(&self) -> Value {
+    pub fn explanation_value(&self) -> Value {
         let (witness, anomalies) = self
             .failure()
             .map_or((&[][..], &[][..]), |failure| (failure.witness.as_slice(), failure.anomalies.as_slice()));
@@ -190,9 +190,9 @@ impl Interval {
             ("label", Value::text(self.label.as_str())),
             ("called", count(self.called.0)),
             ("returned", self.returned.map_or(Value::Null, |location| count(location.0))),
-            ("point", self.point.map_or(Value::Null, count)),
-            ("stuck", Value::Bool(self.stuck)),
-            ("why", self.why.as_deref().map_or(Value::Null, Value::text)),
+            ("point", self.order_index.map_or(Value::Null, count)),
+            ("stuck", Value::Bool(self.is_stuck)),
+            ("why", self.reason.as_deref().map_or(Value::Null, Value::text)),
         ])
     }
 }

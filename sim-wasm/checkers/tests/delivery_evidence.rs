@@ -4,7 +4,7 @@
 mod common;
 
 use checkers::formats::netsplit;
-use checkers::{Check, Evidence, Refused, Verdict, check, delivery, progress};
+use checkers::{Check, CheckError, Evidence, Verdict, delivery, find_check, progress};
 use common::Dice;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -19,12 +19,17 @@ fn options(text: &str) -> Vec<(String, Value)> {
 
 const VIEW: &str = r#"n1 is {"x": "a"}"#;
 const VIEWS: &str = "n1 is {\"x\": \"a\"}\nn1 is {\"x\": \"a\"}";
-const TWICE: &str = "n1 is {\"sent\": 1}\nn1 is {\"sent\": 1}";
+const DUPLICATE_SEND: &str = "n1 is {\"sent\": 1}\nn1 is {\"sent\": 1}";
 
 /// Checks, their options, evidence, and how it is told that it is none.
-const NO_EVIDENCE: [(&str, &str, &str, &str); 21] = [
+const MALFORMED: [(&str, &str, &str, &str); 21] = [
     ("exactly_once", "{}", "n1 is 3", "a record must be a map such as {\"sent\": 1}, not 3"),
-    ("fifo_delivery", "{}", TWICE, "n1 sent 1 twice, but every message of a sender needs its own id"),
+    (
+        "fifo_delivery",
+        "{}",
+        DUPLICATE_SEND,
+        "n1 sent 1 twice, but every message of a sender needs its own id",
+    ),
     (
         "causal_delivery",
         "{}",
@@ -112,14 +117,14 @@ const NO_EVIDENCE: [(&str, &str, &str, &str); 21] = [
 ];
 
 #[test]
-fn what_is_no_evidence_is_told_in_words() {
-    for (name, set, text, message) in NO_EVIDENCE {
+fn malformed_evidence_is_rejected_with_a_message() {
+    for (name, settings, text, message) in MALFORMED {
         let evidence = netsplit::read(text).unwrap();
-        match check(name).unwrap().judge(&evidence, &options(set)) {
-            Err(Refused::Evidence(why)) => {
-                assert!(why.message.starts_with(message), "{name}: {}", why.message)
+        match find_check(name).unwrap().judge(&evidence, &options(settings)) {
+            Err(CheckError::Evidence(error)) => {
+                assert!(error.message.starts_with(message), "{name}: {}", error.message)
             }
-            other => panic!("{name} {set} {text}: {other:?}"),
+            other => panic!("{name} {settings} {text}: {other:?}"),
         }
     }
 }
@@ -153,10 +158,11 @@ fn each_kind_of_fault_is_counted_under_its_name() {
         ("ok_operations", 0),
     ];
     for (name, count) in counts {
-        let judged =
-            |least: i64| check("happened").unwrap().judge(&run, &[(name.to_owned(), Value::Int(least))]);
-        assert!(count == 0 || judged(count).unwrap().is_pass(), "{name}");
-        let more = judged(count + 1).unwrap();
+        let judge = |minimum: i64| {
+            find_check("happened").unwrap().judge(&run, &[(name.to_owned(), Value::Int(minimum))])
+        };
+        assert!(count == 0 || judge(count).unwrap().is_pass(), "{name}");
+        let more = judge(count + 1).unwrap();
         assert!(more.failure().is_some(), "{name}");
         assert_eq!(more.results, [(name.to_owned(), Value::Int(count))]);
     }
@@ -164,14 +170,14 @@ fn each_kind_of_fault_is_counted_under_its_name() {
 
 // ---- whatever is done to a run ------------------------------------------------------------------
 
-fn ours() -> impl Iterator<Item = &'static Check> {
+fn tested_checks() -> impl Iterator<Item = &'static Check> {
     delivery::CHECKS.iter().chain(progress::CHECKS)
 }
 
 /// A golden's options and its lines.
-type Golden = (Vec<(String, Value)>, Vec<String>);
+type GoldenLines = (Vec<(String, Value)>, Vec<String>);
 
-fn goldens(check: &Check) -> Vec<Golden> {
+fn goldens(check: &Check) -> Vec<GoldenLines> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories");
     let folders = ["ok", "bad", "unknown"].map(|kind| root.join(kind).join(check.name));
     let mut files: Vec<PathBuf> = folders
@@ -194,19 +200,19 @@ fn goldens(check: &Check) -> Vec<Golden> {
 }
 
 /// Lines and records dropped, doubled, swapped, and values replaced by odd ones.
-fn mangled(lines: &[String], dice: &mut Dice) -> Option<Evidence> {
+fn mutate(lines: &[String], rng: &mut Dice) -> Option<Evidence> {
     let mut lines = lines.to_vec();
-    for _ in 0..dice.below(3) {
+    for _ in 0..rng.below(3) {
         let count = lines.len() as u64;
-        let (one, two) = (dice.below(count) as usize, dice.below(count) as usize);
-        match dice.below(3) {
-            0 if count > 1 => drop(lines.remove(one)),
-            1 => lines.insert(one, lines[two].clone()),
-            _ => lines.swap(one, two),
+        let (first, second) = (rng.below(count) as usize, rng.below(count) as usize);
+        match rng.below(3) {
+            0 if count > 1 => drop(lines.remove(first)),
+            1 => lines.insert(first, lines[second].clone()),
+            _ => lines.swap(first, second),
         }
     }
     let mut evidence = netsplit::read(&lines.join("\n")).ok()?;
-    let odd = [
+    let edge_values = [
         "null",
         "[]",
         "{}",
@@ -219,26 +225,26 @@ fn mangled(lines: &[String], dice: &mut Dice) -> Option<Evidence> {
         "true",
     ];
     for record in &mut evidence.records {
-        if dice.falls(1, 5) {
-            let value = Value::from_json(dice.one_of(&odd)).unwrap();
-            match &mut record.what {
-                Value::Map(pairs) if !pairs.is_empty() && !dice.falls(1, 4) => {
-                    let index = dice.below(pairs.len() as u64) as usize;
+        if rng.falls(1, 5) {
+            let value = Value::from_json(rng.one_of(&edge_values)).unwrap();
+            match &mut record.value {
+                Value::Map(pairs) if !pairs.is_empty() && !rng.falls(1, 4) => {
+                    let index = rng.below(pairs.len() as u64) as usize;
                     pairs[index].1 = value;
                 }
-                what => *what = value,
+                other => *other = value,
             }
         }
     }
     for event in &mut evidence.trace.events {
-        if dice.falls(1, 20) {
-            event.cause = Some(trace::EventId(dice.next() as u32 % 40));
+        if rng.falls(1, 20) {
+            event.cause = Some(trace::EventId(rng.next() as u32 % 40));
         }
-        if let (EventKind::Invoke { client, .. }, true) = (&mut event.kind, dice.falls(1, 20)) {
-            *client = ProcessId(dice.next() as u32);
+        if let (EventKind::Invoke { client, .. }, true) = (&mut event.kind, rng.falls(1, 20)) {
+            *client = ProcessId(rng.next() as u32);
         }
     }
-    if dice.falls(1, 9) {
+    if rng.falls(1, 9) {
         evidence.lines.clear();
         evidence.records.reverse();
     }
@@ -246,26 +252,26 @@ fn mangled(lines: &[String], dice: &mut Dice) -> Option<Evidence> {
 }
 
 #[test]
-fn whatever_is_done_to_a_run_there_is_a_verdict_or_a_reason_and_always_the_same() {
-    let mut dice = Dice::of(41);
+fn mutated_runs_give_a_deterministic_verdict_or_an_error() {
+    let mut rng = Dice::of(41);
     let mut counts = [0; 4];
-    for check in ours() {
+    for check in tested_checks() {
         let goldens = goldens(check);
         for _ in 0..1_000 {
-            let (options, lines) = dice.one_of(&goldens);
-            let Some(evidence) = mangled(lines, &mut dice) else { continue };
-            let _ = delivery::causality::Causality::of(&evidence.trace);
-            let found = check.judge(&evidence, options);
-            assert_eq!(found, check.judge(&evidence, options), "{}", check.name);
-            counts[match found.map(|finding| finding.verdict) {
+            let (options, lines) = rng.one_of(&goldens);
+            let Some(evidence) = mutate(lines, &mut rng) else { continue };
+            let _ = delivery::causality::Causality::from_trace(&evidence.trace);
+            let result = check.judge(&evidence, options);
+            assert_eq!(result, check.judge(&evidence, options), "{}", check.name);
+            counts[match result.map(|finding| finding.verdict) {
                 Ok(Verdict::Pass) => 0,
                 Ok(Verdict::Fail(failure)) => {
                     assert!(failure.reason.ends_with('.'), "{}", failure.reason);
                     1
                 }
                 Ok(Verdict::Unknown { .. }) => 2,
-                Err(Refused::Evidence(_)) => 3,
-                Err(Refused::Settings(why)) => panic!("{why}"),
+                Err(CheckError::Evidence(_)) => 3,
+                Err(CheckError::Settings(error)) => panic!("{error}"),
             }] += 1;
         }
     }

@@ -8,8 +8,8 @@ mod records;
 
 use checkers::{Evidence, Record};
 use common::Dice;
-use delivery_agreement::{Agreement, PassOrUnknown, judged};
-use records::record;
+use delivery_agreement::{PassOrUnknown, VerdictComparison, run_check};
+use records::next_record;
 use std::collections::BTreeSet;
 use trace::Value;
 
@@ -25,29 +25,29 @@ fn evidence(records: Vec<Record>) -> Evidence {
 
 // ---- once ---------------------------------------------------------------------------------------
 
-fn effects(dice: &mut Dice) -> Vec<Record> {
+fn random_applications(rng: &mut Dice) -> Vec<Record> {
     let mut records = Vec::new();
-    for _ in 0..dice.below(9) {
-        let (who, id) = (dice.below(3), dice.below(4));
-        let begins = !records.iter().any(|record: &Record| record.get("sent") == Some(&int(id)));
-        let verb = if begins && !dice.falls(1, 20) || dice.falls(1, 5) { "sent" } else { "applied" };
-        let is_there = records.iter().any(|record: &Record| record.get("applied") == Some(&int(id)));
-        if verb == "applied" && is_there && !dice.falls(1, 3) {
+    for _ in 0..rng.below(9) {
+        let (process, id) = (rng.below(3), rng.below(4));
+        let is_unsent = !records.iter().any(|record: &Record| record.get("sent") == Some(&int(id)));
+        let verb = if is_unsent && !rng.falls(1, 20) || rng.falls(1, 5) { "sent" } else { "applied" };
+        let is_applied = records.iter().any(|record: &Record| record.get("applied") == Some(&int(id)));
+        if verb == "applied" && is_applied && !rng.falls(1, 3) {
             continue;
         }
         let pair = vec![(verb.to_owned(), int(id))];
-        records.push(record(&records, &format!("n{}", who + 1), Value::map(pair), dice));
+        records.push(next_record(&records, &format!("n{}", process + 1), Value::map(pair), rng));
     }
-    if dice.falls(1, 2) {
+    if rng.falls(1, 2) {
         let sent: BTreeSet<i64> =
             records.iter().filter_map(|record| record.get("sent").and_then(Value::as_int)).collect();
         for id in sent {
             for node in ["n1", "n2"] {
                 let has =
-                    |record: &Record| record.get("applied") == Some(&Value::Int(id)) && record.who == node;
-                if !records.iter().any(has) && !dice.falls(1, 9) {
-                    let what = Value::map([("applied", Value::Int(id))]);
-                    records.push(record(&records, node, what, dice));
+                    |record: &Record| record.get("applied") == Some(&Value::Int(id)) && record.node == node;
+                if !records.iter().any(has) && !rng.falls(1, 9) {
+                    let value = Value::map([("applied", Value::Int(id))]);
+                    records.push(next_record(&records, node, value, rng));
                 }
             }
         }
@@ -55,7 +55,11 @@ fn effects(dice: &mut Dice) -> Vec<Record> {
     records
 }
 
-fn once(records: &[Record], (least, most): (bool, bool), nodes: Option<&[&str]>) -> PassOrUnknown {
+fn once_reference(
+    records: &[Record],
+    (at_least_once, at_most_once): (bool, bool),
+    nodes: Option<&[&str]>,
+) -> PassOrUnknown {
     let has = |record: &&Record, verb: &str, id: &Value| record.get(verb) == Some(id);
     let applied: Vec<(usize, &Record, &Value)> = records
         .iter()
@@ -63,7 +67,7 @@ fn once(records: &[Record], (least, most): (bool, bool), nodes: Option<&[&str]>)
         .filter_map(|(index, record)| Some((index, record, record.get("applied")?)))
         .collect();
     let sent: Vec<&Value> = records.iter().filter_map(|record| record.get("sent")).collect();
-    if applied.is_empty() && (sent.is_empty() || !least) {
+    if applied.is_empty() && (sent.is_empty() || !at_least_once) {
         return None;
     }
     for (index, _, id) in &applied {
@@ -71,83 +75,88 @@ fn once(records: &[Record], (least, most): (bool, bool), nodes: Option<&[&str]>)
             return Some(false);
         }
     }
-    let appliers: BTreeSet<&str> = applied.iter().map(|(_, record, _)| record.who.as_str()).collect();
-    let everywhere: Vec<&str> = match nodes {
+    let appliers: BTreeSet<&str> = applied.iter().map(|(_, record, _)| record.node.as_str()).collect();
+    let required_nodes: Vec<&str> = match nodes {
         Some([]) if !appliers.is_empty() => appliers.iter().copied().collect(),
         Some([]) | None => vec![""],
         Some(named) => named.to_vec(),
     };
-    let times = |id: &Value, place: &str| {
+    let count = |id: &Value, node: &str| {
         applied
             .iter()
-            .filter(|(_, record, its)| *its == id && (place.is_empty() || record.who == place))
+            .filter(|(_, record, applied_id)| *applied_id == id && (node.is_empty() || record.node == node))
             .count()
     };
-    let counted: Vec<&str> = if nodes.is_some() { appliers.iter().copied().collect() } else { vec![""] };
-    let too_few = sent.iter().any(|id| everywhere.iter().any(|place| times(id, place) == 0));
-    let too_many = applied.iter().any(|(_, _, id)| counted.iter().any(|place| times(id, place) > 1));
-    Some(!(least && too_few || most && too_many))
+    let counted_nodes: Vec<&str> =
+        if nodes.is_some() { appliers.iter().copied().collect() } else { vec![""] };
+    let too_few = sent.iter().any(|id| required_nodes.iter().any(|node| count(id, node) == 0));
+    let too_many = applied.iter().any(|(_, _, id)| counted_nodes.iter().any(|node| count(id, node) > 1));
+    Some(!(at_least_once && too_few || at_most_once && too_many))
 }
 
 #[test]
-fn how_often_things_are_applied_agrees_with_counting_them() {
+fn once_checks_match_a_direct_count() {
     for (name, guarantees) in
         [("exactly_once", (true, true)), ("at_most_once", (false, true)), ("at_least_once", (true, false))]
     {
-        let mut agreement = Agreement::default();
-        let mut dice = Dice::of(11);
+        let mut verdicts = VerdictComparison::default();
+        let mut rng = Dice::of(11);
         for _ in 0..RUNS {
-            let run = evidence(effects(&mut dice));
-            let (options, nodes): (&str, Option<&[&str]>) = match dice.below(3) {
+            let run = evidence(random_applications(&mut rng));
+            let (options, nodes): (&str, Option<&[&str]>) = match rng.below(3) {
                 0 => ("{}", None),
                 1 => (r#"{"per_node": true}"#, Some(&[])),
                 _ => (r#"{"per_node": true, "nodes": ["n1", "n2"]}"#, Some(&["n1", "n2"])),
             };
-            agreement.take(&run, judged(name, &run, options), once(&run.records, guarantees, nodes));
+            verdicts.assert_equal(
+                &run,
+                run_check(name, &run, options),
+                once_reference(&run.records, guarantees, nodes),
+            );
         }
-        agreement.is_fair(name);
+        verdicts.assert_balanced(name);
     }
 }
 
 // ---- order --------------------------------------------------------------------------------------
 
 /// Three processes that send to all (or some) and deliver, mostly in the order of sending.
-fn deliveries(dice: &mut Dice) -> Vec<Record> {
+fn random_deliveries(rng: &mut Dice) -> Vec<Record> {
     let mut records: Vec<Record> = Vec::new();
-    let rude = dice.below(4);
-    for _ in 0..3 + dice.below(9) {
-        let who = format!("n{}", dice.below(3) + 1);
+    let error_rate = rng.below(4);
+    for _ in 0..3 + rng.below(9) {
+        let process = format!("n{}", rng.below(3) + 1);
         let sent: Vec<Record> =
             records.iter().filter(|record| record.get("sent").is_some()).cloned().collect();
-        let what = if sent.is_empty() || dice.falls(1, 3) {
-            let own = sent.iter().filter(|record| record.who == who).count() as u64;
+        let value = if sent.is_empty() || rng.falls(1, 3) {
+            let own = sent.iter().filter(|record| record.node == process).count() as u64;
             let mut pairs = vec![("sent", int(own))];
-            if dice.falls(1, 6) {
-                pairs.push(("to", Value::text(format!("n{}", dice.below(3) + 1))));
+            if rng.falls(1, 6) {
+                pairs.push(("to", Value::text(format!("n{}", rng.below(3) + 1))));
             }
             Value::map(pairs)
         } else {
             let is_new = |message: &&Record| {
-                let for_me = message.get("to").is_none_or(|to| to.as_text() == Some(&who));
-                let had = |record: &Record| {
-                    record.who == who && delivered(record).is_some_and(|key| key == key_of(message))
+                let is_receiver = message.get("to").is_none_or(|to| to.as_text() == Some(&process));
+                let is_delivery = |record: &Record| {
+                    record.node == process && delivered(record).is_some_and(|key| key == key_of(message))
                 };
-                for_me && message.who != who && !records.iter().any(had)
+                is_receiver && message.node != process && !records.iter().any(is_delivery)
             };
-            let polite = sent.iter().find(is_new);
-            let any = dice.one_of(&sent).clone();
-            let message = if dice.falls(rude, 8) { &any } else { polite.unwrap_or(&any) };
-            let from = if dice.falls(1, 60) { "n1".to_owned() } else { message.who.clone() };
+            let next_in_order = sent.iter().find(is_new);
+            let any = rng.one_of(&sent).clone();
+            let message = if rng.falls(error_rate, 8) { &any } else { next_in_order.unwrap_or(&any) };
+            let from = if rng.falls(1, 60) { "n1".to_owned() } else { message.node.clone() };
             let id = message.get("sent").unwrap().clone();
             Value::map([("delivered", id), ("from", Value::text(from))])
         };
-        records.push(record(&records, &who, what, dice));
+        records.push(next_record(&records, &process, value, rng));
     }
     records
 }
 
 fn key_of(message: &Record) -> (String, Value) {
-    (message.who.clone(), message.get("sent").unwrap().clone())
+    (message.node.clone(), message.get("sent").unwrap().clone())
 }
 
 fn delivered(record: &Record) -> Option<(String, Value)> {
@@ -155,13 +164,14 @@ fn delivered(record: &Record) -> Option<(String, Value)> {
 }
 
 /// Whether of each two records the first happened before the second, by closing the direct steps.
-fn closure(records: &[Record], is_causal: bool) -> Vec<Vec<bool>> {
+fn transitive_closure(records: &[Record], is_causal: bool) -> Vec<Vec<bool>> {
     let count = records.len();
     let sends = |index: usize| records[index].get("sent").is_some();
     let direct = |a: usize, b: usize| {
-        let line = a < b && records[a].who == records[b].who && (is_causal || sends(a) && sends(b));
+        let is_process_order =
+            a < b && records[a].node == records[b].node && (is_causal || sends(a) && sends(b));
         let is_message_edge = a < b && sends(a) && delivered(&records[b]) == Some(key_of(&records[a]));
-        line || is_causal && is_message_edge
+        is_process_order || is_causal && is_message_edge
     };
     let mut before: Vec<Vec<bool>> = (0..count).map(|a| (0..count).map(|b| direct(a, b)).collect()).collect();
     for through in 0..count {
@@ -174,40 +184,41 @@ fn closure(records: &[Record], is_causal: bool) -> Vec<Vec<bool>> {
     before
 }
 
-fn in_order(records: &[Record], is_causal: bool, gaps: bool) -> PassOrUnknown {
-    let before = closure(records, is_causal);
-    let sending = |index: usize| {
+fn order_reference(records: &[Record], is_causal: bool, gaps: bool) -> PassOrUnknown {
+    let before = transitive_closure(records, is_causal);
+    let send_index = |index: usize| {
         let key = delivered(&records[index])?;
         Some((0..index).find(|sent| records[*sent].get("sent").is_some() && key_of(&records[*sent]) == key))
     };
     let all: Vec<(usize, Option<usize>)> =
-        (0..records.len()).filter_map(|index| Some((index, sending(index)?))).collect();
-    let is_for = |sent: usize, who: &str| records[sent].get("to").is_none_or(|to| to.as_text() == Some(who));
+        (0..records.len()).filter_map(|index| Some((index, send_index(index)?))).collect();
+    let is_for =
+        |sent: usize, process: &str| records[sent].get("to").is_none_or(|to| to.as_text() == Some(process));
     for (index, sent) in &all {
         let Some(sent) = *sent else { return Some(false) };
-        let who = records[*index].who.as_str();
+        let process = records[*index].node.as_str();
         let earlier: Vec<usize> = all
             .iter()
-            .filter(|(other, _)| other < index && records[*other].who == who)
+            .filter(|(other, _)| other < index && records[*other].node == process)
             .filter_map(|(_, sent)| *sent)
             .collect();
-        if !is_for(sent, who) || earlier.iter().any(|other| before[sent][*other]) {
+        if !is_for(sent, process) || earlier.iter().any(|other| before[sent][*other]) {
             return Some(false);
         }
-        let owed = |other: &usize| {
+        let is_required = |other: &usize| {
             records[*other].get("sent").is_some()
                 && before[*other][sent]
-                && records[*other].who != who
-                && is_for(*other, who)
+                && records[*other].node != process
+                && is_for(*other, process)
         };
-        if !gaps && (0..records.len()).filter(owed).any(|other| !earlier.contains(&other)) {
+        if !gaps && (0..records.len()).filter(is_required).any(|other| !earlier.contains(&other)) {
             return Some(false);
         }
     }
-    let related = |a: usize, b: usize| a != b && (is_causal || records[a].who == records[b].who);
+    let related = |a: usize, b: usize| a != b && (is_causal || records[a].node == records[b].node);
     let pair = all.iter().any(|(a, first)| {
         all.iter().any(|(b, second)| {
-            records[*a].who == records[*b].who
+            records[*a].node == records[*b].node
                 && first.zip(*second).is_some_and(|(first, second)| related(first, second))
         })
     });
@@ -215,79 +226,89 @@ fn in_order(records: &[Record], is_causal: bool, gaps: bool) -> PassOrUnknown {
 }
 
 #[test]
-fn orders_of_delivery_agree_with_the_transitive_closure() {
+fn delivery_order_checks_match_the_transitive_closure() {
     for (name, is_causal) in [("fifo_delivery", false), ("causal_delivery", true)] {
         for (options, gaps) in [("{}", true), (r#"{"gaps": false}"#, false)] {
-            let mut agreement = Agreement::default();
-            let mut dice = Dice::of(12);
+            let mut verdicts = VerdictComparison::default();
+            let mut rng = Dice::of(12);
             for _ in 0..RUNS {
-                let run = evidence(deliveries(&mut dice));
-                agreement.take(&run, judged(name, &run, options), in_order(&run.records, is_causal, gaps));
+                let run = evidence(random_deliveries(&mut rng));
+                verdicts.assert_equal(
+                    &run,
+                    run_check(name, &run, options),
+                    order_reference(&run.records, is_causal, gaps),
+                );
             }
-            agreement.is_fair(name);
+            verdicts.assert_balanced(name);
         }
     }
 }
 
 // ---- one order ----------------------------------------------------------------------------------
 
-fn logs(dice: &mut Dice) -> Vec<Record> {
+fn random_logs(rng: &mut Dice) -> Vec<Record> {
     let mut next = [0, 0, 0];
-    let rude = dice.below(3);
+    let error_rate = rng.below(3);
     let mut records = Vec::new();
-    for _ in 0..2 + dice.below(9) {
-        let who = dice.below(3) as usize;
-        let id = if dice.falls(rude, 12) { dice.below(5) } else { next[who] };
-        next[who] = id + 1 + u64::from(dice.falls(1, 14));
+    for _ in 0..2 + rng.below(9) {
+        let process = rng.below(3) as usize;
+        let id = if rng.falls(error_rate, 12) { rng.below(5) } else { next[process] };
+        next[process] = id + 1 + u64::from(rng.falls(1, 14));
         let mut pairs = vec![("delivered", int(id / 2))];
         if id % 2 == 1 {
             pairs.push(("from", Value::text("c1")));
         }
-        records.push(record(&records, &format!("n{}", who + 1), Value::map(pairs), dice));
+        records.push(next_record(&records, &format!("n{}", process + 1), Value::map(pairs), rng));
     }
     records
 }
 
-fn one_order(records: &[Record], prefix: bool) -> PassOrUnknown {
-    let log = |who: &str| -> Vec<Value> {
-        records.iter().filter(|record| record.who == who).map(|record| record.what.clone()).collect()
+fn total_order_reference(records: &[Record], prefix: bool) -> PassOrUnknown {
+    let log = |process: &str| -> Vec<Value> {
+        records.iter().filter(|record| record.node == process).map(|record| record.value.clone()).collect()
     };
     let logs: Vec<Vec<Value>> =
         ["n1", "n2", "n3"].map(log).into_iter().filter(|log| !log.is_empty()).collect();
-    let repeats = |log: &Vec<Value>| (0..log.len()).any(|at| log[..at].contains(&log[at]));
-    if logs.iter().any(repeats) {
+    let has_duplicates = |log: &Vec<Value>| (0..log.len()).any(|at| log[..at].contains(&log[at]));
+    if logs.iter().any(has_duplicates) {
         return Some(false);
     }
-    let (mut compared, mut good) = (false, true);
-    for (index, one) in logs.iter().enumerate() {
-        for two in &logs[..index] {
+    let (mut compared, mut is_valid) = (false, true);
+    for (index, left) in logs.iter().enumerate() {
+        for right in &logs[..index] {
             if prefix {
                 compared = true;
-                good &= one.starts_with(two) || two.starts_with(one);
+                is_valid &= left.starts_with(right) || right.starts_with(left);
                 continue;
             }
-            let place = |log: &Vec<Value>, message: &Value| log.iter().position(|other| other == message);
-            for a in one {
-                for b in one.iter().filter(|b| *b != a) {
-                    let (Some(a_there), Some(b_there)) = (place(two, a), place(two, b)) else { continue };
+            let position = |log: &Vec<Value>, message: &Value| log.iter().position(|other| other == message);
+            for a in left {
+                for b in left.iter().filter(|b| *b != a) {
+                    let (Some(right_a), Some(right_b)) = (position(right, a), position(right, b)) else {
+                        continue;
+                    };
                     compared = true;
-                    good &= (place(one, a) < place(one, b)) == (a_there < b_there);
+                    is_valid &= (position(left, a) < position(left, b)) == (right_a < right_b);
                 }
             }
         }
     }
-    compared.then_some(good)
+    compared.then_some(is_valid)
 }
 
 #[test]
-fn total_order_agrees_with_comparing_all_pairs() {
+fn total_order_matches_a_comparison_of_all_pairs() {
     for (options, prefix) in [("{}", false), (r#"{"prefix": true}"#, true)] {
-        let mut agreement = Agreement::default();
-        let mut dice = Dice::of(13);
+        let mut verdicts = VerdictComparison::default();
+        let mut rng = Dice::of(13);
         for _ in 0..RUNS {
-            let run = evidence(logs(&mut dice));
-            agreement.take(&run, judged("total_order", &run, options), one_order(&run.records, prefix));
+            let run = evidence(random_logs(&mut rng));
+            verdicts.assert_equal(
+                &run,
+                run_check("total_order", &run, options),
+                total_order_reference(&run.records, prefix),
+            );
         }
-        agreement.is_fair("total_order");
+        verdicts.assert_balanced("total_order");
     }
 }

@@ -8,8 +8,8 @@ mod records;
 
 use checkers::{Evidence, Location, Record};
 use common::Dice;
-use delivery_agreement::{Agreement, PassOrUnknown, judged};
-use records::record;
+use delivery_agreement::{PassOrUnknown, VerdictComparison, run_check};
+use records::next_record;
 use std::collections::BTreeSet;
 use trace::{Event, EventKind, Phase, Time, Value};
 
@@ -29,23 +29,23 @@ fn evidence(records: Vec<Record>) -> Evidence {
 
 // ---- convergence --------------------------------------------------------------------------------
 
-fn views(dice: &mut Dice) -> Evidence {
+fn random_views(rng: &mut Dice) -> Evidence {
     let mut records: Vec<Record> = Vec::new();
-    let goal = dice.below(2);
-    for index in 0..1 + dice.below(9) {
-        let who = *dice.one_of(&["n1", "n2", "n3"]);
-        let value = if index > 3 && !dice.falls(1, 4) { goal } else { dice.below(2) };
-        let what = match dice.below(10) {
+    let goal = rng.below(2);
+    for index in 0..1 + rng.below(9) {
+        let process = *rng.one_of(&["n1", "n2", "n3"]);
+        let value = if index > 3 && !rng.falls(1, 4) { goal } else { rng.below(2) };
+        let view = match rng.below(10) {
             0 => Value::Null,
             1 => Value::map([("update", int(value))]),
             2 => Value::map([("other", int(value))]),
             _ => Value::map([("v", Value::List(vec![int(value), int(1 - value)]))]),
         };
-        records.push(record(&records, who, what, dice));
+        records.push(next_record(&records, process, view, rng));
     }
     let mut run = evidence(records);
-    if !dice.falls(1, 8) {
-        let at = Time::from_ms(dice.below(12));
+    if !rng.falls(1, 8) {
+        let at = Time::from_ms(rng.below(12));
         run.trace.events.push(Event { at, cause: None, kind: EventKind::Phase(Phase::Heal) });
         run.lines.push(Location(100));
     }
@@ -53,14 +53,14 @@ fn views(dice: &mut Dice) -> Evidence {
 }
 
 /// What each live node showed last at a time, of views that are wanted.
-fn shown(records: &[Record], at: u64) -> Vec<Value> {
-    let known = |who: &str| {
-        let mut its =
-            records.iter().rev().filter(|record| record.who == who && record.at <= Time::from_ms(at));
-        let last = its.find(|record| record.what == Value::Null || record.get("v").is_some())?;
+fn live_values_at(records: &[Record], at: u64) -> Vec<Value> {
+    let latest = |process: &str| {
+        let mut node_records =
+            records.iter().rev().filter(|record| record.node == process && record.at <= Time::from_ms(at));
+        let last = node_records.find(|record| record.value == Value::Null || record.get("v").is_some())?;
         last.get("v").cloned()
     };
-    ["n1", "n2", "n3"].into_iter().filter_map(known).collect()
+    ["n1", "n2", "n3"].into_iter().filter_map(latest).collect()
 }
 
 fn sorted(list: &Value) -> Vec<i64> {
@@ -70,7 +70,7 @@ fn sorted(list: &Value) -> Vec<i64> {
     all
 }
 
-fn converged(
+fn convergence_reference(
     run: &Evidence,
     within: u64,
     to: Option<&Value>,
@@ -80,30 +80,31 @@ fn converged(
     let last = run.records.iter().rfind(|record| update && record.get("update").is_some());
     let start = heal.max(last.map(|record| record.at.as_ms()))?;
     let needed = if to.is_some() { 1 } else { 2 };
-    let alive = (0..=run.records.len()).map(|count| shown(&run.records[..count], u64::MAX).len()).max()?;
+    let alive =
+        (0..=run.records.len()).map(|count| live_values_at(&run.records[..count], u64::MAX).len()).max()?;
     if alive < needed {
         return None;
     }
     let same = |a: &Value, b: &Value| if unordered { sorted(a) == sorted(b) } else { a == b };
     Some((start + within..start + within + 60).all(|at| {
-        let all = shown(&run.records, at);
+        let all = live_values_at(&run.records, at);
         all.len() >= needed
             && all.iter().all(|value| same(value, &all[0]) && to.is_none_or(|to| same(to, value)))
     }))
 }
 
 #[test]
-fn convergence_agrees_with_looking_at_every_millisecond() {
-    let mut agreement = Agreement::default();
-    let mut dice = Dice::of(14);
+fn convergence_matches_an_evaluation_at_every_millisecond() {
+    let mut verdicts = VerdictComparison::default();
+    let mut rng = Dice::of(14);
     for _ in 0..RUNS {
-        let mut run = views(&mut dice);
+        let mut run = random_views(&mut rng);
         if !run.records.iter().any(|record| record.get("v").is_some()) {
-            let what = Value::map([("v", Value::List(vec![int(0), int(1)]))]);
-            run.records.push(record(&run.records, "n1", what, &mut dice));
+            let view = Value::map([("v", Value::List(vec![int(0), int(1)]))]);
+            run.records.push(next_record(&run.records, "n1", view, &mut rng));
         }
-        let (within, update, unordered) = (dice.below(8), dice.falls(1, 2), dice.falls(1, 6));
-        let to = dice.falls(1, 3).then(|| Value::from_json("[1, 0]").unwrap());
+        let (within, update, unordered) = (rng.below(8), rng.falls(1, 2), rng.falls(1, 6));
+        let to = rng.falls(1, 3).then(|| Value::from_json("[1, 0]").unwrap());
         let options = Value::map([
             ("field", Value::text("v")),
             ("within", int(within)),
@@ -111,60 +112,64 @@ fn convergence_agrees_with_looking_at_every_millisecond() {
             ("to", to.clone().unwrap_or(Value::Null)),
             ("update", Value::text(if update { "update" } else { "" })),
         ]);
-        let actual = judged("convergence", &run, &options.to_json());
-        agreement.take(&run, actual, converged(&run, within, to.as_ref(), (update, unordered)));
+        let actual = run_check("convergence", &run, &options.to_json());
+        verdicts.assert_equal(
+            &run,
+            actual,
+            convergence_reference(&run, within, to.as_ref(), (update, unordered)),
+        );
     }
-    agreement.is_fair("convergence");
+    verdicts.assert_balanced("convergence");
 }
 
 // ---- strong eventual consistency ----------------------------------------------------------------
 
-fn replicas(dice: &mut Dice) -> Vec<Record> {
+fn random_replicas(rng: &mut Dice) -> Vec<Record> {
     let mut records = Vec::new();
-    let rude = dice.below(3);
-    for _ in 0..1 + dice.below(6) {
-        let applied: Vec<u64> = (0..dice.below(4)).map(|_| 1 << dice.below(3)).collect();
+    let error_rate = rng.below(3);
+    for _ in 0..1 + rng.below(6) {
+        let applied: Vec<u64> = (0..rng.below(4)).map(|_| 1 << rng.below(3)).collect();
         let sum = applied.iter().collect::<BTreeSet<_>>().into_iter().sum::<u64>();
-        let state = if dice.falls(rude, 10) { sum + 1 } else { sum };
+        let state = if rng.falls(error_rate, 10) { sum + 1 } else { sum };
         let mut state = vec![int(0), int(state), int(7)];
-        if dice.falls(1, 8) {
+        if rng.falls(1, 8) {
             state.reverse();
         }
         let list = applied.into_iter().map(int).collect();
-        let what = if !records.is_empty() && dice.falls(1, 9) {
+        let view = if !records.is_empty() && rng.falls(1, 9) {
             Value::map([("applied", Value::List(list))])
         } else {
             Value::map([("applied", Value::List(list)), ("state", Value::List(state))])
         };
-        records.push(record(&records, &format!("n{}", dice.below(3) + 1), what, dice));
+        records.push(next_record(&records, &format!("n{}", rng.below(3) + 1), view, rng));
     }
     records
 }
 
-fn depends_on_updates_alone(records: &[Record], unordered: bool) -> PassOrUnknown {
+fn strong_eventual_reference(records: &[Record], unordered: bool) -> PassOrUnknown {
     let set = |record: &Record| sorted(field(record, "applied")).into_iter().collect::<BTreeSet<i64>>();
-    let whole: Vec<&Record> = records.iter().filter(|record| record.get("state").is_some()).collect();
-    let (mut compared, mut good) = (false, true);
-    for a in &whole {
-        for b in whole.iter().filter(|b| set(a) == set(b)) {
-            compared |= a.who != b.who && !set(a).is_empty();
-            let (one, two) = (field(a, "state"), field(b, "state"));
-            good &= one == two || unordered && sorted(one) == sorted(two);
+    let complete: Vec<&Record> = records.iter().filter(|record| record.get("state").is_some()).collect();
+    let (mut compared, mut is_valid) = (false, true);
+    for a in &complete {
+        for b in complete.iter().filter(|b| set(a) == set(b)) {
+            compared |= a.node != b.node && !set(a).is_empty();
+            let (left, right) = (field(a, "state"), field(b, "state"));
+            is_valid &= left == right || unordered && sorted(left) == sorted(right);
         }
     }
-    if good { compared.then_some(true) } else { Some(false) }
+    if is_valid { compared.then_some(true) } else { Some(false) }
 }
 
 #[test]
-fn strong_convergence_agrees_with_comparing_all_views() {
-    let mut agreement = Agreement::default();
-    let mut dice = Dice::of(15);
+fn strong_convergence_matches_a_comparison_of_all_views() {
+    let mut verdicts = VerdictComparison::default();
+    let mut rng = Dice::of(15);
     for _ in 0..RUNS {
-        let run = evidence(replicas(&mut dice));
-        let unordered = dice.falls(1, 2);
+        let run = evidence(random_replicas(&mut rng));
+        let unordered = rng.falls(1, 2);
         let options = format!(r#"{{"unordered": {unordered}}}"#);
-        let actual = judged("strong_eventual", &run, &options);
-        agreement.take(&run, actual, depends_on_updates_alone(&run.records, unordered));
+        let actual = run_check("strong_eventual", &run, &options);
+        verdicts.assert_equal(&run, actual, strong_eventual_reference(&run.records, unordered));
     }
-    agreement.is_fair("strong_eventual");
+    verdicts.assert_balanced("strong_eventual");
 }

@@ -4,7 +4,8 @@
 mod common;
 
 use checkers::linear::distinct::{
-    Contradiction, Decided, NotCovered, OPEN, Use, What, priority_queue, queue, set, stack,
+    ContainerAction, ContainerOperation, ContainerVerdict, Contradiction, NotCovered, OPEN, priority_queue,
+    queue, set, stack,
 };
 use common::Dice;
 use std::collections::BTreeMap;
@@ -14,60 +15,62 @@ const MUTATIONS_MAX: u64 = 10;
 
 /// A container as a plain list, in order of insertion.
 #[derive(Debug, Clone, Copy, PartialEq)]
-enum Kind {
+enum ContainerKind {
     Queue,
     Stack,
     PriorityQueue,
     Set,
 }
 
-const KINDS: [Kind; 4] = [Kind::Queue, Kind::Stack, Kind::PriorityQueue, Kind::Set];
+const KINDS: [ContainerKind; 4] =
+    [ContainerKind::Queue, ContainerKind::Stack, ContainerKind::PriorityQueue, ContainerKind::Set];
 
-impl Kind {
-    fn decide(self, uses: &[Use]) -> Decided {
+impl ContainerKind {
+    fn decide(self, history: &[ContainerOperation]) -> ContainerVerdict {
         match self {
-            Self::Queue => queue(uses),
-            Self::Stack => stack(uses),
-            Self::PriorityQueue => priority_queue(uses),
-            Self::Set => set(uses),
+            Self::Queue => queue(history),
+            Self::Stack => stack(history),
+            Self::PriorityQueue => priority_queue(history),
+            Self::Set => set(history),
         }
     }
 
     /// Where in the list the value stands that would be removed now.
-    fn next(self, inside: &[u32]) -> Option<usize> {
+    fn next_removal(self, contents: &[u32]) -> Option<usize> {
         match self {
-            Self::Queue | Self::Set => (!inside.is_empty()).then_some(0),
-            Self::Stack => inside.len().checked_sub(1),
-            Self::PriorityQueue => (0..inside.len()).min_by_key(|place| inside[*place]),
+            Self::Queue | Self::Set => (!contents.is_empty()).then_some(0),
+            Self::Stack => contents.len().checked_sub(1),
+            Self::PriorityQueue => (0..contents.len()).min_by_key(|position| contents[*position]),
         }
     }
 
     /// All that may be inside after the operation, if it can happen now.
-    fn after(self, what: What, inside: &[u32]) -> Vec<Vec<u32>> {
-        let without = |place: usize| {
-            let mut rest = inside.to_vec();
-            rest.remove(place);
+    fn successors(self, action: ContainerAction, contents: &[u32]) -> Vec<Vec<u32>> {
+        let without = |position: usize| {
+            let mut rest = contents.to_vec();
+            rest.remove(position);
             rest
         };
-        let place_of = |value: u32| inside.iter().position(|other| *other == value);
-        match what {
-            What::Insert(value) => vec![inside.iter().copied().chain([value]).collect()],
-            What::Remove(value) => {
-                let place = if self == Self::Set { place_of(value) } else { self.next(inside) };
-                place.filter(|place| inside[*place] == value).map(without).into_iter().collect()
+        let position_of = |value: u32| contents.iter().position(|other| *other == value);
+        match action {
+            ContainerAction::Insert(value) => vec![contents.iter().copied().chain([value]).collect()],
+            ContainerAction::Remove(value) => {
+                let position =
+                    if self == Self::Set { position_of(value) } else { self.next_removal(contents) };
+                position.filter(|position| contents[*position] == value).map(without).into_iter().collect()
             }
-            What::RemoveEmpty => {
-                if inside.is_empty() {
+            ContainerAction::RemoveEmpty => {
+                if contents.is_empty() {
                     vec![Vec::new()]
                 } else {
                     Vec::new()
                 }
             }
-            What::RemoveUnknown if self == Self::Set => (0..inside.len()).map(without).collect(),
-            What::RemoveUnknown => self.next(inside).map(without).into_iter().collect(),
-            What::Contains(value, is_found) => {
-                if place_of(value).is_some() == is_found {
-                    vec![inside.to_vec()]
+            ContainerAction::RemoveUnknown if self == Self::Set => (0..contents.len()).map(without).collect(),
+            ContainerAction::RemoveUnknown => self.next_removal(contents).map(without).into_iter().collect(),
+            ContainerAction::Contains(value, is_found) => {
+                if position_of(value).is_some() == is_found {
+                    vec![contents.to_vec()]
                 } else {
                     Vec::new()
                 }
@@ -77,160 +80,191 @@ impl Kind {
 
     /// Whether some order of the operations that are left, each after all that had returned before its call, explains
     /// them: all orders are tried.
-    fn has_order(self, left: &[Use], inside: &[u32]) -> bool {
-        if left.iter().all(|done| done.returned == OPEN) {
+    fn has_order(self, remaining: &[ContainerOperation], contents: &[u32]) -> bool {
+        if remaining.iter().all(|operation| operation.returned == OPEN) {
             return true;
         }
-        (0..left.len()).any(|next| {
-            let is_late = left.iter().any(|other| other.returned < left[next].called);
-            let mut rest = left.to_vec();
-            let done = rest.remove(next);
-            !is_late && self.after(done.what, inside).iter().any(|inside| self.has_order(&rest, inside))
+        (0..remaining.len()).any(|next| {
+            let is_late = remaining.iter().any(|other| other.returned < remaining[next].called);
+            let mut rest = remaining.to_vec();
+            let operation = rest.remove(next);
+            !is_late
+                && self
+                    .successors(operation.action, contents)
+                    .iter()
+                    .any(|contents| self.has_order(&rest, contents))
         })
     }
 }
 
 /// How histories are made.
-struct Recipe {
-    kind: Kind,
+struct ContainerWorkload {
+    kind: ContainerKind,
     operations: usize,
     /// How many operations are under way at once.
-    width: usize,
+    concurrency: usize,
     /// Of a hundred operations, how many stay open.
-    open: u64,
+    open_percent: u64,
     /// Of a hundred open removals, how many have an unknown value.
-    unknown: u64,
+    unknown_percent: u64,
 }
 
 /// A history of a real container. Operations begin, take effect and return at random moments; each value is inserted
 /// once, and its insertion's effect is the place in the order.
-fn simulated(recipe: &Recipe, dice: &mut Dice) -> Vec<Use> {
-    let mut uses: Vec<Use> = Vec::new();
-    let mut under_way: Vec<(usize, bool)> = Vec::new();
-    let (mut inside, mut values, mut place) = (Vec::<u32>::new(), fresh_values(recipe.operations, dice), 0);
-    while uses.len() < recipe.operations || !under_way.is_empty() {
-        place += 1;
-        let can_begin = uses.len() < recipe.operations && under_way.len() < recipe.width;
-        if under_way.is_empty() || (can_begin && dice.falls(1, 2)) {
-            let what = random_request(recipe, &mut values, dice);
-            under_way.push((uses.len(), false));
-            uses.push(Use { what, called: place, returned: OPEN });
+fn simulate(workload: &ContainerWorkload, rng: &mut Dice) -> Vec<ContainerOperation> {
+    let mut history: Vec<ContainerOperation> = Vec::new();
+    let mut pending: Vec<(usize, bool)> = Vec::new();
+    let (mut contents, mut values, mut position) =
+        (Vec::<u32>::new(), fresh_values(workload.operations, rng), 0);
+    while history.len() < workload.operations || !pending.is_empty() {
+        position += 1;
+        let can_begin = history.len() < workload.operations && pending.len() < workload.concurrency;
+        if pending.is_empty() || (can_begin && rng.falls(1, 2)) {
+            let action = random_request(workload, &mut values, rng);
+            pending.push((history.len(), false));
+            history.push(ContainerOperation { action, called: position, returned: OPEN });
             continue;
         }
-        let index = dice.below(under_way.len() as u64) as usize;
-        let (operation, has_happened) = under_way[index];
-        if !has_happened {
-            let what = &mut uses[operation].what;
-            *what = happened(recipe.kind, *what, &mut inside, dice);
-            under_way[index].1 = true;
-            if dice.falls(1, 2) {
+        let index = rng.below(pending.len() as u64) as usize;
+        let (operation, is_applied) = pending[index];
+        if !is_applied {
+            let action = &mut history[operation].action;
+            *action = apply(workload.kind, *action, &mut contents, rng);
+            pending[index].1 = true;
+            if rng.falls(1, 2) {
                 continue;
             }
         }
-        under_way.remove(index);
-        if dice.falls(recipe.open, 100) {
-            let what = &mut uses[operation].what;
-            if matches!(what, What::Remove(_)) && dice.falls(recipe.unknown, 100) {
-                *what = What::RemoveUnknown;
+        pending.remove(index);
+        if rng.falls(workload.open_percent, 100) {
+            let action = &mut history[operation].action;
+            if matches!(action, ContainerAction::Remove(_)) && rng.falls(workload.unknown_percent, 100) {
+                *action = ContainerAction::RemoveUnknown;
             }
         } else {
-            uses[operation].returned = place;
+            history[operation].returned = position;
         }
     }
-    uses.retain(|done| !(done.what == What::RemoveEmpty && done.returned == OPEN));
-    uses
+    history.retain(|operation| {
+        !(operation.action == ContainerAction::RemoveEmpty && operation.returned == OPEN)
+    });
+    history
 }
 
-fn fresh_values(count: usize, dice: &mut Dice) -> Vec<u32> {
+fn fresh_values(count: usize, rng: &mut Dice) -> Vec<u32> {
     let mut values: Vec<u32> = (0..count as u32).collect();
     for index in (1..count).rev() {
-        values.swap(index, dice.below(index as u64 + 1) as usize);
+        values.swap(index, rng.below(index as u64 + 1) as usize);
     }
     values
 }
 
 /// What is asked, before it is known what is given: a removal is of nothing as yet.
-fn random_request(recipe: &Recipe, values: &mut Vec<u32>, dice: &mut Dice) -> What {
-    match (recipe.kind, dice.below(10)) {
-        (_, 0..=4) => What::Insert(values.pop().expect("a value for each operation")),
-        (Kind::Set, 5..=7) => What::Contains(dice.below(recipe.operations as u64) as u32, false),
-        _ => What::RemoveEmpty,
+fn random_request(workload: &ContainerWorkload, values: &mut Vec<u32>, rng: &mut Dice) -> ContainerAction {
+    match (workload.kind, rng.below(10)) {
+        (_, 0..=4) => ContainerAction::Insert(values.pop().expect("a value for each operation")),
+        (ContainerKind::Set, 5..=7) => {
+            ContainerAction::Contains(rng.below(workload.operations as u64) as u32, false)
+        }
+        _ => ContainerAction::RemoveEmpty,
     }
 }
 
-fn happened(kind: Kind, what: What, inside: &mut Vec<u32>, dice: &mut Dice) -> What {
-    match what {
-        What::Insert(value) => inside.push(value),
-        What::Contains(value, _) => return What::Contains(value, inside.contains(&value)),
+fn apply(
+    kind: ContainerKind,
+    action: ContainerAction,
+    contents: &mut Vec<u32>,
+    rng: &mut Dice,
+) -> ContainerAction {
+    match action {
+        ContainerAction::Insert(value) => contents.push(value),
+        ContainerAction::Contains(value, _) => {
+            return ContainerAction::Contains(value, contents.contains(&value));
+        }
         _ => {
-            let place = match kind {
-                Kind::Set if !inside.is_empty() => Some(dice.below(inside.len() as u64) as usize),
-                _ => kind.next(inside),
+            let position = match kind {
+                ContainerKind::Set if !contents.is_empty() => Some(rng.below(contents.len() as u64) as usize),
+                _ => kind.next_removal(contents),
             };
-            return place.map_or(What::RemoveEmpty, |place| What::Remove(inside.remove(place)));
+            return position.map_or(ContainerAction::RemoveEmpty, |position| {
+                ContainerAction::Remove(contents.remove(position))
+            });
         }
     }
-    what
+    action
 }
 
 /// Something else may have happened: two answers change places, or a return comes earlier or never.
-fn mutated(mut uses: Vec<Use>, dice: &mut Dice) -> Vec<Use> {
-    let pick = |dice: &mut Dice| dice.below(uses.len() as u64) as usize;
-    let (one, other) = (pick(dice), pick(dice));
-    match dice.below(8) {
+fn mutate(mut history: Vec<ContainerOperation>, rng: &mut Dice) -> Vec<ContainerOperation> {
+    let pick = |rng: &mut Dice| rng.below(history.len() as u64) as usize;
+    let (one, other) = (pick(rng), pick(rng));
+    match rng.below(8) {
         0..=2 => {
-            let has_result = |done: &Use| !matches!(done.what, What::Insert(_) | What::RemoveUnknown);
-            if has_result(&uses[one]) && has_result(&uses[other]) {
-                (uses[one].what, uses[other].what) = (uses[other].what, uses[one].what);
+            let has_result = |operation: &ContainerOperation| {
+                !matches!(operation.action, ContainerAction::Insert(_) | ContainerAction::RemoveUnknown)
+            };
+            if has_result(&history[one]) && has_result(&history[other]) {
+                (history[one].action, history[other].action) = (history[other].action, history[one].action);
             }
         }
         3 | 4 => {
-            let (early, late) = (uses[one], uses[other]);
+            let (early, late) = (history[one], history[other]);
             if early.returned < late.returned && late.returned != OPEN && late.called < early.returned {
-                (uses[one].returned, uses[other].returned) = (late.returned, early.returned);
+                (history[one].returned, history[other].returned) = (late.returned, early.returned);
             }
         }
         5 => {
-            let (a, b) = (uses[one].what, uses[other].what);
-            if let (What::Insert(_), What::Insert(_)) = (a, b) {
-                (uses[one].what, uses[other].what) = (b, a);
+            let (a, b) = (history[one].action, history[other].action);
+            if let (ContainerAction::Insert(_), ContainerAction::Insert(_)) = (a, b) {
+                (history[one].action, history[other].action) = (b, a);
             }
         }
         6 => {
-            if let (OPEN, What::Insert(value)) = (uses[one].returned, uses[other].what) {
-                uses[one].what = What::Remove(value);
-            } else if matches!(uses[one].what, What::Remove(_) | What::Contains(..)) && dice.falls(1, 2) {
-                uses[one].what = What::RemoveEmpty;
+            if let (OPEN, ContainerAction::Insert(value)) = (history[one].returned, history[other].action) {
+                history[one].action = ContainerAction::Remove(value);
+            } else if matches!(
+                history[one].action,
+                ContainerAction::Remove(_) | ContainerAction::Contains(..)
+            ) && rng.falls(1, 2)
+            {
+                history[one].action = ContainerAction::RemoveEmpty;
             }
         }
         _ => {
-            if let What::Contains(value, is_found) = uses[one].what {
-                uses[one].what = What::Contains(value, !is_found);
+            if let ContainerAction::Contains(value, is_found) = history[one].action {
+                history[one].action = ContainerAction::Contains(value, !is_found);
             }
         }
     }
-    uses.retain(|done| !(done.what == What::RemoveEmpty && done.returned == OPEN));
-    uses
+    history.retain(|operation| {
+        !(operation.action == ContainerAction::RemoveEmpty && operation.returned == OPEN)
+    });
+    history
 }
 
-fn small(kind: Kind, unknown: u64, dice: &mut Dice) -> Vec<Use> {
-    let operations = 4 + dice.below(4) as usize;
-    let width = 1 + dice.below(4) as usize;
-    let recipe = Recipe { kind, operations, width, open: 12, unknown };
-    let mut uses = simulated(&recipe, dice);
-    for _ in 0..dice.below(MUTATIONS_MAX) {
-        if !uses.is_empty() {
-            uses = mutated(uses, dice);
+fn small_history(kind: ContainerKind, unknown_percent: u64, rng: &mut Dice) -> Vec<ContainerOperation> {
+    let operations = 4 + rng.below(4) as usize;
+    let concurrency = 1 + rng.below(4) as usize;
+    let workload = ContainerWorkload { kind, operations, concurrency, open_percent: 12, unknown_percent };
+    let mut history = simulate(&workload, rng);
+    for _ in 0..rng.below(MUTATIONS_MAX) {
+        if !history.is_empty() {
+            history = mutate(history, rng);
         }
     }
-    uses
+    history
 }
 
 /// The operations that are said to contradict each other contradict each other without the rest, but for insertions
 /// that say nothing by themselves.
-fn shows_it(kind: Kind, uses: &[Use], contradiction: &Contradiction) {
-    let subset: Vec<Use> = contradiction.operations.iter().map(|operation| uses[*operation]).collect();
-    assert!(!kind.has_order(&subset, &[]), "{kind:?} {uses:#?}\n{contradiction:?} does not show it");
+fn assert_is_counterexample(
+    kind: ContainerKind,
+    history: &[ContainerOperation],
+    contradiction: &Contradiction,
+) {
+    let subset: Vec<ContainerOperation> =
+        contradiction.operations.iter().map(|operation| history[*operation]).collect();
+    assert!(!kind.has_order(&subset, &[]), "{kind:?} {history:#?}\n{contradiction:?} does not show it");
 }
 
 /// What came of comparisons.
@@ -244,53 +278,57 @@ struct ComparisonStats {
 }
 
 /// Compares on random histories.
-fn compare(kind: Kind, unknown: u64, seed: u64) -> ComparisonStats {
-    let mut dice = Dice::of(seed);
+fn compare(kind: ContainerKind, unknown_percent: u64, seed: u64) -> ComparisonStats {
+    let mut rng = Dice::of(seed);
     let mut stats = ComparisonStats::default();
     for _ in 0..HISTORIES {
-        let uses = small(kind, unknown, &mut dice);
-        let has_order = kind.has_order(&uses, &[]);
-        match kind.decide(&uses) {
+        let history = small_history(kind, unknown_percent, &mut rng);
+        let has_order = kind.has_order(&history, &[]);
+        match kind.decide(&history) {
             Ok(None) => {
-                assert!(has_order, "{kind:?}: no order explains {uses:#?}");
+                assert!(has_order, "{kind:?}: no order explains {history:#?}");
                 stats.pass += 1;
             }
             Ok(Some(contradiction)) => {
-                assert!(!has_order, "{kind:?}: {contradiction:?}, and yet an order explains {uses:#?}");
-                shows_it(kind, &uses, &contradiction);
+                assert!(!has_order, "{kind:?}: {contradiction:?}, and yet an order explains {history:#?}");
+                assert_is_counterexample(kind, &history, &contradiction);
                 stats.fail += 1;
                 let reason = format!("{:?}", contradiction.reason);
                 let name = reason.split_whitespace().next().unwrap_or_default();
                 *stats.reasons.entry(name.to_owned()).or_default() += 1;
             }
             Err(NotCovered::UnknownRemovals { .. }) => {
-                let is_found_empty = uses.iter().any(|done| done.what == What::RemoveEmpty);
-                assert!(kind != Kind::Queue || is_found_empty, "such queues are always decided: {uses:#?}");
+                let is_found_empty =
+                    history.iter().any(|operation| operation.action == ContainerAction::RemoveEmpty);
+                assert!(
+                    kind != ContainerKind::Queue || is_found_empty,
+                    "such queues are always decided: {history:#?}"
+                );
                 stats.not_covered += 1;
             }
-            Err(why) => panic!("{why:?}: {uses:#?}"),
+            Err(error) => panic!("{error:?}: {history:#?}"),
         }
     }
     stats
 }
 
-fn asserts_both_verdicts(kind: Kind, stats: &ComparisonStats) {
+fn assert_both_verdicts_are_common(kind: ContainerKind, stats: &ComparisonStats) {
     assert!(stats.pass * 10 > HISTORIES && stats.fail * 10 > HISTORIES, "{kind:?}: {stats:?}");
 }
 
 #[test]
-fn the_deciders_agree_with_all_orders_and_every_reason_is_given() {
-    let own = [
+fn fast_path_agrees_with_brute_force_and_reports_every_reason() {
+    let specific_reasons = [
         &["Overtaken"][..],
         &["NoneAtBottom"],
         &["NotSmallest"],
         &["SeenBeforeInserted", "SeenAfterRemoved", "MissedWhileInside"],
     ];
-    for (kind, (seed, own)) in KINDS.into_iter().zip((1..).zip(own)) {
+    for (kind, (seed, specific_reasons)) in KINDS.into_iter().zip((1..).zip(specific_reasons)) {
         let stats = compare(kind, 0, seed);
-        asserts_both_verdicts(kind, &stats);
+        assert_both_verdicts_are_common(kind, &stats);
         assert_eq!(stats.not_covered, 0, "{kind:?}");
-        for reason in own.iter().chain(&["RemovedBeforeInserted", "EmptyWhileInside"]) {
+        for reason in specific_reasons.iter().chain(&["RemovedBeforeInserted", "EmptyWhileInside"]) {
             let count = stats.reasons.get(*reason).copied().unwrap_or_default();
             assert!(count > 100, "{kind:?}: {reason} was given {count} times: {stats:?}");
         }
@@ -298,129 +336,145 @@ fn the_deciders_agree_with_all_orders_and_every_reason_is_given() {
 }
 
 #[test]
-fn the_deciders_agree_with_all_orders_where_removals_are_unknown() {
+fn fast_path_agrees_with_brute_force_on_open_removals() {
     for (kind, seed) in KINDS.into_iter().zip(11..) {
         let stats = compare(kind, 100, seed);
-        asserts_both_verdicts(kind, &stats);
+        assert_both_verdicts_are_common(kind, &stats);
         assert!(stats.not_covered * 100 < HISTORIES, "{kind:?}: {stats:?}");
         let count = stats.reasons.get("TooFewRemovals").copied().unwrap_or_default();
-        assert!(kind == Kind::Set || count > 20, "{kind:?}: {stats:?}");
+        assert!(kind == ContainerKind::Set || count > 20, "{kind:?}: {stats:?}");
     }
 }
 
-const LONG: usize = 2_000;
+const LONG_HISTORY_LENGTH: usize = 2_000;
 
-fn long(kind: Kind, dice: &mut Dice) -> Vec<Use> {
-    simulated(&Recipe { kind, operations: LONG, width: 10, open: 0, unknown: 0 }, dice)
+fn long_history(kind: ContainerKind, rng: &mut Dice) -> Vec<ContainerOperation> {
+    simulate(
+        &ContainerWorkload {
+            kind,
+            operations: LONG_HISTORY_LENGTH,
+            concurrency: 10,
+            open_percent: 0,
+            unknown_percent: 0,
+        },
+        rng,
+    )
 }
 
 /// Two values that a real container cannot have given in the other order, by the definition of the container, as
 /// positions of their removals: swapping what these gave is a fault. For a set, a look whose answer is certain, twice.
-fn plant(kind: Kind, uses: &[Use], dice: &mut Dice) -> Option<(usize, usize)> {
-    let insert = |value: u32| uses.iter().find(|done| done.what == What::Insert(value));
-    let one = dice.below(uses.len() as u64) as usize;
-    let (a, removed_a) = match uses[one].what {
-        What::Remove(value) => (insert(value)?, uses[one]),
+fn find_invalid_swap(
+    kind: ContainerKind,
+    history: &[ContainerOperation],
+    rng: &mut Dice,
+) -> Option<(usize, usize)> {
+    let insert =
+        |value: u32| history.iter().find(|operation| operation.action == ContainerAction::Insert(value));
+    let one = rng.below(history.len() as u64) as usize;
+    let (a, removed_a) = match history[one].action {
+        ContainerAction::Remove(value) => (insert(value)?, history[one]),
         _ => return None,
     };
-    let is_before = |early: &Use, late: &Use| early.returned < late.called;
-    (0..uses.len()).find_map(|other| {
-        let What::Remove(value) = uses[other].what else { return None };
-        let (b, removed_b) = (insert(value)?, uses[other]);
-        let (What::Insert(rank_a), What::Insert(rank_b)) = (a.what, b.what) else { return None };
+    let is_before = |early: &ContainerOperation, late: &ContainerOperation| early.returned < late.called;
+    (0..history.len()).find_map(|other| {
+        let ContainerAction::Remove(value) = history[other].action else { return None };
+        let (b, removed_b) = (insert(value)?, history[other]);
+        let (ContainerAction::Insert(rank_a), ContainerAction::Insert(rank_b)) = (a.action, b.action) else {
+            return None;
+        };
         let (a_first, b_first) = (is_before(a, b), is_before(b, a));
-        let both_inside = is_before(a, &removed_a) && is_before(b, &removed_a);
+        let both_present = is_before(a, &removed_a) && is_before(b, &removed_a);
         let is_certain = is_before(&removed_a, &removed_b)
             && match kind {
-                Kind::Queue => a_first && is_before(a, &removed_a),
-                Kind::Stack => b_first && both_inside,
-                Kind::PriorityQueue => rank_a < rank_b && both_inside,
-                Kind::Set => false,
+                ContainerKind::Queue => a_first && is_before(a, &removed_a),
+                ContainerKind::Stack => b_first && both_present,
+                ContainerKind::PriorityQueue => rank_a < rank_b && both_present,
+                ContainerKind::Set => false,
             };
         is_certain.then_some((one, other))
     })
 }
 
 #[test]
-fn long_histories_of_real_containers_pass_and_a_planted_swap_fails() {
+fn long_valid_histories_pass_and_fail_after_swapping_two_results() {
     for (kind, seed) in KINDS.into_iter().zip(21..) {
-        let mut dice = Dice::of(seed);
-        let mut planted = 0;
+        let mut rng = Dice::of(seed);
+        let mut injected = 0;
         for _ in 0..20 {
-            let mut uses = long(kind, &mut dice);
-            assert_eq!(kind.decide(&uses), Ok(None), "{kind:?}");
+            let mut history = long_history(kind, &mut rng);
+            assert_eq!(kind.decide(&history), Ok(None), "{kind:?}");
             for _ in 0..50 {
-                let Some((one, other)) = plant(kind, &uses, &mut dice) else { continue };
-                (uses[one].what, uses[other].what) = (uses[other].what, uses[one].what);
-                let found = kind.decide(&uses).expect("the special case");
+                let Some((one, other)) = find_invalid_swap(kind, &history, &mut rng) else { continue };
+                (history[one].action, history[other].action) = (history[other].action, history[one].action);
+                let found = kind.decide(&history).expect("the special case");
                 let contradiction = found.unwrap_or_else(|| panic!("{kind:?}: a swap of {one} and {other}"));
                 assert!(contradiction.operations.len() < 10, "{kind:?}: {contradiction:?}");
-                shows_it(kind, &uses, &contradiction);
-                (uses[one].what, uses[other].what) = (uses[other].what, uses[one].what);
-                planted += 1;
+                assert_is_counterexample(kind, &history, &contradiction);
+                (history[one].action, history[other].action) = (history[other].action, history[one].action);
+                injected += 1;
             }
         }
-        assert!(kind == Kind::Set || planted > 50, "{kind:?}: {planted}");
+        assert!(kind == ContainerKind::Set || injected > 50, "{kind:?}: {injected}");
     }
 }
 
 #[test]
-fn a_look_that_is_wrong_in_a_long_history_of_a_set_is_found() {
-    let mut dice = Dice::of(31);
-    let mut planted = 0;
+fn a_wrong_lookup_in_a_long_set_history_is_detected() {
+    let mut rng = Dice::of(31);
+    let mut injected = 0;
     for _ in 0..100 {
-        let mut uses = long(Kind::Set, &mut dice);
-        let one = dice.below(LONG as u64) as usize;
-        let What::Contains(value, false) = uses[one].what else { continue };
-        let insert = uses.iter().find(|done| done.what == What::Insert(value));
-        if insert.is_none_or(|insert| insert.called > uses[one].returned) {
-            uses[one].what = What::Contains(value, true);
-            assert!(set(&uses).expect("the special case").is_some(), "{one}");
-            planted += 1;
+        let mut history = long_history(ContainerKind::Set, &mut rng);
+        let one = rng.below(LONG_HISTORY_LENGTH as u64) as usize;
+        let ContainerAction::Contains(value, false) = history[one].action else { continue };
+        let insert = history.iter().find(|operation| operation.action == ContainerAction::Insert(value));
+        if insert.is_none_or(|insert| insert.called > history[one].returned) {
+            history[one].action = ContainerAction::Contains(value, true);
+            assert!(set(&history).expect("the special case").is_some(), "{one}");
+            injected += 1;
         }
     }
-    assert!(planted > 5, "{planted}");
+    assert!(injected > 5, "{injected}");
 }
 
 #[test]
-fn what_is_not_the_special_case_says_which() {
-    let done = |what, called, returned| Use { what, called, returned };
-    let twice = [done(What::Insert(7), 1, 2), done(What::Insert(7), 3, 4)];
+fn unsupported_histories_report_why_they_are_not_covered() {
+    let operation = |action, called, returned| ContainerOperation { action, called, returned };
+    let twice = [operation(ContainerAction::Insert(7), 1, 2), operation(ContainerAction::Insert(7), 3, 4)];
     assert_eq!(queue(&twice), Err(NotCovered::InsertedTwice { value: 7 }));
-    let looked = [done(What::Contains(1, true), 1, 2)];
+    let lookup = [operation(ContainerAction::Contains(1, true), 1, 2)];
     for decide in [queue, stack, priority_queue] {
-        assert_eq!(decide(&looked), Err(NotCovered::Unsuitable { operation: 0 }));
+        assert_eq!(decide(&lookup), Err(NotCovered::UnsupportedOperation { operation: 0 }));
     }
-    let returned = [done(What::RemoveUnknown, 1, 2)];
-    assert_eq!(set(&returned), Err(NotCovered::Unsuitable { operation: 0 }));
+    let returned = [operation(ContainerAction::RemoveUnknown, 1, 2)];
+    assert_eq!(set(&returned), Err(NotCovered::UnsupportedOperation { operation: 0 }));
     for decide in [queue, stack, priority_queue, set] {
         assert_eq!(decide(&[]), Ok(None));
     }
 }
 
 #[test]
-fn what_makes_no_sense_never_panics() {
-    let mut dice = Dice::of(41);
+fn arbitrary_input_never_panics() {
+    let mut rng = Dice::of(41);
     for _ in 0..20_000 {
-        let uses: Vec<Use> = (0..dice.below(9))
+        let history: Vec<ContainerOperation> = (0..rng.below(9))
             .map(|_| {
-                let value = dice.below(4) as u32;
-                let what = match dice.below(5) {
-                    0 | 1 => What::Insert(value * 3 + dice.below(3) as u32),
-                    2 => What::Remove(value),
-                    3 => What::RemoveEmpty,
-                    _ => *dice.one_of(&[
-                        What::RemoveUnknown,
-                        What::Contains(value, true),
-                        What::Contains(value, false),
+                let value = rng.below(4) as u32;
+                let action = match rng.below(5) {
+                    0 | 1 => ContainerAction::Insert(value * 3 + rng.below(3) as u32),
+                    2 => ContainerAction::Remove(value),
+                    3 => ContainerAction::RemoveEmpty,
+                    _ => *rng.one_of(&[
+                        ContainerAction::RemoveUnknown,
+                        ContainerAction::Contains(value, true),
+                        ContainerAction::Contains(value, false),
                     ]),
                 };
-                let returned = if dice.falls(1, 4) { OPEN } else { dice.below(9) as u32 };
-                Use { what, called: dice.below(9) as u32, returned }
+                let returned = if rng.falls(1, 4) { OPEN } else { rng.below(9) as u32 };
+                ContainerOperation { action, called: rng.below(9) as u32, returned }
             })
             .collect();
         for kind in KINDS {
-            let _ = kind.decide(&uses);
+            let _ = kind.decide(&history);
         }
     }
 }

@@ -3,7 +3,7 @@
 
 mod common;
 
-use checkers::formats::{Case, Format, Unreadable, text};
+use checkers::formats::{Format, FormatError, HistoryCase, decode_utf8};
 use common::Dice;
 
 const NETSPLIT: &str = "# two clients of a register
@@ -82,10 +82,10 @@ const SAMPLES: [(Format, &str); 7] = [
 ];
 
 /// Changed files of each sample.
-const CHANGED: u64 = 1_000;
+const MUTANTS_PER_SAMPLE: u64 = 1_000;
 
-fn read(format: Format, bytes: &[u8]) -> Result<Vec<Case>, Unreadable> {
-    format.read(text(bytes)?)
+fn read(format: Format, bytes: &[u8]) -> Result<Vec<HistoryCase>, FormatError> {
+    format.read(decode_utf8(bytes)?)
 }
 
 fn lines(bytes: &[u8]) -> Vec<Vec<u8>> {
@@ -93,42 +93,42 @@ fn lines(bytes: &[u8]) -> Vec<Vec<u8>> {
 }
 
 /// The file with one small thing done to it.
-fn changed(bytes: &[u8], dice: &mut Dice) -> Vec<u8> {
+fn mutate(bytes: &[u8], rng: &mut Dice) -> Vec<u8> {
     let mut lines = lines(bytes);
     if lines.is_empty() {
         return b"\n".to_vec();
     }
-    let below = |dice: &mut Dice, sides: usize| usize::try_from(dice.below(sides as u64)).unwrap();
-    let (one, other) = (below(dice, lines.len()), below(dice, lines.len()));
-    match dice.below(7) {
+    let below = |rng: &mut Dice, sides: usize| usize::try_from(rng.below(sides as u64)).unwrap();
+    let (one, other) = (below(rng, lines.len()), below(rng, lines.len()));
+    match rng.below(7) {
         0 => drop(lines.remove(one)),
         1 => lines.insert(other, lines[one].clone()),
         2 => lines.swap(one, other),
-        kind => return in_bytes(kind, lines.concat(), dice),
+        kind => return mutate_bytes(kind, lines.concat(), rng),
     }
     lines.concat()
 }
 
-fn in_bytes(kind: u64, mut bytes: Vec<u8>, dice: &mut Dice) -> Vec<u8> {
-    let at = usize::try_from(dice.below(bytes.len() as u64)).unwrap();
+fn mutate_bytes(kind: u64, mut bytes: Vec<u8>, rng: &mut Dice) -> Vec<u8> {
+    let offset = usize::try_from(rng.below(bytes.len() as u64)).unwrap();
     match kind {
-        3 => bytes[at] ^= 1 << dice.below(8),
-        4 => bytes.truncate(at),
-        5 => drop(bytes.remove(at)),
+        3 => bytes[offset] ^= 1 << rng.below(8),
+        4 => bytes.truncate(offset),
+        5 => drop(bytes.remove(offset)),
         _ => {
-            let odd: [&[u8]; 8] =
+            let junk: [&[u8]; 8] =
                 [b"[[[[", b"}", b"\"", b"-1", b"99999999999999999999", b"\\u", b" nil ", b"\xff"];
-            let odd = *dice.one_of(&odd);
-            bytes.splice(at..at, odd.iter().copied());
+            let junk = *rng.one_of(&junk);
+            bytes.splice(offset..offset, junk.iter().copied());
         }
     }
     bytes
 }
 
 #[test]
-fn every_sample_is_known_by_how_it_begins_and_can_be_read() {
+fn every_sample_is_detected_and_parses() {
     for (format, sample) in SAMPLES {
-        assert_eq!(Format::guess("history", sample), format, "{sample}");
+        assert_eq!(Format::detect("history", sample), format, "{sample}");
         if format != Format::Awdit {
             let cases = read(format, sample.as_bytes()).unwrap();
             assert!(cases.iter().all(|case| !case.evidence.history.operations.is_empty()), "{sample}");
@@ -137,32 +137,32 @@ fn every_sample_is_known_by_how_it_begins_and_can_be_read() {
 }
 
 #[test]
-fn a_thousand_changed_files_give_a_history_or_a_line_that_exists() {
-    let mut dice = Dice::of(11);
+fn mutated_files_parse_or_report_an_existing_line() {
+    let mut rng = Dice::of(11);
     for (format, sample) in SAMPLES {
-        let (mut taken, mut refused) = (0, 0);
-        for _ in 0..CHANGED {
-            let mut bytes = changed(sample.as_bytes(), &mut dice);
-            while dice.falls(1, 3) {
-                bytes = changed(&bytes, &mut dice);
+        let (mut accepted, mut rejected) = (0, 0);
+        for _ in 0..MUTANTS_PER_SAMPLE {
+            let mut bytes = mutate(sample.as_bytes(), &mut rng);
+            while rng.falls(1, 3) {
+                bytes = mutate(&bytes, &mut rng);
             }
             match read(format, &bytes) {
-                Ok(_) => taken += 1,
-                Err(why) => {
-                    refused += 1;
+                Ok(_) => accepted += 1,
+                Err(error) => {
+                    rejected += 1;
                     let last = bytes.iter().filter(|byte| **byte == b'\n').count() + 1;
                     let content = String::from_utf8_lossy(&bytes);
-                    assert!((1..=last).contains(&(why.line as usize)), "{format:?}: {why}\n{content}");
-                    assert!(!why.message.is_empty() && !why.message.ends_with('.'), "{why}");
+                    assert!((1..=last).contains(&(error.line as usize)), "{format:?}: {error}\n{content}");
+                    assert!(!error.message.is_empty() && !error.message.ends_with('.'), "{error}");
                 }
             }
         }
-        assert!(refused > CHANGED / 5, "{format:?}: {taken} were taken, {refused} refused");
+        assert!(rejected > MUTANTS_PER_SAMPLE / 5, "{format:?}: {accepted} were taken, {rejected} refused");
     }
 }
 
 /// A sample with the lines that `change` leaves of it.
-fn edited(sample: &str, change: impl Fn(&mut Vec<&str>)) -> String {
+fn edit_lines(sample: &str, change: impl Fn(&mut Vec<&str>)) -> String {
     let mut lines: Vec<&str> = sample.split_inclusive('\n').collect();
     change(&mut lines);
     lines.concat()
@@ -178,44 +178,44 @@ const PAIRS: [(Format, &str, usize, usize); 5] = [
 ];
 
 #[test]
-fn what_makes_a_history_impossible_is_refused() {
-    for (format, sample, call, end) in PAIRS {
+fn inconsistent_histories_are_rejected() {
+    for (format, sample, call, completion) in PAIRS {
         // Indices are left out, so that it is the pairing that is refused.
         let plain: String = sample.lines().map(|line| format!("{}\n", without_index(line))).collect();
         let call_line = plain.split_inclusive('\n').nth(call).unwrap();
         let cases = [
-            ("an end without its call", edited(&plain, |lines| lines.retain(|line| *line != call_line))),
-            ("a call twice", edited(&plain, |lines| lines.insert(call, lines[call]))),
-            ("an end twice", edited(&plain, |lines| lines.insert(end, lines[end]))),
-            ("an end before its call", edited(&plain, |lines| lines.swap(call, end))),
+            ("an end without its call", edit_lines(&plain, |lines| lines.retain(|line| *line != call_line))),
+            ("a call twice", edit_lines(&plain, |lines| lines.insert(call, lines[call]))),
+            ("an end twice", edit_lines(&plain, |lines| lines.insert(completion, lines[completion]))),
+            ("an end before its call", edit_lines(&plain, |lines| lines.swap(call, completion))),
             ("half a line", plain[..plain.trim_end().len() - 8].to_owned()),
             ("a wide number", plain.replacen('3', "99999999999999999999", 9)),
             ("deep nesting", plain.replacen("3", &"[".repeat(5_000), 9)),
         ];
-        for (what, text) in cases {
-            assert!(read(format, text.as_bytes()).is_err(), "{format:?}, {what}:\n{text}");
+        for (description, text) in cases {
+            assert!(read(format, text.as_bytes()).is_err(), "{format:?}, {description}:\n{text}");
         }
     }
 }
 
 fn without_index(line: &str) -> String {
-    let cut = |line: &str, name: &str| match line.split_once(name) {
+    let strip_field = |line: &str, name: &str| match line.split_once(name) {
         None => line.to_owned(),
         Some((before, after)) => {
             format!("{before}{}", after.trim_start_matches(|c: char| c.is_ascii_digit()))
         }
     };
-    cut(&cut(line, ":index "), ", \"index\": ").replace("{, ", "{")
+    strip_field(&strip_field(line, ":index "), ", \"index\": ").replace("{, ", "{")
 }
 
 #[test]
-fn a_byte_that_is_no_text_is_told_with_its_line() {
-    let error = text(b"one\ntwo\xff\n").unwrap_err().to_string();
+fn invalid_utf8_is_reported_with_its_line() {
+    let error = decode_utf8(b"one\ntwo\xff\n").unwrap_err().to_string();
     assert_eq!(error, "line 2: this line is not valid UTF-8 text");
 }
 
 #[test]
-fn a_format_is_known_by_its_name_or_by_what_was_meant() {
+fn formats_are_found_by_name_and_typos_get_a_suggestion() {
     for format in Format::ALL {
         assert_eq!(Format::by_name(format.name()), Ok(format));
     }
@@ -224,7 +224,7 @@ fn a_format_is_known_by_its_name_or_by_what_was_meant() {
 }
 
 #[test]
-fn a_file_is_known_by_how_it_begins_then_by_its_ending() {
+fn formats_are_detected_by_content_then_by_extension() {
     let table = [
         ("x", "@1 c1 calls read", Format::Netsplit),
         ("x", "# a comment\nc1 calls read", Format::Netsplit),
@@ -243,6 +243,6 @@ fn a_file_is_known_by_how_it_begins_then_by_its_ending() {
         ("x.txt", "r 1 2", Format::Awdit),
     ];
     for (name, text, format) in table {
-        assert_eq!(Format::guess(name, text), format, "{name}: {text}");
+        assert_eq!(Format::detect(name, text), format, "{name}: {text}");
     }
 }

@@ -6,14 +6,14 @@
 //! `# lines:` which lines show it.
 
 use checkers::formats::netsplit;
-use checkers::{Check, Finding, Verdict, checks};
+use checkers::{Check, Finding, Verdict, all_checks};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use trace::Value;
 
 /// Why a check must be seen to fail for more than one reason.
-const FAILS_MIN: usize = 3;
+const FAILURE_REASONS_MIN: usize = 3;
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories")
@@ -33,21 +33,21 @@ fn options(text: &str) -> Vec<(String, Value)> {
     let option = |word: &str| {
         let (name, json) =
             word.split_once('=').unwrap_or_else(|| panic!("an option is name=json, not {word}"));
-        (name.to_owned(), Value::from_json(json).unwrap_or_else(|why| panic!("{word}: {why}")))
+        (name.to_owned(), Value::from_json(json).unwrap_or_else(|error| panic!("{word}: {error}")))
     };
     header.split_whitespace().map(option).collect()
 }
 
-fn found(check: &Check, path: &Path, text: &str) -> Finding {
-    let evidence = netsplit::read(text).unwrap_or_else(|why| panic!("{}: {why}", path.display()));
-    check.judge(&evidence, &options(text)).unwrap_or_else(|why| panic!("{}: {why:?}", path.display()))
+fn run_check(check: &Check, path: &Path, text: &str) -> Finding {
+    let evidence = netsplit::read(text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+    check.judge(&evidence, &options(text)).unwrap_or_else(|error| panic!("{}: {error:?}", path.display()))
 }
 
 /// The header that a file should have for what was said.
 fn expectation_lines(finding: &Finding) -> Vec<String> {
     match &finding.verdict {
         Verdict::Pass => Vec::new(),
-        Verdict::Unknown { why } => vec![format!("# says: {why}")],
+        Verdict::Unknown { reason } => vec![format!("# says: {reason}")],
         Verdict::Fail(failure) => {
             let lines: Vec<String> = failure.witness.iter().map(|location| location.0.to_string()).collect();
             let reasons = failure.reason.lines().map(|line| format!("# says: {line}"));
@@ -60,41 +60,41 @@ fn expectation_lines(finding: &Finding) -> Vec<String> {
 const EXPECTATION_PREFIXES: [&str; 3] = ["# says:", "# anomaly:", "# lines:"];
 
 fn is_expectation(line: &str) -> bool {
-    EXPECTATION_PREFIXES.iter().any(|begin| line.starts_with(begin))
+    EXPECTATION_PREFIXES.iter().any(|prefix| line.starts_with(prefix))
 }
 
 /// With `BLESS` set, files are written with what is said. What is told goes below the events, so that their lines stay.
-fn agrees(path: &Path, text: &str, finding: &Finding) {
-    let kept: Vec<&str> = text.lines().filter(|line| is_expectation(line)).collect();
-    let now = expectation_lines(finding);
-    if std::env::var_os("BLESS").is_some() && kept != now {
+fn assert_matches_golden(path: &Path, text: &str, finding: &Finding) {
+    let expected: Vec<&str> = text.lines().filter(|line| is_expectation(line)).collect();
+    let actual = expectation_lines(finding);
+    if std::env::var_os("BLESS").is_some() && expected != actual {
         let events: Vec<&str> = text.lines().filter(|line| !is_expectation(line)).collect();
-        fs::write(path, format!("{}\n\n{}\n", events.join("\n").trim_end(), now.join("\n"))).unwrap();
+        fs::write(path, format!("{}\n\n{}\n", events.join("\n").trim_end(), actual.join("\n"))).unwrap();
         return;
     }
-    assert_eq!(kept, now, "{}: BLESS=1 writes what is said now", path.display());
+    assert_eq!(expected, actual, "{}: BLESS=1 writes what is said now", path.display());
 }
 
 #[test]
-fn the_good_histories_pass() {
-    for check in checks() {
+fn valid_histories_pass() {
+    for check in all_checks() {
         let files = files("ok", check);
         assert!(!files.is_empty(), "{} has no history that passes", check.name);
         for path in files {
             let text = fs::read_to_string(&path).unwrap();
-            let finding = found(check, &path, &text);
+            let finding = run_check(check, &path, &text);
             assert!(finding.is_pass(), "{}: {:?}", path.display(), finding.verdict);
         }
     }
 }
 
 #[test]
-fn the_bad_histories_fail_in_the_words_kept_and_each_for_its_own_reason() {
-    for check in checks() {
+fn invalid_histories_fail_with_the_recorded_messages_and_distinct_reasons() {
+    for check in all_checks() {
         let mut reasons = BTreeSet::new();
         for path in files("bad", check) {
             let text = fs::read_to_string(&path).unwrap();
-            let finding = found(check, &path, &text);
+            let finding = run_check(check, &path, &text);
             let failure =
                 finding.failure().unwrap_or_else(|| panic!("{}: {:?}", path.display(), finding.verdict));
             assert!(
@@ -104,25 +104,25 @@ fn the_bad_histories_fail_in_the_words_kept_and_each_for_its_own_reason() {
                 failure.reason
             );
             reasons.insert(failure.reason.clone());
-            agrees(&path, &text, &finding);
+            assert_matches_golden(&path, &text, &finding);
         }
-        assert!(reasons.len() >= FAILS_MIN, "{} fails for {} reasons", check.name, reasons.len());
+        assert!(reasons.len() >= FAILURE_REASONS_MIN, "{} fails for {} reasons", check.name, reasons.len());
     }
 }
 
 #[test]
-fn what_is_given_up_says_so() {
-    for check in checks() {
+fn undecidable_histories_are_unknown_with_the_recorded_reason() {
+    for check in all_checks() {
         for path in files("unknown", check) {
             let text = fs::read_to_string(&path).unwrap();
-            let finding = found(check, &path, &text);
+            let finding = run_check(check, &path, &text);
             assert!(
                 matches!(finding.verdict, Verdict::Unknown { .. }),
                 "{}: {:?}",
                 path.display(),
                 finding.verdict
             );
-            agrees(&path, &text, &finding);
+            assert_matches_golden(&path, &text, &finding);
         }
     }
 }
@@ -133,19 +133,19 @@ fn every_folder_of_histories_belongs_to_a_check() {
         let Ok(folders) = fs::read_dir(root().join(kind)) else { continue };
         for folder in folders {
             let name = folder.unwrap().file_name().into_string().unwrap();
-            assert!(checks().any(|check| check.name == name), "{kind}/{name} belongs to no check");
+            assert!(all_checks().any(|check| check.name == name), "{kind}/{name} belongs to no check");
         }
     }
 }
 
 #[test]
-fn every_check_says_what_it_claims() {
+fn every_check_has_a_unique_name_and_a_description() {
     let mut names = BTreeSet::new();
-    for check in checks() {
+    for check in all_checks() {
         assert!(names.insert(check.name), "two checks are called {}", check.name);
         assert!(check.description.ends_with('.'), "{}: full sentences", check.name);
-        let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_';
-        assert!(check.name.chars().all(plain), "{} is not a name of Python's", check.name);
+        let is_identifier_char = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_';
+        assert!(check.name.chars().all(is_identifier_char), "{} is not a name of Python's", check.name);
         for setting in check.settings {
             assert!(setting.description.ends_with('.'), "{}: {}", check.name, setting.name);
         }

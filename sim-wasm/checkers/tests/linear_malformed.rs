@@ -3,24 +3,28 @@
 mod common;
 
 use checkers::formats::netsplit;
-use checkers::{Check, Evidence, History, Malformed, Refused};
+use checkers::{Check, CheckError, Evidence, History, MalformedEvidence};
 use common::Dice;
 use std::fs;
 use std::path::Path;
 use trace::{SettingType, Value};
 
 /// Mutated histories that are tried.
-const MUTATED: usize = 4_000;
+const MUTANTS: usize = 4_000;
 
-fn both() -> [&'static Check; 2] {
-    ["linearizable", "sequential"].map(|name| checkers::check(name).unwrap())
+fn both_checks() -> [&'static Check; 2] {
+    ["linearizable", "sequential"].map(|name| checkers::find_check(name).unwrap())
 }
 
 /// All models, by the check's own table.
 fn models() -> &'static [&'static str] {
-    match both()[0].settings.iter().find(|setting| setting.name == "model").map(|setting| setting.value_type)
+    match both_checks()[0]
+        .settings
+        .iter()
+        .find(|setting| setting.name == "model")
+        .map(|setting| setting.value_type)
     {
-        Some(SettingType::Choice { choices: of, .. }) => of,
+        Some(SettingType::Choice { choices, .. }) => choices,
         other => panic!("{other:?}"),
     }
 }
@@ -29,16 +33,16 @@ fn options(model: &str) -> Vec<(String, Value)> {
     vec![("model".to_owned(), Value::text(model))]
 }
 
-fn refused(text: &str, options: &[(String, Value)]) -> Malformed {
+fn expect_malformed(text: &str, options: &[(String, Value)]) -> MalformedEvidence {
     let evidence = netsplit::read(text).unwrap();
-    match both().map(|check| check.judge(&evidence, options)) {
-        [Err(Refused::Evidence(one)), Err(Refused::Evidence(other))] if one == other => one,
+    match both_checks().map(|check| check.judge(&evidence, options)) {
+        [Err(CheckError::Evidence(one)), Err(CheckError::Evidence(other))] if one == other => one,
         other => panic!("{text}: {other:?}"),
     }
 }
 
 /// A model, a history, and the line of it that is refused with what.
-const REFUSED: &[(&str, &str, u32, &str)] = &[
+const MALFORMED_CASES: &[(&str, &str, u32, &str)] = &[
     ("register", "c1 calls cas {\"from\": 1, \"to\": 2}", 1, "unknown function `cas`"),
     ("register", "c1 calls write", 1, "the `write` request has no field `value`"),
     ("register", "c1 calls read\nc1 ok", 2, "the response to `read` has no field `value`"),
@@ -119,46 +123,49 @@ const REFUSED: &[(&str, &str, u32, &str)] = &[
 ];
 
 #[test]
-fn what_is_no_call_of_the_model_is_told_with_its_line() {
-    for (model, text, line, expected) in REFUSED {
-        let malformed = refused(text, &options(model));
+fn unsupported_operations_are_reported_with_their_line() {
+    for (model, text, line, expected) in MALFORMED_CASES {
+        let malformed = expect_malformed(text, &options(model));
         assert!(malformed.message.starts_with(*expected), "{text}: {}", malformed.message);
         assert_eq!(malformed.location.map(|location| location.0), Some(*line), "{text}");
     }
 }
 
 #[test]
-fn a_counter_begins_at_a_whole_number() {
+fn the_initial_value_of_a_counter_must_be_an_integer() {
     let mut options = options("counter");
     options.push(("initial".to_owned(), Value::text("a")));
     assert_eq!(
-        refused("c1 calls read", &options).message,
+        expect_malformed("c1 calls read", &options).message,
         "the `initial` value of a counter must be a whole number, not \"a\""
     );
 }
 
 #[test]
-fn a_return_before_its_call_is_refused() {
+fn a_return_before_its_call_is_rejected() {
     let mut evidence = netsplit::read("c1 calls read\nc1 ok {\"value\": null}").unwrap();
     evidence.history.operations[0].called = checkers::Location(5);
-    for check in both() {
-        let Err(Refused::Evidence(malformed)) = check.judge(&evidence, &[]) else { panic!("{}", check.name) };
+    for check in both_checks() {
+        let Err(CheckError::Evidence(malformed)) = check.judge(&evidence, &[]) else {
+            panic!("{}", check.name)
+        };
         assert_eq!(malformed.message, "the `read` call returned before it started");
     }
 }
 
 #[test]
-fn without_an_order_in_time_only_the_order_of_processes_can_be_judged() {
+fn an_untimed_history_supports_only_sequential_consistency() {
     let mut evidence = netsplit::read("c1 calls read\nc1 ok {\"value\": null}").unwrap();
     evidence.history.is_timed = false;
-    let [linearizable, sequential] = both();
-    assert!(matches!(linearizable.judge(&evidence, &[]), Err(Refused::Evidence(_))));
+    let [linearizable, sequential] = both_checks();
+    assert!(matches!(linearizable.judge(&evidence, &[]), Err(CheckError::Evidence(_))));
     assert!(sequential.judge(&evidence, &[]).unwrap().is_pass());
 }
 
-fn goldens() -> Vec<String> {
+fn golden_histories() -> Vec<String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories");
-    let folders = ["ok", "bad", "unknown"].map(|kind| both().map(|check| root.join(kind).join(check.name)));
+    let folders =
+        ["ok", "bad", "unknown"].map(|kind| both_checks().map(|check| root.join(kind).join(check.name)));
     let mut paths: Vec<_> = folders
         .iter()
         .flatten()
@@ -168,7 +175,7 @@ fn goldens() -> Vec<String> {
     paths.iter().map(|path| fs::read_to_string(path).unwrap()).collect()
 }
 
-const ODD: [&str; 12] = [
+const EDGE_VALUES: [&str; 12] = [
     "null",
     "-1",
     "9223372036854775807",
@@ -184,19 +191,19 @@ const ODD: [&str; 12] = [
 ];
 
 /// Drops, repeats or swaps lines, and puts odd values where others were.
-fn mutated(text: &str, dice: &mut Dice) -> String {
+fn mutate(text: &str, rng: &mut Dice) -> String {
     let mut lines: Vec<String> =
         text.lines().filter(|line| !line.starts_with('#') && !line.is_empty()).map(str::to_owned).collect();
-    for _ in 0..=dice.below(3) {
+    for _ in 0..=rng.below(3) {
         let count = lines.len() as u64;
-        let (one, other) = (dice.below(count) as usize, dice.below(count) as usize);
-        match dice.below(5) {
+        let (one, other) = (rng.below(count) as usize, rng.below(count) as usize);
+        match rng.below(5) {
             0 if count > 1 => drop(lines.remove(one)),
             1 => lines.insert(other, lines[one].clone()),
             2 => lines.swap(one, other),
             _ => {
-                if let Some((begin, _)) = lines[one].rsplit_once(": ") {
-                    lines[one] = format!("{begin}: {}}}", dice.one_of(&ODD));
+                if let Some((prefix, _)) = lines[one].rsplit_once(": ") {
+                    lines[one] = format!("{prefix}: {}}}", rng.one_of(&EDGE_VALUES));
                 }
             }
         }
@@ -205,14 +212,14 @@ fn mutated(text: &str, dice: &mut Dice) -> String {
 }
 
 /// A history that may be no history: in an order in which it was not read.
-fn shuffled(history: &History, dice: &mut Dice) -> History {
+fn corrupt(history: &History, rng: &mut Dice) -> History {
     let mut history = history.clone();
     let count = history.operations.len() as u64;
-    for _ in 0..dice.below(3) {
-        let (one, other) = (dice.below(count) as usize, dice.below(count) as usize);
-        match dice.below(4) {
+    for _ in 0..rng.below(3) {
+        let (one, other) = (rng.below(count) as usize, rng.below(count) as usize);
+        match rng.below(4) {
             0 => history.operations.swap(one, other),
-            1 => history.operations[one].process = dice.below(4) as u32,
+            1 => history.operations[one].process = rng.below(4) as u32,
             2 => history.operations[one].returned = history.operations[other].returned,
             _ => history.operations[one].called = history.operations[other].called,
         }
@@ -221,21 +228,21 @@ fn shuffled(history: &History, dice: &mut Dice) -> History {
 }
 
 #[test]
-fn nothing_makes_them_panic() {
-    let goldens = goldens();
-    let mut dice = Dice::of(1);
-    let mut judged = 0;
-    for _ in 0..MUTATED {
-        let text = mutated(dice.one_of(&goldens), &mut dice);
+fn mutated_histories_never_cause_a_panic() {
+    let golden_histories = golden_histories();
+    let mut rng = Dice::of(1);
+    let mut verdicts = 0;
+    for _ in 0..MUTANTS {
+        let text = mutate(rng.one_of(&golden_histories), &mut rng);
         let Ok(evidence) = netsplit::read(&text) else { continue };
-        let is_shuffled = !evidence.history.operations.is_empty() && dice.falls(1, 2);
-        let history = if is_shuffled { shuffled(&evidence.history, &mut dice) } else { evidence.history };
+        let is_corrupt = !evidence.history.operations.is_empty() && rng.falls(1, 2);
+        let history = if is_corrupt { corrupt(&evidence.history, &mut rng) } else { evidence.history };
         let evidence = Evidence { history, ..Evidence::default() };
         for model in models() {
-            for check in both() {
-                judged += usize::from(check.judge(&evidence, &options(model)).is_ok());
+            for check in both_checks() {
+                verdicts += usize::from(check.judge(&evidence, &options(model)).is_ok());
             }
         }
     }
-    assert!(judged >= 1_000, "only {judged} were histories at all");
+    assert!(verdicts >= 1_000, "only {verdicts} were histories at all");
 }

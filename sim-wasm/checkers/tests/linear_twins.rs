@@ -8,53 +8,53 @@ use checkers::formats::netsplit;
 use checkers::{Check, Finding, History, Operation, Verdict};
 use common::Dice;
 use linear::objects::MODELS;
-use linear::{after, evidence, format_history, history, judged, options};
+use linear::{apply_operation, brute_force, evidence, format_history, options, random_history};
 use trace::Value;
 
 /// Histories of each model.
-const HISTORIES: u64 = 20_000;
+const HISTORIES_PER_MODEL: u64 = 20_000;
 
 /// Of them, in percent, at least so many must pass, and so many fail.
-const SHARE_MIN: u64 = 10;
+const VERDICT_PERCENT_MIN: u64 = 10;
 
-fn agree(check: &str, model: &str) {
-    let check = checkers::check(check).unwrap();
+fn assert_agrees_with_brute_force(check: &str, model: &str) {
+    let check = checkers::find_check(check).unwrap();
     let in_real_time = check.name == "linearizable";
-    let mut dice = Dice::of(MODELS.iter().position(|known| *known == model).unwrap() as u64);
+    let mut rng = Dice::of(MODELS.iter().position(|known| *known == model).unwrap() as u64);
     let (mut passes, mut fails) = (0, 0);
-    for _ in 0..HISTORIES {
-        let history = history(model, &mut dice);
-        let expected = judged(model, &history, in_real_time);
-        let finding = judge(check, model, &history);
+    for _ in 0..HISTORIES_PER_MODEL {
+        let history = random_history(model, &mut rng);
+        let expected = brute_force(model, &history, in_real_time);
+        let finding = run_check(check, model, &history);
         let context = || format!("{} {model}: {finding:?}\n{}", check.name, format_history(&history));
         match &finding.verdict {
-            Verdict::Unknown { .. } => assert_eq!(expected.closed, 0, "{}", context()),
+            Verdict::Unknown { .. } => assert_eq!(expected.ok_count, 0, "{}", context()),
             Verdict::Pass => passes += 1,
             Verdict::Fail(_) => fails += 1,
         }
-        if expected.closed > 0 {
+        if expected.ok_count > 0 {
             assert_eq!(finding.is_pass(), expected.is_valid, "{}", context());
             let number =
                 |name: &str| finding.results.iter().find(|(known, _)| known == name).unwrap().1.as_int();
             if number("parts") == Some(1) {
                 assert_eq!(number("ordered"), Some(expected.longest as i64), "{}", context());
             }
-            follows(model, &history, &finding, in_real_time)
-                .unwrap_or_else(|why| panic!("{why}: {}", context()));
+            validate_order(model, &history, &finding, in_real_time)
+                .unwrap_or_else(|error| panic!("{error}: {}", context()));
         }
     }
-    let least = HISTORIES * SHARE_MIN / 100;
-    assert!(passes >= least && fails >= least, "{} {model}: {passes} pass, {fails} fail", check.name);
+    let minimum = HISTORIES_PER_MODEL * VERDICT_PERCENT_MIN / 100;
+    assert!(passes >= minimum && fails >= minimum, "{} {model}: {passes} pass, {fails} fail", check.name);
 }
 
-fn judge(check: &Check, model: &str, history: &History) -> Finding {
+fn run_check(check: &Check, model: &str, history: &History) -> Finding {
     check
         .judge(&evidence(history.clone()), &options(model))
-        .unwrap_or_else(|why| panic!("{why:?}: {}", format_history(history)))
+        .unwrap_or_else(|error| panic!("{error:?}: {}", format_history(history)))
 }
 
 /// Follows the points of the picture: each operation can come where its point is.
-fn follows(
+fn validate_order(
     model: &str,
     history: &History,
     finding: &Finding,
@@ -63,12 +63,12 @@ fn follows(
     let diagram = finding.diagram.as_ref().ok_or("no picture")?;
     let mut points: Vec<(u32, &Operation)> = Vec::new();
     for interval in &diagram.intervals {
-        let is_it = |operation: &&Operation| {
+        let is_match = |operation: &&Operation| {
             operation.called == interval.called && history.process(operation) == interval.process
         };
-        let operation = history.operations.iter().find(is_it).ok_or("an interval of no operation")?;
-        points.extend(interval.point.map(|point| (point, operation)));
-        if interval.stuck != interval.why.is_some() || (interval.stuck && finding.is_pass()) {
+        let operation = history.operations.iter().find(is_match).ok_or("an interval of no operation")?;
+        points.extend(interval.order_index.map(|point| (point, operation)));
+        if interval.is_stuck != interval.reason.is_some() || (interval.is_stuck && finding.is_pass()) {
             return Err("stuck without a reason");
         }
     }
@@ -78,15 +78,19 @@ fn follows(
         if *point as usize != index {
             return Err("points are not numbered from 0");
         }
-        let later_before = |(_, later): &(u32, &Operation)| {
-            let is_same = later.process == operation.process;
-            let in_time = later.returned.is_some_and(|returned| returned < operation.called);
-            if in_real_time { in_time } else { is_same && later.is_ok() && later.called < operation.called }
+        let must_precede = |(_, later): &(u32, &Operation)| {
+            let is_same_process = later.process == operation.process;
+            let returned_earlier = later.returned.is_some_and(|returned| returned < operation.called);
+            if in_real_time {
+                returned_earlier
+            } else {
+                is_same_process && later.is_ok() && later.called < operation.called
+            }
         };
-        if points[index + 1..].iter().any(later_before) {
+        if points[index + 1..].iter().any(must_precede) {
             return Err("one comes before another that came before it");
         }
-        objects = after(model, &objects, operation, history.process(operation))
+        objects = apply_operation(model, &objects, operation, history.process(operation))
             .ok_or("one cannot come where it is")?;
     }
     Ok(())
@@ -94,10 +98,10 @@ fn follows(
 
 /// The search in real time may only stand for the one by processes where each waited for its answers.
 #[test]
-fn calls_of_one_process_at_once_still_have_their_order() {
+fn overlapping_calls_of_one_process_keep_their_order() {
     let text = "c1 calls write {\"value\": 1}\nc2 calls read\nc2 ok {\"value\": null}\nc1 ok";
     let mut evidence = netsplit::read(text).unwrap();
-    let sequential = checkers::check("sequential").unwrap();
+    let sequential = checkers::find_check("sequential").unwrap();
     assert!(sequential.judge(&evidence, &options("register")).unwrap().is_pass());
     evidence.history.operations[1].process = evidence.history.operations[0].process;
     assert!(sequential.judge(&evidence, &options("register")).unwrap().failure().is_some());
@@ -107,12 +111,12 @@ macro_rules! model_tests {
     ($($model:literal $linearizable:ident $sequential:ident,)*) => {$(
         #[test]
         fn $linearizable() {
-            agree("linearizable", $model);
+            assert_agrees_with_brute_force("linearizable", $model);
         }
 
         #[test]
         fn $sequential() {
-            agree("sequential", $model);
+            assert_agrees_with_brute_force("sequential", $model);
         }
     )*};
 }

@@ -4,7 +4,7 @@
 mod common;
 
 use checkers::formats::netsplit;
-use checkers::{Check, Verdict, check};
+use checkers::{Check, Verdict, find_check};
 use common::Dice;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
@@ -13,7 +13,7 @@ const RUNS: usize = 20_000;
 
 /// A call as it was meant.
 #[derive(Debug, Clone)]
-struct Call {
+struct GeneratedCall {
     client: usize,
     f: &'static str,
     key: u64,
@@ -25,13 +25,13 @@ struct Call {
     /// The line and the time of the end.
     ended: Option<(usize, u64)>,
     /// `ok`, `fails`, `gives up`; nothing when it is under way.
-    end: &'static str,
+    outcome: &'static str,
     hit: Option<bool>,
 }
 
 /// A message as it was meant.
 #[derive(Debug, Clone)]
-struct Message {
+struct GeneratedMessage {
     from: String,
     to: String,
     body: String,
@@ -42,41 +42,41 @@ struct Message {
 
 /// A run: its lines, and what they mean. Times are in microseconds.
 #[derive(Debug, Default)]
-struct Run {
+struct GeneratedRun {
     lines: Vec<String>,
-    calls: Vec<Call>,
-    messages: Vec<Message>,
+    calls: Vec<GeneratedCall>,
+    messages: Vec<GeneratedMessage>,
     metrics: Vec<(&'static str, f64)>,
     owners: Vec<BTreeMap<u64, u64>>,
     names: BTreeSet<String>,
     times: Vec<u64>,
 }
 
-fn run(dice: &mut Dice) -> Run {
-    let mut run = Run::default();
-    let mut now = dice.below(5_000);
-    for _ in 0..dice.below(36) {
-        if dice.falls(2, 3) {
-            now += dice.below(4_000);
+fn random_run(rng: &mut Dice) -> GeneratedRun {
+    let mut run = GeneratedRun::default();
+    let mut now = rng.below(5_000);
+    for _ in 0..rng.below(36) {
+        if rng.falls(2, 3) {
+            now += rng.below(4_000);
         }
-        match dice.below(13) {
-            0..=2 => call(&mut run, now, dice),
-            3..=5 => end(&mut run, now, dice),
-            6 | 7 => send(&mut run, now, dice),
-            8..=10 => arrive(&mut run, now, dice),
+        match rng.below(13) {
+            0..=2 => add_call(&mut run, now, rng),
+            3..=5 => add_completion(&mut run, now, rng),
+            6 | 7 => add_send(&mut run, now, rng),
+            8..=10 => add_delivery(&mut run, now, rng),
             11 => {
-                let name = *dice.one_of(&["cost", "load"]);
-                let value = dice.below(40) as f64 / 4.0;
+                let name = *rng.one_of(&["cost", "load"]);
+                let value = rng.below(40) as f64 / 4.0;
                 run.metrics.push((name, value));
                 let value =
                     if value.fract() == 0.0 { format!("{}", value as u64) } else { format!("{value}") };
-                line(&mut run, now, "n1", &format!("metric {name} {value}"));
+                add_event(&mut run, now, "n1", &format!("metric {name} {value}"));
             }
             _ => {
-                let owners: BTreeMap<u64, u64> = (0..dice.below(6)).map(|key| (key, dice.below(3))).collect();
+                let owners: BTreeMap<u64, u64> = (0..rng.below(6)).map(|key| (key, rng.below(3))).collect();
                 let pairs: Vec<String> =
                     owners.iter().map(|(key, owner)| format!("\"{key}\": \"n{owner}\"")).collect();
-                run.lines.push(format!("{} owners is {{{}}}", at(now), pairs.join(", ")));
+                run.lines.push(format!("{} owners is {{{}}}", timestamp(now), pairs.join(", ")));
                 run.owners.push(owners);
             }
         }
@@ -84,32 +84,32 @@ fn run(dice: &mut Dice) -> Run {
     run
 }
 
-fn at(now: u64) -> String {
+fn timestamp(now: u64) -> String {
     format!("@{}.{:03}", now / 1_000, now % 1_000)
 }
 
 /// A line that is an event.
-fn line(run: &mut Run, now: u64, who: &str, does: &str) {
-    run.lines.push(format!("{} {who} {does}", at(now)));
+fn add_event(run: &mut GeneratedRun, now: u64, process: &str, action: &str) {
+    run.lines.push(format!("{} {process} {action}", timestamp(now)));
     run.times.push(now);
-    if !who.starts_with('m') {
-        run.names.insert(who.to_owned());
+    if !process.starts_with('m') {
+        run.names.insert(process.to_owned());
     }
 }
 
-fn call(run: &mut Run, now: u64, dice: &mut Dice) {
-    let client = dice.below(3) as usize;
-    if run.calls.iter().any(|call| call.client == client && call.end.is_empty()) {
+fn add_call(run: &mut GeneratedRun, now: u64, rng: &mut Dice) {
+    let client = rng.below(3) as usize;
+    if run.calls.iter().any(|call| call.client == client && call.outcome.is_empty()) {
         return;
     }
-    let f = *dice.one_of(&["read", "read", "write", "cas"]);
-    let (key, value, tenant) = (dice.below(8) / 7, dice.below(4), dice.below(3));
+    let f = *rng.one_of(&["read", "read", "write", "cas"]);
+    let (key, value, tenant) = (rng.below(8) / 7, rng.below(4), rng.below(3));
     let arguments = match f {
         "read" => String::new(),
         "write" => format!(", \"value\": {value}"),
         _ => format!(", \"from\": 0, \"to\": {value}"),
     };
-    line(
+    add_event(
         run,
         now,
         &format!("c{client}"),
@@ -117,7 +117,7 @@ fn call(run: &mut Run, now: u64, dice: &mut Dice) {
     );
     let value = (f != "read").then_some(value);
     let called = run.lines.len();
-    run.calls.push(Call {
+    run.calls.push(GeneratedCall {
         client,
         f,
         key,
@@ -126,62 +126,62 @@ fn call(run: &mut Run, now: u64, dice: &mut Dice) {
         called,
         called_at: now,
         ended: None,
-        end: "",
+        outcome: "",
         hit: None,
     });
 }
 
-fn end(run: &mut Run, now: u64, dice: &mut Dice) {
-    let under_way: Vec<usize> =
-        (0..run.calls.len()).filter(|index| run.calls[*index].end.is_empty()).collect();
-    if under_way.is_empty() {
+fn add_completion(run: &mut GeneratedRun, now: u64, rng: &mut Dice) {
+    let pending: Vec<usize> =
+        (0..run.calls.len()).filter(|index| run.calls[*index].outcome.is_empty()).collect();
+    if pending.is_empty() {
         return;
     }
-    let mut call = run.calls[*dice.one_of(&under_way)].clone();
+    let mut call = run.calls[*rng.one_of(&pending)].clone();
     let index = run.calls.iter().position(|other| other.called == call.called).unwrap();
-    call.end = dice.one_of(&["ok", "ok", "ok", "fails", "gives up"]);
+    call.outcome = rng.one_of(&["ok", "ok", "ok", "fails", "gives up"]);
     let mut response = Vec::new();
-    if call.end == "ok" {
+    if call.outcome == "ok" {
         if call.f == "read" {
-            call.value = Some(dice.below(4));
+            call.value = Some(rng.below(4));
             response.push(format!("\"value\": {}", call.value.unwrap()));
         }
-        if dice.falls(2, 3) {
-            call.hit = Some(dice.falls(1, 2));
+        if rng.falls(2, 3) {
+            call.hit = Some(rng.falls(1, 2));
             response.push(format!("\"hit\": {}", call.hit.unwrap()));
         }
     }
-    let response = if call.end == "ok" { format!(" {{{}}}", response.join(", ")) } else { String::new() };
-    line(run, now, &format!("c{}", call.client), &format!("{}{response}", call.end));
+    let response = if call.outcome == "ok" { format!(" {{{}}}", response.join(", ")) } else { String::new() };
+    add_event(run, now, &format!("c{}", call.client), &format!("{}{response}", call.outcome));
     call.ended = Some((run.lines.len(), now));
     run.calls[index] = call;
 }
 
-fn send(run: &mut Run, now: u64, dice: &mut Dice) {
-    let name = |dice: &mut Dice| (*dice.one_of(&["c1", "n1", "n2", "n3", "lin-kv"])).to_owned();
-    let (from, to) = (name(dice), name(dice));
-    let body = format!("{{\"type\": \"t\", \"x\": [{}, \"ü\"]}}", dice.below(2_000));
+fn add_send(run: &mut GeneratedRun, now: u64, rng: &mut Dice) {
+    let name = |rng: &mut Dice| (*rng.one_of(&["c1", "n1", "n2", "n3", "lin-kv"])).to_owned();
+    let (from, to) = (name(rng), name(rng));
+    let body = format!("{{\"type\": \"t\", \"x\": [{}, \"ü\"]}}", rng.below(2_000));
     let id = format!("m{}", run.messages.len());
-    line(run, now, &from, &format!("sends {id} to {to} {body}"));
+    add_event(run, now, &from, &format!("sends {id} to {to} {body}"));
     run.names.insert(to.clone());
-    run.messages.push(Message { from, to, body, copies: vec![id], arrived: 0 });
+    run.messages.push(GeneratedMessage { from, to, body, copies: vec![id], arrived: 0 });
 }
 
-fn arrive(run: &mut Run, now: u64, dice: &mut Dice) {
+fn add_delivery(run: &mut GeneratedRun, now: u64, rng: &mut Dice) {
     let Some(index) = run.messages.len().checked_sub(1) else { return };
-    let index = index - dice.below(2).min(index as u64) as usize;
+    let index = index - rng.below(2).min(index as u64) as usize;
     let mut message = run.messages[index].clone();
     let Some(copy) = message.copies.pop() else { return };
-    match dice.below(4) {
-        0 => line(run, now, &copy, "is lost"),
+    match rng.below(4) {
+        0 => add_event(run, now, &copy, "is lost"),
         1 if copy == format!("m{index}") => {
-            line(run, now, &copy, "is copied");
+            add_event(run, now, &copy, "is copied");
             message.copies.extend([copy.clone(), format!("{copy}.1")]);
             // It is copied once only.
             message.copies.retain(|other| *other != copy);
         }
         _ => {
-            line(run, now, &copy, "arrives");
+            add_event(run, now, &copy, "arrives");
             message.arrived += 1;
         }
     }
@@ -189,27 +189,27 @@ fn arrive(run: &mut Run, now: u64, dice: &mut Dice) {
 }
 
 /// The quotient, if there is one.
-fn over(above: f64, below: f64) -> Option<f64> {
-    (below != 0.0).then(|| above / below)
+fn ratio(numerator: f64, denominator: f64) -> Option<f64> {
+    (denominator != 0.0).then(|| numerator / denominator)
 }
 
 fn quantile(mut numbers: Vec<u64>, quantile: f64) -> Option<f64> {
     numbers.sort_unstable();
-    let place = (quantile * numbers.len() as f64).floor() as usize;
-    numbers.get(place).or(numbers.last()).map(|number| *number as f64 / 1_000.0)
+    let index = (quantile * numbers.len() as f64).floor() as usize;
+    numbers.get(index).or(numbers.last()).map(|number| *number as f64 / 1_000.0)
 }
 
-fn is_ok(call: &&Call) -> bool {
-    call.end == "ok"
+fn is_ok(call: &&GeneratedCall) -> bool {
+    call.outcome == "ok"
 }
 
 /// The ages of all values that were read, each by looking through all pairs of writes.
-fn ages(run: &Run) -> Vec<u64> {
-    let reads = run.calls.iter().filter(|call| call.f == "read" && call.end == "ok");
+fn ages(run: &GeneratedRun) -> Vec<u64> {
+    let reads = run.calls.iter().filter(|call| call.f == "read" && call.outcome == "ok");
     reads
         .map(|read| {
             let writes = || {
-                let writes = run.calls.iter().filter(|call| call.f != "read" && call.end != "fails");
+                let writes = run.calls.iter().filter(|call| call.f != "read" && call.outcome != "fails");
                 writes.filter(|call| call.key == read.key)
             };
             // By the end of a write of the value, when was it certainly overwritten? 0 is before all.
@@ -221,13 +221,13 @@ fn ages(run: &Run) -> Vec<u64> {
                     .min()
             };
             let age_of = |after: usize| match overwritten(after) {
-                Some((line, when)) if line < read.called => read.called_at - when,
+                Some((line, time)) if line < read.called => read.called_at - time,
                 _ => 0,
             };
             let of_value =
                 writes().filter(|write| write.value == read.value && write.called < read.ended.unwrap().0);
             let ages: Vec<u64> = of_value
-                .map(|write| if write.end == "ok" { age_of(write.ended.unwrap().0) } else { 0 })
+                .map(|write| if write.outcome == "ok" { age_of(write.ended.unwrap().0) } else { 0 })
                 .collect();
             ages.into_iter().min().unwrap_or_else(|| age_of(0))
         })
@@ -238,22 +238,22 @@ fn is_client(name: &str) -> bool {
     name.starts_with('c')
 }
 
-fn counts(message: &&Message, among: &str) -> bool {
+fn is_counted(message: &&GeneratedMessage, among: &str) -> bool {
     let with_client = is_client(&message.from) || is_client(&message.to);
     among == "all" || (among == "clients") == with_client
 }
 
-fn jain(run: &Run, by: impl Fn(&Call) -> u64) -> Option<f64> {
+fn jain(run: &GeneratedRun, by: impl Fn(&GeneratedCall) -> u64) -> Option<f64> {
     let mut counts: BTreeMap<u64, f64> = BTreeMap::new();
     for call in &run.calls {
-        *counts.entry(by(call)).or_default() += f64::from(u8::from(call.end == "ok"));
+        *counts.entry(by(call)).or_default() += f64::from(u8::from(call.outcome == "ok"));
     }
     let sum: f64 = counts.values().sum();
-    over(sum * sum, counts.len() as f64 * counts.values().map(|count| count * count).sum::<f64>())
+    ratio(sum * sum, counts.len() as f64 * counts.values().map(|count| count * count).sum::<f64>())
 }
 
 /// The fewest keys that must move, by trying every way to give them to the owners evenly.
-fn fewest(before: &[u64], owners: &[u64], assignment: &mut Vec<u64>) -> usize {
+fn min_moves(before: &[u64], owners: &[u64], assignment: &mut Vec<u64>) -> usize {
     if assignment.len() == before.len() {
         let parts: Vec<usize> =
             owners.iter().map(|owner| assignment.iter().filter(|other| *other == owner).count()).collect();
@@ -261,16 +261,16 @@ fn fewest(before: &[u64], owners: &[u64], assignment: &mut Vec<u64>) -> usize {
         let moved = assignment.iter().zip(before).filter(|(now, then)| now != then).count();
         return if is_even { moved } else { usize::MAX };
     }
-    let mut least = usize::MAX;
+    let mut minimum = usize::MAX;
     for owner in owners {
         assignment.push(*owner);
-        least = least.min(fewest(before, owners, assignment));
+        minimum = minimum.min(min_moves(before, owners, assignment));
         assignment.pop();
     }
-    least
+    minimum
 }
 
-fn movement(run: &Run, is_excess: bool) -> Option<f64> {
+fn movement(run: &GeneratedRun, is_excess: bool) -> Option<f64> {
     let [first, .., last] = run.owners.as_slice() else { return None };
     let both: Vec<u64> = first.keys().filter(|key| last.contains_key(key)).copied().collect();
     let moved = both.iter().filter(|key| first[key] != last[key]).count();
@@ -280,44 +280,44 @@ fn movement(run: &Run, is_excess: bool) -> Option<f64> {
         return None;
     }
     let owners: Vec<u64> = owners.into_iter().collect();
-    let least = if is_excess { fewest(&before, &owners, &mut Vec::new()) } else { 0 };
-    over(moved.saturating_sub(least) as f64, both.len() as f64)
+    let minimum = if is_excess { min_moves(&before, &owners, &mut Vec::new()) } else { 0 };
+    ratio(moved.saturating_sub(minimum) as f64, both.len() as f64)
 }
 
-fn load(run: &Run, among: &str) -> Option<f64> {
+fn load(run: &GeneratedRun, among: &str) -> Option<f64> {
     let nodes: Vec<&String> = run.names.iter().filter(|name| name.starts_with('n')).collect();
     let arrived = |node: &&String| {
-        let to_it = run.messages.iter().filter(|message| message.to == **node && counts(message, among));
+        let to_it = run.messages.iter().filter(|message| message.to == **node && is_counted(message, among));
         to_it.map(|message| message.arrived).sum::<usize>()
     };
     let loads: Vec<usize> = nodes.iter().map(arrived).collect();
-    over((loads.iter().max().unwrap_or(&0) * nodes.len()) as f64, loads.iter().sum::<usize>() as f64)
+    ratio((loads.iter().max().unwrap_or(&0) * nodes.len()) as f64, loads.iter().sum::<usize>() as f64)
 }
 
 /// A number by its definition, with the options that the check is given.
-fn reference_value(name: &str, run: &Run, option: &str, share: f64) -> Option<f64> {
+fn reference_value(name: &str, run: &GeneratedRun, option: &str, share: f64) -> Option<f64> {
     let calls = run.calls.len() as f64;
     let ok = run.calls.iter().filter(is_ok).count() as f64;
-    let sent = || run.messages.iter().filter(|message| counts(message, option));
+    let sent = || run.messages.iter().filter(|message| is_counted(message, option));
     match name {
-        "availability" => over(ok, calls),
+        "availability" => ratio(ok, calls),
         "latency" => {
-            let took = |call: &Call| call.ended.unwrap().1 - call.called_at;
-            quantile(run.calls.iter().filter(is_ok).map(took).collect(), share)
+            let latency = |call: &GeneratedCall| call.ended.unwrap().1 - call.called_at;
+            quantile(run.calls.iter().filter(is_ok).map(latency).collect(), share)
         }
         "throughput" => {
             let begin = run.calls.first().map_or(0, |call| call.called_at);
-            let ends = run.calls.iter().map(|call| call.ended.map_or(call.called_at, |(_, when)| when));
-            over(ok * 1_000_000.0, (ends.max().unwrap_or(0) - begin) as f64)
+            let ends = run.calls.iter().map(|call| call.ended.map_or(call.called_at, |(_, time)| time));
+            ratio(ok * 1_000_000.0, (ends.max().unwrap_or(0) - begin) as f64)
         }
         "duration" => Some((run.times.last()? - run.times.first()?) as f64 / 1_000.0),
-        "messages_per_operation" => over(sent().count() as f64, calls),
+        "messages_per_operation" => ratio(sent().count() as f64, calls),
         "bytes_per_operation" => {
-            let length = |message: &Message| {
-                let Message { from, to, body, .. } = message;
+            let length = |message: &GeneratedMessage| {
+                let GeneratedMessage { from, to, body, .. } = message;
                 format!("{{\"src\": \"{from}\", \"dest\": \"{to}\", \"body\": {body}}}").len() as f64
             };
-            over(sent().map(length).sum(), calls)
+            ratio(sent().map(length).sum(), calls)
         }
         "load_balance" => load(run, option),
         "fairness" if option == "tenant" => jain(run, |call| call.tenant),
@@ -326,7 +326,7 @@ fn reference_value(name: &str, run: &Run, option: &str, share: f64) -> Option<f6
         "movement" => movement(run, option == "excess"),
         "hit_rate" => {
             let hits: Vec<bool> = run.calls.iter().filter_map(|call| call.hit).collect();
-            over(hits.iter().filter(|is_hit| **is_hit).count() as f64, hits.len() as f64)
+            ratio(hits.iter().filter(|is_hit| **is_hit).count() as f64, hits.len() as f64)
         }
         "cost" => {
             let costs: Vec<f64> =
@@ -350,27 +350,27 @@ fn choices(name: &str) -> (&'static str, &'static [&'static str]) {
     }
 }
 
-fn numbers() -> impl Iterator<Item = &'static Check> {
+fn metrics() -> impl Iterator<Item = &'static Check> {
     checkers::numbers::CHECKS.iter()
 }
 
 #[test]
-fn every_number_is_what_its_definition_counts() {
-    let mut dice = Dice::of(1);
+fn every_metric_matches_the_reference_model() {
+    let mut rng = Dice::of(1);
     let mut verdicts: BTreeMap<&str, [usize; 3]> = BTreeMap::new();
-    let mut not_zero = 0;
+    let mut stale_runs = 0;
     for _ in 0..RUNS {
-        let run = run(&mut dice);
+        let run = random_run(&mut rng);
         let text = run.lines.join("\n");
-        let evidence = netsplit::read(&text).unwrap_or_else(|why| panic!("{why}: {text}"));
-        for check in numbers() {
+        let evidence = netsplit::read(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
+        for check in metrics() {
             let (name, words) = choices(check.name);
-            let word = *dice.one_of(words);
-            let share = *dice.one_of(&[0.0, 0.25, 0.5, 0.95, 1.0]);
+            let word = *rng.one_of(words);
+            let share = *rng.one_of(&[0.0, 0.25, 0.5, 0.95, 1.0]);
             let expected = reference_value(check.name, &run, word, share);
-            let at_most = dice.falls(1, 2);
+            let at_most = rng.falls(1, 2);
             let limit =
-                expected.map_or(1.0, |value| *dice.one_of(&[value / 2.0, value, value + 0.5, value * 1.5]));
+                expected.map_or(1.0, |value| *rng.one_of(&[value / 2.0, value, value + 0.5, value * 1.5]));
             let bound = if at_most { "at_most" } else { "at_least" };
             let mut options = vec![(bound.to_owned(), Value::Float(limit))];
             if !name.is_empty() {
@@ -379,7 +379,8 @@ fn every_number_is_what_its_definition_counts() {
             if matches!(check.name, "latency" | "staleness") {
                 options.push(("quantile".to_owned(), Value::Float(share)));
             }
-            let finding = check.judge(&evidence, &options).unwrap_or_else(|why| panic!("{why:?}: {text}"));
+            let finding =
+                check.judge(&evidence, &options).unwrap_or_else(|error| panic!("{error:?}: {text}"));
             let result = finding.results.iter().find(|(field, _)| field == "value");
             let value = result.map(|(_, value)| match value {
                 Value::Int(int) => *int as f64,
@@ -387,7 +388,7 @@ fn every_number_is_what_its_definition_counts() {
                 other => panic!("{other}"),
             });
             assert_eq!(value, expected, "{} {options:?}\n{text}", check.name);
-            not_zero += usize::from(check.name == "staleness" && expected > Some(0.0));
+            stale_runs += usize::from(check.name == "staleness" && expected > Some(0.0));
             let holds = expected.map(|value| if at_most { value <= limit } else { value >= limit });
             let verdict = match finding.verdict {
                 Verdict::Pass => Some(true),
@@ -406,29 +407,29 @@ fn every_number_is_what_its_definition_counts() {
         );
         assert!(judged * 4 > RUNS, "{name} is judged {judged} times");
     }
-    assert!(not_zero * 40 > RUNS, "only {not_zero} stale reads");
-    assert_eq!(verdicts.len(), numbers().count());
+    assert!(stale_runs * 40 > RUNS, "only {stale_runs} stale reads");
+    assert_eq!(verdicts.len(), metrics().count());
 }
 
 #[test]
-fn a_number_without_limits_passes_with_its_value() {
+fn a_metric_without_limits_passes_and_reports_its_value() {
     let evidence = netsplit::read("@1 c1 calls read\n@3.5 c1 ok").unwrap();
-    let finding = check("latency").unwrap().judge(&evidence, &[]).unwrap();
+    let finding = find_check("latency").unwrap().judge(&evidence, &[]).unwrap();
     assert!(finding.is_pass());
     assert_eq!(finding.results[0], ("value".to_owned(), Value::Float(2.5)));
-    assert!(numbers().all(|check| check.is_number));
+    assert!(metrics().all(|check| check.is_measurement));
 }
 
 #[test]
-fn values_have_no_age_where_the_order_of_clients_is_not_known() {
+fn staleness_is_unknown_without_the_order_of_calls() {
     let mut evidence = netsplit::read("@1 c1 calls read\n@3.5 c1 ok {\"value\": 1}").unwrap();
     evidence.history.is_timed = false;
-    let finding = check("staleness").unwrap().judge(&evidence, &[]).unwrap();
+    let finding = find_check("staleness").unwrap().judge(&evidence, &[]).unwrap();
     assert!(matches!(finding.verdict, Verdict::Unknown { .. }));
 }
 
 /// A check, one option, a run, and what is said of it.
-const REFUSED: &[(&str, &str, &str, &str)] = &[
+const MALFORMED: &[(&str, &str, &str, &str)] = &[
     (
         "hit_rate",
         "",
@@ -479,43 +480,43 @@ const REFUSED: &[(&str, &str, &str, &str)] = &[
 ];
 
 #[test]
-fn evidence_that_makes_no_sense_is_told_with_its_place() {
-    for (name, option, text, message) in REFUSED {
+fn malformed_evidence_is_rejected_with_its_location() {
+    for (name, option, text, message) in MALFORMED {
         let options: Vec<(String, Value)> = option
             .split_once('=')
             .map(|(name, json)| (name.to_owned(), Value::from_json(json).unwrap()))
             .into_iter()
             .collect();
-        let refused = check(name).unwrap().judge(&netsplit::read(text).unwrap(), &options).unwrap_err();
-        let checkers::Refused::Evidence(malformed) = refused else { panic!("{name}: {refused:?}") };
+        let refused = find_check(name).unwrap().judge(&netsplit::read(text).unwrap(), &options).unwrap_err();
+        let checkers::CheckError::Evidence(malformed) = refused else { panic!("{name}: {refused:?}") };
         let actual = format!("{:?}: {}", malformed.location, malformed.message);
         assert!(actual.starts_with(message), "{name}: {actual}");
     }
 }
 
 #[test]
-fn mutated_runs_never_make_a_number_panic() {
-    let odd = ["null", "-1", "1e300", "\"\"", "[]", "{\"a\": []}", "9223372036854775807", "true"];
-    let mut dice = Dice::of(2);
+fn metrics_never_panic_on_mutated_runs() {
+    let edge_values = ["null", "-1", "1e300", "\"\"", "[]", "{\"a\": []}", "9223372036854775807", "true"];
+    let mut rng = Dice::of(2);
     let mut judged = 0;
     for _ in 0..4_000 {
-        let mut lines = run(&mut dice).lines;
-        for _ in 0..=dice.below(3) {
+        let mut lines = random_run(&mut rng).lines;
+        for _ in 0..=rng.below(3) {
             if lines.is_empty() {
                 break;
             }
-            let pick = |dice: &mut Dice, lines: &[String]| dice.below(lines.len() as u64) as usize;
-            let (one, other) = (pick(&mut dice, &lines), pick(&mut dice, &lines));
-            match dice.below(4) {
-                0 => drop(lines.remove(one)),
-                1 => lines.insert(one, lines[other].clone()),
-                2 => lines.swap(one, other),
+            let pick = |rng: &mut Dice, lines: &[String]| rng.below(lines.len() as u64) as usize;
+            let (index, other) = (pick(&mut rng, &lines), pick(&mut rng, &lines));
+            match rng.below(4) {
+                0 => drop(lines.remove(index)),
+                1 => lines.insert(index, lines[other].clone()),
+                2 => lines.swap(index, other),
                 _ => {
-                    let with = *dice.one_of(&odd);
-                    let line = &mut lines[one];
+                    let replacement = *rng.one_of(&edge_values);
+                    let line = &mut lines[index];
                     if let Some(begin) = line.rfind(": ").or_else(|| line.rfind(' ')) {
                         let tail = if line.ends_with('}') { "}" } else { "" };
-                        *line = format!("{} {with}{tail}", &line[..=begin]);
+                        *line = format!("{} {replacement}{tail}", &line[..=begin]);
                     }
                 }
             }
@@ -524,7 +525,7 @@ fn mutated_runs_never_make_a_number_panic() {
             lines.iter().map(|line| line.split_once(' ').map_or("", |(_, rest)| rest)).collect();
         let Ok(evidence) = netsplit::read(&untimed.join("\n")) else { continue };
         judged += 1;
-        for check in numbers() {
+        for check in metrics() {
             let _ = check.judge(&evidence, &[]);
         }
     }

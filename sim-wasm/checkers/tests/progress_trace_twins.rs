@@ -7,7 +7,7 @@ mod delivery_agreement;
 use checkers::Evidence;
 use checkers::delivery::causality::Causality;
 use common::Dice;
-use delivery_agreement::{Agreement, PassOrUnknown, judged};
+use delivery_agreement::{PassOrUnknown, VerdictComparison, run_check};
 use std::sync::Arc;
 use trace::{
     ConnectionId, DropReason, Event, EventId, EventKind, FaultId, FaultKind, MessageId, OpId, OpOutcome,
@@ -16,7 +16,7 @@ use trace::{
 
 const RUNS: u64 = 20_000;
 
-fn nothing() -> Arc<Payload> {
+fn empty_payload() -> Arc<Payload> {
     Arc::new(Payload::Body(Value::Null))
 }
 
@@ -27,28 +27,28 @@ fn processes() -> Vec<ProcessInfo> {
 // ---- waiting ------------------------------------------------------------------------------------
 
 /// Calls of three clients and what becomes of them, with an end of faults somewhere.
-fn calls(dice: &mut Dice) -> Evidence {
+fn random_calls(rng: &mut Dice) -> Evidence {
     let mut run = Evidence::default();
     run.trace.processes = processes();
-    let mut open: Vec<OpId> = Vec::new();
+    let mut pending: Vec<OpId> = Vec::new();
     let (mut now, mut ops) = (0, 0);
-    let heal = dice.below(8);
-    for step in 0..2 + dice.below(9) {
-        now += dice.below(4);
+    let heal = rng.below(8);
+    for step in 0..2 + rng.below(9) {
+        now += rng.below(4);
         let kind = if step == heal {
             EventKind::Phase(Phase::Heal)
-        } else if open.is_empty() || dice.falls(1, 3) {
+        } else if pending.is_empty() || rng.falls(1, 3) {
             let op = OpId(ops);
             ops += 1;
-            open.push(op);
-            let client = ProcessId(dice.below(3) as u32);
-            EventKind::Invoke { op, client, node: ProcessId(3), body: nothing() }
+            pending.push(op);
+            let client = ProcessId(rng.below(3) as u32);
+            EventKind::Invoke { op, client, node: ProcessId(3), body: empty_payload() }
         } else {
-            let op = open.remove(dice.below(open.len() as u64) as usize);
-            let outcome = match dice.below(6) {
+            let op = pending.remove(rng.below(pending.len() as u64) as usize);
+            let outcome = match rng.below(6) {
                 0 => OpOutcome::Unknown { code: 0 },
-                1 => OpOutcome::Refused { code: 22, body: nothing() },
-                _ => OpOutcome::Ok(nothing()),
+                1 => OpOutcome::Refused { code: 22, body: empty_payload() },
+                _ => OpOutcome::Ok(empty_payload()),
             };
             EventKind::Return { op, outcome }
         };
@@ -58,53 +58,57 @@ fn calls(dice: &mut Dice) -> Evidence {
 }
 
 /// One operation: who, where it was called, and where and how it ended.
-struct Call {
+struct TracedCall {
     client: u32,
     called: usize,
     ended: Option<(usize, OpOutcome)>,
 }
 
-fn all_calls(events: &[Event]) -> Vec<Call> {
+fn all_calls(events: &[Event]) -> Vec<TracedCall> {
     let ended = |op: &OpId| {
         events.iter().enumerate().find_map(|(index, event)| match &event.kind {
-            EventKind::Return { op: its, outcome } if its == op => Some((index, outcome.clone())),
+            EventKind::Return { op: returned_op, outcome } if returned_op == op => {
+                Some((index, outcome.clone()))
+            }
             _ => None,
         })
     };
     let call = |(called, event): (usize, &Event)| match &event.kind {
-        EventKind::Invoke { op, client, .. } => Some(Call { client: client.0, called, ended: ended(op) }),
+        EventKind::Invoke { op, client, .. } => {
+            Some(TracedCall { client: client.0, called, ended: ended(op) })
+        }
         _ => None,
     };
     events.iter().enumerate().filter_map(call).collect()
 }
 
-fn healed(events: &[Event]) -> Option<usize> {
+fn heal_index(events: &[Event]) -> Option<usize> {
     events.iter().position(|event| event.kind == EventKind::Phase(Phase::Heal))
 }
 
 /// Who is judged alone, or everybody together.
-fn judged_together(each: bool) -> Vec<Vec<u32>> {
-    if each { vec![vec![0], vec![1], vec![2]] } else { vec![vec![0, 1, 2]] }
+fn client_groups(per_client: bool) -> Vec<Vec<u32>> {
+    if per_client { vec![vec![0], vec![1], vec![2]] } else { vec![vec![0, 1, 2]] }
 }
 
-fn served(run: &Evidence, within: u64, each: bool) -> PassOrUnknown {
+fn progress_reference(run: &Evidence, within: u64, per_client: bool) -> PassOrUnknown {
     let events = &run.trace.events;
-    let heal = healed(events)?;
+    let heal = heal_index(events)?;
     let until = events[heal].at + Time::from_ms(within);
     let is_over = events.last()?.at >= until;
     let (mut has_calls, mut undecided) = (false, false);
-    for clients in judged_together(each) {
-        let calls: Vec<Call> =
+    for clients in client_groups(per_client) {
+        let calls: Vec<TracedCall> =
             all_calls(events).into_iter().filter(|call| clients.contains(&call.client)).collect();
         let after = |index: usize| index > heal && events[index].at <= until;
-        let waits = |call: &&Call| {
+        let waits = |call: &&TracedCall| {
             events[call.called].at <= until && call.ended.as_ref().is_none_or(|(index, _)| *index > heal)
         };
         if calls.iter().find(waits).is_none() {
             continue;
         }
         has_calls = true;
-        let is_ok = |call: &Call| matches!(&call.ended, Some((at, OpOutcome::Ok(_))) if after(*at));
+        let is_ok = |call: &TracedCall| matches!(&call.ended, Some((at, OpOutcome::Ok(_))) if after(*at));
         match calls.iter().any(is_ok) {
             true => {}
             false if is_over => return Some(false),
@@ -115,26 +119,35 @@ fn served(run: &Evidence, within: u64, each: bool) -> PassOrUnknown {
 }
 
 #[test]
-fn progress_agrees_with_looking_for_an_answer() {
-    let (mut agreement, mut dice) = (Agreement::default(), Dice::of(31));
+fn progress_matches_a_search_for_a_response() {
+    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(31));
     for _ in 0..RUNS {
-        let run = calls(&mut dice);
-        let (within, each) = (1 + dice.below(7), dice.falls(1, 2));
-        let options = format!(r#"{{"within": {within}, "each_client": {each}}}"#);
-        agreement.take(&run, judged("progress", &run, &options), served(&run, within, each));
+        let run = random_calls(&mut rng);
+        let (within, per_client) = (1 + rng.below(7), rng.falls(1, 2));
+        let options = format!(r#"{{"within": {within}, "each_client": {per_client}}}"#);
+        verdicts.assert_equal(
+            &run,
+            run_check("progress", &run, &options),
+            progress_reference(&run, within, per_client),
+        );
     }
-    agreement.is_fair("progress");
+    verdicts.assert_balanced("progress");
 }
 
 /// A wait that is too long: two events with a call under way after the first and one before the second, no answer
 /// between them, and too much time. The end of the run is an event, too.
-fn waited(run: &Evidence, gap: u64, from: Option<usize>, (each, refusals): (bool, bool)) -> PassOrUnknown {
+fn bounded_wait_reference(
+    run: &Evidence,
+    gap: u64,
+    from: Option<usize>,
+    (per_client, refusals): (bool, bool),
+) -> PassOrUnknown {
     let events = &run.trace.events;
     let count = events.len();
     let at = |index: usize| events[index.min(count - 1)].at;
-    let (mut waits, mut good) = (false, true);
-    for clients in judged_together(each) {
-        let calls: Vec<Call> =
+    let (mut waits, mut is_valid) = (false, true);
+    for clients in client_groups(per_client) {
+        let calls: Vec<TracedCall> =
             all_calls(events).into_iter().filter(|call| clients.contains(&call.client)).collect();
         let open_after = |index: usize| {
             calls
@@ -159,126 +172,132 @@ fn waited(run: &Evidence, gap: u64, from: Option<usize>, (each, refusals): (bool
                     continue;
                 }
                 waits = true;
-                good &= at(second).since(at(first)) <= Time::from_ms(gap);
+                is_valid &= at(second).since(at(first)) <= Time::from_ms(gap);
             }
         }
     }
-    waits.then_some(good)
+    waits.then_some(is_valid)
 }
 
 #[test]
-fn bounded_wait_agrees_with_looking_at_all_pairs_of_events() {
-    let (mut agreement, mut dice) = (Agreement::default(), Dice::of(32));
+fn bounded_wait_matches_a_scan_of_all_pairs_of_events() {
+    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(32));
     for _ in 0..RUNS {
-        let run = calls(&mut dice);
-        let (gap, each, refusals, start) =
-            (1 + dice.below(7), dice.falls(1, 2), dice.falls(1, 2), dice.falls(1, 2));
+        let run = random_calls(&mut rng);
+        let (gap, per_client, refusals, start) =
+            (1 + rng.below(7), rng.falls(1, 2), rng.falls(1, 2), rng.falls(1, 2));
         let since = if start { "start" } else { "heal" };
-        let options =
-            format!(r#"{{"gap": {gap}, "each_client": {each}, "refusals": {refusals}, "since": "{since}"}}"#);
-        let heal = healed(&run.trace.events);
+        let options = format!(
+            r#"{{"gap": {gap}, "each_client": {per_client}, "refusals": {refusals}, "since": "{since}"}}"#
+        );
+        let heal = heal_index(&run.trace.events);
         let expected = if !start && heal.is_none() {
             None
         } else {
-            waited(&run, gap, heal.filter(|_| !start), (each, refusals))
+            bounded_wait_reference(&run, gap, heal.filter(|_| !start), (per_client, refusals))
         };
-        agreement.take(&run, judged("bounded_wait", &run, &options), expected);
+        verdicts.assert_equal(&run, run_check("bounded_wait", &run, &options), expected);
     }
-    agreement.is_fair("bounded_wait");
+    verdicts.assert_balanced("bounded_wait");
 }
 
 // ---- what happened, and what happened before what -----------------------------------------------
 
 /// An event as it was made: whose it is, and which earlier ones it comes after directly.
-struct Made {
+struct GeneratedEvent {
     event: Event,
-    whose: Option<u32>,
-    after: Vec<usize>,
+    owner: Option<u32>,
+    predecessors: Vec<usize>,
     is_scenario: bool,
 }
 
 /// What events of a run refer to.
 #[derive(Default)]
-struct Referred {
+struct EventGenerator {
     /// Of each message: which event sent it, and its receiver.
     sends: Vec<(usize, u32)>,
     /// Who was asked for each connection.
     responders: Vec<u32>,
     /// Who called each operation.
-    calls: Vec<u32>,
+    clients: Vec<u32>,
 }
 
 /// What an event is, whose, and which earlier one it comes after beside its own process's.
-type Kind = (EventKind, Option<u32>, Option<usize>);
+type EventDraft = (EventKind, Option<u32>, Option<usize>);
 
-impl Referred {
-    fn any(&mut self, dice: &mut Dice, index: usize) -> Kind {
-        match dice.below(16) {
-            0..=5 => alone(dice),
-            6 | 7 => self.of_connection(dice),
-            8 | 9 => self.of_client(dice),
-            _ => self.of_message(dice, index),
+impl EventGenerator {
+    fn next_event(&mut self, rng: &mut Dice, index: usize) -> EventDraft {
+        match rng.below(16) {
+            0..=5 => standalone_event(rng),
+            6 | 7 => self.connection_event(rng),
+            8 | 9 => self.client_event(rng),
+            _ => self.message_event(rng, index),
         }
     }
 
-    fn of_connection(&mut self, dice: &mut Dice) -> Kind {
-        let (who, to) = (dice.below(4) as u32, dice.below(4) as u32);
-        let process = ProcessId(who);
-        if self.responders.is_empty() || dice.falls(1, 2) {
+    fn connection_event(&mut self, rng: &mut Dice) -> EventDraft {
+        let (actor, to) = (rng.below(4) as u32, rng.below(4) as u32);
+        let process = ProcessId(actor);
+        if self.responders.is_empty() || rng.falls(1, 2) {
             self.responders.push(to);
             let connection = ConnectionId(self.responders.len() as u32 - 1);
-            let what = StreamEvent::Connect { from: process, to: ProcessId(to) };
-            return (EventKind::Stream { connection, detail: what }, Some(who), None);
+            let event = StreamEvent::Connect { from: process, to: ProcessId(to) };
+            return (EventKind::Stream { connection, detail: event }, Some(actor), None);
         }
-        let connection = dice.below(self.responders.len() as u64) as usize;
-        let (what, whose) = match dice.below(3) {
+        let connection = rng.below(self.responders.len() as u64) as usize;
+        let (event, owner) = match rng.below(3) {
             0 => (StreamEvent::Accept, self.responders[connection]),
-            1 => (StreamEvent::Arrive { to: process, data: Vec::new() }, who),
-            _ => (StreamEvent::Handle { by: process }, who),
+            1 => (StreamEvent::Arrive { to: process, data: Vec::new() }, actor),
+            _ => (StreamEvent::Handle { by: process }, actor),
         };
-        (EventKind::Stream { connection: ConnectionId(connection as u32), detail: what }, Some(whose), None)
+        (EventKind::Stream { connection: ConnectionId(connection as u32), detail: event }, Some(owner), None)
     }
 
-    fn of_client(&mut self, dice: &mut Dice) -> Kind {
-        let who = dice.below(4) as u32;
-        if self.calls.is_empty() || dice.falls(1, 2) {
-            self.calls.push(who);
-            let (op, client) = (OpId(self.calls.len() as u32 - 1), ProcessId(who));
-            return (EventKind::Invoke { op, client, node: client, body: nothing() }, Some(who), None);
+    fn client_event(&mut self, rng: &mut Dice) -> EventDraft {
+        let actor = rng.below(4) as u32;
+        if self.clients.is_empty() || rng.falls(1, 2) {
+            self.clients.push(actor);
+            let (op, client) = (OpId(self.clients.len() as u32 - 1), ProcessId(actor));
+            return (
+                EventKind::Invoke { op, client, node: client, body: empty_payload() },
+                Some(actor),
+                None,
+            );
         }
-        let op = dice.below(self.calls.len() as u64) as usize;
-        let outcome = if who == 0 { OpOutcome::Unknown { code: 0 } } else { OpOutcome::Ok(nothing()) };
-        (EventKind::Return { op: OpId(op as u32), outcome }, Some(self.calls[op]), None)
+        let op = rng.below(self.clients.len() as u64) as usize;
+        let outcome =
+            if actor == 0 { OpOutcome::Unknown { code: 0 } } else { OpOutcome::Ok(empty_payload()) };
+        (EventKind::Return { op: OpId(op as u32), outcome }, Some(self.clients[op]), None)
     }
 
-    fn of_message(&mut self, dice: &mut Dice, index: usize) -> Kind {
-        let (who, to) = (dice.below(4) as u32, dice.below(4) as u32);
-        if self.sends.is_empty() || dice.falls(1, 3) {
+    fn message_event(&mut self, rng: &mut Dice, index: usize) -> EventDraft {
+        let (actor, to) = (rng.below(4) as u32, rng.below(4) as u32);
+        if self.sends.is_empty() || rng.falls(1, 3) {
             self.sends.push((index, to));
             let message = MessageId(self.sends.len() as u32 - 1);
-            let (from, to) = (ProcessId(who), ProcessId(to));
-            return (EventKind::Send { message, from, to, payload: nothing() }, Some(who), None);
+            let (from, to) = (ProcessId(actor), ProcessId(to));
+            return (EventKind::Send { message, from, to, payload: empty_payload() }, Some(actor), None);
         }
-        let sent = dice.below(self.sends.len() as u64) as usize;
-        let (message, (sending, receiver)) = (MessageId(sent as u32), self.sends[sent]);
-        let (kind, whose) = match dice.below(4) {
+        let sent = rng.below(self.sends.len() as u64) as usize;
+        let (message, (send_index, receiver)) = (MessageId(sent as u32), self.sends[sent]);
+        let (kind, owner) = match rng.below(4) {
             0 => (EventKind::Copy { message, copy: 1 }, None),
             1 => (EventKind::Drop { message, copy: 0, reason: DropReason::Loss }, None),
             _ => (EventKind::Deliver { message, copy: 0, altered: None }, Some(receiver)),
         };
-        (kind, whose, Some(sending))
+        (kind, owner, Some(send_index))
     }
 }
 
 /// An event that refers to no other.
-fn alone(dice: &mut Dice) -> Kind {
-    let (who, other) = (dice.below(4) as u32, dice.below(4) as u32);
-    let process = ProcessId(who);
-    match dice.below(6) {
-        0 => (EventKind::Start { process, incarnation: 1 + other }, Some(who), None),
-        1 => (EventKind::Kill { process }, Some(who), None),
-        2 => (EventKind::Timer { process }, Some(who), None),
-        3 => (EventKind::Log { process, text: format!("a{other}") }, Some(who), None),
+fn standalone_event(rng: &mut Dice) -> EventDraft {
+    let (actor, other) = (rng.below(4) as u32, rng.below(4) as u32);
+    let process = ProcessId(actor);
+    match rng.below(6) {
+        0 => (EventKind::Start { process, incarnation: 1 + other }, Some(actor), None),
+        1 => (EventKind::Kill { process }, Some(actor), None),
+        2 => (EventKind::Timer { process }, Some(actor), None),
+        3 => (EventKind::Log { process, text: format!("a{other}") }, Some(actor), None),
         4 => (EventKind::Phase(Phase::Heal), None, None),
         _ => {
             let kind =
@@ -288,37 +307,38 @@ fn alone(dice: &mut Dice) -> Kind {
     }
 }
 
-fn anything(dice: &mut Dice) -> Vec<Made> {
-    let mut all: Vec<Made> = Vec::new();
-    let mut referred = Referred::default();
-    for index in 0..2 + dice.below(11) as usize {
-        let (kind, whose, sending) = referred.any(dice, index);
-        let cause = (index > 0 && dice.falls(1, 6)).then(|| dice.below(index as u64) as usize);
+fn random_events(rng: &mut Dice) -> Vec<GeneratedEvent> {
+    let mut all: Vec<GeneratedEvent> = Vec::new();
+    let mut generator = EventGenerator::default();
+    for index in 0..2 + rng.below(11) as usize {
+        let (kind, owner, send_index) = generator.next_event(rng, index);
+        let cause = (index > 0 && rng.falls(1, 6)).then(|| rng.below(index as u64) as usize);
         let is_scenario = matches!(kind, EventKind::Phase(_) | EventKind::FaultStart { .. });
-        let own = whose.and_then(|whose| all.iter().rposition(|made| made.whose == Some(whose)));
-        let after = [own, cause, sending].into_iter().flatten().collect();
+        let own = owner.and_then(|owner| all.iter().rposition(|generated| generated.owner == Some(owner)));
+        let predecessors = [own, cause, send_index].into_iter().flatten().collect();
         let event = Event { at: Time(index as u64), cause: cause.map(|cause| EventId(cause as u32)), kind };
-        all.push(Made { event, whose, after, is_scenario });
+        all.push(GeneratedEvent { event, owner, predecessors, is_scenario });
     }
     all
 }
 
 #[test]
-fn happened_before_agrees_with_closing_the_direct_steps() {
-    let mut dice = Dice::of(33);
+fn happened_before_matches_the_transitive_closure() {
+    let mut rng = Dice::of(33);
     let (mut related, mut all) = (0, 0);
     for _ in 0..RUNS {
-        let made = anything(&mut dice);
+        let generated = random_events(&mut rng);
         let mut run = Evidence::default();
         run.trace.processes = processes();
-        run.trace.events = made.iter().map(|made| made.event.clone()).collect();
-        let causality = Causality::of(&run.trace);
-        let count = made.len();
+        run.trace.events = generated.iter().map(|generated| generated.event.clone()).collect();
+        let causality = Causality::from_trace(&run.trace);
+        let count = generated.len();
         let mut before = vec![vec![false; count]; count];
-        for (later, its) in made.iter().enumerate().filter(|(_, made)| !made.is_scenario) {
-            its.after
+        for (later, entry) in generated.iter().enumerate().filter(|(_, generated)| !generated.is_scenario) {
+            entry
+                .predecessors
                 .iter()
-                .filter(|earlier| !made[**earlier].is_scenario)
+                .filter(|earlier| !generated[**earlier].is_scenario)
                 .for_each(|a| before[*a][later] = true);
         }
         for through in 0..count {
@@ -331,26 +351,26 @@ fn happened_before_agrees_with_closing_the_direct_steps() {
         let id = |index: usize| EventId(index as u32);
         for a in 0..count {
             for b in 0..count {
-                let expected = before[a][b] && made[a].whose.is_some();
+                let expected = before[a][b] && generated[a].owner.is_some();
                 assert_eq!(
-                    causality.before(id(a), id(b)),
+                    causality.happened_before(id(a), id(b)),
                     expected,
                     "{a} before {b}: {:#?}",
                     run.trace.events
                 );
-                let neither = a != b && !expected && !(before[b][a] && made[b].whose.is_some());
-                assert_eq!(causality.concurrent(id(a), id(b)), neither);
+                let neither = a != b && !expected && !(before[b][a] && generated[b].owner.is_some());
+                assert_eq!(causality.are_concurrent(id(a), id(b)), neither);
                 related += u64::from(expected);
                 all += 1;
             }
         }
-        assert!(!causality.before(id(0), id(count)) && !causality.before(id(count), id(0)));
+        assert!(!causality.happened_before(id(0), id(count)) && !causality.happened_before(id(count), id(0)));
     }
     assert!(related * 10 > all && related * 10 < all * 9, "{related} of {all} pairs are ordered");
 }
 
 #[test]
-fn what_happened_agrees_with_counting_by_what_events_are_called() {
+fn happened_matches_a_count_of_event_names() {
     let table = [
         ("operations", "Invoke {"),
         ("messages", "Send {"),
@@ -362,28 +382,29 @@ fn what_happened_agrees_with_counting_by_what_events_are_called() {
         ("faults", "FaultStart {"),
         ("cuts", "FaultStart { fault: FaultId(0), kind: Cut"),
     ];
-    let (mut agreement, mut dice) = (Agreement::default(), Dice::of(34));
+    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(34));
     for _ in 0..RUNS {
         let mut run = Evidence::default();
-        run.trace.events = anything(&mut dice).into_iter().map(|made| made.event).collect();
+        run.trace.events = random_events(&mut rng).into_iter().map(|generated| generated.event).collect();
         let names: Vec<String> = run.trace.events.iter().map(|event| format!("{:?}", event.kind)).collect();
-        let count = |is: &dyn Fn(&str) -> bool| names.iter().filter(|name| is(name)).count() as i64;
-        let (name, begins) = *dice.one_of(&table);
-        let (least, other) = (1 + dice.below(2) as i64, dice.below(2) as i64);
-        let mut expected = count(&|name| name.starts_with(begins)) >= least;
-        let (second, found) = match dice.below(2) {
+        let count =
+            |predicate: &dyn Fn(&str) -> bool| names.iter().filter(|name| predicate(name)).count() as i64;
+        let (name, prefix) = *rng.one_of(&table);
+        let (minimum, other) = (1 + rng.below(2) as i64, rng.below(2) as i64);
+        let mut expected = count(&|name| name.starts_with(prefix)) >= minimum;
+        let (second, found) = match rng.below(2) {
             0 => ("ok_operations", count(&|name| name.starts_with("Return") && name.contains("Ok("))),
             _ => ("restarts", count(&|name| name.starts_with("Start") && !name.contains("life: 1"))),
         };
         expected &= found >= other;
-        let log_text = if dice.falls(1, 5) { "a1" } else { "" };
+        let log_text = if rng.falls(1, 5) { "a1" } else { "" };
         expected &= log_text.is_empty() || count(&|name| name.starts_with("Say") && name.contains("a1")) > 0;
         let options = Value::map([
-            (name, Value::Int(least)),
+            (name, Value::Int(minimum)),
             (second, Value::Int(other)),
             ("says", Value::text(log_text)),
         ]);
-        agreement.take(&run, judged("happened", &run, &options.to_json()), Some(expected));
+        verdicts.assert_equal(&run, run_check("happened", &run, &options.to_json()), Some(expected));
     }
-    agreement.is_fair("happened");
+    verdicts.assert_balanced("happened");
 }

@@ -8,36 +8,36 @@ mod records;
 
 use checkers::{Evidence, Location, Record};
 use common::Dice;
-use delivery_agreement::{Agreement, PassOrUnknown, judged};
-use records::record;
+use delivery_agreement::{PassOrUnknown, VerdictComparison, run_check};
+use records::next_record;
 use trace::{Event, EventKind, Phase, Time, Value};
 
 const RUNS: u64 = 20_000;
 /// Later than anything in these runs, in ms.
-const LATE: u64 = 80;
+const HORIZON_MS: u64 = 80;
 const NODES: [&str; 3] = ["n1", "n2", "n3"];
 
 /// Views with numbers `v` (and `w`), deaths, other records, and mostly an end of faults.
-fn views(dice: &mut Dice) -> Evidence {
+fn random_views(rng: &mut Dice) -> Evidence {
     let mut run = Evidence::default();
-    let (calm, few) = (dice.below(5), 2 + dice.below(2));
-    for _ in 0..dice.below(9) {
-        let who = *dice.one_of(&NODES);
-        let mut number = || Value::Int(if dice.falls(calm, 5) { 1 } else { dice.below(few) as i64 });
+    let (bias, value_count) = (rng.below(5), 2 + rng.below(2));
+    for _ in 0..rng.below(9) {
+        let process = *rng.one_of(&NODES);
+        let mut number = || Value::Int(if rng.falls(bias, 5) { 1 } else { rng.below(value_count) as i64 });
         let pairs = [("v", number()), ("w", number())];
-        let what = match dice.below(12) {
+        let view = match rng.below(12) {
             0 | 1 => Value::Null,
             2 => Value::map([("other", Value::Int(1))]),
             _ => Value::map(pairs),
         };
-        run.records.push(record(&run.records, who, what, dice));
+        run.records.push(next_record(&run.records, process, view, rng));
     }
     if !run.records.iter().any(|record| record.get("v").is_some()) {
-        let what = Value::map([("v", Value::Int(1)), ("w", Value::Int(1))]);
-        run.records.push(record(&run.records, "n1", what, dice));
+        let view = Value::map([("v", Value::Int(1)), ("w", Value::Int(1))]);
+        run.records.push(next_record(&run.records, "n1", view, rng));
     }
-    if !dice.falls(1, 10) {
-        let at = Time::from_ms(dice.below(12));
+    if !rng.falls(1, 10) {
+        let at = Time::from_ms(rng.below(12));
         run.trace.events.push(Event { at, cause: None, kind: EventKind::Phase(Phase::Heal) });
         run.lines.push(Location(100));
     }
@@ -49,24 +49,24 @@ fn number(record: &Record, field: &str) -> Option<i64> {
 }
 
 /// What each live node showed last at a time, in ms.
-fn shown(records: &[Record], at: u64) -> Vec<i64> {
-    let known = |who: &&str| {
-        let mut its =
-            records.iter().rev().filter(|record| record.who == **who && record.at <= Time::from_ms(at));
-        let last = its.find(|record| record.what == Value::Null || record.get("v").is_some())?;
+fn live_values_at(records: &[Record], at: u64) -> Vec<i64> {
+    let latest = |process: &&str| {
+        let mut node_records =
+            records.iter().rev().filter(|record| record.node == **process && record.at <= Time::from_ms(at));
+        let last = node_records.find(|record| record.value == Value::Null || record.get("v").is_some())?;
         number(last, "v")
     };
-    NODES.iter().filter_map(known).collect()
+    NODES.iter().filter_map(latest).collect()
 }
 
-type Wanted = Box<dyn Fn(i64) -> bool>;
-type AllWanted = Box<dyn Fn(&[i64]) -> bool>;
+type ValuePredicate = Box<dyn Fn(i64) -> bool>;
+type ValuesPredicate = Box<dyn Fn(&[i64]) -> bool>;
 
 /// A random condition: its options, and itself.
-fn condition(dice: &mut Dice, prefix: &str) -> (Vec<(String, Value)>, Wanted) {
-    let (low, high) = (dice.below(3) as i64, 1 + dice.below(2) as i64);
+fn random_condition(rng: &mut Dice, prefix: &str) -> (Vec<(String, Value)>, ValuePredicate) {
+    let (low, high) = (rng.below(3) as i64, 1 + rng.below(2) as i64);
     let option = |name: &str, value: Value| (format!("{prefix}{name}"), value);
-    match dice.below(5) {
+    match rng.below(5) {
         0 => (vec![option("is", Value::Int(low))], Box::new(move |v| v == low)),
         1 => {
             let list = Value::List(vec![Value::Int(low), Value::Int(high)]);
@@ -85,151 +85,165 @@ fn options(pairs: Vec<(String, Value)>) -> String {
     Value::map([("field".to_owned(), Value::text("v"))].into_iter().chain(pairs)).to_json()
 }
 
-fn flag(name: &str, is: bool) -> (String, Value) {
-    (name.to_owned(), Value::Bool(is))
+fn flag(name: &str, value: bool) -> (String, Value) {
+    (name.to_owned(), Value::Bool(value))
 }
 
-fn equal(all: &[i64]) -> bool {
+fn are_all_equal(all: &[i64]) -> bool {
     all.iter().all(|value| *value == all[0])
 }
 
 // ---- always and sometimes -----------------------------------------------------------------------
 
-fn never_less(records: &[Record], forgets: bool) -> bool {
-    let fell = |first: usize, second: usize| {
+fn is_monotonic(records: &[Record], forgets: bool) -> bool {
+    let has_decreased = |first: usize, second: usize| {
         let (a, b) = (&records[first], &records[second]);
-        let died =
-            || records[first..second].iter().any(|record| record.who == a.who && record.what == Value::Null);
+        let has_crashed = || {
+            records[first..second].iter().any(|record| record.node == a.node && record.value == Value::Null)
+        };
         let less = number(a, "v").zip(number(b, "v")).is_some_and(|(a, b)| b < a);
-        a.who == b.who && less && !(forgets && died())
+        a.node == b.node && less && !(forgets && has_crashed())
     };
-    !(0..records.len()).any(|second| (0..second).any(|first| fell(first, second)))
+    !(0..records.len()).any(|second| (0..second).any(|first| has_decreased(first, second)))
 }
 
 #[test]
-fn always_agrees_with_looking_at_every_record() {
-    let (mut agreement, mut dice) = (Agreement::default(), Dice::of(21));
+fn always_matches_a_scan_of_all_records() {
+    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(21));
     for _ in 0..RUNS {
-        let run = views(&mut dice);
+        let run = random_views(&mut rng);
         let values = || run.records.iter().filter_map(|record| number(record, "v"));
-        let (pairs, expected): (_, PassOrUnknown) = match dice.below(4) {
-            0 => (vec![flag("grows", true)], Some(never_less(&run.records, false))),
-            1 => (vec![flag("grows", true), flag("forgets", true)], Some(never_less(&run.records, true))),
+        let (pairs, expected): (_, PassOrUnknown) = match rng.below(4) {
+            0 => (vec![flag("grows", true)], Some(is_monotonic(&run.records, false))),
+            1 => (vec![flag("grows", true), flag("forgets", true)], Some(is_monotonic(&run.records, true))),
             2 => {
-                let all: Vec<Vec<i64>> = (0..LATE).map(|at| shown(&run.records, at)).collect();
+                let all: Vec<Vec<i64>> = (0..HORIZON_MS).map(|at| live_values_at(&run.records, at)).collect();
                 let compared = all.iter().any(|all| all.len() > 1);
-                (vec![flag("same", true)], compared.then(|| all.iter().all(|all| equal(all))))
+                (vec![flag("same", true)], compared.then(|| all.iter().all(|all| are_all_equal(all))))
             }
             _ => {
-                let (pairs, wanted) = condition(&mut dice, "");
-                (pairs, Some(values().all(wanted)))
+                let (pairs, predicate) = random_condition(&mut rng, "");
+                (pairs, Some(values().all(predicate)))
             }
         };
-        agreement.take(&run, judged("always", &run, &options(pairs)), expected);
+        verdicts.assert_equal(&run, run_check("always", &run, &options(pairs)), expected);
     }
-    agreement.is_fair("always");
+    verdicts.assert_balanced("always");
 }
 
 #[test]
-fn sometimes_agrees_with_looking_at_every_record() {
-    let (mut agreement, mut dice) = (Agreement::default(), Dice::of(22));
+fn sometimes_matches_a_scan_of_all_records() {
+    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(22));
     for _ in 0..RUNS {
-        let run = views(&mut dice);
+        let run = random_views(&mut rng);
         let mut values = run.records.iter().filter_map(|record| number(record, "v"));
-        let (pairs, expected) = if dice.falls(1, 3) {
-            let agreed = |at| Some(shown(&run.records, at)).is_some_and(|all| all.len() > 1 && equal(&all));
-            (vec![flag("same", true)], (0..LATE).any(agreed))
+        let (pairs, expected) = if rng.falls(1, 3) {
+            let agreed = |at| {
+                Some(live_values_at(&run.records, at)).is_some_and(|all| all.len() > 1 && are_all_equal(&all))
+            };
+            (vec![flag("same", true)], (0..HORIZON_MS).any(agreed))
         } else {
-            let (pairs, wanted) = condition(&mut dice, "");
-            (pairs, values.any(wanted))
+            let (pairs, predicate) = random_condition(&mut rng, "");
+            (pairs, values.any(predicate))
         };
-        agreement.take(&run, judged("sometimes", &run, &options(pairs)), Some(expected));
+        verdicts.assert_equal(&run, run_check("sometimes", &run, &options(pairs)), Some(expected));
     }
-    agreement.is_fair("sometimes");
+    verdicts.assert_balanced("sometimes");
 }
 
 // ---- eventually ---------------------------------------------------------------------------------
 
 #[test]
-fn eventually_agrees_with_looking_at_every_millisecond() {
-    let (mut agreement, mut dice) = (Agreement::default(), Dice::of(23));
+fn eventually_matches_an_evaluation_at_every_millisecond() {
+    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(23));
     for _ in 0..RUNS {
-        let run = views(&mut dice);
-        let (within, stays, some) = (dice.below(9), dice.falls(1, 2), dice.falls(1, 2));
+        let run = random_views(&mut rng);
+        let (within, stays, some) = (rng.below(9), rng.falls(1, 2), rng.falls(1, 2));
         let mut pairs = vec![flag("stays", stays), ("within".to_owned(), Value::Int(within as i64))];
-        let holds: AllWanted = if dice.falls(1, 3) {
+        let holds: ValuesPredicate = if rng.falls(1, 3) {
             pairs.push(flag("same", true));
-            Box::new(|all| all.len() > 1 && equal(all))
+            Box::new(|all| all.len() > 1 && are_all_equal(all))
         } else {
-            let (more, wanted) = condition(&mut dice, "");
+            let (more, predicate) = random_condition(&mut rng, "");
             pairs.extend(more);
             pairs.push(("who".to_owned(), Value::text(if some { "some" } else { "all" })));
-            let one = move |value: &i64| wanted(*value);
+            let satisfies = move |value: &i64| predicate(*value);
             Box::new(move |all| {
-                !all.is_empty() && if some { all.iter().any(&one) } else { all.iter().all(&one) }
+                !all.is_empty() && if some { all.iter().any(&satisfies) } else { all.iter().all(&satisfies) }
             })
         };
-        let at = |at: u64| holds(&shown(&run.records, at));
+        let at = |at: u64| holds(&live_values_at(&run.records, at));
         let heal = run.trace.events.first().map(|event| event.at.as_ms());
         let expected = match (within, heal) {
-            (0, _) => Some(if stays { at(LATE) } else { (0..=LATE).any(at) }),
+            (0, _) => Some(if stays { at(HORIZON_MS) } else { (0..=HORIZON_MS).any(at) }),
             (_, None) => None,
-            (_, Some(heal)) => {
-                Some(if stays { (heal + within..=LATE).all(at) } else { (heal..=heal + within).any(at) })
-            }
+            (_, Some(heal)) => Some(if stays {
+                (heal + within..=HORIZON_MS).all(at)
+            } else {
+                (heal..=heal + within).any(at)
+            }),
         };
-        agreement.take(&run, judged("eventually", &run, &options(pairs)), expected);
+        verdicts.assert_equal(&run, run_check("eventually", &run, &options(pairs)), expected);
     }
-    agreement.is_fair("eventually");
+    verdicts.assert_balanced("eventually");
 }
 
 // ---- leads to -----------------------------------------------------------------------------------
 
-fn followed(run: &Evidence, (first, then): (&Wanted, &Wanted), within: u64, any: bool) -> PassOrUnknown {
+fn leads_to_reference(
+    run: &Evidence,
+    (first, then): (&ValuePredicate, &ValuePredicate),
+    within: u64,
+    any: bool,
+) -> PassOrUnknown {
     let records = &run.records;
     let end =
         records.iter().map(|record| record.at).chain(run.trace.events.iter().map(|event| event.at)).max()?;
     let holds = |index: usize| number(&records[index], "w").is_some_and(then);
-    let (mut good, mut bad) = (0, 0);
+    let (mut met, mut violated) = (0, 0);
     for (index, record) in records.iter().enumerate() {
         if !number(record, "v").is_some_and(first) {
             continue;
         }
         let until = record.at + Time::from_ms(within);
-        let nodes = NODES.iter().filter(|who| any || record.who == **who);
-        let holds_already = |who: &&str| {
-            let mut its = (0..=index).rev().filter(|other| records[*other].who == **who);
-            its.find(|other| records[*other].what == Value::Null || number(&records[*other], "w").is_some())
+        let nodes = NODES.iter().filter(|process| any || record.node == **process);
+        let holds_already = |process: &&str| {
+            let mut node_records = (0..=index).rev().filter(|other| records[*other].node == **process);
+            node_records
+                .find(|other| records[*other].value == Value::Null || number(&records[*other], "w").is_some())
                 .is_some_and(holds)
         };
         let later = || (index + 1..records.len()).filter(|other| records[*other].at <= until);
-        let mine = |other: &usize| any || records[*other].who == record.who;
-        let crash = later().filter(mine).find(|other| !any && records[*other].what == Value::Null);
-        let comes = later().filter(mine).find(|other| holds(*other));
-        if nodes.clone().any(holds_already) || comes.is_some_and(|at| crash.is_none_or(|crash| at < crash)) {
-            good += 1;
+        let is_relevant = |other: &usize| any || records[*other].node == record.node;
+        let crash = later().filter(is_relevant).find(|other| !any && records[*other].value == Value::Null);
+        let next_match = later().filter(is_relevant).find(|other| holds(*other));
+        if nodes.clone().any(holds_already)
+            || next_match.is_some_and(|at| crash.is_none_or(|crash| at < crash))
+        {
+            met += 1;
         } else if crash.is_none() && until <= end {
-            bad += 1;
+            violated += 1;
         }
     }
-    if bad > 0 { Some(false) } else { (good > 0).then_some(true) }
+    if violated > 0 { Some(false) } else { (met > 0).then_some(true) }
 }
 
 #[test]
-fn leads_to_agrees_with_looking_ahead_from_every_record() {
-    let (mut agreement, mut dice) = (Agreement::default(), Dice::of(24));
+fn leads_to_matches_a_forward_scan_from_every_record() {
+    let (mut verdicts, mut rng) = (VerdictComparison::default(), Dice::of(24));
     for _ in 0..RUNS {
-        let run = views(&mut dice);
-        let (within, any) = (dice.below(7), dice.falls(1, 2));
-        let ((mut pairs, first), (more, then)) = (condition(&mut dice, ""), condition(&mut dice, "then_"));
+        let run = random_views(&mut rng);
+        let (within, any) = (rng.below(7), rng.falls(1, 2));
+        let ((mut pairs, first), (more, then)) =
+            (random_condition(&mut rng, ""), random_condition(&mut rng, "then_"));
         pairs.extend(more);
         pairs.extend([
             ("then_field".to_owned(), Value::text("w")),
             ("within".to_owned(), Value::Int(within as i64)),
             ("on".to_owned(), Value::text(if any { "any" } else { "same" })),
         ]);
-        let expected = followed(&run, (&first, &then), within, any);
-        agreement.take(&run, judged("leads_to", &run, &options(pairs)), expected);
+        let expected = leads_to_reference(&run, (&first, &then), within, any);
+        verdicts.assert_equal(&run, run_check("leads_to", &run, &options(pairs)), expected);
     }
-    agreement.is_fair("leads_to");
+    verdicts.assert_balanced("leads_to");
 }

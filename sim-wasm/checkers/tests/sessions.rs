@@ -3,7 +3,7 @@
 mod common;
 
 use checkers::formats::netsplit;
-use checkers::{Check, Evidence, Finding, Refused, Verdict, check};
+use checkers::{Check, CheckError, Evidence, Finding, Verdict, find_check};
 use common::Dice;
 use std::path::Path;
 use trace::Value;
@@ -23,16 +23,16 @@ const NAMES: [&str; 8] = [
 const MUTATIONS: usize = 1_000;
 
 /// Sessions, and operations in all, of a history that every check has to judge within its default budget.
-const MANY: (usize, usize) = (10, 3_000);
+const LARGE_HISTORY: (usize, usize) = (10, 3_000);
 
-fn judged(name: &str, text: &str, options: &[(&str, &str)]) -> Result<Finding, Refused> {
+fn run_check(name: &str, text: &str, options: &[(&str, &str)]) -> Result<Finding, CheckError> {
     let options: Vec<(String, Value)> =
         options.iter().map(|(name, json)| ((*name).to_owned(), Value::from_json(json).unwrap())).collect();
-    check(name).unwrap().judge(&netsplit::read(text).unwrap(), &options)
+    find_check(name).unwrap().judge(&netsplit::read(text).unwrap(), &options)
 }
 
 #[test]
-fn what_is_no_evidence_is_told_with_its_place() {
+fn malformed_evidence_is_rejected_with_its_location() {
     let table = [
         (
             "c1 calls raed {}",
@@ -77,7 +77,9 @@ fn what_is_no_evidence_is_told_with_its_place() {
     ];
     for name in NAMES {
         for (text, line, message) in table {
-            let Err(Refused::Evidence(malformed)) = judged(name, text, &[]) else { panic!("{name}: {text}") };
+            let Err(CheckError::Evidence(malformed)) = run_check(name, text, &[]) else {
+                panic!("{name}: {text}")
+            };
             assert!(malformed.message.starts_with(message), "{text}: {}", malformed.message);
             assert_eq!(malformed.location.map(|location| location.0), Some(line), "{text}");
         }
@@ -85,9 +87,9 @@ fn what_is_no_evidence_is_told_with_its_place() {
 }
 
 #[test]
-fn nothing_at_all_is_no_pass() {
+fn an_empty_history_has_an_unknown_verdict() {
     for name in NAMES {
-        let finding = check(name).unwrap().judge(&Evidence::default(), &[]).unwrap();
+        let finding = find_check(name).unwrap().judge(&Evidence::default(), &[]).unwrap();
         assert!(matches!(finding.verdict, Verdict::Unknown { .. }), "{name}");
     }
 }
@@ -98,37 +100,39 @@ fn two_writes_of_one_value_matter_only_when_it_is_read() {
     let unread =
         format!("{write}c1 calls write {{\"value\": 2}}\nc1 ok\nc1 calls read\nc1 ok {{\"value\": 2}}");
     let read = format!("{write}c1 calls read\nc1 ok {{\"value\": 1}}");
-    assert!(judged("causal", &unread, &[]).unwrap().is_pass());
-    let Verdict::Unknown { why } = judged("causal", &read, &[]).unwrap().verdict else { panic!("it passed") };
-    assert!(why.starts_with("c1's read returned 1, but more than one write"), "{why}");
+    assert!(run_check("causal", &unread, &[]).unwrap().is_pass());
+    let Verdict::Unknown { reason } = run_check("causal", &read, &[]).unwrap().verdict else {
+        panic!("it passed")
+    };
+    assert!(reason.starts_with("c1's read returned 1, but more than one write"), "{reason}");
     let failed = read.replacen("c2 ok", "c2 fails {}", 1);
-    assert!(judged("causal", &failed, &[]).unwrap().is_pass(), "what failed was not read");
+    assert!(run_check("causal", &failed, &[]).unwrap().is_pass(), "what failed was not read");
 }
 
 #[test]
-fn what_stands_before_any_write_may_be_set() {
+fn the_initial_value_is_configurable() {
     let text = "c1 calls write {\"value\": 1}\nc1 ok\nc2 calls read\nc2 ok {\"value\": 0}";
-    assert!(judged("causal", text, &[("initial", "0")]).unwrap().is_pass());
-    assert!(judged("causal", text, &[]).unwrap().failure().is_some());
+    assert!(run_check("causal", text, &[("initial", "0")]).unwrap().is_pass());
+    assert!(run_check("causal", text, &[]).unwrap().failure().is_some());
 }
 
 #[test]
-fn functions_of_other_names_are_judged_under_their_own() {
+fn functions_can_be_renamed_and_filtered() {
     let text =
         "c1 calls put {\"value\": 1}\nc1 ok\nc2 calls read\nc2 ok {\"value\": 1}\nc2 calls cas {}\nc2 ok";
     let options = [("functions", "{\"put\": \"write\"}"), ("only", "[\"read\", \"write\"]")];
-    assert!(judged("causal", text, &options).unwrap().is_pass());
+    assert!(run_check("causal", text, &options).unwrap().is_pass());
 }
 
 /// One store, one operation after another: every check passes.
-fn many() -> String {
-    let mut dice = Dice::of(1);
+fn large_history() -> String {
+    let mut rng = Dice::of(1);
     let mut newest = [0; 5];
     let mut text = String::new();
-    for index in 1..=MANY.1 {
-        let (client, key) = (index % MANY.0, dice.below(5));
+    for index in 1..=LARGE_HISTORY.1 {
+        let (client, key) = (index % LARGE_HISTORY.0, rng.below(5));
         let value = &mut newest[usize::try_from(key).unwrap()];
-        if dice.falls(1, 2) || *value == 0 {
+        if rng.falls(1, 2) || *value == 0 {
             *value = index;
             text += &format!("c{client} calls write {{\"key\": {key}, \"value\": {value}}}\nc{client} ok\n");
         } else {
@@ -140,23 +144,23 @@ fn many() -> String {
 }
 
 #[test]
-fn many_operations_are_judged_in_full() {
-    let text = many();
+fn a_large_history_is_judged_within_the_default_budget() {
+    let text = large_history();
     for name in NAMES {
-        let finding = judged(name, &text, &[]).unwrap();
+        let finding = run_check(name, &text, &[]).unwrap();
         assert!(finding.is_pass(), "{name}: {:?}", finding.verdict);
     }
 }
 
 #[test]
-fn a_mutilated_history_gives_a_verdict_or_is_refused() {
-    let checks: Vec<&Check> = checkers::checks().collect();
+fn a_mutated_history_gives_a_verdict_or_an_error() {
+    let checks: Vec<&Check> = checkers::all_checks().collect();
     let checks: Vec<&&Check> = checks.iter().filter(|check| NAMES.contains(&check.name)).collect();
-    let files = files();
-    let mut dice = Dice::of(2);
+    let files = golden_files();
+    let mut rng = Dice::of(2);
     let mut judged = 0;
     for _ in 0..MUTATIONS {
-        let text = mutilated(dice.one_of(&files), &mut dice);
+        let text = mutate(rng.one_of(&files), &mut rng);
         let Ok(evidence) = netsplit::read(&text) else { continue };
         for check in &checks {
             judged += usize::from(check.judge(&evidence, &[]).is_ok());
@@ -165,7 +169,7 @@ fn a_mutilated_history_gives_a_verdict_or_is_refused() {
     assert!(judged > MUTATIONS, "only {judged} verdicts");
 }
 
-fn files() -> Vec<String> {
+fn golden_files() -> Vec<String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories");
     let mut paths = Vec::new();
     for (kind, name) in ["ok", "bad", "unknown"].iter().flat_map(|kind| NAMES.map(|name| (kind, name))) {
@@ -177,8 +181,8 @@ fn files() -> Vec<String> {
 }
 
 /// A few lines lost, doubled or swapped, and a few words replaced.
-fn mutilated(text: &str, dice: &mut Dice) -> String {
-    const ODD: [&str; 12] = [
+fn mutate(text: &str, rng: &mut Dice) -> String {
+    const EDGE_VALUES: [&str; 12] = [
         "null",
         "1",
         "2",
@@ -198,20 +202,21 @@ fn mutilated(text: &str, dice: &mut Dice) -> String {
         None => line.to_owned(),
     };
     let mut lines: Vec<String> = text.lines().map(untimed).collect();
-    for _ in 0..=dice.below(4) {
+    for _ in 0..=rng.below(4) {
         let count = lines.len() as u64;
-        let (here, there) = (dice.below(count) as usize, dice.below(count) as usize);
-        match dice.below(5) {
+        let (index, other) = (rng.below(count) as usize, rng.below(count) as usize);
+        match rng.below(5) {
             0 if count > 1 => {
-                lines.remove(here);
+                lines.remove(index);
             }
-            1 => lines.insert(there, lines[here].clone()),
-            2 => lines.swap(here, there),
-            3 => lines[here] = lines[here].replacen("c1", "c2", 1),
+            1 => lines.insert(other, lines[index].clone()),
+            2 => lines.swap(index, other),
+            3 => lines[index] = lines[index].replacen("c1", "c2", 1),
             _ => {
-                if let Some((before, last)) = lines[here].rsplit_once(' ') {
-                    let tail: String = last.chars().skip_while(|sign| sign.is_alphanumeric()).collect();
-                    lines[here] = format!("{before} {}{tail}", dice.one_of(&ODD));
+                if let Some((before, last)) = lines[index].rsplit_once(' ') {
+                    let tail: String =
+                        last.chars().skip_while(|character| character.is_alphanumeric()).collect();
+                    lines[index] = format!("{before} {}{tail}", rng.one_of(&EDGE_VALUES));
                 }
             }
         }

@@ -5,28 +5,28 @@
 mod common;
 
 use checkers::formats::netsplit;
-use checkers::{Evidence, Finding, Refused, Verdict, check};
+use checkers::{CheckError, Evidence, Finding, Verdict, find_check};
 use common::Dice;
 use std::path::Path;
 use trace::Value;
 
-const DAMAGED: u64 = 1_000;
+const CORRUPTED_HISTORIES: u64 = 1_000;
 
-fn judged(name: &str, text: &str, options: &str) -> Result<Finding, Refused> {
+fn run_check(name: &str, text: &str, options: &str) -> Result<Finding, CheckError> {
     let Value::Map(options) = Value::from_json(options).unwrap() else { panic!("options are a map") };
-    check(name).unwrap().judge(&netsplit::read(text).unwrap(), &options)
+    find_check(name).unwrap().judge(&netsplit::read(text).unwrap(), &options)
 }
 
-fn refused(name: &str, text: &str, options: &str) -> String {
-    match judged(name, text, options) {
-        Err(Refused::Evidence(malformed)) => malformed.message,
-        Err(Refused::Settings(message)) => message,
+fn error_message(name: &str, text: &str, options: &str) -> String {
+    match run_check(name, text, options) {
+        Err(CheckError::Evidence(malformed)) => malformed.message,
+        Err(CheckError::Settings(message)) => message,
         Ok(finding) => panic!("{text}: {finding:?}"),
     }
 }
 
 #[test]
-fn what_is_no_history_of_transactions_is_told() {
+fn malformed_transactions_are_reported() {
     let table = [
         ("list_append", "c1 calls read", "unknown function `read`"),
         ("list_append", "c1 calls txn {}", "the `txn` request has no field `txn`"),
@@ -47,13 +47,13 @@ fn what_is_no_history_of_transactions_is_told() {
         ),
     ];
     for (name, text, expected) in table {
-        let message = refused(name, text, "{}");
+        let message = error_message(name, text, "{}");
         assert!(message.starts_with(expected), "{text}: {message}");
     }
 }
 
 #[test]
-fn wrong_settings_are_told_with_what_was_probably_meant() {
+fn invalid_settings_are_reported_with_a_suggestion() {
     let text = "c1 calls txn {\"txn\": [[\"w\", \"x\", 1]]}\nc1 ok {\"txn\": [[\"w\", \"x\", 1]]}";
     let table = [
         (
@@ -76,82 +76,82 @@ fn wrong_settings_are_told_with_what_was_probably_meant() {
         ),
     ];
     for (options, expected) in table {
-        assert_eq!(refused("rw_register", text, options), expected);
+        assert_eq!(error_message("rw_register", text, options), expected);
     }
 }
 
 #[test]
-fn a_cycle_is_reported_even_if_the_budget_is_spent() {
-    let text = std::fs::read_to_string(folder().join("bad/list_append/g-nonadjacent.txt")).unwrap();
-    let finding = judged("list_append", &text, r#"{"budget": 1}"#).unwrap();
+fn a_cycle_is_reported_even_if_the_budget_is_exhausted() {
+    let text = std::fs::read_to_string(golden_folder().join("bad/list_append/g-nonadjacent.txt")).unwrap();
+    let finding = run_check("list_append", &text, r#"{"budget": 1}"#).unwrap();
     assert!(matches!(finding.verdict, Verdict::Fail(_)), "{finding:?}");
     let types = finding.as_value().get("anomaly_types").unwrap().to_json();
     assert_eq!(types, r#"["G-nonadjacent-item", "cycle-search-timeout"]"#);
-    let allowed = judged("list_append", &text, r#"{"budget": 1, "models": ["read-committed"]}"#).unwrap();
+    let allowed = run_check("list_append", &text, r#"{"budget": 1, "models": ["read-committed"]}"#).unwrap();
     assert!(matches!(allowed.verdict, Verdict::Unknown { .. }), "{allowed:?}");
 }
 
 #[test]
-fn without_an_order_in_time_strict_serializability_is_never_granted() {
+fn an_untimed_history_never_passes_strict_serializability() {
     let text = "c1 calls txn {\"txn\": [[\"append\", \"x\", 1]]}\nc1 ok {\"txn\": [[\"append\", \"x\", 1]]}\n\
                 c2 calls txn {\"txn\": [[\"r\", \"x\", null]]}\nc2 ok {\"txn\": [[\"r\", \"x\", [1]]]}";
     let mut evidence = netsplit::read(text).unwrap();
     evidence.history.is_timed = false;
     let verdict = |models: &str| {
         let options = [("models".to_owned(), Value::List(vec![Value::text(models)]))];
-        check("list_append").unwrap().judge(&evidence, &options).unwrap().verdict
+        find_check("list_append").unwrap().judge(&evidence, &options).unwrap().verdict
     };
     assert!(matches!(verdict("strict-serializable"), Verdict::Unknown { .. }));
     assert_eq!(verdict("strong-session-serializable"), Verdict::Pass);
 }
 
-fn folder() -> std::path::PathBuf {
+fn golden_folder() -> std::path::PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories")
 }
 
-fn odd(dice: &mut Dice) -> Value {
+fn edge_value(rng: &mut Dice) -> Value {
     let texts =
         ["null", "-1", "1e3", "\"x\"", "[]", "[[]]", "{}", "[1, 1]", "[null]", "true", "9223372036854775807"];
-    Value::from_json(dice.one_of(&texts)).unwrap()
+    Value::from_json(rng.one_of(&texts)).unwrap()
 }
 
 /// Puts something odd somewhere into a value.
-fn damage(value: &mut Value, dice: &mut Dice) {
+fn corrupt_value(value: &mut Value, rng: &mut Dice) {
     match value {
-        Value::List(items) if !items.is_empty() && dice.falls(5, 6) => {
-            let at = dice.below(items.len() as u64) as usize;
-            match dice.below(6) {
-                0 => drop(items.remove(at)),
-                1 => items.push(items[at].clone()),
-                _ => damage(&mut items[at], dice),
+        Value::List(items) if !items.is_empty() && rng.falls(5, 6) => {
+            let index = rng.below(items.len() as u64) as usize;
+            match rng.below(6) {
+                0 => drop(items.remove(index)),
+                1 => items.push(items[index].clone()),
+                _ => corrupt_value(&mut items[index], rng),
             }
         }
-        Value::Map(pairs) if !pairs.is_empty() && dice.falls(9, 10) => {
-            let at = dice.below(pairs.len() as u64) as usize;
-            damage(&mut pairs[at].1, dice);
+        Value::Map(pairs) if !pairs.is_empty() && rng.falls(9, 10) => {
+            let index = rng.below(pairs.len() as u64) as usize;
+            corrupt_value(&mut pairs[index].1, rng);
         }
-        other => *other = odd(dice),
+        other => *other = edge_value(rng),
     }
 }
 
-fn damaged(mut evidence: Evidence, dice: &mut Dice) -> Evidence {
-    for _ in 0..1 + dice.below(4) {
+fn corrupt_evidence(mut evidence: Evidence, rng: &mut Dice) -> Evidence {
+    for _ in 0..1 + rng.below(4) {
         let operations = &mut evidence.history.operations;
         if operations.is_empty() {
             return evidence;
         }
-        let (at, other) =
-            (dice.below(operations.len() as u64) as usize, dice.below(operations.len() as u64) as usize);
-        match dice.below(7) {
-            0 => drop(operations.remove(at)),
-            1 => operations.push(operations[at].clone()),
-            2 => operations.swap(at, other),
-            3 => damage(&mut operations[at].input, dice),
-            4 => operations[at].process = dice.below(5) as u32,
-            5 => operations[at].returned = None,
+        let (index, other) =
+            (rng.below(operations.len() as u64) as usize, rng.below(operations.len() as u64) as usize);
+        match rng.below(7) {
+            0 => drop(operations.remove(index)),
+            1 => operations.push(operations[index].clone()),
+            2 => operations.swap(index, other),
+            3 => corrupt_value(&mut operations[index].input, rng),
+            4 => operations[index].process = rng.below(5) as u32,
+            5 => operations[index].returned = None,
             _ => {
-                if let checkers::Completion::Ok(output) = &mut operations[at].completion {
-                    damage(output, dice);
+                if let checkers::Completion::Ok(output) = &mut operations[index].completion {
+                    corrupt_value(output, rng);
                 }
             }
         }
@@ -160,26 +160,29 @@ fn damaged(mut evidence: Evidence, dice: &mut Dice) -> Evidence {
 }
 
 #[test]
-fn damaged_histories_never_make_a_check_panic() {
+fn corrupted_histories_never_cause_a_panic() {
     for name in ["list_append", "rw_register"] {
-        let kinds = ["ok", "bad", "unknown"].map(|kind| folder().join(kind).join(name));
+        let kinds = ["ok", "bad", "unknown"].map(|kind| golden_folder().join(kind).join(name));
         let entries = kinds.iter().flat_map(|folder| std::fs::read_dir(folder).unwrap());
         let mut files: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
         files.sort();
-        let (mut verdicts, mut refused) = (0, 0);
-        for seed in 0..DAMAGED {
-            let mut dice = Dice::of(seed);
-            let text = std::fs::read_to_string(dice.one_of(&files)).unwrap();
-            let evidence = damaged(netsplit::read(&text).unwrap(), &mut dice);
-            let flag = |dice: &mut Dice| Value::Bool(dice.falls(1, 2));
+        let (mut verdicts, mut rejected) = (0, 0);
+        for seed in 0..CORRUPTED_HISTORIES {
+            let mut rng = Dice::of(seed);
+            let text = std::fs::read_to_string(rng.one_of(&files)).unwrap();
+            let evidence = corrupt_evidence(netsplit::read(&text).unwrap(), &mut rng);
+            let flag = |rng: &mut Dice| Value::Bool(rng.falls(1, 2));
             let flags = ["wfr_keys", "sequential_keys", "linearizable_keys"]
-                .map(|flag_name| (flag_name.to_owned(), flag(&mut dice)));
+                .map(|flag_name| (flag_name.to_owned(), flag(&mut rng)));
             let options = if name == "rw_register" { flags.to_vec() } else { Vec::new() };
-            match check(name).unwrap().judge(&evidence, &options) {
+            match find_check(name).unwrap().judge(&evidence, &options) {
                 Ok(_) => verdicts += 1,
-                Err(_) => refused += 1,
+                Err(_) => rejected += 1,
             }
         }
-        assert!(verdicts > DAMAGED / 10 && refused > DAMAGED / 10, "{verdicts} verdicts, {refused} refused");
+        assert!(
+            verdicts > CORRUPTED_HISTORIES / 10 && rejected > CORRUPTED_HISTORIES / 10,
+            "{verdicts} verdicts, {rejected} refused"
+        );
     }
 }

@@ -1,8 +1,8 @@
 //! A file in, a line for each case in it out.
 
 use crate::{Checks, Clock, SelectedCheck};
-use checkers::formats::{Case, Format, text};
-use checkers::{Check, FAMILIES, Refused, Verdict};
+use checkers::formats::{Format, HistoryCase, decode_utf8};
+use checkers::{Check, CheckError, FAMILIES, Verdict};
 use trace::Value;
 
 /// What came of a case.
@@ -101,16 +101,20 @@ pub fn judge_by(
 ///
 /// # Errors
 /// Why it cannot be read, and as what.
-pub(crate) fn cases(format: Option<Format>, name: &str, bytes: &[u8]) -> Result<Vec<Case>, String> {
-    let text = text(bytes).map_err(|why| why.to_string())?;
-    let taken = format.unwrap_or_else(|| Format::guess(name, text));
+pub(crate) fn cases(format: Option<Format>, name: &str, bytes: &[u8]) -> Result<Vec<HistoryCase>, String> {
+    let text = decode_utf8(bytes).map_err(|why| why.to_string())?;
+    let taken = format.unwrap_or_else(|| Format::detect(name, text));
     let how = if format.is_none() { "detected format" } else { "format" };
     taken.read(text).map_err(|why| format!("{why} ({how}: {})", taken.name()))
 }
 
 /// What is set for a case: what it brings itself, then what was asked. What it brings is meant for the checks that take
 /// it; another takes none of it.
-pub(crate) fn settings(check: &Check, case: &Case, overrides: &[(String, Value)]) -> Vec<(String, Value)> {
+pub(crate) fn settings(
+    check: &Check,
+    case: &HistoryCase,
+    overrides: &[(String, Value)],
+) -> Vec<(String, Value)> {
     let accepts = |name: &str| check.all_settings().iter().any(|setting| setting.name == name);
     let is_meant = case.options.iter().any(|(name, _)| accepts(name));
     let brought =
@@ -122,21 +126,22 @@ fn judge_case(
     check: &Check,
     options: &[(String, Value)],
     (file, lines): (&str, usize),
-    case: &Case,
+    case: &HistoryCase,
     clock: Clock<'_>,
 ) -> Line {
     let settings = settings(check, case, options);
     let begun = clock();
     let judged = check.judge(&case.evidence, &settings);
     let ms = clock() - begun;
-    let (results, shown) =
-        judged.as_ref().map_or((Value::Null, Value::Null), |finding| (finding.as_value(), finding.shown()));
+    let (results, shown) = judged
+        .as_ref()
+        .map_or((Value::Null, Value::Null), |finding| (finding.as_value(), finding.explanation_value()));
     let (verdict, reason) = match judged.map(|finding| finding.verdict) {
         Ok(Verdict::Pass) => (Outcome::Pass, String::new()),
         Ok(Verdict::Fail(failure)) => (Outcome::Fail, failure.reason),
-        Ok(Verdict::Unknown { why }) => (Outcome::Unknown, why),
-        Err(Refused::Settings(reason)) => (Outcome::Error, reason),
-        Err(Refused::Evidence(why)) => {
+        Ok(Verdict::Unknown { reason: why }) => (Outcome::Unknown, why),
+        Err(CheckError::Settings(reason)) => (Outcome::Error, reason),
+        Err(CheckError::Evidence(why)) => {
             let is_line = |place: u32| case.name.is_empty() && (1..=lines).contains(&(place as usize));
             let word = |place: u32| if is_line(place) { "line" } else { "operation" };
             let place = why.location.map_or(String::new(), |mark| format!("{} {}: ", word(mark.0), mark.0));

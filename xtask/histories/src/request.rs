@@ -3,7 +3,7 @@
 
 use crate::judging::{by_name, cases, settings};
 use crate::{Checks, Clock, SelectedCheck, samples};
-use checkers::formats::{Case, Format};
+use checkers::formats::{Format, HistoryCase};
 use checkers::{Evidence, Verdict};
 use trace::Value;
 
@@ -104,7 +104,7 @@ fn timed(
         None => cases(request.format, &request.name, file)?.into_iter().next(),
         Some((kind, operations)) => {
             let evidence = Evidence { history: samples::by_name(kind, *operations)?, ..Evidence::default() };
-            Some(Case { name: String::new(), line: 1, options: Vec::new(), evidence, expected: None })
+            Some(HistoryCase { name: String::new(), line: 1, options: Vec::new(), evidence, expected: None })
         }
     };
     let case = case.ok_or("the file contains no history")?;

@@ -101,9 +101,9 @@ fn called((f, fields): (&str, Vec<(String, Value)>), process: u32, turn: u32) ->
     Operation {
         node: None,
         process,
-        f: f.to_owned(),
+        function: f.to_owned(),
         input: Value::Map([named].into_iter().chain(fields).collect()),
-        completion: Completion::Open,
+        completion: Completion::Info,
         called: Location(turn),
         returned: None,
         called_at: Time::from_ms(u64::from(turn)),
@@ -225,7 +225,7 @@ mod tests {
         let mut taken: Vec<i64> = history
             .operations
             .iter()
-            .filter(|operation| operation.f == "dequeue")
+            .filter(|operation| operation.function == "dequeue")
             .map(|operation| operation.output().unwrap().get("value").unwrap().as_int().unwrap())
             .collect();
         let count = taken.len();

@@ -1,7 +1,7 @@
 //! What `./dev check` prints, and its exit codes: every format with a small file, judged by two checks that are made up
 //! for this, so that the words of real ones may change.
 
-use checkers::{Check, Evidence, Family, Finding, Malformed, Needs, Verdict};
+use checkers::{Check, Evidence, EvidenceKind, Family, Finding, MalformedEvidence, Verdict};
 use histories::command::{CommandOutput, run};
 use std::ffi::OsString;
 use std::fs;
@@ -20,17 +20,24 @@ const ANOMALIES: Setting =
 const fn made_up(
     name: &'static str,
     settings: &'static [Setting],
-    run: fn(&Evidence, &Settings) -> Result<Finding, Malformed>,
+    run: fn(&Evidence, &Settings) -> Result<Finding, MalformedEvidence>,
 ) -> Check {
-    Check { name, needs: Needs::History, settings, description: "Made up.", is_number: false, run }
+    Check {
+        name,
+        needs: EvidenceKind::History,
+        settings,
+        description: "Made up.",
+        is_measurement: false,
+        run,
+    }
 }
 
 /// A read gives null only while nothing has been written. A single operation is too little to say.
-fn registers(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
+fn registers(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let history = &evidence.history;
     let mut written = None;
     for operation in &history.operations {
-        match operation.f.as_str() {
+        match operation.function.as_str() {
             "read" | "get" => {
                 let is_null = operation.response_field("value")? == Some(&Value::Null);
                 if let (Some(write), true) = (written, is_null) {
@@ -52,11 +59,14 @@ fn registers(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malfor
 }
 
 /// No element is read that nobody appended; which models were set is a result.
-fn lists(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
+fn lists(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let appends = evidence.history.operations.iter().filter(|operation| !operation.is_failed());
     let appends = appends.filter(|operation| operation.input.to_json().contains("append")).count();
-    let found =
-        if appends == 0 { Finding::fail("Nobody appended.", Vec::new()) } else { Finding::of(Verdict::Pass) };
+    let found = if appends == 0 {
+        Finding::fail("Nobody appended.", Vec::new())
+    } else {
+        Finding::new(Verdict::Pass)
+    };
     Ok(found.with("models", settings.value("models").clone()))
 }
 

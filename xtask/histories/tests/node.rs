@@ -18,7 +18,7 @@ fn files() -> Vec<PathBuf> {
 
 /// What is asked: each check of each file, and what no check is called.
 fn requests() -> Vec<(Option<PathBuf>, Request)> {
-    let names = checkers::checks().map(|check| check.name);
+    let names = checkers::all_checks().map(|check| check.name);
     let names: Vec<&str> = names.chain(["cas-register", "no-such-check"]).collect();
     let mut requests = Vec::new();
     for file in files() {

@@ -2,7 +2,7 @@
 //! repository: `PEER_DATA` names their folder, by default `../shared/data` beside it. Where it is not there, nothing can be
 //! shown, and the tests say so.
 
-use checkers::formats::{Case, Format};
+use checkers::formats::{Format, HistoryCase};
 use histories::{Line, Outcome, judge};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -57,9 +57,9 @@ fn the_linearizability_files_are_read_whole() {
     for row in rows(&folder.join("expected.tsv")) {
         let (name, bytes) = read(&folder.join(&row[0]));
         let text = String::from_utf8(bytes).unwrap();
-        let format = Format::guess(&name, &text);
+        let format = Format::detect(&name, &text);
         let cases = format.read(&text).unwrap_or_else(|why| panic!("{name}: {why}"));
-        let [Case { evidence, .. }] = cases.as_slice() else { panic!("{name} is one case") };
+        let [HistoryCase { evidence, .. }] = cases.as_slice() else { panic!("{name} is one case") };
         let count = |what: &str| text.matches(what).count();
         let operations = &evidence.history.operations;
         assert_eq!(operations.len(), count(":invoke"), "{name}");

@@ -11,107 +11,111 @@ use trace::{ConnectionId, Event, EventId, EventKind, MessageId, OpId, ProcessId,
 /// Which events of a trace happened before which.
 #[derive(Debug, Clone, Default)]
 pub struct Causality {
-    places: Vec<Place>,
+    timestamps: Vec<EventTimestamp>,
     /// Vector times, one after another: of each process, how many of its events come before or at this one. Events
     /// of a process that hear nothing new from others share one, and count themselves by their `nth`.
-    times: Vec<u32>,
-    processes: usize,
+    clocks: Vec<u32>,
+    process_count: usize,
 }
 
 /// Where an event stands.
 #[derive(Debug, Clone, Copy)]
-struct Place {
+struct EventTimestamp {
     /// The process whose event it is, and the how-manieth it is there, from 1.
-    on: Option<(usize, u32)>,
+    position: Option<(usize, u32)>,
     /// Which vector time it has, if anything comes before it.
-    time: Option<usize>,
+    clock: Option<usize>,
 }
 
 impl Causality {
     /// That of a trace.
     #[must_use]
-    pub fn of(trace: &Trace) -> Self {
-        let mut reading = Reading::of(trace);
+    pub fn from_trace(trace: &Trace) -> Self {
+        let mut builder = CausalityBuilder::new(trace);
         for event in &trace.events {
-            reading.take(event);
+            builder.add_event(event);
         }
-        reading.found
+        builder.causality
     }
 
     /// Whether `a` happened before `b`. No event happened before itself; events that are not there are before and
     /// after nothing.
     #[must_use]
-    pub fn before(&self, a: EventId, b: EventId) -> bool {
-        let (Some(first), Some(second)) = (self.places.get(a.index()), self.places.get(b.index())) else {
+    pub fn happened_before(&self, a: EventId, b: EventId) -> bool {
+        let (Some(first), Some(second)) = (self.timestamps.get(a.index()), self.timestamps.get(b.index()))
+        else {
             return false;
         };
-        let Some((process, nth)) = first.on else { return false };
-        match second.on {
-            Some((same, later)) if same == process => nth < later,
-            _ => second.time.is_some_and(|time| self.known(time, process) >= nth),
+        let Some((process, sequence)) = first.position else { return false };
+        match second.position {
+            Some((same, later)) if same == process => sequence < later,
+            _ => second.clock.is_some_and(|clock| self.clock_entry(clock, process) >= sequence),
         }
     }
 
     /// Whether neither happened before the other.
     #[must_use]
-    pub fn concurrent(&self, a: EventId, b: EventId) -> bool {
-        a != b && !self.before(a, b) && !self.before(b, a)
+    pub fn are_concurrent(&self, a: EventId, b: EventId) -> bool {
+        a != b && !self.happened_before(a, b) && !self.happened_before(b, a)
     }
 
-    fn known(&self, time: usize, process: usize) -> u32 {
-        self.times.get(time * self.processes + process).copied().unwrap_or_default()
+    fn clock_entry(&self, clock: usize, process: usize) -> u32 {
+        self.clocks.get(clock * self.process_count + process).copied().unwrap_or_default()
     }
 }
 
 /// Causality while a trace is read.
-struct Reading {
-    found: Causality,
+struct CausalityBuilder {
+    causality: Causality,
     /// Of each process: how many events it has had, and its present vector time.
     processes: Vec<(u32, Option<usize>)>,
     /// Of each message: its sending, and whom it is for.
-    sent: BTreeMap<MessageId, (usize, ProcessId)>,
-    callers: BTreeMap<OpId, ProcessId>,
+    sends: BTreeMap<MessageId, (usize, ProcessId)>,
+    clients: BTreeMap<OpId, ProcessId>,
     responders: BTreeMap<ConnectionId, ProcessId>,
 }
 
-impl Reading {
-    fn of(trace: &Trace) -> Self {
-        let processes = trace.processes.len();
+impl CausalityBuilder {
+    fn new(trace: &Trace) -> Self {
+        let process_count = trace.processes.len();
         Self {
-            found: Causality { places: Vec::new(), times: Vec::new(), processes },
-            processes: vec![(0, None); processes],
-            sent: BTreeMap::new(),
-            callers: BTreeMap::new(),
+            causality: Causality { timestamps: Vec::new(), clocks: Vec::new(), process_count },
+            processes: vec![(0, None); process_count],
+            sends: BTreeMap::new(),
+            clients: BTreeMap::new(),
             responders: BTreeMap::new(),
         }
     }
 
-    fn take(&mut self, event: &Event) {
-        let index = self.found.places.len();
-        self.learn(event, index);
-        let process =
-            self.whose(&event.kind).map(ProcessId::index).filter(|process| *process < self.processes.len());
+    fn add_event(&mut self, event: &Event) {
+        let index = self.causality.timestamps.len();
+        self.index_event(event, index);
+        let process = self
+            .process_of(&event.kind)
+            .map(ProcessId::index)
+            .filter(|process| *process < self.processes.len());
         let cause = event.cause.map(EventId::index).filter(|cause| *cause < index);
-        let sending = self.sending(&event.kind);
-        let earlier = [cause, sending].into_iter().flatten();
-        let place = match process {
-            Some(process) => self.of_process(process, earlier),
-            None if is_scenario(&event.kind) => Place { on: None, time: None },
-            None => {
-                Place { on: None, time: earlier.fold(None, |time, earlier| self.joined(time, None, earlier)) }
-            }
+        let send_index = self.send_index(&event.kind);
+        let earlier = [cause, send_index].into_iter().flatten();
+        let timestamp = match process {
+            Some(process) => self.advance_process(process, earlier),
+            None if is_scenario_event(&event.kind) => EventTimestamp { position: None, clock: None },
+            None => EventTimestamp {
+                position: None,
+                clock: earlier.fold(None, |clock, earlier| self.merge_clock(clock, None, earlier)),
+            },
         };
-        self.found.places.push(place);
+        self.causality.timestamps.push(timestamp);
     }
 
     /// Notes what later events refer to.
-    fn learn(&mut self, event: &Event, index: usize) {
+    fn index_event(&mut self, event: &Event, index: usize) {
         match &event.kind {
             EventKind::Send { message, to, .. } => {
-                self.sent.insert(*message, (index, *to));
+                self.sends.insert(*message, (index, *to));
             }
             EventKind::Invoke { op, client, .. } => {
-                self.callers.insert(*op, *client);
+                self.clients.insert(*op, *client);
             }
             EventKind::Stream { connection, detail: StreamEvent::Connect { to, .. } } => {
                 self.responders.insert(*connection, *to);
@@ -121,7 +125,7 @@ impl Reading {
     }
 
     /// The process whose event it is.
-    fn whose(&self, kind: &EventKind) -> Option<ProcessId> {
+    fn process_of(&self, kind: &EventKind) -> Option<ProcessId> {
         match kind {
             EventKind::Start { process, .. }
             | EventKind::Kill { process }
@@ -137,9 +141,9 @@ impl Reading {
             | EventKind::ProgramError { process, .. }
             | EventKind::Send { from: process, .. }
             | EventKind::Invoke { client: process, .. } => Some(*process),
-            EventKind::Deliver { message, .. } => self.sent.get(message).map(|(_, to)| *to),
-            EventKind::Return { op, .. } => self.callers.get(op).copied(),
-            EventKind::Stream { connection, detail: what } => match what {
+            EventKind::Deliver { message, .. } => self.sends.get(message).map(|(_, to)| *to),
+            EventKind::Return { op, .. } => self.clients.get(op).copied(),
+            EventKind::Stream { connection, detail } => match detail {
                 StreamEvent::Connect { from: process, .. }
                 | StreamEvent::Arrive { to: process, .. }
                 | StreamEvent::End { to: process }
@@ -157,49 +161,56 @@ impl Reading {
     }
 
     /// The sending of the message that an event is about.
-    fn sending(&self, kind: &EventKind) -> Option<usize> {
+    fn send_index(&self, kind: &EventKind) -> Option<usize> {
         match kind {
             EventKind::Deliver { message, .. }
             | EventKind::Copy { message, .. }
-            | EventKind::Drop { message, .. } => self.sent.get(message).map(|(index, _)| *index),
+            | EventKind::Drop { message, .. } => self.sends.get(message).map(|(index, _)| *index),
             _ => None,
         }
     }
 
-    fn of_process(&mut self, process: usize, earlier: impl Iterator<Item = usize>) -> Place {
-        let (count, mut time) = self.processes[process];
+    fn advance_process(&mut self, process: usize, earlier: impl Iterator<Item = usize>) -> EventTimestamp {
+        let (count, mut clock) = self.processes[process];
         for earlier in earlier {
-            time = self.joined(time, Some(process), earlier);
+            clock = self.merge_clock(clock, Some(process), earlier);
         }
-        self.processes[process] = (count + 1, time);
-        Place { on: Some((process, count + 1)), time }
+        self.processes[process] = (count + 1, clock);
+        EventTimestamp { position: Some((process, count + 1)), clock }
     }
 
     /// A vector time with all that an earlier event knew and that event itself; the same when that is nothing new.
-    fn joined(&mut self, time: Option<usize>, own: Option<usize>, earlier: usize) -> Option<usize> {
-        let Place { on, time: its } = self.found.places[earlier];
+    fn merge_clock(
+        &mut self,
+        clock: Option<usize>,
+        own_process: Option<usize>,
+        earlier: usize,
+    ) -> Option<usize> {
+        let EventTimestamp { position, clock: earlier_clock } = self.causality.timestamps[earlier];
         let incoming = |process: usize| {
-            let known = its.map_or(0, |its| self.found.known(its, process));
-            match on {
-                Some((sender, nth)) if sender == process => known.max(nth),
-                _ => known,
+            let entry =
+                earlier_clock.map_or(0, |earlier_clock| self.causality.clock_entry(earlier_clock, process));
+            match position {
+                Some((sender, sequence)) if sender == process => entry.max(sequence),
+                _ => entry,
             }
         };
-        let mine = |process: usize| time.map_or(0, |time| self.found.known(time, process));
-        let is_new = (0..self.found.processes)
-            .any(|process| Some(process) != own && incoming(process) > mine(process));
+        let current = |process: usize| clock.map_or(0, |clock| self.causality.clock_entry(clock, process));
+        let is_new = (0..self.causality.process_count)
+            .any(|process| Some(process) != own_process && incoming(process) > current(process));
         if !is_new {
-            return time;
+            return clock;
         }
-        let row: Vec<u32> =
-            (0..self.found.processes).map(|process| incoming(process).max(mine(process))).collect();
-        self.found.times.extend(row);
-        Some(self.found.times.len() / self.found.processes - 1)
+        let row: Vec<u32> = (0..self.causality.process_count)
+            .map(|process| incoming(process).max(current(process)))
+            .collect();
+        self.causality.clocks.extend(row);
+        Some(self.causality.clocks.len() / self.causality.process_count - 1)
     }
 }
 
 /// Whether an event is the scenario's own doing.
-const fn is_scenario(kind: &EventKind) -> bool {
+const fn is_scenario_event(kind: &EventKind) -> bool {
     matches!(
         kind,
         EventKind::FaultStart { .. }

@@ -1,12 +1,12 @@
 //! That all nodes come to show the same once the faults have ended, or the updates.
 
 use super::facts::field;
-use crate::check::{Check, Needs};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
-use crate::progress::condition::{Claim, Condition};
+use crate::progress::condition::{Condition, ViewClaim};
 use crate::progress::timeline::{ClusterPredicate, Evaluation, evaluate_timeline, holds_since};
-use crate::progress::views::{FIELD, NODES, Sameness, Sight, UNORDERED, healed, sights};
-use crate::verdict::{Finding, Location, Malformed};
+use crate::progress::views::{Equality, FIELD, FieldObservation, NODES, UNORDERED, last_heal, observe_field};
+use crate::verdict::{Finding, Location, MalformedEvidence};
 use trace::settings::count;
 use trace::{Setting, SettingType, Settings, Time, Value};
 
@@ -25,7 +25,7 @@ const UPDATE: Setting = Setting {
 
 pub(super) const CHECK: Check = Check {
     name: "convergence",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: &[FIELD, NODES, WITHIN, TO, UPDATE, UNORDERED],
     description: "The nodes converge: all live nodes have the same value within a time limit, and keep it until the end of the run. \
            This is **eventual consistency** with a limit. The time counts from the end of all faults (phase `heal`) or \
@@ -35,61 +35,67 @@ pub(super) const CHECK: Check = Check {
            have the field at the same time.\n\n\
            Results: `after_ms` is the time that the nodes took to converge.\n\n\
            Source: Terry and others, Managing Update Conflicts in Bayou, 1995; Vogels, Eventually Consistent, 2009.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
 /// From when on the time counts.
-struct Start {
+struct TimeLimitStart {
     at: Time,
     location: Location,
     description: String,
 }
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let Some(start) = start(evidence, settings)? else {
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let Some(start) = time_limit_start(evidence, settings)? else {
         return Ok(Finding::unknown(
             "the run has neither a phase `heal` nor an update from which the time limit could count",
         ));
     };
     let update = settings.word(UPDATE.name);
     let field_name = settings.word(FIELD.name);
-    let is_view = |sight: &Sight| update.is_empty() || sight.record.get(update).is_none();
-    let mut views = sights(&evidence.records, field_name, &settings.words(NODES.name))?;
+    let is_view =
+        |observation: &FieldObservation| update.is_empty() || observation.record.get(update).is_none();
+    let mut views = observe_field(&evidence.records, field_name, &settings.words(NODES.name))?;
     views.retain(is_view);
-    let wanted = match settings.value(TO.name) {
+    let expected = match settings.value(TO.name) {
         Value::Null => None,
         value => Some(value.clone()),
     };
     let predicate = ClusterPredicate {
         field: field_name,
-        claim: wanted.map_or(Claim::Same, |value| Claim::Each(Condition::Is(value, Sameness::of(settings)))),
-        is_one_enough: false,
+        claim: expected.map_or(ViewClaim::Same, |value| {
+            ViewClaim::Each(Condition::Is(value, Equality::from_settings(settings)))
+        }),
+        is_existential: false,
     };
-    match (most_alive(&views), &predicate.claim) {
+    match (max_live_nodes(&views), &predicate.claim) {
         (0, _) => {
             return Ok(Finding::unknown("there is no record of a live node, so there is nothing to judge"));
         }
-        (1, Claim::Same) => {
+        (1, ViewClaim::Same) => {
             return Ok(Finding::unknown(
                 "no two nodes were alive at the same time, so there is nothing to compare",
             ));
         }
         _ => {}
     }
-    let found = evaluate_timeline(&views, &predicate, settings)?;
-    let until = start.at + Time::from_ms(settings.count(WITHIN.name));
-    Ok(match holds_since(&found).filter(|since| *since <= until) {
+    let evaluations = evaluate_timeline(&views, &predicate, settings)?;
+    let deadline = start.at + Time::from_ms(settings.count(WITHIN.name));
+    Ok(match holds_since(&evaluations).filter(|since| *since <= deadline) {
         Some(since) => {
             let after = i64::try_from(since.since(start.at).as_ms()).unwrap_or(i64::MAX);
             Finding::pass().with("after_ms", Value::Int(after))
         }
-        None => apart(&views, &found, (&predicate, settings), (&start, until)),
+        None => divergence_failure(&views, &evaluations, (&predicate, settings), (&start, deadline)),
     })
 }
 
-fn start(evidence: &Evidence, settings: &Settings) -> Result<Option<Start>, Malformed> {
-    let heal = healed(evidence).map(|(at, location, _)| Start {
+fn time_limit_start(
+    evidence: &Evidence,
+    settings: &Settings,
+) -> Result<Option<TimeLimitStart>, MalformedEvidence> {
+    let heal = last_heal(evidence).map(|(at, location, _)| TimeLimitStart {
         at,
         location,
         description: "the end of all faults".to_owned(),
@@ -98,31 +104,32 @@ fn start(evidence: &Evidence, settings: &Settings) -> Result<Option<Start>, Malf
     let mut last = None;
     for record in evidence.records.iter().filter(|_| !update.is_empty()) {
         if let Some(value) = field(record, update)? {
-            let description = format!("the last update, {value} by {}", record.who);
-            last = Some(Start { at: record.at, location: record.location, description });
+            let description = format!("the last update, {value} by {}", record.node);
+            last = Some(TimeLimitStart { at: record.at, location: record.location, description });
         }
     }
     Ok([heal, last].into_iter().flatten().max_by_key(|start| start.at))
 }
 
-fn most_alive(sights: &[Sight]) -> usize {
-    let mut live = crate::progress::views::Live::default();
-    let counts = sights.iter().map(|sight| {
-        live.take(sight);
+fn max_live_nodes(observations: &[FieldObservation]) -> usize {
+    let mut live = crate::progress::views::LiveNodes::default();
+    let counts = observations.iter().map(|observation| {
+        live.update(observation);
         live.len()
     });
     counts.max().unwrap_or_default()
 }
 
-fn apart(
-    sights: &[Sight],
-    found: &[Evaluation],
+fn divergence_failure(
+    observations: &[FieldObservation],
+    evaluations: &[Evaluation],
     (predicate, settings): (&ClusterPredicate, &Settings),
-    (start, until): (&Start, Time),
+    (start, deadline): (&TimeLimitStart, Time),
 ) -> Finding {
-    let (what, mut locations) = predicate.still_against(sights, found, settings);
-    let (within, since, claim) = (until.since(start.at), &start.description, predicate.claim("must be"));
+    let (explanation, mut locations) = predicate.explain_last_violation(observations, evaluations, settings);
+    let (within, since, claim) =
+        (deadline.since(start.at), &start.description, predicate.describe("must be"));
     locations.push(start.location);
     locations.sort_unstable();
-    Finding::fail(format!("{what}. From {until} on ({within} after {since}), {claim}."), locations)
+    Finding::fail(format!("{explanation}. From {deadline} on ({within} after {since}), {claim}."), locations)
 }

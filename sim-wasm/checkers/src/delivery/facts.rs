@@ -2,7 +2,7 @@
 
 use crate::evidence::Record;
 use crate::intern::Interner;
-use crate::verdict::Malformed;
+use crate::verdict::MalformedEvidence;
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Value};
 
@@ -36,11 +36,11 @@ pub(super) const TO: Setting = Setting {
 ///
 /// # Errors
 /// When a record is no map.
-pub(super) fn field<'a>(record: &'a Record, name: &str) -> Result<Option<&'a Value>, Malformed> {
-    match &record.what {
+pub(super) fn field<'a>(record: &'a Record, name: &str) -> Result<Option<&'a Value>, MalformedEvidence> {
+    match &record.value {
         Value::Map(_) => Ok(record.get(name)),
         Value::Null => Ok(None),
-        other => Err(Malformed::at(
+        other => Err(MalformedEvidence::at(
             record.location,
             format!("a record must be a map such as {{\"{name}\": 1}}, not {other}"),
         )),
@@ -49,7 +49,7 @@ pub(super) fn field<'a>(record: &'a Record, name: &str) -> Result<Option<&'a Val
 
 /// Under which names facts are written down.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Fields<'a> {
+pub(super) struct FieldNames<'a> {
     pub sent: &'a str,
     pub delivered: &'a str,
     pub from: &'a str,
@@ -58,11 +58,11 @@ pub(super) struct Fields<'a> {
 
 /// A message that was sent.
 #[derive(Debug)]
-pub(super) struct Message<'a> {
-    /// Its sender, a position in [`Facts::names`].
+pub(super) struct SentMessage<'a> {
+    /// Its sender, a position in [`MessageFacts::names`].
     pub sender: usize,
     /// The how-manieth of its sender's it is, from 1.
-    pub nth: u32,
+    pub sequence: u32,
     pub id: &'a Value,
     pub record: &'a Record,
     /// Whom it is for; everybody when none is named.
@@ -71,119 +71,124 @@ pub(super) struct Message<'a> {
 
 /// What happened to a message.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum What<'a> {
-    /// It was sent: its position in [`Facts::messages`].
+pub(super) enum FactKind<'a> {
+    /// It was sent: its position in [`MessageFacts::messages`].
     Sent(usize),
     /// It was delivered.
     Delivered(usize),
     /// A message was delivered that its sender had not sent: sender and id.
-    Stray(&'a str, &'a Value),
+    Unsent(&'a str, &'a Value),
 }
 
 /// One thing that a process did.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Fact<'a> {
-    /// Who, a position in [`Facts::names`].
-    pub who: usize,
-    pub what: What<'a>,
+pub(super) struct MessageFact<'a> {
+    /// Who, a position in [`MessageFacts::names`].
+    pub process: usize,
+    pub kind: FactKind<'a>,
     pub record: &'a Record,
 }
 
 /// All sendings and deliveries, in order of time.
 #[derive(Debug, Default)]
-pub(super) struct Facts<'a> {
+pub(super) struct MessageFacts<'a> {
     pub names: Vec<&'a str>,
-    pub messages: Vec<Message<'a>>,
+    pub messages: Vec<SentMessage<'a>>,
     /// The messages of each sender, in sending order: positions in `messages`.
     pub sent_by: Vec<Vec<usize>>,
-    pub all: Vec<Fact<'a>>,
-    numbers: BTreeMap<&'a str, usize>,
-    known: BTreeMap<(usize, u32), usize>,
+    pub all: Vec<MessageFact<'a>>,
+    process_indexes: BTreeMap<&'a str, usize>,
+    message_indexes: BTreeMap<(usize, u32), usize>,
     ids: Interner,
 }
 
-impl<'a> Facts<'a> {
+impl<'a> MessageFacts<'a> {
     /// Reads them.
     ///
     /// # Errors
     /// When a delivery names no sender, or a sender uses an id twice.
-    pub(super) fn read(records: &'a [Record], fields: Fields) -> Result<Self, Malformed> {
+    pub(super) fn read(records: &'a [Record], fields: FieldNames) -> Result<Self, MalformedEvidence> {
         let mut facts = Self::default();
         for record in records {
             if let Some(id) = field(record, fields.sent)? {
-                facts.send(record, id, fields.to)?;
+                facts.add_send(record, id, fields.to)?;
             }
             if let Some(id) = field(record, fields.delivered)? {
-                facts.deliver(record, id, fields.from)?;
+                facts.add_delivery(record, id, fields.from)?;
             }
         }
         Ok(facts)
     }
 
-    fn number(&mut self, name: &'a str) -> usize {
+    fn intern_process(&mut self, name: &'a str) -> usize {
         let next = self.names.len();
-        let number = *self.numbers.entry(name).or_insert(next);
-        if number == next {
+        let index = *self.process_indexes.entry(name).or_insert(next);
+        if index == next {
             self.names.push(name);
             self.sent_by.push(Vec::new());
         }
-        number
+        index
     }
 
-    fn send(&mut self, record: &'a Record, id: &'a Value, to: &str) -> Result<(), Malformed> {
-        let sender = self.number(&record.who);
+    fn add_send(&mut self, record: &'a Record, id: &'a Value, to: &str) -> Result<(), MalformedEvidence> {
+        let sender = self.intern_process(&record.node);
         let message = self.messages.len();
-        if self.known.insert((sender, self.ids.number(id)), message).is_some() {
+        if self.message_indexes.insert((sender, self.ids.intern(id)), message).is_some() {
             let reason =
-                format!("{} sent {id} twice, but every message of a sender needs its own id", record.who);
-            return Err(Malformed::at(record.location, reason));
+                format!("{} sent {id} twice, but every message of a sender needs its own id", record.node);
+            return Err(MalformedEvidence::at(record.location, reason));
         }
         let to = receivers(record, to)?;
         self.sent_by[sender].push(message);
-        let nth = u32::try_from(self.sent_by[sender].len()).unwrap_or(u32::MAX);
-        self.messages.push(Message { sender, nth, id, record, to });
-        self.all.push(Fact { who: sender, what: What::Sent(message), record });
+        let sequence = u32::try_from(self.sent_by[sender].len()).unwrap_or(u32::MAX);
+        self.messages.push(SentMessage { sender, sequence, id, record, to });
+        self.all.push(MessageFact { process: sender, kind: FactKind::Sent(message), record });
         Ok(())
     }
 
-    fn deliver(&mut self, record: &'a Record, id: &'a Value, from: &str) -> Result<(), Malformed> {
+    fn add_delivery(
+        &mut self,
+        record: &'a Record,
+        id: &'a Value,
+        from: &str,
+    ) -> Result<(), MalformedEvidence> {
         let from = record.get(from).and_then(Value::as_text).ok_or_else(|| {
             let reason =
-                format!("a delivery must name its sender in `{from}`; this record is {}", record.what);
-            Malformed::at(record.location, reason)
+                format!("a delivery must name its sender in `{from}`; this record is {}", record.value);
+            MalformedEvidence::at(record.location, reason)
         })?;
-        let who = self.number(&record.who);
-        let sender = self.number(from);
-        let found = self.ids.find(id).and_then(|id| self.known.get(&(sender, id)));
-        let what = found.map_or(What::Stray(from, id), |message| What::Delivered(*message));
-        self.all.push(Fact { who, what, record });
+        let process = self.intern_process(&record.node);
+        let sender = self.intern_process(from);
+        let found = self.ids.find(id).and_then(|id| self.message_indexes.get(&(sender, id)));
+        let kind = found.map_or(FactKind::Unsent(from, id), |message| FactKind::Delivered(*message));
+        self.all.push(MessageFact { process, kind, record });
         Ok(())
     }
 
     /// Whether a message is for somebody.
-    pub(super) fn is_for(&self, message: usize, who: usize) -> bool {
+    pub(super) fn is_addressed_to(&self, message: usize, process: usize) -> bool {
         let to = &self.messages[message].to;
-        to.is_empty() || to.contains(&self.names[who])
+        to.is_empty() || to.contains(&self.names[process])
     }
 
     /// A message's sender by name.
-    pub(super) fn sender(&self, message: usize) -> &'a str {
+    pub(super) fn sender_name(&self, message: usize) -> &'a str {
         self.names[self.messages[message].sender]
     }
 }
 
-fn receivers<'a>(record: &'a Record, to: &str) -> Result<Vec<&'a str>, Malformed> {
+fn receivers<'a>(record: &'a Record, to: &str) -> Result<Vec<&'a str>, MalformedEvidence> {
     let malformed = || {
-        Malformed::at(
+        MalformedEvidence::at(
             record.location,
-            format!("`{to}` must name one or more receivers; this record is {}", record.what),
+            format!("`{to}` must name one or more receivers; this record is {}", record.value),
         )
     };
     match record.get(to) {
         None => Ok(Vec::new()),
-        Some(Value::Text(one)) => Ok(vec![one.as_str()]),
-        Some(Value::List(all)) if !all.is_empty() => {
-            all.iter().map(|one| one.as_text().ok_or_else(malformed)).collect()
+        Some(Value::Text(name)) => Ok(vec![name.as_str()]),
+        Some(Value::List(names)) if !names.is_empty() => {
+            names.iter().map(|name| name.as_text().ok_or_else(malformed)).collect()
         }
         Some(_) => Err(malformed()),
     }

@@ -1,10 +1,10 @@
 //! How often what was sent has its effect.
 
 use super::facts::{SENT, field};
-use crate::check::{Check, Needs};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
-use crate::verdict::{Finding, Malformed};
+use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Setting, SettingType, Settings, Value};
 
@@ -49,34 +49,34 @@ macro_rules! description {
 
 pub(super) const EXACTLY_ONCE: Check = Check {
     name: "exactly_once",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: SETTINGS,
     description: description!("**Exactly once**: every id that was sent is applied exactly once."),
-    is_number: false,
+    is_measurement: false,
     run: |evidence, settings| judge(evidence, settings, (true, true)),
 };
 
 pub(super) const AT_MOST_ONCE: Check = Check {
     name: "at_most_once",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: SETTINGS,
     description: description!("**At most once**: every id that was sent is applied once or never."),
-    is_number: false,
+    is_measurement: false,
     run: |evidence, settings| judge(evidence, settings, (false, true)),
 };
 
 pub(super) const AT_LEAST_ONCE: Check = Check {
     name: "at_least_once",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: SETTINGS,
     description: description!("**At least once**: every id that was sent is applied once or more often."),
-    is_number: false,
+    is_measurement: false,
     run: |evidence, settings| judge(evidence, settings, (true, false)),
 };
 
 /// What is known of all ids.
 #[derive(Default)]
-struct Counted<'a> {
+struct Applications<'a> {
     ids: Interner,
     sent: BTreeMap<u32, &'a Record>,
     /// By id and node (or "" for all): the first application.
@@ -87,38 +87,38 @@ struct Counted<'a> {
     repeated: Vec<(u32, &'a Record, &'a Record)>,
 }
 
-impl<'a> Counted<'a> {
-    fn read(records: &'a [Record], settings: &Settings) -> Result<Self, Malformed> {
-        let mut counted = Self::default();
+impl<'a> Applications<'a> {
+    fn read(records: &'a [Record], settings: &Settings) -> Result<Self, MalformedEvidence> {
+        let mut applications = Self::default();
         let per_node = settings.flag(PER_NODE.name);
         for record in records {
             if let Some(id) = field(record, settings.word(SENT.name))? {
-                let id = counted.ids.number(id);
-                counted.sent.entry(id).or_insert(record);
+                let id = applications.ids.intern(id);
+                applications.sent.entry(id).or_insert(record);
             }
             if let Some(id) = field(record, settings.word(APPLIED.name))? {
-                let id = counted.ids.number(id);
-                counted.apply(id, record, if per_node { &record.who } else { "" });
+                let id = applications.ids.intern(id);
+                applications.apply(id, record, if per_node { &record.node } else { "" });
             }
         }
-        Ok(counted)
+        Ok(applications)
     }
 
-    fn apply(&mut self, id: u32, record: &'a Record, place: &'a str) {
-        self.appliers.insert(place);
+    fn apply(&mut self, id: u32, record: &'a Record, node: &'a str) {
+        self.appliers.insert(node);
         if !self.sent.contains_key(&id) {
             self.unsent.push((id, record));
         }
-        match self.applied.get(&(id, place)) {
-            Some(before) => self.repeated.push((id, record, before)),
+        match self.applied.get(&(id, node)) {
+            Some(previous) => self.repeated.push((id, record, previous)),
             None => {
-                self.applied.insert((id, place), record);
+                self.applied.insert((id, node), record);
             }
         }
     }
 
     /// Where everything must be applied; "" is anywhere.
-    fn places<'b>(&'b self, settings: &'b Settings) -> Vec<&'b str> {
+    fn required_nodes<'b>(&'b self, settings: &'b Settings) -> Vec<&'b str> {
         let named = settings.words(NODES.name);
         match settings.flag(PER_NODE.name) {
             true if !named.is_empty() => named,
@@ -129,8 +129,8 @@ impl<'a> Counted<'a> {
 
     /// Ids that were sent and not applied, each with where not.
     fn lost<'b>(&'b self, settings: &'b Settings) -> Vec<(u32, &'b str)> {
-        let places = self.places(settings);
-        let pairs = self.sent.keys().flat_map(|id| places.iter().map(|place| (*id, *place)));
+        let nodes = self.required_nodes(settings);
+        let pairs = self.sent.keys().flat_map(|id| nodes.iter().map(|node| (*id, *node)));
         pairs.filter(|pair| !self.applied.contains_key(pair)).collect()
     }
 
@@ -138,45 +138,45 @@ impl<'a> Counted<'a> {
         self.ids.value(id)
     }
 
-    fn too_early(&self, (id, record): &(u32, &Record)) -> Finding {
-        let (id_is, who, at) = (self.id(*id), &record.who, record.at);
+    fn unsent_failure(&self, (id, record): &(u32, &Record)) -> Finding {
+        let (value, process, at) = (self.id(*id), &record.node, record.at);
         let (later, mut locations) = match self.sent.get(id) {
-            Some(sent) => (format!("{} sent it only later, at {}", sent.who, sent.at), vec![sent.location]),
+            Some(sent) => (format!("{} sent it only later, at {}", sent.node, sent.at), vec![sent.location]),
             None => ("no process ever sent it".to_owned(), Vec::new()),
         };
         locations.insert(0, record.location);
-        Finding::fail(format!("At {at}, {who} applied id {id_is}, but {later}."), locations)
+        Finding::fail(format!("At {at}, {process} applied id {value}, but {later}."), locations)
     }
 
-    fn repeated_failure(&self, (id, record, before): &(u32, &Record, &Record)) -> Finding {
-        let (id, first, second) = (self.id(*id), before.at, record.at);
-        let reason = if record.who == before.who {
-            format!("{} applied id {id} at {first} and again at {second} (expected once).", record.who)
+    fn repeated_failure(&self, (id, record, previous): &(u32, &Record, &Record)) -> Finding {
+        let (id, first, second) = (self.id(*id), previous.at, record.at);
+        let reason = if record.node == previous.node {
+            format!("{} applied id {id} at {first} and again at {second} (expected once).", record.node)
         } else {
             format!(
                 "{} applied id {id} at {first}, and {} applied it again at {second} (expected once).",
-                before.who, record.who
+                previous.node, record.node
             )
         };
-        Finding::fail(reason, vec![before.location, record.location])
+        Finding::fail(reason, vec![previous.location, record.location])
     }
 
-    fn never(&self, lost: &[(u32, &str)], (id, place): (u32, &str)) -> Option<Finding> {
+    fn lost_failure(&self, lost: &[(u32, &str)], (id, node): (u32, &str)) -> Option<Finding> {
         let sent = self.sent.get(&id)?;
-        let (id, who, at) = (self.id(id), &sent.who, sent.at);
-        let missing = if place.is_empty() {
-            format!("{who} sent id {id} at {at}, but no node ever applied it.")
+        let (id, process, at) = (self.id(id), &sent.node, sent.at);
+        let missing = if node.is_empty() {
+            format!("{process} sent id {id} at {at}, but no node ever applied it.")
         } else {
-            format!("{who} sent id {id} at {at}, but {place} never applied it.")
+            format!("{process} sent id {id} at {at}, but {node} never applied it.")
         };
         let more = match lost.len() {
             1 => String::new(),
-            all => format!(" There are {all} such cases."),
+            count => format!(" There are {count} such cases."),
         };
         Some(Finding::fail(format!("{missing}{more}"), vec![sent.location]))
     }
 
-    fn list(&self, ids: impl Iterator<Item = u32>) -> Value {
+    fn id_list(&self, ids: impl Iterator<Item = u32>) -> Value {
         let ids: BTreeSet<u32> = ids.collect();
         Value::List(ids.into_iter().map(|id| self.id(id).clone()).collect())
     }
@@ -186,27 +186,27 @@ impl<'a> Counted<'a> {
 fn judge(
     evidence: &Evidence,
     settings: &Settings,
-    (least, most): (bool, bool),
-) -> Result<Finding, Malformed> {
-    let counted = Counted::read(&evidence.records, settings)?;
-    if counted.applied.is_empty() && (counted.sent.is_empty() || !least) {
+    (at_least_once, at_most_once): (bool, bool),
+) -> Result<Finding, MalformedEvidence> {
+    let applications = Applications::read(&evidence.records, settings)?;
+    if applications.applied.is_empty() && (applications.sent.is_empty() || !at_least_once) {
         return Ok(Finding::unknown("no node applied anything, so there is nothing to judge"));
     }
-    let lost = counted.lost(settings);
-    let finding = if let Some(unsent) = counted.unsent.first() {
-        counted.too_early(unsent)
-    } else if let Some(repeated) = counted.repeated.first().filter(|_| most) {
-        counted.repeated_failure(repeated)
+    let lost = applications.lost(settings);
+    let finding = if let Some(unsent) = applications.unsent.first() {
+        applications.unsent_failure(unsent)
+    } else if let Some(repeated) = applications.repeated.first().filter(|_| at_most_once) {
+        applications.repeated_failure(repeated)
     } else {
-        let first = lost.first().filter(|_| least);
-        first.and_then(|first| counted.never(&lost, *first)).unwrap_or_else(Finding::pass)
+        let first = lost.first().filter(|_| at_least_once);
+        first.and_then(|first| applications.lost_failure(&lost, *first)).unwrap_or_else(Finding::pass)
     };
-    let applied: BTreeSet<u32> = counted.applied.keys().map(|(id, _)| *id).collect();
+    let applied: BTreeSet<u32> = applications.applied.keys().map(|(id, _)| *id).collect();
     let count = |count: usize| Value::Int(i64::try_from(count).unwrap_or(i64::MAX));
     Ok(finding
-        .with("sent", count(counted.sent.len()))
+        .with("sent", count(applications.sent.len()))
         .with("applied", count(applied.len()))
-        .with("lost", counted.list(lost.iter().map(|(id, _)| *id)))
-        .with("repeated", counted.list(counted.repeated.iter().map(|(id, ..)| *id)))
-        .with("unsent", counted.list(counted.unsent.iter().map(|(id, _)| *id))))
+        .with("lost", applications.id_list(lost.iter().map(|(id, _)| *id)))
+        .with("repeated", applications.id_list(applications.repeated.iter().map(|(id, ..)| *id)))
+        .with("unsent", applications.id_list(applications.unsent.iter().map(|(id, _)| *id))))
 }

@@ -5,10 +5,10 @@
 //! it (the vector times of Birman, Schiper and Stephenson). A delivery is wrong when the receiver has delivered
 //! something before which this message comes, or, without gaps, when something that comes before it is missing.
 
-use super::facts::{DELIVERED, FROM, Fact, Facts, Fields, SENT, TO, What};
-use crate::check::{Check, Needs};
+use super::facts::{DELIVERED, FROM, FactKind, FieldNames, MessageFact, MessageFacts, SENT, TO};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
-use crate::verdict::{Finding, Location, Malformed};
+use crate::verdict::{Finding, Location, MalformedEvidence};
 use std::collections::{BTreeMap, VecDeque};
 use trace::{Setting, SettingType, Settings, Value};
 
@@ -39,19 +39,19 @@ macro_rules! description {
 
 pub(super) const FIFO_DELIVERY: Check = Check {
     name: "fifo_delivery",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: SETTINGS,
     description: description!(
         "**FIFO order**: every receiver delivers the messages of one sender in the order in which they were sent.",
         "Hadzilacos and Toueg, A Modular Approach to Fault-Tolerant Broadcasts, 1994, section 3."
     ),
-    is_number: false,
+    is_measurement: false,
     run: |evidence, settings| judge(evidence, settings, false),
 };
 
 pub(super) const CAUSAL_DELIVERY: Check = Check {
     name: "causal_delivery",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: SETTINGS,
     description: description!(
         "**Causal order**: if message a happened before message b, no receiver delivers b before a. Message a happened before b \
@@ -59,213 +59,224 @@ pub(super) const CAUSAL_DELIVERY: Check = Check {
         "Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast, 1991, section 3; Lamport, Time, Clocks, \
          and the Ordering of Events, 1978."
     ),
-    is_number: false,
+    is_measurement: false,
     run: |evidence, settings| judge(evidence, settings, true),
 };
 
-fn judge(evidence: &Evidence, settings: &Settings, is_causal: bool) -> Result<Finding, Malformed> {
-    let fields = Fields {
+fn judge(evidence: &Evidence, settings: &Settings, is_causal: bool) -> Result<Finding, MalformedEvidence> {
+    let fields = FieldNames {
         sent: settings.word(SENT.name),
         delivered: settings.word(DELIVERED.name),
         from: settings.word(FROM.name),
         to: settings.word(TO.name),
     };
-    let facts = Facts::read(&evidence.records, fields)?;
-    let mut pass = Pass::over(&facts, is_causal, settings.flag(GAPS.name));
-    let broken = facts.all.iter().find_map(|fact| pass.take(*fact));
+    let facts = MessageFacts::read(&evidence.records, fields)?;
+    let mut checker = DeliveryChecker::new(&facts, is_causal, settings.flag(GAPS.name));
+    let violation = facts.all.iter().find_map(|fact| checker.check_fact(*fact));
     let count = |count: usize| Value::Int(i64::try_from(count).unwrap_or(i64::MAX));
-    let finding = broken.unwrap_or_else(|| pass.end());
+    let finding = violation.unwrap_or_else(|| checker.finish());
     let sent = facts.messages.len();
     Ok(finding.with("sent", count(sent)).with("delivered", count(facts.all.len() - sent)))
 }
 
 /// What one process has done so far.
 #[derive(Clone)]
-struct Done<'a> {
+struct DeliveryState<'a> {
     /// Of each sender, how many messages come before what this process sends next.
-    known: Vec<u32>,
+    send_clock: Vec<u32>,
     /// Of each sender, how many messages come before something that this process has delivered.
-    passed: Vec<u32>,
+    delivered_dependencies: Vec<u32>,
     /// Of each sender, how many messages have been delivered here or are not for this process, without a gap.
-    whole: Vec<u32>,
+    contiguous: Vec<u32>,
     /// Each delivery, in order.
     delivered: Vec<(usize, &'a Record)>,
     /// Where each message was delivered here first.
-    first: BTreeMap<usize, &'a Record>,
+    first_deliveries: BTreeMap<usize, &'a Record>,
 }
 
-struct Pass<'a> {
-    facts: &'a Facts<'a>,
+struct DeliveryChecker<'a> {
+    facts: &'a MessageFacts<'a>,
     is_causal: bool,
-    gaps: bool,
-    done: Vec<Done<'a>>,
+    allows_gaps: bool,
+    states: Vec<DeliveryState<'a>>,
     /// Of each message, for each sender, how many messages come before it.
-    before: Vec<Vec<u32>>,
+    dependencies: Vec<Vec<u32>>,
 }
 
-impl<'a> Pass<'a> {
-    fn over(facts: &'a Facts<'a>, is_causal: bool, gaps: bool) -> Self {
-        let none = vec![0; facts.names.len()];
-        let done = Done {
-            known: none.clone(),
-            passed: none.clone(),
-            whole: none,
+impl<'a> DeliveryChecker<'a> {
+    fn new(facts: &'a MessageFacts<'a>, is_causal: bool, allows_gaps: bool) -> Self {
+        let zeros = vec![0; facts.names.len()];
+        let state = DeliveryState {
+            send_clock: zeros.clone(),
+            delivered_dependencies: zeros.clone(),
+            contiguous: zeros,
             delivered: Vec::new(),
-            first: BTreeMap::new(),
+            first_deliveries: BTreeMap::new(),
         };
-        Self { facts, is_causal, gaps, done: vec![done; facts.names.len()], before: Vec::new() }
+        Self {
+            facts,
+            is_causal,
+            allows_gaps,
+            states: vec![state; facts.names.len()],
+            dependencies: Vec::new(),
+        }
     }
 
-    fn take(&mut self, fact: Fact<'a>) -> Option<Finding> {
-        match fact.what {
-            What::Sent(message) => {
-                self.sent(message);
+    fn check_fact(&mut self, fact: MessageFact<'a>) -> Option<Finding> {
+        match fact.kind {
+            FactKind::Sent(message) => {
+                self.record_send(message);
                 None
             }
-            What::Stray(from, id) => Some(self.stray(fact, from, id)),
-            What::Delivered(message) => {
-                let broken = self.broken(message, fact);
-                self.delivered(message, fact);
-                broken
+            FactKind::Unsent(from, id) => Some(self.unsent_failure(fact, from, id)),
+            FactKind::Delivered(message) => {
+                let violation = self.check_delivery(message, fact);
+                self.record_delivery(message, fact);
+                violation
             }
         }
     }
 
-    fn sent(&mut self, message: usize) {
+    fn record_send(&mut self, message: usize) {
         let sent = &self.facts.messages[message];
-        let known = &mut self.done[sent.sender].known;
-        self.before.push(known.clone());
-        known[sent.sender] = sent.nth;
+        let send_clock = &mut self.states[sent.sender].send_clock;
+        self.dependencies.push(send_clock.clone());
+        send_clock[sent.sender] = sent.sequence;
     }
 
-    fn delivered(&mut self, message: usize, fact: Fact<'a>) {
-        let (sent, before) = (&self.facts.messages[message], &self.before[message]);
-        let done = &mut self.done[fact.who];
+    fn record_delivery(&mut self, message: usize, fact: MessageFact<'a>) {
+        let (sent, dependencies) = (&self.facts.messages[message], &self.dependencies[message]);
+        let state = &mut self.states[fact.process];
         if self.is_causal {
-            join(&mut done.known, before);
-            done.known[sent.sender] = done.known[sent.sender].max(sent.nth);
+            merge_clock(&mut state.send_clock, dependencies);
+            state.send_clock[sent.sender] = state.send_clock[sent.sender].max(sent.sequence);
         }
-        join(&mut done.passed, before);
-        done.delivered.push((message, fact.record));
-        done.first.entry(message).or_insert(fact.record);
+        merge_clock(&mut state.delivered_dependencies, dependencies);
+        state.delivered.push((message, fact.record));
+        state.first_deliveries.entry(message).or_insert(fact.record);
     }
 
-    fn broken(&mut self, message: usize, fact: Fact<'a>) -> Option<Finding> {
+    fn check_delivery(&mut self, message: usize, fact: MessageFact<'a>) -> Option<Finding> {
         let sent = &self.facts.messages[message];
-        if !self.facts.is_for(message, fact.who) {
+        if !self.facts.is_addressed_to(message, fact.process) {
             let reason = format!(
                 "At {}, {} delivered message {} from {}, but {} had sent it only to other processes.",
-                fact.record.at, fact.record.who, sent.id, sent.record.who, sent.record.who
+                fact.record.at, fact.record.node, sent.id, sent.record.node, sent.record.node
             );
             return Some(Finding::fail(reason, vec![sent.record.location, fact.record.location]));
         }
-        if self.done[fact.who].passed[sent.sender] >= sent.nth {
-            return self.overtaken(message, fact);
+        if self.states[fact.process].delivered_dependencies[sent.sender] >= sent.sequence {
+            return self.reordering_failure(message, fact);
         }
-        if self.gaps {
+        if self.allows_gaps {
             return None;
         }
-        (0..self.facts.names.len()).find_map(|sender| self.missing(message, fact, sender))
+        (0..self.facts.names.len()).find_map(|sender| self.check_gap(message, fact, sender))
     }
 
     /// What of one sender's comes before a message and has not been delivered where that message is.
-    fn missing(&mut self, message: usize, fact: Fact<'a>, sender: usize) -> Option<Finding> {
-        let whole = self.whole(fact.who, sender);
-        if sender == fact.who || whole >= self.before[message][sender] {
+    fn check_gap(&mut self, message: usize, fact: MessageFact<'a>, sender: usize) -> Option<Finding> {
+        let contiguous = self.advance_contiguous(fact.process, sender);
+        if sender == fact.process || contiguous >= self.dependencies[message][sender] {
             return None;
         }
-        let missing = self.facts.sent_by[sender][whole as usize];
+        let missing = self.facts.sent_by[sender][contiguous as usize];
         let (cause, effect) = (&self.facts.messages[missing], &self.facts.messages[message]);
         let reason = format!(
             "At {}, {} delivered message {} from {} without delivering message {} from {} first. {}",
             fact.record.at,
-            fact.record.who,
+            fact.record.node,
             effect.id,
-            effect.record.who,
+            effect.record.node,
             cause.id,
-            cause.record.who,
-            self.because(missing, message)
+            cause.record.node,
+            self.explain_dependency(missing, message)
         );
         Some(Finding::fail(
             reason,
-            sorted([cause.record.location, effect.record.location, fact.record.location]),
+            sorted_locations([cause.record.location, effect.record.location, fact.record.location]),
         ))
     }
 
     /// How many of a sender's messages a process has delivered, or need not, without a gap.
-    fn whole(&mut self, who: usize, sender: usize) -> u32 {
-        let done = &mut self.done[who];
-        let all = &self.facts.sent_by[sender];
-        while let Some(next) = all.get(done.whole[sender] as usize)
-            && (done.first.contains_key(next) || !self.facts.is_for(*next, who))
+    fn advance_contiguous(&mut self, process: usize, sender: usize) -> u32 {
+        let state = &mut self.states[process];
+        let messages = &self.facts.sent_by[sender];
+        while let Some(next) = messages.get(state.contiguous[sender] as usize)
+            && (state.first_deliveries.contains_key(next) || !self.facts.is_addressed_to(*next, process))
         {
-            done.whole[sender] += 1;
+            state.contiguous[sender] += 1;
         }
-        done.whole[sender]
+        state.contiguous[sender]
     }
 
     /// A message comes after one that it should have come before.
-    fn overtaken(&self, message: usize, fact: Fact<'a>) -> Option<Finding> {
+    fn reordering_failure(&self, message: usize, fact: MessageFact<'a>) -> Option<Finding> {
         let cause = &self.facts.messages[message];
-        let mut deliveries = self.done[fact.who].delivered.iter();
-        let (by, record) = deliveries.find(|(by, _)| self.before[*by][cause.sender] >= cause.nth)?;
-        let effect = &self.facts.messages[*by];
+        let mut deliveries = self.states[fact.process].delivered.iter();
+        let (dependent, record) = deliveries
+            .find(|(dependent, _)| self.dependencies[*dependent][cause.sender] >= cause.sequence)?;
+        let effect = &self.facts.messages[*dependent];
         let reason = format!(
             "{} delivered message {} from {} at {}, and message {} from {} {}, at {}. {}",
-            fact.record.who,
+            fact.record.node,
             effect.id,
-            effect.record.who,
+            effect.record.node,
             record.at,
             cause.id,
-            cause.record.who,
-            if self.done[fact.who].first.contains_key(&message) { "again later" } else { "only later" },
+            cause.record.node,
+            if self.states[fact.process].first_deliveries.contains_key(&message) {
+                "again later"
+            } else {
+                "only later"
+            },
             fact.record.at,
-            self.because(message, *by)
+            self.explain_dependency(message, *dependent)
         );
         let locations =
             [cause.record.location, effect.record.location, record.location, fact.record.location];
-        Some(Finding::fail(reason, sorted(locations)))
+        Some(Finding::fail(reason, sorted_locations(locations)))
     }
 
-    fn stray(&self, fact: Fact, from: &str, id: &Value) -> Finding {
-        let (who, at) = (&fact.record.who, fact.record.at);
-        let later = self.facts.messages.iter().find(|sent| sent.record.who == from && sent.id == id);
-        let but = later.map_or_else(
+    fn unsent_failure(&self, fact: MessageFact, from: &str, id: &Value) -> Finding {
+        let (process, at) = (&fact.record.node, fact.record.at);
+        let later = self.facts.messages.iter().find(|sent| sent.record.node == from && sent.id == id);
+        let explanation = later.map_or_else(
             || "never sent it".to_owned(),
             |sent| format!("sent it only later, at {}", sent.record.at),
         );
         Finding::fail(
-            format!("At {at}, {who} delivered message {id} from {from}, but {from} {but}."),
+            format!("At {at}, {process} delivered message {id} from {from}, but {from} {explanation}."),
             [fact.record.location].into_iter().chain(later.map(|sent| sent.record.location)).collect(),
         )
     }
 
     /// Why one message comes before another: the shortest chain.
-    fn because(&self, cause: usize, effect: usize) -> String {
-        let chain = self.chain(cause, effect);
-        let links: Vec<String> = chain.windows(2).map(|pair| self.link(pair[0], pair[1])).collect();
+    fn explain_dependency(&self, cause: usize, effect: usize) -> String {
+        let chain = self.shortest_chain(cause, effect);
+        let links: Vec<String> = chain.windows(2).map(|pair| self.describe_link(pair[0], pair[1])).collect();
         let first = self.facts.messages[cause].id;
         format!("But {}, so {first} must be delivered first.", links.join(", and "))
     }
 
-    fn link(&self, first: usize, second: usize) -> String {
-        let (one, two) = (&self.facts.messages[first], &self.facts.messages[second]);
-        let who = self.facts.sender(second);
-        if one.sender == two.sender {
-            return format!("{who} sent {} before {}", one.id, two.id);
+    fn describe_link(&self, first: usize, second: usize) -> String {
+        let (earlier, later) = (&self.facts.messages[first], &self.facts.messages[second]);
+        let process = self.facts.sender_name(second);
+        if earlier.sender == later.sender {
+            return format!("{process} sent {} before {}", earlier.id, later.id);
         }
-        let from = self.facts.sender(first);
-        format!("{who} had already delivered {} from {from} when it sent {}", one.id, two.id)
+        let from = self.facts.sender_name(first);
+        format!("{process} had already delivered {} from {from} when it sent {}", earlier.id, later.id)
     }
 
     /// Messages from a cause to its effect, each directly before the next: as few as possible.
-    fn chain(&self, cause: usize, effect: usize) -> Vec<usize> {
+    fn shortest_chain(&self, cause: usize, effect: usize) -> Vec<usize> {
         let mut came_from: BTreeMap<usize, usize> = BTreeMap::new();
         let mut queue = VecDeque::from([effect]);
         while !came_from.contains_key(&cause)
             && let Some(message) = queue.pop_front()
         {
-            for earlier in self.directly_before(message) {
+            for earlier in self.direct_dependencies(message) {
                 if earlier != effect && !came_from.contains_key(&earlier) {
                     came_from.insert(earlier, message);
                     queue.push_back(earlier);
@@ -280,45 +291,48 @@ impl<'a> Pass<'a> {
     }
 
     /// What the sender of a message had sent or, where that counts, delivered by then.
-    fn directly_before(&self, message: usize) -> Vec<usize> {
+    fn direct_dependencies(&self, message: usize) -> Vec<usize> {
         let sent = &self.facts.messages[message];
-        let own = &self.facts.sent_by[sent.sender][..sent.nth as usize - 1];
-        let mut found = own.to_vec();
-        for fact in self.facts.all.iter().filter(|fact| self.is_causal && fact.who == sent.sender) {
-            match fact.what {
-                What::Sent(other) if other == message => break,
-                What::Delivered(other) => found.push(other),
+        let own = &self.facts.sent_by[sent.sender][..sent.sequence as usize - 1];
+        let mut dependencies = own.to_vec();
+        for fact in self.facts.all.iter().filter(|fact| self.is_causal && fact.process == sent.sender) {
+            match fact.kind {
+                FactKind::Sent(other) if other == message => break,
+                FactKind::Delivered(other) => dependencies.push(other),
                 _ => {}
             }
         }
-        found
+        dependencies
     }
 
-    fn end(&self) -> Finding {
-        let mut pairs = self.done.iter().filter(|done| self.is_judged(done));
-        if pairs.next().is_some() {
+    fn finish(&self) -> Finding {
+        let mut comparable = self.states.iter().filter(|state| self.has_comparable_deliveries(state));
+        if comparable.next().is_some() {
             return Finding::pass();
         }
-        let of = if self.is_causal { "" } else { " from the same sender" };
-        Finding::unknown(format!("no process delivered two messages{of}, so there is no order to judge"))
+        let qualifier = if self.is_causal { "" } else { " from the same sender" };
+        Finding::unknown(format!(
+            "no process delivered two messages{qualifier}, so there is no order to judge"
+        ))
     }
 
     /// Whether there were two deliveries that could have been in the wrong order.
-    fn is_judged(&self, done: &Done) -> bool {
+    fn has_comparable_deliveries(&self, state: &DeliveryState) -> bool {
         if self.is_causal {
-            return done.first.len() > 1;
+            return state.first_deliveries.len() > 1;
         }
-        let mut senders: Vec<usize> = done.first.keys().map(|m| self.facts.messages[*m].sender).collect();
+        let mut senders: Vec<usize> =
+            state.first_deliveries.keys().map(|m| self.facts.messages[*m].sender).collect();
         senders.sort_unstable();
         senders.windows(2).any(|pair| pair[0] == pair[1])
     }
 }
 
-fn join(into: &mut [u32], other: &[u32]) {
-    into.iter_mut().zip(other).for_each(|(mine, its)| *mine = (*mine).max(*its));
+fn merge_clock(into: &mut [u32], other: &[u32]) {
+    into.iter_mut().zip(other).for_each(|(entry, other_entry)| *entry = (*entry).max(*other_entry));
 }
 
-fn sorted<const N: usize>(mut locations: [Location; N]) -> Vec<Location> {
+fn sorted_locations<const N: usize>(mut locations: [Location; N]) -> Vec<Location> {
     locations.sort_unstable();
     let mut locations = locations.to_vec();
     locations.dedup();

@@ -4,7 +4,7 @@
 //! Sessions are called `s1`, `s2` and so on, and marks are lines. The file says nothing of time, so only the order within
 //! a session is known. There is no state before the first write: whatever is read has to be written in the file.
 
-use super::Unreadable;
+use super::FormatError;
 use crate::evidence::Evidence;
 use crate::history::{Completion, History, Operation};
 use crate::verdict::Location;
@@ -14,18 +14,18 @@ use trace::{Time, Value};
 ///
 /// # Errors
 /// The first line that is neither a step nor a divider.
-pub fn read(text: &str) -> Result<Evidence, Unreadable> {
-    let mut reader = Reader { sessions: 1, ..Reader::default() };
+pub fn read(text: &str) -> Result<Evidence, FormatError> {
+    let mut parser = AwditParser { sessions: 1, ..AwditParser::default() };
     for (index, line) in text.lines().enumerate() {
-        reader.line = u32::try_from(index + 1).unwrap_or(u32::MAX);
-        reader.take(line.trim()).map_err(|message| Unreadable { line: reader.line, message })?;
+        parser.line = u32::try_from(index + 1).unwrap_or(u32::MAX);
+        parser.parse_line(line.trim()).map_err(|message| FormatError { line: parser.line, message })?;
     }
-    reader.end_transaction();
-    Ok(Evidence { history: reader.history, ..Evidence::default() })
+    parser.end_transaction();
+    Ok(Evidence { history: parser.history, ..Evidence::default() })
 }
 
 #[derive(Default)]
-struct Reader {
+struct AwditParser {
     line: u32,
     /// How many sessions have begun.
     sessions: u32,
@@ -36,8 +36,8 @@ struct Reader {
     history: History,
 }
 
-impl Reader {
-    fn take(&mut self, line: &str) -> Result<(), String> {
+impl AwditParser {
+    fn parse_line(&mut self, line: &str) -> Result<(), String> {
         if line.is_empty() {
             return Ok(());
         }
@@ -60,7 +60,7 @@ impl Reader {
                 "`{line}` is not a step; a line must be `r key value`, `w key value`, `-----` or `=====`"
             ));
         };
-        let (key, value) = (number(key)?, number(value)?);
+        let (key, value) = (parse_int(key)?, parse_int(value)?);
         let request_value = match *function {
             "r" => Value::Null,
             "w" => value.clone(),
@@ -69,19 +69,19 @@ impl Reader {
         let micro_op = |value| Value::List(vec![Value::text(*function), key.clone(), value]);
         self.request.push(micro_op(request_value));
         self.response.push(micro_op(value));
-        let here = Location(self.line);
-        self.span = Some((self.span.map_or(here, |(first, _)| first), here));
+        let location = Location(self.line);
+        self.span = Some((self.span.map_or(location, |(first, _)| first), location));
         Ok(())
     }
 
     fn end_transaction(&mut self) {
         let Some((called, returned)) = self.span.take() else { return };
-        let process = self.history.process_number(&format!("s{}", self.sessions));
+        let process = self.history.intern_process(&format!("s{}", self.sessions));
         let body = |micro_ops| Value::map([("txn", Value::List(micro_ops))]);
         self.history.operations.push(Operation {
             node: None,
             process,
-            f: "txn".to_owned(),
+            function: "txn".to_owned(),
             input: body(std::mem::take(&mut self.request)),
             completion: Completion::Ok(body(std::mem::take(&mut self.response))),
             called,
@@ -94,11 +94,11 @@ impl Reader {
 }
 
 /// Three or more of a sign, and nothing else.
-fn is_divider(line: &str, sign: char) -> bool {
-    line.len() >= 3 && line.chars().all(|found| found == sign)
+fn is_divider(line: &str, symbol: char) -> bool {
+    line.len() >= 3 && line.chars().all(|found| found == symbol)
 }
 
-fn number(word: &str) -> Result<Value, String> {
+fn parse_int(word: &str) -> Result<Value, String> {
     let number = word.parse::<i64>();
     number.map(Value::Int).map_err(|_| format!("`{word}` is not a whole number of at most 64 bits"))
 }
@@ -110,12 +110,12 @@ mod tests {
     #[test]
     fn sessions_of_transactions_are_read_with_their_lines() {
         let history = read("w 0 1\nw 1 1\n-----\n\nr 0 1\n=====\nr 1 1").unwrap().history;
-        let places: Vec<_> = history
+        let spans: Vec<_> = history
             .operations
             .iter()
-            .map(|one| (history.process(one), one.called.0, one.returned.unwrap().0))
+            .map(|operation| (history.process(operation), operation.called.0, operation.returned.unwrap().0))
             .collect();
-        assert_eq!(places, [("s1", 1, 2), ("s1", 5, 5), ("s2", 7, 7)]);
+        assert_eq!(spans, [("s1", 1, 2), ("s1", 5, 5), ("s2", 7, 7)]);
         assert!(!history.is_timed);
         let read = &history.operations[2];
         assert_eq!(read.input.to_json(), r#"{"txn": [["r", 1, null]]}"#);
@@ -123,14 +123,14 @@ mod tests {
     }
 
     #[test]
-    fn sessions_and_transactions_without_a_step_leave_nothing() {
+    fn empty_sessions_and_transactions_are_skipped() {
         let history = read("=====\n-----\nr 0 1\n-----\n").unwrap().history;
         assert_eq!((history.operations.len(), history.processes.as_slice()), (1, &["s2".to_owned()][..]));
         assert!(read("").unwrap().history.operations.is_empty());
     }
 
     #[test]
-    fn what_cannot_be_read_is_told_with_its_line() {
+    fn errors_name_their_line() {
         let table = [
             (
                 "w 0",

@@ -2,7 +2,7 @@
 //! it can: keywords, symbols and characters are text, sets are lists, a tag is left out and what it stands before is
 //! kept. What would lose something (ratios, numbers beyond 64 bits, infinities) is refused.
 
-use super::Unreadable;
+use super::FormatError;
 use std::collections::BTreeSet;
 use trace::Value;
 
@@ -11,50 +11,50 @@ use trace::Value;
 ///
 /// # Errors
 /// The line that cannot be read.
-pub fn forms(text: &str) -> Result<Vec<(u32, Value)>, Unreadable> {
-    let mut reader = Reader { rest: text, line: 1 };
-    reader.skip(0)?;
-    let close = match reader.peek() {
+pub fn parse_forms(text: &str) -> Result<Vec<(u32, Value)>, FormatError> {
+    let mut parser = EdnParser { rest: text, line: 1 };
+    parser.skip_ignored(0)?;
+    let close = match parser.peek() {
         Some('[') => Some(']'),
         Some('(') => Some(')'),
         _ => None,
     };
-    let mut found = Vec::new();
+    let mut forms = Vec::new();
     if let Some(close) = close {
-        let begun = reader.line;
-        reader.bump();
-        reader.each_until(close, begun, 0, |line, value| found.push((line, value)))?;
-        reader.skip(0)?;
-        return match reader.peek() {
-            None => Ok(found),
-            Some(_) => Err(reader.error("there is more text after the end of the history")),
+        let start_line = parser.line;
+        parser.advance();
+        parser.parse_until(close, start_line, 0, |line, value| forms.push((line, value)))?;
+        parser.skip_ignored(0)?;
+        return match parser.peek() {
+            None => Ok(forms),
+            Some(_) => Err(parser.error("there is more text after the end of the history")),
         };
     }
-    while reader.peek().is_some() {
-        let line = reader.line;
-        found.push((line, reader.form(0)?));
-        reader.skip(0)?;
+    while parser.peek().is_some() {
+        let line = parser.line;
+        forms.push((line, parser.parse_form(0)?));
+        parser.skip_ignored(0)?;
     }
-    Ok(found)
+    Ok(forms)
 }
 
-struct Reader<'a> {
+struct EdnParser<'a> {
     rest: &'a str,
     line: u32,
 }
 
-type Read<T> = Result<T, Unreadable>;
+type EdnResult<T> = Result<T, FormatError>;
 
-impl<'a> Reader<'a> {
-    fn error(&self, message: impl Into<String>) -> Unreadable {
-        Unreadable { line: self.line, message: message.into() }
+impl<'a> EdnParser<'a> {
+    fn error(&self, message: impl Into<String>) -> FormatError {
+        FormatError { line: self.line, message: message.into() }
     }
 
     fn peek(&self) -> Option<char> {
         self.rest.chars().next()
     }
 
-    fn bump(&mut self) -> Option<char> {
+    fn advance(&mut self) -> Option<char> {
         let mut chars = self.rest.chars();
         let next = chars.next();
         self.rest = chars.as_str();
@@ -63,11 +63,11 @@ impl<'a> Reader<'a> {
     }
 
     /// Passes over spaces, commas, comments and forms that are marked `#_`.
-    fn skip(&mut self, depth: usize) -> Read<()> {
+    fn skip_ignored(&mut self, depth: usize) -> EdnResult<()> {
         loop {
             match self.peek() {
                 Some(next) if next.is_whitespace() || next == ',' => {
-                    self.bump();
+                    self.advance();
                 }
                 Some(';') => {
                     let end = self.rest.find('\n').unwrap_or(self.rest.len());
@@ -75,120 +75,120 @@ impl<'a> Reader<'a> {
                 }
                 Some('#') if self.rest.starts_with("#_") => {
                     self.rest = &self.rest[2..];
-                    self.form(depth + 1)?;
+                    self.parse_form(depth + 1)?;
                 }
                 _ => return Ok(()),
             }
         }
     }
 
-    fn form(&mut self, depth: usize) -> Read<Value> {
+    fn parse_form(&mut self, depth: usize) -> EdnResult<Value> {
         if depth > Value::DEPTH_MAX {
             return Err(self.error(format!("values are nested more than {} levels deep", Value::DEPTH_MAX)));
         }
-        self.skip(depth)?;
-        let begun = self.line;
+        self.skip_ignored(depth)?;
+        let start_line = self.line;
         match self.peek() {
             None => Err(self.error("the file ends where a value is missing")),
-            Some('[') => self.list(']', begun, depth),
-            Some('(') => self.list(')', begun, depth),
-            Some('{') => self.map(begun, depth),
-            Some('"') => self.text(begun),
-            Some('\\') => self.character(),
-            Some('#') => self.tagged(begun, depth),
+            Some('[') => self.parse_list(']', start_line, depth),
+            Some('(') => self.parse_list(')', start_line, depth),
+            Some('{') => self.parse_map(start_line, depth),
+            Some('"') => self.parse_string(start_line),
+            Some('\\') => self.parse_character(),
+            Some('#') => self.parse_tagged(start_line, depth),
             Some(close @ (']' | ')' | '}')) => Err(self.error(format!("`{close}` has no opening bracket"))),
             Some(_) => {
-                let word = self.word();
-                atom(word).map_err(|message| Unreadable { line: begun, message })
+                let token = self.next_token();
+                parse_atom(token).map_err(|message| FormatError { line: start_line, message })
             }
         }
     }
 
     /// Hands over each value up to `close`, which is passed over.
-    fn each_until(
+    fn parse_until(
         &mut self,
         close: char,
-        begun: u32,
+        start_line: u32,
         depth: usize,
-        mut take: impl FnMut(u32, Value),
-    ) -> Read<()> {
+        mut visit: impl FnMut(u32, Value),
+    ) -> EdnResult<()> {
         loop {
-            self.skip(depth)?;
+            self.skip_ignored(depth)?;
             match self.peek() {
                 Some(next) if next == close => {
-                    self.bump();
+                    self.advance();
                     return Ok(());
                 }
                 None => {
                     let message = format!("the bracket that opens here has no closing `{close}`");
-                    return Err(Unreadable { line: begun, message });
+                    return Err(FormatError { line: start_line, message });
                 }
                 Some(_) => {
                     let line = self.line;
-                    take(line, self.form(depth + 1)?);
+                    visit(line, self.parse_form(depth + 1)?);
                 }
             }
         }
     }
 
-    fn list(&mut self, close: char, begun: u32, depth: usize) -> Read<Value> {
-        self.bump();
+    fn parse_list(&mut self, close: char, start_line: u32, depth: usize) -> EdnResult<Value> {
+        self.advance();
         let mut items = Vec::new();
-        self.each_until(close, begun, depth, |_, value| items.push(value))?;
+        self.parse_until(close, start_line, depth, |_, value| items.push(value))?;
         Ok(Value::List(items))
     }
 
-    fn map(&mut self, begun: u32, depth: usize) -> Read<Value> {
-        self.bump();
+    fn parse_map(&mut self, start_line: u32, depth: usize) -> EdnResult<Value> {
+        self.advance();
         let mut keys = Vec::new();
         let mut values = Vec::new();
-        self.each_until('}', begun, depth, |_, value| {
-            if keys.len() == values.len() { keys.push(key(value)) } else { values.push(value) }
+        self.parse_until('}', start_line, depth, |_, value| {
+            if keys.len() == values.len() { keys.push(map_key(value)) } else { values.push(value) }
         })?;
-        let fail = |message: String| Err(Unreadable { line: begun, message });
+        let fail = |message: String| Err(FormatError { line: start_line, message });
         if keys.len() != values.len() {
             return fail(format!("the key `{}` has no value", keys.last().map_or("", String::as_str)));
         }
-        let mut known = BTreeSet::new();
-        if let Some(twice) = keys.iter().find(|key| !known.insert(key.as_str())) {
-            return fail(format!("the key `{twice}` is in the map twice"));
+        let mut seen = BTreeSet::new();
+        if let Some(duplicate) = keys.iter().find(|key| !seen.insert(key.as_str())) {
+            return fail(format!("the key `{duplicate}` is in the map twice"));
         }
         Ok(Value::Map(keys.into_iter().zip(values).collect()))
     }
 
-    fn tagged(&mut self, begun: u32, depth: usize) -> Read<Value> {
-        self.bump();
+    fn parse_tagged(&mut self, start_line: u32, depth: usize) -> EdnResult<Value> {
+        self.advance();
         if self.peek() == Some('{') {
-            self.bump();
+            self.advance();
             let mut items = Vec::new();
-            self.each_until('}', begun, depth, |_, value| items.push(value))?;
+            self.parse_until('}', start_line, depth, |_, value| items.push(value))?;
             return Ok(Value::List(items));
         }
-        let tag = self.word();
+        let tag = self.next_token();
         if !tag.starts_with(|first: char| first.is_alphabetic() || first == ':') {
             return Err(self.error(format!("`#{tag}` is neither a tag nor a finite number")));
         }
-        self.form(depth + 1)
+        self.parse_form(depth + 1)
     }
 
-    fn text(&mut self, begun: u32) -> Read<Value> {
-        self.bump();
+    fn parse_string(&mut self, start_line: u32) -> EdnResult<Value> {
+        self.advance();
         let mut text = String::new();
         loop {
-            match self.bump() {
+            match self.advance() {
                 None => {
                     let message = "the string that starts here has no end".to_owned();
-                    return Err(Unreadable { line: begun, message });
+                    return Err(FormatError { line: start_line, message });
                 }
                 Some('"') => return Ok(Value::Text(text)),
-                Some('\\') => text.push(self.escaped()?),
-                Some(letter) => text.push(letter),
+                Some('\\') => text.push(self.parse_escape()?),
+                Some(character) => text.push(character),
             }
         }
     }
 
-    fn escaped(&mut self) -> Read<char> {
-        match self.bump() {
+    fn parse_escape(&mut self) -> EdnResult<char> {
+        match self.advance() {
             Some('n') => Ok('\n'),
             Some('t') => Ok('\t'),
             Some('r') => Ok('\r'),
@@ -197,10 +197,10 @@ impl<'a> Reader<'a> {
             Some(plain @ ('"' | '\\')) => Ok(plain),
             Some('u') => {
                 let hex = self.rest.get(..4).unwrap_or_default();
-                let letter = letter_of(hex)
+                let character = char_from_hex(hex)
                     .ok_or_else(|| self.error(format!("`\\u{hex}` is not a valid character")))?;
                 self.rest = &self.rest[4..];
-                Ok(letter)
+                Ok(character)
             }
             other => {
                 let found = other.map_or(String::new(), String::from);
@@ -209,83 +209,84 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn character(&mut self) -> Read<Value> {
-        self.bump();
+    fn parse_character(&mut self) -> EdnResult<Value> {
+        self.advance();
         let line = self.line;
         // The first letter belongs to it whatever it is: `\(` is a bracket, `\,` a comma.
-        let first = self.bump().ok_or_else(|| self.error("the file ends where a character is missing"))?;
-        let name = format!("{first}{}", self.word());
-        let letter = match name.as_str() {
+        let first = self.advance().ok_or_else(|| self.error("the file ends where a character is missing"))?;
+        let name = format!("{first}{}", self.next_token());
+        let character = match name.as_str() {
             "newline" => Some('\n'),
             "return" => Some('\r'),
             "space" => Some(' '),
             "tab" => Some('\t'),
             _ if name.chars().count() == 1 => Some(first),
-            _ => name.strip_prefix('u').and_then(letter_of),
+            _ => name.strip_prefix('u').and_then(char_from_hex),
         };
         let message = format!("`\\{}` is not a valid character", name.escape_debug());
-        letter.map(Value::text).ok_or(Unreadable { line, message })
+        character.map(Value::text).ok_or(FormatError { line, message })
     }
 
     /// Everything up to what ends a word.
-    fn word(&mut self) -> &'a str {
-        let ends = |letter: char| letter.is_whitespace() || ",;\"()[]{}\\".contains(letter);
-        let end = self.rest.find(ends).unwrap_or(self.rest.len());
-        let (word, rest) = self.rest.split_at(end);
+    fn next_token(&mut self) -> &'a str {
+        let is_delimiter = |character: char| character.is_whitespace() || ",;\"()[]{}\\".contains(character);
+        let end = self.rest.find(is_delimiter).unwrap_or(self.rest.len());
+        let (token, rest) = self.rest.split_at(end);
         self.rest = rest;
-        word
+        token
     }
 }
 
-fn letter_of(hex: &str) -> Option<char> {
+fn char_from_hex(hex: &str) -> Option<char> {
     let is_hex = hex.len() == 4 && hex.bytes().all(|byte| byte.is_ascii_hexdigit());
     u32::from_str_radix(hex, 16).ok().filter(|_| is_hex).and_then(char::from_u32)
 }
 
 /// A value as a key of a map: text as it is, everything else as JSON spells it.
-fn key(value: Value) -> String {
+fn map_key(value: Value) -> String {
     match value {
         Value::Text(text) => text,
         other => other.to_json(),
     }
 }
 
-fn atom(word: &str) -> Result<Value, String> {
-    let unsigned = word.strip_prefix(['+', '-']).unwrap_or(word);
+fn parse_atom(token: &str) -> Result<Value, String> {
+    let unsigned = token.strip_prefix(['+', '-']).unwrap_or(token);
     if unsigned.starts_with(|first: char| first.is_ascii_digit()) {
-        return number(word);
+        return parse_number(token);
     }
-    match word {
+    match token {
         "nil" => Ok(Value::Null),
         "true" => Ok(Value::Bool(true)),
         "false" => Ok(Value::Bool(false)),
         ":" => Err("a keyword needs a name after its colon".to_owned()),
-        _ => Ok(Value::text(word.strip_prefix(':').unwrap_or(word))),
+        _ => Ok(Value::text(token.strip_prefix(':').unwrap_or(token))),
     }
 }
 
-fn number(word: &str) -> Result<Value, String> {
-    if word.contains('/') {
-        return Err(format!("`{word}` is a ratio, which this format doesn't support"));
+fn parse_number(token: &str) -> Result<Value, String> {
+    if token.contains('/') {
+        return Err(format!("`{token}` is a ratio, which this format doesn't support"));
     }
-    let whole = word.strip_suffix('N').unwrap_or(word);
-    let digits = whole.strip_prefix(['+', '-']).unwrap_or(whole);
+    let integer = token.strip_suffix('N').unwrap_or(token);
+    let digits = integer.strip_prefix(['+', '-']).unwrap_or(integer);
     if digits.bytes().all(|byte| byte.is_ascii_digit()) {
-        let int = whole.parse().map_err(|_| format!("the number {word} does not fit in 64 bits"))?;
+        let int = integer.parse().map_err(|_| format!("the number {token} does not fit in 64 bits"))?;
         return Ok(Value::Int(int));
     }
-    let text = word.strip_suffix('M').unwrap_or(word);
+    let text = token.strip_suffix('M').unwrap_or(token);
     let is_plain = text.bytes().all(|byte| byte.is_ascii_digit() || b"+-.eE".contains(&byte));
     let float = text.parse::<f64>().ok().filter(|float| is_plain && float.is_finite());
-    float.map(Value::Float).ok_or_else(|| format!("`{word}` is not a valid number"))
+    float.map(Value::Float).ok_or_else(|| format!("`{token}` is not a valid number"))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::forms;
+    use super::parse_forms;
 
     fn json(text: &str) -> String {
-        let found: Vec<String> = forms(text).unwrap().iter().map(|(_, value)| value.to_json()).collect();
+        let found: Vec<String> =
+            parse_forms(text).unwrap().iter().map(|(_, value)| value.to_json()).collect();
         found.join(" ")
     }
 
@@ -308,20 +309,21 @@ lines""#,
             ("[]", ""),
             (" ,\n", ""),
         ];
-        for (text, wanted) in table {
-            assert_eq!(json(text), wanted, "{text}");
+        for (text, expected) in table {
+            assert_eq!(json(text), expected, "{text}");
         }
     }
 
     #[test]
     fn each_value_has_the_line_on_which_it_begins() {
-        let lines = |text: &str| forms(text).unwrap().iter().map(|(line, _)| *line).collect::<Vec<u32>>();
+        let lines =
+            |text: &str| parse_forms(text).unwrap().iter().map(|(line, _)| *line).collect::<Vec<u32>>();
         assert_eq!(lines("[{:a\n 1}\n; no\n {:b 2}\n]"), [1, 4]);
         assert_eq!(lines("\n1\n\"a\nb\" 3"), [2, 3, 4]);
     }
 
     #[test]
-    fn what_is_no_edn_is_told_with_its_line() {
+    fn errors_name_their_line() {
         let deep = format!("{}1{}", "[".repeat(100), "]".repeat(100));
         let discards = "#_".repeat(100_000);
         let tags = "#a ".repeat(100_000);
@@ -353,7 +355,7 @@ lines""#,
             (&tags, "line 1: values are nested more than 64 levels deep"),
         ];
         for (text, expected) in table {
-            let error = forms(text).unwrap_err().to_string();
+            let error = parse_forms(text).unwrap_err().to_string();
             assert!(error.starts_with(expected), "{}: {error}", &text[..text.len().min(40)]);
         }
     }

@@ -3,8 +3,8 @@
 //! transaction. Where nothing is ever invoked, each operation is one instant. Marks are lines where each operation has
 //! one of its own, else the operations' indices, else their places from 0.
 
-use super::functions::with_reads;
-use super::{Case, Unreadable, jepsen, line_number, locations};
+use super::functions::pad_reads;
+use super::{FormatError, HistoryCase, jepsen, line_number, locations};
 use crate::evidence::Evidence;
 use crate::verdict::Location;
 use std::collections::BTreeMap;
@@ -14,87 +14,100 @@ use trace::Value;
 ///
 /// # Errors
 /// The first line that cannot be read, or that cannot follow on those before it.
-pub fn read(text: &str) -> Result<Vec<Case>, Unreadable> {
+pub fn read(text: &str) -> Result<Vec<HistoryCase>, FormatError> {
     let mut values = Vec::new();
-    for (line, json) in items(text)? {
+    for (line, json) in split_items(text)? {
         let value = Value::from_json(json)
-            .map_err(|why| Unreadable { line, message: format!("this is not valid JSON: {why}") })?;
+            .map_err(|error| FormatError { line, message: format!("this is not valid JSON: {error}") })?;
         values.push((line, value));
     }
     match values.first() {
-        None => Err(Unreadable { line: 1, message: "the file contains no history".to_owned() }),
+        None => Err(FormatError { line: 1, message: "the file contains no history".to_owned() }),
         Some((_, first)) if first.get("history").is_some() => {
-            values.into_iter().map(|(line, value)| case(line, value)).collect()
+            values.into_iter().map(|(line, value)| parse_case(line, value)).collect()
         }
         Some(_) => {
             let locations = locations(&values);
-            let (values, locations) = instants(values, locations);
-            let evidence = Evidence { history: jepsen::history(values, &locations)?, ..Evidence::default() };
-            Ok(vec![Case { name: String::new(), line: 1, options: Vec::new(), evidence, expected: None }])
+            let (values, locations) = normalize(values, locations);
+            let evidence =
+                Evidence { history: jepsen::build_history(values, &locations)?, ..Evidence::default() };
+            Ok(vec![HistoryCase {
+                name: String::new(),
+                line: 1,
+                options: Vec::new(),
+                evidence,
+                expected: None,
+            }])
         }
     }
 }
 
 /// The values of a file, still as text, each with its line: the items of an array, else the lines.
-fn items(text: &str) -> Result<Vec<(u32, &str)>, Unreadable> {
+fn split_items(text: &str) -> Result<Vec<(u32, &str)>, FormatError> {
     if !text.trim_start().starts_with('[') {
         let lines = text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty());
         return Ok(lines.map(|(index, line)| (line_number(index + 1), line)).collect());
     }
-    let mut split =
-        Split { items: Vec::new(), begun: None, depth: 0, line: 1, quoted: false, escaped: false };
-    for (at, byte) in text.bytes().enumerate() {
-        if split.take(text, at, byte) {
-            let rest = text.get(at + 1..).unwrap_or_default();
+    let mut splitter = ArraySplitter {
+        items: Vec::new(),
+        item_start: None,
+        depth: 0,
+        line: 1,
+        is_quoted: false,
+        is_escaped: false,
+    };
+    for (position, byte) in text.bytes().enumerate() {
+        if splitter.feed(text, position, byte) {
+            let rest = text.get(position + 1..).unwrap_or_default();
             let blank = rest.len() - rest.trim_start().len();
-            let line = split.line + line_number(rest[..blank].matches('\n').count());
+            let line = splitter.line + line_number(rest[..blank].matches('\n').count());
             let message = "there is more text after the end of the history".to_owned();
-            return if rest.len() == blank { Ok(split.items) } else { Err(Unreadable { line, message }) };
+            return if rest.len() == blank { Ok(splitter.items) } else { Err(FormatError { line, message }) };
         }
     }
-    Err(Unreadable { line: 1, message: "the array that starts the file has no closing `]`".to_owned() })
+    Err(FormatError { line: 1, message: "the array that starts the file has no closing `]`".to_owned() })
 }
 
 /// An array while its items are told apart. All that tells them apart is ASCII, so bytes are enough.
-struct Split<'a> {
+struct ArraySplitter<'a> {
     items: Vec<(u32, &'a str)>,
     /// Where the current item begins.
-    begun: Option<(u32, usize)>,
+    item_start: Option<(u32, usize)>,
     depth: u32,
     line: u32,
-    quoted: bool,
-    escaped: bool,
+    is_quoted: bool,
+    is_escaped: bool,
 }
 
-impl<'a> Split<'a> {
+impl<'a> ArraySplitter<'a> {
     /// Whether this byte was the array's last.
-    fn take(&mut self, text: &'a str, at: usize, byte: u8) -> bool {
+    fn feed(&mut self, text: &'a str, position: usize, byte: u8) -> bool {
         let was_inside = self.depth > 0;
         match byte {
-            _ if self.escaped => self.escaped = false,
-            b'\\' if self.quoted => self.escaped = true,
-            b'"' => self.quoted = !self.quoted,
-            _ if self.quoted => {}
+            _ if self.is_escaped => self.is_escaped = false,
+            b'\\' if self.is_quoted => self.is_escaped = true,
+            b'"' => self.is_quoted = !self.is_quoted,
+            _ if self.is_quoted => {}
             b'[' | b'{' => self.depth = self.depth.saturating_add(1),
             b']' | b'}' => self.depth = self.depth.saturating_sub(1),
             _ => {}
         }
         let is_item = !byte.is_ascii_whitespace() && was_inside;
-        let ends = !self.quoted && (self.depth == 0 || self.depth == 1 && byte == b',');
-        if is_item && ends {
-            if let Some((line, from)) = self.begun.take() {
-                self.items.push((line, text.get(from..at).unwrap_or_default()));
+        let is_separator = !self.is_quoted && (self.depth == 0 || self.depth == 1 && byte == b',');
+        if is_item && is_separator {
+            if let Some((line, from)) = self.item_start.take() {
+                self.items.push((line, text.get(from..position).unwrap_or_default()));
             }
         } else if is_item {
-            self.begun = self.begun.or(Some((self.line, at)));
+            self.item_start = self.item_start.or(Some((self.line, position)));
         }
         self.line += u32::from(byte == b'\n');
         was_inside && self.depth == 0
     }
 }
 
-fn case(line: u32, json: Value) -> Result<Case, Unreadable> {
-    let error = |message: String| Unreadable { line, message };
+fn parse_case(line: u32, json: Value) -> Result<HistoryCase, FormatError> {
+    let error = |message: String| FormatError { line, message };
     let field = |name: &str| json.get(name).cloned();
     let Some(Value::List(operations)) = field("history") else {
         return Err(error("a case needs a `history`, which is a list of operations".to_owned()));
@@ -102,22 +115,23 @@ fn case(line: u32, json: Value) -> Result<Case, Unreadable> {
     let options = match field("options") {
         None | Some(Value::Null) => Vec::new(),
         Some(Value::Map(options)) => {
-            options.into_iter().filter_map(|(name, value)| option(&name, value)).collect()
+            options.into_iter().filter_map(|(name, value)| translate_option(&name, value)).collect()
         }
         Some(other) => return Err(error(format!("`options` must be a map, not {other}"))),
     };
     // All stand on one line, so that their indices tell them apart.
     let operations: Vec<(u32, Value)> = operations.into_iter().map(|operation| (line, operation)).collect();
-    let places = if operations.len() == 1 { vec![Location(0)] } else { locations(&operations) };
-    let (operations, locations) = instants(apart(operations).map_err(error)?, places);
-    let history = jepsen::history(operations, &locations)?;
+    let original_locations = if operations.len() == 1 { vec![Location(0)] } else { locations(&operations) };
+    let (operations, locations) =
+        normalize(split_overlapping_calls(operations).map_err(error)?, original_locations);
+    let history = jepsen::build_history(operations, &locations)?;
     let name = json.get("test").and_then(Value::as_text).unwrap_or_default().to_owned();
     let evidence = Evidence { history, ..Evidence::default() };
-    Ok(Case { name, line, options, evidence, expected: field("expected") })
+    Ok(HistoryCase { name, line, options, evidence, expected: field("expected") })
 }
 
 /// An option by our name; none when it is as if nothing were said.
-fn option(name: &str, value: Value) -> Option<(String, Value)> {
+fn translate_option(name: &str, value: Value) -> Option<(String, Value)> {
     match (name, value) {
         // Elle judges by the strictest model unless told that it shall judge by none.
         ("consistency-models", Value::Null) => Some(("models".to_owned(), Value::List(Vec::new()))),
@@ -128,72 +142,72 @@ fn option(name: &str, value: Value) -> Option<(String, Value)> {
 }
 
 /// Every operation with a function; where none is ever invoked, each is one instant: a call and an end at one mark.
-fn instants(operations: Vec<(u32, Value)>, locations: Vec<Location>) -> (Vec<(u32, Value)>, Vec<Location>) {
+fn normalize(operations: Vec<(u32, Value)>, locations: Vec<Location>) -> (Vec<(u32, Value)>, Vec<Location>) {
     let is_call = |operation: &Value| operation.get("type").and_then(Value::as_text) == Some("invoke");
     let has_invocations = operations.iter().any(|(_, operation)| is_call(operation));
-    let mut found = Vec::new();
+    let mut normalized = Vec::new();
     for ((line, operation), location) in operations.into_iter().zip(locations) {
         let Value::Map(mut fields) = operation else {
-            found.push(((line, operation), location));
+            normalized.push(((line, operation), location));
             continue;
         };
         if fields.iter().all(|(name, _)| name != "f") {
             fields.push(("f".to_owned(), Value::text("txn")));
         }
         if !has_invocations {
-            found.push(((line, invocation_for(&fields)), location));
+            normalized.push(((line, invocation_for(&fields)), location));
             fields.retain(|(name, _)| name != "index");
         }
-        found.push(((line, Value::Map(fields)), location));
+        normalized.push(((line, Value::Map(fields)), location));
     }
-    found.into_iter().unzip()
+    normalized.into_iter().unzip()
 }
 
 /// What was asked by an operation of which only the end is told.
 fn invocation_for(fields: &[(String, Value)]) -> Value {
     let field = |(name, value): &(String, Value)| match name.as_str() {
         "type" => (name.clone(), Value::text("invoke")),
-        "value" => (name.clone(), without_reads(value)),
+        "value" => (name.clone(), without_read_results(value)),
         _ => (name.clone(), value.clone()),
     };
     Value::Map(fields.iter().map(field).collect())
 }
 
 /// A transaction as it was before anything was read.
-fn without_reads(value: &Value) -> Value {
-    let Value::List(micros) = with_reads(value) else { return value.clone() };
-    let blank = |micro: Value| match micro {
+fn without_read_results(value: &Value) -> Value {
+    let Value::List(micro_ops) = pad_reads(value) else { return value.clone() };
+    let clear_result = |micro_op: Value| match micro_op {
         Value::List(mut parts) if parts.len() == 3 && parts[0].as_text() == Some("r") => {
             parts[2] = Value::Null;
             Value::List(parts)
         }
         other => other,
     };
-    Value::List(micros.into_iter().map(blank).collect())
+    Value::List(micro_ops.into_iter().map(clear_result).collect())
 }
 
 /// Open calls of a process: the name that each goes by, and what it asks.
-type Open = BTreeMap<String, Vec<(String, Value)>>;
+type CallsByProcess = BTreeMap<String, Vec<(String, Value)>>;
 
 /// A case written by hand may let one process call twice at once: the second call is another client's then, and an
 /// end belongs to the open call that asked for the same.
-fn apart(operations: Vec<(u32, Value)>) -> Result<Vec<(u32, Value)>, String> {
-    let mut open = Open::new();
+fn split_overlapping_calls(operations: Vec<(u32, Value)>) -> Result<Vec<(u32, Value)>, String> {
+    let mut open = CallsByProcess::new();
     let mut renamed = Vec::new();
-    for (place, (line, operation)) in operations.into_iter().enumerate() {
+    for (index, (line, operation)) in operations.into_iter().enumerate() {
         let process = operation.get("process").map(Value::to_json).unwrap_or_default();
-        let request = without_reads(operation.get("value").unwrap_or(&Value::Null));
+        let request = without_read_results(operation.get("value").unwrap_or(&Value::Null));
         let calls = open.entry(process).or_default();
         let name = if operation.get("type").and_then(Value::as_text) == Some("invoke") {
-            let name = free_name(calls, &operation);
+            let name = extra_client_name(calls, &operation);
             calls.push((name.clone().unwrap_or_default(), request));
             name
         } else {
-            let same = calls.iter().position(|(_, pending)| *pending == request);
-            match same.or((calls.len() == 1).then_some(0)) {
-                Some(at) => Some(calls.remove(at).0).filter(|name| !name.is_empty()),
+            let matching = calls.iter().position(|(_, pending)| *pending == request);
+            match matching.or((calls.len() == 1).then_some(0)) {
+                Some(position) => Some(calls.remove(position).0).filter(|name| !name.is_empty()),
                 None if calls.is_empty() => None,
-                None => return Err(format!("operation {place} could be the response to several calls")),
+                None => return Err(format!("operation {index} could be the response to several calls")),
             }
         };
         renamed.push((line, with_process(operation, name)));
@@ -202,13 +216,13 @@ fn apart(operations: Vec<(u32, Value)>) -> Result<Vec<(u32, Value)>, String> {
 }
 
 /// The name of a second client for a call, when its process has a call open already.
-fn free_name(calls: &[(String, Value)], operation: &Value) -> Option<String> {
-    let own = super::pairs::process_name(operation.get("process")?).ok()?;
+fn extra_client_name(calls: &[(String, Value)], operation: &Value) -> Option<String> {
+    let base = super::builder::process_name(operation.get("process")?).ok()?;
     let is_free = |name: &str| calls.iter().all(|(known, _)| known != name);
     if is_free("") {
         return None;
     }
-    (2..).map(|number| format!("{own}+{number}")).find(|name| is_free(name))
+    (2..).map(|number| format!("{base}+{number}")).find(|name| is_free(name))
 }
 
 fn with_process(operation: Value, name: Option<String>) -> Value {
@@ -224,12 +238,12 @@ fn with_process(operation: Value, name: Option<String>) -> Value {
 
 #[cfg(test)]
 mod tests {
-    use super::{Case, read};
+    use super::{HistoryCase, read};
     use crate::history::Operation;
 
-    fn summarize(case: &Case) -> Vec<String> {
+    fn summarize(case: &HistoryCase) -> Vec<String> {
         let history = &case.evidence.history;
-        let one = |operation: &Operation| {
+        let summary = |operation: &Operation| {
             let end = operation.returned.map_or(String::new(), |location| location.0.to_string());
             let response = match operation.output() {
                 Some(output) => output.to_json(),
@@ -239,17 +253,17 @@ mod tests {
             let request = operation.input.to_json().replace("\"type\": \"txn\", ", "");
             format!("{} {request} {response} {}-{end}", history.process(operation), operation.called.0)
         };
-        history.operations.iter().map(one).collect()
+        history.operations.iter().map(summary).collect()
     }
 
     #[test]
-    fn a_case_a_line_with_what_it_sets_and_what_is_expected() {
+    fn each_line_is_a_case_with_options_and_an_expected_result() {
         let text = r#"{"test": "a", "options": {"consistency-models": null, "anomalies": ["G0"]}, "history": [{"process": 0, "type": "ok", "f": "txn", "value": [["append", "x", 1], ["r", "x", [1]]], "index": 3}, {"process": 1, "type": "fail", "value": [["append", "x", 2]]}, {"process": 1, "type": "info", "value": [["append", "x", 3]]}], "expected": {"valid?": true}}
 
             {"test": "b", "options": {"sequential-keys?": true, "consistency-models": ["serializable"], "transaction-order": {"0": 1}, "wfr-keys?": null}, "history": []}"#;
         let cases = read(text).unwrap();
         let [a, b] = cases.as_slice() else { panic!("two cases") };
-        let options = |case: &Case| {
+        let options = |case: &HistoryCase| {
             case.options
                 .iter()
                 .map(|(name, value)| format!("{name}={value}"))
@@ -266,8 +280,8 @@ mod tests {
                 r#"c1 {"txn": [["append", "x", 3]]} open 2-"#,
             ]
         );
-        let wanted = r#"sequential_keys=true models=["serializable"] transaction_order={"0": 1}"#;
-        assert_eq!((b.line, options(b).as_str(), b.expected.is_none()), (3, wanted, true));
+        let expected = r#"sequential_keys=true models=["serializable"] transaction_order={"0": 1}"#;
+        assert_eq!((b.line, options(b).as_str(), b.expected.is_none()), (3, expected, true));
     }
 
     #[test]
@@ -306,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_read_is_told_with_its_line() {
+    fn errors_name_their_line() {
         let call = r#"{"process": 0, "type": "invoke", "value": [["r", 1]], "time": 5}"#;
         let both = format!(r#"{{"history": [{call}, {call}, {{"process": 0, "type": "ok", "value": 3}}]}}"#)
             .replace(", \"time\": 5", "");

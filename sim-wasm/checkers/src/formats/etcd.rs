@@ -2,8 +2,8 @@
 //! `INFO jepsen.util - 0 :invoke :cas [1 2]`. `nil` is what a key that is absent reads as. An operation that timed out
 //! stays open, a read as well: what is unknown of it is what it gave. Marks are lines.
 
-use super::pairs::{Dialect, HistoryEntry, Kind, Pairs, process_name};
-use super::{Unreadable, edn, line_number};
+use super::builder::{Dialect, HistoryBuilder, HistoryEntry, HistoryEntryKind, process_name};
+use super::{FormatError, edn, line_number};
 use crate::evidence::Evidence;
 use crate::history::Operation;
 use crate::verdict::Location;
@@ -13,15 +13,15 @@ use trace::Value;
 ///
 /// # Errors
 /// The first line that cannot be read, or that cannot follow on those before it.
-pub fn read(text: &str) -> Result<Evidence, Unreadable> {
-    let mut pairs = Pairs::default();
+pub fn read(text: &str) -> Result<Evidence, FormatError> {
+    let mut builder = HistoryBuilder::default();
     let lines = text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty());
     for (index, line) in lines {
         let number = line_number(index + 1);
-        let taken = parse_entry(line).and_then(|entry| pairs.take(&entry, Location(number), &Register));
-        taken.map_err(|message| Unreadable { line: number, message })?;
+        let result = parse_entry(line).and_then(|entry| builder.push(&entry, Location(number), &EtcdDialect));
+        result.map_err(|message| FormatError { line: number, message })?;
     }
-    Ok(Evidence { history: pairs.history(), ..Evidence::default() })
+    Ok(Evidence { history: builder.finish(), ..Evidence::default() })
 }
 
 fn parse_entry(line: &str) -> Result<HistoryEntry, String> {
@@ -29,28 +29,29 @@ fn parse_entry(line: &str) -> Result<HistoryEntry, String> {
     let rest = rest.and_then(|rest| rest.strip_prefix("jepsen.util")).map(str::trim_start);
     let rest = rest.and_then(|rest| rest.strip_prefix('-'));
     let rest = rest.ok_or("a line must start with `INFO jepsen.util -`")?;
-    let forms = edn::forms(rest).map_err(|why| why.message)?;
-    let [(_, process), (_, Value::Text(kind)), (_, Value::Text(f)), (_, value)] = forms.as_slice() else {
+    let forms = edn::parse_forms(rest).map_err(|error| error.message)?;
+    let [(_, process), (_, Value::Text(kind)), (_, Value::Text(function)), (_, value)] = forms.as_slice()
+    else {
         return Err(
             "a line must have a process, a type, a function and a value: `0 :invoke :write 3`".to_owned()
         );
     };
     Ok(HistoryEntry {
         process: process_name(process)?,
-        kind: Kind::by_name(kind)?,
-        f: f.clone(),
+        kind: HistoryEntryKind::by_name(kind)?,
+        function: function.clone(),
         value: value.clone(),
         raw: Value::Null,
     })
 }
 
 /// A compare-and-set register.
-struct Register;
+struct EtcdDialect;
 
-impl Dialect for Register {
+impl Dialect for EtcdDialect {
     fn input(&self, entry: &HistoryEntry) -> Result<Vec<(String, Value)>, String> {
         let value = |name: &str, value: &Value| (name.to_owned(), value.clone());
-        match (entry.f.as_str(), &entry.value) {
+        match (entry.function.as_str(), &entry.value) {
             ("read", Value::Null) => Ok(Vec::new()),
             ("read", other) => Err(format!("the value of a `read` call must be nil, not {other}")),
             ("cas", Value::List(items)) if items.len() == 2 => {
@@ -62,24 +63,24 @@ impl Dialect for Register {
     }
 
     fn output(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String> {
-        if entry.f == "read" {
+        if entry.function == "read" {
             return Ok(Value::map([("value", entry.value.clone())]));
         }
-        self.is_end_of(entry, call).map(|()| Value::Null)
+        self.check_matches_call(entry, call).map(|()| Value::Null)
     }
 
     fn is_open(&self, entry: &HistoryEntry, call: &Operation) -> Result<bool, String> {
-        let is_late = entry.kind != Kind::Ok && entry.value.as_text() == Some("timed-out");
-        if entry.kind != Kind::Ok && !is_late {
-            self.is_end_of(entry, call)?;
+        let is_timeout = entry.kind != HistoryEntryKind::Ok && entry.value.as_text() == Some("timed-out");
+        if entry.kind != HistoryEntryKind::Ok && !is_timeout {
+            self.check_matches_call(entry, call)?;
         }
-        Ok(is_late || entry.kind == Kind::Info)
+        Ok(is_timeout || entry.kind == HistoryEntryKind::Info)
     }
 }
 
-impl Register {
+impl EtcdDialect {
     /// An end repeats what was asked.
-    fn is_end_of(&self, entry: &HistoryEntry, call: &Operation) -> Result<(), String> {
+    fn check_matches_call(&self, entry: &HistoryEntry, call: &Operation) -> Result<(), String> {
         let fields = self.input(entry)?;
         if fields.iter().all(|(name, value)| call.argument(name) == Some(value)) {
             return Ok(());
@@ -140,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_read_is_told_with_its_line() {
+    fn errors_name_their_line() {
         let table: [(&[&str], &str); 13] = [
             (&["0 :ok :read 3"], "line 1: c0 has no open call of `read`"),
             (&["0 :invoke :read nil", "0 :invoke :read nil"], "line 2: c0 calls `read` before its `read`"),

@@ -1,56 +1,56 @@
 //! What the `:value` of an operation means, by its function: Jepsen has one value where Maelstrom's messages have named
 //! fields, and the checks go by the fields.
 
-use super::pairs::{Dialect, HistoryEntry};
+use super::builder::{Dialect, HistoryEntry};
 use crate::history::Operation;
 use trace::Value;
 
 /// Jepsen's functions.
-pub struct Functions {
+pub struct JepsenDialect {
     /// Whether reads, writes and compare-and-sets tell their key: their values are pairs `[key value]` throughout.
     is_keyed: bool,
 }
 
-type Fields = Vec<(String, Value)>;
+type RequestFields = Vec<(String, Value)>;
 
-impl Functions {
+impl JepsenDialect {
     /// The functions of a history: only all of it tells whether its registers have keys.
-    pub fn of(operations: &[(u32, Value)]) -> Self {
+    pub fn detect(operations: &[(u32, Value)]) -> Self {
         let text = |operation: &Value, name: &str| operation.get(name)?.as_text().map(str::to_owned);
         let mut has_register_calls = false;
-        let mut all = true;
+        let mut all_keyed = true;
         for (_, operation) in operations {
-            let f = text(operation, "f").unwrap_or_default();
+            let function = text(operation, "f").unwrap_or_default();
             let is_call = text(operation, "type").as_deref() == Some("invoke");
-            if is_call && ["read", "write", "cas"].contains(&f.as_str()) {
+            if is_call && ["read", "write", "cas"].contains(&function.as_str()) {
                 has_register_calls = true;
-                all &= is_keyed(&f, operation.get("value").unwrap_or(&Value::Null));
+                all_keyed &= is_keyed(&function, operation.get("value").unwrap_or(&Value::Null));
             }
         }
-        Self { is_keyed: has_register_calls && all }
+        Self { is_keyed: has_register_calls && all_keyed }
     }
 
-    fn register(&self, entry: &HistoryEntry) -> Result<Fields, String> {
+    fn register_input(&self, entry: &HistoryEntry) -> Result<RequestFields, String> {
         let (key, value) = if self.is_keyed {
-            let [key, value] = pair(entry, "a key and a value")?;
+            let [key, value] = value_pair(entry, "a key and a value")?;
             (Some(("key".to_owned(), key.clone())), value)
         } else {
             (None, &entry.value)
         };
-        let fields = match (entry.f.as_str(), value) {
+        let fields = match (entry.function.as_str(), value) {
             ("read", Value::Null) => Vec::new(),
             ("cas", Value::List(items)) if items.len() == 2 => {
                 vec![("from".to_owned(), items[0].clone()), ("to".to_owned(), items[1].clone())]
             }
             ("cas", other) => return Err(format!("the value of a `cas` must be [from to], not {other}")),
-            (_, value) => one("value", value),
+            (_, value) => single_field("value", value),
         };
         Ok(key.into_iter().chain(fields).collect())
     }
 
-    fn read(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String> {
+    fn read_output(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String> {
         let value = if self.is_keyed {
-            let [key, value] = pair(entry, "a key and a value")?;
+            let [key, value] = value_pair(entry, "a key and a value")?;
             if call.argument("key") != Some(key) {
                 let requested = call.argument("key").unwrap_or(&Value::Null);
                 return Err(format!("the call reads key {requested}, but its response is about key {key}"));
@@ -64,52 +64,54 @@ impl Functions {
     }
 }
 
-impl Dialect for Functions {
-    fn input(&self, entry: &HistoryEntry) -> Result<Fields, String> {
+impl Dialect for JepsenDialect {
+    fn input(&self, entry: &HistoryEntry) -> Result<RequestFields, String> {
         let value = &entry.value;
-        Ok(match entry.f.as_str() {
-            "read" | "write" | "cas" => self.register(entry)?,
-            "enqueue" => one("value", value),
+        Ok(match entry.function.as_str() {
+            "read" | "write" | "cas" => self.register_input(entry)?,
+            "enqueue" => single_field("value", value),
             "add" => vec![("element".to_owned(), value.clone()), ("delta".to_owned(), value.clone())],
-            "broadcast" => one("message", value),
-            "echo" => one("echo", value),
-            "txn" => one("txn", &with_reads(value)),
-            "send" => sent(value).map_or_else(
-                || one("txn", value),
+            "broadcast" => single_field("message", value),
+            "echo" => single_field("echo", value),
+            "txn" => single_field("txn", &pad_reads(value)),
+            "send" => parse_send(value).map_or_else(
+                || single_field("txn", value),
                 |(key, message)| vec![("key".to_owned(), key), ("msg".to_owned(), message.clone())],
             ),
             "poll" => Vec::new(),
             _ if *value == Value::Null => Vec::new(),
-            _ => one("value", value),
+            _ => single_field("value", value),
         })
     }
 
     fn output(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String> {
         let value = &entry.value;
-        let one = |name: &str| Value::Map(one(name, value));
-        Ok(match entry.f.as_str() {
-            "read" => self.read(entry, call)?,
+        let response = |name: &str| Value::Map(single_field(name, value));
+        Ok(match entry.function.as_str() {
+            "read" => self.read_output(entry, call)?,
             "write" | "cas" | "add" | "broadcast" | "enqueue" => Value::Null,
-            "dequeue" => one("value"),
-            "generate" => one("id"),
+            "dequeue" => response("value"),
+            "generate" => response("id"),
             "echo" if matches!(value, Value::Map(_)) => value.clone(),
-            "echo" => one("echo"),
-            "txn" => one("txn"),
-            "send" => Value::map([("offset", offset(value))]),
-            "poll" => polled(value).map_or_else(|| one("txn"), |messages| Value::map([("msgs", messages)])),
+            "echo" => response("echo"),
+            "txn" => response("txn"),
+            "send" => Value::map([("offset", send_offset(value))]),
+            "poll" => {
+                parse_poll(value).map_or_else(|| response("txn"), |messages| Value::map([("msgs", messages)]))
+            }
             _ if *value == Value::Null => Value::Null,
-            _ => one("value"),
+            _ => response("value"),
         })
     }
 }
 
-fn one(name: &str, value: &Value) -> Fields {
+fn single_field(name: &str, value: &Value) -> RequestFields {
     vec![(name.to_owned(), value.clone())]
 }
 
-fn is_keyed(f: &str, value: &Value) -> bool {
+fn is_keyed(function: &str, value: &Value) -> bool {
     match value {
-        Value::List(pair) if pair.len() == 2 => match f {
+        Value::List(pair) if pair.len() == 2 => match function {
             "read" => pair[1] == Value::Null,
             "cas" => matches!(&pair[1], Value::List(change) if change.len() == 2),
             _ => true,
@@ -118,51 +120,51 @@ fn is_keyed(f: &str, value: &Value) -> bool {
     }
 }
 
-fn pair<'a>(entry: &'a HistoryEntry, of: &str) -> Result<[&'a Value; 2], String> {
+fn value_pair<'a>(entry: &'a HistoryEntry, expected: &str) -> Result<[&'a Value; 2], String> {
     match &entry.value {
         Value::List(items) if items.len() == 2 => Ok([&items[0], &items[1]]),
-        other => Err(format!("the value of this `{}` must be {of}, not {other}", entry.f)),
+        other => Err(format!("the value of this `{}` must be {expected}, not {other}", entry.function)),
     }
 }
 
 /// A transaction whose reads have a place for what they will read: `["r", k]` is `["r", k, null]`.
-pub fn with_reads(transaction: &Value) -> Value {
-    let Value::List(micros) = transaction else { return transaction.clone() };
-    let filled = |micro: &Value| match micro {
+pub fn pad_reads(transaction: &Value) -> Value {
+    let Value::List(micro_ops) = transaction else { return transaction.clone() };
+    let pad = |micro_op: &Value| match micro_op {
         Value::List(parts) if parts.len() == 2 && parts[0].as_text() == Some("r") => {
             Value::List(parts.iter().cloned().chain([Value::Null]).collect())
         }
         other => other.clone(),
     };
-    Value::List(micros.iter().map(filled).collect())
+    Value::List(micro_ops.iter().map(pad).collect())
 }
 
 /// The only part of a transaction of one: `[[:send k message]]`.
-fn only<'a>(value: &'a Value, name: &str) -> Option<&'a [Value]> {
-    let Value::List(micros) = value else { return None };
-    let [Value::List(parts)] = micros.as_slice() else { return None };
+fn single_micro_op<'a>(value: &'a Value, name: &str) -> Option<&'a [Value]> {
+    let Value::List(micro_ops) = value else { return None };
+    let [Value::List(parts)] = micro_ops.as_slice() else { return None };
     let (first, rest) = parts.split_first()?;
     (first.as_text() == Some(name)).then_some(rest)
 }
 
 /// Key and message of `[[:send key message]]`. The key is text, as the keys of what is polled are.
-fn sent(value: &Value) -> Option<(Value, &Value)> {
-    let [key, message] = only(value, "send")? else { return None };
+fn parse_send(value: &Value) -> Option<(Value, &Value)> {
+    let [key, message] = single_micro_op(value, "send")? else { return None };
     let text = key.as_text().map_or_else(|| key.to_json(), str::to_owned);
     Some((Value::Text(text), message))
 }
 
 /// The offset of `[[:send key [offset message]]]`; nothing where none was told.
-fn offset(value: &Value) -> Value {
-    match sent(value) {
+fn send_offset(value: &Value) -> Value {
+    match parse_send(value) {
         Some((_, Value::List(pair))) if pair.len() == 2 => pair[0].clone(),
         _ => Value::Null,
     }
 }
 
 /// What `[[:poll {key [[offset message] ...]}]]` gave.
-fn polled(value: &Value) -> Option<Value> {
-    match only(value, "poll")? {
+fn parse_poll(value: &Value) -> Option<Value> {
+    match single_micro_op(value, "poll")? {
         [] => Some(Value::Map(Vec::new())),
         [messages @ Value::Map(_)] => Some(messages.clone()),
         _ => None,

@@ -1,9 +1,9 @@
 //! Histories of Jepsen and Maelstrom (`history.edn`): one map an operation, line by line or in one vector. Marks are
 //! lines where each operation has a line of its own, else the operations' indices.
 
-use super::functions::Functions;
-use super::pairs::{HistoryEntry, Pairs};
-use super::{Unreadable, edn, locations};
+use super::builder::{HistoryBuilder, HistoryEntry};
+use super::functions::JepsenDialect;
+use super::{FormatError, edn, locations};
 use crate::evidence::Evidence;
 use crate::history::History;
 use crate::verdict::Location;
@@ -13,21 +13,24 @@ use trace::Value;
 ///
 /// # Errors
 /// The first line that cannot be read, or that cannot follow on those before it.
-pub fn read(text: &str) -> Result<Evidence, Unreadable> {
-    let operations = edn::forms(text)?;
+pub fn read(text: &str) -> Result<Evidence, FormatError> {
+    let operations = edn::parse_forms(text)?;
     let locations = locations(&operations);
-    Ok(Evidence { history: history(operations, &locations)?, ..Evidence::default() })
+    Ok(Evidence { history: build_history(operations, &locations)?, ..Evidence::default() })
 }
 
 /// The history of operations as Jepsen writes them, each with its line and its mark.
-pub(super) fn history(operations: Vec<(u32, Value)>, locations: &[Location]) -> Result<History, Unreadable> {
-    let functions = Functions::of(&operations);
-    let mut pairs = Pairs::default();
+pub(super) fn build_history(
+    operations: Vec<(u32, Value)>,
+    locations: &[Location],
+) -> Result<History, FormatError> {
+    let dialect = JepsenDialect::detect(&operations);
+    let mut builder = HistoryBuilder::default();
     for ((line, raw), location) in operations.into_iter().zip(locations) {
-        let entry = HistoryEntry::of(raw).and_then(|entry| pairs.take(&entry, *location, &functions));
-        entry.map_err(|message| Unreadable { line, message })?;
+        let entry = HistoryEntry::parse(raw).and_then(|entry| builder.push(&entry, *location, &dialect));
+        entry.map_err(|message| FormatError { line, message })?;
     }
-    Ok(pairs.history())
+    Ok(builder.finish())
 }
 
 #[cfg(test)]
@@ -42,21 +45,22 @@ mod tests {
         let end = returned.map_or(String::new(), |location| location.0.to_string());
         let completion = match &operation.completion {
             Completion::Ok(value) => format!("ok {value}"),
-            Completion::Failed { with } => format!("fails {with}"),
-            Completion::Open => "open".to_owned(),
+            Completion::Fail { error } => format!("fails {error}"),
+            Completion::Info => "open".to_owned(),
         };
         format!("{process} {input} {completion} {}-{end}", called.0)
     }
 
-    fn all(text: &str) -> Vec<String> {
+    fn summarize_all(text: &str) -> Vec<String> {
         let history = read(text).unwrap().history;
         history.operations.iter().map(|operation| summarize(history.process(operation), operation)).collect()
     }
 
     /// A call and its end, of one process.
-    fn one(f: &str, request: &str, response: &str) -> String {
-        let call = format!("{{:process 0 :type :invoke :f {f} :value {request}}}");
-        let mut summaries = all(&format!("{call}\n{{:process 0 :type :ok :f {f} :value {response}}}"));
+    fn summarize_call(function: &str, request: &str, response: &str) -> String {
+        let call = format!("{{:process 0 :type :invoke :f {function} :value {request}}}");
+        let mut summaries =
+            summarize_all(&format!("{call}\n{{:process 0 :type :ok :f {function} :value {response}}}"));
         assert_eq!(summaries.len(), 1);
         summaries.remove(0)
     }
@@ -98,13 +102,13 @@ mod tests {
             ),
             (":assign", "[1 2]", "[1 2]", r#"{"type": "assign", "value": [1, 2]} ok {"value": [1, 2]}"#),
         ];
-        for (f, request, response, wanted) in table {
-            assert_eq!(one(f, request, response), format!("c0 {wanted} 1-2"));
+        for (function, request, response, expected) in table {
+            assert_eq!(summarize_call(function, request, response), format!("c0 {expected} 1-2"));
         }
     }
 
     #[test]
-    fn steps_are_put_together_by_process() {
+    fn invocations_and_completions_are_paired_by_process() {
         let text = "[{:index 0 :time 1500 :process 0 :type :invoke :f :read :value nil}
                      {:index 1 :time 2000 :process :nemesis :type :info :f :kill :value nil}
                      {:index 2 :time 2000 :process 1 :type :invoke :f :write :value 3}
@@ -112,7 +116,7 @@ mod tests {
                      {:index 4 :time 9000 :process 0 :type :fail :f :read :value nil :error [:no-leader \"x\"]}
                      #jepsen.history.Op{:index 5 :time 9000 :process 1 :type :invoke :f :read :final? true}]";
         assert_eq!(
-            all(text),
+            summarize_all(text),
             [
                 r#"c0 {"type": "read"} fails ["no-leader", "x"] 1-5"#,
                 r#"c1 {"type": "write", "value": 3} open 3-"#,
@@ -120,13 +124,13 @@ mod tests {
             ]
         );
         let history = read(text).unwrap().history;
-        let [first, written, last] = history.operations.as_slice() else { panic!("three operations") };
+        let [first, write, last] = history.operations.as_slice() else { panic!("three operations") };
         assert_eq!((first.called_at.0, first.returned_at.unwrap().0), (1, 9));
-        assert_eq!((written.returned_at.unwrap().0, written.is_final, last.is_final), (9, false, true));
+        assert_eq!((write.returned_at.unwrap().0, write.is_final, last.is_final), (9, false, true));
     }
 
     #[test]
-    fn operations_that_share_a_line_are_marked_by_their_index() {
+    fn operations_that_share_a_line_use_their_index_as_location() {
         let text = "[{:index 4 :process 0 :type :invoke :f :read} {:index 7 :process 0 :type :ok :f :read}]";
         let history = read(text).unwrap().history;
         assert_eq!(
@@ -142,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_is_told_with_its_line() {
+    fn errors_name_their_line() {
         let call = "{:process 0 :type :invoke :f :read :value nil :time 5 :index 3}\n";
         let keyed = "{:process 0 :type :invoke :f :read :value [1 nil]}\n";
         let table = [

@@ -1,8 +1,8 @@
 //! The key-value histories that Porcupine is tested with: a map a line, `get`, `put` and `append` of text by key. A key
 //! that was never put reads as "". Marks are lines.
 
-use super::pairs::{Dialect, HistoryEntry, Pairs};
-use super::{Unreadable, edn, locations};
+use super::builder::{Dialect, HistoryBuilder, HistoryEntry};
+use super::{FormatError, edn, locations};
 use crate::evidence::Evidence;
 use crate::history::Operation;
 use trace::Value;
@@ -11,36 +11,36 @@ use trace::Value;
 ///
 /// # Errors
 /// The first line that cannot be read, or that cannot follow on those before it.
-pub fn read(text: &str) -> Result<Evidence, Unreadable> {
-    let operations = edn::forms(text)?;
+pub fn read(text: &str) -> Result<Evidence, FormatError> {
+    let operations = edn::parse_forms(text)?;
     let locations = locations(&operations);
-    let mut pairs = Pairs::default();
+    let mut builder = HistoryBuilder::default();
     for ((line, raw), location) in operations.into_iter().zip(locations) {
-        let taken = HistoryEntry::of(raw).and_then(|entry| pairs.take(&entry, location, &Store));
-        taken.map_err(|message| Unreadable { line, message })?;
+        let result = HistoryEntry::parse(raw).and_then(|entry| builder.push(&entry, location, &KvDialect));
+        result.map_err(|message| FormatError { line, message })?;
     }
-    Ok(Evidence { history: pairs.history(), ..Evidence::default() })
+    Ok(Evidence { history: builder.finish(), ..Evidence::default() })
 }
 
 /// A store of texts.
-struct Store;
+struct KvDialect;
 
-impl Dialect for Store {
+impl Dialect for KvDialect {
     fn input(&self, entry: &HistoryEntry) -> Result<Vec<(String, Value)>, String> {
-        let key = entry.raw.get("key").ok_or_else(|| format!("this `{}` has no `key`", entry.f))?;
+        let key = entry.raw.get("key").ok_or_else(|| format!("this `{}` has no `key`", entry.function))?;
         let key = ("key".to_owned(), key.clone());
-        match (entry.f.as_str(), &entry.value) {
+        match (entry.function.as_str(), &entry.value) {
             ("get", Value::Null) => Ok(vec![key]),
             ("get", other) => Err(format!("the value of a `get` call must be nil, not {other}")),
             ("put" | "append", other) if other.as_text().is_none() => {
-                Err(format!("the value of `{}` must be a string, not {other}", entry.f))
+                Err(format!("the value of `{}` must be a string, not {other}", entry.function))
             }
             (_, value) => Ok(vec![key, ("value".to_owned(), value.clone())]),
         }
     }
 
     fn output(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String> {
-        let fields = if entry.f == "get" {
+        let fields = if entry.function == "get" {
             entry.raw.get("key").map(|key| ("key".to_owned(), key.clone())).into_iter().collect()
         } else {
             self.input(entry)?
@@ -52,10 +52,10 @@ impl Dialect for Store {
                 entry.raw
             ));
         }
-        if entry.f == "get" && entry.value.as_text().is_none() {
+        if entry.function == "get" && entry.value.as_text().is_none() {
             return Err(format!("the response to a `get` must be a string, not {}", entry.value));
         }
-        Ok(if entry.f == "get" { Value::map([("value", entry.value.clone())]) } else { Value::Null })
+        Ok(if entry.function == "get" { Value::map([("value", entry.value.clone())]) } else { Value::Null })
     }
 }
 
@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_read_is_told_with_its_line() {
+    fn errors_name_their_line() {
         let call = "{:process 0 :type :invoke :f :append :key \"a\" :value \"x\"}\n";
         let get = "{:process 0 :type :invoke :f :get :key \"a\" :value nil}\n";
         let table = [

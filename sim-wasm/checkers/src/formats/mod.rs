@@ -2,6 +2,7 @@
 //! no verdict on it.
 
 pub mod awdit;
+mod builder;
 pub mod edn;
 pub mod elle;
 pub mod etcd;
@@ -9,7 +10,6 @@ mod functions;
 pub mod jepsen;
 pub mod kv;
 pub mod netsplit;
-mod pairs;
 
 use crate::evidence::Evidence;
 use crate::verdict::Location;
@@ -17,24 +17,24 @@ use trace::{Value, nearest};
 
 /// What is wrong with a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Unreadable {
+pub struct FormatError {
     /// The line, from 1.
     pub line: u32,
     /// What is wrong and what was expected, in a sentence without a full stop.
     pub message: String,
 }
 
-impl std::fmt::Display for Unreadable {
+impl std::fmt::Display for FormatError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "line {}: {}", self.line, self.message)
     }
 }
 
-impl std::error::Error for Unreadable {}
+impl std::error::Error for FormatError {}
 
 /// What a file holds: most hold one case, Elle's may hold several.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Case {
+pub struct HistoryCase {
     /// What it is called; empty when it has no name of its own.
     pub name: String,
     /// The line on which it begins.
@@ -65,7 +65,7 @@ pub enum Format {
 }
 
 /// The most bytes of a file that are looked at to guess its format.
-const GLANCE_MAX: usize = 4_096;
+const DETECTION_BYTES_MAX: usize = 4_096;
 
 impl Format {
     /// All of them.
@@ -104,16 +104,16 @@ impl Format {
     /// # Errors
     /// When there is none: a sentence that names what was probably meant.
     pub fn by_name(name: &str) -> Result<Self, String> {
-        let wanted = match name {
+        let canonical = match name {
             "edn" | "maelstrom" => "jepsen",
             "json" | "jsonl" => "elle",
             other => other,
         };
-        Self::ALL.into_iter().find(|format| format.name() == wanted).ok_or_else(|| {
+        Self::ALL.into_iter().find(|format| format.name() == canonical).ok_or_else(|| {
             let names = Self::ALL.map(Self::name);
-            let near = nearest(name, names);
+            let suggestion = nearest(name, names);
             format!(
-                "there is no format \"{name}\"; did you mean \"{near}\"? The formats are {}",
+                "there is no format \"{name}\"; did you mean \"{suggestion}\"? The formats are {}",
                 names.join(", ")
             )
         })
@@ -121,22 +121,23 @@ impl Format {
 
     /// The format of a file by how it begins, then by the ending of its name; Netsplit's own when nothing else fits.
     #[must_use]
-    pub fn guess(name: &str, text: &str) -> Self {
+    pub fn detect(name: &str, text: &str) -> Self {
         let text = text.trim_start_matches('\u{feff}').trim_start();
-        let text = &text[..text.floor_char_boundary(GLANCE_MAX)];
-        let first = text.lines().next().unwrap_or_default();
-        let inside = text.trim_start_matches(|letter: char| letter.is_whitespace() || "[({".contains(letter));
-        let brackets = text.starts_with(['[', '{', '(']);
+        let text = &text[..text.floor_char_boundary(DETECTION_BYTES_MAX)];
+        let first_line = text.lines().next().unwrap_or_default();
+        let after_brackets =
+            text.trim_start_matches(|character: char| character.is_whitespace() || "[({".contains(character));
+        let has_bracket = text.starts_with(['[', '{', '(']);
         let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);
-        if first.starts_with("INFO") && first.contains("jepsen") {
+        if first_line.starts_with("INFO") && first_line.contains("jepsen") {
             Self::Etcd
-        } else if brackets && inside.starts_with('"') {
+        } else if has_bracket && after_brackets.starts_with('"') {
             Self::Elle
-        } else if brackets && inside.starts_with(':') && first.contains(":key ") {
+        } else if has_bracket && after_brackets.starts_with(':') && first_line.contains(":key ") {
             Self::Kv
-        } else if (brackets && inside.starts_with([':', '#'])) || is_edn(text) {
+        } else if (has_bracket && after_brackets.starts_with([':', '#'])) || is_edn(text) {
             Self::Jepsen
-        } else if first.starts_with("-----") || first.starts_with("=====") || is_awdit(first) {
+        } else if first_line.starts_with("-----") || first_line.starts_with("=====") || is_awdit(first_line) {
             Self::Awdit
         } else {
             match extension {
@@ -152,26 +153,29 @@ impl Format {
     ///
     /// # Errors
     /// The first line that cannot be read, or that cannot follow on those before it.
-    pub fn read(self, text: &str) -> Result<Vec<Case>, Unreadable> {
+    pub fn read(self, text: &str) -> Result<Vec<HistoryCase>, FormatError> {
         let text = text.trim_start_matches('\u{feff}');
-        let one =
-            |evidence: Result<Evidence, Unreadable>| evidence.map(|evidence| vec![Case::alone(evidence)]);
+        let single_case = |evidence: Result<Evidence, FormatError>| {
+            evidence.map(|evidence| vec![HistoryCase::unnamed(evidence)])
+        };
         match self {
-            Self::Netsplit => one(netsplit::read(text)),
-            Self::Jepsen => one(jepsen::read(text)),
+            Self::Netsplit => single_case(netsplit::read(text)),
+            Self::Jepsen => single_case(jepsen::read(text)),
             Self::Elle => elle::read(text),
-            Self::Etcd => one(etcd::read(text)),
+            Self::Etcd => single_case(etcd::read(text)),
             Self::Kv => {
                 let absent = ("absent".to_owned(), Value::text(""));
-                kv::read(text).map(|evidence| vec![Case { options: vec![absent], ..Case::alone(evidence) }])
+                kv::read(text).map(|evidence| {
+                    vec![HistoryCase { options: vec![absent], ..HistoryCase::unnamed(evidence) }]
+                })
             }
-            Self::Awdit => one(awdit::read(text)),
+            Self::Awdit => single_case(awdit::read(text)),
         }
     }
 }
 
-impl Case {
-    const fn alone(evidence: Evidence) -> Self {
+impl HistoryCase {
+    const fn unnamed(evidence: Evidence) -> Self {
         Self { name: String::new(), line: 1, options: Vec::new(), evidence, expected: None }
     }
 }
@@ -190,12 +194,12 @@ fn is_awdit(line: &str) -> bool {
 ///
 /// # Errors
 /// The line with the first byte that is no part of UTF-8.
-pub fn text(bytes: &[u8]) -> Result<&str, Unreadable> {
+pub fn decode_utf8(bytes: &[u8]) -> Result<&str, FormatError> {
     str::from_utf8(bytes).map_err(|error| {
         let before = bytes.get(..error.valid_up_to()).unwrap_or_default();
         let line = before.iter().filter(|byte| **byte == b'\n').count() + 1;
         let message = "this line is not valid UTF-8 text".to_owned();
-        Unreadable { line: line_number(line), message }
+        FormatError { line: line_number(line), message }
     })
 }
 
@@ -210,8 +214,12 @@ fn locations(operations: &[(u32, Value)]) -> Vec<Location> {
         return operations.iter().map(|(line, _)| Location(*line)).collect();
     }
     let index = |operation: &Value| operation.get("index").and_then(Value::as_int);
-    let place = |at: usize, operation: &Value| {
-        index(operation).and_then(|index| u32::try_from(index).ok()).unwrap_or(line_number(at))
+    let location = |position: usize, operation: &Value| {
+        index(operation).and_then(|index| u32::try_from(index).ok()).unwrap_or(line_number(position))
     };
-    operations.iter().enumerate().map(|(at, (_, operation))| Location(place(at, operation))).collect()
+    operations
+        .iter()
+        .enumerate()
+        .map(|(position, (_, operation))| Location(location(position, operation)))
+        .collect()
 }

@@ -21,7 +21,7 @@
 //!
 //! Names that begin with `c` are clients, with `n` nodes, all others services.
 
-use super::Unreadable;
+use super::FormatError;
 use crate::evidence::{Evidence, Record};
 use crate::history::History;
 use crate::verdict::Location;
@@ -36,17 +36,17 @@ use trace::{
 ///
 /// # Errors
 /// The first line that cannot be read, or that cannot follow on those before it.
-pub fn read(text: &str) -> Result<Evidence, Unreadable> {
-    let mut reader = Reader::default();
+pub fn read(text: &str) -> Result<Evidence, FormatError> {
+    let mut parser = NetsplitParser::default();
     for (index, line) in text.lines().enumerate() {
-        reader.line = u32::try_from(index + 1).unwrap_or(u32::MAX);
-        reader.take(line.trim()).map_err(|message| Unreadable { line: reader.line, message })?;
+        parser.line = u32::try_from(index + 1).unwrap_or(u32::MAX);
+        parser.parse_line(line.trim()).map_err(|message| FormatError { line: parser.line, message })?;
     }
-    Ok(reader.evidence())
+    Ok(parser.into_evidence())
 }
 
 #[derive(Default)]
-struct Reader {
+struct NetsplitParser {
     line: u32,
     now: Time,
     trace: Trace,
@@ -55,8 +55,8 @@ struct Reader {
     records: Vec<Record>,
     incarnations: BTreeMap<ProcessId, u32>,
     /// The open call of each client.
-    calls: BTreeMap<ProcessId, OpId>,
-    operations: u32,
+    pending_calls: BTreeMap<ProcessId, OpId>,
+    operation_count: u32,
     messages: BTreeMap<String, ParsedMessage>,
 }
 
@@ -68,66 +68,69 @@ struct ParsedMessage {
     ended: Vec<u32>,
 }
 
-type Taken = Result<(), String>;
+type LineResult = Result<(), String>;
 
-impl Reader {
-    fn evidence(self) -> Evidence {
-        let mut history = History::of_trace(&self.trace, |_| true);
-        let line = |location: &mut Location| {
+impl NetsplitParser {
+    fn into_evidence(self) -> Evidence {
+        let mut history = History::from_trace(&self.trace, |_| true);
+        let to_line = |location: &mut Location| {
             *location = self.lines.get(location.0 as usize).copied().unwrap_or(*location)
         };
         for operation in &mut history.operations {
-            line(&mut operation.called);
-            operation.returned.iter_mut().for_each(line);
+            to_line(&mut operation.called);
+            operation.returned.iter_mut().for_each(to_line);
         }
         Evidence { history, records: self.records, trace: self.trace, lines: self.lines }
     }
 
-    fn take(&mut self, line: &str) -> Taken {
+    fn parse_line(&mut self, line: &str) -> LineResult {
         if line.is_empty() || line.starts_with('#') {
             return Ok(());
         }
         let rest = match line.strip_prefix('@') {
-            Some(timed) => self.time(timed)?,
+            Some(timed) => self.parse_time(timed)?,
             None => line,
         };
-        let (subject, rest) = word(rest);
-        let (verb, rest) = word(rest);
+        let (subject, rest) = split_word(rest);
+        let (verb, rest) = split_word(rest);
         match verb {
             "" => Err(format!("`{subject}` needs a verb, as in `n1 starts`")),
-            _ if subject == "phase" => self.phase(verb),
-            "calls" => self.calls(subject, rest),
-            "ok" => self.returns(subject, OpOutcome::Ok(Arc::new(Payload::Body(json_or_null(rest)?)))),
-            "fails" => {
-                let body = json_or_null(rest)?;
-                let code = body.get("code").and_then(Value::as_int).unwrap_or_default();
-                self.returns(subject, OpOutcome::Refused { code, body: Arc::new(Payload::Body(body)) })
+            _ if subject == "phase" => self.parse_phase(verb),
+            "calls" => self.parse_call(subject, rest),
+            "ok" => {
+                self.complete_call(subject, OpOutcome::Ok(Arc::new(Payload::Body(parse_json_or_null(rest)?))))
             }
-            "gives" => self.returns(subject, OpOutcome::Unknown { code: 0 }),
-            "sends" => self.sends(subject, rest),
-            "arrives" => self.copy_ends(subject, None),
-            "is" => self.is(subject, rest),
+            "fails" => {
+                let body = parse_json_or_null(rest)?;
+                let code = body.get("code").and_then(Value::as_int).unwrap_or_default();
+                self.complete_call(subject, OpOutcome::Refused { code, body: Arc::new(Payload::Body(body)) })
+            }
+            "gives" => self.complete_call(subject, OpOutcome::Unknown { code: 0 }),
+            "sends" => self.parse_send(subject, rest),
+            "arrives" => self.deliver_or_drop(subject, None),
+            "is" => self.parse_state(subject, rest),
             "says" => {
-                let text = json(rest)?.as_text().map(str::to_owned).ok_or("a log line must be in quotes")?;
-                let process = self.process(subject);
-                self.note(EventKind::Log { process, text })
+                let text =
+                    parse_json(rest)?.as_text().map(str::to_owned).ok_or("a log line must be in quotes")?;
+                let process = self.intern_process(subject);
+                self.push_event(EventKind::Log { process, text })
             }
             "metric" => {
-                let (name, rest) = word(rest);
-                let (process, value) = (self.process(subject), json(rest)?);
-                self.note(EventKind::Metric { process, name: name.to_owned(), value })
+                let (name, rest) = split_word(rest);
+                let (process, value) = (self.intern_process(subject), parse_json(rest)?);
+                self.push_event(EventKind::Metric { process, name: name.to_owned(), value })
             }
             _ => self.parse_lifecycle(subject, verb),
         }
     }
 
-    fn time<'a>(&mut self, text: &'a str) -> Result<&'a str, String> {
-        let (number, rest) = word(text);
+    fn parse_time<'a>(&mut self, text: &'a str) -> Result<&'a str, String> {
+        let (number, rest) = split_word(text);
         let (ms, micros) = number.split_once('.').unwrap_or((number, ""));
         let micros_text = format!("{micros:0<3}");
-        let whole = ms.parse::<u64>().ok().filter(|ms| *ms < u64::MAX / 2_000);
+        let parsed_ms = ms.parse::<u64>().ok().filter(|ms| *ms < u64::MAX / 2_000);
         let parsed_micros = micros_text.parse::<u64>().ok().filter(|_| micros_text.len() == 3);
-        let (Some(ms), Some(micros)) = (whole, parsed_micros) else {
+        let (Some(ms), Some(micros)) = (parsed_ms, parsed_micros) else {
             return Err(format!("`@{number}` is not a time; use @ and milliseconds, such as @12 or @12.5"));
         };
         let at = Time(ms * 1_000 + micros);
@@ -138,13 +141,13 @@ impl Reader {
         Ok(rest)
     }
 
-    fn note(&mut self, kind: EventKind) -> Taken {
+    fn push_event(&mut self, kind: EventKind) -> LineResult {
         self.trace.events.push(Event { at: self.now, cause: None, kind });
         self.lines.push(Location(self.line));
         Ok(())
     }
 
-    fn process(&mut self, name: &str) -> ProcessId {
+    fn intern_process(&mut self, name: &str) -> ProcessId {
         let found = self.trace.processes.iter().position(|known| known.name == name);
         let index = found.unwrap_or_else(|| {
             let kind = match name.as_bytes().first() {
@@ -158,53 +161,53 @@ impl Reader {
         ProcessId(u32::try_from(index).expect("a file has fewer names than 2^32"))
     }
 
-    fn phase(&mut self, name: &str) -> Taken {
+    fn parse_phase(&mut self, name: &str) -> LineResult {
         let phase = match name {
             "run" => Phase::Run,
             "heal" => Phase::Heal,
             "recover" => Phase::Recover,
             _ => return Err(format!("`{name}` is not a phase; use run, heal or recover")),
         };
-        self.note(EventKind::Phase(phase))
+        self.push_event(EventKind::Phase(phase))
     }
 
-    fn calls(&mut self, subject: &str, rest: &str) -> Taken {
-        let (function, rest) = word(rest);
-        let (node, rest) = match word(rest) {
-            ("on", rest) => word(rest),
+    fn parse_call(&mut self, subject: &str, rest: &str) -> LineResult {
+        let (function, rest) = split_word(rest);
+        let (node, rest) = match split_word(rest) {
+            ("on", rest) => split_word(rest),
             _ => (subject, rest),
         };
         if function.is_empty() {
             return Err(format!("a call needs a function, as in `{subject} calls read`"));
         }
-        let mut pairs = match json_or_null(rest)? {
+        let mut pairs = match parse_json_or_null(rest)? {
             Value::Null => Vec::new(),
             Value::Map(pairs) => pairs,
             other => return Err(format!("the arguments of a call must be a map, not {other}")),
         };
         pairs.insert(0, ("type".to_owned(), Value::text(function)));
-        let client = self.process(subject);
-        if self.calls.contains_key(&client) {
+        let client = self.intern_process(subject);
+        if self.pending_calls.contains_key(&client) {
             return Err(format!("{subject} calls again before its call returned"));
         }
-        let op = OpId(self.operations);
-        self.operations += 1;
-        self.calls.insert(client, op);
+        let op = OpId(self.operation_count);
+        self.operation_count += 1;
+        self.pending_calls.insert(client, op);
         let body = Arc::new(Payload::Body(Value::Map(pairs)));
-        let node = self.process(node);
-        self.note(EventKind::Invoke { op, client, node, body })
+        let node = self.intern_process(node);
+        self.push_event(EventKind::Invoke { op, client, node, body })
     }
 
-    fn returns(&mut self, subject: &str, outcome: OpOutcome) -> Taken {
-        let client = self.process(subject);
-        let op = self.calls.remove(&client).ok_or_else(|| format!("{subject} has no open call"))?;
-        self.note(EventKind::Return { op, outcome })
+    fn complete_call(&mut self, subject: &str, outcome: OpOutcome) -> LineResult {
+        let client = self.intern_process(subject);
+        let op = self.pending_calls.remove(&client).ok_or_else(|| format!("{subject} has no open call"))?;
+        self.push_event(EventKind::Return { op, outcome })
     }
 
-    fn sends(&mut self, subject: &str, rest: &str) -> Taken {
-        let (name, rest) = word(rest);
-        let (to, rest) = word(rest);
-        let (dest, rest) = word(rest);
+    fn parse_send(&mut self, subject: &str, rest: &str) -> LineResult {
+        let (name, rest) = split_word(rest);
+        let (to, rest) = split_word(rest);
+        let (dest, rest) = split_word(rest);
         if to != "to" || dest.is_empty() {
             return Err(
                 "a message needs a name and a receiver: `n1 sends m1 to n2 {\"type\": \"vote\"}`".to_owned()
@@ -213,18 +216,18 @@ impl Reader {
         if self.messages.contains_key(name) {
             return Err(format!("there is already a message {name}"));
         }
-        let body = json(rest)?;
-        let (from, to) = (self.process(subject), self.process(dest));
+        let body = parse_json(rest)?;
+        let (from, to) = (self.intern_process(subject), self.intern_process(dest));
         let message =
             MessageId(u32::try_from(self.messages.len()).expect("a file has fewer messages than 2^32"));
         self.messages.insert(name.to_owned(), ParsedMessage { id: message, copies: 1, ended: Vec::new() });
-        self.note(EventKind::Send { message, from, to, payload: Arc::new(Payload::Body(body)) })
+        self.push_event(EventKind::Send { message, from, to, payload: Arc::new(Payload::Body(body)) })
     }
 
     /// `m1 is lost`, `m1 is copied`, or `n1 is {...}`.
-    fn is(&mut self, subject: &str, rest: &str) -> Taken {
-        let why = match rest {
-            "copied" => return self.copied(subject),
+    fn parse_state(&mut self, subject: &str, rest: &str) -> LineResult {
+        let reason = match rest {
+            "copied" => return self.duplicate_message(subject),
             "lost" => DropReason::Loss,
             "cut" => DropReason::Cut,
             "dead" => DropReason::ReceiverDown,
@@ -235,24 +238,24 @@ impl Reader {
                 let record = Record {
                     location: Location(self.line),
                     at: self.now,
-                    who: subject.to_owned(),
-                    what: json(rest)?,
+                    node: subject.to_owned(),
+                    value: parse_json(rest)?,
                 };
                 self.records.push(record);
                 return Ok(());
             }
         };
-        self.copy_ends(subject, Some(why))
+        self.deliver_or_drop(subject, Some(reason))
     }
 
-    fn copied(&mut self, subject: &str) -> Taken {
+    fn duplicate_message(&mut self, subject: &str) -> LineResult {
         let sent = self.messages.get_mut(subject).ok_or_else(|| format!("no message {subject} was sent"))?;
         let (message, copy) = (sent.id, sent.copies);
         sent.copies += 1;
-        self.note(EventKind::Copy { message, copy })
+        self.push_event(EventKind::Copy { message, copy })
     }
 
-    fn copy_ends(&mut self, subject: &str, why: Option<DropReason>) -> Taken {
+    fn deliver_or_drop(&mut self, subject: &str, reason: Option<DropReason>) -> LineResult {
         let (name, copy) = subject.split_once('.').unwrap_or((subject, "0"));
         let sent = self.messages.get_mut(name).ok_or_else(|| format!("no message {name} was sent"))?;
         let copy = copy.parse::<u32>().ok().filter(|copy| *copy < sent.copies);
@@ -262,14 +265,14 @@ impl Reader {
         }
         sent.ended.push(copy);
         let message = sent.id;
-        self.note(match why {
+        self.push_event(match reason {
             None => EventKind::Deliver { message, copy, altered: None },
-            Some(why) => EventKind::Drop { message, copy, reason: why },
+            Some(reason) => EventKind::Drop { message, copy, reason },
         })
     }
 
-    fn parse_lifecycle(&mut self, subject: &str, verb: &str) -> Taken {
-        let process = self.process(subject);
+    fn parse_lifecycle(&mut self, subject: &str, verb: &str) -> LineResult {
+        let process = self.intern_process(subject);
         let kind = match verb {
             "starts" => {
                 let incarnation = self.incarnations.entry(process).or_default();
@@ -288,22 +291,22 @@ impl Reader {
                 ));
             }
         };
-        self.note(kind)
+        self.push_event(kind)
     }
 }
 
 /// The first word of a line, and the rest.
-fn word(line: &str) -> (&str, &str) {
+fn split_word(line: &str) -> (&str, &str) {
     let line = line.trim_start();
     line.split_once(char::is_whitespace).map_or((line, ""), |(word, rest)| (word, rest.trim()))
 }
 
-fn json(text: &str) -> Result<Value, String> {
-    Value::from_json(text).map_err(|why| format!("`{text}` is not valid JSON: {why}"))
+fn parse_json(text: &str) -> Result<Value, String> {
+    Value::from_json(text).map_err(|error| format!("`{text}` is not valid JSON: {error}"))
 }
 
-fn json_or_null(text: &str) -> Result<Value, String> {
-    if text.is_empty() { Ok(Value::Null) } else { json(text) }
+fn parse_json_or_null(text: &str) -> Result<Value, String> {
+    if text.is_empty() { Ok(Value::Null) } else { parse_json(text) }
 }
 
 #[cfg(test)]
@@ -332,7 +335,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_read_is_told_with_its_line() {
+    fn errors_name_their_line() {
         let table = [
             ("@-1 c1 calls read", "line 1: `@-1` is not a time"),
             ("@5 n1 dies\n@4 n1 starts", "line 2: time goes back from 5 ms to 4 ms"),

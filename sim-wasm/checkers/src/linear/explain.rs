@@ -1,8 +1,8 @@
 //! Explains the result of a search in sentences and as a picture: which operation cannot come next and why, and the
 //! longest order that works.
 
-use super::judge::{Judged, Keeps};
-use super::models::Blamed;
+use super::checker::{OrderChecker, OrderConstraint};
+use super::models::ConflictSource;
 use super::subhistory::{EncodedOperation, Subhistory};
 use crate::history::Operation;
 use crate::verdict::{Failure, Finding, HistoryDiagram, Interval, Location, Verdict};
@@ -19,15 +19,15 @@ const ORDER_SHOWN_MAX: usize = 6;
 const DIAGRAM_OPERATIONS_MAX: usize = 2_000;
 
 /// What is told of one that could come next, and cannot.
-struct Objection {
+struct RejectedOperation {
     operation: usize,
-    why: String,
+    reason: String,
     /// Where what is in its way was brought about, and why that came before.
-    because: Vec<usize>,
+    causes: Vec<usize>,
 }
 
 /// Where the longest order has led to.
-struct Reached {
+struct ReplayedOrder {
     /// What each key holds.
     states: Vec<u32>,
     /// The order, and which of it changed anything.
@@ -35,62 +35,72 @@ struct Reached {
 }
 
 /// A part that no order explains.
-pub(super) fn stuck(judged: &mut Judged, index: usize, longest: &[u32], next: &[u32]) -> Finding {
-    let reached = Reached::by(judged, index, longest);
-    let part = &judged.parts.parts[index];
-    let objections: Vec<Objection> =
-        next.iter().map(|operation| judged.objection(part.ops[*operation as usize], &reached)).collect();
-    let (claim, longest_order) = (judged.claim(part), judged.longest(part, longest, &reached));
-    let lines = match objections.as_slice() {
+pub(super) fn explain_failure(
+    checker: &mut OrderChecker,
+    index: usize,
+    longest: &[u32],
+    next: &[u32],
+) -> Finding {
+    let replayed = ReplayedOrder::new(checker, index, longest);
+    let part = &checker.parts.parts[index];
+    let rejections: Vec<RejectedOperation> =
+        next.iter().map(|operation| checker.rejection(part.ops[*operation as usize], &replayed)).collect();
+    let (summary, longest_order) =
+        (checker.summary(part), checker.describe_longest_order(part, longest, &replayed));
+    let lines = match rejections.as_slice() {
         // The operation that cannot be explained is what a reader wants to know first.
-        [only] => vec![judged.sentence(only), claim, longest_order],
+        [only] => vec![checker.describe_rejection(only), summary, longest_order],
         _ => {
-            let mut lines = vec![claim, longest_order, "None of these operations can come next:".to_owned()];
+            let mut lines =
+                vec![summary, longest_order, "None of these operations can come next:".to_owned()];
             lines.extend(
-                objections.iter().take(REJECTIONS_SHOWN_MAX).map(|objection| judged.sentence(objection)),
+                rejections
+                    .iter()
+                    .take(REJECTIONS_SHOWN_MAX)
+                    .map(|rejection| checker.describe_rejection(rejection)),
             );
-            if objections.len() > REJECTIONS_SHOWN_MAX {
+            if rejections.len() > REJECTIONS_SHOWN_MAX {
                 lines.push(format!(
                     "{} more can't come next either.",
-                    objections.len() - REJECTIONS_SHOWN_MAX
+                    rejections.len() - REJECTIONS_SHOWN_MAX
                 ));
             }
             lines
         }
     };
     let failure =
-        Failure { reason: lines.join("\n"), witness: judged.witness(&objections), anomalies: Vec::new() };
-    let diagram = judged.failure_diagram(part, longest, &objections);
-    Finding { diagram: Some(diagram), ..Finding::of(Verdict::Fail(failure)) }
+        Failure { reason: lines.join("\n"), witness: checker.witness(&rejections), anomalies: Vec::new() };
+    let diagram = checker.failure_diagram(part, longest, &rejections);
+    Finding { diagram: Some(diagram), ..Finding::new(Verdict::Fail(failure)) }
 }
 
-impl Reached {
+impl ReplayedOrder {
     /// Follows the order from the start.
-    fn by(judged: &mut Judged, index: usize, longest: &[u32]) -> Self {
-        let keys = judged.parts.keys.len();
-        let mut reached = Self { states: vec![judged.model.start(); keys], order: Vec::new() };
+    fn new(checker: &mut OrderChecker, index: usize, longest: &[u32]) -> Self {
+        let keys = checker.parts.keys.len();
+        let mut replayed = Self { states: vec![checker.model.initial_state(); keys], order: Vec::new() };
         for operation in longest {
-            let op = judged.parts.parts[index].ops[*operation as usize];
-            let state = &mut reached.states[op.key];
-            let after = judged.model.step(*state, op.call).unwrap_or(*state);
-            reached.order.push((op, after != *state));
+            let op = checker.parts.parts[index].ops[*operation as usize];
+            let state = &mut replayed.states[op.key];
+            let after = checker.model.step(*state, op.call).unwrap_or(*state);
+            replayed.order.push((op, after != *state));
             *state = after;
         }
-        reached
+        replayed
     }
 }
 
-impl Judged<'_> {
+impl OrderChecker<'_> {
     fn operation(&self, op: EncodedOperation) -> &Operation {
-        &self.history.operations[op.place]
+        &self.history.operations[op.history_index]
     }
 
-    fn name(&self, key: usize) -> String {
-        self.model.name(self.parts.keys[key].as_ref())
+    fn object_name(&self, key: usize) -> String {
+        self.model.object_name(self.parts.keys[key].as_ref())
     }
 
     /// `c1's write 5`.
-    fn short(&self, op: EncodedOperation) -> String {
+    fn describe_briefly(&self, op: EncodedOperation) -> String {
         let operation = self.operation(op);
         let label = self.label(op, self.has_mixed_keys());
         let open = if operation.is_open() { " (outcome unknown)" } else { "" };
@@ -98,117 +108,131 @@ impl Judged<'_> {
     }
 
     /// `c1's write 5 on n1 (10 to 12 ms)`.
-    fn described(&self, op: EncodedOperation) -> String {
+    fn describe(&self, op: EncodedOperation) -> String {
         self.history.describe_as(self.operation(op), &self.label(op, self.has_mixed_keys()))
     }
 
     fn label(&self, op: EncodedOperation, with_key: bool) -> String {
         let operation = self.operation(op);
-        let details = self.model.details(op.call, self.history.process(operation));
-        let key = if with_key { format!(" ({})", self.name(op.key)) } else { String::new() };
-        format!("{}{key}", format!("{} {details}", operation.f).trim_end())
+        let details = self.model.describe_call(op.call, self.history.process(operation));
+        let key = if with_key { format!(" ({})", self.object_name(op.key)) } else { String::new() };
+        format!("{}{key}", format!("{} {details}", operation.function).trim_end())
     }
 
     /// Whether several keys are judged together.
     fn has_mixed_keys(&self) -> bool {
-        self.parts.keys.len() > 1 && self.keeps == Keeps::Processes
+        self.parts.keys.len() > 1 && self.constraint == OrderConstraint::ProcessOrder
     }
 
-    fn claim(&self, part: &Subhistory) -> String {
-        let on =
-            if self.has_mixed_keys() { String::new() } else { format!(" on {}", self.name(part.ops[0].key)) };
-        let operations = match part.closed {
+    fn summary(&self, part: &Subhistory) -> String {
+        let object = if self.has_mixed_keys() {
+            String::new()
+        } else {
+            format!(" on {}", self.object_name(part.ops[0].key))
+        };
+        let operations = match part.ok_count {
             1 => "this operation".to_owned(),
-            closed => format!("these {closed} operations"),
+            ok_count => format!("these {ok_count} operations"),
         };
-        let (level, rule) = match self.keeps {
-            Keeps::RealTime => ("linearizable", "respects real time"),
-            Keeps::Processes => ("sequentially consistent", "keeps the order of each client"),
+        let (level, rule) = match self.constraint {
+            OrderConstraint::RealTime => ("linearizable", "respects real time"),
+            OrderConstraint::ProcessOrder => ("sequentially consistent", "keeps the order of each client"),
         };
-        let open = match part.ops.len() - part.closed {
+        let open = match part.ops.len() - part.ok_count {
             0 => String::new(),
             1 => " 1 more operation has an unknown outcome, so the order may contain it or not.".to_owned(),
             open => format!(
                 " {open} more operations have an unknown outcome, so the order may contain any of them or not."
             ),
         };
-        format!("The history is not {level}: no order that {rule} explains {operations}{on}.{open}")
+        format!("The history is not {level}: no order that {rule} explains {operations}{object}.{open}")
     }
 
-    fn longest(&self, part: &Subhistory, longest: &[u32], reached: &Reached) -> String {
+    fn describe_longest_order(
+        &self,
+        part: &Subhistory,
+        describe_longest_order: &[u32],
+        replayed: &ReplayedOrder,
+    ) -> String {
         let key = part.ops[0].key;
-        if longest.is_empty() {
+        if describe_longest_order.is_empty() {
             let start = if self.has_mixed_keys() {
                 String::new()
             } else {
-                format!(": at the start, {}", self.describe_state(key, reached))
+                format!(": at the start, {}", self.describe_state(key, replayed))
             };
             return format!("No operation can come first{start}.");
         }
-        let skipped = longest.len().saturating_sub(ORDER_SHOWN_MAX);
-        let order: Vec<String> = reached.order[skipped..].iter().map(|(op, _)| self.short(*op)).collect();
+        let skipped = describe_longest_order.len().saturating_sub(ORDER_SHOWN_MAX);
+        let order: Vec<String> =
+            replayed.order[skipped..].iter().map(|(op, _)| self.describe_briefly(*op)).collect();
         let mut text = format!(
             "The longest order that works explains {} of them{}: {}.",
-            part.closed_in(longest),
+            part.ok_count_in(describe_longest_order),
             if skipped == 0 { "" } else { " and ends with" },
             order.join(", then ")
         );
         if !self.has_mixed_keys() {
-            text += &format!(" After that, {}.", self.describe_state(key, reached));
+            text += &format!(" After that, {}.", self.describe_state(key, replayed));
         }
         text
     }
 
-    fn describe_state(&self, key: usize, reached: &Reached) -> String {
-        format!("{} {}", self.name(key), self.model.describe_state(reached.states[key]))
+    fn describe_state(&self, key: usize, replayed: &ReplayedOrder) -> String {
+        format!("{} {}", self.object_name(key), self.model.describe_state(replayed.states[key]))
     }
 
-    fn objection(&self, op: EncodedOperation, reached: &Reached) -> Objection {
-        let why = self.model.objection(reached.states[op.key], op.call, &self.name(op.key));
-        let Some(index) = self.change(op, reached) else {
-            return Objection { operation: op.place, why, because: Vec::new() };
+    fn rejection(&self, op: EncodedOperation, replayed: &ReplayedOrder) -> RejectedOperation {
+        let reason =
+            self.model.describe_rejection(replayed.states[op.key], op.call, &self.object_name(op.key));
+        let Some(index) = self.conflicting_change(op, replayed) else {
+            return RejectedOperation { operation: op.history_index, reason, causes: Vec::new() };
         };
-        let change = reached.order[index].0;
-        let other = self.coming_before(op, index, reached);
-        Objection {
-            operation: op.place,
-            why: why + &self.describe_cause(op, change, other),
-            because: other.into_iter().chain([change]).map(|op| op.place).collect(),
+        let change = replayed.order[index].0;
+        let other = self.first_predecessor(op, index, replayed);
+        RejectedOperation {
+            operation: op.history_index,
+            reason: reason + &self.describe_cause(op, change, other),
+            causes: other.into_iter().chain([change]).map(|op| op.history_index).collect(),
         }
     }
 
     /// What brought about what is in the way of an operation: its index in the order.
-    fn change(&self, op: EncodedOperation, reached: &Reached) -> Option<usize> {
-        let blamed = self.model.blamed(reached.states[op.key], op.call);
-        let is_blamed = |(change, changed): &(EncodedOperation, bool)| {
-            let fits = match &blamed {
-                Blamed::Nothing => false,
-                Blamed::AnyChange => true,
-                Blamed::Of(calls) => calls.contains(&change.call),
+    fn conflicting_change(&self, op: EncodedOperation, replayed: &ReplayedOrder) -> Option<usize> {
+        let conflict = self.model.conflict_source(replayed.states[op.key], op.call);
+        let is_conflicting = |(change, changed): &(EncodedOperation, bool)| {
+            let is_match = match &conflict {
+                ConflictSource::Unattributed => false,
+                ConflictSource::AnyChange => true,
+                ConflictSource::Calls(calls) => calls.contains(&change.call),
             };
-            *changed && change.key == op.key && fits
+            *changed && change.key == op.key && is_match
         };
-        reached.order.iter().rposition(is_blamed)
+        replayed.order.iter().rposition(is_conflicting)
     }
 
     /// The first at that change or after it that has to come before an operation.
-    fn coming_before(
+    fn first_predecessor(
         &self,
         op: EncodedOperation,
         index: usize,
-        reached: &Reached,
+        replayed: &ReplayedOrder,
     ) -> Option<EncodedOperation> {
         let operation = self.operation(op);
         let comes_before = |(other, _): &&(EncodedOperation, bool)| {
             let earlier = self.operation(*other);
-            match self.keeps {
-                Keeps::RealTime => earlier.returned.is_some_and(|returned| returned < operation.called),
-                Keeps::Processes => {
-                    earlier.is_ok() && earlier.process == operation.process && other.place < op.place
+            match self.constraint {
+                OrderConstraint::RealTime => {
+                    earlier.returned.is_some_and(|returned| returned < operation.called)
+                }
+                OrderConstraint::ProcessOrder => {
+                    earlier.is_ok()
+                        && earlier.process == operation.process
+                        && other.history_index < op.history_index
                 }
             }
         };
-        reached.order[index..].iter().find(comes_before).map(|(op, _)| *op)
+        replayed.order[index..].iter().find(comes_before).map(|(op, _)| *op)
     }
 
     /// Which change led to the state that an operation does not fit, and why the operation comes after it.
@@ -218,31 +242,31 @@ impl Judged<'_> {
         change: EncodedOperation,
         other: Option<EncodedOperation>,
     ) -> String {
-        let (changed, f) = (self.described(change), &self.operation(op).f);
-        let rule = match self.keeps {
-            Keeps::RealTime => format!("had returned before this {f} started"),
-            Keeps::Processes => format!("comes before this {f} in the same process"),
+        let (changed, function) = (self.describe(change), &self.operation(op).function);
+        let rule = match self.constraint {
+            OrderConstraint::RealTime => format!("had returned before this {function} started"),
+            OrderConstraint::ProcessOrder => format!("comes before this {function} in the same process"),
         };
         match other {
             None => format!(". That state comes from {changed}"),
-            Some(other) if other.place == change.place => format!(". {changed} {rule}"),
+            Some(other) if other.history_index == change.history_index => format!(". {changed} {rule}"),
             Some(other) => {
-                format!(". {changed} comes before {}, which {rule}", self.described(other))
+                format!(". {changed} comes before {}, which {rule}", self.describe(other))
             }
         }
     }
 
-    fn sentence(&self, objection: &Objection) -> String {
-        let operation = &self.history.operations[objection.operation];
-        format!("{} {}.", self.history.describe(operation), objection.why)
+    fn describe_rejection(&self, rejection: &RejectedOperation) -> String {
+        let operation = &self.history.operations[rejection.operation];
+        format!("{} {}.", self.history.describe(operation), rejection.reason)
     }
 
-    fn witness(&self, objections: &[Objection]) -> Vec<Location> {
-        let shown = objections.iter().take(REJECTIONS_SHOWN_MAX);
-        let places =
-            shown.flat_map(|objection| objection.because.iter().copied().chain([objection.operation]));
+    fn witness(&self, rejections: &[RejectedOperation]) -> Vec<Location> {
+        let shown = rejections.iter().take(REJECTIONS_SHOWN_MAX);
+        let indices =
+            shown.flat_map(|rejection| rejection.causes.iter().copied().chain([rejection.operation]));
         let mut locations: Vec<Location> =
-            places.flat_map(|place| self.history.operations[place].locations()).collect();
+            indices.flat_map(|history_index| self.history.operations[history_index].locations()).collect();
         locations.sort_unstable();
         locations.dedup();
         locations
@@ -253,60 +277,63 @@ impl Judged<'_> {
         &self,
         part: &Subhistory,
         longest: &[u32],
-        objections: &[Objection],
+        rejections: &[RejectedOperation],
     ) -> HistoryDiagram {
-        let points =
-            longest.iter().zip(0..).map(|(operation, point)| (part.ops[*operation as usize].place, point));
+        let points = longest
+            .iter()
+            .zip(0..)
+            .map(|(operation, point)| (part.ops[*operation as usize].history_index, point));
         let points: BTreeMap<usize, u32> = points.collect();
         let mut ops = part.ops.clone();
-        ops.sort_by_key(|op| op.place);
-        let stuck = objections.first().map_or(0, |objection| objection.operation);
-        let at = ops.partition_point(|op| op.place < stuck);
+        ops.sort_by_key(|op| op.history_index);
+        let stuck = rejections.first().map_or(0, |rejection| rejection.operation);
+        let at = ops.partition_point(|op| op.history_index < stuck);
         let from = at.saturating_sub(DIAGRAM_OPERATIONS_MAX / 2);
         let shown = ops.iter().skip(from).take(DIAGRAM_OPERATIONS_MAX);
-        HistoryDiagram { intervals: shown.map(|op| self.interval(*op, &points, objections)).collect() }
+        HistoryDiagram { intervals: shown.map(|op| self.interval(*op, &points, rejections)).collect() }
     }
 
     fn interval(
         &self,
         op: EncodedOperation,
         points: &BTreeMap<usize, u32>,
-        objections: &[Objection],
+        rejections: &[RejectedOperation],
     ) -> Interval {
-        let with_key = self.has_mixed_keys() || (objections.is_empty() && self.parts.keys.len() > 1);
+        let with_key = self.has_mixed_keys() || (rejections.is_empty() && self.parts.keys.len() > 1);
         let operation = self.operation(op);
-        let objection = objections.iter().find(|objection| objection.operation == op.place);
+        let rejection = rejections.iter().find(|rejection| rejection.operation == op.history_index);
         Interval {
             process: self.history.process(operation).to_owned(),
             label: self.label(op, with_key),
             called: operation.called,
             returned: operation.returned,
-            point: points.get(&op.place).copied(),
-            stuck: objection.is_some(),
-            why: objection.map(|objection| objection.why.clone()),
+            order_index: points.get(&op.history_index).copied(),
+            is_stuck: rejection.is_some(),
+            reason: rejection.map(|rejection| rejection.reason.clone()),
         }
     }
 }
 
 /// Everything with its place in one order; nothing when that would be too large.
-pub(super) fn success_diagram(judged: &Judged, orders: &[Vec<u32>]) -> Option<HistoryDiagram> {
-    if judged.parts.operations() > DIAGRAM_OPERATIONS_MAX {
+pub(super) fn success_diagram(checker: &OrderChecker, orders: &[Vec<u32>]) -> Option<HistoryDiagram> {
+    if checker.parts.operation_count() > DIAGRAM_OPERATIONS_MAX {
         return None;
     }
     let mut positions: Vec<(Location, usize)> = Vec::new();
-    for (part, order) in judged.parts.parts.iter().zip(orders) {
+    for (part, order) in checker.parts.parts.iter().zip(orders) {
         // Each as early as its call and the one before it allow: so orders of several keys become one.
         let mut position = Location(0);
         for operation in order {
-            let place = part.ops[*operation as usize].place;
-            position = position.max(judged.history.operations[place].called);
-            positions.push((position, place));
+            let history_index = part.ops[*operation as usize].history_index;
+            position = position.max(checker.history.operations[history_index].called);
+            positions.push((position, history_index));
         }
     }
     positions.sort_by_key(|(position, _)| *position);
-    let points = positions.iter().zip(0..).map(|((_, place), point)| (*place, point)).collect();
+    let points =
+        positions.iter().zip(0..).map(|((_, history_index), point)| (*history_index, point)).collect();
     let mut ops: Vec<EncodedOperation> =
-        judged.parts.parts.iter().flat_map(|part| part.ops.iter().copied()).collect();
-    ops.sort_by_key(|op| op.place);
-    Some(HistoryDiagram { intervals: ops.iter().map(|op| judged.interval(*op, &points, &[])).collect() })
+        checker.parts.parts.iter().flat_map(|part| part.ops.iter().copied()).collect();
+    ops.sort_by_key(|op| op.history_index);
+    Some(HistoryDiagram { intervals: ops.iter().map(|op| checker.interval(*op, &points, &[])).collect() })
 }

@@ -1,17 +1,17 @@
 //! Linearizability: one order of all operations, in which each seems to happen at one moment between its call and its
 //! return.
 
-use super::judge::{Keeps, judge};
+use super::checker::{OrderConstraint, check_history};
 use super::models;
-use crate::check::{Check, Needs};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Malformed};
+use crate::verdict::{Finding, MalformedEvidence};
 use trace::Settings;
 
 /// The check.
 pub(super) const CHECK: Check = Check {
     name: "linearizable",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: models::SETTINGS,
     description: "The history is **linearizable**: one order of all operations explains every response, as if one client had called \
          them one after the other. The order respects real time: if an operation returned before another one started, it \
@@ -21,17 +21,17 @@ pub(super) const CHECK: Check = Check {
          memo of Lowe (Concurrency and Computation 2017). It goes key by key, as Horn and Kroening do (FORTE 2015). For a queue, \
          stack, priority queue or set with more than 100 operations and only different values, the check uses the near-linear \
          algorithms of Lee and Mathur (OOPSLA 2025) and of Abdulla and others (PLDI 2025). Those give no order.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let history = &evidence.history;
     if !history.is_timed {
-        return Err(Malformed::whole(
+        return Err(MalformedEvidence::new(
             "this history doesn't contain the order of calls of different processes, which linearizability needs; use \
              `sequential` instead",
         ));
     }
-    judge(history, settings, Keeps::RealTime)
+    check_history(history, settings, OrderConstraint::RealTime)
 }

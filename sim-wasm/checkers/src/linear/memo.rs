@@ -7,50 +7,51 @@ use indexmap::map::Entry;
 use rustc_hash::FxBuildHasher;
 
 /// Words that a key holds in place.
-const INLINE: usize = 3;
+const INLINE_WORDS: usize = 3;
 
 /// States that were seen.
 #[derive(Default)]
 pub(super) struct Memo {
     /// Of each, the unanswered operations that were taken: of each visit as many words.
-    seen: IndexMap<Key, Vec<u64>, FxBuildHasher>,
+    seen: IndexMap<MemoKey, Vec<u64>, FxBuildHasher>,
     visits: usize,
     /// Words outside of the table.
-    outside: usize,
+    heap_words: usize,
 }
 
 #[derive(PartialEq, Eq, Hash)]
-struct Key {
+struct MemoKey {
     state: u32,
     base: u32,
-    words: Words,
+    words: MemoWords,
 }
 
 /// Trailing zeros say nothing, so few words need no length.
 #[derive(PartialEq, Eq, Hash)]
-enum Words {
-    Few([u64; INLINE]),
-    Many(Box<[u64]>),
+enum MemoWords {
+    Inline([u64; INLINE_WORDS]),
+    Boxed(Box<[u64]>),
 }
 
 impl Memo {
     /// Takes in what was reached: whether it is new. Of the operations that happened all before `base` was taken, and
     /// `words` says which else; `open` says which of those that nobody knows of were.
     pub(super) fn insert(&mut self, state: u32, base: u32, words: &[u64], open: &[u64]) -> bool {
-        let (words, outside) = if words.len() > INLINE {
-            (Words::Many(words.into()), words.len())
+        let (words, heap_words) = if words.len() > INLINE_WORDS {
+            (MemoWords::Boxed(words.into()), words.len())
         } else {
-            let mut few = [0; INLINE];
-            few[..words.len()].copy_from_slice(words);
-            (Words::Few(few), 0)
+            let mut inline = [0; INLINE_WORDS];
+            inline[..words.len()].copy_from_slice(words);
+            (MemoWords::Inline(inline), 0)
         };
-        let visits = match self.seen.entry(Key { state, base, words }) {
+        let visits = match self.seen.entry(MemoKey { state, base, words }) {
             Entry::Vacant(vacant) => {
-                self.outside += outside;
+                self.heap_words += heap_words;
                 vacant.insert(Vec::new())
             }
             Entry::Occupied(occupied) => {
-                let is_subset = |visit: &[u64]| visit.iter().zip(open).all(|(taken, now)| taken & !now == 0);
+                let is_subset =
+                    |visit: &[u64]| visit.iter().zip(open).all(|(taken, current)| taken & !current == 0);
                 let visits = occupied.into_mut();
                 if open.is_empty() || visits.chunks(open.len()).any(is_subset) {
                     return false;
@@ -60,7 +61,7 @@ impl Memo {
         };
         visits.extend(open);
         self.visits += 1;
-        self.outside += open.len();
+        self.heap_words += open.len();
         true
     }
 
@@ -70,7 +71,7 @@ impl Memo {
     }
 
     /// Its size in words of 64 bits.
-    pub(super) fn size(&self) -> usize {
-        self.seen.len() * (INLINE + 6) + self.outside
+    pub(super) fn size_in_words(&self) -> usize {
+        self.seen.len() * (INLINE_WORDS + 6) + self.heap_words
     }
 }

@@ -4,16 +4,16 @@
 //! ([`subhistory`]), and searched ([`search`]) for an order that real time or the processes allow ([`order`]). What comes
 //! of it is told by [`explain`].
 
+mod checker;
 pub mod distinct;
 mod explain;
-mod judge;
+mod fast_path;
 mod linearizable;
 mod memo;
 mod models;
 mod order;
 mod search;
 mod sequential;
-mod special;
 mod subhistory;
 
 use crate::check::{Check, Family};

@@ -8,16 +8,16 @@ use std::collections::BTreeMap;
 const NONE: u32 = u32::MAX;
 
 /// The bits of a word.
-const BITS: usize = 64;
+const WORD_BITS: usize = 64;
 
 /// What may come next, while operations are taken and put back (the last taken first). Operations that happened have
 /// the numbers from 0; each must be taken at last.
-pub(super) trait Order {
+pub(super) trait Frontier {
     /// How many that happened are not taken yet.
-    fn left(&self) -> usize;
+    fn remaining(&self) -> usize;
 
     /// Those that happened and may come next, in order of their calls. Called before [`Self::is_ready`].
-    fn ready(&mut self, into: &mut Vec<u32>);
+    fn ready(&mut self, out: &mut Vec<u32>);
 
     /// Whether one of which nobody knows may come next, unless it was taken.
     fn is_ready(&self, open: u32) -> bool;
@@ -30,14 +30,14 @@ pub(super) trait Order {
     fn take(&mut self, operation: u32);
 
     /// Puts back the one that was taken last.
-    fn put_back(&mut self, operation: u32);
+    fn undo(&mut self, operation: u32);
 
     /// What was taken of those that happened: all before what is returned (in words), and these words.
-    fn taken(&self, into: &mut Vec<u64>) -> u32;
+    fn encode_taken(&self, out: &mut Vec<u64>) -> u32;
 }
 
 /// An operation that returned before another was called comes before it.
-pub(super) struct RealTime {
+pub(super) struct RealTimeFrontier {
     /// Calls and returns, by operation.
     called: Vec<u32>,
     returned: Vec<u32>,
@@ -45,18 +45,18 @@ pub(super) struct RealTime {
     next: Vec<u32>,
     previous: Vec<u32>,
     bits: Vec<u64>,
-    closed: usize,
-    left: usize,
+    ok_count: usize,
+    remaining: usize,
     /// The first return of those that are ready.
     horizon: u32,
 }
 
-impl RealTime {
+impl RealTimeFrontier {
     /// Nothing taken yet.
-    pub(super) fn of(part: &Subhistory, history: &History) -> Self {
-        let operations = || part.ops.iter().map(|op| &history.operations[op.place]);
-        let closed = part.closed;
-        let count = number(closed);
+    pub(super) fn new(part: &Subhistory, history: &History) -> Self {
+        let operations = || part.ops.iter().map(|op| &history.operations[op.history_index]);
+        let ok_count = part.ok_count;
+        let count = operation_id(ok_count);
         Self {
             called: operations().map(|operation| operation.called.0).collect(),
             returned: operations()
@@ -64,27 +64,27 @@ impl RealTime {
                 .collect(),
             next: (1..=count).chain([0]).collect(),
             previous: [count].into_iter().chain(0..count).collect(),
-            bits: vec![0; closed.div_ceil(BITS)],
-            closed,
-            left: closed,
+            bits: vec![0; ok_count.div_ceil(WORD_BITS)],
+            ok_count,
+            remaining: ok_count,
             horizon: NONE,
         }
     }
 }
 
-impl Order for RealTime {
-    fn left(&self) -> usize {
-        self.left
+impl Frontier for RealTimeFrontier {
+    fn remaining(&self) -> usize {
+        self.remaining
     }
 
-    fn ready(&mut self, into: &mut Vec<u32>) {
-        into.clear();
+    fn ready(&mut self, out: &mut Vec<u32>) {
+        out.clear();
         self.horizon = NONE;
-        let mut at = self.next[self.closed];
-        while (at as usize) < self.closed && self.called[at as usize] <= self.horizon {
-            self.horizon = self.horizon.min(self.returned[at as usize]);
-            into.push(at);
-            at = self.next[at as usize];
+        let mut current = self.next[self.ok_count];
+        while (current as usize) < self.ok_count && self.called[current as usize] <= self.horizon {
+            self.horizon = self.horizon.min(self.returned[current as usize]);
+            out.push(current);
+            current = self.next[current as usize];
         }
     }
 
@@ -101,81 +101,81 @@ impl Order for RealTime {
         let (previous, next) = (self.previous[index], self.next[index]);
         self.next[previous as usize] = next;
         self.previous[next as usize] = previous;
-        self.bits[index / BITS] |= 1 << (index % BITS);
-        self.left -= 1;
+        self.bits[index / WORD_BITS] |= 1 << (index % WORD_BITS);
+        self.remaining -= 1;
     }
 
-    fn put_back(&mut self, operation: u32) {
+    fn undo(&mut self, operation: u32) {
         let index = operation as usize;
         let (previous, next) = (self.previous[index], self.next[index]);
         self.next[previous as usize] = operation;
         self.previous[next as usize] = operation;
-        self.bits[index / BITS] &= !(1 << (index % BITS));
-        self.left += 1;
+        self.bits[index / WORD_BITS] &= !(1 << (index % WORD_BITS));
+        self.remaining += 1;
     }
 
     /// Only operations that overlap the first one left can have been taken out of turn, so few words are left.
-    fn taken(&self, into: &mut Vec<u64>) -> u32 {
-        let base = self.next[self.closed] as usize / BITS;
-        let mut rest = (self.closed - self.left).saturating_sub(base * BITS);
+    fn encode_taken(&self, out: &mut Vec<u64>) -> u32 {
+        let base = self.next[self.ok_count] as usize / WORD_BITS;
+        let mut rest = (self.ok_count - self.remaining).saturating_sub(base * WORD_BITS);
         for word in self.bits.iter().skip(base) {
             if rest == 0 {
                 break;
             }
             rest -= word.count_ones() as usize;
-            into.push(*word);
+            out.push(*word);
         }
-        number(base)
+        operation_id(base)
     }
 }
 
 /// Operations of one process come in order of their calls; nothing else is asked. One of which nobody knows comes
 /// after all that its process did before it.
-pub(super) struct ProcessOrder {
+pub(super) struct ProcessFrontier {
     /// Of each process its operations that happened, and how many of them were taken.
     processes: Vec<(Vec<u32>, u32)>,
     /// Of each operation its process, and how many of that process's come before it.
-    places: Vec<(usize, u32)>,
-    left: usize,
+    positions: Vec<(usize, u32)>,
+    remaining: usize,
 }
 
-impl ProcessOrder {
+impl ProcessFrontier {
     /// Nothing taken yet.
-    pub(super) fn of(part: &Subhistory, history: &History) -> Self {
-        let mut known = BTreeMap::new();
+    pub(super) fn new(part: &Subhistory, history: &History) -> Self {
+        let mut process_indices = BTreeMap::new();
         let mut processes: Vec<(Vec<u32>, u32)> = Vec::new();
-        let mut places = vec![(0, 0); part.ops.len()];
-        let mut by_place: Vec<usize> = (0..part.ops.len()).collect();
-        by_place.sort_by_key(|index| part.ops[*index].place);
-        for index in by_place {
-            let process = history.operations[part.ops[index].place].process;
-            let process = *known.entry(process).or_insert_with(|| {
+        let mut positions = vec![(0, 0); part.ops.len()];
+        let mut in_call_order: Vec<usize> = (0..part.ops.len()).collect();
+        in_call_order.sort_by_key(|index| part.ops[*index].history_index);
+        for index in in_call_order {
+            let process = history.operations[part.ops[index].history_index].process;
+            let process = *process_indices.entry(process).or_insert_with(|| {
                 processes.push((Vec::new(), 0));
                 processes.len() - 1
             });
-            let own = &mut processes[process].0;
-            places[index] = (process, number(own.len()));
-            if index < part.closed {
-                own.push(number(index));
+            let operations = &mut processes[process].0;
+            positions[index] = (process, operation_id(operations.len()));
+            if index < part.ok_count {
+                operations.push(operation_id(index));
             }
         }
-        Self { processes, places, left: part.closed }
+        Self { processes, positions, remaining: part.ok_count }
     }
 }
 
-impl Order for ProcessOrder {
-    fn left(&self) -> usize {
-        self.left
+impl Frontier for ProcessFrontier {
+    fn remaining(&self) -> usize {
+        self.remaining
     }
 
-    fn ready(&mut self, into: &mut Vec<u32>) {
-        into.clear();
-        into.extend(self.processes.iter().filter_map(|(own, taken)| own.get(*taken as usize)));
-        into.sort_unstable();
+    fn ready(&mut self, out: &mut Vec<u32>) {
+        out.clear();
+        out.extend(self.processes.iter().filter_map(|(operations, taken)| operations.get(*taken as usize)));
+        out.sort_unstable();
     }
 
     fn is_ready(&self, open: u32) -> bool {
-        let (process, before) = self.places[open as usize];
+        let (process, before) = self.positions[open as usize];
         self.processes[process].1 >= before
     }
 
@@ -184,17 +184,17 @@ impl Order for ProcessOrder {
     }
 
     fn take(&mut self, operation: u32) {
-        self.processes[self.places[operation as usize].0].1 += 1;
-        self.left -= 1;
+        self.processes[self.positions[operation as usize].0].1 += 1;
+        self.remaining -= 1;
     }
 
-    fn put_back(&mut self, operation: u32) {
-        self.processes[self.places[operation as usize].0].1 -= 1;
-        self.left += 1;
+    fn undo(&mut self, operation: u32) {
+        self.processes[self.positions[operation as usize].0].1 -= 1;
+        self.remaining += 1;
     }
 
-    fn taken(&self, into: &mut Vec<u64>) -> u32 {
-        into.extend(
+    fn encode_taken(&self, out: &mut Vec<u64>) -> u32 {
+        out.extend(
             self.processes
                 .chunks(2)
                 .map(|pair| pair.iter().fold(0, |word, (_, taken)| (word << 32) | u64::from(*taken))),
@@ -204,6 +204,6 @@ impl Order for ProcessOrder {
 }
 
 /// The number of an operation.
-pub(super) fn number(index: usize) -> u32 {
+pub(super) fn operation_id(index: usize) -> u32 {
     u32::try_from(index).expect("a history has fewer operations than 2^32")
 }

@@ -8,26 +8,26 @@
 //! - what was reached with some of these taken need not be reached with more of them ([`Memo`]).
 
 use super::memo::Memo;
-use super::models::{Nature, StateMachine};
-use super::order::{Order, number};
+use super::models::{CallEffect, StateMachine};
+use super::order::{Frontier, operation_id};
 use crate::budget::Budget;
-use crate::words::counted;
+use crate::phrases::pluralize;
 
 /// The most that a search may keep, in words of 64 bits: what fits in a page's memory.
 const WORDS_MAX: usize = 30_000_000;
 
 /// What came of a search.
-pub(super) struct Found {
+pub(super) struct SearchResult {
     /// How it ended.
-    pub(super) outcome: Outcome,
+    pub(super) outcome: SearchOutcome,
     /// How many different states (operations taken, and what they left) it saw.
     pub(super) states: usize,
 }
 
 /// How a search ended. Operations are named by their numbers.
-pub(super) enum Outcome {
+pub(super) enum SearchOutcome {
     /// This order explains everything.
-    Explained(Vec<u32>),
+    Ordered(Vec<u32>),
     /// Nothing does.
     Stuck {
         /// The first of the orders that explain most.
@@ -43,73 +43,73 @@ pub(super) enum Outcome {
 pub(super) fn search(
     machine: &mut dyn StateMachine,
     calls: &[u32],
-    closed: usize,
-    order: impl Order,
+    ok_count: usize,
+    frontier: impl Frontier,
     budget: &mut Budget,
-) -> Found {
-    let mut search = Search {
-        state: machine.start(),
+) -> SearchResult {
+    let mut search = OrderSearch {
+        state: machine.initial_state(),
         machine,
         calls,
-        closed,
-        order,
-        open: Open::of(calls, closed),
+        ok_count,
+        frontier,
+        open: OpenOperations::new(calls, ok_count),
         memo: Memo::default(),
         path: Vec::new(),
         choices: Vec::new(),
-        start: 0,
+        choices_start: 0,
         ready: Vec::new(),
         words: Vec::new(),
-        stood_for: vec![(0, 0); calls.iter().max().map_or(0, |most| *most as usize + 1)],
-        longest: Longest::default(),
+        representatives: vec![(0, 0); calls.iter().max().map_or(0, |highest| *highest as usize + 1)],
+        longest: LongestOrder::default(),
     };
     let outcome = match search.run(budget) {
-        Ok(true) => Outcome::Explained(search.path.iter().map(|taken| taken.operation).collect()),
-        Ok(false) => search.stuck(),
-        Err(why) => Outcome::LimitReached(why),
+        Ok(true) => SearchOutcome::Ordered(search.path.iter().map(|frame| frame.operation).collect()),
+        Ok(false) => search.stuck_outcome(),
+        Err(reason) => SearchOutcome::LimitReached(reason),
     };
-    Found { outcome, states: search.memo.len() }
+    SearchResult { outcome, states: search.memo.len() }
 }
 
-struct Search<'a, O> {
+struct OrderSearch<'a, O> {
     machine: &'a mut dyn StateMachine,
     calls: &'a [u32],
-    closed: usize,
-    order: O,
-    open: Open,
+    ok_count: usize,
+    frontier: O,
+    open: OpenOperations,
     memo: Memo,
     state: u32,
-    path: Vec<Taken>,
+    path: Vec<SearchFrame>,
     /// What is left to try, of all states on the path; that of the present one from `start` on, the best last.
     choices: Vec<u32>,
-    start: usize,
+    choices_start: usize,
     /// Kept so that it is not made anew for each state.
     ready: Vec<u32>,
     words: Vec<u64>,
     /// Of each call, in which state it was last a choice, and which of `ready` stands for it.
-    stood_for: Vec<(usize, usize)>,
-    longest: Longest,
+    representatives: Vec<(usize, usize)>,
+    longest: LongestOrder,
 }
 
 /// A step of the path.
-struct Taken {
+struct SearchFrame {
     operation: u32,
     /// The state before it, and where its choices begin.
-    before: u32,
-    start: usize,
+    state_before: u32,
+    choices_start: usize,
 }
 
 /// The longest order so far.
 #[derive(Default)]
-struct Longest {
+struct LongestOrder {
     operations: Vec<u32>,
-    closed: usize,
+    ok_count: usize,
     /// How many of its first operations the path has as well.
-    shared: usize,
+    shared_prefix: usize,
 }
 
 /// Operations of which nobody knows.
-struct Open {
+struct OpenOperations {
     /// Those with equal calls together, in order of their calls.
     classes: Vec<(u32, Vec<u32>)>,
     /// Which were taken, from the first of them on.
@@ -117,41 +117,41 @@ struct Open {
     first: usize,
 }
 
-impl<O: Order> Search<'_, O> {
+impl<O: Frontier> OrderSearch<'_, O> {
     /// Whether there is an order.
     fn run(&mut self, budget: &mut Budget) -> Result<bool, String> {
         loop {
-            self.take_what_only_reads(budget)?;
-            if self.order.left() == 0 {
+            self.take_matching_reads(budget)?;
+            if self.frontier.remaining() == 0 {
                 return Ok(true);
             }
-            self.start = self.choices.len();
-            if self.is_new()? {
-                self.gather();
+            self.choices_start = self.choices.len();
+            if self.visit()? {
+                self.push_choices();
             }
-            if !self.go_on(budget)? {
+            if !self.advance(budget)? {
                 return Ok(false);
             }
         }
     }
 
     /// Leaves in `ready` what may come next.
-    fn take_what_only_reads(&mut self, budget: &mut Budget) -> Result<(), String> {
+    fn take_matching_reads(&mut self, budget: &mut Budget) -> Result<(), String> {
         let mut ready = std::mem::take(&mut self.ready);
         loop {
-            self.order.ready(&mut ready);
+            self.frontier.ready(&mut ready);
             let before = self.path.len();
             for operation in &ready {
                 let call = self.calls[*operation as usize];
-                if self.machine.nature(call) == Nature::Reads {
-                    budget.step().map_err(|spent| spent.why())?;
+                if self.machine.call_effect(call) == CallEffect::ReadOnly {
+                    budget.step().map_err(|exhausted| exhausted.reason())?;
                     if self.machine.step(self.state, call).is_some() {
-                        self.start = self.choices.len();
+                        self.choices_start = self.choices.len();
                         self.take(*operation, self.state);
                     }
                 }
             }
-            if self.path.len() == before || self.order.left() == 0 {
+            if self.path.len() == before || self.frontier.remaining() == 0 {
                 break;
             }
         }
@@ -159,70 +159,71 @@ impl<O: Order> Search<'_, O> {
         Ok(())
     }
 
-    fn is_new(&mut self) -> Result<bool, String> {
-        if self.memo.size() + self.machine.size() > WORDS_MAX {
+    fn visit(&mut self) -> Result<bool, String> {
+        if self.memo.size_in_words() + self.machine.size_in_words() > WORDS_MAX {
             return Err(format!(
                 "the search filled its memory with {} before it found an answer",
-                counted(self.memo.len(), "state")
+                pluralize(self.memo.len(), "state")
             ));
         }
         self.words.clear();
-        let base = self.order.taken(&mut self.words);
+        let base = self.frontier.encode_taken(&mut self.words);
         Ok(self.memo.insert(self.state, base, &self.words, &self.open.taken))
     }
 
     /// Lists what may come next, the best last.
-    fn gather(&mut self) {
+    fn push_choices(&mut self) {
         let stamp = self.memo.len();
         for (index, operation) in self.ready.iter().enumerate() {
-            let deadline = self.order.deadline(*operation);
-            let stands = &mut self.stood_for[self.calls[*operation as usize] as usize];
-            let is_first = stands.0 != stamp
+            let deadline = self.frontier.deadline(*operation);
+            let representative = &mut self.representatives[self.calls[*operation as usize] as usize];
+            let is_first = representative.0 != stamp
                 || deadline.is_some_and(|own| {
-                    self.order.deadline(self.ready[stands.1]).is_some_and(|other| own < other)
+                    self.frontier.deadline(self.ready[representative.1]).is_some_and(|other| own < other)
                 });
             if is_first {
-                *stands = (stamp, index);
+                *representative = (stamp, index);
             }
         }
         for (call, operations) in &self.open.classes {
-            let next = operations.iter().find(|open| self.order.is_ready(**open) && !self.open.has(**open));
-            if let Some(open) = next.filter(|_| self.stood_for[*call as usize].0 != stamp) {
+            let next =
+                operations.iter().find(|open| self.frontier.is_ready(**open) && !self.open.is_taken(**open));
+            if let Some(open) = next.filter(|_| self.representatives[*call as usize].0 != stamp) {
                 self.choices.push(*open);
             }
         }
         for (index, operation) in self.ready.iter().enumerate().rev() {
-            let stands = self.stood_for[self.calls[*operation as usize] as usize];
-            if stands.1 == index || self.order.deadline(*operation).is_none() {
+            let representative = self.representatives[self.calls[*operation as usize] as usize];
+            if representative.1 == index || self.frontier.deadline(*operation).is_none() {
                 self.choices.push(*operation);
             }
         }
     }
 
     /// Takes the next choice that fits, going back for it as far as it must. `false` when there is none.
-    fn go_on(&mut self, budget: &mut Budget) -> Result<bool, String> {
+    fn advance(&mut self, budget: &mut Budget) -> Result<bool, String> {
         loop {
-            while self.choices.len() > self.start {
+            while self.choices.len() > self.choices_start {
                 let Some(operation) = self.choices.pop() else { break };
-                budget.step().map_err(|spent| spent.why())?;
-                if let Some(next) = self.fits(operation) {
+                budget.step().map_err(|exhausted| exhausted.reason())?;
+                if let Some(next) = self.next_state(operation) {
                     self.take(operation, next);
                     return Ok(true);
                 }
             }
-            self.longest.keep(&self.path, self.closed - self.order.left());
-            let Some(taken) = self.path.pop() else { return Ok(false) };
-            self.longest.shared = self.longest.shared.min(self.path.len());
-            self.put_back(&taken);
+            self.longest.update(&self.path, self.ok_count - self.frontier.remaining());
+            let Some(frame) = self.path.pop() else { return Ok(false) };
+            self.longest.shared_prefix = self.longest.shared_prefix.min(self.path.len());
+            self.undo(&frame);
         }
     }
 
     /// What the operation leaves, if it can come next and is worth it.
-    fn fits(&mut self, operation: u32) -> Option<u32> {
+    fn next_state(&mut self, operation: u32) -> Option<u32> {
         let call = self.calls[operation as usize];
-        let is_open = |operation: u32| operation as usize >= self.closed;
+        let is_open = |operation: u32| operation as usize >= self.ok_count;
         let after_open = self.path.last().is_some_and(|last| is_open(last.operation));
-        if after_open && self.machine.nature(call) == Nature::Overwrites {
+        if after_open && self.machine.call_effect(call) == CallEffect::Overwrite {
             return None;
         }
         let next = self.machine.step(self.state, call)?;
@@ -230,66 +231,70 @@ impl<O: Order> Search<'_, O> {
     }
 
     fn take(&mut self, operation: u32, next: u32) {
-        if (operation as usize) < self.closed {
-            self.order.take(operation);
+        if (operation as usize) < self.ok_count {
+            self.frontier.take(operation);
         } else {
-            self.open.flip(operation);
+            self.open.toggle(operation);
         }
-        self.path.push(Taken { operation, before: self.state, start: self.start });
+        self.path.push(SearchFrame {
+            operation,
+            state_before: self.state,
+            choices_start: self.choices_start,
+        });
         self.state = next;
     }
 
-    fn put_back(&mut self, taken: &Taken) {
-        if (taken.operation as usize) < self.closed {
-            self.order.put_back(taken.operation);
+    fn undo(&mut self, frame: &SearchFrame) {
+        if (frame.operation as usize) < self.ok_count {
+            self.frontier.undo(frame.operation);
         } else {
-            self.open.flip(taken.operation);
+            self.open.toggle(frame.operation);
         }
-        self.state = taken.before;
-        self.start = taken.start;
+        self.state = frame.state_before;
+        self.choices_start = frame.choices_start;
     }
 
     /// Everything has been put back by now.
-    fn stuck(&mut self) -> Outcome {
+    fn stuck_outcome(&mut self) -> SearchOutcome {
         let longest = std::mem::take(&mut self.longest.operations);
-        for operation in longest.iter().filter(|operation| (**operation as usize) < self.closed) {
-            self.order.take(*operation);
+        for operation in longest.iter().filter(|operation| (**operation as usize) < self.ok_count) {
+            self.frontier.take(*operation);
         }
         let mut next = Vec::new();
-        self.order.ready(&mut next);
-        Outcome::Stuck { longest, next }
+        self.frontier.ready(&mut next);
+        SearchOutcome::Stuck { longest, next }
     }
 }
 
-impl Longest {
-    fn keep(&mut self, path: &[Taken], closed: usize) {
-        if closed > self.closed {
-            self.closed = closed;
-            self.operations.truncate(self.shared);
-            self.operations.extend(path[self.shared..].iter().map(|taken| taken.operation));
-            self.shared = path.len();
+impl LongestOrder {
+    fn update(&mut self, path: &[SearchFrame], ok_count: usize) {
+        if ok_count > self.ok_count {
+            self.ok_count = ok_count;
+            self.operations.truncate(self.shared_prefix);
+            self.operations.extend(path[self.shared_prefix..].iter().map(|frame| frame.operation));
+            self.shared_prefix = path.len();
         }
     }
 }
 
-impl Open {
-    fn of(calls: &[u32], closed: usize) -> Self {
+impl OpenOperations {
+    fn new(calls: &[u32], ok_count: usize) -> Self {
         let mut classes: Vec<(u32, Vec<u32>)> = Vec::new();
-        for (index, call) in calls.iter().enumerate().skip(closed) {
+        for (index, call) in calls.iter().enumerate().skip(ok_count) {
             match classes.iter_mut().find(|(known, _)| known == call) {
-                Some((_, operations)) => operations.push(number(index)),
-                None => classes.push((*call, vec![number(index)])),
+                Some((_, operations)) => operations.push(operation_id(index)),
+                None => classes.push((*call, vec![operation_id(index)])),
             }
         }
-        Self { classes, taken: vec![0; (calls.len() - closed).div_ceil(64)], first: closed }
+        Self { classes, taken: vec![0; (calls.len() - ok_count).div_ceil(64)], first: ok_count }
     }
 
-    fn has(&self, operation: u32) -> bool {
+    fn is_taken(&self, operation: u32) -> bool {
         let index = operation as usize - self.first;
         self.taken[index / 64] & (1 << (index % 64)) != 0
     }
 
-    fn flip(&mut self, operation: u32) {
+    fn toggle(&mut self, operation: u32) {
         let index = operation as usize - self.first;
         self.taken[index / 64] ^= 1 << (index % 64);
     }

@@ -1,16 +1,16 @@
 //! Sequential consistency: one order of all operations, in which those of each process keep their order.
 
-use super::judge::{Keeps, judge};
+use super::checker::{OrderConstraint, check_history};
 use super::models;
-use crate::check::{Check, Needs};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Malformed};
+use crate::verdict::{Finding, MalformedEvidence};
 use trace::Settings;
 
 /// The check.
 pub(super) const CHECK: Check = Check {
     name: "sequential",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: models::SETTINGS,
     description: "The history is **sequentially consistent**: one order of all operations explains every response, as if one client \
          had called them one after the other. The operations of each process stay in the order in which it called them. Real \
@@ -19,10 +19,10 @@ pub(super) const CHECK: Check = Check {
          all keys together, because keys that are sequentially consistent on their own may not be so together.\n\n\
          Source: Lamport, \"How to Make a Multiprocessor Computer That Correctly Executes Multiprocess Programs\" (IEEE \
          Transactions on Computers 1979). The search is that of `linearizable`.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    judge(&evidence.history, settings, Keeps::Processes)
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    check_history(&evidence.history, settings, OrderConstraint::ProcessOrder)
 }

@@ -1,13 +1,13 @@
 //! `g_counter` and `pn_counter`: in the end every read is the sum of what was added. What is added by calls of which
 //! nobody knows whether they happened may count or not, in any choice.
 
-use super::words::{response_location, whole};
-use crate::budget::{Budget, Spent};
-use crate::check::{Check, Needs};
+use super::values::{require_int, response_location};
+use crate::budget::{Budget, BudgetExhausted};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
-use crate::verdict::{Finding, Malformed};
-use crate::words::{counted, either};
+use crate::phrases::{join_or, pluralize};
+use crate::verdict::{Finding, MalformedEvidence};
 use trace::settings::count;
 use trace::{Setting, Settings, Value};
 
@@ -15,7 +15,7 @@ use trace::{Setting, Settings, Value};
 const RANGES_MAX: usize = 256;
 
 /// How many ranges a sentence names.
-const NAMED_MAX: usize = 4;
+const DESCRIBED_RANGES_MAX: usize = 4;
 
 const SETTINGS: &[Setting] = &[count(
     "budget",
@@ -28,19 +28,19 @@ const SETTINGS: &[Setting] = &[count(
 /// The counter that only grows.
 pub(super) const G_COUNTER: Check = Check {
     name: "g_counter",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: SETTINGS,
     description: "The same as `pn_counter`, for a counter that only grows: an `add` with a negative `delta` is an error in the \
            scenario.\n\n\
            Source: Maelstrom's workload `g-counter`.",
-    is_number: false,
+    is_measurement: false,
     run: |evidence, settings| judge(evidence, settings, false),
 };
 
 /// The counter that goes both ways.
 pub(super) const PN_COUNTER: Check = Check {
     name: "pn_counter",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: SETTINGS,
     description: "Every final `read` returns the sum of the `delta` of all adds that succeeded. A final read is one that a client \
            called after all faults had ended and the cluster had had time to recover. An `add` with an unknown outcome may \
@@ -51,39 +51,45 @@ pub(super) const PN_COUNTER: Check = Check {
            - `final_reads`: the values of all final reads.\n\
            - `acceptable`: the correct sums as ranges [lowest, highest], up to 256 of them.\n\n\
            Source: Maelstrom's workload `pn-counter`.",
-    is_number: false,
+    is_measurement: false,
     run: |evidence, settings| judge(evidence, settings, true),
 };
 
 /// Sums that would be right, as ranges from a lowest to a highest that neither touch nor overlap, in order.
-type Ranges = Vec<(i128, i128)>;
+type SumRanges = Vec<(i128, i128)>;
 
 /// What was added and what was read in the end.
-struct Counted<'a> {
+struct CounterHistory<'a> {
     sum: i128,
-    open: Vec<i64>,
+    indeterminate: Vec<i64>,
     reads: Vec<(&'a Operation, i64)>,
     adds: usize,
 }
 
-fn judge(evidence: &Evidence, settings: &Settings, goes_down: bool) -> Result<Finding, Malformed> {
-    let counted = Counted::read(&evidence.history, goes_down)?;
-    let final_reads = counted.reads.iter().map(|(_, value)| Value::Int(*value)).collect();
-    let ranges = match counted.acceptable(&mut Budget::of(settings.count("budget"))) {
+fn judge(
+    evidence: &Evidence,
+    settings: &Settings,
+    allows_decrement: bool,
+) -> Result<Finding, MalformedEvidence> {
+    let counter = CounterHistory::read(&evidence.history, allows_decrement)?;
+    let final_reads = counter.reads.iter().map(|(_, value)| Value::Int(*value)).collect();
+    let ranges = match counter.acceptable_sums(&mut Budget::new(settings.count("budget"))) {
         Ok(ranges) => ranges,
-        Err(spent) => return Ok(Finding::unknown(spent.why()).with("final_reads", Value::List(final_reads))),
+        Err(exhausted) => {
+            return Ok(Finding::unknown(exhausted.reason()).with("final_reads", Value::List(final_reads)));
+        }
     };
     let invalid_reads: Vec<&(&Operation, i64)> =
-        counted.reads.iter().filter(|(_, value)| !contains(&ranges, i128::from(*value))).collect();
+        counter.reads.iter().filter(|(_, value)| !contains(&ranges, i128::from(*value))).collect();
     let finding = match invalid_reads.first() {
         Some((read, value)) => Finding::fail(
-            counted.describe_invalid_read(&evidence.history, read, *value, &ranges),
+            counter.describe_invalid_read(&evidence.history, read, *value, &ranges),
             read.locations().collect(),
         ),
-        None if counted.reads.is_empty() => Finding::unknown(
+        None if counter.reads.is_empty() => Finding::unknown(
             "no final read succeeded, and a read before the end of all faults may still miss some adds",
         ),
-        None if counted.adds == 0 => {
+        None if counter.adds == 0 => {
             Finding::unknown("no client called `add`, so there is no sum to compare")
         }
         None => Finding::pass(),
@@ -91,8 +97,10 @@ fn judge(evidence: &Evidence, settings: &Settings, goes_down: bool) -> Result<Fi
     let errors = invalid_reads.iter().map(|(read, value)| {
         Value::map([("process", Value::text(evidence.history.process(read))), ("value", Value::Int(*value))])
     });
-    let acceptable =
-        ranges.iter().take(RANGES_MAX).map(|(low, high)| Value::List(vec![held(*low), held(*high)]));
+    let acceptable = ranges
+        .iter()
+        .take(RANGES_MAX)
+        .map(|(low, high)| Value::List(vec![saturated_value(*low), saturated_value(*high)]));
     Ok(finding
         .with("errors", Value::List(errors.collect()))
         .with("final_reads", Value::List(final_reads))
@@ -100,82 +108,83 @@ fn judge(evidence: &Evidence, settings: &Settings, goes_down: bool) -> Result<Fi
 }
 
 /// A sum for the results: one beyond 64 bits is told as the nearest that fits.
-fn held(sum: i128) -> Value {
+fn saturated_value(sum: i128) -> Value {
     let limit = if sum < 0 { i64::MIN } else { i64::MAX };
     Value::Int(i64::try_from(sum).unwrap_or(limit))
 }
 
-fn contains(ranges: &Ranges, sum: i128) -> bool {
+fn contains(ranges: &SumRanges, sum: i128) -> bool {
     let after = ranges.partition_point(|(low, _)| *low <= sum);
     after.checked_sub(1).is_some_and(|index| sum <= ranges[index].1)
 }
 
-impl<'a> Counted<'a> {
-    fn read(history: &'a History, goes_down: bool) -> Result<Self, Malformed> {
-        let mut counted = Self { sum: 0, open: Vec::new(), reads: Vec::new(), adds: 0 };
+impl<'a> CounterHistory<'a> {
+    fn read(history: &'a History, allows_decrement: bool) -> Result<Self, MalformedEvidence> {
+        let mut counter = Self { sum: 0, indeterminate: Vec::new(), reads: Vec::new(), adds: 0 };
         for operation in &history.operations {
-            match operation.f.as_str() {
-                "add" => counted.add(operation, goes_down)?,
+            match operation.function.as_str() {
+                "add" => counter.add(operation, allows_decrement)?,
                 "read" => {
                     let Some(value) = operation.response_field("value")? else { continue };
-                    let value = whole(value, response_location(operation), "the counter's `value`")?;
+                    let value = require_int(value, response_location(operation), "the counter's `value`")?;
                     if operation.is_final {
-                        counted.reads.push((operation, value));
+                        counter.reads.push((operation, value));
                     }
                 }
                 _ => return Err(operation.unknown_function(&["add", "read"])),
             }
         }
-        Ok(counted)
+        Ok(counter)
     }
 
-    fn add(&mut self, operation: &Operation, goes_down: bool) -> Result<(), Malformed> {
-        let delta = whole(operation.required("delta")?, operation.called, "`delta`")?;
-        if delta < 0 && !goes_down {
+    fn add(&mut self, operation: &Operation, allows_decrement: bool) -> Result<(), MalformedEvidence> {
+        let delta = require_int(operation.required_argument("delta")?, operation.called, "`delta`")?;
+        if delta < 0 && !allows_decrement {
             let message =
                 format!("a counter that only grows can't add {delta}; use `pn_counter` for one that can");
-            return Err(Malformed::at(operation.called, message));
+            return Err(MalformedEvidence::at(operation.called, message));
         }
         self.adds += 1;
         if operation.is_ok() {
             self.sum += i128::from(delta);
         } else if operation.is_open() {
-            self.open.push(delta);
+            self.indeterminate.push(delta);
         }
         Ok(())
     }
 
     /// All sums of what was certainly added and any choice of what was perhaps added.
-    fn acceptable(&self, budget: &mut Budget) -> Result<Ranges, Spent> {
+    fn acceptable_sums(&self, budget: &mut Budget) -> Result<SumRanges, BudgetExhausted> {
         let mut ranges = vec![(self.sum, self.sum)];
-        for delta in self.parts() {
+        for delta in self.grouped_deltas() {
             for _ in &ranges {
                 budget.step()?;
             }
-            let moved = ranges.iter().map(|(low, high)| (low + delta, high + delta));
-            let mut both: Ranges = ranges.iter().copied().chain(moved).collect();
+            let shifted = ranges.iter().map(|(low, high)| (low + delta, high + delta));
+            let mut both: SumRanges = ranges.iter().copied().chain(shifted).collect();
             both.sort_unstable();
-            ranges = joined(&both);
+            ranges = merge_ranges(&both);
         }
         Ok(ranges)
     }
 
     /// Numbers any choice of which makes the same sums as any choice of what was perhaps added: of five equal ones,
     /// one, two together, and the other two together. Small ones come first: they make unbroken ranges.
-    fn parts(&self) -> Vec<i128> {
-        let mut open: Vec<i64> = self.open.iter().copied().filter(|delta| *delta != 0).collect();
-        open.sort_unstable_by_key(|delta| (delta.unsigned_abs(), *delta));
-        let mut parts = Vec::new();
-        for equal in open.chunk_by(|a, b| a == b) {
-            let (mut left, mut together) = (equal.len(), 1);
-            while left > 0 {
-                let count = left.min(together);
-                parts.push(i128::from(equal[0]) * count as i128);
-                left -= count;
-                together *= 2;
+    fn grouped_deltas(&self) -> Vec<i128> {
+        let mut indeterminate: Vec<i64> =
+            self.indeterminate.iter().copied().filter(|delta| *delta != 0).collect();
+        indeterminate.sort_unstable_by_key(|delta| (delta.unsigned_abs(), *delta));
+        let mut groups = Vec::new();
+        for equal in indeterminate.chunk_by(|a, b| a == b) {
+            let (mut remaining, mut group_size) = (equal.len(), 1);
+            while remaining > 0 {
+                let count = remaining.min(group_size);
+                groups.push(i128::from(equal[0]) * count as i128);
+                remaining -= count;
+                group_size *= 2;
             }
         }
-        parts
+        groups
     }
 
     fn describe_invalid_read(
@@ -183,49 +192,56 @@ impl<'a> Counted<'a> {
         history: &History,
         read: &Operation,
         value: i64,
-        ranges: &Ranges,
+        ranges: &SumRanges,
     ) -> String {
         let (read, sum) = (history.describe_as(read, "final read"), self.sum);
-        if self.open.is_empty() {
-            let off = i128::from(value) - sum;
-            let by = if off < 0 { format!("{} too low", -off) } else { format!("{off} too high") };
+        if self.indeterminate.is_empty() {
+            let difference = i128::from(value) - sum;
+            let deviation = if difference < 0 {
+                format!("{} too low", -difference)
+            } else {
+                format!("{difference} too high")
+            };
             return format!(
-                "{read} returned {value} (expected {sum}, the sum of all acknowledged adds). It is {by}."
+                "{read} returned {value} (expected {sum}, the sum of all acknowledged adds). It is {deviation}."
             );
         }
-        let open = if self.open.len() == 1 {
-            format!("The sum may also include 1 add (of {}) with an unknown outcome", self.open[0])
+        let indeterminate = if self.indeterminate.len() == 1 {
+            format!("The sum may also include 1 add (of {}) with an unknown outcome", self.indeterminate[0])
         } else {
-            format!("The sum may also include any of {} adds with an unknown outcome", self.open.len())
+            format!(
+                "The sum may also include any of {} adds with an unknown outcome",
+                self.indeterminate.len()
+            )
         };
         format!(
-            "{read} returned {value} (expected {}). The acknowledged adds sum to {sum}. {open}.",
+            "{read} returned {value} (expected {}). The acknowledged adds sum to {sum}. {indeterminate}.",
             describe_ranges(ranges)
         )
     }
 }
 
 /// Ranges in order of their beginnings, those that touch or overlap as one.
-fn joined(ordered: &[(i128, i128)]) -> Ranges {
-    let mut joined: Ranges = Vec::with_capacity(ordered.len());
+fn merge_ranges(ordered: &[(i128, i128)]) -> SumRanges {
+    let mut merged: SumRanges = Vec::with_capacity(ordered.len());
     for &(low, high) in ordered {
-        match joined.last_mut() {
+        match merged.last_mut() {
             Some((_, end)) if low <= *end + 1 => *end = high.max(*end),
-            _ => joined.push((low, high)),
+            _ => merged.push((low, high)),
         }
     }
-    joined
+    merged
 }
 
 /// `3`, `3 to 5 or 9`, for a sentence.
-fn describe_ranges(ranges: &Ranges) -> String {
-    let mut named: Vec<String> = ranges
+fn describe_ranges(ranges: &SumRanges) -> String {
+    let mut parts: Vec<String> = ranges
         .iter()
-        .take(NAMED_MAX)
+        .take(DESCRIBED_RANGES_MAX)
         .map(|(low, high)| if low == high { low.to_string() } else { format!("{low} to {high}") })
         .collect();
-    if let Some(rest) = ranges.len().checked_sub(NAMED_MAX).filter(|rest| *rest > 0) {
-        named.push(format!("a value in {}", counted(rest, "more range")));
+    if let Some(rest) = ranges.len().checked_sub(DESCRIBED_RANGES_MAX).filter(|rest| *rest > 0) {
+        parts.push(format!("a value in {}", pluralize(rest, "more range")));
     }
-    either(&named, "nothing")
+    join_or(&parts, "nothing")
 }

@@ -1,10 +1,10 @@
 //! `echo`: what is sent comes back.
 
-use super::words::int;
-use crate::check::{Check, Needs};
+use super::values::int_value;
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
-use crate::verdict::{Finding, Malformed};
+use crate::verdict::{Finding, MalformedEvidence};
 use trace::{Settings, Value};
 
 /// How many wrong answers the results list.
@@ -13,7 +13,7 @@ const ERRORS_MAX: usize = 32;
 /// The check.
 pub(super) const ECHO: Check = Check {
     name: "echo",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: &[],
     description: "Every response to `echo` contains the value that the client sent. Values are compared as JSON: the order of \
            a map's keys doesn't matter, but 1, 1.0 and \"1\" are three different values. Only calls that succeeded are \
@@ -22,18 +22,18 @@ pub(super) const ECHO: Check = Check {
            Results: `error_count` is the number of wrong responses. `errors` lists the first 32 of them, each with \
            `process`, `sent` and `given`.\n\n\
            Source: Maelstrom's workload `echo`.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
-fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, Malformed> {
+fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let mut response_count = 0_usize;
     let mut mismatches: Vec<EchoMismatch<'_>> = Vec::new();
     for operation in &evidence.history.operations {
-        if operation.f != "echo" {
+        if operation.function != "echo" {
             return Err(operation.unknown_function(&["echo"]));
         }
-        let sent = operation.required("echo")?;
+        let sent = operation.required_argument("echo")?;
         let Some(received) = operation.response_field("echo")? else { continue };
         response_count += 1;
         if sent != received {
@@ -51,8 +51,8 @@ fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, Malformed> 
         None => Finding::pass(),
     };
     let errors =
-        mismatches.iter().take(ERRORS_MAX).map(|mismatch| mismatch.value(&evidence.history)).collect();
-    Ok(finding.with("errors", Value::List(errors)).with("error_count", int(mismatches.len())))
+        mismatches.iter().take(ERRORS_MAX).map(|mismatch| mismatch.to_value(&evidence.history)).collect();
+    Ok(finding.with("errors", Value::List(errors)).with("error_count", int_value(mismatches.len())))
 }
 
 /// An answer that is not what was sent.
@@ -73,7 +73,7 @@ impl EchoMismatch<'_> {
         format!("{call} returned {} (expected {}, the value that it sent).{others}", self.received, self.sent)
     }
 
-    fn value(&self, history: &History) -> Value {
+    fn to_value(&self, history: &History) -> Value {
         Value::map([
             ("process", Value::text(history.process(self.operation))),
             ("sent", self.sent.clone()),

@@ -1,17 +1,17 @@
 //! `lin-kv`: each key is a linearizable register with compare-and-set.
 
-use crate::check::{Check, Needs};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
 use crate::intern::Interner;
 use crate::linear::LINEARIZABLE;
-use crate::verdict::{Finding, Malformed, Verdict};
+use crate::verdict::{Finding, MalformedEvidence, Verdict};
 use trace::{Setting, Settings, Value};
 
 /// The check.
 pub(super) const LIN_KV: Check = Check {
     name: "lin_kv",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: &[BUDGET],
     description: "Each key is a linearizable register with `read` {key} -> {value}, `write` {key, value} and `cas` {key, from, to}. \
            See `linearizable` with the model `cas-register`. A key that no client has written holds null. Unlike \
@@ -20,7 +20,7 @@ pub(super) const LIN_KV: Check = Check {
            Results: `failures` lists the keys that aren't linearizable, and the message explains the first of them. \
            `unknown` lists the keys without a verdict.\n\n\
            Source: Maelstrom's workload `lin-kv`.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
@@ -30,46 +30,46 @@ const BUDGET: Setting = Setting {
     description: "The most steps that the search may take for one key. One step tries one operation.",
 };
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let (mut failures, mut unknown, mut reported) = (Vec::new(), Vec::new(), None);
-    let keys = by_key(&evidence.history)?;
+    let keys = split_by_key(&evidence.history)?;
     if keys.is_empty() {
         return Ok(Finding::unknown("no operation succeeded, so there is nothing to judge"));
     }
     for (key, history) in keys {
-        let finding = judged(history, settings)?;
-        let names = match &finding.verdict {
+        let finding = check_register(history, settings)?;
+        let key_list = match &finding.verdict {
             Verdict::Pass => continue,
             Verdict::Unknown { .. } => &mut unknown,
             Verdict::Fail(_) => &mut failures,
         };
         // The first failure is told; else the first of which nobody can say.
-        let is_first = reported.as_ref().is_none_or(|known: &Finding| known.failure().is_none());
-        if is_first && (reported.is_none() || finding.failure().is_some()) {
-            reported = Some(Finding::of(finding.verdict.clone()));
+        let has_no_failure = reported.as_ref().is_none_or(|previous: &Finding| previous.failure().is_none());
+        if has_no_failure && (reported.is_none() || finding.failure().is_some()) {
+            reported = Some(Finding::new(finding.verdict.clone()));
         }
-        names.push(key);
+        key_list.push(key);
     }
     let finding = reported.unwrap_or_else(Finding::pass);
     Ok(finding.with("failures", Value::List(failures)).with("unknown", Value::List(unknown)))
 }
 
-fn judged(history: History, settings: &Settings) -> Result<Finding, Malformed> {
+fn check_register(history: History, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let options = [
         ("model".to_owned(), Value::text("cas-register")),
         ("budget".to_owned(), settings.value("budget").clone()),
     ];
     let settings =
-        Settings::read(LINEARIZABLE.name, LINEARIZABLE.settings, &options).map_err(Malformed::whole)?;
+        Settings::read(LINEARIZABLE.name, LINEARIZABLE.settings, &options).map_err(MalformedEvidence::new)?;
     (LINEARIZABLE.run)(&Evidence { history, ..Evidence::default() }, &settings)
 }
 
 /// The history of each key of which anything was answered, in order of their first sight.
-fn by_key(history: &History) -> Result<Vec<(Value, History)>, Malformed> {
+fn split_by_key(history: &History) -> Result<Vec<(Value, History)>, MalformedEvidence> {
     let mut keys = Interner::default();
     let mut parts: Vec<History> = Vec::new();
     for operation in &history.operations {
-        let key = keys.number(operation.required("key")?) as usize;
+        let key = keys.intern(operation.required_argument("key")?) as usize;
         if key == parts.len() {
             parts.push(History {
                 operations: Vec::new(),

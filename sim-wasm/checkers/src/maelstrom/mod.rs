@@ -9,7 +9,7 @@ mod set_full;
 mod stats;
 mod txn;
 mod unique_ids;
-mod words;
+mod values;
 
 use crate::check::{Check, Family};
 

@@ -1,17 +1,17 @@
 //! `stats`: how many operations ended how, and whether any function never succeeded.
 
-use super::words::int;
-use crate::check::{Check, Needs};
+use super::values::int_value;
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{Completion, Operation};
-use crate::verdict::{Finding, Location, Malformed};
+use crate::verdict::{Finding, Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Settings, Value};
 
 /// The check.
 pub(super) const STATS: Check = Check {
     name: "stats",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: &[],
     description: "Every function that clients called succeeded at least once. Use it together with other checks, because most of \
            them pass easily if nothing ever works.\n\n\
@@ -19,75 +19,81 @@ pub(super) const STATS: Check = Check {
            Results: `count` is the number of operations. `ok_count` of them succeeded, `fail_count` failed and \
            `info_count` have an unknown outcome. `by_f` has the same numbers for each function, and `valid`.\n\n\
            Source: `stats` in the results of Maelstrom and Jepsen.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
 /// How operations ended.
 #[derive(Default)]
-struct Counts {
+struct CompletionCounts {
     ok: usize,
     failed: usize,
-    open: usize,
-    first: Option<Location>,
+    unknown: usize,
+    first_call: Option<Location>,
 }
 
-impl Counts {
-    fn take(&mut self, operation: &Operation) {
-        self.first.get_or_insert(operation.called);
+impl CompletionCounts {
+    fn add(&mut self, operation: &Operation) {
+        self.first_call.get_or_insert(operation.called);
         match operation.completion {
             Completion::Ok(_) => self.ok += 1,
-            Completion::Failed { .. } => self.failed += 1,
-            Completion::Open => self.open += 1,
+            Completion::Fail { .. } => self.failed += 1,
+            Completion::Info => self.unknown += 1,
         }
     }
 
-    const fn all(&self) -> usize {
-        self.ok + self.failed + self.open
+    const fn total(&self) -> usize {
+        self.ok + self.failed + self.unknown
     }
 
     fn fields(&self) -> [(&'static str, Value); 4] {
         [
-            ("count", int(self.all())),
-            ("ok_count", int(self.ok)),
-            ("fail_count", int(self.failed)),
-            ("info_count", int(self.open)),
+            ("count", int_value(self.total())),
+            ("ok_count", int_value(self.ok)),
+            ("fail_count", int_value(self.failed)),
+            ("info_count", int_value(self.unknown)),
         ]
     }
 
     fn describe_failure(&self, f: &str) -> String {
-        let calls = match (self.failed, self.open) {
+        let calls = match (self.failed, self.unknown) {
             (1, 0) => format!("The only `{f}` call failed"),
             (0, 1) => format!("The only `{f}` call has an unknown outcome"),
             (2, 0) => format!("Both `{f}` calls failed"),
             (failed, 0) => format!("All {failed} `{f}` calls failed"),
-            (0, open) => format!("All {open} `{f}` calls have an unknown outcome"),
+            (0, unknown) => format!("All {unknown} `{f}` calls have an unknown outcome"),
             (failed, 1) => {
                 format!("Of {} `{f}` calls, {failed} failed and 1 has an unknown outcome", failed + 1)
             }
-            (failed, open) => {
-                format!("Of {} `{f}` calls, {failed} failed and {open} have an unknown outcome", self.all())
+            (failed, unknown) => {
+                format!(
+                    "Of {} `{f}` calls, {failed} failed and {unknown} have an unknown outcome",
+                    self.total()
+                )
             }
         };
         format!("{calls}. At least one must succeed.")
     }
 }
 
-fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, Malformed> {
-    let mut all = Counts::default();
-    let mut by_function: BTreeMap<&str, Counts> = BTreeMap::new();
+fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let mut all = CompletionCounts::default();
+    let mut by_function: BTreeMap<&str, CompletionCounts> = BTreeMap::new();
     for operation in &evidence.history.operations {
-        all.take(operation);
-        by_function.entry(&operation.f).or_default().take(operation);
+        all.add(operation);
+        by_function.entry(&operation.function).or_default().add(operation);
     }
-    let never: Vec<(&&str, &Counts)> = by_function.iter().filter(|(_, counts)| counts.ok == 0).collect();
-    let mut finding = if all.all() == 0 {
+    let unsuccessful: Vec<(&&str, &CompletionCounts)> =
+        by_function.iter().filter(|(_, counts)| counts.ok == 0).collect();
+    let mut finding = if all.total() == 0 {
         Finding::unknown("no client called anything, so there is nothing to count")
-    } else if never.is_empty() {
+    } else if unsuccessful.is_empty() {
         Finding::pass()
     } else {
-        let reasons: Vec<String> = never.iter().map(|(f, counts)| counts.describe_failure(f)).collect();
-        let mut locations: Vec<Location> = never.iter().filter_map(|(_, counts)| counts.first).collect();
+        let reasons: Vec<String> =
+            unsuccessful.iter().map(|(f, counts)| counts.describe_failure(f)).collect();
+        let mut locations: Vec<Location> =
+            unsuccessful.iter().filter_map(|(_, counts)| counts.first_call).collect();
         locations.sort_unstable();
         Finding::fail(reasons.join("\n"), locations)
     };

@@ -1,9 +1,9 @@
 //! `txn-list-append` and `txn-rw-register`, as Maelstrom asks the checks of transactions.
 
-use crate::check::{Check, Needs};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::transactions::{BUDGET, LIST_APPEND, MODELS, RW_REGISTER};
-use crate::verdict::{Finding, Malformed};
+use crate::verdict::{Finding, MalformedEvidence};
 use trace::{Setting, Settings, Value};
 
 /// What may be set, as on Maelstrom's command line (`--consistency-models`).
@@ -12,27 +12,27 @@ const SETTINGS: &[Setting] = &[MODELS, BUDGET];
 /// Lists.
 pub(super) const TXN_LIST_APPEND: Check = Check {
     name: "txn_list_append",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: SETTINGS,
     description: "Transactions `txn` {txn} that append to lists and read them are as isolated as `models` demands. See \
            `list_append`, which also explains the results. Unlike Maelstrom's checker, this one compares each response \
            with its request.\n\n\
            Source: Maelstrom's workload `txn-list-append`.",
-    is_number: false,
+    is_measurement: false,
     run: |evidence, settings| delegate(&LIST_APPEND, evidence, settings, &[]),
 };
 
 /// Registers.
 pub(super) const TXN_RW_REGISTER: Check = Check {
     name: "txn_rw_register",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: SETTINGS,
     description: "Transactions `txn` {txn} that write registers and read them are as isolated as `models` demands. See \
            `rw_register`, which also explains the results. As in Maelstrom, a transaction that reads a key and then writes \
            it replaces the value that it read (`wfr_keys`). The order of the other versions is unknown, so the check can \
            hardly find a G0: a run that passes may still interleave writes.\n\n\
            Source: Maelstrom's workload `txn-rw-register`.",
-    is_number: false,
+    is_measurement: false,
     run: |evidence, settings| delegate(&RW_REGISTER, evidence, settings, &["wfr_keys"]),
 };
 
@@ -41,11 +41,11 @@ fn delegate(
     evidence: &Evidence,
     settings: &Settings,
     flags: &[&str],
-) -> Result<Finding, Malformed> {
-    let taken =
+) -> Result<Finding, MalformedEvidence> {
+    let forwarded =
         SETTINGS.iter().map(|setting| (setting.name.to_owned(), settings.value(setting.name).clone()));
-    let set = flags.iter().map(|flag| ((*flag).to_owned(), Value::Bool(true)));
-    let options: Vec<_> = taken.chain(set).collect();
-    let settings = Settings::read(check.name, check.settings, &options).map_err(Malformed::whole)?;
+    let enabled = flags.iter().map(|flag| ((*flag).to_owned(), Value::Bool(true)));
+    let options: Vec<_> = forwarded.chain(enabled).collect();
+    let settings = Settings::read(check.name, check.settings, &options).map_err(MalformedEvidence::new)?;
     (check.run)(evidence, &settings)
 }

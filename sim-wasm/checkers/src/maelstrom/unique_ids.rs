@@ -1,12 +1,12 @@
 //! `unique_ids`: ids that nobody else ever gets.
 
-use super::words::{int, order};
-use crate::check::{Check, Needs};
+use super::values::{compare, int_value};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::Operation;
 use crate::intern::Interner;
-use crate::verdict::{Finding, Location, Malformed};
-use crate::words::times;
+use crate::phrases::format_times;
+use crate::verdict::{Finding, Location, MalformedEvidence};
 use trace::{Settings, Value};
 
 /// How many repeated ids the results list.
@@ -15,7 +15,7 @@ const DUPLICATED_MAX: usize = 48;
 /// The check.
 pub(super) const UNIQUE_IDS: Check = Check {
     name: "unique_ids",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: &[],
     description: "Every call of `generate` returns a different `id`. Ids are compared as JSON: 1, 1.0 and \"1\" are three \
            different ids.\n\n\
@@ -26,59 +26,60 @@ pub(super) const UNIQUE_IDS: Check = Check {
            - `duplicated`: up to 48 of them as [id, how often], the most frequent first.\n\
            - `range`: the lowest and the highest id, or null if there is none. Numbers come before texts.\n\n\
            Source: Maelstrom's workload `unique-ids`.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
-fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, Malformed> {
+fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let mut ids = Interner::default();
     let mut calls_by_id: Vec<Vec<&Operation>> = Vec::new();
     for operation in &evidence.history.operations {
-        if operation.f != "generate" {
+        if operation.function != "generate" {
             return Err(operation.unknown_function(&["generate"]));
         }
         let Some(id) = operation.response_field("id")? else { continue };
-        let number = ids.number(id) as usize;
-        if number == calls_by_id.len() {
+        let index = ids.intern(id) as usize;
+        if index == calls_by_id.len() {
             calls_by_id.push(Vec::new());
         }
-        calls_by_id[number].push(operation);
+        calls_by_id[index].push(operation);
     }
     let acknowledged: usize = calls_by_id.iter().map(Vec::len).sum();
     let mut repeated: Vec<(&Value, &[&Operation])> = (0..)
         .zip(&calls_by_id)
-        .filter(|(_, to)| to.len() > 1)
-        .map(|(number, to)| (ids.value(number), to.as_slice()))
+        .filter(|(_, calls)| calls.len() > 1)
+        .map(|(index, calls)| (ids.value(index), calls.as_slice()))
         .collect();
-    repeated.sort_by(|(a, to_a), (b, to_b)| to_b.len().cmp(&to_a.len()).then_with(|| order(a, b)));
+    repeated
+        .sort_by(|(a, calls_a), (b, calls_b)| calls_b.len().cmp(&calls_a.len()).then_with(|| compare(a, b)));
     let finding = match repeated.first() {
-        Some((id, to)) => repeats(evidence, id, to, repeated.len()),
+        Some((id, calls)) => duplicate_failure(evidence, id, calls, repeated.len()),
         None if acknowledged == 0 => Finding::unknown("no call returned an id, so there is nothing to judge"),
         None => Finding::pass(),
     };
     let duplicated = repeated.iter().take(DUPLICATED_MAX);
-    let duplicated = duplicated.map(|(id, to)| Value::List(vec![(*id).clone(), int(to.len())])).collect();
+    let duplicated =
+        duplicated.map(|(id, calls)| Value::List(vec![(*id).clone(), int_value(calls.len())])).collect();
     Ok(finding
-        .with("attempted_count", int(evidence.history.operations.len()))
-        .with("acknowledged_count", int(acknowledged))
-        .with("duplicated_count", int(repeated.len()))
+        .with("attempted_count", int_value(evidence.history.operations.len()))
+        .with("acknowledged_count", int_value(acknowledged))
+        .with("duplicated_count", int_value(repeated.len()))
         .with("duplicated", Value::List(duplicated))
         .with("range", range(&ids)))
 }
 
 fn range(ids: &Interner) -> Value {
-    let all =
-        || (0..ids.len()).filter_map(|number| u32::try_from(number).ok()).map(|number| ids.value(number));
-    match (all().min_by(|a, b| order(a, b)), all().max_by(|a, b| order(a, b))) {
+    let all = || (0..ids.len()).filter_map(|index| u32::try_from(index).ok()).map(|index| ids.value(index));
+    match (all().min_by(|a, b| compare(a, b)), all().max_by(|a, b| compare(a, b))) {
         (Some(lowest), Some(highest)) => Value::List(vec![lowest.clone(), highest.clone()]),
         _ => Value::Null,
     }
 }
 
-fn repeats(evidence: &Evidence, id: &Value, to: &[&Operation], count: usize) -> Finding {
-    let (first, second) = (to[0], to[1]);
+fn duplicate_failure(evidence: &Evidence, id: &Value, calls: &[&Operation], count: usize) -> Finding {
+    let (first, second) = (calls[0], calls[1]);
     let history = &evidence.history;
-    let first_two = if to.len() == 2 { "by" } else { "first by" };
+    let first_two = if calls.len() == 2 { "by" } else { "first by" };
     let others = match count {
         1 => String::new(),
         2 => " 1 other id was returned more than once too.".to_owned(),
@@ -86,7 +87,7 @@ fn repeats(evidence: &Evidence, id: &Value, to: &[&Operation], count: usize) -> 
     };
     let reason = format!(
         "The id {id} was returned {}: {first_two} {} and {}. Every id must be unique.{others}",
-        times(to.len()),
+        format_times(calls.len()),
         history.describe(first),
         history.describe(second)
     );

@@ -1,16 +1,16 @@
 //! What nodes reported, added up.
 
-use super::calls::count;
-use super::measure::{AT_LEAST, AT_MOST, Measured};
-use crate::check::{Check, Needs};
+use super::calls::count_value;
+use super::measure::{AT_LEAST, AT_MOST, Measurement};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Location, Malformed};
-use crate::words::times;
+use crate::phrases::format_times;
+use crate::verdict::{Finding, Location, MalformedEvidence};
 use trace::{EventId, EventKind, Setting, SettingType, Settings, Value};
 
 pub const COST: Check = Check {
     name: "cost",
-    needs: Needs::Trace,
+    needs: EvidenceKind::Trace,
     settings: &[
         AT_MOST,
         AT_LEAST,
@@ -23,43 +23,46 @@ pub const COST: Check = Check {
     description: "The sum of all values that nodes reported for one metric during the run.\n\n\
            The verdict is unknown if no node reported the metric.\n\n\
            Results: `value` is the sum, `reports` the number of reported values.",
-    is_number: true,
+    is_measurement: true,
     run,
 };
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let metric = settings.word("metric");
     let mut reports: Vec<(Location, &Value, f64)> = Vec::new();
-    let mut whole = 0_i128;
-    for (event, number) in evidence.trace.events.iter().zip(0..) {
+    let mut int_sum = 0_i128;
+    for (event, index) in evidence.trace.events.iter().zip(0..) {
         let EventKind::Metric { name, value, .. } = &event.kind else { continue };
-        let location = evidence.location(EventId(number));
+        let location = evidence.location(EventId(index));
         match value {
             _ if name != metric => {}
             Value::Int(int) => {
-                whole += i128::from(*int);
+                int_sum += i128::from(*int);
                 reports.push((location, value, *int as f64));
             }
             Value::Float(float) => reports.push((location, value, *float)),
             _ => {
-                return Err(Malformed::at(
+                return Err(MalformedEvidence::at(
                     location,
                     format!("the metric `{metric}` must be a number, not {value}"),
                 ));
             }
         }
     }
-    let fractions: f64 =
+    let float_sum: f64 =
         reports.iter().filter(|(_, value, _)| value.as_int().is_none()).map(|report| report.2).sum();
     let Some((location, greatest, _)) = reports.iter().rev().max_by(|a, b| a.2.total_cmp(&b.2)) else {
         return Ok(Finding::unknown(format!("no node reported the metric `{metric}`")));
     };
-    let measured = Measured {
+    let measurement = Measurement {
         subject: format!("The sum of the metric `{metric}`"),
-        value: whole as f64 + fractions,
+        value: int_sum as f64 + float_sum,
         unit: "",
-        detail: format!("Nodes reported it {}, and the highest value was {greatest}.", times(reports.len())),
+        detail: format!(
+            "Nodes reported it {}, and the highest value was {greatest}.",
+            format_times(reports.len())
+        ),
         witness: vec![*location],
     };
-    Ok(measured.judged(settings).with("reports", count(reports.len())))
+    Ok(measurement.judge(settings).with("reports", count_value(reports.len())))
 }

@@ -1,18 +1,18 @@
 //! Whether all were served alike.
 
-use super::calls::{count, locations};
-use super::measure::{AT_LEAST, AT_MOST, Measured, Ratio, plain};
-use crate::check::{Check, Needs};
+use super::calls::{count_value, locations};
+use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio, unquoted};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
 use crate::intern::Interner;
-use crate::verdict::{Finding, Malformed};
-use crate::words::counted;
+use crate::phrases::pluralize;
+use crate::verdict::{Finding, MalformedEvidence};
 use trace::{Setting, SettingType, Settings, Value};
 
 pub const FAIRNESS: Check = Check {
     name: "fairness",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: &[
         AT_MOST,
         AT_LEAST,
@@ -29,74 +29,80 @@ pub const FAIRNESS: Check = Check {
            Results: `value` is the index, `parties` the number of compared clients. `least` and `most` are the lowest and the \
            highest count.\n\n\
            Source: Jain, Chiu, Hawe, A quantitative measure of fairness, DEC-TR-301, 1984.",
-    is_number: true,
+    is_measurement: true,
     run,
 };
 
 /// Who is compared: how many calls succeeded, and the first call.
-struct Party<'a> {
-    ok: usize,
-    first: &'a Operation,
+struct CallGroup<'a> {
+    ok_count: usize,
+    first_call: &'a Operation,
 }
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let history = &evidence.history;
-    let by = settings.word("by");
-    let (names, parties) = parties(history, by)?;
-    let all: u128 = parties.iter().map(|party| party.ok as u128).sum();
-    let squares: u128 = parties.iter().map(|party| (party.ok as u128).pow(2)).sum();
-    let numbered = || parties.iter().zip(0_u32..);
-    let least = numbered().min_by_key(|(party, number)| (party.ok, u32::MAX - number));
-    let most = numbered().max_by_key(|(party, number)| (party.ok, u32::MAX - number));
-    let (Some(ratio), Some((least, last)), Some((most, top))) =
-        (Ratio::of(all * all, parties.len() as u128 * squares), least, most)
+    let group_by = settings.word("by");
+    let (names, groups) = group_calls(history, group_by)?;
+    let total: u128 = groups.iter().map(|group| group.ok_count as u128).sum();
+    let squares: u128 = groups.iter().map(|group| (group.ok_count as u128).pow(2)).sum();
+    let numbered = || groups.iter().zip(0_u32..);
+    let min = numbered().min_by_key(|(group, index)| (group.ok_count, u32::MAX - index));
+    let max = numbered().max_by_key(|(group, index)| (group.ok_count, u32::MAX - index));
+    let (Some(ratio), Some((min, bottom)), Some((max, top))) =
+        (Ratio::new(total * total, groups.len() as u128 * squares), min, max)
     else {
         return Ok(Finding::unknown("no call succeeded, so there is nothing to compare"));
     };
-    let whom = whom(by, parties.len());
-    let named = |number, party: &Party<'_>| (plain(names.value(number)), party.ok);
-    let (top, last) = (named(top, most), named(last, least));
-    let measured = Measured {
+    let subject = describe_groups(group_by, groups.len());
+    let named = |index, group: &CallGroup<'_>| (unquoted(names.value(index)), group.ok_count);
+    let (top, bottom) = (named(top, max), named(bottom, min));
+    let measurement = Measurement {
         subject: "The fairness index".to_owned(),
         value: ratio.value(),
         unit: "",
-        detail: format!("{} The index is 1 if all have equally many.", compared(&whom, &top, &last)),
-        witness: locations([most.first, least.first]),
+        detail: format!(
+            "{} The index is 1 if all have equally many.",
+            describe_extremes(&subject, &top, &bottom)
+        ),
+        witness: locations([max.first_call, min.first_call]),
     };
-    let finding = measured.judged(settings).with("parties", count(parties.len()));
-    Ok(finding.with("least", count(least.ok)).with("most", count(most.ok)))
+    let finding = measurement.judge(settings).with("parties", count_value(groups.len()));
+    Ok(finding.with("least", count_value(min.ok_count)).with("most", count_value(max.ok_count)))
 }
 
-fn parties<'a>(history: &'a History, by: &str) -> Result<(Interner, Vec<Party<'a>>), Malformed> {
+fn group_calls<'a>(
+    history: &'a History,
+    group_by: &str,
+) -> Result<(Interner, Vec<CallGroup<'a>>), MalformedEvidence> {
     let mut names = Interner::default();
-    let mut parties: Vec<Party<'a>> = Vec::new();
+    let mut groups: Vec<CallGroup<'a>> = Vec::new();
     for operation in &history.operations {
-        let number = if by.is_empty() {
-            names.number(&Value::text(client(history.process(operation))))
+        let index = if group_by.is_empty() {
+            names.intern(&Value::text(client(history.process(operation))))
         } else {
-            names.number(operation.required(by)?)
+            names.intern(operation.required_argument(group_by)?)
         };
-        if number as usize == parties.len() {
-            parties.push(Party { ok: 0, first: operation });
+        if index as usize == groups.len() {
+            groups.push(CallGroup { ok_count: 0, first_call: operation });
         }
-        parties[number as usize].ok += usize::from(operation.is_ok());
+        groups[index as usize].ok_count += usize::from(operation.is_ok());
     }
-    Ok((names, parties))
+    Ok((names, groups))
 }
 
-fn compared(whom: &str, (top, most): &(String, usize), (last, least): &(String, usize)) -> String {
-    if most == least {
-        return format!("Of {whom}, each had {}.", counted(*most, "successful call"));
+fn describe_extremes(subject: &str, (top, max): &(String, usize), (bottom, min): &(String, usize)) -> String {
+    if max == min {
+        return format!("Of {subject}, each had {}.", pluralize(*max, "successful call"));
     }
-    format!("Of {whom}, {top} had the most successful calls ({most}), and {last} the fewest ({least}).")
+    format!("Of {subject}, {top} had the most successful calls ({max}), and {bottom} the fewest ({min}).")
 }
 
 /// `2 clients`, `2 values of tenant`.
-fn whom(by: &str, parties: usize) -> String {
-    if by.is_empty() {
-        counted(parties, "client")
+fn describe_groups(group_by: &str, group_count: usize) -> String {
+    if group_by.is_empty() {
+        pluralize(group_count, "client")
     } else {
-        format!("{} of `{by}`", counted(parties, "value"))
+        format!("{} of `{group_by}`", pluralize(group_count, "value"))
     }
 }
 

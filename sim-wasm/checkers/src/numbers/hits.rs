@@ -1,17 +1,17 @@
 //! How many answers came from where they should have, by what the answers say of it.
 
-use super::calls::{count, locations};
-use super::measure::{AT_LEAST, AT_MOST, Measured, Ratio};
-use crate::check::{Check, Needs};
+use super::calls::{count_value, locations};
+use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::Operation;
-use crate::verdict::{Finding, Malformed};
-use crate::words::counted;
+use crate::phrases::pluralize;
+use crate::verdict::{Finding, MalformedEvidence};
 use trace::{Setting, SettingType, Settings, Value};
 
 pub const HIT_RATE: Check = Check {
     name: "hit_rate",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: &[
         AT_MOST,
         AT_LEAST,
@@ -25,11 +25,11 @@ pub const HIT_RATE: Check = Check {
            responses that have the field.\n\n\
            The verdict is unknown if no response has the field.\n\n\
            Results: `value` is the hit rate, `hits` the number of hits, `answers` the number of responses with the field.",
-    is_number: true,
+    is_measurement: true,
     run,
 };
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let (history, field) = (&evidence.history, settings.word("field"));
     let mut responses: Vec<(bool, &Operation)> = Vec::new();
     for operation in &history.operations {
@@ -37,32 +37,38 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
             None => {}
             Some(Value::Bool(is_hit)) => responses.push((*is_hit, operation)),
             Some(other) => {
-                let place = operation.returned.unwrap_or(operation.called);
-                return Err(Malformed::at(place, format!("`{field}` must be true or false, not {other}")));
+                let location = operation.returned.unwrap_or(operation.called);
+                return Err(MalformedEvidence::at(
+                    location,
+                    format!("`{field}` must be true or false, not {other}"),
+                ));
             }
         }
     }
     let hits = responses.iter().filter(|(is_hit, _)| *is_hit).count();
-    let Some(ratio) = Ratio::of(hits, responses.len()) else {
+    let Some(ratio) = Ratio::new(hits, responses.len()) else {
         return Ok(Finding::unknown(format!(
             "no response has the field `{field}`, so there are neither hits nor misses"
         )));
     };
-    let example = |wanted: bool| {
-        responses.iter().find(|(is_hit, _)| *is_hit == wanted).map(|(_, operation)| *operation)
+    let example = |expected: bool| {
+        responses.iter().find(|(is_hit, _)| *is_hit == expected).map(|(_, operation)| *operation)
     };
     let (hit, miss) = (example(true), example(false));
     let first =
         miss.map_or_else(String::new, |miss| format!(" The first miss was {}.", history.describe(miss)));
-    let measured = Measured {
+    let measurement = Measurement {
         subject: "The hit rate".to_owned(),
         value: ratio.value(),
         unit: "",
         detail: format!(
             "Of {}, {hits} had `{field}` set to true.{first}",
-            counted(responses.len(), "response")
+            pluralize(responses.len(), "response")
         ),
         witness: locations(hit.into_iter().chain(miss)),
     };
-    Ok(measured.judged(settings).with("hits", count(hits)).with("answers", count(responses.len())))
+    Ok(measurement
+        .judge(settings)
+        .with("hits", count_value(hits))
+        .with("answers", count_value(responses.len())))
 }

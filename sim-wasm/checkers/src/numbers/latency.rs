@@ -1,54 +1,55 @@
 //! How long calls took.
 
-use super::calls::{count, locations};
+use super::calls::{count_value, locations};
 use super::measure::{
-    AT_LEAST, AT_MOST, Measured, QUANTILE, Ratio, none_or, place_of, quantile, quantile_of,
+    AT_LEAST, AT_MOST, Measurement, QUANTILE, Ratio, count_or_none, describe_quantile, quantile,
+    quantile_index,
 };
-use crate::check::{Check, Needs};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::Operation;
-use crate::verdict::{Finding, Malformed};
-use crate::words::counted;
+use crate::phrases::pluralize;
+use crate::verdict::{Finding, MalformedEvidence};
 use trace::{Settings, Time};
 
 pub const LATENCY: Check = Check {
     name: "latency",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: &[AT_MOST, AT_LEAST, QUANTILE],
     description: "The **latency** of successful calls: the time from the call to its response, in milliseconds of simulated time. \
            `quantile` says which of the latencies to judge.\n\n\
            The verdict is unknown if no call succeeded.\n\n\
            Results: `value` is the latency, `ok` the number of calls that succeeded.",
-    is_number: true,
+    is_measurement: true,
     run,
 };
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let quantile = quantile(settings)?;
     let history = &evidence.history;
     let mut latencies: Vec<(Time, &Operation)> =
-        history.operations.iter().filter_map(|operation| Some((took(operation)?, operation))).collect();
-    latencies.sort_by_key(|(took, _)| *took);
-    let Some((latency, operation)) = latencies.get(place_of(quantile, latencies.len())) else {
+        history.operations.iter().filter_map(|operation| Some((latency_of(operation)?, operation))).collect();
+    latencies.sort_by_key(|(duration, _)| *duration);
+    let Some((latency, operation)) = latencies.get(quantile_index(quantile, latencies.len())) else {
         return Ok(Finding::unknown("no call succeeded, so there is no latency"));
     };
-    let longer = latencies.iter().filter(|(took, _)| took > latency).count();
-    let measured = Measured {
-        subject: quantile_of(quantile, "latency"),
+    let longer = latencies.iter().filter(|(duration, _)| duration > latency).count();
+    let measurement = Measurement {
+        subject: describe_quantile(quantile, "latency"),
         value: Ratio::ms(*latency).value(),
         unit: " ms",
         detail: format!(
             "{} took that long. Of {}, {} took longer.",
             history.describe(operation),
-            counted(latencies.len(), "successful call"),
-            none_or(longer)
+            pluralize(latencies.len(), "successful call"),
+            count_or_none(longer)
         ),
         witness: locations([*operation]),
     };
-    Ok(measured.judged(settings).with("ok", count(latencies.len())))
+    Ok(measurement.judge(settings).with("ok", count_value(latencies.len())))
 }
 
-fn took(operation: &Operation) -> Option<Time> {
+fn latency_of(operation: &Operation) -> Option<Time> {
     let returned_at = operation.returned_at.filter(|_| operation.is_ok())?;
     Some(returned_at.since(operation.called_at))
 }

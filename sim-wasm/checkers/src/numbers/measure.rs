@@ -1,6 +1,6 @@
 //! What all numbers share: how one is judged by its limits, how it is shown, and which of many a quantile is.
 
-use crate::verdict::{Finding, Location, Malformed};
+use crate::verdict::{Finding, Location, MalformedEvidence};
 use trace::{Setting, SettingType, Settings, Time, Value};
 
 /// The most that a number may be.
@@ -28,31 +28,31 @@ pub const QUANTILE: Setting = Setting {
 /// A quotient of whole numbers: the only division that a verdict rests on.
 #[derive(Debug, Clone, Copy)]
 pub struct Ratio {
-    pub above: u128,
+    pub numerator: u128,
     /// Not 0.
-    pub below: u128,
+    pub denominator: u128,
 }
 
 impl Ratio {
     /// A quotient, if there is one.
-    pub fn of(above: impl TryInto<u128>, below: impl TryInto<u128>) -> Option<Self> {
-        let (above, below) = (above.try_into().ok()?, below.try_into().ok()?);
-        (below > 0).then_some(Self { above, below })
+    pub fn new(numerator: impl TryInto<u128>, denominator: impl TryInto<u128>) -> Option<Self> {
+        let (numerator, denominator) = (numerator.try_into().ok()?, denominator.try_into().ok()?);
+        (denominator > 0).then_some(Self { numerator, denominator })
     }
 
     /// A span in milliseconds.
     pub const fn ms(span: Time) -> Self {
-        Self { above: span.0 as u128, below: 1_000 }
+        Self { numerator: span.0 as u128, denominator: 1_000 }
     }
 
     /// The number.
     pub const fn value(self) -> f64 {
-        self.above as f64 / self.below as f64
+        self.numerator as f64 / self.denominator as f64
     }
 }
 
 /// A number that was measured.
-pub struct Measured {
+pub struct Measurement {
     /// The subject of the sentence: `The availability`.
     pub subject: String,
     pub value: f64,
@@ -64,22 +64,22 @@ pub struct Measured {
     pub witness: Vec<Location>,
 }
 
-impl Measured {
+impl Measurement {
     /// Judges it by what was set. Without any limit it passes: whoever asks sees to it that there is one.
-    pub fn judged(self, settings: &Settings) -> Finding {
-        let most = settings.limit("at_most").filter(|most| self.value > *most);
-        let least = settings.limit("at_least").filter(|least| self.value < *least);
-        let finding = match (most, least) {
-            (Some(most), _) => self.fails("at most", most, |shown| shown > most),
-            (None, Some(least)) => self.fails("at least", least, |shown| shown < least),
+    pub fn judge(self, settings: &Settings) -> Finding {
+        let max = settings.limit("at_most").filter(|max| self.value > *max);
+        let min = settings.limit("at_least").filter(|min| self.value < *min);
+        let finding = match (max, min) {
+            (Some(max), _) => self.failure("at most", max, |displayed| displayed > max),
+            (None, Some(min)) => self.failure("at least", min, |displayed| displayed < min),
             (None, None) => Finding::pass(),
         };
-        finding.with("value", number(self.value))
+        finding.with("value", number_value(self.value))
     }
 
-    fn fails(&self, bound: &str, limit: f64, is_beyond: impl Fn(f64) -> bool) -> Finding {
+    fn failure(&self, bound: &str, limit: f64, is_beyond: impl Fn(f64) -> bool) -> Finding {
         let Self { subject, value, unit, detail, witness } = self;
-        let value = shown(*value, is_beyond);
+        let value = format_beyond_limit(*value, is_beyond);
         let reason = format!("{subject} was {value}{unit} (expected {bound} {limit}{unit}). {detail}");
         let mut witness = witness.clone();
         witness.sort_unstable();
@@ -89,55 +89,59 @@ impl Measured {
 }
 
 /// A number as a value: whole where it is.
-pub fn number(value: f64) -> Value {
-    const EXACT: f64 = 9_007_199_254_740_992.0;
-    if value.fract() == 0.0 && value.abs() < EXACT { Value::Int(value as i64) } else { Value::Float(value) }
+pub fn number_value(value: f64) -> Value {
+    const EXACT_INT_MAX: f64 = 9_007_199_254_740_992.0;
+    if value.fract() == 0.0 && value.abs() < EXACT_INT_MAX {
+        Value::Int(value as i64)
+    } else {
+        Value::Float(value)
+    }
 }
 
 /// A number with three decimals, or with as many as it takes to see that it is beyond its limit.
-fn shown(value: f64, is_beyond: impl Fn(f64) -> bool) -> String {
-    let mut fitting = [3, 6, 9].iter().map(|decimals| decimal(value, *decimals));
-    fitting.find(|text| text.parse().is_ok_and(&is_beyond)).unwrap_or_else(|| value.to_string())
+fn format_beyond_limit(value: f64, is_beyond: impl Fn(f64) -> bool) -> String {
+    let mut candidates = [3, 6, 9].iter().map(|decimals| format_decimal(value, *decimals));
+    candidates.find(|text| text.parse().is_ok_and(&is_beyond)).unwrap_or_else(|| value.to_string())
 }
 
 /// A number with three decimals.
-pub fn rounded(value: f64) -> String {
-    decimal(value, 3)
+pub fn format_rounded(value: f64) -> String {
+    format_decimal(value, 3)
 }
 
 /// A number with so many decimals, without zeros at the end.
-fn decimal(value: f64, decimals: usize) -> String {
+fn format_decimal(value: f64, decimals: usize) -> String {
     let text = format!("{value:.decimals$}");
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 /// `none`, `1`, `2`.
-pub fn none_or(count: usize) -> String {
+pub fn count_or_none(count: usize) -> String {
     if count == 0 { "none".to_owned() } else { count.to_string() }
 }
 
 /// A value in a sentence: text without quotes.
-pub fn plain(value: &Value) -> String {
+pub fn unquoted(value: &Value) -> String {
     value.as_text().map_or_else(|| value.to_json(), str::to_owned)
 }
 
 /// The quantile that was set.
-pub fn quantile(settings: &Settings) -> Result<f64, Malformed> {
+pub fn quantile(settings: &Settings) -> Result<f64, MalformedEvidence> {
     let quantile = settings.limit("quantile").unwrap_or(1.0);
     if quantile <= 1.0 {
         Ok(quantile)
     } else {
-        Err(Malformed::whole(format!("`quantile` must be between 0 and 1, not {quantile}")))
+        Err(MalformedEvidence::new(format!("`quantile` must be between 0 and 1, not {quantile}")))
     }
 }
 
 /// The place of a quantile among so many numbers in order, as Maelstrom has it; 0 if there are none.
-pub fn place_of(quantile: f64, count: usize) -> usize {
+pub fn quantile_index(quantile: f64, count: usize) -> usize {
     ((count as f64 * quantile) as usize).min(count.saturating_sub(1))
 }
 
 /// A quantile in words: `The median latency`.
-pub fn quantile_of(quantile: f64, noun: &str) -> String {
+pub fn describe_quantile(quantile: f64, noun: &str) -> String {
     if quantile >= 1.0 {
         format!("The maximum {noun}")
     } else if quantile <= 0.0 {
@@ -154,22 +158,28 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_number_is_shown_as_far_as_it_differs_from_its_limit() {
-        assert_eq!(shown(0.9996, |shown| shown < 1.0), "0.9996");
-        assert_eq!(shown(2.0 / 3.0, |shown| shown < 0.9), "0.667");
-        assert_eq!(shown(12.0, |shown| shown > 3.0), "12");
-        assert_eq!(shown(1.0 + f64::EPSILON, |shown| shown > 1.0), "1.0000000000000002");
+    fn a_number_gets_enough_decimals_to_differ_from_its_limit() {
+        assert_eq!(format_beyond_limit(0.9996, |displayed| displayed < 1.0), "0.9996");
+        assert_eq!(format_beyond_limit(2.0 / 3.0, |displayed| displayed < 0.9), "0.667");
+        assert_eq!(format_beyond_limit(12.0, |displayed| displayed > 3.0), "12");
+        assert_eq!(
+            format_beyond_limit(1.0 + f64::EPSILON, |displayed| displayed > 1.0),
+            "1.0000000000000002"
+        );
     }
 
     #[test]
-    fn a_quantile_is_the_one_that_maelstrom_takes() {
-        assert_eq!([0.0, 0.5, 0.95, 0.99, 1.0].map(|quantile| place_of(quantile, 20)), [0, 10, 19, 19, 19]);
-        assert_eq!([0.0, 0.5, 1.0].map(|quantile| place_of(quantile, 1)), [0; 3]);
-        assert_eq!(place_of(0.5, 0), 0);
+    fn quantile_indexes_match_maelstrom() {
+        assert_eq!(
+            [0.0, 0.5, 0.95, 0.99, 1.0].map(|quantile| quantile_index(quantile, 20)),
+            [0, 10, 19, 19, 19]
+        );
+        assert_eq!([0.0, 0.5, 1.0].map(|quantile| quantile_index(quantile, 1)), [0; 3]);
+        assert_eq!(quantile_index(0.5, 0), 0);
     }
 
     #[test]
-    fn whole_numbers_are_whole_values() {
-        assert_eq!((number(2.0), number(2.5)), (Value::Int(2), Value::Float(2.5)));
+    fn a_number_without_a_fraction_becomes_an_integer() {
+        assert_eq!((number_value(2.0), number_value(2.5)), (Value::Int(2), Value::Float(2.5)));
     }
 }

@@ -1,13 +1,15 @@
 //! How old the values were that reads gave.
 
-use super::calls::{count, locations};
-use super::measure::{AT_LEAST, AT_MOST, Measured, QUANTILE, Ratio, place_of, quantile, quantile_of};
-use crate::check::{Check, Needs};
+use super::calls::{count_value, locations};
+use super::measure::{
+    AT_LEAST, AT_MOST, Measurement, QUANTILE, Ratio, describe_quantile, quantile, quantile_index,
+};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
 use crate::history::{History, Operation};
 use crate::intern::Interner;
-use crate::verdict::{Finding, Location, Malformed};
-use crate::words::counted;
+use crate::phrases::pluralize;
+use crate::verdict::{Finding, Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Settings, Time, Value};
 
@@ -15,7 +17,7 @@ const FUNCTIONS: [&str; 3] = ["read", "write", "cas"];
 
 pub const STALENESS: Check = Check {
     name: "staleness",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: &[
         AT_MOST,
         AT_LEAST,
@@ -41,31 +43,31 @@ pub const STALENESS: Check = Check {
            The verdict is unknown if no read succeeded, or if the history doesn't contain the order of calls.\n\n\
            Results: `value` is the staleness, `reads` the number of successful reads, and `stale` the number of those with a \
            staleness above 0.",
-    is_number: true,
+    is_measurement: true,
     run,
 };
 
 /// A write that happened or may have.
-struct Write<'a> {
+struct RegisterWrite<'a> {
     operation: &'a Operation,
     value: u32,
 }
 
 /// A register: its writes in order of calls, and its reads that succeeded with what they gave.
 #[derive(Default)]
-struct Register<'a> {
-    writes: Vec<Write<'a>>,
+struct RegisterHistory<'a> {
+    writes: Vec<RegisterWrite<'a>>,
     reads: Vec<(&'a Operation, u32)>,
 }
 
 /// A read, with the write that had overwritten what it gave.
-struct Aged<'a> {
+struct ReadAge<'a> {
     age: Time,
     read: &'a Operation,
     overwritten_by: Option<&'a Operation>,
 }
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let quantile = quantile(settings)?;
     let history = &evidence.history;
     let mut values = Interner::default();
@@ -75,60 +77,60 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
             "the history doesn't contain the order of calls, so the check can't measure staleness",
         ));
     }
-    let mut aged: Vec<Aged<'_>> = registers.iter().flat_map(Register::aged).collect();
-    aged.sort_by_key(|aged| (aged.age, aged.read.called));
-    let Some(judged) = aged.get(place_of(quantile, aged.len())) else {
+    let mut ages: Vec<ReadAge<'_>> = registers.iter().flat_map(RegisterHistory::read_ages).collect();
+    ages.sort_by_key(|entry| (entry.age, entry.read.called));
+    let Some(selected) = ages.get(quantile_index(quantile, ages.len())) else {
         return Ok(Finding::unknown("no read succeeded, so there is no staleness"));
     };
-    let stale = aged.iter().filter(|aged| aged.overwritten_by.is_some() && aged.age > Time::ZERO).count();
-    let measured = Measured {
-        subject: quantile_of(quantile, "staleness"),
-        value: Ratio::ms(judged.age).value(),
+    let stale = ages.iter().filter(|entry| entry.overwritten_by.is_some() && entry.age > Time::ZERO).count();
+    let measurement = Measurement {
+        subject: describe_quantile(quantile, "staleness"),
+        value: Ratio::ms(selected.age).value(),
         unit: " ms",
-        detail: judged.describe(history, settings.word("value"), aged.len()),
-        witness: locations(judged.overwritten_by.into_iter().chain([judged.read])),
+        detail: selected.describe(history, settings.word("value"), ages.len()),
+        witness: locations(selected.overwritten_by.into_iter().chain([selected.read])),
     };
-    Ok(measured.judged(settings).with("reads", count(aged.len())).with("stale", count(stale)))
+    Ok(measurement.judge(settings).with("reads", count_value(ages.len())).with("stale", count_value(stale)))
 }
 
 fn registers<'a>(
     history: &'a History,
     settings: &Settings,
     values: &mut Interner,
-) -> Result<Vec<Register<'a>>, Malformed> {
+) -> Result<Vec<RegisterHistory<'a>>, MalformedEvidence> {
     let (key, value) = (settings.word("key"), settings.word("value"));
     let mut keys = Interner::default();
-    let mut registers: Vec<Register<'a>> = Vec::new();
+    let mut registers: Vec<RegisterHistory<'a>> = Vec::new();
     for operation in &history.operations {
-        let number = keys.number(operation.argument(key).unwrap_or(&Value::Null)) as usize;
-        if number == registers.len() {
-            registers.push(Register::default());
+        let index = keys.intern(operation.argument(key).unwrap_or(&Value::Null)) as usize;
+        if index == registers.len() {
+            registers.push(RegisterHistory::default());
         }
-        let written = match operation.f.as_str() {
+        let written = match operation.function.as_str() {
             "read" => {
-                let read = operation.response_field(value)?.map(|read| (operation, values.number(read)));
-                registers[number].reads.extend(read);
+                let read = operation.response_field(value)?.map(|read| (operation, values.intern(read)));
+                registers[index].reads.extend(read);
                 continue;
             }
-            "write" => operation.required(value)?,
-            "cas" => operation.required("to")?,
+            "write" => operation.required_argument(value)?,
+            "cas" => operation.required_argument("to")?,
             _ => return Err(operation.unknown_function(&FUNCTIONS)),
         };
         if !operation.is_failed() {
-            registers[number].writes.push(Write { operation, value: values.number(written) });
+            registers[index].writes.push(RegisterWrite { operation, value: values.intern(written) });
         }
     }
     Ok(registers)
 }
 
-impl<'a> Register<'a> {
-    fn aged(&self) -> impl Iterator<Item = Aged<'a>> {
+impl<'a> RegisterHistory<'a> {
+    fn read_ages(&self) -> impl Iterator<Item = ReadAge<'a>> {
         let overwriters = self.overwriters();
-        let lasting = self.lasting();
+        let writes_by_value = self.writes_by_value();
         self.reads.iter().map(move |(read, value)| {
-            let of_value = lasting.get(value).map_or(&[][..], Vec::as_slice);
-            let called_before = of_value.partition_point(|(called, _)| Some(*called) < read.returned);
-            let overwriter = match called_before.checked_sub(1).and_then(|index| of_value.get(index)) {
+            let writes = writes_by_value.get(value).map_or(&[][..], Vec::as_slice);
+            let called_before = writes.partition_point(|(called, _)| Some(*called) < read.returned);
+            let overwriter = match called_before.checked_sub(1).and_then(|index| writes.get(index)) {
                 // Nobody wrote it before: any write overwrites it.
                 None => overwriters.first(),
                 // It is not known when it was written last: nothing certainly overwrites it.
@@ -137,9 +139,10 @@ impl<'a> Register<'a> {
                     overwriters.get(overwriters.partition_point(|(called, _)| called <= returned))
                 }
             };
-            let by = overwriter.map(|(_, by)| *by).filter(|by| by.returned < Some(read.called));
-            let ended = by.and_then(|by| by.returned_at).unwrap_or(read.called_at);
-            Aged { age: read.called_at.since(ended), read, overwritten_by: by }
+            let write =
+                overwriter.map(|(_, write)| *write).filter(|write| write.returned < Some(read.called));
+            let overwritten_at = write.and_then(|write| write.returned_at).unwrap_or(read.called_at);
+            ReadAge { age: read.called_at.since(overwritten_at), read, overwritten_by: write }
         })
     }
 
@@ -159,29 +162,32 @@ impl<'a> Register<'a> {
 
     /// For each value its writes by their calls, each with the last return of these up to there: `None` when one of
     /// them is open.
-    fn lasting(&self) -> BTreeMap<u32, Vec<(Location, Option<Location>)>> {
-        let mut lasting: BTreeMap<u32, Vec<(Location, Option<Location>)>> = BTreeMap::new();
+    fn writes_by_value(&self) -> BTreeMap<u32, Vec<(Location, Option<Location>)>> {
+        let mut writes_by_value: BTreeMap<u32, Vec<(Location, Option<Location>)>> = BTreeMap::new();
         for write in &self.writes {
-            let of_value = lasting.entry(write.value).or_default();
+            let writes = writes_by_value.entry(write.value).or_default();
             let returned = write.operation.returned;
-            let last = of_value.last().map_or(returned, |(_, last)| Some((*last)?.max(returned?)));
-            of_value.push((write.operation.called, last));
+            let last = writes.last().map_or(returned, |(_, last)| Some((*last)?.max(returned?)));
+            writes.push((write.operation.called, last));
         }
-        lasting
+        writes_by_value
     }
 }
 
-impl Aged<'_> {
+impl ReadAge<'_> {
     fn describe(&self, history: &History, field: &str, reads: usize) -> String {
         let Self { read, overwritten_by, .. } = self;
         let value = read.output().and_then(|output| output.get(field)).unwrap_or(&Value::Null);
         let response = format!("{} returned {value}", history.describe(read));
-        let all = format!("{} succeeded in total.", counted(reads, "read"));
+        let total = format!("{} succeeded in total.", pluralize(reads, "read"));
         match overwritten_by {
-            Some(by) => {
-                format!("{response}, but {} had already overwritten that value. {all}", history.describe(by))
+            Some(write) => {
+                format!(
+                    "{response}, but {} had already overwritten that value. {total}",
+                    history.describe(write)
+                )
             }
-            None => format!("{response}, and no write had certainly overwritten that value. {all}"),
+            None => format!("{response}, and no write had certainly overwritten that value. {total}"),
         }
     }
 }

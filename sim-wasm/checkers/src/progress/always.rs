@@ -1,12 +1,17 @@
 //! What holds in every view that was recorded, and what holds in at least one.
 
-use super::condition::{AT_LEAST, AT_MOST, Claim, Condition, GROWS, IS, ONE_OF, SAME, no_number, order};
+use super::condition::{
+    AT_LEAST, AT_MOST, Condition, GROWS, IS, ONE_OF, SAME, ViewClaim, compare_numbers, not_a_number,
+};
 use super::timeline::{ClusterPredicate, evaluate_timeline};
-use super::views::{FIELD, Live, NODES, Sameness, Sight, UNORDERED, called, sights, whose};
-use crate::check::{Check, Needs};
+use super::views::{
+    Equality, FIELD, FieldObservation, LiveNodes, NODES, UNORDERED, describe_field, describe_node_field,
+    observe_field,
+};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
-use crate::verdict::{Finding, Malformed};
-use crate::words::counted;
+use crate::phrases::pluralize;
+use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Settings, Value};
 
@@ -19,7 +24,7 @@ const FORGETS: Setting = Setting {
 
 pub(super) const ALWAYS: Check = Check {
     name: "always",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: &[FIELD, NODES, IS, ONE_OF, AT_LEAST, AT_MOST, GROWS, SAME, FORGETS, UNORDERED],
     description: "A condition holds in every record of every node: an **invariant**. With `grows`, a node's value never decreases. \
            With `same`, all live nodes that have the field have the same value at every moment. Records without the field \
@@ -28,13 +33,13 @@ pub(super) const ALWAYS: Check = Check {
            Results: `records` is the number of records that were judged.\n\n\
            Source: Lamport, Proving the Correctness of Multiprocess Programs, 1977; Pnueli, The Temporal Logic of Programs, \
            1977, section 3.",
-    is_number: false,
+    is_measurement: false,
     run: always,
 };
 
 pub(super) const SOMETIMES: Check = Check {
     name: "sometimes",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: &[FIELD, NODES, IS, ONE_OF, AT_LEAST, AT_MOST, SAME, UNORDERED],
     description: "A condition holds in at least one record. Use it to make sure that the interesting case happened (a leader was \
            elected, a cache was full), so that the other checks could judge it. With `same`, all live nodes that have the \
@@ -42,33 +47,33 @@ pub(super) const SOMETIMES: Check = Check {
            ignored.\n\n\
            The verdict is unknown if no live node has the field.\n\n\
            Results: `records` is the number of records that were judged, `at_ms` the time at which the condition first held.",
-    is_number: false,
+    is_measurement: false,
     run: sometimes,
 };
 
-fn always(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let claim = Claim::read(settings, &[GROWS, SAME])?;
+fn always(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let claim = ViewClaim::read(settings, &[GROWS, SAME])?;
     let field = settings.word(FIELD.name);
-    let sights = sights(&evidence.records, field, &settings.words(NODES.name))?;
-    let count = sights.iter().filter(|sight| sight.value.is_some()).count();
-    let broken = match &claim {
-        _ if count == 0 => return Ok(nothing()),
-        Claim::Each(condition) => each(&sights, condition, field)?,
-        Claim::Grows => shrunk(&sights, field, settings.flag(FORGETS.name))?,
-        Claim::Same => match differed(&sights, field, settings) {
-            Compared::Never => return Ok(never_two()),
-            Compared::Alike => None,
-            Compared::Differing(finding) => Some(finding),
+    let observations = observe_field(&evidence.records, field, &settings.words(NODES.name))?;
+    let count = observations.iter().filter(|observation| observation.value.is_some()).count();
+    let violation = match &claim {
+        _ if count == 0 => return Ok(no_live_nodes()),
+        ViewClaim::Each(condition) => check_each(&observations, condition, field)?,
+        ViewClaim::Monotonic => check_monotonic(&observations, field, settings.flag(FORGETS.name))?,
+        ViewClaim::Same => match check_agreement(&observations, field, settings) {
+            AgreementResult::NeverCompared => return Ok(too_few_nodes()),
+            AgreementResult::Equal => None,
+            AgreementResult::Different(finding) => Some(finding),
         },
     };
-    Ok(broken.unwrap_or_else(Finding::pass).with("records", count_value(count)))
+    Ok(violation.unwrap_or_else(Finding::pass).with("records", count_value(count)))
 }
 
-fn nothing() -> Finding {
+fn no_live_nodes() -> Finding {
     Finding::unknown("there is no record of a live node, so there is nothing to judge")
 }
 
-fn never_two() -> Finding {
+fn too_few_nodes() -> Finding {
     Finding::unknown("no two nodes were alive at the same time, so there is nothing to compare")
 }
 
@@ -76,117 +81,131 @@ fn count_value(count: usize) -> Value {
     Value::Int(i64::try_from(count).unwrap_or(i64::MAX))
 }
 
-fn each(sights: &[Sight], condition: &Condition, field: &str) -> Result<Option<Finding>, Malformed> {
-    for sight in sights {
-        let Some(value) = sight.value else { continue };
-        if !condition.holds(value, (sight.record, field))? {
-            let (record, wanted) = (sight.record, condition.words());
-            let whose = whose(&record.who, field);
-            let reason = format!("At {}, {whose} was {value} (expected {wanted}).", record.at);
+fn check_each(
+    observations: &[FieldObservation],
+    condition: &Condition,
+    field: &str,
+) -> Result<Option<Finding>, MalformedEvidence> {
+    for observation in observations {
+        let Some(value) = observation.value else { continue };
+        if !condition.holds(value, (observation.record, field))? {
+            let (record, expected) = (observation.record, condition.describe());
+            let subject = describe_node_field(&record.node, field);
+            let reason = format!("At {}, {subject} was {value} (expected {expected}).", record.at);
             return Ok(Some(Finding::fail(reason, vec![record.location])));
         }
     }
     Ok(None)
 }
 
-fn shrunk(sights: &[Sight], field: &str, forgets: bool) -> Result<Option<Finding>, Malformed> {
+fn check_monotonic(
+    observations: &[FieldObservation],
+    field: &str,
+    resets_on_crash: bool,
+) -> Result<Option<Finding>, MalformedEvidence> {
     let mut last: BTreeMap<&str, (&Value, &Record)> = BTreeMap::new();
-    for sight in sights {
-        let who = sight.record.who.as_str();
-        let Some(value) = sight.value else {
-            if forgets {
-                last.remove(who);
+    for observation in observations {
+        let process = observation.record.node.as_str();
+        let Some(value) = observation.value else {
+            if resets_on_crash {
+                last.remove(process);
             }
             continue;
         };
-        let (old, before) = last.insert(who, (value, sight.record)).unwrap_or((value, sight.record));
-        if order(value, old).ok_or_else(|| no_number(value, (sight.record, field)))?.is_lt() {
-            return Ok(Some(fell((old, before), (value, sight.record), field)));
+        let (old, before) =
+            last.insert(process, (value, observation.record)).unwrap_or((value, observation.record));
+        if compare_numbers(value, old)
+            .ok_or_else(|| not_a_number(value, (observation.record, field)))?
+            .is_lt()
+        {
+            return Ok(Some(decrease_failure((old, before), (value, observation.record), field)));
         }
     }
     Ok(None)
 }
 
-fn fell((old, before): (&Value, &Record), (new, now): (&Value, &Record), field: &str) -> Finding {
-    let whose = whose(&now.who, field);
-    let reason = format!("At {}, {whose} went back from {old} to {new}. It must never decrease.", now.at);
+fn decrease_failure((old, before): (&Value, &Record), (new, now): (&Value, &Record), field: &str) -> Finding {
+    let subject = describe_node_field(&now.node, field);
+    let reason = format!("At {}, {subject} went back from {old} to {new}. It must never decrease.", now.at);
     Finding::fail(reason, vec![before.location, now.location])
 }
 
 /// What comes of comparing all live nodes at all moments.
-enum Compared {
-    Never,
-    Alike,
-    Differing(Finding),
+enum AgreementResult {
+    NeverCompared,
+    Equal,
+    Different(Finding),
 }
 
-fn differed(sights: &[Sight], field: &str, settings: &Settings) -> Compared {
-    let sameness = Sameness::of(settings);
-    let (mut live, mut ever) = (Live::default(), false);
-    for group in sights.chunk_by(|a, b| a.record.at == b.record.at) {
-        group.iter().for_each(|sight| live.take(sight));
-        ever |= live.len() > 1;
-        let Some([(value, record), (other, its)]) = sameness.odd_pair(&live) else { continue };
-        let (one, two) = (whose(&record.who, field), whose(&its.who, field));
-        let at = record.at.max(its.at);
+fn check_agreement(observations: &[FieldObservation], field: &str, settings: &Settings) -> AgreementResult {
+    let equality = Equality::from_settings(settings);
+    let (mut live, mut has_compared) = (LiveNodes::default(), false);
+    for group in observations.chunk_by(|a, b| a.record.at == b.record.at) {
+        group.iter().for_each(|observation| live.update(observation));
+        has_compared |= live.len() > 1;
+        let Some([(value, record), (other, other_record)]) = equality.differing_pair(&live) else { continue };
+        let (first, second) =
+            (describe_node_field(&record.node, field), describe_node_field(&other_record.node, field));
+        let at = record.at.max(other_record.at);
         let reason = format!(
-            "At {at}, {one} was {value}, but {two} was {other}. All live nodes must have the same value."
+            "At {at}, {first} was {value}, but {second} was {other}. All live nodes must have the same value."
         );
-        let mut locations = vec![record.location, its.location];
+        let mut locations = vec![record.location, other_record.location];
         locations.sort_unstable();
-        return Compared::Differing(Finding::fail(reason, locations));
+        return AgreementResult::Different(Finding::fail(reason, locations));
     }
-    if ever { Compared::Alike } else { Compared::Never }
+    if has_compared { AgreementResult::Equal } else { AgreementResult::NeverCompared }
 }
 
-fn sometimes(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let claim = Claim::read(settings, &[SAME])?;
+fn sometimes(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let claim = ViewClaim::read(settings, &[SAME])?;
     let field = settings.word(FIELD.name);
-    let sights = sights(&evidence.records, field, &settings.words(NODES.name))?;
-    let live: Vec<&Sight> = sights.iter().filter(|sight| sight.value.is_some()).collect();
+    let observations = observe_field(&evidence.records, field, &settings.words(NODES.name))?;
+    let live: Vec<&FieldObservation> =
+        observations.iter().filter(|observation| observation.value.is_some()).collect();
     if live.is_empty() {
-        return Ok(nothing());
+        return Ok(no_live_nodes());
     }
     let first = match &claim {
-        Claim::Each(condition) => {
+        ViewClaim::Each(condition) => {
             let mut held = None;
-            for sight in &sights {
-                let Some(value) = sight.value else { continue };
-                let holds = condition.holds(value, (sight.record, field))?;
-                held = held.or(holds.then_some(sight.record.at));
+            for observation in &observations {
+                let Some(value) = observation.value else { continue };
+                let holds = condition.holds(value, (observation.record, field))?;
+                held = held.or(holds.then_some(observation.record.at));
             }
             held
         }
         _ => {
-            let predicate = ClusterPredicate { field, claim: Claim::Same, is_one_enough: false };
-            let timeline = evaluate_timeline(&sights, &predicate, settings)?;
+            let predicate = ClusterPredicate { field, claim: ViewClaim::Same, is_existential: false };
+            let timeline = evaluate_timeline(&observations, &predicate, settings)?;
             timeline.iter().find(|evaluation| evaluation.holds).map(|evaluation| evaluation.at)
         }
     };
     let finding = match first {
         Some(at) => Finding::pass().with("at_ms", Value::Int(i64::try_from(at.as_ms()).unwrap_or(i64::MAX))),
-        None => never(&live, &claim, field),
+        None => never_held_failure(&live, &claim, field),
     };
     Ok(finding.with("records", count_value(live.len())))
 }
 
-fn never(live: &[&Sight], claim: &Claim, field: &str) -> Finding {
-    let Some(last) = live.last() else { return nothing() };
-    let records = counted(live.len(), "record");
+fn never_held_failure(live: &[&FieldObservation], claim: &ViewClaim, field: &str) -> Finding {
+    let Some(last) = live.last() else { return no_live_nodes() };
+    let records = pluralize(live.len(), "record");
     let reason = match claim {
-        Claim::Each(condition) => {
+        ViewClaim::Each(condition) => {
             let value = last.value.map(Value::to_string).unwrap_or_default();
             format!(
                 "No node's {} was ever {} (expected at least once). In the last of {records}, at {}, {} was {value}.",
-                called(field),
-                condition.words(),
+                describe_field(field),
+                condition.describe(),
                 last.record.at,
-                whose(&last.record.who, field)
+                describe_node_field(&last.record.node, field)
             )
         }
         _ => format!(
             "The live nodes never had the same {} (expected at least once). There are {records}, the last one from {}.",
-            called(field),
+            describe_field(field),
             last.record.at
         ),
     };

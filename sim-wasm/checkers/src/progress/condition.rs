@@ -1,9 +1,9 @@
 //! What is asked of a view: one condition, read from the settings.
 
-use super::views::{Sameness, whose};
+use super::views::{Equality, describe_node_field};
 use crate::evidence::Record;
-use crate::verdict::Malformed;
-use crate::words::either;
+use crate::phrases::join_or;
+use crate::verdict::MalformedEvidence;
 use std::cmp::Ordering;
 use trace::{Setting, SettingType, Settings, Value};
 
@@ -44,39 +44,39 @@ pub(crate) const SAME: Setting = Setting {
 /// What one value is asked for.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) enum Condition {
-    Is(Value, Sameness),
-    OneOf(Vec<Value>, Sameness),
+    Is(Value, Equality),
+    OneOf(Vec<Value>, Equality),
     /// From one number to another, both included.
     Between(Option<Value>, Option<Value>),
 }
 
 /// What nodes are asked for.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) enum Claim {
+pub(crate) enum ViewClaim {
     /// Each value alone.
     Each(Condition),
     /// Each node's value beside its last one.
-    Grows,
+    Monotonic,
     /// All nodes' values beside each other.
     Same,
 }
 
-impl Claim {
+impl ViewClaim {
     /// The one condition that is set; `flags` are those of `grows` and `same` that the check has.
     ///
     /// # Errors
     /// When none or more than one is set.
-    pub(crate) fn read(settings: &Settings, flags: &[Setting]) -> Result<Self, Malformed> {
-        let flag = |wanted: Setting| {
-            let has = flags.iter().any(|flag| flag.name == wanted.name);
-            (has && settings.flag(wanted.name)).then_some(wanted.name)
+    pub(crate) fn read(settings: &Settings, flags: &[Setting]) -> Result<Self, MalformedEvidence> {
+        let flag = |setting: Setting| {
+            let is_supported = flags.iter().any(|flag| flag.name == setting.name);
+            (is_supported && settings.flag(setting.name)).then_some(setting.name)
         };
         let (grows, same) = (flag(GROWS), flag(SAME));
         let enabled_flags: Vec<&str> = [grows, same].into_iter().flatten().collect();
-        let others: Vec<&str> = flags.iter().map(|flag| flag.name).collect();
-        match Condition::of(settings, "", (&enabled_flags, &others))? {
+        let supported_flags: Vec<&str> = flags.iter().map(|flag| flag.name).collect();
+        match Condition::read_optional(settings, "", (&enabled_flags, &supported_flags))? {
             Some(condition) => Ok(Self::Each(condition)),
-            None => Ok(if grows.is_some() { Self::Grows } else { Self::Same }),
+            None => Ok(if grows.is_some() { Self::Monotonic } else { Self::Same }),
         }
     }
 }
@@ -86,46 +86,46 @@ impl Condition {
     ///
     /// # Errors
     /// When none or more than one is set.
-    pub(crate) fn read(settings: &Settings, prefix: &str) -> Result<Self, Malformed> {
-        let found = Self::of(settings, prefix, (&[], &[]))?;
-        Ok(found.expect("without another kind of condition, none is an error"))
+    pub(crate) fn read(settings: &Settings, prefix: &str) -> Result<Self, MalformedEvidence> {
+        let condition = Self::read_optional(settings, prefix, (&[], &[]))?;
+        Ok(condition.expect("without another kind of condition, none is an error"))
     }
 
     /// The condition that is set, or `None` if it is one of the `others` that are `given`.
-    fn of(
+    fn read_optional(
         settings: &Settings,
         prefix: &str,
-        (enabled_flags, others): (&[&str], &[&str]),
-    ) -> Result<Option<Self>, Malformed> {
-        let set = |setting: Setting| {
+        (enabled_flags, supported_flags): (&[&str], &[&str]),
+    ) -> Result<Option<Self>, MalformedEvidence> {
+        let value_of = |setting: Setting| {
             let value = settings.value(&format!("{prefix}{}", setting.name));
             (*value != Value::Null).then(|| value.clone())
         };
-        let (is, one_of, least, most) = (set(IS), set(ONE_OF), set(AT_LEAST), set(AT_MOST));
-        let is_between = least.is_some() || most.is_some();
-        let bound = if least.is_some() { AT_LEAST.name } else { AT_MOST.name };
+        let (is, one_of, min, max) = (value_of(IS), value_of(ONE_OF), value_of(AT_LEAST), value_of(AT_MOST));
+        let is_between = min.is_some() || max.is_some();
+        let bound = if min.is_some() { AT_LEAST.name } else { AT_MOST.name };
         let named =
             [is.as_ref().map(|_| IS.name), one_of.as_ref().map(|_| ONE_OF.name), is_between.then_some(bound)];
         let mut names: Vec<String> = named.iter().flatten().map(|name| format!("{prefix}{name}")).collect();
         names.extend(enabled_flags.iter().map(|name| (*name).to_owned()));
         match names.as_slice() {
-            [] => return Err(none_is_set(prefix, others)),
+            [] => return Err(missing_condition(prefix, supported_flags)),
             [_] => {}
             [first, second, ..] => {
-                return Err(Malformed::whole(format!(
+                return Err(MalformedEvidence::new(format!(
                     "`{first}` and `{second}` are both set, but a check judges only one condition"
                 )));
             }
         }
         Ok(match (is, one_of) {
-            (Some(value), _) => Some(Self::Is(value, Sameness::of(settings))),
-            (_, Some(Value::List(values))) => Some(Self::OneOf(values, Sameness::of(settings))),
+            (Some(value), _) => Some(Self::Is(value, Equality::from_settings(settings))),
+            (_, Some(Value::List(values))) => Some(Self::OneOf(values, Equality::from_settings(settings))),
             (_, Some(other)) => {
-                return Err(Malformed::whole(format!(
+                return Err(MalformedEvidence::new(format!(
                     "`{prefix}one_of` must be a list of values, not {other}"
                 )));
             }
-            _ => is_between.then_some(Self::Between(least, most)),
+            _ => is_between.then_some(Self::Between(min, max)),
         })
     }
 
@@ -133,38 +133,45 @@ impl Condition {
     ///
     /// # Errors
     /// When a number is asked for and the value is none.
-    pub(crate) fn holds(&self, value: &Value, (record, field): (&Record, &str)) -> Result<bool, Malformed> {
+    pub(crate) fn holds(
+        &self,
+        value: &Value,
+        (record, field): (&Record, &str),
+    ) -> Result<bool, MalformedEvidence> {
         match self {
-            Self::Is(wanted, sameness) => Ok(sameness.same(value, wanted)),
-            Self::OneOf(wanted, sameness) => Ok(wanted.iter().any(|one| sameness.same(value, one))),
-            Self::Between(least, most) => {
-                let beside =
-                    |bound: &Value| order(value, bound).ok_or_else(|| no_number(value, (record, field)));
-                let above = least.as_ref().map(beside).transpose()?.is_none_or(Ordering::is_ge);
-                let below = most.as_ref().map(beside).transpose()?.is_none_or(Ordering::is_le);
+            Self::Is(expected, equality) => Ok(equality.are_equal(value, expected)),
+            Self::OneOf(expected, equality) => {
+                Ok(expected.iter().any(|candidate| equality.are_equal(value, candidate)))
+            }
+            Self::Between(min, max) => {
+                let compare_to = |bound: &Value| {
+                    compare_numbers(value, bound).ok_or_else(|| not_a_number(value, (record, field)))
+                };
+                let above = min.as_ref().map(compare_to).transpose()?.is_none_or(Ordering::is_ge);
+                let below = max.as_ref().map(compare_to).transpose()?.is_none_or(Ordering::is_le);
                 Ok(above && below)
             }
         }
     }
 
     /// The condition after "was" or "expected": `at least 3`.
-    pub(crate) fn words(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         match self {
             Self::Is(value, _) => value.to_string(),
             Self::OneOf(values, _) => {
                 let all: Vec<String> = values.iter().map(Value::to_string).collect();
-                either(&all, "a value of an empty list")
+                join_or(&all, "a value of an empty list")
             }
-            Self::Between(Some(least), Some(most)) => format!("between {least} and {most}"),
-            Self::Between(Some(least), None) => format!("at least {least}"),
-            Self::Between(None, Some(most)) => format!("at most {most}"),
+            Self::Between(Some(min), Some(max)) => format!("between {min} and {max}"),
+            Self::Between(Some(min), None) => format!("at least {min}"),
+            Self::Between(None, Some(max)) => format!("at most {max}"),
             Self::Between(None, None) => "any number".to_owned(),
         }
     }
 }
 
 /// Which of two numbers is greater; `None` when one of them is no number.
-pub(crate) fn order(a: &Value, b: &Value) -> Option<Ordering> {
+pub(crate) fn compare_numbers(a: &Value, b: &Value) -> Option<Ordering> {
     let float = |value: &Value| match value {
         Value::Int(int) => Some(*int as f64),
         Value::Float(float) => Some(*float),
@@ -177,13 +184,13 @@ pub(crate) fn order(a: &Value, b: &Value) -> Option<Ordering> {
 }
 
 /// What is wrong with a value that should be a number.
-pub(crate) fn no_number(value: &Value, (record, field): (&Record, &str)) -> Malformed {
-    let whose = whose(&record.who, field);
-    Malformed::at(record.location, format!("{whose} is {value}, but the condition needs a number"))
+pub(crate) fn not_a_number(value: &Value, (record, field): (&Record, &str)) -> MalformedEvidence {
+    let subject = describe_node_field(&record.node, field);
+    MalformedEvidence::at(record.location, format!("{subject} is {value}, but the condition needs a number"))
 }
 
-fn none_is_set(prefix: &str, others: &[&str]) -> Malformed {
+fn missing_condition(prefix: &str, supported_flags: &[&str]) -> MalformedEvidence {
     let own = [IS, ONE_OF, AT_LEAST, AT_MOST].map(|setting| format!("{prefix}{}", setting.name));
-    let all: Vec<&str> = own.iter().map(String::as_str).chain(others.iter().copied()).collect();
-    Malformed::whole(format!("no condition is set; set {}", either(&all, "")))
+    let all: Vec<&str> = own.iter().map(String::as_str).chain(supported_flags.iter().copied()).collect();
+    MalformedEvidence::new(format!("no condition is set; set {}", join_or(&all, "")))
 }

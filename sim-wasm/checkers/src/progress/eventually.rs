@@ -1,11 +1,11 @@
 //! What comes about in the end, and stays.
 
-use super::condition::{AT_LEAST, AT_MOST, Claim, IS, ONE_OF, SAME};
+use super::condition::{AT_LEAST, AT_MOST, IS, ONE_OF, SAME, ViewClaim};
 use super::timeline::{ClusterPredicate, Evaluation, evaluate_timeline, holds_since};
-use super::views::{FIELD, NODES, Sight, UNORDERED, healed, sights};
-use crate::check::{Check, Needs};
+use super::views::{FIELD, FieldObservation, NODES, UNORDERED, last_heal, observe_field};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Location, Malformed};
+use crate::verdict::{Finding, Location, MalformedEvidence};
 use trace::settings::count;
 use trace::{Setting, SettingType, Settings, Time, Value};
 
@@ -32,7 +32,7 @@ const STAYS: Setting = Setting {
 
 pub(super) const CHECK: Check = Check {
     name: "eventually",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: &[FIELD, NODES, IS, ONE_OF, AT_LEAST, AT_MOST, SAME, WHO, WITHIN, STAYS, UNORDERED],
     description: "From some moment on, a condition holds until the end of the run. This is \"eventually always\" in temporal logic. \
            With `within`, that moment comes at most so long after all faults have ended.\n\n\
@@ -42,109 +42,121 @@ pub(super) const CHECK: Check = Check {
            Results: `since_ms` is the time from which on the condition held. Without `stays`, it is the time at which the \
            condition first held.\n\n\
            Source: Pnueli, The Temporal Logic of Programs, 1977.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
 /// When it has to have come about.
 #[derive(Clone, Copy)]
-struct Limit {
+struct TimeWindow {
     from: Time,
-    until: Time,
+    deadline: Time,
     heal: Option<Location>,
 }
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let field = settings.word(FIELD.name);
-    let is_one_enough = settings.choice(WHO.name) == "some";
-    let claim = Claim::read(settings, &[SAME])?;
-    if claim == Claim::Same && is_one_enough {
-        return Err(Malformed::whole(
+    let is_existential = settings.choice(WHO.name) == "some";
+    let claim = ViewClaim::read(settings, &[SAME])?;
+    if claim == ViewClaim::Same && is_existential {
+        return Err(MalformedEvidence::new(
             "`same` compares all live nodes, so it can't be combined with who=\"some\"",
         ));
     }
-    let sights = sights(&evidence.records, field, &settings.words(NODES.name))?;
-    if sights.iter().all(|sight| sight.value.is_none()) {
+    let observations = observe_field(&evidence.records, field, &settings.words(NODES.name))?;
+    if observations.iter().all(|observation| observation.value.is_none()) {
         return Ok(Finding::unknown("there is no record of a live node, so there is nothing to judge"));
     }
-    let Some(limit) = limit(evidence, settings) else {
+    let Some(window) = time_window(evidence, settings) else {
         return Ok(Finding::unknown(
             "the run never reached the phase `heal`, from which the time of `within` counts",
         ));
     };
-    let predicate = ClusterPredicate { field, claim, is_one_enough };
-    let timeline = evaluate_timeline(&sights, &predicate, settings)?;
-    let judged = Judged { sights: &sights, timeline: &timeline, predicate: &predicate, settings, limit };
-    Ok(if settings.flag(STAYS.name) { judged.stays() } else { judged.comes() })
+    let predicate = ClusterPredicate { field, claim, is_existential };
+    let timeline = evaluate_timeline(&observations, &predicate, settings)?;
+    let checker = EventuallyChecker {
+        observations: &observations,
+        timeline: &timeline,
+        predicate: &predicate,
+        settings,
+        window,
+    };
+    Ok(if settings.flag(STAYS.name) {
+        checker.check_eventually_always()
+    } else {
+        checker.check_at_least_once()
+    })
 }
 
-fn limit(evidence: &Evidence, settings: &Settings) -> Option<Limit> {
+fn time_window(evidence: &Evidence, settings: &Settings) -> Option<TimeWindow> {
     match settings.count(WITHIN.name) {
-        0 => Some(Limit { from: Time::ZERO, until: Time(u64::MAX), heal: None }),
+        0 => Some(TimeWindow { from: Time::ZERO, deadline: Time(u64::MAX), heal: None }),
         within => {
-            let (from, location, _) = healed(evidence)?;
-            Some(Limit { from, until: from + Time::from_ms(within), heal: Some(location) })
+            let (from, location, _) = last_heal(evidence)?;
+            Some(TimeWindow { from, deadline: from + Time::from_ms(within), heal: Some(location) })
         }
     }
 }
 
-struct Judged<'a> {
-    sights: &'a [Sight<'a>],
+struct EventuallyChecker<'a> {
+    observations: &'a [FieldObservation<'a>],
     timeline: &'a [Evaluation],
     predicate: &'a ClusterPredicate<'a>,
     settings: &'a Settings,
-    limit: Limit,
+    window: TimeWindow,
 }
 
-impl Judged<'_> {
-    fn stays(&self) -> Finding {
+impl EventuallyChecker<'_> {
+    fn check_eventually_always(&self) -> Finding {
         let since = holds_since(self.timeline);
-        if let Some(since) = since.filter(|since| *since <= self.limit.until) {
-            return Finding::pass().with("since_ms", ms(since));
+        if let Some(since) = since.filter(|since| *since <= self.window.deadline) {
+            return Finding::pass().with("since_ms", ms_value(since));
         }
-        let (what, locations) = self.predicate.still_against(self.sights, self.timeline, self.settings);
-        let by = match self.limit.heal {
+        let (explanation, locations) =
+            self.predicate.explain_last_violation(self.observations, self.timeline, self.settings);
+        let period = match self.window.heal {
             Some(_) => format!(
                 "From {} on ({} after the end of all faults)",
-                self.limit.until,
-                self.limit.until.since(self.limit.from)
+                self.window.deadline,
+                self.window.deadline.since(self.window.from)
             ),
             None => "In the end".to_owned(),
         };
-        self.fail(format!("{what}. {by}, {}.", self.predicate.claim("must be")), locations)
+        self.fail(format!("{explanation}. {period}, {}.", self.predicate.describe("must be")), locations)
     }
 
-    fn comes(&self) -> Finding {
+    fn check_at_least_once(&self) -> Finding {
         let ends = self.timeline.iter().skip(1).map(|next| next.at).chain([Time(u64::MAX)]);
         let in_time = |(evaluation, end): &(&Evaluation, Time)| {
-            evaluation.at <= self.limit.until && *end > self.limit.from
+            evaluation.at <= self.window.deadline && *end > self.window.from
         };
         let candidates: Vec<(&Evaluation, Time)> = self.timeline.iter().zip(ends).filter(in_time).collect();
         if let Some((evaluation, _)) = candidates.iter().find(|(evaluation, _)| evaluation.holds) {
-            return Finding::pass().with("since_ms", ms(evaluation.at.max(self.limit.from)));
+            return Finding::pass().with("since_ms", ms_value(evaluation.at.max(self.window.from)));
         }
-        let after = candidates.last().map_or(0, |(evaluation, _)| evaluation.after);
-        let (what, locations) = self.predicate.against(&self.sights[..after], self.settings);
-        let when = match self.limit.heal {
+        let observation_count = candidates.last().map_or(0, |(evaluation, _)| evaluation.observation_count);
+        let (explanation, locations) =
+            self.predicate.explain_violation(&self.observations[..observation_count], self.settings);
+        let period = match self.window.heal {
             Some(_) => {
-                format!("Between {} (the end of all faults) and {}", self.limit.from, self.limit.until)
+                format!("Between {} (the end of all faults) and {}", self.window.from, self.window.deadline)
             }
             None => "During the run".to_owned(),
         };
-        let never = self.predicate.claim("was never");
+        let never = self.predicate.describe("was never");
         self.fail(
-            format!("{when}, {never} (expected at least once). At the end of that time, {what}."),
+            format!("{period}, {never} (expected at least once). At the end of that time, {explanation}."),
             locations,
         )
     }
 
     fn fail(&self, reason: String, mut locations: Vec<Location>) -> Finding {
-        locations.extend(self.limit.heal);
+        locations.extend(self.window.heal);
         locations.sort_unstable();
         Finding::fail(reason, locations)
     }
 }
 
-fn ms(at: Time) -> Value {
+fn ms_value(at: Time) -> Value {
     Value::Int(i64::try_from(at.as_ms()).unwrap_or(i64::MAX))
 }

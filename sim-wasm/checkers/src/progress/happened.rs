@@ -1,84 +1,84 @@
 //! That enough happened: a check of what must never be is shown by no run in which nothing happens.
 
-use crate::check::{Check, Needs};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Malformed};
-use crate::words;
+use crate::phrases;
+use crate::verdict::{Finding, MalformedEvidence};
 use trace::settings::count;
 use trace::{EventId, EventKind, FaultKind, OpOutcome, Setting, SettingType, Settings, Value};
 
-const MANY: (u64, u64) = (0, 1_000_000_000);
+const COUNT_RANGE: (u64, u64) = (0, 1_000_000_000);
 
 /// What is counted: its setting, the name of one in a sentence, and which events count.
-struct Counted {
+struct EventCounter {
     setting: Setting,
-    name: &'static str,
-    is_one: fn(&EventKind) -> bool,
+    noun: &'static str,
+    matches: fn(&EventKind) -> bool,
 }
 
-macro_rules! counted {
+macro_rules! counter {
     ($name:literal, $says:literal, $thing:literal, $pattern:pat) => {
-        Counted {
-            setting: count($name, 0, MANY, $says),
-            name: $thing,
-            is_one: |kind| matches!(kind, $pattern),
+        EventCounter {
+            setting: count($name, 0, COUNT_RANGE, $says),
+            noun: $thing,
+            matches: |kind| matches!(kind, $pattern),
         }
     };
 }
 
-const COUNTED: [Counted; 15] = [
-    counted!(
+const COUNTERS: [EventCounter; 15] = [
+    counter!(
         "operations",
         "The minimum number of operations that clients called.",
         "operation",
         EventKind::Invoke { .. }
     ),
-    counted!(
+    counter!(
         "ok_operations",
         "The minimum number of operations that succeeded.",
         "successful operation",
         EventKind::Return { outcome: OpOutcome::Ok(_), .. }
     ),
-    counted!("messages", "The minimum number of sent messages.", "sent message", EventKind::Send { .. }),
-    counted!(
+    counter!("messages", "The minimum number of sent messages.", "sent message", EventKind::Send { .. }),
+    counter!(
         "deliveries",
         "The minimum number of delivered messages. Each copy counts.",
         "delivered message",
         EventKind::Deliver { .. }
     ),
-    counted!(
+    counter!(
         "drops",
         "The minimum number of lost messages. Each copy counts.",
         "lost message",
         EventKind::Drop { .. }
     ),
-    counted!(
+    counter!(
         "copies",
         "The minimum number of messages that the network duplicated.",
         "duplicated message",
         EventKind::Copy { .. }
     ),
-    counted!("kills", "The minimum number of process crashes.", "process kill", EventKind::Kill { .. }),
-    counted!(
+    counter!("kills", "The minimum number of process crashes.", "process kill", EventKind::Kill { .. }),
+    counter!(
         "restarts",
         "The minimum number of process restarts.",
         "process restart",
         EventKind::Start { incarnation: 2.., .. }
     ),
-    counted!("pauses", "The minimum number of process pauses.", "process pause", EventKind::Pause { .. }),
-    counted!(
+    counter!("pauses", "The minimum number of process pauses.", "process pause", EventKind::Pause { .. }),
+    counter!(
         "faults",
         "The minimum number of injected faults of any kind.",
         "fault",
         EventKind::FaultStart { .. }
     ),
-    counted!(
+    counter!(
         "cuts",
         "The minimum number of link cuts (partitions).",
         "link cut",
         EventKind::FaultStart { kind: FaultKind::Cut { .. }, .. }
     ),
-    counted!(
+    counter!(
         "clock_faults",
         "The minimum number of clock jumps, drifts and smears.",
         "clock fault",
@@ -87,19 +87,19 @@ const COUNTED: [Counted; 15] = [
             ..
         }
     ),
-    counted!(
+    counter!(
         "disk_faults",
         "The minimum number of disk faults.",
         "disk fault",
         EventKind::FaultStart { kind: FaultKind::Disk { .. }, .. }
     ),
-    counted!(
+    counter!(
         "liars",
         "The minimum number of Byzantine nodes.",
         "Byzantine node",
         EventKind::FaultStart { kind: FaultKind::Byzantine { .. }, .. }
     ),
-    counted!("timers", "The minimum number of timers that fired.", "fired timer", EventKind::Timer { .. }),
+    counter!("timers", "The minimum number of timers that fired.", "fired timer", EventKind::Timer { .. }),
 ];
 
 const LOG_TEXT: Setting = Setting {
@@ -108,11 +108,11 @@ const LOG_TEXT: Setting = Setting {
     description: "A text that at least one log line of a process must contain. If it is empty, no line is needed.",
 };
 
-const SETTINGS: [Setting; COUNTED.len() + 1] = {
-    let mut all = [LOG_TEXT; COUNTED.len() + 1];
+const SETTINGS: [Setting; COUNTERS.len() + 1] = {
+    let mut all = [LOG_TEXT; COUNTERS.len() + 1];
     let mut index = 0;
-    while index < COUNTED.len() {
-        all[index] = COUNTED[index].setting;
+    while index < COUNTERS.len() {
+        all[index] = COUNTERS[index].setting;
         index += 1;
     }
     all
@@ -120,33 +120,37 @@ const SETTINGS: [Setting; COUNTED.len() + 1] = {
 
 pub(super) const CHECK: Check = Check {
     name: "happened",
-    needs: Needs::Trace,
+    needs: EvidenceKind::Trace,
     settings: &SETTINGS,
     description: "Enough happened in the run: operations, messages, faults. Use it together with checks of what must never happen, \
            because those also pass in a run in which nothing happens. Every number that you set must be reached.\n\n\
            Results: for each number that you set, the number that was found, under the same name.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let text = settings.word(LOG_TEXT.name);
-    let required: Vec<(&Counted, u64)> = COUNTED
+    let required: Vec<(&EventCounter, u64)> = COUNTERS
         .iter()
-        .map(|counted| (counted, settings.count(counted.setting.name)))
-        .filter(|(_, least)| *least > 0)
+        .map(|counter| (counter, settings.count(counter.setting.name)))
+        .filter(|(_, minimum)| *minimum > 0)
         .collect();
     if required.is_empty() && text.is_empty() {
         let names: Vec<&str> = SETTINGS.iter().map(|setting| setting.name).collect();
-        return Err(Malformed::whole(format!("no number is set; set {}", words::either(&names, ""))));
+        return Err(MalformedEvidence::new(format!(
+            "no number is set; set {}",
+            phrases::join_or(&names, "")
+        )));
     }
     let mut missing: Vec<String> = Vec::new();
-    let mut numbers: Vec<(&str, u64)> = Vec::new();
-    for (counted, least) in required {
-        let found = how_many(evidence, counted.is_one);
-        numbers.push((counted.setting.name, found));
-        if found < least {
-            missing.push(format!("{} (expected at least {least})", words::counted(found, counted.name)));
+    let mut counts: Vec<(&str, u64)> = Vec::new();
+    for (counter, minimum) in required {
+        let actual = count_events(evidence, counter.matches);
+        counts.push((counter.setting.name, actual));
+        if actual < minimum {
+            missing
+                .push(format!("{} (expected at least {minimum})", phrases::pluralize(actual, counter.noun)));
         }
     }
     if !text.is_empty() && !has_log_line(evidence, text) {
@@ -158,16 +162,16 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     let finding = match missing.as_slice() {
         [] => Finding::pass(),
         _ => Finding::fail(
-            format!("Too little happened to test your program: {}.", words::listed(&missing, "")),
+            format!("Too little happened to test your program: {}.", phrases::join_and(&missing, "")),
             last.into_iter().collect(),
         ),
     };
-    let number = |found: u64| Value::Int(i64::try_from(found).unwrap_or(i64::MAX));
-    Ok(numbers.into_iter().fold(finding, |finding, (name, found)| finding.with(name, number(found))))
+    let number = |actual: u64| Value::Int(i64::try_from(actual).unwrap_or(i64::MAX));
+    Ok(counts.into_iter().fold(finding, |finding, (name, actual)| finding.with(name, number(actual))))
 }
 
-fn how_many(evidence: &Evidence, is_one: fn(&EventKind) -> bool) -> u64 {
-    evidence.trace.events.iter().filter(|event| is_one(&event.kind)).count() as u64
+fn count_events(evidence: &Evidence, matches: fn(&EventKind) -> bool) -> u64 {
+    evidence.trace.events.iter().filter(|event| matches(&event.kind)).count() as u64
 }
 
 fn has_log_line(evidence: &Evidence, text: &str) -> bool {

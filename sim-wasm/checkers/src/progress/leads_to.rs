@@ -1,11 +1,13 @@
 //! One thing after another: whenever this holds, that follows in time.
 
 use super::condition::{AT_LEAST, AT_MOST, Condition, IS, ONE_OF};
-use super::views::{FIELD, NODES, Sight, UNORDERED, called, end, sights, whose};
-use crate::check::{Check, Needs};
+use super::views::{
+    FIELD, FieldObservation, NODES, UNORDERED, describe_field, describe_node_field, end_time, observe_field,
+};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
-use crate::verdict::{Finding, Malformed};
-use crate::words::counted;
+use crate::phrases::pluralize;
+use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::settings::count;
 use trace::{Setting, SettingType, Settings, Time, Value};
@@ -51,7 +53,7 @@ const ON: Setting = Setting {
 
 pub(super) const CHECK: Check = Check {
     name: "leads_to",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: &[
         FIELD,
         NODES,
@@ -80,139 +82,145 @@ pub(super) const CHECK: Check = Check {
            - `open`: how many records weren't judged.\n\
            - `worst_ms`: the longest time until the second condition held.\n\n\
            Source: Owicki and Lamport, Proving Liveness Properties of Concurrent Programs, 1982.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
 /// When the second condition holds, on one node or on any.
 #[derive(Default)]
-struct Follows {
+struct ConsequentSpans {
     /// Places among the records from which on it holds, each with the time.
     starts: Vec<(usize, Time)>,
     /// Places at which it ceases to hold, or the node to live.
-    ceases: Vec<usize>,
-    deaths: Vec<(usize, Time)>,
+    ends: Vec<usize>,
+    crashes: Vec<(usize, Time)>,
 }
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let (first, then) = (Condition::read(settings, "")?, Condition::read(settings, PREFIX)?);
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let (antecedent, consequent) = (Condition::read(settings, "")?, Condition::read(settings, PREFIX)?);
     let (field, nodes) = (settings.word(FIELD.name), settings.words(NODES.name));
-    let then_field = Some(settings.word(THEN_FIELD.name)).filter(|name| !name.is_empty()).unwrap_or(field);
-    let views = sights(&evidence.records, field, &nodes)?;
-    let judge = Judge {
-        then: &then,
-        then_field,
-        is_any: settings.choice(ON.name) == "any",
+    let consequent_field =
+        Some(settings.word(THEN_FIELD.name)).filter(|name| !name.is_empty()).unwrap_or(field);
+    let views = observe_field(&evidence.records, field, &nodes)?;
+    let checker = LeadsToChecker {
+        consequent: &consequent,
+        consequent_field,
+        is_any_node: settings.choice(ON.name) == "any",
         within: Time::from_ms(settings.count(WITHIN.name)),
-        end: end(evidence),
+        end: end_time(evidence),
     };
-    let follows = judge.follows(&sights(&evidence.records, then_field, &nodes)?)?;
-    let mut tally = Tally::default();
-    for sight in &views {
-        let Some(value) = sight.value else { continue };
-        if first.holds(value, (sight.record, field))? {
-            let key = judge.key(sight.record);
-            tally.count(sight, judge.outcome(sight, follows.get(key)));
+    let spans = checker.spans(&observe_field(&evidence.records, consequent_field, &nodes)?)?;
+    let mut counts = LeadsToCounts::default();
+    for observation in &views {
+        let Some(value) = observation.value else { continue };
+        if antecedent.holds(value, (observation.record, field))? {
+            let key = checker.key(observation.record);
+            counts.add(observation, checker.outcome(observation, spans.get(key)));
         }
     }
-    let broken = tally.broken.map(|sight| judge.failure(sight, field));
-    let finding = match broken {
+    let violation = counts.violation.map(|observation| checker.failure(observation, field));
+    let finding = match violation {
         Some(finding) => finding,
-        None if tally.first == 0 => Finding::unknown(format!(
+        None if counts.triggered == 0 => Finding::unknown(format!(
             "no node's {} was ever {}, so there is nothing to judge",
-            called(field),
-            first.words()
+            describe_field(field),
+            antecedent.describe()
         )),
-        None if tally.followed == 0 => Finding::unknown(format!(
+        None if counts.met == 0 => Finding::unknown(format!(
             "in {}, the run ended or the node crashed before the time limit, so there is nothing to judge",
-            counted(tally.first, "case")
+            pluralize(counts.triggered, "case")
         )),
         None => Finding::pass(),
     };
-    Ok(tally.numbers(finding))
+    Ok(counts.add_results(finding))
 }
 
 /// What became of one record that had the first condition.
-enum Outcome {
-    Followed(Time),
-    Open,
-    Broken,
+enum Obligation {
+    Met(Time),
+    Undecided,
+    Violated,
 }
 
-struct Judge<'a> {
-    then: &'a Condition,
-    then_field: &'a str,
-    is_any: bool,
+struct LeadsToChecker<'a> {
+    consequent: &'a Condition,
+    consequent_field: &'a str,
+    is_any_node: bool,
     within: Time,
     end: Time,
 }
 
-impl Judge<'_> {
+impl LeadsToChecker<'_> {
     fn key<'a>(&self, record: &'a Record) -> &'a str {
-        if self.is_any { "" } else { &record.who }
+        if self.is_any_node { "" } else { &record.node }
     }
 
     /// When the second condition holds, by node, or in one for all.
-    fn follows<'a>(&self, sights: &[Sight<'a>]) -> Result<BTreeMap<&'a str, Follows>, Malformed> {
-        let mut found: BTreeMap<&str, Follows> = BTreeMap::new();
+    fn spans<'a>(
+        &self,
+        observations: &[FieldObservation<'a>],
+    ) -> Result<BTreeMap<&'a str, ConsequentSpans>, MalformedEvidence> {
+        let mut by_node: BTreeMap<&str, ConsequentSpans> = BTreeMap::new();
         // Those nodes on which it holds now.
         let mut holding: BTreeMap<&str, ()> = BTreeMap::new();
-        for sight in sights {
-            let (who, at) = (sight.record.who.as_str(), sight.record.at);
-            let follows = found.entry(self.key(sight.record)).or_default();
-            let holds = match sight.value {
-                Some(value) => self.then.holds(value, (sight.record, self.then_field))?,
+        for observation in observations {
+            let (process, at) = (observation.record.node.as_str(), observation.record.at);
+            let spans = by_node.entry(self.key(observation.record)).or_default();
+            let holds = match observation.value {
+                Some(value) => self.consequent.holds(value, (observation.record, self.consequent_field))?,
                 None => {
-                    follows.deaths.push((sight.index, at));
+                    spans.crashes.push((observation.index, at));
                     false
                 }
             };
             if holds {
-                holding.insert(who, ());
-                follows.starts.push((sight.index, at));
-            } else if holding.remove(who).is_some() && (!self.is_any || holding.is_empty()) {
-                follows.ceases.push(sight.index);
+                holding.insert(process, ());
+                spans.starts.push((observation.index, at));
+            } else if holding.remove(process).is_some() && (!self.is_any_node || holding.is_empty()) {
+                spans.ends.push(observation.index);
             }
         }
-        Ok(found)
+        Ok(by_node)
     }
 
-    fn outcome(&self, sight: &Sight, follows: Option<&Follows>) -> Outcome {
-        let (from, until) = (sight.record.at, sight.record.at + self.within);
-        let open = if until > self.end { Outcome::Open } else { Outcome::Broken };
-        let Some(follows) = follows else { return open };
-        let next = follows.starts.partition_point(|(index, _)| *index <= sight.index);
-        let last = next.checked_sub(1).and_then(|last| follows.starts.get(last));
-        let ceased = |(start, _): &&(usize, Time)| {
-            let later = follows.ceases.partition_point(|index| index <= start);
-            follows.ceases.get(later).is_some_and(|index| *index <= sight.index)
+    fn outcome(&self, observation: &FieldObservation, spans: Option<&ConsequentSpans>) -> Obligation {
+        let (from, deadline) = (observation.record.at, observation.record.at + self.within);
+        let unmet = if deadline > self.end { Obligation::Undecided } else { Obligation::Violated };
+        let Some(spans) = spans else { return unmet };
+        let next = spans.starts.partition_point(|(index, _)| *index <= observation.index);
+        let last = next.checked_sub(1).and_then(|last| spans.starts.get(last));
+        let has_ended = |(start, _): &&(usize, Time)| {
+            let later = spans.ends.partition_point(|index| index <= start);
+            spans.ends.get(later).is_some_and(|index| *index <= observation.index)
         };
-        if last.filter(|last| !ceased(last)).is_some() {
-            return Outcome::Followed(Time::ZERO);
+        if last.filter(|last| !has_ended(last)).is_some() {
+            return Obligation::Met(Time::ZERO);
         }
-        let next = follows.starts.get(next).filter(|(_, at)| *at <= until);
-        let crash = follows.deaths.partition_point(|(index, _)| *index <= sight.index);
-        let crash = follows.deaths.get(crash).filter(|(_, at)| !self.is_any && *at <= until);
+        let next = spans.starts.get(next).filter(|(_, at)| *at <= deadline);
+        let crash = spans.crashes.partition_point(|(index, _)| *index <= observation.index);
+        let crash = spans.crashes.get(crash).filter(|(_, at)| !self.is_any_node && *at <= deadline);
         match (next, crash) {
-            (Some((place, at)), crash) if crash.is_none_or(|(died, _)| place < died) => {
-                Outcome::Followed(at.since(from))
+            (Some((start_index, at)), crash)
+                if crash.is_none_or(|(crash_index, _)| start_index < crash_index) =>
+            {
+                Obligation::Met(at.since(from))
             }
-            (_, Some(_)) => Outcome::Open,
-            _ => open,
+            (_, Some(_)) => Obligation::Undecided,
+            _ => unmet,
         }
     }
 
-    fn failure(&self, sight: &Sight, field: &str) -> Finding {
-        let (record, value) = (sight.record, sight.value.unwrap_or(&Value::Null));
-        let until = record.at + self.within;
-        let on = if self.is_any { "some node's".to_owned() } else { format!("{}'s", record.who) };
-        let what = called(self.then_field);
+    fn failure(&self, observation: &FieldObservation, field: &str) -> Finding {
+        let (record, value) = (observation.record, observation.value.unwrap_or(&Value::Null));
+        let deadline = record.at + self.within;
+        let owner = if self.is_any_node { "some node's".to_owned() } else { format!("{}'s", record.node) };
+        let subject = describe_field(self.consequent_field);
         let reason = format!(
-            "At {}, {} was {value}. By {until} ({} later), {on} {what} had to be {}, but that didn't happen.",
+            "At {}, {} was {value}. By {deadline} ({} later), {owner} {subject} had to be {}, but that didn't happen.",
             record.at,
-            whose(&record.who, field),
+            describe_node_field(&record.node, field),
             self.within,
-            self.then.words()
+            self.consequent.describe()
         );
         Finding::fail(reason, vec![record.location])
     }
@@ -220,31 +228,35 @@ impl Judge<'_> {
 
 /// How often what came about.
 #[derive(Default)]
-struct Tally<'a> {
-    first: i64,
-    followed: i64,
-    open: i64,
+struct LeadsToCounts<'a> {
+    triggered: i64,
+    met: i64,
+    undecided: i64,
     worst: Time,
-    broken: Option<&'a Sight<'a>>,
+    violation: Option<&'a FieldObservation<'a>>,
 }
 
-impl<'a> Tally<'a> {
-    fn count(&mut self, sight: &'a Sight<'a>, outcome: Outcome) {
-        self.first += 1;
+impl<'a> LeadsToCounts<'a> {
+    fn add(&mut self, observation: &'a FieldObservation<'a>, outcome: Obligation) {
+        self.triggered += 1;
         match outcome {
-            Outcome::Followed(after) => {
-                self.followed += 1;
+            Obligation::Met(after) => {
+                self.met += 1;
                 self.worst = self.worst.max(after);
             }
-            Outcome::Open => self.open += 1,
-            Outcome::Broken => self.broken = self.broken.or(Some(sight)),
+            Obligation::Undecided => self.undecided += 1,
+            Obligation::Violated => self.violation = self.violation.or(Some(observation)),
         }
     }
 
-    fn numbers(&self, finding: Finding) -> Finding {
+    fn add_results(&self, finding: Finding) -> Finding {
         let worst = i64::try_from(self.worst.as_ms()).unwrap_or(i64::MAX);
-        let numbers =
-            [("first", self.first), ("followed", self.followed), ("open", self.open), ("worst_ms", worst)];
-        numbers.into_iter().fold(finding, |finding, (name, number)| finding.with(name, Value::Int(number)))
+        let results = [
+            ("first", self.triggered),
+            ("followed", self.met),
+            ("open", self.undecided),
+            ("worst_ms", worst),
+        ];
+        results.into_iter().fold(finding, |finding, (name, number)| finding.with(name, Value::Int(number)))
     }
 }

@@ -1,18 +1,18 @@
 //! Whether a claim about all nodes holds, moment by moment. What happens at the same time is one moment, and what
 //! holds after a moment's last record holds until the next moment.
 
-use super::condition::{Claim, Condition};
-use super::views::{Live, Sameness, Sight, called, whose};
-use crate::verdict::{Location, Malformed};
+use super::condition::{Condition, ViewClaim};
+use super::views::{Equality, FieldObservation, LiveNodes, describe_field, describe_node_field};
+use crate::verdict::{Location, MalformedEvidence};
 use trace::{Settings, Time};
 
 /// What is asked of live nodes at a moment.
 #[derive(Debug, Clone)]
 pub(crate) struct ClusterPredicate<'a> {
     pub field: &'a str,
-    pub claim: Claim,
+    pub claim: ViewClaim,
     /// Whether one live node that is as asked is enough.
-    pub is_one_enough: bool,
+    pub is_existential: bool,
 }
 
 /// The answer at one moment.
@@ -21,7 +21,7 @@ pub(crate) struct Evaluation {
     pub at: Time,
     pub holds: bool,
     /// How many sights there have been by then.
-    pub after: usize,
+    pub observation_count: usize,
 }
 
 /// The answers at all moments. It does not hold where there is nobody to ask: no live node, or no two that could
@@ -30,20 +30,20 @@ pub(crate) struct Evaluation {
 /// # Errors
 /// When a value cannot be judged.
 pub(crate) fn evaluate_timeline(
-    sights: &[Sight],
+    observations: &[FieldObservation],
     predicate: &ClusterPredicate,
     settings: &Settings,
-) -> Result<Vec<Evaluation>, Malformed> {
-    let sameness = Sameness::of(settings);
-    let (mut live, mut after) = (Live::default(), 0);
-    let mut found = Vec::new();
-    for group in sights.chunk_by(|a, b| a.record.at == b.record.at) {
-        group.iter().for_each(|sight| live.take(sight));
-        after += group.len();
-        let holds = predicate.holds(&live, sameness)?;
-        found.push(Evaluation { at: group[0].record.at, holds, after });
+) -> Result<Vec<Evaluation>, MalformedEvidence> {
+    let equality = Equality::from_settings(settings);
+    let (mut live, mut observation_count) = (LiveNodes::default(), 0);
+    let mut timeline = Vec::new();
+    for group in observations.chunk_by(|a, b| a.record.at == b.record.at) {
+        group.iter().for_each(|observation| live.update(observation));
+        observation_count += group.len();
+        let holds = predicate.holds(&live, equality)?;
+        timeline.push(Evaluation { at: group[0].record.at, holds, observation_count });
     }
-    Ok(found)
+    Ok(timeline)
 }
 
 /// From when on it has held to the end; `None` when it does not hold at the end.
@@ -53,31 +53,35 @@ pub(crate) fn holds_since(timeline: &[Evaluation]) -> Option<Time> {
 }
 
 impl ClusterPredicate<'_> {
-    fn holds(&self, live: &Live, sameness: Sameness) -> Result<bool, Malformed> {
-        let Claim::Each(condition) = &self.claim else {
-            return Ok(live.len() > 1 && sameness.odd_pair(live).is_none());
+    fn holds(&self, live: &LiveNodes, equality: Equality) -> Result<bool, MalformedEvidence> {
+        let ViewClaim::Each(condition) = &self.claim else {
+            return Ok(live.len() > 1 && equality.differing_pair(live).is_none());
         };
-        let mut good = 0;
+        let mut satisfied = 0;
         for (_, value, record) in live.iter() {
-            good += usize::from(condition.holds(value, (record, self.field))?);
+            satisfied += usize::from(condition.holds(value, (record, self.field))?);
         }
-        Ok(good > 0 && (self.is_one_enough || good == live.len()))
+        Ok(satisfied > 0 && (self.is_existential || satisfied == live.len()))
     }
 
     /// Why it did not hold after these sights, and where that is seen: "n2's `role` was \"follower\"".
-    pub(crate) fn against(&self, sights: &[Sight], settings: &Settings) -> (String, Vec<Location>) {
-        let live = Live::after(sights);
+    pub(crate) fn explain_violation(
+        &self,
+        observations: &[FieldObservation],
+        settings: &Settings,
+    ) -> (String, Vec<Location>) {
+        let live = LiveNodes::after(observations);
         match &self.claim {
             _ if live.len() == 0 => ("there was no record of a live node".to_owned(), Vec::new()),
-            Claim::Each(condition) => self.against_each(condition, &live),
-            _ => self.against_same(&live, settings),
+            ViewClaim::Each(condition) => self.explain_unmet_condition(condition, &live),
+            _ => self.explain_disagreement(&live, settings),
         }
     }
 
     /// Why it did not hold last, and when: "At the end of the run, n2's `role` was ...".
-    pub(crate) fn still_against(
+    pub(crate) fn explain_last_violation(
         &self,
-        sights: &[Sight],
+        observations: &[FieldObservation],
         timeline: &[Evaluation],
         settings: &Settings,
     ) -> (String, Vec<Location>) {
@@ -85,50 +89,57 @@ impl ClusterPredicate<'_> {
             let first = timeline.first().map_or(Time::ZERO, |evaluation| evaluation.at);
             return (format!("Before {first}, there was no record of a live node"), Vec::new());
         };
-        let (what, locations) = self.against(&sights[..timeline[last].after], settings);
-        let when = timeline.get(last + 1).map_or_else(
+        let (explanation, locations) =
+            self.explain_violation(&observations[..timeline[last].observation_count], settings);
+        let period = timeline.get(last + 1).map_or_else(
             || "At the end of the run".to_owned(),
             |next| format!("From {} to {}", timeline[last].at, next.at),
         );
-        (format!("{when}, {what}"), locations)
+        (format!("{period}, {explanation}"), locations)
     }
 
     /// The claim around a verb: "`role` must be \"leader\" on all live nodes".
-    pub(crate) fn claim(&self, verb: &str) -> String {
-        let what = if self.field.is_empty() { "the view".to_owned() } else { called(self.field) };
-        let nodes = if self.is_one_enough { "on at least one live node" } else { "on all live nodes" };
+    pub(crate) fn describe(&self, verb: &str) -> String {
+        let subject = if self.field.is_empty() { "the view".to_owned() } else { describe_field(self.field) };
+        let nodes = if self.is_existential { "on at least one live node" } else { "on all live nodes" };
         match &self.claim {
-            Claim::Each(condition) => format!("{what} {verb} {} {nodes}", condition.words()),
-            _ => format!("{what} {verb} the same {nodes}"),
+            ViewClaim::Each(condition) => format!("{subject} {verb} {} {nodes}", condition.describe()),
+            _ => format!("{subject} {verb} the same {nodes}"),
         }
     }
 
-    fn against_each(&self, condition: &Condition, live: &Live) -> (String, Vec<Location>) {
+    fn explain_unmet_condition(&self, condition: &Condition, live: &LiveNodes) -> (String, Vec<Location>) {
         let locations = live.iter().map(|(_, _, record)| record.location);
-        if self.is_one_enough {
-            let all: Vec<String> = live.iter().map(|(who, value, _)| format!("{who}: {value}")).collect();
-            let what = called(self.field);
+        if self.is_existential {
+            let values: Vec<String> =
+                live.iter().map(|(process, value, _)| format!("{process}: {value}")).collect();
+            let subject = describe_field(self.field);
             return (
-                format!("no live node's {what} was {} ({})", condition.words(), all.join(", ")),
+                format!("no live node's {subject} was {} ({})", condition.describe(), values.join(", ")),
                 locations.collect(),
             );
         }
-        let bad = live
+        let violator = live
             .iter()
             .find(|(_, value, record)| !condition.holds(value, (record, self.field)).unwrap_or(false));
-        bad.map_or_else(Default::default, |(who, value, record)| {
-            (format!("{} was {value}", whose(who, self.field)), vec![record.location])
+        violator.map_or_else(Default::default, |(process, value, record)| {
+            (format!("{} was {value}", describe_node_field(process, self.field)), vec![record.location])
         })
     }
 
-    fn against_same(&self, live: &Live, settings: &Settings) -> (String, Vec<Location>) {
-        let Some([(value, record), (other, its)]) = Sameness::of(settings).odd_pair(live) else {
+    fn explain_disagreement(&self, live: &LiveNodes, settings: &Settings) -> (String, Vec<Location>) {
+        let Some([(value, record), (other, other_record)]) =
+            Equality::from_settings(settings).differing_pair(live)
+        else {
             let locations = live.iter().map(|(_, _, record)| record.location).collect();
             return ("only one node was alive, so there was nothing to compare".to_owned(), locations);
         };
-        let mut locations = vec![record.location, its.location];
+        let mut locations = vec![record.location, other_record.location];
         locations.sort_unstable();
-        let (one, two) = (whose(&record.who, self.field), whose(&its.who, self.field));
-        (format!("{one} was {value}, but {two} was {other}"), locations)
+        let (first, second) = (
+            describe_node_field(&record.node, self.field),
+            describe_node_field(&other_record.node, self.field),
+        );
+        (format!("{first} was {value}, but {second} was {other}"), locations)
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
-use crate::verdict::{Location, Malformed};
+use crate::verdict::{Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{EventId, EventKind, Phase, Setting, SettingType, Settings, Time, Value};
 
@@ -31,7 +31,7 @@ pub(crate) const UNORDERED: Setting = Setting {
 
 /// The field of a node as it was recorded once.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Sight<'a> {
+pub(crate) struct FieldObservation<'a> {
     /// Its place among all records.
     pub index: usize,
     pub record: &'a Record,
@@ -41,14 +41,14 @@ pub(crate) struct Sight<'a> {
 
 /// The last sight of each node that is alive, by its name.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Live<'a>(BTreeMap<&'a str, (&'a Value, &'a Record)>);
+pub(crate) struct LiveNodes<'a>(BTreeMap<&'a str, (&'a Value, &'a Record)>);
 
 /// The value at the end of a dotted path.
-pub(crate) fn find<'a>(what: &'a Value, path: &str) -> Option<&'a Value> {
+pub(crate) fn value_at_path<'a>(view: &'a Value, path: &str) -> Option<&'a Value> {
     if path.is_empty() {
-        return Some(what);
+        return Some(view);
     }
-    path.split('.').try_fold(what, |inner, segment| match inner {
+    path.split('.').try_fold(view, |inner, segment| match inner {
         Value::List(items) => segment.parse::<usize>().ok().and_then(|index| items.get(index)),
         _ => inner.get(segment),
     })
@@ -58,56 +58,61 @@ pub(crate) fn find<'a>(what: &'a Value, path: &str) -> Option<&'a Value> {
 ///
 /// # Errors
 /// When records have been made, and none of them has the field; when a named node has no record.
-pub(crate) fn sights<'a>(
+pub(crate) fn observe_field<'a>(
     records: &'a [Record],
     field: &str,
     nodes: &[&str],
-) -> Result<Vec<Sight<'a>>, Malformed> {
-    if let Some(stranger) = nodes.iter().find(|node| records.iter().all(|record| record.who != **node)) {
-        return Err(Malformed::whole(format!(
-            "`nodes` contains {stranger}, but there is no record of {stranger}"
+) -> Result<Vec<FieldObservation<'a>>, MalformedEvidence> {
+    if let Some(unknown_node) = nodes.iter().find(|node| records.iter().all(|record| record.node != **node)) {
+        return Err(MalformedEvidence::new(format!(
+            "`nodes` contains {unknown_node}, but there is no record of {unknown_node}"
         )));
     }
-    let wanted = |record: &&Record| nodes.is_empty() || nodes.contains(&record.who.as_str());
-    let sight = |(index, record): (usize, &'a Record)| match &record.what {
-        Value::Null => Some(Sight { index, record, value: None }),
-        what => find(what, field).map(|value| Sight { index, record, value: Some(value) }),
+    let is_selected = |record: &&Record| nodes.is_empty() || nodes.contains(&record.node.as_str());
+    let observe = |(index, record): (usize, &'a Record)| match &record.value {
+        Value::Null => Some(FieldObservation { index, record, value: None }),
+        view => {
+            value_at_path(view, field).map(|value| FieldObservation { index, record, value: Some(value) })
+        }
     };
     let all = records.iter().enumerate();
-    let found: Vec<Sight> = all.filter(|(_, record)| wanted(record)).filter_map(sight).collect();
-    let first = records.iter().filter(wanted).find(|record| record.what != Value::Null);
+    let observations: Vec<FieldObservation> =
+        all.filter(|(_, record)| is_selected(record)).filter_map(observe).collect();
+    let first = records.iter().filter(is_selected).find(|record| record.value != Value::Null);
     match first {
-        Some(first) if found.iter().all(|sight| sight.value.is_none()) => Err(Malformed::at(
-            first.location,
-            format!(
-                "no record has the field `{field}`; the first one, from {}, is {}",
-                first.who, first.what
-            ),
-        )),
-        _ => Ok(found),
+        Some(first) if observations.iter().all(|observation| observation.value.is_none()) => {
+            Err(MalformedEvidence::at(
+                first.location,
+                format!(
+                    "no record has the field `{field}`; the first one, from {}, is {}",
+                    first.node, first.value
+                ),
+            ))
+        }
+        _ => Ok(observations),
     }
 }
 
-impl<'a> Live<'a> {
+impl<'a> LiveNodes<'a> {
     /// Takes a sight in.
-    pub(crate) fn take(&mut self, sight: &Sight<'a>) {
-        let who = sight.record.who.as_str();
-        match sight.value {
-            Some(value) => self.0.insert(who, (value, sight.record)),
-            None => self.0.remove(who),
+    pub(crate) fn update(&mut self, observation: &FieldObservation<'a>) {
+        let process = observation.record.node.as_str();
+        match observation.value {
+            Some(value) => self.0.insert(process, (value, observation.record)),
+            None => self.0.remove(process),
         };
     }
 
     /// What is known after these sights.
-    pub(crate) fn after(sights: &[Sight<'a>]) -> Self {
+    pub(crate) fn after(observations: &[FieldObservation<'a>]) -> Self {
         let mut live = Self::default();
-        sights.iter().for_each(|sight| live.take(sight));
+        observations.iter().for_each(|observation| live.update(observation));
         live
     }
 
     /// Each node's value and the record that has it, by name.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&'a str, &'a Value, &'a Record)> {
-        self.0.iter().map(|(who, (value, record))| (*who, *value, *record))
+        self.0.iter().map(|(process, (value, record))| (*process, *value, *record))
     }
 
     /// How many nodes are known to be alive.
@@ -118,47 +123,47 @@ impl<'a> Live<'a> {
 
 /// When values count as the same.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Sameness {
+pub(crate) struct Equality {
     is_unordered: bool,
 }
 
-impl Sameness {
+impl Equality {
     /// As the settings have it.
-    pub(crate) fn of(settings: &Settings) -> Self {
+    pub(crate) fn from_settings(settings: &Settings) -> Self {
         Self { is_unordered: settings.flag(UNORDERED.name) }
     }
 
     /// Whether two values do.
-    pub(crate) fn same(self, one: &Value, other: &Value) -> bool {
-        match (one, other) {
-            (Value::List(one), Value::List(other)) if self.is_unordered => {
-                one == other || one.len() == other.len() && have_the_same_elements(one, other)
+    pub(crate) fn are_equal(self, left: &Value, right: &Value) -> bool {
+        match (left, right) {
+            (Value::List(left), Value::List(right)) if self.is_unordered => {
+                left == right || left.len() == right.len() && have_the_same_elements(left, right)
             }
-            _ => one == other,
+            _ => left == right,
         }
     }
 
     /// Two nodes whose values do not.
-    pub(crate) fn odd_pair<'a>(self, live: &Live<'a>) -> Option<[(&'a Value, &'a Record); 2]> {
+    pub(crate) fn differing_pair<'a>(self, live: &LiveNodes<'a>) -> Option<[(&'a Value, &'a Record); 2]> {
         let mut all = live.iter();
         let (_, value, record) = all.next()?;
-        let (_, other, its) = all.find(|(_, other, _)| !self.same(value, other))?;
-        Some([(value, record), (other, its)])
+        let (_, other, other_record) = all.find(|(_, other, _)| !self.are_equal(value, other))?;
+        Some([(value, record), (other, other_record)])
     }
 }
 
-fn have_the_same_elements(one: &[Value], other: &[Value]) -> bool {
-    let mut known = Interner::default();
+fn have_the_same_elements(left: &[Value], right: &[Value]) -> bool {
+    let mut interner = Interner::default();
     let mut sorted = |items: &[Value]| {
-        let mut numbers: Vec<u32> = items.iter().map(|item| known.number(item)).collect();
-        numbers.sort_unstable();
-        numbers
+        let mut ids: Vec<u32> = items.iter().map(|item| interner.intern(item)).collect();
+        ids.sort_unstable();
+        ids
     };
-    sorted(one) == sorted(other)
+    sorted(left) == sorted(right)
 }
 
 /// When the faults had ended for the last time, and the event that says so.
-pub(crate) fn healed(evidence: &Evidence) -> Option<(Time, Location, usize)> {
+pub(crate) fn last_heal(evidence: &Evidence) -> Option<(Time, Location, usize)> {
     let events = &evidence.trace.events;
     let index = events.iter().rposition(|event| event.kind == EventKind::Phase(Phase::Heal))?;
     let location = evidence.location(EventId(u32::try_from(index).unwrap_or(u32::MAX)));
@@ -166,19 +171,19 @@ pub(crate) fn healed(evidence: &Evidence) -> Option<(Time, Location, usize)> {
 }
 
 /// When the last thing happened or was recorded.
-pub(crate) fn end(evidence: &Evidence) -> Time {
+pub(crate) fn end_time(evidence: &Evidence) -> Time {
     let event = evidence.trace.events.last().map(|event| event.at);
     event.max(evidence.records.last().map(|record| record.at)).unwrap_or_default()
 }
 
 /// A field as sentences call it: "`role`", or "view" for all of it.
-pub(crate) fn called(field: &str) -> String {
+pub(crate) fn describe_field(field: &str) -> String {
     if field.is_empty() { "view".to_owned() } else { format!("`{field}`") }
 }
 
 /// A field of somebody: "n1's `role`".
-pub(crate) fn whose(who: &str, field: &str) -> String {
-    format!("{who}'s {}", called(field))
+pub(crate) fn describe_node_field(process: &str, field: &str) -> String {
+    format!("{process}'s {}", describe_field(field))
 }
 
 #[cfg(test)]
@@ -190,23 +195,27 @@ mod tests {
     }
 
     #[test]
-    fn a_path_leads_into_maps_and_lists() {
+    fn a_dotted_path_indexes_maps_and_lists() {
         let view = json(r#"{"term": 2, "log": [{"term": 1}, {"term": 7}], "0": "zero"}"#);
         let table = [("term", "2"), ("log.1.term", "7"), ("log.0", r#"{"term": 1}"#), ("0", "\"zero\"")];
-        for (path, found) in table {
-            assert_eq!(find(&view, path), Some(&json(found)), "{path}");
+        for (path, expected) in table {
+            assert_eq!(value_at_path(&view, path), Some(&json(expected)), "{path}");
         }
-        assert_eq!(find(&view, ""), Some(&view));
+        assert_eq!(value_at_path(&view, ""), Some(&view));
         for path in ["votes", "log.2", "log.x", "term.x", ".", "log.-1"] {
-            assert_eq!(find(&view, path), None, "{path}");
+            assert_eq!(value_at_path(&view, path), None, "{path}");
         }
     }
 
     #[test]
-    fn lists_in_another_order_are_the_same_only_when_that_is_asked_for() {
-        let same = |is_unordered, a, b| Sameness { is_unordered }.same(&json(a), &json(b));
-        assert!(same(true, "[1, 2, 2]", "[2, 1, 2]") && !same(false, "[1, 2]", "[2, 1]"));
-        assert!(!same(true, "[1, 2, 2]", "[2, 1]") && !same(true, "[0]", "0") && same(true, "[]", "[]"));
-        assert!(!same(true, "[7, 8]", "[0, 1]") && !same(true, "[[0, 1]]", "[[1, 0]]"));
+    fn list_order_is_ignored_only_if_unordered_is_set() {
+        let are_equal = |is_unordered, a, b| Equality { is_unordered }.are_equal(&json(a), &json(b));
+        assert!(are_equal(true, "[1, 2, 2]", "[2, 1, 2]") && !are_equal(false, "[1, 2]", "[2, 1]"));
+        assert!(
+            !are_equal(true, "[1, 2, 2]", "[2, 1]")
+                && !are_equal(true, "[0]", "0")
+                && are_equal(true, "[]", "[]")
+        );
+        assert!(!are_equal(true, "[7, 8]", "[0, 1]") && !are_equal(true, "[[0, 1]]", "[[1, 0]]"));
     }
 }

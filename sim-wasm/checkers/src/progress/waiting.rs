@@ -1,9 +1,9 @@
 //! That clients are served: soon after the faults have ended, and without long gaps.
 
-use super::views::{end, healed};
-use crate::check::{Check, Needs};
+use super::views::{end_time, last_heal};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Location, Malformed};
+use crate::verdict::{Finding, Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::settings::count;
 use trace::{
@@ -37,7 +37,7 @@ const NEVER_HEALED: &str = "the run never reached the phase `heal`, which marks 
 
 pub(super) const PROGRESS: Check = Check {
     name: "progress",
-    needs: Needs::Trace,
+    needs: EvidenceKind::Trace,
     settings: &[WITHIN, EACH_CLIENT],
     description: "The cluster recovers after all faults have ended (phase `heal`): at least one operation succeeds within the time \
            limit. The client may have called it before. With `each_client`, every client that calls something in that time \
@@ -45,13 +45,13 @@ pub(super) const PROGRESS: Check = Check {
            The verdict is unknown if the run has no phase `heal`, if no client calls anything in that time, or if the run ends too early.\n\n\
            Results: `after_ms` is the time from the end of all faults to the first success. With `each_client`, it is the \
            longest of these times.",
-    is_number: false,
+    is_measurement: false,
     run: progress,
 };
 
 pub(super) const BOUNDED_WAIT: Check = Check {
     name: "bounded_wait",
-    needs: Needs::Trace,
+    needs: EvidenceKind::Trace,
     settings: &[GAP, SINCE, EACH_CLIENT, REFUSALS],
     description: "Clients never wait longer than `gap` for a successful response.\n\n\
            A wait begins with the first call after a success, or with the success itself if other calls are still open. It \
@@ -60,7 +60,7 @@ pub(super) const BOUNDED_WAIT: Check = Check {
            is the bounded waiting of mutual exclusion, measured in time.\n\n\
            The verdict is unknown if the run has no phase `heal` and `since` isn't \"start\", or if no client waits.\n\n\
            Results: `worst_ms` is the longest wait.",
-    is_number: false,
+    is_measurement: false,
     run: bounded_wait,
 };
 
@@ -74,7 +74,7 @@ enum CallEventKind {
 }
 
 #[derive(Clone, Copy)]
-struct Moved {
+struct CallEvent {
     index: usize,
     at: Time,
     client: ProcessId,
@@ -82,13 +82,13 @@ struct Moved {
     op: OpId,
 }
 
-fn call_events(evidence: &Evidence) -> Vec<Moved> {
-    let mut whose: BTreeMap<OpId, ProcessId> = BTreeMap::new();
-    let mut found = Vec::new();
+fn call_events(evidence: &Evidence) -> Vec<CallEvent> {
+    let mut clients: BTreeMap<OpId, ProcessId> = BTreeMap::new();
+    let mut events = Vec::new();
     for (index, event) in evidence.trace.events.iter().enumerate() {
         let (op, kind) = match &event.kind {
             EventKind::Invoke { op, client, .. } => {
-                whose.insert(*op, *client);
+                clients.insert(*op, *client);
                 (*op, CallEventKind::Call)
             }
             EventKind::Return { op, outcome: OpOutcome::Ok(_) } => (*op, CallEventKind::Ok),
@@ -96,66 +96,68 @@ fn call_events(evidence: &Evidence) -> Vec<Moved> {
             EventKind::Return { op, outcome: OpOutcome::Unknown { .. } } => (*op, CallEventKind::Unknown),
             _ => continue,
         };
-        let Some(client) = whose.get(&op).copied() else { continue };
-        found.push(Moved { index, at: event.at, client, kind, op });
+        let Some(client) = clients.get(&op).copied() else { continue };
+        events.push(CallEvent { index, at: event.at, client, kind, op });
     }
-    found
+    events
 }
 
 /// Of whom the steps are judged together: each client alone, or all (`None`).
-fn groups(events: &[Moved], each: bool) -> Vec<(Option<ProcessId>, Vec<Moved>)> {
-    let mut groups: BTreeMap<Option<ProcessId>, Vec<Moved>> = BTreeMap::new();
+fn group_by_client(events: &[CallEvent], per_client: bool) -> Vec<(Option<ProcessId>, Vec<CallEvent>)> {
+    let mut groups: BTreeMap<Option<ProcessId>, Vec<CallEvent>> = BTreeMap::new();
     for event in events {
-        groups.entry(each.then_some(event.client)).or_default().push(*event);
+        groups.entry(per_client.then_some(event.client)).or_default().push(*event);
     }
     groups.into_iter().collect()
 }
 
-fn progress(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let Some((from, heal, place)) = healed(evidence) else {
+fn progress(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let Some((from, heal, heal_index)) = last_heal(evidence) else {
         return Ok(Finding::unknown(NEVER_HEALED));
     };
-    let until = from + Time::from_ms(settings.count(WITHIN.name));
+    let deadline = from + Time::from_ms(settings.count(WITHIN.name));
     let (mut worst, mut undecided, mut has_calls) = (Time::ZERO, false, false);
-    for (client, events) in groups(&call_events(evidence), settings.flag(EACH_CLIENT.name)) {
-        let after = events.iter().filter(|event| event.index > place && event.at <= until);
-        let Some(call) = first_pending_call(&events, place, until) else { continue };
+    for (client, events) in group_by_client(&call_events(evidence), settings.flag(EACH_CLIENT.name)) {
+        let after = events.iter().filter(|event| event.index > heal_index && event.at <= deadline);
+        let Some(call) = first_pending_call(&events, heal_index, deadline) else { continue };
         has_calls = true;
         if let Some(ok) = after.clone().find(|event| matches!(event.kind, CallEventKind::Ok)) {
             worst = worst.max(ok.at.since(from));
-        } else if end(evidence) < until {
+        } else if end_time(evidence) < deadline {
             undecided = true;
         } else {
-            return Ok(unserved(evidence, client, (from, until), (heal, call)));
+            return Ok(no_progress_failure(evidence, client, (from, deadline), (heal, call)));
         }
     }
     Ok(match (has_calls, undecided) {
         (false, _) => Finding::unknown(format!(
-            "no client called anything between {from} (the end of all faults) and {until}"
+            "no client called anything between {from} (the end of all faults) and {deadline}"
         )),
-        (_, true) => Finding::unknown(format!("the run ended before the time limit at {until}")),
-        _ => Finding::pass().with("after_ms", ms(worst)),
+        (_, true) => Finding::unknown(format!("the run ended before the time limit at {deadline}")),
+        _ => Finding::pass().with("after_ms", ms_value(worst)),
     })
 }
 
 /// The first call that was under way after the faults, or was made in time.
-fn first_pending_call(events: &[Moved], place: usize, until: Time) -> Option<Moved> {
+fn first_pending_call(events: &[CallEvent], heal_index: usize, deadline: Time) -> Option<CallEvent> {
     let ends = events.iter().filter(|event| !matches!(event.kind, CallEventKind::Call));
     let ended: BTreeMap<OpId, usize> = ends.map(|end| (end.op, end.index)).collect();
     let mut calls =
-        events.iter().filter(|event| matches!(event.kind, CallEventKind::Call) && event.at <= until);
-    calls.find(|call| call.index > place || ended.get(&call.op).is_none_or(|end| *end > place)).copied()
+        events.iter().filter(|event| matches!(event.kind, CallEventKind::Call) && event.at <= deadline);
+    calls
+        .find(|call| call.index > heal_index || ended.get(&call.op).is_none_or(|end| *end > heal_index))
+        .copied()
 }
 
-fn unserved(
+fn no_progress_failure(
     evidence: &Evidence,
     client: Option<ProcessId>,
-    (from, until): (Time, Time),
-    (heal, call): (Location, Moved),
+    (from, deadline): (Time, Time),
+    (heal, call): (Location, CallEvent),
 ) -> Finding {
-    let whose = client.map_or_else(String::new, |id| format!(" of {}", name(evidence, id)));
+    let owner = client.map_or_else(String::new, |id| format!(" of {}", process_name(evidence, id)));
     let reason = format!(
-        "No operation{whose} succeeded between {from} (the end of all faults) and {until}. The first open call was {}.",
+        "No operation{owner} succeeded between {from} (the end of all faults) and {deadline}. The first open call was {}.",
         describe_call(evidence, call)
     );
     let mut locations = vec![heal, location(evidence, call)];
@@ -165,105 +167,118 @@ fn unserved(
 
 /// A wait under way: since when, and by which step it began.
 #[derive(Clone, Copy)]
-struct Wait {
+struct ClientWait {
     since: Time,
-    by: Moved,
+    trigger: CallEvent,
 }
 
-fn bounded_wait(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let place = match (settings.choice(SINCE.name), healed(evidence)) {
+fn bounded_wait(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let start = match (settings.choice(SINCE.name), last_heal(evidence)) {
         ("start", _) => None,
-        (_, Some((from, _, place))) => Some((from, place)),
+        (_, Some((from, _, heal_index))) => Some((from, heal_index)),
         _ => {
             return Ok(Finding::unknown(NEVER_HEALED));
         }
     };
     let gap = Time::from_ms(settings.count(GAP.name));
     let mut worst: Option<Time> = None;
-    for (client, events) in groups(&call_events(evidence), settings.flag(EACH_CLIENT.name)) {
-        let waits = waits(&events, place, settings.flag(REFUSALS.name), end(evidence));
+    for (client, events) in group_by_client(&call_events(evidence), settings.flag(EACH_CLIENT.name)) {
+        let waits = find_waits(&events, start, settings.flag(REFUSALS.name), end_time(evidence));
         if let Some((wait, until)) = waits.iter().find(|(wait, until)| until.since(wait.since) > gap) {
-            return Ok(waited(evidence, client, (wait, *until), gap));
+            return Ok(long_wait_failure(evidence, client, (wait, *until), gap));
         }
         worst = worst.max(waits.iter().map(|(wait, until)| until.since(wait.since)).max());
     }
     Ok(worst.map_or_else(
         || Finding::unknown("no client waited for a response, so there is nothing to judge"),
-        |worst| Finding::pass().with("worst_ms", ms(worst)),
+        |worst| Finding::pass().with("worst_ms", ms_value(worst)),
     ))
 }
 
 /// All waits, each with its end.
-fn waits(events: &[Moved], place: Option<(Time, usize)>, refusals: bool, end: Time) -> Vec<(Wait, Time)> {
-    let (from, place) = place.unwrap_or((Time::ZERO, 0));
-    let mut open: BTreeMap<OpId, Moved> = BTreeMap::new();
-    let (mut wait, mut found): (Option<Wait>, Vec<(Wait, Time)>) = (None, Vec::new());
+fn find_waits(
+    events: &[CallEvent],
+    start: Option<(Time, usize)>,
+    refusals_end_wait: bool,
+    end: Time,
+) -> Vec<(ClientWait, Time)> {
+    let (from, heal_index) = start.unwrap_or((Time::ZERO, 0));
+    let mut pending: BTreeMap<OpId, CallEvent> = BTreeMap::new();
+    let (mut wait, mut finished): (Option<ClientWait>, Vec<(ClientWait, Time)>) = (None, Vec::new());
     // The end of the last call during the wait that is under way.
-    let mut lasted: Option<Time> = None;
+    let mut last_completion: Option<Time> = None;
     for event in events {
-        if event.index > place && wait.is_none() {
-            wait = open.values().next().map(|by| Wait { since: from.max(by.at), by: *by });
+        if event.index > heal_index && wait.is_none() {
+            wait = pending
+                .values()
+                .next()
+                .map(|trigger| ClientWait { since: from.max(trigger.at), trigger: *trigger });
         }
-        let ends = match event.kind {
+        let ends_wait = match event.kind {
             CallEventKind::Call => {
-                open.insert(event.op, *event);
+                pending.insert(event.op, *event);
                 false
             }
-            CallEventKind::Ok => open.remove(&event.op).is_some(),
-            CallEventKind::Refused => open.remove(&event.op).is_some() && refusals,
+            CallEventKind::Ok => pending.remove(&event.op).is_some(),
+            CallEventKind::Refused => pending.remove(&event.op).is_some() && refusals_end_wait,
             CallEventKind::Unknown => {
-                open.remove(&event.op);
+                pending.remove(&event.op);
                 false
             }
         };
-        if event.index < place {
+        if event.index < heal_index {
             continue;
         }
-        if ends {
-            found.extend(wait.take().map(|wait| (wait, event.at)));
-            wait = (!open.is_empty()).then_some(Wait { since: event.at, by: *event });
-            lasted = None;
+        if ends_wait {
+            finished.extend(wait.take().map(|wait| (wait, event.at)));
+            wait = (!pending.is_empty()).then_some(ClientWait { since: event.at, trigger: *event });
+            last_completion = None;
         } else if matches!(event.kind, CallEventKind::Call) {
-            wait = wait.or(Some(Wait { since: event.at, by: *event }));
+            wait = wait.or(Some(ClientWait { since: event.at, trigger: *event }));
         } else {
-            lasted = Some(event.at);
+            last_completion = Some(event.at);
         }
     }
-    let wait = wait.or_else(|| open.values().next().map(|by| Wait { since: from.max(by.at), by: *by }));
-    let until = if open.is_empty() { lasted } else { Some(end) };
-    found.extend(wait.zip(until));
-    found
+    let wait = wait.or_else(|| {
+        pending.values().next().map(|trigger| ClientWait { since: from.max(trigger.at), trigger: *trigger })
+    });
+    let until = if pending.is_empty() { last_completion } else { Some(end) };
+    finished.extend(wait.zip(until));
+    finished
 }
 
-fn waited(
+fn long_wait_failure(
     evidence: &Evidence,
     client: Option<ProcessId>,
-    (wait, until): (&Wait, Time),
+    (wait, until): (&ClientWait, Time),
     gap: Time,
 ) -> Finding {
-    let who = client.map_or("Clients", |id| name(evidence, id));
-    let began = match wait.by.kind {
-        CallEventKind::Call => format!("The wait began with {}", describe_call(evidence, wait.by)),
-        _ => format!("The wait began with the last response, at {}, while other calls were open", wait.by.at),
+    let subject = client.map_or("Clients", |id| process_name(evidence, id));
+    let began = match wait.trigger.kind {
+        CallEventKind::Call => format!("The wait began with {}", describe_call(evidence, wait.trigger)),
+        _ => format!(
+            "The wait began with the last response, at {}, while other calls were open",
+            wait.trigger.at
+        ),
     };
     let reason = format!(
-        "{who} waited {} for a successful response, from {} to {until} (expected at most {gap}). {began}.",
+        "{subject} waited {} for a successful response, from {} to {until} (expected at most {gap}). {began}.",
         until.since(wait.since),
         wait.since
     );
-    Finding::fail(reason, vec![location(evidence, wait.by)])
+    Finding::fail(reason, vec![location(evidence, wait.trigger)])
 }
 
-fn name(evidence: &Evidence, process: ProcessId) -> &str {
+fn process_name(evidence: &Evidence, process: ProcessId) -> &str {
     evidence.trace.processes.get(process.index()).map_or("?", |info| info.name.as_str())
 }
 
-fn location(evidence: &Evidence, event: Moved) -> Location {
+fn location(evidence: &Evidence, event: CallEvent) -> Location {
     evidence.location(EventId(u32::try_from(event.index).unwrap_or(u32::MAX)))
 }
 
 /// A call in words: "c1's `write`, sent at 12 ms".
-fn describe_call(evidence: &Evidence, call: Moved) -> String {
+fn describe_call(evidence: &Evidence, call: CallEvent) -> String {
     let kind = evidence.trace.events.get(call.index).map(|event| &event.kind);
     let function = match kind {
         Some(EventKind::Invoke { body, .. }) => match &**body {
@@ -272,9 +287,9 @@ fn describe_call(evidence: &Evidence, call: Moved) -> String {
         },
         _ => None,
     };
-    format!("{}'s `{}`, sent at {}", name(evidence, call.client), function.unwrap_or("call"), call.at)
+    format!("{}'s `{}`, sent at {}", process_name(evidence, call.client), function.unwrap_or("call"), call.at)
 }
 
-fn ms(span: Time) -> Value {
+fn ms_value(span: Time) -> Value {
     Value::Int(i64::try_from(span.as_ms()).unwrap_or(i64::MAX))
 }

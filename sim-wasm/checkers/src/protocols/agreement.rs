@@ -1,20 +1,31 @@
 //! Consensus as such: agreement, validity, integrity.
 
-use super::fields::{about, field, living, locations, named, number, other, word};
-use crate::check::{Check, Needs};
+use super::fields::{
+    count_value, describe_second_node, field, instance_key, live_records, locations, name_suffix,
+    word_setting,
+};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
-use crate::verdict::{Finding, Malformed};
+use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Settings, Value};
 
 pub(super) const CHECK: Check = Check {
     name: "agreement",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: &[
-        word("decided", "decided", "The field with the value that a node has decided, or null before that."),
-        word("proposed", "proposed", "The field with a value that a node proposes."),
-        word("instance", "instance", "The field that names the instance of consensus, if there are several."),
+        word_setting(
+            "decided",
+            "decided",
+            "The field with the value that a node has decided, or null before that.",
+        ),
+        word_setting("proposed", "proposed", "The field with a value that a node proposes."),
+        word_setting(
+            "instance",
+            "instance",
+            "The field that names the instance of consensus, if there are several.",
+        ),
     ],
     description: "The nodes reach **consensus**:\n\n\
            - *Agreement*: no two nodes decide different values in the same instance.\n\
@@ -26,78 +37,79 @@ pub(super) const CHECK: Check = Check {
            Results: `instances` is the number of instances with a decision.\n\n\
            Source: Cachin, Guerraoui and Rodrigues, \"Introduction to Reliable and Secure Distributed Programming\", 2011, \
            section 5.1 (uniform consensus).",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let (decided, proposed) = (settings.word("decided"), settings.word("proposed"));
     let instance = settings.word("instance");
-    let living = living(evidence)?;
-    let proposes = |record: &&Record| field(record, proposed).map(|_| about(record, instance));
-    let instances_with_proposals: BTreeSet<String> = living.iter().filter_map(proposes).collect();
+    let records = live_records(evidence)?;
+    let proposal_instance =
+        |record: &&Record| field(record, proposed).map(|_| instance_key(record, instance));
+    let instances_with_proposals: BTreeSet<String> = records.iter().filter_map(proposal_instance).collect();
     let mut values = Interner::default();
     let mut proposals = BTreeSet::new();
-    let mut first: BTreeMap<String, &Record> = BTreeMap::new();
-    let mut own: BTreeMap<(String, &str), &Record> = BTreeMap::new();
-    for record in living {
-        let about = about(record, instance);
+    let mut first_decisions: BTreeMap<String, &Record> = BTreeMap::new();
+    let mut node_decisions: BTreeMap<(String, &str), &Record> = BTreeMap::new();
+    for record in records {
+        let key = instance_key(record, instance);
         if let Some(value) = field(record, proposed) {
-            proposals.insert((about.clone(), values.number(value)));
+            proposals.insert((key.clone(), values.intern(value)));
         }
         let Some(value) = field(record, decided) else { continue };
         let differs = |earlier: &Record| field(earlier, decided) != Some(value);
-        let before = *own.entry((about.clone(), &record.who)).or_insert(record);
+        let before = *node_decisions.entry((key.clone(), &record.node)).or_insert(record);
         if differs(before) {
-            return Ok(two(before, record, (decided, instance)));
+            return Ok(conflict_failure(before, record, (decided, instance)));
         }
-        let earliest = *first.entry(about.clone()).or_insert(record);
+        let earliest = *first_decisions.entry(key.clone()).or_insert(record);
         if differs(earliest) {
-            return Ok(two(earliest, record, (decided, instance)));
+            return Ok(conflict_failure(earliest, record, (decided, instance)));
         }
-        if instances_with_proposals.contains(&about) && !proposals.contains(&(about, values.number(value))) {
-            return Ok(from_nowhere(record, value, instance));
+        if instances_with_proposals.contains(&key) && !proposals.contains(&(key, values.intern(value))) {
+            return Ok(validity_failure(record, value, instance));
         }
     }
-    if first.is_empty() {
+    if first_decisions.is_empty() {
         return Ok(Finding::unknown("no node ever decided, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("instances", number(first.len())))
+    Ok(Finding::pass().with("instances", count_value(first_decisions.len())))
 }
 
-fn in_instance(record: &Record, instance: &str) -> String {
-    match named(record, instance) {
-        none if none.is_empty() => none,
+fn instance_suffix(record: &Record, instance: &str) -> String {
+    match name_suffix(record, instance) {
+        empty if empty.is_empty() => empty,
         name => format!(" in instance{name}"),
     }
 }
 
-fn two(first: &Record, second: &Record, (decided, instance): (&str, &str)) -> Finding {
+fn conflict_failure(first: &Record, second: &Record, (decided, instance): (&str, &str)) -> Finding {
     let value = |record: &Record| field(record, decided).unwrap_or(&Value::Null).to_string();
-    let why = if first.who == second.who {
+    let advice = if first.node == second.node {
         "A decision must never change, not even after a restart."
     } else {
         "All nodes must decide the same value."
     };
     let reason = format!(
-        "{} decided {} at {}, but {} decided {} at {}{}. {why}",
-        first.who,
+        "{} decided {} at {}, but {} decided {} at {}{}. {advice}",
+        first.node,
         value(first),
         first.at,
-        other(first, second),
+        describe_second_node(first, second),
         value(second),
         second.at,
-        in_instance(second, instance)
+        instance_suffix(second, instance)
     );
     Finding::fail(reason, locations([first, second]))
 }
 
-fn from_nowhere(record: &Record, value: &Value, instance: &str) -> Finding {
+fn validity_failure(record: &Record, value: &Value, instance: &str) -> Finding {
     let reason = format!(
         "At {}, {} decided {value}{}, but no node had proposed {value}. A decision must be one of the proposed values.",
         record.at,
-        record.who,
-        in_instance(record, instance)
+        record.node,
+        instance_suffix(record, instance)
     );
     Finding::fail(reason, locations([record]))
 }

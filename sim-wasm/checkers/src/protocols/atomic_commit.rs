@@ -1,23 +1,34 @@
 //! Atomic commitment: a transaction commits everywhere or nowhere.
 
-use super::fields::{about, choice, living, locations, named, number, other, word};
-use crate::check::{Check, Needs};
+use super::fields::{
+    count_value, describe_second_node, instance_key, live_records, locations, name_suffix, read_choice,
+    word_setting,
+};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
-use crate::verdict::{Finding, Malformed};
+use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Setting, SettingType, Settings};
 
 pub(super) const CHECK: Check = Check {
     name: "atomic_commit",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: &[
-        word("vote", "vote", "The field with the vote of a participant, or null before it votes."),
-        word("yes", "yes", "The value of that field for a yes: a word, or `true`."),
-        word("no", "no", "The value of that field for a no: a word, or `false`."),
-        word("decision", "decision", "The field with the decision of a node, or null before it decides."),
-        word("commit", "commit", "The value of that field for a commit."),
-        word("abort", "abort", "The value of that field for an abort."),
-        word("transaction", "transaction", "The field that names the transaction, if there are several."),
+        word_setting("vote", "vote", "The field with the vote of a participant, or null before it votes."),
+        word_setting("yes", "yes", "The value of that field for a yes: a word, or `true`."),
+        word_setting("no", "no", "The value of that field for a no: a word, or `false`."),
+        word_setting(
+            "decision",
+            "decision",
+            "The field with the decision of a node, or null before it decides.",
+        ),
+        word_setting("commit", "commit", "The value of that field for a commit."),
+        word_setting("abort", "abort", "The value of that field for an abort."),
+        word_setting(
+            "transaction",
+            "transaction",
+            "The field that names the transaction, if there are several.",
+        ),
         Setting {
             name: "participants",
             value_type: SettingType::Words,
@@ -34,33 +45,33 @@ pub(super) const CHECK: Check = Check {
            Results: `committed` and `aborted` are the numbers of such transactions.\n\n\
            Source: Bernstein, Hadzilacos and Goodman, \"Concurrency Control and Recovery in Database Systems\", 1987, section \
            7.3 (AC1 to AC3).",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
 /// What is known of a transaction: the first record of each kind.
 #[derive(Default)]
-struct Transaction<'a> {
+struct CommitState<'a> {
     /// What it is called in a sentence.
     name: String,
     decided: Option<(bool, &'a Record)>,
     committed: Option<&'a Record>,
-    refused: Option<&'a Record>,
-    agreed: BTreeSet<&'a str>,
+    no_vote: Option<&'a Record>,
+    yes_voters: BTreeSet<&'a str>,
 }
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let word = |setting| settings.word(setting);
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let name_of = |setting| settings.word(setting);
     let participants = settings.words("participants");
-    let mut transactions: BTreeMap<String, Transaction<'_>> = BTreeMap::new();
-    for record in living(evidence)? {
-        let vote = choice(record, word("vote"), (word("yes"), word("no")))?;
-        let decision = choice(record, word("decision"), (word("commit"), word("abort")))?;
-        let key = about(record, word("transaction"));
-        let transaction = transactions.entry(key).or_insert_with(|| Transaction::of(record, settings));
+    let mut transactions: BTreeMap<String, CommitState<'_>> = BTreeMap::new();
+    for record in live_records(evidence)? {
+        let vote = read_choice(record, name_of("vote"), (name_of("yes"), name_of("no")))?;
+        let decision = read_choice(record, name_of("decision"), (name_of("commit"), name_of("abort")))?;
+        let key = instance_key(record, name_of("transaction"));
+        let transaction = transactions.entry(key).or_insert_with(|| CommitState::new(record, settings));
         let violation = transaction.apply_record(record, vote, decision);
         if let Some((reason, witness)) =
-            violation.or_else(|| transaction.too_early(record, decision, &participants))
+            violation.or_else(|| transaction.check_votes(record, decision, &participants))
         {
             return Ok(Finding::fail(reason, locations(witness)));
         }
@@ -73,16 +84,16 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
     if committed + aborted == 0 {
         return Ok(Finding::unknown("no node ever decided, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("committed", number(committed)).with("aborted", number(aborted)))
+    Ok(Finding::pass().with("committed", count_value(committed)).with("aborted", count_value(aborted)))
 }
 
 /// What is wrong, and the records that show it.
 type AtomicityViolation<'a> = (String, Vec<&'a Record>);
 
-impl<'a> Transaction<'a> {
-    fn of(record: &Record, settings: &Settings) -> Self {
-        let name = match named(record, settings.word("transaction")) {
-            none if none.is_empty() => "the transaction".to_owned(),
+impl<'a> CommitState<'a> {
+    fn new(record: &Record, settings: &Settings) -> Self {
+        let name = match name_suffix(record, settings.word("transaction")) {
+            empty if empty.is_empty() => "the transaction".to_owned(),
             name => format!("transaction{name}"),
         };
         Self { name, ..Self::default() }
@@ -96,60 +107,64 @@ impl<'a> Transaction<'a> {
     ) -> Option<AtomicityViolation<'a>> {
         match vote {
             Some(true) => {
-                self.agreed.insert(&record.who);
+                self.yes_voters.insert(&record.node);
             }
-            Some(false) => self.refused = self.refused.or(Some(record)),
+            Some(false) => self.no_vote = self.no_vote.or(Some(record)),
             None => {}
         }
         if let Some(decision) = decision {
-            let (first, by) = *self.decided.get_or_insert((decision, record));
+            let (first, first_record) = *self.decided.get_or_insert((decision, record));
             if first != decision {
-                return Some(self.torn((first, by), record));
+                return Some(self.conflicting_decisions((first, first_record), record));
             }
             if decision {
                 self.committed = self.committed.or(Some(record));
             }
         }
-        let (committed, refused) = self.committed.zip(self.refused)?;
+        let (committed, no_vote) = self.committed.zip(self.no_vote)?;
         let reason = format!(
             "{} decided to commit {} at {}, but {} voted no at {}. A single no must abort the transaction.",
-            committed.who, self.name, committed.at, refused.who, refused.at
+            committed.node, self.name, committed.at, no_vote.node, no_vote.at
         );
-        Some((reason, vec![committed, refused]))
+        Some((reason, vec![committed, no_vote]))
     }
 
-    fn torn(&self, (commits, first): (bool, &'a Record), second: &'a Record) -> AtomicityViolation<'a> {
-        let to = |commits| if commits { "commit" } else { "abort" };
-        let why = if first.who == second.who {
+    fn conflicting_decisions(
+        &self,
+        (commits, first): (bool, &'a Record),
+        second: &'a Record,
+    ) -> AtomicityViolation<'a> {
+        let verb = |commits| if commits { "commit" } else { "abort" };
+        let advice = if first.node == second.node {
             "A decision must never change, not even after a restart."
         } else {
             "All nodes must make the same decision."
         };
         let reason = format!(
-            "{} decided to {} {} at {}, but {} decided to {} it at {}. {why}",
-            first.who,
-            to(commits),
+            "{} decided to {} {} at {}, but {} decided to {} it at {}. {advice}",
+            first.node,
+            verb(commits),
             self.name,
             first.at,
-            other(first, second),
-            to(!commits),
+            describe_second_node(first, second),
+            verb(!commits),
             second.at
         );
         (reason, vec![first, second])
     }
 
     /// Whether a commit was decided before all that must agree had agreed.
-    fn too_early(
+    fn check_votes(
         &self,
         record: &'a Record,
         decision: Option<bool>,
         participants: &[&str],
     ) -> Option<AtomicityViolation<'a>> {
-        let lacking = participants.iter().find(|name| !self.agreed.contains(*name));
-        let lacking = lacking.filter(|_| decision == Some(true))?;
+        let missing_voter = participants.iter().find(|name| !self.yes_voters.contains(*name));
+        let missing_voter = missing_voter.filter(|_| decision == Some(true))?;
         let reason = format!(
-            "{} decided to commit {} at {}, but {lacking} had not voted yes. A commit needs a yes from every participant.",
-            record.who, self.name, record.at
+            "{} decided to commit {} at {}, but {missing_voter} had not voted yes. A commit needs a yes from every participant.",
+            record.node, self.name, record.at
         );
         Some((reason, vec![record]))
     }

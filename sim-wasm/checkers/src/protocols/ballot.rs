@@ -1,8 +1,8 @@
 //! Numbers that order attempts: a Paxos ballot, a fencing token.
 
-use super::fields::read;
+use super::fields::read_field;
 use crate::evidence::Record;
-use crate::verdict::Malformed;
+use crate::verdict::MalformedEvidence;
 use trace::Value;
 
 /// A number, or a number with more numbers or names behind it that decide between equals: `3`, `[3, "n1"]`.
@@ -16,25 +16,25 @@ enum TieBreaker {
 }
 
 impl Ballot {
-    fn of(value: &Value) -> Option<Self> {
+    fn from_value(value: &Value) -> Option<Self> {
         match value {
             Value::Int(number) => Some(Self(*number, Vec::new())),
             Value::List(parts) => {
                 let (first, rest) = parts.split_first()?;
-                Some(Self(first.as_int()?, rest.iter().map(TieBreaker::of).collect::<Option<_>>()?))
+                Some(Self(first.as_int()?, rest.iter().map(TieBreaker::from_value).collect::<Option<_>>()?))
             }
             _ => None,
         }
     }
 
     /// A field with one.
-    pub(super) fn read(record: &Record, name: &str) -> Result<Option<Self>, Malformed> {
-        read(record, name, "a whole number or a list such as [1, \"n1\"]", Self::of)
+    pub(super) fn read(record: &Record, name: &str) -> Result<Option<Self>, MalformedEvidence> {
+        read_field(record, name, "a whole number or a list such as [1, \"n1\"]", Self::from_value)
     }
 }
 
 impl TieBreaker {
-    fn of(value: &Value) -> Option<Self> {
+    fn from_value(value: &Value) -> Option<Self> {
         match value {
             Value::Int(number) => Some(Self::Number(*number)),
             Value::Text(name) => Some(Self::Name(name.clone())),
@@ -59,7 +59,7 @@ mod tests {
     use trace::Value;
 
     fn ballot(json: &str) -> Option<Ballot> {
-        Ballot::of(&Value::from_json(json).unwrap())
+        Ballot::from_value(&Value::from_json(json).unwrap())
     }
 
     #[test]
@@ -73,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn what_has_no_order_is_no_ballot() {
+    fn values_without_an_order_are_rejected() {
         for json in ["null", "\"2.n1\"", "[]", "[\"n1\", 2]", "[2, null]", "1.5", "{}"] {
             assert_eq!(ballot(json), None, "{json}");
         }

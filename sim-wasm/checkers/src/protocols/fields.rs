@@ -2,8 +2,8 @@
 //! that is not there; a dead node says nothing; a field of the wrong shape is no evidence.
 
 use crate::evidence::{Evidence, Record};
-use crate::verdict::{Location, Malformed};
-use crate::words::listed;
+use crate::phrases::join_and;
+use crate::verdict::{Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Settings, Value};
 
@@ -11,52 +11,64 @@ use trace::{Setting, SettingType, Settings, Value};
 const KEYS_MAX: usize = 12;
 
 /// What is asked of a key that is not there: facts about one lock or one slot need not name it.
-const ALONE: Value = Value::Null;
+const MISSING: Value = Value::Null;
 
 /// The setting for the name of a field, or for a word in it.
-pub(super) const fn word(name: &'static str, default: &'static str, description: &'static str) -> Setting {
+pub(super) const fn word_setting(
+    name: &'static str,
+    default: &'static str,
+    description: &'static str,
+) -> Setting {
     Setting { name, value_type: SettingType::Word { default }, description }
 }
 
 /// The records of nodes that live; a dead node's memory is `null`.
-pub(super) fn living(evidence: &Evidence) -> Result<Vec<&Record>, Malformed> {
-    let mut living = Vec::new();
+pub(super) fn live_records(evidence: &Evidence) -> Result<Vec<&Record>, MalformedEvidence> {
+    let mut records = Vec::new();
     for record in &evidence.records {
-        match &record.what {
-            Value::Map(_) => living.push(record),
+        match &record.value {
+            Value::Map(_) => records.push(record),
             Value::Null => {}
             other => {
-                let message =
-                    format!("the record of {} must be a map, or null after a crash, not {other}", record.who);
-                return Err(Malformed::at(record.location, message));
+                let message = format!(
+                    "the record of {} must be a map, or null after a crash, not {other}",
+                    record.node
+                );
+                return Err(MalformedEvidence::at(record.location, message));
             }
         }
     }
-    Ok(living)
+    Ok(records)
 }
 
 /// Whether a setting's field is in any record.
-pub(super) fn is_shown(living: &[&Record], settings: &Settings, setting: &str) -> bool {
+pub(super) fn has_field(records: &[&Record], settings: &Settings, setting: &str) -> bool {
     let field = settings.word(setting);
-    living.iter().any(|record| record.get(field).is_some())
+    records.iter().any(|record| record.get(field).is_some())
 }
 
 /// Refuses records of which none has a setting's field: it is called something else.
-pub(super) fn must_be_shown(living: &[&Record], settings: &Settings, setting: &str) -> Result<(), Malformed> {
-    let (Some(first), false) = (living.first(), is_shown(living, settings, setting)) else { return Ok(()) };
+pub(super) fn require_field(
+    records: &[&Record],
+    settings: &Settings,
+    setting: &str,
+) -> Result<(), MalformedEvidence> {
+    let (Some(first), false) = (records.first(), has_field(records, settings, setting)) else {
+        return Ok(());
+    };
     let field = settings.word(setting);
     let keys = keys(first);
-    let shown = listed(&keys, "nothing");
+    let available = join_and(&keys, "nothing");
     let message = format!(
-        "no record has the field `{field}`; that of {} has {shown}. If the field has another name, set `{setting}`",
-        first.who
+        "no record has the field `{field}`; that of {} has {available}. If the field has another name, set `{setting}`",
+        first.node
     );
-    Err(Malformed::at(first.location, message))
+    Err(MalformedEvidence::at(first.location, message))
 }
 
 /// The fields of a record.
 fn keys(record: &Record) -> Vec<&str> {
-    match &record.what {
+    match &record.value {
         Value::Map(pairs) => pairs.iter().map(|(key, _)| key.as_str()).take(KEYS_MAX).collect(),
         _ => Vec::new(),
     }
@@ -68,68 +80,74 @@ pub(super) fn field<'a>(record: &'a Record, name: &str) -> Option<&'a Value> {
 }
 
 /// What a fact is about (a lock, a slot, a transaction), as something to sort by, where the field is optional.
-pub(super) fn about(record: &Record, name: &str) -> String {
-    field(record, name).unwrap_or(&ALONE).to_json()
+pub(super) fn instance_key(record: &Record, name: &str) -> String {
+    field(record, name).unwrap_or(&MISSING).to_json()
 }
 
 /// What a fact is about, in the words that follow a noun: ` "x"`, or nothing where nothing is named.
-pub(super) fn named(record: &Record, name: &str) -> String {
+pub(super) fn name_suffix(record: &Record, name: &str) -> String {
     field(record, name).map_or_else(String::new, |key| format!(" {key}"))
 }
 
 /// A whole number.
-pub(super) fn int(record: &Record, name: &str) -> Result<Option<i64>, Malformed> {
-    read(record, name, "a whole number", Value::as_int)
+pub(super) fn read_int(record: &Record, name: &str) -> Result<Option<i64>, MalformedEvidence> {
+    read_field(record, name, "a whole number", Value::as_int)
 }
 
 /// A list.
-pub(super) fn list<'a>(record: &'a Record, name: &str) -> Result<Option<&'a [Value]>, Malformed> {
+pub(super) fn read_list<'a>(
+    record: &'a Record,
+    name: &str,
+) -> Result<Option<&'a [Value]>, MalformedEvidence> {
     let as_list = |value: &'a Value| match value {
         Value::List(items) => Some(items.as_slice()),
         _ => None,
     };
-    read(record, name, "a list", as_list)
+    read_field(record, name, "a list", as_list)
 }
 
 /// A field of a certain shape.
-pub(super) fn read<'a, T>(
+pub(super) fn read_field<'a, T>(
     record: &'a Record,
     name: &str,
-    shape: &str,
-    of: impl Fn(&'a Value) -> Option<T>,
-) -> Result<Option<T>, Malformed> {
+    expected: &str,
+    parse: impl Fn(&'a Value) -> Option<T>,
+) -> Result<Option<T>, MalformedEvidence> {
     let Some(value) = field(record, name) else { return Ok(None) };
-    of(value).map(Some).ok_or_else(|| type_error(record, name, shape))
+    parse(value).map(Some).ok_or_else(|| type_error(record, name, expected))
 }
 
 /// A field has the wrong shape.
-pub(super) fn type_error(record: &Record, name: &str, shape: &str) -> Malformed {
-    let found = record.get(name).unwrap_or(&ALONE);
-    Malformed::at(record.location, format!("`{name}` of {} must be {shape}, not {found}", record.who))
+pub(super) fn type_error(record: &Record, name: &str, expected: &str) -> MalformedEvidence {
+    let found = record.get(name).unwrap_or(&MISSING);
+    MalformedEvidence::at(
+        record.location,
+        format!("`{name}` of {} must be {expected}, not {found}", record.node),
+    )
 }
 
 /// A field that must be there together with another.
-pub(super) fn missing(record: &Record, name: &str, because: &str) -> Malformed {
-    let message = format!("{} {because}, but its record has no `{name}`: {}", record.who, record.what);
-    Malformed::at(record.location, message)
+pub(super) fn missing_field(record: &Record, name: &str, context: &str) -> MalformedEvidence {
+    let message = format!("{} {context}, but its record has no `{name}`: {}", record.node, record.value);
+    MalformedEvidence::at(record.location, message)
 }
 
 /// One of two words.
-pub(super) fn choice<'a>(
+pub(super) fn read_choice<'a>(
     record: &'a Record,
     name: &str,
-    (one, other): (&str, &str),
-) -> Result<Option<bool>, Malformed> {
-    let is_one = |value: &'a Value| match plain(value) {
-        word if word == one => Some(true),
-        word if word == other => Some(false),
+    (true_word, false_word): (&str, &str),
+) -> Result<Option<bool>, MalformedEvidence> {
+    let parse = |value: &'a Value| match unquoted(value) {
+        word if word == true_word => Some(true),
+        word if word == false_word => Some(false),
         _ => None,
     };
-    read(record, name, &format!("\"{one}\" or \"{other}\""), is_one)
+    read_field(record, name, &format!("\"{true_word}\" or \"{false_word}\""), parse)
 }
 
 /// Text without its quotes, anything else as JSON: `true` is a word as well.
-pub(super) fn plain(value: &Value) -> String {
+pub(super) fn unquoted(value: &Value) -> String {
     value.as_text().map_or_else(|| value.to_json(), str::to_owned)
 }
 
@@ -139,9 +157,9 @@ pub(super) struct Incarnations<'a>(BTreeMap<&'a str, u32>);
 
 impl<'a> Incarnations<'a> {
     /// The life that a record belongs to.
-    pub(super) fn of(&mut self, record: &'a Record) -> u32 {
-        let incarnation = self.0.entry(record.who.as_str()).or_default();
-        *incarnation += u32::from(record.what == Value::Null);
+    pub(super) fn update(&mut self, record: &'a Record) -> u32 {
+        let incarnation = self.0.entry(record.node.as_str()).or_default();
+        *incarnation += u32::from(record.value == Value::Null);
         *incarnation
     }
 }
@@ -155,11 +173,11 @@ pub(super) fn locations<'a>(records: impl IntoIterator<Item = &'a Record>) -> Ve
 }
 
 /// A number of things, for a result.
-pub(super) fn number(count: usize) -> Value {
+pub(super) fn count_value(count: usize) -> Value {
     Value::Int(i64::try_from(count).unwrap_or(i64::MAX))
 }
 
 /// Who did the second thing, after who did the first was named.
-pub(super) fn other<'a>(first: &Record, second: &'a Record) -> &'a str {
-    if first.who == second.who { "the same node" } else { &second.who }
+pub(super) fn describe_second_node<'a>(first: &Record, second: &'a Record) -> &'a str {
+    if first.node == second.node { "the same node" } else { &second.node }
 }

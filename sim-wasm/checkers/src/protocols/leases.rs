@@ -1,24 +1,27 @@
 //! Leases: no two nodes believe at the same moment that a lease is theirs.
 
-use super::fields::{about, field, living, locations, named, number, plain, read, word};
-use crate::check::{Check, Needs};
+use super::fields::{
+    count_value, field, instance_key, live_records, locations, name_suffix, read_field, unquoted,
+    word_setting,
+};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
-use crate::verdict::{Finding, Malformed};
+use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Settings, Time, Value};
 
 pub(super) const CHECK: Check = Check {
     name: "leases",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: &[
-        word(
+        word_setting(
             "until",
             "until",
             "The field with the end of the lease: the true time in ms since the start of the run.",
         ),
-        word("event", "event", "The field that says what happened, if holders release leases early."),
-        word("released", "released", "The value of that field when a holder releases its lease."),
-        word("lock", "lock", "The field that names the lease, if there are several."),
+        word_setting("event", "event", "The field that says what happened, if holders release leases early."),
+        word_setting("released", "released", "The value of that field when a holder releases its lease."),
+        word_setting("lock", "lock", "The field that names the lease, if there are several."),
     ],
     description: "No two nodes hold the same **lease** at the same true time, whatever their own clocks show. A record with `until` \
            claims the lease for its node, from the time of the record until just before that time. The claim ends early if \
@@ -27,51 +30,51 @@ pub(super) const CHECK: Check = Check {
            Results: `claims` is the number of claims.\n\n\
            Source: Gray and Cheriton, \"Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache Consistency\", \
            SOSP 1989.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
 /// The last claim of each node on each lease.
-type Claims<'a> = BTreeMap<String, BTreeMap<&'a str, (Time, &'a Record)>>;
+type LeaseClaims<'a> = BTreeMap<String, BTreeMap<&'a str, (Time, &'a Record)>>;
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    living(evidence)?;
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    live_records(evidence)?;
     let (until, lock) = (settings.word("until"), settings.word("lock"));
-    let mut claims = Claims::new();
+    let mut claims = LeaseClaims::new();
     let mut count = 0;
     for record in &evidence.records {
-        let who = record.who.as_str();
-        if record.what == Value::Null {
+        let process = record.node.as_str();
+        if record.value == Value::Null {
             for claims in claims.values_mut() {
-                claims.remove(who);
+                claims.remove(process);
             }
             continue;
         }
-        let claims = claims.entry(about(record, lock)).or_default();
+        let claims = claims.entry(instance_key(record, lock)).or_default();
         if field(record, settings.word("event"))
-            .is_some_and(|event| plain(event) == settings.word("released"))
+            .is_some_and(|event| unquoted(event) == settings.word("released"))
         {
-            claims.remove(who);
+            claims.remove(process);
             continue;
         }
-        let Some(until) = read(record, until, "a time in ms", micros)? else { continue };
+        let Some(until) = read_field(record, until, "a time in ms", parse_ms)? else { continue };
         count += 1;
-        claims.insert(who, (until, record));
-        let others = claims.values().filter(|(end, other)| *end > record.at && other.who != who);
+        claims.insert(process, (until, record));
+        let others = claims.values().filter(|(end, other)| *end > record.at && other.node != process);
         if let Some((end, other)) =
             others.min_by_key(|(_, other)| other.location).filter(|_| until > record.at)
         {
-            return Ok(overlap((other, *end), (record, until), &named(record, lock)));
+            return Ok(overlap_failure((other, *end), (record, until), &name_suffix(record, lock)));
         }
     }
     if count == 0 {
         return Ok(Finding::unknown("no node ever claimed a lease, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("claims", number(count)))
+    Ok(Finding::pass().with("claims", count_value(count)))
 }
 
 /// A time in ms, to the microsecond.
-fn micros(value: &Value) -> Option<Time> {
+fn parse_ms(value: &Value) -> Option<Time> {
     /// Beyond this a number of ms with a fraction is no longer exact to the microsecond.
     const MS_MAX: f64 = 1e12;
     match value {
@@ -81,7 +84,7 @@ fn micros(value: &Value) -> Option<Time> {
     }
 }
 
-fn overlap(
+fn overlap_failure(
     (first, first_end): (&Record, Time),
     (second, second_end): (&Record, Time),
     lock: &str,
@@ -89,13 +92,13 @@ fn overlap(
     let reason = format!(
         "{} and {} both held the lease{lock} from {} to {}. {} had claimed it from {} to {first_end}, and {} claimed it from {} \
          to {second_end}.",
-        first.who,
-        second.who,
+        first.node,
+        second.node,
         second.at,
         first_end.min(second_end),
-        first.who,
+        first.node,
         first.at,
-        second.who,
+        second.node,
         second.at
     );
     Finding::fail(reason, locations([first, second]))

@@ -1,19 +1,21 @@
 //! Nodes agree on who is a member.
 
-use super::fields::{field, list, living, locations, must_be_shown, number, plain, word};
-use crate::check::{Check, Needs};
+use super::fields::{
+    count_value, field, live_records, locations, read_list, require_field, unquoted, word_setting,
+};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
-use crate::verdict::{Finding, Malformed};
-use crate::words::listed;
+use crate::phrases::join_and;
+use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Setting, SettingType, Settings, Value};
 
 pub(super) const CHECK: Check = Check {
     name: "membership_agreement",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: &[
-        word("members", "members", "The field with the list of members that a node sees."),
-        word("view", "view", "The field with the number or the name of the node's view."),
+        word_setting("members", "members", "The field with the list of members that a node sees."),
+        word_setting("view", "view", "The field with the number or the name of the node's view."),
         Setting {
             name: "judge",
             value_type: SettingType::Choice { default: "view", choices: &["view", "end"] },
@@ -28,102 +30,103 @@ pub(super) const CHECK: Check = Check {
            Results: `views` is the number of views. With judge=\"end\", `nodes` is the number of compared nodes instead.\n\n\
            Source: Birman and Joseph, \"Exploiting Virtual Synchrony in Distributed Systems\", SOSP 1987; Chockler, Keidar and \
            Vitenberg, \"Group Communication Specifications\", ACM Computing Surveys 2001.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
 type MemberSet = BTreeSet<String>;
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let living = living(evidence)?;
-    must_be_shown(&living, settings, "members")?;
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let records = live_records(evidence)?;
+    require_field(&records, settings, "members")?;
     if settings.choice("judge") == "end" {
-        return at_the_end(evidence, settings.word("members"));
+        return check_final_views(evidence, settings.word("members"));
     }
-    must_be_shown(&living, settings, "view")?;
-    by_view(&living, settings.word("members"), settings.word("view"))
+    require_field(&records, settings, "view")?;
+    check_each_view(&records, settings.word("members"), settings.word("view"))
 }
 
-fn read_members(record: &Record, name: &str) -> Result<Option<MemberSet>, Malformed> {
-    Ok(list(record, name)?.map(|nodes| nodes.iter().map(plain).collect()))
+fn read_members(record: &Record, name: &str) -> Result<Option<MemberSet>, MalformedEvidence> {
+    Ok(read_list(record, name)?.map(|nodes| nodes.iter().map(unquoted).collect()))
 }
 
-fn by_view(living: &[&Record], name: &str, view: &str) -> Result<Finding, Malformed> {
+fn check_each_view(records: &[&Record], name: &str, view: &str) -> Result<Finding, MalformedEvidence> {
     let mut views: BTreeMap<String, (MemberSet, &Record)> = BTreeMap::new();
     let mut shared = BTreeSet::new();
-    for record in living {
+    for record in records {
         let (Some(version), Some(members)) = (field(record, view), read_members(record, name)?) else {
             continue;
         };
-        let (first, by) = views.entry(plain(version)).or_insert_with(|| (members.clone(), record));
+        let (first, first_record) =
+            views.entry(unquoted(version)).or_insert_with(|| (members.clone(), record));
         if *first != members {
             let reason = format!(
                 "View {} has two different member lists: {} on {} at {}, and {} on {} at {}. {} When the members change, the \
                  view needs a new number.",
-                plain(version),
+                unquoted(version),
                 describe_members(first),
-                by.who,
-                by.at,
+                first_record.node,
+                first_record.at,
                 describe_members(&members),
-                record.who,
+                record.node,
                 record.at,
-                difference(first, &members)
+                describe_difference(first, &members)
             );
-            return Ok(Finding::fail(reason, locations([*by, *record])));
+            return Ok(Finding::fail(reason, locations([*first_record, *record])));
         }
-        if by.who != record.who {
-            shared.insert(plain(version));
+        if first_record.node != record.node {
+            shared.insert(unquoted(version));
         }
     }
     if shared.is_empty() {
         return Ok(Finding::unknown("no two nodes were in the same view, so there is nothing to compare"));
     }
-    Ok(Finding::pass().with("views", number(views.len())))
+    Ok(Finding::pass().with("views", count_value(views.len())))
 }
 
-fn at_the_end(evidence: &Evidence, name: &str) -> Result<Finding, Malformed> {
+fn check_final_views(evidence: &Evidence, name: &str) -> Result<Finding, MalformedEvidence> {
     let mut last: BTreeMap<&str, Option<(MemberSet, &Record)>> = BTreeMap::new();
     for record in &evidence.records {
-        if record.what == Value::Null {
-            last.insert(&record.who, None);
+        if record.value == Value::Null {
+            last.insert(&record.node, None);
         } else if let Some(members) = read_members(record, name)? {
-            last.insert(&record.who, Some((members, record)));
+            last.insert(&record.node, Some((members, record)));
         }
     }
-    let shown: Vec<(MemberSet, &Record)> = last.into_values().flatten().collect();
-    let [(first, by), others @ ..] = shown.as_slice() else {
+    let final_views: Vec<(MemberSet, &Record)> = last.into_values().flatten().collect();
+    let [(first, first_record), others @ ..] = final_views.as_slice() else {
         return Ok(Finding::unknown("no node was alive at the end, so there is nothing to compare"));
     };
     if others.is_empty() {
         return Ok(Finding::unknown(format!(
             "only {} was alive at the end, so there is nothing to compare",
-            by.who
+            first_record.node
         )));
     }
     for (members, record) in others {
         if members != first {
             let reason = format!(
                 "At the end, {} saw the members {} (since {}), but {} saw {} (since {}). {}",
-                by.who,
+                first_record.node,
                 describe_members(first),
-                by.at,
-                record.who,
+                first_record.at,
+                record.node,
                 describe_members(members),
                 record.at,
-                difference(first, members)
+                describe_difference(first, members)
             );
-            return Ok(Finding::fail(reason, locations([*by, *record])));
+            return Ok(Finding::fail(reason, locations([*first_record, *record])));
         }
     }
-    Ok(Finding::pass().with("nodes", number(shown.len())))
+    Ok(Finding::pass().with("nodes", count_value(final_views.len())))
 }
 
 fn describe_members(members: &MemberSet) -> String {
     format!("[{}]", members.iter().map(String::as_str).collect::<Vec<_>>().join(", "))
 }
 
-fn difference(one: &MemberSet, other: &MemberSet) -> String {
-    let names: Vec<&str> = one.symmetric_difference(other).map(String::as_str).collect();
-    let is = if names.len() == 1 { "is" } else { "are" };
-    format!("{} {is} in only one of these lists.", listed(&names, "nobody"))
+fn describe_difference(left: &MemberSet, right: &MemberSet) -> String {
+    let names: Vec<&str> = left.symmetric_difference(right).map(String::as_str).collect();
+    let verb = if names.len() == 1 { "is" } else { "are" };
+    format!("{} {verb} in only one of these lists.", join_and(&names, "nobody"))
 }

@@ -23,13 +23,13 @@ pub const FAMILY: Family = Family { name: "Inside protocols", description: "", c
 
 /// The checks of this family.
 pub const CHECKS: &[Check] = &{
-    let [everything, election, vote, memory, matching, append_only, completeness, state_machine, commit] =
+    let [all_properties, election, vote, term, matching, append_only, completeness, state_machine, commit] =
         raft::CHECKS;
     [
-        everything,
+        all_properties,
         election,
         vote,
-        memory,
+        term,
         matching,
         append_only,
         completeness,

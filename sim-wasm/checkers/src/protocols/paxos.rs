@@ -1,12 +1,15 @@
 //! Paxos: at most one value is chosen.
 
 use super::ballot::Ballot;
-use super::fields::{about, field, living, locations, missing, must_be_shown, named, number, word};
-use crate::check::{Check, Needs};
+use super::fields::{
+    count_value, field, instance_key, live_records, locations, missing_field, name_suffix, require_field,
+    word_setting,
+};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
-use crate::verdict::{Finding, Malformed};
-use crate::words::listed;
+use crate::phrases::join_and;
+use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::settings::count;
 use trace::{Setting, SettingType, Settings, Value};
@@ -16,20 +19,20 @@ const QUORUM_MAX: u64 = 1_000;
 
 pub(super) const CHECK: Check = Check {
     name: "one_value_chosen",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: &[
-        word(
+        word_setting(
             "ballot",
             "accepted_ballot",
             "The field with the ballot in which an acceptor last accepted a value.",
         ),
-        word("value", "accepted_value", "The field with the value that an acceptor last accepted."),
-        word(
+        word_setting("value", "accepted_value", "The field with the value that an acceptor last accepted."),
+        word_setting(
             "chosen",
             "chosen",
             "The field with the value that a node believes to be chosen, if nodes show one.",
         ),
-        word("slot", "slot", "The field that names the instance of Paxos, if there are several."),
+        word_setting("slot", "slot", "The field that names the instance of Paxos, if there are several."),
         Setting {
             name: "members",
             value_type: SettingType::Words,
@@ -48,101 +51,106 @@ pub(super) const CHECK: Check = Check {
            The verdict is unknown if no value was chosen.\n\n\
            Results: `chosen` is the number of instances with a chosen value.\n\n\
            Source: Lamport, \"Paxos Made Simple\", 2001, section 2.1.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
 /// A value that was chosen, and how that is known.
 #[derive(Clone)]
-struct Choice<'a> {
+struct ChosenValue<'a> {
     value: &'a Value,
-    how: String,
-    shown_by: Vec<&'a Record>,
+    explanation: String,
+    witness: Vec<&'a Record>,
 }
 
 /// Everything that was accepted.
-struct Accepted<'a, 's> {
+struct Acceptances<'a, 's> {
     settings: &'s Settings,
     members: Vec<&'s str>,
     quorum: usize,
     values: Interner,
     /// The first to show it of each acceptor, by slot, ballot and value.
-    by: BTreeMap<(String, Ballot, u32), BTreeMap<&'a str, &'a Record>>,
+    by_proposal: BTreeMap<(String, Ballot, u32), BTreeMap<&'a str, &'a Record>>,
 }
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let living = living(evidence)?;
-    must_be_shown(&living, settings, "ballot")?;
-    must_be_shown(&living, settings, "value")?;
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let records = live_records(evidence)?;
+    require_field(&records, settings, "ballot")?;
+    require_field(&records, settings, "value")?;
     let slot = settings.word("slot");
-    let mut accepted = Accepted::of(evidence, settings);
-    let mut chosen: BTreeMap<String, Choice<'_>> = BTreeMap::new();
-    for record in living {
-        let choices = [accepted.take(record)?, shown(record, settings.word("chosen"))];
+    let mut acceptances = Acceptances::new(evidence, settings);
+    let mut chosen: BTreeMap<String, ChosenValue<'_>> = BTreeMap::new();
+    for record in records {
+        let choices = [acceptances.add(record)?, reported_choice(record, settings.word("chosen"))];
         for choice in choices.into_iter().flatten() {
-            let first = chosen.entry(about(record, slot)).or_insert_with(|| choice.clone());
+            let first = chosen.entry(instance_key(record, slot)).or_insert_with(|| choice.clone());
             if first.value != choice.value {
-                return Ok(two(first, &choice, &named(record, slot)));
+                return Ok(conflict_failure(first, &choice, &name_suffix(record, slot)));
             }
         }
     }
     if chosen.is_empty() {
         return Ok(Finding::unknown("no value was ever chosen, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("chosen", number(chosen.len())))
+    Ok(Finding::pass().with("chosen", count_value(chosen.len())))
 }
 
-impl<'a, 's> Accepted<'a, 's> {
-    fn of(evidence: &Evidence, settings: &'s Settings) -> Self {
+impl<'a, 's> Acceptances<'a, 's> {
+    fn new(evidence: &Evidence, settings: &'s Settings) -> Self {
         let members = settings.words("members");
-        let nodes = evidence.records.iter().map(|record| record.who.as_str());
+        let nodes = evidence.records.iter().map(|record| record.node.as_str());
         let acceptors: BTreeSet<&str> =
             if members.is_empty() { nodes.collect() } else { members.iter().copied().collect() };
         let quorum = match settings.count("quorum") {
             0 => acceptors.len() / 2 + 1,
-            set => usize::try_from(set).unwrap_or(usize::MAX),
+            size => usize::try_from(size).unwrap_or(usize::MAX),
         };
-        Self { settings, members, quorum, values: Interner::default(), by: BTreeMap::new() }
+        Self { settings, members, quorum, values: Interner::default(), by_proposal: BTreeMap::new() }
     }
 
     /// What is chosen now that this was accepted.
-    fn take(&mut self, record: &'a Record) -> Result<Option<Choice<'a>>, Malformed> {
+    fn add(&mut self, record: &'a Record) -> Result<Option<ChosenValue<'a>>, MalformedEvidence> {
         let name = self.settings.word("ballot");
         let ballot = Ballot::read(record, name)?;
         let Some(value) = field(record, self.settings.word("value")) else { return Ok(None) };
-        let ballot = ballot.ok_or_else(|| missing(record, name, "has accepted a value"))?;
-        if !self.members.is_empty() && !self.members.contains(&record.who.as_str()) {
+        let ballot = ballot.ok_or_else(|| missing_field(record, name, "has accepted a value"))?;
+        if !self.members.is_empty() && !self.members.contains(&record.node.as_str()) {
             return Ok(None);
         }
-        let how_end = format!("accepted {value} in ballot {ballot}");
-        let proposal = (about(record, self.settings.word("slot")), ballot, self.values.number(value));
-        let acceptors = self.by.entry(proposal).or_default();
-        acceptors.entry(&record.who).or_insert(record);
+        let acceptance = format!("accepted {value} in ballot {ballot}");
+        let proposal = (instance_key(record, self.settings.word("slot")), ballot, self.values.intern(value));
+        let acceptors = self.by_proposal.entry(proposal).or_default();
+        acceptors.entry(&record.node).or_insert(record);
         if acceptors.len() < self.quorum {
             return Ok(None);
         }
         let names: Vec<&str> = acceptors.keys().copied().collect();
-        let how = format!("{} had {how_end}", listed(&names, "nobody"));
-        Ok(Some(Choice { value, how, shown_by: acceptors.values().copied().collect() }))
+        let explanation = format!("{} had {acceptance}", join_and(&names, "nobody"));
+        Ok(Some(ChosenValue { value, explanation, witness: acceptors.values().copied().collect() }))
     }
 }
 
 /// What a node shows as chosen.
-fn shown<'a>(record: &'a Record, name: &str) -> Option<Choice<'a>> {
+fn reported_choice<'a>(record: &'a Record, name: &str) -> Option<ChosenValue<'a>> {
     let value = field(record, name)?;
-    Some(Choice { value, how: format!("{} showed {value} as chosen", record.who), shown_by: vec![record] })
+    Some(ChosenValue {
+        value,
+        explanation: format!("{} showed {value} as chosen", record.node),
+        witness: vec![record],
+    })
 }
 
-fn two(first: &Choice<'_>, second: &Choice<'_>, slot: &str) -> Finding {
-    let by = |choice: &Choice<'_>| choice.shown_by.iter().map(|record| record.at).max().unwrap_or_default();
+fn conflict_failure(first: &ChosenValue<'_>, second: &ChosenValue<'_>, slot: &str) -> Finding {
+    let chosen_at =
+        |choice: &ChosenValue<'_>| choice.witness.iter().map(|record| record.at).max().unwrap_or_default();
     let slot = if slot.is_empty() { String::new() } else { format!(" in slot{slot}") };
     let reason = format!(
         "Two different values were chosen{slot}: at {}, {}, and at {}, {}. Before it proposes a value, a proposer must ask a \
          majority which values they accepted.",
-        by(first),
-        first.how,
-        by(second),
-        second.how
+        chosen_at(first),
+        first.explanation,
+        chosen_at(second),
+        second.explanation
     );
-    Finding::fail(reason, locations(first.shown_by.iter().chain(&second.shown_by).copied()))
+    Finding::fail(reason, locations(first.witness.iter().chain(&second.witness).copied()))
 }

@@ -1,24 +1,30 @@
 //! Paxos: an acceptor keeps its promises, over restarts too.
 
 use super::ballot::Ballot;
-use super::fields::{Incarnations, about, is_shown, living, locations, must_be_shown, number, word};
-use crate::check::{Check, Needs};
+use super::fields::{
+    Incarnations, count_value, has_field, instance_key, live_records, locations, require_field, word_setting,
+};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
-use crate::verdict::{Finding, Malformed};
+use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Settings, Value};
 
 pub(super) const CHECK: Check = Check {
     name: "promises_kept",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: &[
-        word("promised", "promised", "The field with the highest ballot that an acceptor has promised."),
-        word(
+        word_setting(
+            "promised",
+            "promised",
+            "The field with the highest ballot that an acceptor has promised.",
+        ),
+        word_setting(
             "ballot",
             "accepted_ballot",
             "The field with the ballot in which an acceptor last accepted a value.",
         ),
-        word("slot", "slot", "The field that names the instance of Paxos, if there are several."),
+        word_setting("slot", "slot", "The field that names the instance of Paxos, if there are several."),
     ],
     description: "An acceptor of Paxos keeps its promises, also after a restart:\n\n\
            - Its promised ballot never decreases.\n\
@@ -28,13 +34,13 @@ pub(super) const CHECK: Check = Check {
            The verdict is unknown if no acceptor promised or accepted anything.\n\n\
            Results: `promises` is how often a promised or an accepted ballot was new.\n\n\
            Source: Lamport, \"Paxos Made Simple\", 2001, section 2.2 (P1a) and section 3 (stable storage).",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
 /// A ballot, and the moment and life in which it was shown.
 #[derive(Clone)]
-struct Shown<'a> {
+struct ObservedBallot<'a> {
     ballot: Ballot,
     record: &'a Record,
     incarnation: u32,
@@ -42,66 +48,80 @@ struct Shown<'a> {
 
 /// What an acceptor has shown in one instance: the highest it promised, and accepted.
 #[derive(Default)]
-struct Acceptor<'a> {
-    promised: Option<Shown<'a>>,
-    accepted: Option<Shown<'a>>,
+struct AcceptorState<'a> {
+    promised: Option<ObservedBallot<'a>>,
+    accepted: Option<ObservedBallot<'a>>,
 }
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let living = living(evidence)?;
-    must_be_shown(&living, settings, "promised")?;
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let records = live_records(evidence)?;
+    require_field(&records, settings, "promised")?;
     let (promised, slot) = (settings.word("promised"), settings.word("slot"));
-    let accepted = is_shown(&living, settings, "ballot").then(|| settings.word("ballot"));
-    let mut acceptors: BTreeMap<(&str, String), Acceptor<'_>> = BTreeMap::new();
-    let (mut incarnations, mut new) = (Incarnations::default(), 0);
+    let accepted = has_field(&records, settings, "ballot").then(|| settings.word("ballot"));
+    let mut acceptors: BTreeMap<(&str, String), AcceptorState<'_>> = BTreeMap::new();
+    let (mut incarnations, mut increases) = (Incarnations::default(), 0);
     for record in &evidence.records {
-        let incarnation = incarnations.of(record);
-        if record.what == Value::Null {
+        let incarnation = incarnations.update(record);
+        if record.value == Value::Null {
             continue;
         }
-        let acceptor = acceptors.entry((&record.who, about(record, slot))).or_default();
-        let shown =
-            |name: &str| Ok(Ballot::read(record, name)?.map(|ballot| Shown { ballot, record, incarnation }));
-        let (promise, acceptance) = (shown(promised)?, accepted.map_or(Ok(None), shown)?);
-        if let Some(broken) = acceptor.breaks(promise.as_ref(), acceptance.as_ref()) {
-            return Ok(broken);
+        let acceptor = acceptors.entry((&record.node, instance_key(record, slot))).or_default();
+        let observe = |name: &str| {
+            Ok(Ballot::read(record, name)?.map(|ballot| ObservedBallot { ballot, record, incarnation }))
+        };
+        let (promise, acceptance) = (observe(promised)?, accepted.map_or(Ok(None), observe)?);
+        if let Some(violation) = acceptor.find_violation(promise.as_ref(), acceptance.as_ref()) {
+            return Ok(violation);
         }
-        new += usize::from(raise(&mut acceptor.promised, promise));
-        new += usize::from(raise(&mut acceptor.accepted, acceptance));
+        increases += usize::from(update_highest(&mut acceptor.promised, promise));
+        increases += usize::from(update_highest(&mut acceptor.accepted, acceptance));
     }
-    if new == 0 {
+    if increases == 0 {
         return Ok(Finding::unknown("no acceptor ever promised anything, so there is nothing to judge"));
     }
-    Ok(Finding::pass().with("promises", number(new)))
+    Ok(Finding::pass().with("promises", count_value(increases)))
 }
 
 /// Takes what is shown now if it is higher than before.
-fn raise<'a>(known: &mut Option<Shown<'a>>, shown: Option<Shown<'a>>) -> bool {
-    let is_new = match (&*known, &shown) {
+fn update_highest<'a>(
+    highest: &mut Option<ObservedBallot<'a>>,
+    observed: Option<ObservedBallot<'a>>,
+) -> bool {
+    let is_new = match (&*highest, &observed) {
         (_, None) => false,
         (None, Some(_)) => true,
-        (Some(known), Some(shown)) => shown.ballot > known.ballot,
+        (Some(highest), Some(observed)) => observed.ballot > highest.ballot,
     };
     if is_new {
-        *known = shown;
+        *highest = observed;
     }
     is_new
 }
 
-impl Acceptor<'_> {
-    fn breaks(&self, promise: Option<&Shown<'_>>, acceptance: Option<&Shown<'_>>) -> Option<Finding> {
-        let below = |known: &Option<Shown<'_>>, shown: Option<&Shown<'_>>| {
-            known.as_ref().zip(shown).is_some_and(|(known, shown)| shown.ballot < known.ballot)
+impl AcceptorState<'_> {
+    fn find_violation(
+        &self,
+        promise: Option<&ObservedBallot<'_>>,
+        acceptance: Option<&ObservedBallot<'_>>,
+    ) -> Option<Finding> {
+        let is_lower = |highest: &Option<ObservedBallot<'_>>, observed: Option<&ObservedBallot<'_>>| {
+            highest.as_ref().zip(observed).is_some_and(|(highest, observed)| observed.ballot < highest.ballot)
         };
-        let accepts_anew = match (&self.accepted, acceptance) {
-            (Some(known), Some(shown)) => shown.ballot > known.ballot,
+        let is_new_acceptance = match (&self.accepted, acceptance) {
+            (Some(highest), Some(observed)) => observed.ballot > highest.ballot,
             _ => true,
         };
-        if below(&self.promised, promise) {
-            return broken(&self.promised, promise, "had promised", "had only promised", FORGOT_PROMISE);
+        if is_lower(&self.promised, promise) {
+            return ballot_failure(
+                &self.promised,
+                promise,
+                "had promised",
+                "had only promised",
+                FORGOT_PROMISE,
+            );
         }
-        if below(&self.accepted, acceptance) {
-            return broken(
+        if is_lower(&self.accepted, acceptance) {
+            return ballot_failure(
                 &self.accepted,
                 acceptance,
                 "had accepted one in",
@@ -109,8 +129,14 @@ impl Acceptor<'_> {
                 FORGOT_VALUE,
             );
         }
-        if accepts_anew && below(&self.promised, acceptance) {
-            return broken(&self.promised, acceptance, "had promised", "accepted a value in", ACCEPTED_BELOW);
+        if is_new_acceptance && is_lower(&self.promised, acceptance) {
+            return ballot_failure(
+                &self.promised,
+                acceptance,
+                "had promised",
+                "accepted a value in",
+                ACCEPTED_BELOW,
+            );
         }
         None
     }
@@ -120,12 +146,12 @@ const FORGOT_PROMISE: &str = "An acceptor must never lower its promise.";
 const FORGOT_VALUE: &str = "An acceptor must remember the highest ballot in which it accepted a value.";
 const ACCEPTED_BELOW: &str = "After a promise, an acceptor must reject all lower ballots.";
 
-fn broken(
-    before: &Option<Shown<'_>>,
-    now: Option<&Shown<'_>>,
-    had: &str,
-    has: &str,
-    why: &str,
+fn ballot_failure(
+    before: &Option<ObservedBallot<'_>>,
+    now: Option<&ObservedBallot<'_>>,
+    earlier_verb: &str,
+    later_verb: &str,
+    advice: &str,
 ) -> Option<Finding> {
     let (before, now) = (before.as_ref()?, now?);
     let restart = if before.incarnation == now.incarnation {
@@ -134,8 +160,8 @@ fn broken(
         " The node forgot it in a restart, so save it to disk."
     };
     let reason = format!(
-        "At {}, {} {has} ballot {}, although it {had} ballot {} at {}. {why}{restart}",
-        now.record.at, now.record.who, now.ballot, before.ballot, before.record.at
+        "At {}, {} {later_verb} ballot {}, although it {earlier_verb} ballot {} at {}. {advice}{restart}",
+        now.record.at, now.record.node, now.ballot, before.ballot, before.record.at
     );
     Some(Finding::fail(reason, locations([before.record, now.record])))
 }

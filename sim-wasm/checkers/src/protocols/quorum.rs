@@ -1,25 +1,32 @@
 //! Quorums meet.
 
-use super::fields::{about, choice, field, int, list, living, locations, missing, number, plain, word};
-use crate::check::{Check, Needs};
+use super::fields::{
+    count_value, field, instance_key, live_records, locations, missing_field, read_choice, read_int,
+    read_list, unquoted, word_setting,
+};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
-use crate::verdict::{Finding, Malformed};
-use crate::words::listed;
+use crate::phrases::join_and;
+use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Setting, SettingType, Settings};
 
 pub(super) const CHECK: Check = Check {
     name: "quorum",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: &[
-        word("nodes", "nodes", "The field with the list of nodes that responded to a read or a write."),
-        word("kind", "kind", "The field that says whether it was a read or a write."),
-        word("read", "read", "The value of that field for a read."),
-        word("write", "write", "The value of that field for a write."),
-        word("epoch", "epoch", "The field with the configuration of the cluster, if that changes."),
-        word("r", "R", "The field with the size of read quorums."),
-        word("w", "W", "The field with the size of write quorums."),
-        word("n", "N", "The field with the number of replicas."),
+        word_setting(
+            "nodes",
+            "nodes",
+            "The field with the list of nodes that responded to a read or a write.",
+        ),
+        word_setting("kind", "kind", "The field that says whether it was a read or a write."),
+        word_setting("read", "read", "The value of that field for a read."),
+        word_setting("write", "write", "The value of that field for a write."),
+        word_setting("epoch", "epoch", "The field with the configuration of the cluster, if that changes."),
+        word_setting("r", "R", "The field with the size of read quorums."),
+        word_setting("w", "W", "The field with the size of write quorums."),
+        word_setting("n", "N", "The field with the number of replicas."),
         Setting {
             name: "writes_meet",
             value_type: SettingType::Flag { default: true },
@@ -32,108 +39,116 @@ pub(super) const CHECK: Check = Check {
            The verdict is unknown if there are no sizes and no two quorums that must overlap.\n\n\
            Results: `quorums` is the number of different quorums.\n\n\
            Source: Gifford, \"Weighted Voting for Replicated Data\", SOSP 1979.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
 /// A quorum that was used: its nodes, and the first to use it.
-type Used<'a> = BTreeMap<BTreeSet<String>, &'a Record>;
+type QuorumUses<'a> = BTreeMap<BTreeSet<String>, &'a Record>;
 
 #[derive(Default)]
-struct Quorums<'a> {
-    reads: Used<'a>,
-    writes: Used<'a>,
+struct EpochQuorums<'a> {
+    reads: QuorumUses<'a>,
+    writes: QuorumUses<'a>,
 }
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let word = |setting| settings.word(setting);
-    let writes_meet = settings.flag("writes_meet");
-    let mut epochs: BTreeMap<String, Quorums<'_>> = BTreeMap::new();
-    let (mut compared, mut sizes) = (0, 0);
-    for record in living(evidence)? {
-        if let Some(failure) = small(record, (word("r"), word("w"), word("n")), writes_meet, &mut sizes)? {
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let name_of = |setting| settings.word(setting);
+    let writes_must_overlap = settings.flag("writes_meet");
+    let mut epochs: BTreeMap<String, EpochQuorums<'_>> = BTreeMap::new();
+    let (mut compared, mut checked_sizes) = (0, 0);
+    for record in live_records(evidence)? {
+        if let Some(failure) = check_sizes(
+            record,
+            (name_of("r"), name_of("w"), name_of("n")),
+            writes_must_overlap,
+            &mut checked_sizes,
+        )? {
             return Ok(failure);
         }
-        let Some(nodes) = list(record, word("nodes"))? else { continue };
-        let is_read = choice(record, word("kind"), (word("read"), word("write")))?;
-        let is_read = is_read.ok_or_else(|| missing(record, word("kind"), "used a quorum"))?;
-        let nodes: BTreeSet<String> = nodes.iter().map(plain).collect();
-        let quorums = epochs.entry(about(record, word("epoch"))).or_default();
-        let others = quorums.against(is_read, writes_meet);
-        for (is_read_too, (other, by)) in others {
+        let Some(nodes) = read_list(record, name_of("nodes"))? else { continue };
+        let is_read = read_choice(record, name_of("kind"), (name_of("read"), name_of("write")))?;
+        let is_read = is_read.ok_or_else(|| missing_field(record, name_of("kind"), "used a quorum"))?;
+        let nodes: BTreeSet<String> = nodes.iter().map(unquoted).collect();
+        let quorums = epochs.entry(instance_key(record, name_of("epoch"))).or_default();
+        let others = quorums.required_overlaps(is_read, writes_must_overlap);
+        for (is_other_read, (other, other_record)) in others {
             compared += 1;
             if nodes.is_disjoint(other) {
-                return Ok(apart((is_read_too, other, by), (is_read, &nodes, record)));
+                return Ok(disjoint_failure((is_other_read, other, other_record), (is_read, &nodes, record)));
             }
         }
-        let own = if is_read { &mut quorums.reads } else { &mut quorums.writes };
-        own.entry(nodes).or_insert(record);
+        let same_kind = if is_read { &mut quorums.reads } else { &mut quorums.writes };
+        same_kind.entry(nodes).or_insert(record);
     }
-    if compared + sizes == 0 {
+    if compared + checked_sizes == 0 {
         return Ok(Finding::unknown(
             "clients used no two quorums that must overlap, so there is nothing to judge",
         ));
     }
     let used = epochs.values().map(|quorums| quorums.reads.len() + quorums.writes.len()).sum();
-    Ok(Finding::pass().with("quorums", number(used)))
+    Ok(Finding::pass().with("quorums", count_value(used)))
 }
 
-impl<'a> Quorums<'a> {
+impl<'a> EpochQuorums<'a> {
     /// The quorums that a read's or a write's must meet.
-    fn against(
+    fn required_overlaps(
         &self,
         is_read: bool,
-        writes_meet: bool,
+        writes_must_overlap: bool,
     ) -> impl Iterator<Item = (bool, (&BTreeSet<String>, &&'a Record))> {
         let reads = self.reads.iter().filter(move |_| !is_read).map(|used| (true, used));
-        let writes = self.writes.iter().filter(move |_| is_read || writes_meet).map(|used| (false, used));
+        let writes =
+            self.writes.iter().filter(move |_| is_read || writes_must_overlap).map(|used| (false, used));
         reads.chain(writes)
     }
 }
 
-type Quorum<'q> = (bool, &'q BTreeSet<String>, &'q Record);
+type QuorumUse<'q> = (bool, &'q BTreeSet<String>, &'q Record);
 
-fn apart(first: Quorum<'_>, second: Quorum<'_>) -> Finding {
-    let describe = |(is_read, nodes, record): Quorum<'_>| {
+fn disjoint_failure(first: QuorumUse<'_>, second: QuorumUse<'_>) -> Finding {
+    let describe = |(is_read, nodes, record): QuorumUse<'_>| {
         let names: Vec<&str> = nodes.iter().map(String::as_str).collect();
         let verb = if is_read { "read from" } else { "wrote to" };
-        format!("{} {verb} {} at {}", record.who, listed(&names, "no node"), record.at)
+        format!("{} {verb} {} at {}", record.node, join_and(&names, "no node"), record.at)
     };
-    let why = if first.0 || second.0 {
+    let advice = if first.0 || second.0 {
         "So the read can miss the write."
     } else {
         "So no node can tell which write came first."
     };
     let reason =
-        format!("{}, and {}. These quorums have no common node. {why}", describe(first), describe(second));
+        format!("{}, and {}. These quorums have no common node. {advice}", describe(first), describe(second));
     Finding::fail(reason, locations([first.2, second.2]))
 }
 
 /// Whether the sizes of a record are too small.
-fn small(
+fn check_sizes(
     record: &Record,
     (r, w, n): (&str, &str, &str),
-    writes_meet: bool,
-    sizes: &mut usize,
-) -> Result<Option<Finding>, Malformed> {
+    writes_must_overlap: bool,
+    checked_sizes: &mut usize,
+) -> Result<Option<Finding>, MalformedEvidence> {
     if field(record, n).is_none() || field(record, w).is_none() {
         return Ok(None);
     }
-    let (read, Some(write), Some(all)) = (int(record, r)?, int(record, w)?, int(record, n)?) else {
+    let (read, Some(write), Some(replicas)) =
+        (read_int(record, r)?, read_int(record, w)?, read_int(record, n)?)
+    else {
         return Ok(None);
     };
-    *sizes += 1;
-    let who = &record.who;
-    if let Some(read) = read.filter(|read| read.saturating_add(write) <= all) {
+    *checked_sizes += 1;
+    let process = &record.node;
+    if let Some(read) = read.filter(|read| read.saturating_add(write) <= replicas) {
         let reason = format!(
-            "{who} reads from {read} and writes to {write} of {all} replicas. R + W must be greater than N, or a read can miss \
+            "{process} reads from {read} and writes to {write} of {replicas} replicas. R + W must be greater than N, or a read can miss \
              the last write."
         );
         return Ok(Some(Finding::fail(reason, locations([record]))));
     }
-    if writes_meet && write.saturating_mul(2) <= all {
+    if writes_must_overlap && write.saturating_mul(2) <= replicas {
         let reason = format!(
-            "{who} writes to {write} of {all} replicas. 2 W must be greater than N, or two writes can reach different replicas."
+            "{process} writes to {write} of {replicas} replicas. 2 W must be greater than N, or two writes can reach different replicas."
         );
         return Ok(Some(Finding::fail(reason, locations([record]))));
     }

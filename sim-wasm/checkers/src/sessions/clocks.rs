@@ -1,20 +1,20 @@
 //! What happened before each transaction by sessions and reads, as vector clocks (as AWDIT computes causal consistency).
 
-use super::graph::{Graph, Reads};
-use super::model::{INITIAL, Model, Transaction};
-use crate::budget::{Budget, Spent};
+use super::graph::{PrecedenceGraph, ReadEdges};
+use super::model::{INITIAL, SessionHistory, TxnId};
+use crate::budget::{Budget, BudgetExhausted};
 
 /// For each transaction and session, how many of that session's transactions happened before it.
-pub(super) struct Clocks {
+pub(super) struct SessionClocks {
     sessions: usize,
     counts: Vec<u32>,
 }
 
-impl Clocks {
+impl SessionClocks {
     /// The clocks; none when sessions and reads go round in a circle.
-    pub fn of(model: &Model, budget: &mut Budget) -> Result<Option<Self>, Spent> {
-        let graph = Graph::of(model, Reads::All);
-        let order = graph.order();
+    pub fn compute(model: &SessionHistory, budget: &mut Budget) -> Result<Option<Self>, BudgetExhausted> {
+        let graph = PrecedenceGraph::new(model, ReadEdges::All);
+        let order = graph.topological_order();
         let (sessions, transactions) = (model.sessions.len(), model.transactions.len());
         for _ in 0..sessions.saturating_mul(transactions) {
             budget.step()?;
@@ -24,34 +24,34 @@ impl Clocks {
         }
         let mut clocks = Self { sessions, counts: vec![0; sessions * transactions] };
         for from in order.into_iter().filter(|from| *from != INITIAL) {
-            for (_, to) in graph.after(from) {
-                clocks.follow(model, from, to);
+            for (_, to) in graph.edges_from(from) {
+                clocks.propagate(model, from, to);
             }
         }
         Ok(Some(clocks))
     }
 
     /// What happened before `from`, and `from` itself, happened before `to`.
-    fn follow(&mut self, model: &Model, from: Transaction, to: Transaction) {
-        let (at, of) = (from as usize * self.sessions, to as usize * self.sessions);
+    fn propagate(&mut self, model: &SessionHistory, from: TxnId, to: TxnId) {
+        let (source, target) = (from as usize * self.sessions, to as usize * self.sessions);
         for session in 0..self.sessions {
-            self.counts[of + session] = self.counts[of + session].max(self.counts[at + session]);
+            self.counts[target + session] = self.counts[target + session].max(self.counts[source + session]);
         }
-        let one = model.one(from);
-        let its = &mut self.counts[of + one.session as usize];
-        *its = (*its).max(one.place + 1);
+        let txn = model.transaction(from);
+        let entry = &mut self.counts[target + txn.session as usize];
+        *entry = (*entry).max(txn.position + 1);
     }
 
     /// How many transactions of a session happened before one.
-    pub fn before(&self, transaction: Transaction, session: u32) -> u32 {
+    pub fn count_before(&self, transaction: TxnId, session: u32) -> u32 {
         self.counts[transaction as usize * self.sessions + session as usize]
     }
 
     /// Whether one transaction happened before another of another session.
-    pub fn cross(&self, model: &Model, first: Transaction, second: Transaction) -> bool {
-        let one = model.one(first);
+    pub fn precedes_across_sessions(&self, model: &SessionHistory, first: TxnId, second: TxnId) -> bool {
+        let txn = model.transaction(first);
         first != INITIAL
-            && one.session != model.one(second).session
-            && self.before(second, one.session) > one.place
+            && txn.session != model.transaction(second).session
+            && self.count_before(second, txn.session) > txn.position
     }
 }

@@ -6,150 +6,181 @@
 //! newest write of it that the session knows of, or of one that is newer still. Another session may explain its reads by
 //! another order. A transaction counts as one read and one write of several keys, as a write does in Bayou.
 
-use super::clocks::Clocks;
-use super::graph::{Graph, Inference, Reads, Via};
-use super::judge::Judged;
-use super::model::{FastMap, INITIAL, Model, Reading, Transaction};
-use super::story::{Because, cycle_failure};
-use super::words::{Deed, Words};
-use crate::budget::{Budget, Spent};
+use super::clocks::SessionClocks;
+use super::explain::{ExplainVisibility, cycle_failure};
+use super::graph::{Inference, PrecedenceGraph, ReadEdges, Visibility};
+use super::judge::SessionVerdict;
+use super::model::{ExternalRead, FastMap, INITIAL, SessionHistory, TxnId};
+use super::text::{SessionText, TxnAccess};
+use crate::budget::{Budget, BudgetExhausted};
 use crate::verdict::Failure;
 
 /// After a write of its own, a session reads that or something newer. It knows nothing of the order of the writes but that
 /// its own come one after another, and after whatever it had read by then.
-pub(super) fn read_your_writes(model: &Model, budget: &mut Budget) -> Result<Judged, Spent> {
-    let mut restricted = 0;
+pub(super) fn read_your_writes(
+    model: &SessionHistory,
+    budget: &mut Budget,
+) -> Result<SessionVerdict, BudgetExhausted> {
+    let mut constrained = 0;
     for session in &model.sessions {
-        let mut own: FastMap<u32, Transaction> = FastMap::default();
-        let mut first_read: FastMap<Transaction, Transaction> = FastMap::default();
+        let mut own_writes: FastMap<u32, TxnId> = FastMap::default();
+        let mut first_read: FastMap<TxnId, TxnId> = FastMap::default();
         for reader in session {
-            for read in &model.one(*reader).reads {
+            for read in &model.transaction(*reader).reads {
                 budget.step()?;
                 first_read.entry(read.from).or_insert(*reader);
-                let Some(written) = own.get(&read.key) else { continue };
-                restricted += 1;
-                if let Some(why) = lost(model, *written, *read, first_read[&read.from]) {
-                    return Ok(Judged::Fail(overwritten(model, (*written, *reader), *read, why)));
+                let Some(written) = own_writes.get(&read.key) else { continue };
+                constrained += 1;
+                if let Some(cause) = stale_cause(model, *written, *read, first_read[&read.from]) {
+                    return Ok(SessionVerdict::Fail(read_your_writes_failure(
+                        model,
+                        (*written, *reader),
+                        *read,
+                        cause,
+                    )));
                 }
             }
-            own.extend(model.one(*reader).writes.keys().map(|key| (*key, *reader)));
+            own_writes.extend(model.transaction(*reader).writes.keys().map(|key| (*key, *reader)));
         }
     }
-    Ok(Judged::Right { reads: restricted })
+    Ok(SessionVerdict::Pass { reads: constrained })
 }
 
 /// Why something read is older than one's own write.
-enum Lost {
+enum StaleCause {
     /// It is the state before any write.
-    NeverWritten,
+    InitialValue,
     /// It is an own write as well, and was before.
-    Own,
+    EarlierOwnWrite,
     /// One had read it by then.
-    Read(Transaction),
+    AlreadyRead(TxnId),
 }
 
 /// Why a read is of something older than the last own write of the key.
-fn lost(model: &Model, written: Transaction, read: Reading, first_read: Transaction) -> Option<Lost> {
-    let (own, other) = (model.one(written), model.one(read.from));
+fn stale_cause(
+    model: &SessionHistory,
+    written: TxnId,
+    read: ExternalRead,
+    first_read: TxnId,
+) -> Option<StaleCause> {
+    let (own, other) = (model.transaction(written), model.transaction(read.from));
     if read.from == INITIAL {
-        Some(Lost::NeverWritten)
+        Some(StaleCause::InitialValue)
     } else if other.session == own.session {
-        (read.from != written).then_some(Lost::Own)
+        (read.from != written).then_some(StaleCause::EarlierOwnWrite)
     } else {
-        (model.one(first_read).place <= own.place).then_some(Lost::Read(first_read))
+        (model.transaction(first_read).position <= own.position)
+            .then_some(StaleCause::AlreadyRead(first_read))
     }
 }
 
-fn overwritten(
-    model: &Model,
-    (written, reader): (Transaction, Transaction),
-    read: Reading,
-    why: Lost,
+fn read_your_writes_failure(
+    model: &SessionHistory,
+    (written, reader): (TxnId, TxnId),
+    read: ExternalRead,
+    cause: StaleCause,
 ) -> Failure {
-    let words = Words(model);
+    let text = SessionText(model);
     let key = read.key;
-    let wrote = words.deeds(written, &[Deed::Wrote { key }]);
-    let (old, mine) = (words.write(read.from, key), words.write(written, key));
-    let (because, early) = match why {
-        Lost::NeverWritten => (format!("{old} is the initial value"), None),
-        Lost::Own => (format!("{old} is an earlier write of its own"), Some(read.from)),
-        Lost::Read(first) => (format!("It had read {old} before that, so {mine} replaced it"), Some(first)),
+    let wrote = text.accesses(written, &[TxnAccess::Write { key }]);
+    let (old, own_write) = (text.write(read.from, key), text.write(written, key));
+    let (explanation, earlier) = match cause {
+        StaleCause::InitialValue => (format!("{old} is the initial value"), None),
+        StaleCause::EarlierOwnWrite => (format!("{old} is an earlier write of its own"), Some(read.from)),
+        StaleCause::AlreadyRead(first) => {
+            (format!("It had read {old} before that, so {own_write} replaced it"), Some(first))
+        }
     };
     let reason = format!(
-        "{} (expected its own write {mine} or a newer value). {wrote}. {because}.",
-        words.returned(reader, &old)
+        "{} (expected its own write {own_write} or a newer value). {wrote}. {explanation}.",
+        text.read(reader, &old)
     );
     let mut witness: Vec<_> =
-        early.into_iter().chain([written, reader]).map(|one| model.location(one)).collect();
+        earlier.into_iter().chain([written, reader]).map(|txn| model.location(txn)).collect();
     witness.sort_unstable();
     witness.dedup();
-    Failure { reason, witness, anomalies: Vec::new() }.named("read-your-writes")
+    Failure { reason, witness, anomalies: Vec::new() }.with_anomaly("read-your-writes")
 }
 
 /// What a session has read stays known to it.
-pub(super) fn monotonic_reads(model: &Model, budget: &mut Budget) -> Result<Judged, Spent> {
-    each_session(model, budget, Reads::None, backwards, |graph, session, budget| {
-        let mut known = Known::default();
-        let mut restricted = 0;
-        let mut seen: FastMap<Transaction, ()> = FastMap::default();
+pub(super) fn monotonic_reads(
+    model: &SessionHistory,
+    budget: &mut Budget,
+) -> Result<SessionVerdict, BudgetExhausted> {
+    check_each_session(model, budget, ReadEdges::None, explain_monotonic_reads, |graph, session, budget| {
+        let mut visible = VisibleWrites::default();
+        let mut constrained = 0;
+        let mut seen: FastMap<TxnId, ()> = FastMap::default();
         for (reader, read) in reads_of(graph.model, session) {
             budget.step()?;
-            restricted += known.restrict(graph, reader, read);
+            constrained += visible.infer_edges(graph, reader, read);
             if read.from != INITIAL && seen.insert(read.from, ()).is_none() {
-                known.learn(graph.model, read.from, Via::Seen { write: read.from, by: reader });
+                visible.insert(graph.model, read.from, Visibility::Seen { write: read.from, by: reader });
             }
         }
-        Ok(restricted)
+        Ok(constrained)
     })
 }
 
-fn backwards(words: &Words, found: &Inference) -> String {
-    format!("{} had already seen {}", words.who(found.reader), words.write(found.earlier, found.key))
+fn explain_monotonic_reads(text: &SessionText, inference: &Inference) -> String {
+    format!(
+        "{} had already seen {}",
+        text.client(inference.reader),
+        text.write(inference.earlier, inference.key)
+    )
 }
 
 /// Who has read a write knows of those that its session made before it.
-pub(super) fn monotonic_writes(model: &Model, budget: &mut Budget) -> Result<Judged, Spent> {
-    each_session(model, budget, Reads::None, out_of_order, |graph, session, budget| {
+pub(super) fn monotonic_writes(
+    model: &SessionHistory,
+    budget: &mut Budget,
+) -> Result<SessionVerdict, BudgetExhausted> {
+    check_each_session(model, budget, ReadEdges::None, explain_monotonic_writes, |graph, session, budget| {
         let model = graph.model;
-        let mut newest: FastMap<u32, (u32, Via)> = FastMap::default();
-        let mut restricted = 0;
+        let mut newest: FastMap<u32, (u32, Visibility)> = FastMap::default();
+        let mut constrained = 0;
         for (reader, read) in reads_of(model, session) {
             budget.step()?;
-            let mut found = Known::default();
-            let before = |other: u32| newest.get(&other).map_or(0, |(place, _)| *place);
+            let mut visible = VisibleWrites::default();
+            let before = |other: u32| newest.get(&other).map_or(0, |(position, _)| *position);
             for earlier in model.last_writers(read.key, before) {
                 budget.step()?;
-                found.learn_key(model, read.key, earlier, newest[&model.one(earlier).session].1);
+                visible.insert_for_key(
+                    model,
+                    read.key,
+                    earlier,
+                    newest[&model.transaction(earlier).session].1,
+                );
             }
             // Nor does it go back to what the newest write of a session that it has seen had replaced.
-            if let Some((place, via)) =
-                newest.get(&model.one(read.from).session).filter(|_| read.from != INITIAL)
+            if let Some((position, visibility)) =
+                newest.get(&model.transaction(read.from).session).filter(|_| read.from != INITIAL)
             {
-                let one = model.one(read.from);
-                let last = model.sessions[one.session as usize][*place as usize];
-                if *place > one.place && model.writes(last, read.key) {
-                    found.learn_key(model, read.key, last, *via);
+                let txn = model.transaction(read.from);
+                let last = model.sessions[txn.session as usize][*position as usize];
+                if *position > txn.position && model.writes(last, read.key) {
+                    visible.insert_for_key(model, read.key, last, *visibility);
                 }
             }
-            restricted += found.restrict(graph, reader, read);
+            constrained += visible.infer_edges(graph, reader, read);
             if read.from != INITIAL {
-                let one = model.one(read.from);
-                let seen = (one.place, Via::Seen { write: read.from, by: reader });
-                let known = newest.entry(one.session).or_insert(seen);
-                if known.0 < one.place {
-                    *known = seen;
+                let txn = model.transaction(read.from);
+                let seen = (txn.position, Visibility::Seen { write: read.from, by: reader });
+                let entry = newest.entry(txn.session).or_insert(seen);
+                if entry.0 < txn.position {
+                    *entry = seen;
                 }
             }
         }
-        Ok(restricted)
+        Ok(constrained)
     })
 }
 
-fn out_of_order(words: &Words, found: &Inference) -> String {
-    let (reader, writer) = (words.who(found.reader), words.who(found.earlier));
-    let newer = words.write(found.earlier, found.key);
-    match found.via {
-        Via::Seen { write, .. } if write != found.earlier => {
+fn explain_monotonic_writes(text: &SessionText, inference: &Inference) -> String {
+    let (reader, writer) = (text.client(inference.reader), text.client(inference.earlier));
+    let newer = text.write(inference.earlier, inference.key);
+    match inference.visibility {
+        Visibility::Seen { write, .. } if write != inference.earlier => {
             format!("{reader} had already seen a write that {writer} made after {newer}")
         }
         _ => format!("{reader} had already seen {newer}"),
@@ -157,150 +188,173 @@ fn out_of_order(words: &Words, found: &Inference) -> String {
 }
 
 /// Who has read a write knows of those that its session had read before it.
-pub(super) fn writes_follow_reads(model: &Model, budget: &mut Budget) -> Result<Judged, Spent> {
-    let Some(clocks) = Clocks::of(model, budget)? else {
-        let graph = Graph::of(model, Reads::All);
-        let circle = graph.circle();
-        let failure = circle
-            .map(|(start, circle)| cycle_failure(&graph, start, &circle, backwards))
+pub(super) fn writes_follow_reads(
+    model: &SessionHistory,
+    budget: &mut Budget,
+) -> Result<SessionVerdict, BudgetExhausted> {
+    let Some(clocks) = SessionClocks::compute(model, budget)? else {
+        let graph = PrecedenceGraph::new(model, ReadEdges::All);
+        let cycle = graph.find_cycle();
+        let failure = cycle
+            .map(|(start, cycle)| cycle_failure(&graph, start, &cycle, explain_monotonic_reads))
             .unwrap_or_default();
-        return Ok(Judged::Fail(failure.named("writes-follow-reads")));
+        return Ok(SessionVerdict::Fail(failure.with_anomaly("writes-follow-reads")));
     };
-    let read_by = ReadBy::of(model);
-    each_session(model, budget, Reads::All, out_of_context, |graph, session, budget| {
-        let model = graph.model;
-        let (mut known, mut seen) = (Known::default(), Known::default());
-        let mut done = vec![0; model.sessions.len()];
-        let mut restricted = 0;
-        for (reader, read) in reads_of(model, session) {
-            budget.step()?;
-            let mut all = Known::default();
-            known.of(read.key).for_each(|(write, via)| all.learn_key(model, read.key, write, via));
-            // Nor does it go back from a write that it has seen to another session's that had happened before.
-            let newer = seen.of(read.key).filter(|(write, _)| clocks.cross(model, read.from, *write));
-            newer.for_each(|(write, via)| all.learn_key(model, read.key, write, via));
-            restricted += all.restrict(graph, reader, read);
-            if read.from != INITIAL {
-                let via = Via::Seen { write: read.from, by: reader };
-                seen.learn(model, read.from, via);
-                read_by
-                    .follow(model, read.from, &mut done, budget, |write| known.learn(model, write, via))?;
+    let session_reads = SessionReads::new(model);
+    check_each_session(
+        model,
+        budget,
+        ReadEdges::All,
+        explain_writes_follow_reads,
+        |graph, session, budget| {
+            let model = graph.model;
+            let (mut visible, mut seen) = (VisibleWrites::default(), VisibleWrites::default());
+            let mut cursors = vec![0; model.sessions.len()];
+            let mut constrained = 0;
+            for (reader, read) in reads_of(model, session) {
+                budget.step()?;
+                let mut relevant = VisibleWrites::default();
+                visible.for_key(read.key).for_each(|(write, visibility)| {
+                    relevant.insert_for_key(model, read.key, write, visibility)
+                });
+                // Nor does it go back from a write that it has seen to another session's that had happened before.
+                let newer = seen
+                    .for_key(read.key)
+                    .filter(|(write, _)| clocks.precedes_across_sessions(model, read.from, *write));
+                newer.for_each(|(write, visibility)| {
+                    relevant.insert_for_key(model, read.key, write, visibility)
+                });
+                constrained += relevant.infer_edges(graph, reader, read);
+                if read.from != INITIAL {
+                    let visibility = Visibility::Seen { write: read.from, by: reader };
+                    seen.insert(model, read.from, visibility);
+                    session_reads.visit_dependencies(model, read.from, &mut cursors, budget, |write| {
+                        visible.insert(model, write, visibility)
+                    })?;
+                }
             }
-        }
-        Ok(restricted)
-    })
+            Ok(constrained)
+        },
+    )
 }
 
 /// For each session what it read from others, in its order: where in the session, and from whom.
-struct ReadBy(Vec<Vec<(u32, Transaction)>>);
+struct SessionReads(Vec<Vec<(u32, TxnId)>>);
 
-impl ReadBy {
-    fn of(model: &Model) -> Self {
+impl SessionReads {
+    fn new(model: &SessionHistory) -> Self {
         let of_session = |(session, _)| {
             let reads = reads_of(model, session).filter(|(_, read)| read.from != INITIAL);
-            reads.map(|(reader, read)| (model.one(reader).place, read.from)).collect()
+            reads.map(|(reader, read)| (model.transaction(reader).position, read.from)).collect()
         };
         Self((0..).zip(&model.sessions).map(of_session).collect())
     }
 
     /// Everything that the session of `from` had read from by the end of it, what these had, and so on; but for what is
     /// `done`, which says of each session how many of its reads were followed before.
-    fn follow(
+    fn visit_dependencies(
         &self,
-        model: &Model,
-        from: Transaction,
-        done: &mut [usize],
+        model: &SessionHistory,
+        from: TxnId,
+        cursors: &mut [usize],
         budget: &mut Budget,
-        mut found: impl FnMut(Transaction),
-    ) -> Result<(), Spent> {
-        let mut waiting = vec![from];
-        while let Some(one) = waiting.pop().map(|one| model.one(one)) {
-            let session = one.session as usize;
-            while let Some((place, write)) = self.0[session].get(done[session])
-                && *place <= one.place
+        mut visit: impl FnMut(TxnId),
+    ) -> Result<(), BudgetExhausted> {
+        let mut pending = vec![from];
+        while let Some(txn) = pending.pop().map(|txn| model.transaction(txn)) {
+            let session = txn.session as usize;
+            while let Some((position, write)) = self.0[session].get(cursors[session])
+                && *position <= txn.position
             {
                 budget.step()?;
-                done[session] += 1;
-                found(*write);
-                waiting.push(*write);
+                cursors[session] += 1;
+                visit(*write);
+                pending.push(*write);
             }
         }
         Ok(())
     }
 }
 
-fn out_of_context(words: &Words, found: &Inference) -> String {
-    let reader = words.who(found.reader);
-    let newer = words.write(found.earlier, found.key);
-    match found.via {
-        Via::Seen { write, .. } if write != found.earlier => {
-            format!("{reader} had already seen a write of {} that depends on {newer}", words.who(write))
+fn explain_writes_follow_reads(text: &SessionText, inference: &Inference) -> String {
+    let reader = text.client(inference.reader);
+    let newer = text.write(inference.earlier, inference.key);
+    match inference.visibility {
+        Visibility::Seen { write, .. } if write != inference.earlier => {
+            format!("{reader} had already seen a write of {} that depends on {newer}", text.client(write))
         }
         _ => format!("{reader} had already seen {newer}"),
     }
 }
 
 /// All reads of a session from others, in its order.
-fn reads_of<'m>(model: &'m Model, session: u32) -> impl Iterator<Item = (Transaction, Reading)> + use<'m> {
-    let all = model.sessions.get(session as usize).into_iter().flatten();
-    all.flat_map(|reader| model.one(*reader).reads.iter().map(|read| (*reader, *read)))
+fn reads_of<'m>(
+    model: &'m SessionHistory,
+    session: u32,
+) -> impl Iterator<Item = (TxnId, ExternalRead)> + use<'m> {
+    let transactions = model.sessions.get(session as usize).into_iter().flatten();
+    transactions.flat_map(|reader| model.transaction(*reader).reads.iter().map(|read| (*reader, *read)))
 }
 
 /// What a session knows of: for each key and each session that writes it the last write, and why it is known.
 #[derive(Default)]
-struct Known(FastMap<u32, FastMap<u32, (Transaction, Via)>>);
+struct VisibleWrites(FastMap<u32, FastMap<u32, (TxnId, Visibility)>>);
 
-impl Known {
+impl VisibleWrites {
     /// Takes in a write of all its keys.
-    fn learn(&mut self, model: &Model, write: Transaction, via: Via) {
-        model.one(write).writes.keys().for_each(|key| self.learn_key(model, *key, write, via));
+    fn insert(&mut self, model: &SessionHistory, write: TxnId, visibility: Visibility) {
+        model
+            .transaction(write)
+            .writes
+            .keys()
+            .for_each(|key| self.insert_for_key(model, *key, write, visibility));
     }
 
-    fn learn_key(&mut self, model: &Model, key: u32, write: Transaction, via: Via) {
-        let one = model.one(write);
-        let last = self.0.entry(key).or_default().entry(one.session).or_insert((write, via));
-        if model.one(last.0).place < one.place {
-            *last = (write, via);
+    fn insert_for_key(&mut self, model: &SessionHistory, key: u32, write: TxnId, visibility: Visibility) {
+        let txn = model.transaction(write);
+        let last = self.0.entry(key).or_default().entry(txn.session).or_insert((write, visibility));
+        if model.transaction(last.0).position < txn.position {
+            *last = (write, visibility);
         }
     }
 
     /// The writes of a key that are known.
-    fn of(&self, key: u32) -> impl Iterator<Item = (Transaction, Via)> {
+    fn for_key(&self, key: u32) -> impl Iterator<Item = (TxnId, Visibility)> {
         self.0.get(&key).into_iter().flat_map(FastMap::values).copied()
     }
 
     /// Infers what a read says of the writes known; 1 if there are any.
-    fn restrict(&self, graph: &mut Graph, reader: Transaction, read: Reading) -> usize {
-        let mut known = 0;
-        for (earlier, via) in self.of(read.key) {
-            known = 1;
-            graph.infer(reader, read, earlier, via);
+    fn infer_edges(&self, graph: &mut PrecedenceGraph, reader: TxnId, read: ExternalRead) -> usize {
+        let mut constrained = 0;
+        for (earlier, visibility) in self.for_key(read.key) {
+            constrained = 1;
+            graph.infer(reader, read, earlier, visibility);
         }
-        known
+        constrained
     }
 }
 
 /// Judges each session by the order that its own reads demand.
-fn each_session(
-    model: &Model,
+fn check_each_session(
+    model: &SessionHistory,
     budget: &mut Budget,
-    reads: Reads,
-    because: Because,
-    infer: impl Fn(&mut Graph, u32, &mut Budget) -> Result<usize, Spent>,
-) -> Result<Judged, Spent> {
-    let mut restricted = 0;
+    reads: ReadEdges,
+    explain: ExplainVisibility,
+    infer: impl Fn(&mut PrecedenceGraph, u32, &mut Budget) -> Result<usize, BudgetExhausted>,
+) -> Result<SessionVerdict, BudgetExhausted> {
+    let mut constrained = 0;
     for (session, _) in (0..).zip(&model.sessions) {
-        let mut graph = Graph::of(model, reads);
-        restricted += infer(&mut graph, session, budget)?;
+        let mut graph = PrecedenceGraph::new(model, reads);
+        constrained += infer(&mut graph, session, budget)?;
         if graph.inferred.is_empty() {
             continue;
         }
-        for _ in model.all() {
+        for _ in model.ids() {
             budget.step()?;
         }
-        if let Some((start, circle)) = graph.circle() {
-            return Ok(Judged::Fail(cycle_failure(&graph, start, &circle, because)));
+        if let Some((start, cycle)) = graph.find_cycle() {
+            return Ok(SessionVerdict::Fail(cycle_failure(&graph, start, &cycle, explain)));
         }
     }
-    Ok(Judged::Right { reads: restricted })
+    Ok(SessionVerdict::Pass { reads: constrained })
 }

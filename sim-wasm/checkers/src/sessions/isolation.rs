@@ -6,33 +6,36 @@
 //! 2025). An order exists exactly where sessions, reads and what is inferred from them have no circle, because what is
 //! inferred does not depend on the order.
 
-use super::clocks::Clocks;
-use super::graph::{Graph, Inference, Reads, Via};
-use super::judge::Judged;
-use super::model::{FastMap, INITIAL, Model, Reading, Transaction};
-use super::story::{Because, cycle_failure, needed};
-use super::words::Words;
-use crate::budget::{Budget, Spent};
+use super::clocks::SessionClocks;
+use super::explain::{ExplainVisibility, cycle_failure, supporting_inferences};
+use super::graph::{Inference, PrecedenceGraph, ReadEdges, Visibility};
+use super::judge::SessionVerdict;
+use super::model::{ExternalRead, FastMap, INITIAL, SessionHistory, TxnId};
+use super::text::SessionText;
+use crate::budget::{Budget, BudgetExhausted};
 use crate::verdict::Failure;
 
 /// A reader knows of the transactions that it has read from before, within the same transaction.
-pub(super) fn read_committed(model: &Model, budget: &mut Budget) -> Result<Judged, Spent> {
-    let mut graph = Graph::of(model, Reads::All);
-    for reader in model.all() {
-        let mut next: FastMap<u32, Transaction> = FastMap::default();
-        let mut first: FastMap<Transaction, usize> = FastMap::default();
-        let reads = &model.one(reader).reads;
+pub(super) fn read_committed(
+    model: &SessionHistory,
+    budget: &mut Budget,
+) -> Result<SessionVerdict, BudgetExhausted> {
+    let mut graph = PrecedenceGraph::new(model, ReadEdges::All);
+    for reader in model.ids() {
+        let mut next: FastMap<u32, TxnId> = FastMap::default();
+        let mut first: FastMap<TxnId, usize> = FastMap::default();
+        let reads = &model.transaction(reader).reads;
         reads.iter().enumerate().for_each(|(index, read)| {
             first.entry(read.from).or_insert(index);
         });
         for (index, read) in reads.iter().enumerate().rev() {
             budget.step()?;
-            let seen = Via::Seen { write: read.from, by: reader };
+            let seen = Visibility::Seen { write: read.from, by: reader };
             if let Some(later) = next.get(&read.key) {
-                graph.infer(reader, Reading { key: read.key, from: *later }, read.from, seen);
+                graph.infer(reader, ExternalRead { key: read.key, from: *later }, read.from, seen);
             }
             if first.get(&read.from) == Some(&index) {
-                for other in overlap(model, read.from, &next) {
+                for other in reads_of_written_keys(model, read.from, &next) {
                     budget.step()?;
                     graph.infer(reader, other, read.from, seen);
                 }
@@ -40,78 +43,86 @@ pub(super) fn read_committed(model: &Model, budget: &mut Budget) -> Result<Judge
             next.insert(read.key, read.from);
         }
     }
-    Ok(judged(&graph, had_read, |_| None))
+    Ok(check_acyclic(&graph, explain_read_committed, |_| None))
 }
 
-fn had_read(words: &Words, found: &Inference) -> String {
-    let newer = words.write(found.earlier, found.key);
-    format!("{} had already read from the transaction that wrote {newer}", words.who(found.reader))
+fn explain_read_committed(text: &SessionText, inference: &Inference) -> String {
+    let newer = text.write(inference.earlier, inference.key);
+    format!("{} had already read from the transaction that wrote {newer}", text.client(inference.reader))
 }
 
 /// A reader knows of the transactions that it reads from, and of its session's earlier ones.
-pub(super) fn read_atomic(model: &Model, budget: &mut Budget) -> Result<Judged, Spent> {
-    if let Some(failure) = not_repeatable(model) {
-        return Ok(Judged::Fail(failure));
+pub(super) fn read_atomic(
+    model: &SessionHistory,
+    budget: &mut Budget,
+) -> Result<SessionVerdict, BudgetExhausted> {
+    if let Some(failure) = find_non_repeatable_read(model) {
+        return Ok(SessionVerdict::Fail(failure));
     }
-    let mut graph = Graph::of(model, Reads::All);
+    let mut graph = PrecedenceGraph::new(model, ReadEdges::All);
     for session in &model.sessions {
-        let mut last: FastMap<u32, Transaction> = FastMap::default();
+        let mut last: FastMap<u32, TxnId> = FastMap::default();
         for reader in session {
-            let reads = &model.one(*reader).reads;
-            let later: FastMap<u32, Transaction> = reads.iter().map(|read| (read.key, read.from)).collect();
+            let reads = &model.transaction(*reader).reads;
+            let later: FastMap<u32, TxnId> = reads.iter().map(|read| (read.key, read.from)).collect();
             for (key, later) in &later {
                 budget.step()?;
                 if let Some(earlier) = last.get(key) {
-                    graph.infer(*reader, Reading { key: *key, from: *later }, *earlier, Via::Session);
+                    graph.infer(
+                        *reader,
+                        ExternalRead { key: *key, from: *later },
+                        *earlier,
+                        Visibility::Session,
+                    );
                 }
             }
-            let sources: FastMap<Transaction, ()> = reads.iter().map(|read| (read.from, ())).collect();
+            let sources: FastMap<TxnId, ()> = reads.iter().map(|read| (read.from, ())).collect();
             for earlier in sources.keys() {
-                let via = Via::Seen { write: *earlier, by: *reader };
-                for other in overlap(model, *earlier, &later) {
+                let visibility = Visibility::Seen { write: *earlier, by: *reader };
+                for other in reads_of_written_keys(model, *earlier, &later) {
                     budget.step()?;
-                    graph.infer(*reader, other, *earlier, via);
+                    graph.infer(*reader, other, *earlier, visibility);
                 }
             }
-            last.extend(model.one(*reader).writes.keys().map(|key| (*key, *reader)));
+            last.extend(model.transaction(*reader).writes.keys().map(|key| (*key, *reader)));
         }
     }
-    Ok(judged(&graph, explain_read_atomic, |found| match found {
-        [Inference { via: Via::Seen { .. }, .. }] => Some("fractured-read"),
-        [Inference { via: Via::Session, .. }] => Some("read-your-writes"),
+    Ok(check_acyclic(&graph, explain_read_atomic, |inferences| match inferences {
+        [Inference { visibility: Visibility::Seen { .. }, .. }] => Some("fractured-read"),
+        [Inference { visibility: Visibility::Session, .. }] => Some("read-your-writes"),
         _ => None,
     }))
 }
 
-fn explain_read_atomic(words: &Words, found: &Inference) -> String {
-    let (who, newer) = (words.who(found.reader), words.write(found.earlier, found.key));
-    match found.via {
-        Via::Session => format!("{who} had written {newer} itself"),
-        Via::Seen { .. } | Via::Path => {
-            format!("{who} read only a part of the transaction that wrote {newer}")
+fn explain_read_atomic(text: &SessionText, inference: &Inference) -> String {
+    let (client, newer) = (text.client(inference.reader), text.write(inference.earlier, inference.key));
+    match inference.visibility {
+        Visibility::Session => format!("{client} had written {newer} itself"),
+        Visibility::Seen { .. } | Visibility::Path => {
+            format!("{client} read only a part of the transaction that wrote {newer}")
         }
     }
 }
 
 /// A reader knows of everything that happened before it: of whatever its session did or read, and of all that those
 /// knew who wrote it.
-pub(super) fn causal(model: &Model, budget: &mut Budget) -> Result<Judged, Spent> {
-    if let Some(failure) = not_repeatable(model) {
-        return Ok(Judged::Fail(failure));
+pub(super) fn causal(model: &SessionHistory, budget: &mut Budget) -> Result<SessionVerdict, BudgetExhausted> {
+    if let Some(failure) = find_non_repeatable_read(model) {
+        return Ok(SessionVerdict::Fail(failure));
     }
-    let mut graph = Graph::of(model, Reads::All);
-    if let Some(clocks) = Clocks::of(model, budget)? {
-        for reader in model.all() {
-            for read in &model.one(reader).reads {
-                for earlier in model.last_writers(read.key, |session| clocks.before(reader, session)) {
+    let mut graph = PrecedenceGraph::new(model, ReadEdges::All);
+    if let Some(clocks) = SessionClocks::compute(model, budget)? {
+        for reader in model.ids() {
+            for read in &model.transaction(reader).reads {
+                for earlier in model.last_writers(read.key, |session| clocks.count_before(reader, session)) {
                     budget.step()?;
-                    graph.infer(reader, *read, earlier, Via::Path);
+                    graph.infer(reader, *read, earlier, Visibility::Path);
                 }
             }
         }
     }
-    Ok(judged(&graph, had_to_know, |found| {
-        Some(match found {
+    Ok(check_acyclic(&graph, explain_causal, |inferences| {
+        Some(match inferences {
             [] => "CyclicCO",
             [only] if only.later == INITIAL => "WriteCOInitRead",
             [_] => "WriteCORead",
@@ -120,65 +131,73 @@ pub(super) fn causal(model: &Model, budget: &mut Budget) -> Result<Judged, Spent
     }))
 }
 
-fn had_to_know(words: &Words, found: &Inference) -> String {
-    format!("{} happened before that read", words.write(found.earlier, found.key))
+fn explain_causal(text: &SessionText, inference: &Inference) -> String {
+    format!("{} happened before that read", text.write(inference.earlier, inference.key))
 }
 
 /// The reads of keys that a transaction writes, of those in a map, by the shorter way.
-fn overlap(model: &Model, writer: Transaction, reads: &FastMap<u32, Transaction>) -> Vec<Reading> {
-    let writes = &model.one(writer).writes;
-    let reading = |key: &u32| Some(Reading { key: *key, from: *reads.get(key)? });
+fn reads_of_written_keys(
+    model: &SessionHistory,
+    writer: TxnId,
+    reads: &FastMap<u32, TxnId>,
+) -> Vec<ExternalRead> {
+    let writes = &model.transaction(writer).writes;
+    let read_of = |key: &u32| Some(ExternalRead { key: *key, from: *reads.get(key)? });
     if writes.len() < reads.len() {
-        writes.keys().filter_map(reading).collect()
+        writes.keys().filter_map(read_of).collect()
     } else {
-        reads.keys().filter(|key| writes.contains_key(*key)).filter_map(reading).collect()
+        reads.keys().filter(|key| writes.contains_key(*key)).filter_map(read_of).collect()
     }
 }
 
 /// A transaction that read one key from two others: it sees both or neither, so it cannot have.
-pub(super) fn not_repeatable(model: &Model) -> Option<Failure> {
-    for reader in model.all() {
-        let mut before: FastMap<u32, Transaction> = FastMap::default();
-        for read in &model.one(reader).reads {
-            let first = *before.entry(read.key).or_insert(read.from);
+pub(super) fn find_non_repeatable_read(model: &SessionHistory) -> Option<Failure> {
+    for reader in model.ids() {
+        let mut first_writers: FastMap<u32, TxnId> = FastMap::default();
+        for read in &model.transaction(reader).reads {
+            let first = *first_writers.entry(read.key).or_insert(read.from);
             if first == read.from {
                 continue;
             }
-            return Some(changed(model, reader, read.key, (first, read.from)));
+            return Some(non_repeatable_failure(model, reader, read.key, (first, read.from)));
         }
     }
     None
 }
 
-fn changed(
-    model: &Model,
-    reader: Transaction,
+fn non_repeatable_failure(
+    model: &SessionHistory,
+    reader: TxnId,
     key: u32,
-    (first, then): (Transaction, Transaction),
+    (first, second): (TxnId, TxnId),
 ) -> Failure {
-    use super::words::Deed::Read;
-    let words = Words(model);
-    let read = words.deeds(reader, &[Read { key, from: first }, Read { key, from: then }]);
+    use super::text::TxnAccess::Read;
+    let text = SessionText(model);
+    let read = text.accesses(reader, &[Read { key, from: first }, Read { key, from: second }]);
     let reason = format!("{read}. All reads of a transaction must see the same state.");
-    let mut witness: Vec<_> = [first, then, reader]
+    let mut witness: Vec<_> = [first, second, reader]
         .into_iter()
-        .filter(|one| *one != INITIAL)
-        .map(|one| model.location(one))
+        .filter(|txn| *txn != INITIAL)
+        .map(|txn| model.location(txn))
         .collect();
     witness.sort_unstable();
-    Failure { reason, witness, anomalies: Vec::new() }.named("non-repeatable-read")
+    Failure { reason, witness, anomalies: Vec::new() }.with_anomaly("non-repeatable-read")
 }
 
 /// Judges by whether there is a circle; `name` is its name in the literature by what it rests on.
-fn judged(graph: &Graph, because: Because, name: fn(&[Inference]) -> Option<&'static str>) -> Judged {
-    let Some((start, circle)) = graph.circle() else {
-        return Judged::Right { reads: graph.model.reads };
+fn check_acyclic(
+    graph: &PrecedenceGraph,
+    explain: ExplainVisibility,
+    name: fn(&[Inference]) -> Option<&'static str>,
+) -> SessionVerdict {
+    let Some((start, cycle)) = graph.find_cycle() else {
+        return SessionVerdict::Pass { reads: graph.model.read_count };
     };
-    let found: Vec<Inference> =
-        needed(graph, &circle).into_iter().map(|index| graph.inferred[index]).collect();
-    let failure = cycle_failure(graph, start, &circle, because);
-    Judged::Fail(match name(&found) {
-        Some(name) => failure.named(name),
+    let inferences: Vec<Inference> =
+        supporting_inferences(graph, &cycle).into_iter().map(|index| graph.inferred[index]).collect();
+    let failure = cycle_failure(graph, start, &cycle, explain);
+    SessionVerdict::Fail(match name(&inferences) {
+        Some(name) => failure.with_anomaly(name),
         None => failure,
     })
 }

@@ -1,11 +1,11 @@
 //! What all checks of this family share: reading the history, and what is said before any order is looked for.
 
-use super::model::Model;
-use super::reads::Why;
-use super::words::Words;
-use crate::budget::{Budget, Spent};
+use super::model::SessionHistory;
+use super::reads::ReadAnomaly;
+use super::text::SessionText;
+use crate::budget::{Budget, BudgetExhausted};
 use crate::evidence::Evidence;
-use crate::verdict::{Anomaly, Failure, Finding, Malformed, Verdict};
+use crate::verdict::{Anomaly, Failure, Finding, MalformedEvidence, Verdict};
 use trace::{Setting, SettingType, Settings, Value};
 
 /// What may be set about every check of this family.
@@ -19,9 +19,9 @@ pub(super) const SETTINGS: &[Setting] = &[
 ];
 
 /// What a check found in a history whose reads all name their writes.
-pub(super) enum Judged {
+pub(super) enum SessionVerdict {
     /// Nothing wrong in so many reads that the check restricts.
-    Right { reads: usize },
+    Pass { reads: usize },
     /// Something.
     Fail(Failure),
 }
@@ -30,43 +30,49 @@ pub(super) enum Judged {
 pub(super) fn judge(
     evidence: &Evidence,
     settings: &Settings,
-    judge: fn(&Model, &mut Budget) -> Result<Judged, Spent>,
-) -> Result<Finding, Malformed> {
-    let model = Model::of(&evidence.history, settings.value("initial"))?;
-    let mut budget = Budget::of(settings.count("budget"));
+    check: fn(&SessionHistory, &mut Budget) -> Result<SessionVerdict, BudgetExhausted>,
+) -> Result<Finding, MalformedEvidence> {
+    let model = SessionHistory::parse(&evidence.history, settings.value("initial"))?;
+    let mut budget = Budget::new(settings.count("budget"));
     let count = |count: usize| Value::Int(i64::try_from(count).unwrap_or(i64::MAX));
     let sessions = model.sessions.iter().filter(|session| !session.is_empty()).count();
-    let verdict = verdict(&model, || judge(&model, &mut budget));
-    Ok(Finding::of(verdict)
+    let verdict = verdict(&model, || check(&model, &mut budget));
+    Ok(Finding::new(verdict)
         .with("sessions", count(sessions))
         .with("transactions", count(model.transactions.len() - 1))
-        .with("reads", count(model.reads)))
+        .with("reads", count(model.read_count)))
 }
 
-fn verdict(model: &Model, judge: impl FnOnce() -> Result<Judged, Spent>) -> Verdict {
-    let words = Words(model);
-    if let Some(failure) = model.odd.iter().find_map(|odd| words.read_failure(odd)) {
+fn verdict(
+    model: &SessionHistory,
+    check: impl FnOnce() -> Result<SessionVerdict, BudgetExhausted>,
+) -> Verdict {
+    let text = SessionText(model);
+    if let Some(failure) = model.anomalous_reads.iter().find_map(|anomaly| text.read_failure(anomaly)) {
         return Verdict::Fail(failure);
     }
-    if let Some(odd) = model.odd.iter().find(|odd| odd.why == Why::Ambiguous) {
-        return Verdict::Unknown { why: words.ambiguous(odd) };
+    if let Some(anomaly) = model.anomalous_reads.iter().find(|anomaly| anomaly.kind == ReadAnomaly::Ambiguous)
+    {
+        return Verdict::Unknown { reason: text.ambiguous_read(anomaly) };
     }
-    if model.reads == 0 {
-        return Verdict::Unknown { why: "no client read anything, so there is nothing to judge".to_owned() };
+    if model.read_count == 0 {
+        return Verdict::Unknown {
+            reason: "no client read anything, so there is nothing to judge".to_owned(),
+        };
     }
-    match judge() {
-        Err(spent) => Verdict::Unknown { why: spent.why() },
-        Ok(Judged::Fail(failure)) => Verdict::Fail(failure),
-        Ok(Judged::Right { reads: 0 }) => Verdict::Unknown {
-            why: "no read could have violated this guarantee, so there is nothing to judge".to_owned(),
+    match check() {
+        Err(exhausted) => Verdict::Unknown { reason: exhausted.reason() },
+        Ok(SessionVerdict::Fail(failure)) => Verdict::Fail(failure),
+        Ok(SessionVerdict::Pass { reads: 0 }) => Verdict::Unknown {
+            reason: "no read could have violated this guarantee, so there is nothing to judge".to_owned(),
         },
-        Ok(Judged::Right { .. }) => Verdict::Pass,
+        Ok(SessionVerdict::Pass { .. }) => Verdict::Pass,
     }
 }
 
 impl Failure {
     /// The same with its name in the literature.
-    pub(super) fn named(mut self, name: &str) -> Self {
+    pub(super) fn with_anomaly(mut self, name: &str) -> Self {
         let (reason, witness) = (self.reason.clone(), self.witness.clone());
         self.anomalies.push(Anomaly { name: name.to_owned(), reason, witness });
         self

@@ -11,6 +11,7 @@
 mod chain;
 mod clocks;
 mod descriptions;
+mod explain;
 mod graph;
 mod guarantees;
 mod isolation;
@@ -19,12 +20,11 @@ mod model;
 mod pram;
 mod reads;
 mod steps;
-mod story;
-mod words;
+mod text;
 
-use crate::check::{Check, Family, Needs};
+use crate::check::{Check, EvidenceKind, Family};
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Malformed};
+use crate::verdict::{Finding, MalformedEvidence};
 use judge::{SETTINGS, judge};
 use trace::Settings;
 
@@ -49,30 +49,32 @@ pub const FAMILY: Family = Family {
 
 /// The checks of this family.
 pub const CHECKS: &[Check] = &[
-    of("read_committed", descriptions::READ_COMMITTED, |evidence, settings| {
+    session_check("read_committed", descriptions::READ_COMMITTED, |evidence, settings| {
         judge(evidence, settings, isolation::read_committed)
     }),
-    of("read_atomic", descriptions::READ_ATOMIC, |evidence, settings| {
+    session_check("read_atomic", descriptions::READ_ATOMIC, |evidence, settings| {
         judge(evidence, settings, isolation::read_atomic)
     }),
-    of("causal", descriptions::CAUSAL, |evidence, settings| judge(evidence, settings, isolation::causal)),
-    of("pram", descriptions::PRAM, |evidence, settings| judge(evidence, settings, pram::pram)),
-    of("read_your_writes", descriptions::READ_YOUR_WRITES, |evidence, settings| {
+    session_check("causal", descriptions::CAUSAL, |evidence, settings| {
+        judge(evidence, settings, isolation::causal)
+    }),
+    session_check("pram", descriptions::PRAM, |evidence, settings| judge(evidence, settings, pram::pram)),
+    session_check("read_your_writes", descriptions::READ_YOUR_WRITES, |evidence, settings| {
         judge(evidence, settings, guarantees::read_your_writes)
     }),
-    of("monotonic_reads", descriptions::MONOTONIC_READS, |evidence, settings| {
+    session_check("monotonic_reads", descriptions::MONOTONIC_READS, |evidence, settings| {
         judge(evidence, settings, guarantees::monotonic_reads)
     }),
-    of("monotonic_writes", descriptions::MONOTONIC_WRITES, |evidence, settings| {
+    session_check("monotonic_writes", descriptions::MONOTONIC_WRITES, |evidence, settings| {
         judge(evidence, settings, guarantees::monotonic_writes)
     }),
-    of("writes_follow_reads", descriptions::WRITES_FOLLOW_READS, |evidence, settings| {
+    session_check("writes_follow_reads", descriptions::WRITES_FOLLOW_READS, |evidence, settings| {
         judge(evidence, settings, guarantees::writes_follow_reads)
     }),
 ];
 
-type Run = fn(&Evidence, &Settings) -> Result<Finding, Malformed>;
+type SessionCheckFn = fn(&Evidence, &Settings) -> Result<Finding, MalformedEvidence>;
 
-const fn of(name: &'static str, description: &'static str, run: Run) -> Check {
-    Check { name, needs: Needs::History, settings: SETTINGS, description, is_number: false, run }
+const fn session_check(name: &'static str, description: &'static str, run: SessionCheckFn) -> Check {
+    Check { name, needs: EvidenceKind::History, settings: SETTINGS, description, is_measurement: false, run }
 }

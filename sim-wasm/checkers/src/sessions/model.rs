@@ -3,10 +3,10 @@
 //! A read or a write alone is a transaction of one step. Operations that failed did not happen; open ones happened if
 //! something of theirs was read, and are left out otherwise, which can only make a history easier to explain.
 
-use super::reads::{Odd, Sources};
-use super::steps::{Names, RegisterStep, parse_steps};
+use super::reads::{AnomalousRead, ReadResolver};
+use super::steps::{Interners, RegisterStep, parse_steps};
 use crate::history::{History, Operation};
-use crate::verdict::{Location, Malformed};
+use crate::verdict::{Location, MalformedEvidence};
 use indexmap::IndexMap;
 use rustc_hash::FxBuildHasher;
 use std::ops::Range;
@@ -15,183 +15,190 @@ use trace::Value;
 /// A map whose order is that in which it was filled.
 pub(super) type FastMap<K, V> = IndexMap<K, V, FxBuildHasher>;
 
-/// A transaction, by its position in [`Model::transactions`].
-pub(super) type Transaction = u32;
+/// A transaction, by its position in [`SessionHistory::transactions`].
+pub(super) type TxnId = u32;
 
 /// The transaction that all reads of the state before any write read from. It comes before all others.
-pub(super) const INITIAL: Transaction = 0;
+pub(super) const INITIAL: TxnId = 0;
 
 /// Sessions of transactions.
 #[derive(Debug)]
-pub(super) struct Model<'a> {
+pub(super) struct SessionHistory<'a> {
     pub history: &'a History,
-    pub names: Names,
+    pub interners: Interners,
     /// What a key holds before anybody has written it.
     pub initial: u32,
     /// The first is [`INITIAL`].
-    pub transactions: Vec<Of>,
+    pub transactions: Vec<SessionTxn>,
     /// The transactions of each process, in their order.
-    pub sessions: Vec<Vec<Transaction>>,
+    pub sessions: Vec<Vec<TxnId>>,
     /// For each key the sessions that write it, and where in each, ascending.
     pub writers: Vec<Vec<(u32, Vec<u32>)>>,
     /// For each transaction, who reads from it, and which key.
-    pub readers: Vec<Vec<(Transaction, u32)>>,
+    pub readers: Vec<Vec<(TxnId, u32)>>,
     /// Reads that no order of the writes could explain, and reads that could name several writes.
-    pub odd: Vec<Odd>,
+    pub anomalous_reads: Vec<AnomalousRead>,
     /// How many reads there are, those of a transaction's own writes included.
-    pub reads: usize,
+    pub read_count: usize,
 }
 
 /// One transaction.
 #[derive(Debug, Default)]
-pub(super) struct Of {
+pub(super) struct SessionTxn {
     /// Whose.
     pub session: u32,
     /// Its position in its session.
-    pub place: u32,
+    pub position: u32,
     /// Its operation.
     pub operation: usize,
     /// The keys that it writes, and the last value of each.
     pub writes: FastMap<u32, u32>,
     /// What it reads from other transactions, in its order.
-    pub reads: Vec<Reading>,
+    pub reads: Vec<ExternalRead>,
 }
 
 /// A read from another transaction.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Reading {
+pub(super) struct ExternalRead {
     pub key: u32,
-    pub from: Transaction,
+    pub from: TxnId,
 }
 
-impl<'a> Model<'a> {
+impl<'a> SessionHistory<'a> {
     /// Reads a history in which `initial` stands before any write.
-    pub fn of(history: &'a History, initial: &Value) -> Result<Self, Malformed> {
-        let mut names = Names::default();
-        let initial = names.values.number(initial);
-        let all: Vec<Vec<RegisterStep>> =
-            history.operations.iter().map(|one| parse_steps(one, &mut names)).collect::<Result<_, _>>()?;
-        let mut sources = Sources::of(history, &all, initial);
-        let found: Vec<Vec<(u32, Option<usize>)>> =
-            (0..all.len()).map(|operation| sources.of_operation(operation)).collect();
+    pub fn parse(history: &'a History, initial: &Value) -> Result<Self, MalformedEvidence> {
+        let mut interners = Interners::default();
+        let initial = interners.values.intern(initial);
+        let all_steps: Vec<Vec<RegisterStep>> = history
+            .operations
+            .iter()
+            .map(|operation| parse_steps(operation, &mut interners))
+            .collect::<Result<_, _>>()?;
+        let mut sources = ReadResolver::new(history, &all_steps, initial);
+        let external_reads: Vec<Vec<(u32, Option<usize>)>> =
+            (0..all_steps.len()).map(|operation| sources.resolve_reads(operation)).collect();
         let mut model = Self {
             history,
-            names,
+            interners,
             initial,
-            transactions: vec![Of::default()],
-            sessions: vec![Vec::new(); processes(history)],
+            transactions: vec![SessionTxn::default()],
+            sessions: vec![Vec::new(); process_count(history)],
             writers: Vec::new(),
             readers: Vec::new(),
-            odd: Vec::new(),
-            reads: sources.reads,
+            anomalous_reads: Vec::new(),
+            read_count: sources.read_count,
         };
-        model.odd = std::mem::take(&mut sources.odd);
-        model.fill(&all, &found);
-        model.index();
+        model.anomalous_reads = std::mem::take(&mut sources.anomalous_reads);
+        model.add_transactions(&all_steps, &external_reads);
+        model.build_indexes();
         Ok(model)
     }
 
     /// Takes in what happened: operations that returned, and open ones of which something was read.
-    fn fill(&mut self, all: &[Vec<RegisterStep>], found: &[Vec<(u32, Option<usize>)>]) {
-        let mut was_read = vec![false; all.len()];
-        found.iter().flatten().filter_map(|(_, from)| *from).for_each(|from| was_read[from] = true);
-        let mut number_of = vec![INITIAL; all.len()];
+    fn add_transactions(
+        &mut self,
+        all_steps: &[Vec<RegisterStep>],
+        external_reads: &[Vec<(u32, Option<usize>)>],
+    ) {
+        let mut was_read = vec![false; all_steps.len()];
+        external_reads.iter().flatten().filter_map(|(_, from)| *from).for_each(|from| was_read[from] = true);
+        let mut ids = vec![INITIAL; all_steps.len()];
         for (index, operation) in self.history.operations.iter().enumerate() {
             if operation.is_ok() || (operation.is_open() && was_read[index]) {
-                number_of[index] = self.take(index, operation, &all[index]);
+                ids[index] = self.add_transaction(index, operation, &all_steps[index]);
             }
         }
-        for (index, reads) in found.iter().enumerate().filter(|(_, reads)| !reads.is_empty()) {
-            let from = |from: Option<usize>| from.map_or(INITIAL, |from| number_of[from]);
-            self.transactions[number_of[index] as usize].reads =
-                reads.iter().map(|(key, source)| Reading { key: *key, from: from(*source) }).collect();
+        for (index, reads) in external_reads.iter().enumerate().filter(|(_, reads)| !reads.is_empty()) {
+            let from = |from: Option<usize>| from.map_or(INITIAL, |from| ids[from]);
+            self.transactions[ids[index] as usize].reads =
+                reads.iter().map(|(key, source)| ExternalRead { key: *key, from: from(*source) }).collect();
         }
     }
 
-    fn take(&mut self, index: usize, operation: &Operation, steps: &[RegisterStep]) -> Transaction {
-        let number =
-            u32::try_from(self.transactions.len()).expect("a history has fewer operations than 2^32");
+    fn add_transaction(&mut self, index: usize, operation: &Operation, steps: &[RegisterStep]) -> TxnId {
+        let id = u32::try_from(self.transactions.len()).expect("a history has fewer operations than 2^32");
         let session = &mut self.sessions[operation.process as usize];
-        let place = u32::try_from(session.len()).expect("a history has fewer operations than 2^32");
-        session.push(number);
-        let mut one = Of { session: operation.process, place, operation: index, ..Of::default() };
+        let position = u32::try_from(session.len()).expect("a history has fewer operations than 2^32");
+        session.push(id);
+        let mut txn =
+            SessionTxn { session: operation.process, position, operation: index, ..SessionTxn::default() };
         for step in steps {
             if let RegisterStep::Write { key, value } = step {
-                one.writes.insert(*key, *value);
+                txn.writes.insert(*key, *value);
             }
         }
-        self.transactions.push(one);
-        number
+        self.transactions.push(txn);
+        id
     }
 
-    fn index(&mut self) {
-        self.writers = vec![Vec::new(); self.names.keys.len()];
+    fn build_indexes(&mut self) {
+        self.writers = vec![Vec::new(); self.interners.keys.len()];
         self.readers = vec![Vec::new(); self.transactions.len()];
         for (session, transactions) in (0..).zip(&self.sessions) {
-            for (place, transaction) in (0..).zip(transactions) {
-                let one = &self.transactions[*transaction as usize];
-                for key in one.writes.keys() {
+            for (position, transaction) in (0..).zip(transactions) {
+                let txn = &self.transactions[*transaction as usize];
+                for key in txn.writes.keys() {
                     let writers = &mut self.writers[*key as usize];
                     match writers.last_mut() {
-                        Some((last, places)) if *last == session => places.push(place),
-                        _ => writers.push((session, vec![place])),
+                        Some((last, positions)) if *last == session => positions.push(position),
+                        _ => writers.push((session, vec![position])),
                     }
                 }
-                for reading in &one.reads {
-                    self.readers[reading.from as usize].push((*transaction, reading.key));
+                for read in &txn.reads {
+                    self.readers[read.from as usize].push((*transaction, read.key));
                 }
             }
         }
     }
 
     /// All transactions, the initial one first.
-    pub fn all(&self) -> Range<Transaction> {
+    pub fn ids(&self) -> Range<TxnId> {
         INITIAL..u32::try_from(self.transactions.len()).expect("a history has fewer operations than 2^32")
     }
 
     /// A transaction by its number.
-    pub fn one(&self, transaction: Transaction) -> &Of {
+    pub fn transaction(&self, transaction: TxnId) -> &SessionTxn {
         &self.transactions[transaction as usize]
     }
 
     /// The operation of a transaction; the initial one has none.
-    pub fn operation(&self, transaction: Transaction) -> &Operation {
-        &self.history.operations[self.one(transaction).operation]
+    pub fn operation(&self, transaction: TxnId) -> &Operation {
+        &self.history.operations[self.transaction(transaction).operation]
     }
 
     /// Where a transaction is best seen: a lone write where it was called, all others where they returned.
-    pub fn location(&self, transaction: Transaction) -> Location {
+    pub fn location(&self, transaction: TxnId) -> Location {
         let operation = self.operation(transaction);
-        let returned = operation.returned.filter(|_| operation.f != "write");
+        let returned = operation.returned.filter(|_| operation.function != "write");
         returned.unwrap_or(operation.called)
     }
 
     /// Whether a transaction writes a key; the initial one writes all.
-    pub fn writes(&self, transaction: Transaction, key: u32) -> bool {
-        transaction == INITIAL || self.one(transaction).writes.contains_key(&key)
+    pub fn writes(&self, transaction: TxnId, key: u32) -> bool {
+        transaction == INITIAL || self.transaction(transaction).writes.contains_key(&key)
     }
 
     /// The transactions that come right after in the order of sessions.
-    pub fn next(&self, transaction: Transaction) -> impl Iterator<Item = Transaction> {
+    pub fn session_successors(&self, transaction: TxnId) -> impl Iterator<Item = TxnId> {
         let first = self.sessions.iter().filter(move |_| transaction == INITIAL);
-        let one = self.one(transaction);
-        let next = self.sessions.get(one.session as usize).filter(|_| transaction != INITIAL);
-        let next = next.and_then(|session| session.get(one.place as usize + 1));
+        let txn = self.transaction(transaction);
+        let next = self.sessions.get(txn.session as usize).filter(|_| transaction != INITIAL);
+        let next = next.and_then(|session| session.get(txn.position as usize + 1));
         first.filter_map(|session| session.first()).chain(next).copied()
     }
 
     /// For each session that writes `key`, the last transaction that does so among its first `before(session)`.
-    pub fn last_writers(&self, key: u32, before: impl Fn(u32) -> u32) -> impl Iterator<Item = Transaction> {
-        self.writers[key as usize].iter().filter_map(move |(session, places)| {
-            let count = places.partition_point(|place| *place < before(*session));
-            let place = places.get(count.checked_sub(1)?)?;
-            Some(self.sessions[*session as usize][*place as usize])
+    pub fn last_writers(&self, key: u32, before: impl Fn(u32) -> u32) -> impl Iterator<Item = TxnId> {
+        self.writers[key as usize].iter().filter_map(move |(session, positions)| {
+            let count = positions.partition_point(|position| *position < before(*session));
+            let position = positions.get(count.checked_sub(1)?)?;
+            Some(self.sessions[*session as usize][*position as usize])
         })
     }
 }
 
 /// How many processes there are, those included that have no name.
-fn processes(history: &History) -> usize {
+fn process_count(history: &History) -> usize {
     let used = history.operations.iter().map(|operation| operation.process as usize + 1).max();
     used.unwrap_or_default().max(history.processes.len())
 }

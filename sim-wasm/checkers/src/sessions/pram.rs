@@ -10,89 +10,95 @@
 //! What has to come before an earlier transaction has to come before a later one as well, and what is inferred at a
 //! transaction only concerns what comes before it. So one pass from the session's last transaction to its first does it.
 
-use super::graph::{Graph, Reads, Via};
-use super::isolation::not_repeatable;
-use super::judge::Judged;
-use super::model::{FastMap, INITIAL, Model, Transaction};
-use super::story::cycle_failure;
-use crate::budget::{Budget, Spent};
+use super::explain::cycle_failure;
+use super::graph::{PrecedenceGraph, ReadEdges, Visibility};
+use super::isolation::find_non_repeatable_read;
+use super::judge::SessionVerdict;
+use super::model::{FastMap, INITIAL, SessionHistory, TxnId};
+use crate::budget::{Budget, BudgetExhausted};
 
 /// Judges one session after another.
-pub(super) fn pram(model: &Model, budget: &mut Budget) -> Result<Judged, Spent> {
-    if let Some(failure) = not_repeatable(model) {
-        return Ok(Judged::Fail(failure));
+pub(super) fn pram(model: &SessionHistory, budget: &mut Budget) -> Result<SessionVerdict, BudgetExhausted> {
+    if let Some(failure) = find_non_repeatable_read(model) {
+        return Ok(SessionVerdict::Fail(failure));
     }
-    for (session, its) in (0..).zip(&model.sessions) {
-        if its.iter().all(|one| model.one(*one).reads.is_empty()) {
+    for (session, transactions) in (0..).zip(&model.sessions) {
+        if transactions.iter().all(|txn| model.transaction(*txn).reads.is_empty()) {
             continue;
         }
-        let mut view =
-            View { session, graph: Graph::of(model, Reads::Of(session)), before: FastMap::default() };
-        for reader in its.iter().rev() {
+        let mut view = SessionView {
+            session,
+            graph: PrecedenceGraph::new(model, ReadEdges::OfSession(session)),
+            predecessors: FastMap::default(),
+        };
+        for reader in transactions.iter().rev() {
             view.infer(*reader, budget)?;
         }
-        for _ in model.all() {
+        for _ in model.ids() {
             budget.step()?;
         }
-        if let Some((start, circle)) = view.graph.circle() {
-            let failure = cycle_failure(&view.graph, start, &circle, |words, found| {
-                let newer = words.write(found.earlier, found.key);
-                format!("{newer} had already reached {}", words.who(found.reader))
+        if let Some((start, cycle)) = view.graph.find_cycle() {
+            let failure = cycle_failure(&view.graph, start, &cycle, |text, inference| {
+                let newer = text.write(inference.earlier, inference.key);
+                format!("{newer} had already reached {}", text.client(inference.reader))
             });
-            return Ok(Judged::Fail(failure.named("PRAM")));
+            return Ok(SessionVerdict::Fail(failure.with_anomaly("PRAM")));
         }
     }
-    Ok(Judged::Right { reads: model.reads })
+    Ok(SessionVerdict::Pass { reads: model.read_count })
 }
 
 /// What one session saw.
-struct View<'m, 'a> {
+struct SessionView<'m, 'a> {
     session: u32,
-    graph: Graph<'m, 'a>,
+    graph: PrecedenceGraph<'m, 'a>,
     /// For each write what was inferred to come before it.
-    before: FastMap<Transaction, Vec<Transaction>>,
+    predecessors: FastMap<TxnId, Vec<TxnId>>,
 }
 
-impl View<'_, '_> {
+impl SessionView<'_, '_> {
     /// Infers what the reads of one transaction say of all that had to come before it.
-    fn infer(&mut self, reader: Transaction, budget: &mut Budget) -> Result<(), Spent> {
+    fn infer(&mut self, reader: TxnId, budget: &mut Budget) -> Result<(), BudgetExhausted> {
         let model = self.graph.model;
-        let reads = &model.one(reader).reads;
+        let reads = &model.transaction(reader).reads;
         if reads.is_empty() {
             return Ok(());
         }
-        let counts = self.past(reader, budget)?;
+        let counts = self.count_predecessors(reader, budget)?;
         for read in reads {
             for earlier in model.last_writers(read.key, |session| counts[session as usize]) {
                 budget.step()?;
                 if earlier != read.from && read.from != INITIAL {
-                    self.before.entry(read.from).or_default().push(earlier);
+                    self.predecessors.entry(read.from).or_default().push(earlier);
                 }
-                self.graph.infer(reader, *read, earlier, Via::Path);
+                self.graph.infer(reader, *read, earlier, Visibility::Path);
             }
         }
         Ok(())
     }
 
     /// How many transactions of each session had to come before one of this session.
-    fn past(&self, reader: Transaction, budget: &mut Budget) -> Result<Vec<u32>, Spent> {
+    fn count_predecessors(&self, reader: TxnId, budget: &mut Budget) -> Result<Vec<u32>, BudgetExhausted> {
         let model = self.graph.model;
         let mut counts = vec![0; model.sessions.len()];
-        counts[self.session as usize] = model.one(reader).place;
-        let mut waiting: Vec<Transaction> = Vec::new();
-        for own in model.sessions[self.session as usize].iter().take(model.one(reader).place as usize + 1) {
+        counts[self.session as usize] = model.transaction(reader).position;
+        let mut pending: Vec<TxnId> = Vec::new();
+        for own in
+            model.sessions[self.session as usize].iter().take(model.transaction(reader).position as usize + 1)
+        {
             budget.step()?;
-            waiting.extend(model.one(*own).reads.iter().map(|read| read.from));
-            waiting.extend(self.before.get(own).into_iter().flatten());
+            pending.extend(model.transaction(*own).reads.iter().map(|read| read.from));
+            pending.extend(self.predecessors.get(own).into_iter().flatten());
         }
-        waiting.retain(|one| *one != INITIAL);
-        while let Some(one) = waiting.pop() {
-            let (session, place) = (model.one(one).session as usize, model.one(one).place);
-            while counts[session] <= place {
+        pending.retain(|txn| *txn != INITIAL);
+        while let Some(txn) = pending.pop() {
+            let (session, position) =
+                (model.transaction(txn).session as usize, model.transaction(txn).position);
+            while counts[session] <= position {
                 budget.step()?;
                 let reached = model.sessions[session][counts[session] as usize];
                 counts[session] += 1;
-                waiting.extend(self.before.get(&reached).into_iter().flatten());
+                pending.extend(self.predecessors.get(&reached).into_iter().flatten());
             }
         }
         Ok(counts)

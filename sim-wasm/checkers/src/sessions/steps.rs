@@ -2,13 +2,13 @@
 
 use crate::history::Operation;
 use crate::intern::Interner;
-use crate::verdict::Malformed;
+use crate::verdict::MalformedEvidence;
 use trace::Value;
 
 /// The functions that are known here.
 const FUNCTIONS: [&str; 3] = ["read", "write", "txn"];
 
-/// One step; keys and values are numbers of [`Names`].
+/// One step; keys and values are numbers of [`Interners`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum RegisterStep {
     /// It read this; nobody knows what where the operation did not return.
@@ -19,35 +19,42 @@ pub(super) enum RegisterStep {
 
 /// Numbers for keys and values.
 #[derive(Debug, Default)]
-pub(super) struct Names {
+pub(super) struct Interners {
     pub keys: Interner,
     pub values: Interner,
 }
 
 /// The steps of an operation, in their order.
-pub(super) fn parse_steps(operation: &Operation, names: &mut Names) -> Result<Vec<RegisterStep>, Malformed> {
-    match operation.f.as_str() {
+pub(super) fn parse_steps(
+    operation: &Operation,
+    interners: &mut Interners,
+) -> Result<Vec<RegisterStep>, MalformedEvidence> {
+    match operation.function.as_str() {
         "read" => {
-            let value = operation.response_field("value")?.map(|value| names.values.number(value));
-            Ok(vec![RegisterStep::Read { key: key(operation, names), value }])
+            let value = operation.response_field("value")?.map(|value| interners.values.intern(value));
+            Ok(vec![RegisterStep::Read { key: intern_key(operation, interners), value }])
         }
         "write" => {
-            let value = names.values.number(operation.required("value")?);
-            Ok(vec![RegisterStep::Write { key: key(operation, names), value }])
+            let value = interners.values.intern(operation.required_argument("value")?);
+            Ok(vec![RegisterStep::Write { key: intern_key(operation, interners), value }])
         }
-        "txn" => transaction(operation, names),
+        "txn" => parse_transaction(operation, interners),
         _ => Err(operation.unknown_function(&FUNCTIONS)),
     }
 }
 
 /// A single register has no key: then `null` is its key.
-fn key(operation: &Operation, names: &mut Names) -> u32 {
-    names.keys.number(operation.argument("key").unwrap_or(&Value::Null))
+fn intern_key(operation: &Operation, interners: &mut Interners) -> u32 {
+    interners.keys.intern(operation.argument("key").unwrap_or(&Value::Null))
 }
 
-fn transaction(operation: &Operation, names: &mut Names) -> Result<Vec<RegisterStep>, Malformed> {
-    let request = list(operation, operation.required("txn")?)?;
-    let response = operation.response_field("txn")?.map(|response| list(operation, response)).transpose()?;
+fn parse_transaction(
+    operation: &Operation,
+    interners: &mut Interners,
+) -> Result<Vec<RegisterStep>, MalformedEvidence> {
+    let request = require_list(operation, operation.required_argument("txn")?)?;
+    let response =
+        operation.response_field("txn")?.map(|response| require_list(operation, response)).transpose()?;
     if let Some(response) = response
         && response.len() != request.len()
     {
@@ -57,22 +64,22 @@ fn transaction(operation: &Operation, names: &mut Names) -> Result<Vec<RegisterS
             format!("has {response} steps, but its request has {request}"),
         ));
     }
-    let pair = |(index, request)| {
-        parse_step(operation, request, response.and_then(|response| response.get(index)), names)
+    let parse = |(index, request)| {
+        parse_step(operation, request, response.and_then(|response| response.get(index)), interners)
     };
-    request.iter().enumerate().map(pair).collect()
+    request.iter().enumerate().map(parse).collect()
 }
 
 fn parse_step(
     operation: &Operation,
     request: &Value,
     response: Option<&Value>,
-    names: &mut Names,
-) -> Result<RegisterStep, Malformed> {
-    let (function, key, written) = parts(operation, request)?;
-    let response = response.map(|response| parts(operation, response)).transpose()?;
-    let differs = response.is_some_and(|(its, of, value)| {
-        (its, of) != (function, key) || (function == "w" && value != written)
+    interners: &mut Interners,
+) -> Result<RegisterStep, MalformedEvidence> {
+    let (function, key, written) = split_step(operation, request)?;
+    let response = response.map(|response| split_step(operation, response)).transpose()?;
+    let differs = response.is_some_and(|(response_function, response_key, value)| {
+        (response_function, response_key) != (function, key) || (function == "w" && value != written)
     });
     if differs {
         return Err(malformed_response(
@@ -80,18 +87,22 @@ fn parse_step(
             format!("has another step where its request has {request}"),
         ));
     }
-    let key = names.keys.number(key);
+    let key = interners.keys.intern(key);
     match function {
-        "r" => {
-            Ok(RegisterStep::Read { key, value: response.map(|(_, _, value)| names.values.number(value)) })
-        }
-        "w" => Ok(RegisterStep::Write { key, value: names.values.number(written) }),
+        "r" => Ok(RegisterStep::Read {
+            key,
+            value: response.map(|(_, _, value)| interners.values.intern(value)),
+        }),
+        "w" => Ok(RegisterStep::Write { key, value: interners.values.intern(written) }),
         _ => Err(malformed_step(operation, request)),
     }
 }
 
 /// `[function, key, value]`.
-fn parts<'a>(operation: &Operation, step: &'a Value) -> Result<(&'a str, &'a Value, &'a Value), Malformed> {
+fn split_step<'a>(
+    operation: &Operation,
+    step: &'a Value,
+) -> Result<(&'a str, &'a Value, &'a Value), MalformedEvidence> {
     if let Value::List(items) = step
         && let [Value::Text(function), key, value] = items.as_slice()
     {
@@ -100,23 +111,23 @@ fn parts<'a>(operation: &Operation, step: &'a Value) -> Result<(&'a str, &'a Val
     Err(malformed_step(operation, step))
 }
 
-fn malformed_step(operation: &Operation, step: &Value) -> Malformed {
-    let place = operation.returned.unwrap_or(operation.called);
+fn malformed_step(operation: &Operation, step: &Value) -> MalformedEvidence {
+    let location = operation.returned.unwrap_or(operation.called);
     let message = format!("a step of `txn` must be [\"r\", key, null] or [\"w\", key, value], not {step}");
-    Malformed::at(place, message)
+    MalformedEvidence::at(location, message)
 }
 
-fn list<'a>(operation: &Operation, value: &'a Value) -> Result<&'a [Value], Malformed> {
+fn require_list<'a>(operation: &Operation, value: &'a Value) -> Result<&'a [Value], MalformedEvidence> {
     match value {
         Value::List(items) => Ok(items),
         _ => {
-            let place = operation.returned.unwrap_or(operation.called);
-            Err(Malformed::at(place, format!("`txn` must be a list of steps, not {value}")))
+            let location = operation.returned.unwrap_or(operation.called);
+            Err(MalformedEvidence::at(location, format!("`txn` must be a list of steps, not {value}")))
         }
     }
 }
 
-fn malformed_response(operation: &Operation, message: String) -> Malformed {
-    let place = operation.returned.unwrap_or(operation.called);
-    Malformed::at(place, format!("the response to `txn` {message}"))
+fn malformed_response(operation: &Operation, message: String) -> MalformedEvidence {
+    let location = operation.returned.unwrap_or(operation.called);
+    MalformedEvidence::at(location, format!("the response to `txn` {message}"))
 }

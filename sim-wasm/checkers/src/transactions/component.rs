@@ -1,6 +1,6 @@
 //! A strongly connected component of the graph with only the edges inside it, in numbers of its own.
 
-use super::graph::{Graph, Relation};
+use super::graph::{DependencyGraph, Relation};
 
 /// An edge of a component. `from` and `to` are numbers of the component, in a cycle that was found those of transactions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -21,83 +21,85 @@ pub struct Component {
     /// The transactions in it: the numbers from 0 on stand for these, those after for helpers.
     pub transactions: Vec<u32>,
     /// The edges out of each node, between any two nodes only the surest relation of data.
-    pub out: Vec<Vec<Hop>>,
+    pub outgoing: Vec<Vec<Hop>>,
     /// Relations of data, the surest first.
-    order: [Relation; 3],
+    precedence: [Relation; 3],
     /// Edges that are less sure than another between the same nodes.
-    less_sure: Vec<Hop>,
+    weaker_edges: Vec<Hop>,
 }
 
 impl Component {
     /// All components of a graph that have a cycle. `order` has the relations of data, the surest first.
     #[must_use]
-    pub fn all(graph: &Graph, order: [Relation; 3]) -> Vec<Self> {
-        let found = graph.components();
-        if found.is_empty() {
+    pub fn find_all(graph: &DependencyGraph, precedence: [Relation; 3]) -> Vec<Self> {
+        let node_sets = graph.components();
+        if node_sets.is_empty() {
             return Vec::new();
         }
-        let mut places = vec![(u32::MAX, 0_u32); graph.nodes as usize];
-        let mut components = Vec::with_capacity(found.len());
-        for (index, nodes) in (0_u32..).zip(&found) {
-            for (number, node) in (0_u32..).zip(nodes) {
-                places[*node as usize] = (index, number);
+        let mut positions = vec![(u32::MAX, 0_u32); graph.nodes as usize];
+        let mut components = Vec::with_capacity(node_sets.len());
+        for (index, nodes) in (0_u32..).zip(&node_sets) {
+            for (local_id, node) in (0_u32..).zip(nodes) {
+                positions[*node as usize] = (index, local_id);
             }
             let transactions = nodes.iter().copied().filter(|node| !graph.is_helper(*node)).collect();
-            let out = vec![Vec::new(); nodes.len()];
-            components.push(Self { transactions, out, order, less_sure: Vec::new() });
+            let outgoing = vec![Vec::new(); nodes.len()];
+            components.push(Self { transactions, outgoing, precedence, weaker_edges: Vec::new() });
         }
         for edge in &graph.edges {
-            let ((component, from), (other, to)) = (places[edge.from as usize], places[edge.to as usize]);
+            let ((component, from), (other, to)) =
+                (positions[edge.from as usize], positions[edge.to as usize]);
             if component == other && component != u32::MAX {
                 let hop = Hop { from, to, relation: edge.relation, key: edge.key };
-                components[component as usize].out[from as usize].push(hop);
+                components[component as usize].outgoing[from as usize].push(hop);
             }
         }
-        components.iter_mut().for_each(Self::sift);
+        components.iter_mut().for_each(Self::hide_weaker_edges);
         components.sort_by_key(|component| component.transactions.first().copied());
         components
     }
 
     fn rank(&self, relation: Relation) -> usize {
-        self.order.iter().position(|known| *known == relation).unwrap_or(self.order.len())
+        self.precedence.iter().position(|known| *known == relation).unwrap_or(self.precedence.len())
     }
 
     /// Puts aside what is less sure than another relation between the same nodes.
-    fn sift(&mut self) {
-        let mut out = std::mem::take(&mut self.out);
-        for hops in &mut out {
+    fn hide_weaker_edges(&mut self) {
+        let mut outgoing = std::mem::take(&mut self.outgoing);
+        for hops in &mut outgoing {
             hops.sort_by_key(|hop| (hop.to, self.rank(hop.relation), hop.key));
             let mut last: Option<Hop> = None;
             hops.retain(|hop| {
-                let same =
-                    last.is_some_and(|last| last.to == hop.to && self.rank(last.relation) < self.order.len());
-                if same {
-                    self.less_sure.push(*hop);
+                let is_weaker = last.is_some_and(|last| {
+                    last.to == hop.to && self.rank(last.relation) < self.precedence.len()
+                });
+                if is_weaker {
+                    self.weaker_edges.push(*hop);
                 } else {
                     last = Some(*hop);
                 }
-                !same
+                !is_weaker
             });
         }
-        self.out = out;
+        self.outgoing = outgoing;
     }
 
     /// Takes back what was put aside.
-    pub fn unsift(&mut self) {
-        for hop in std::mem::take(&mut self.less_sure) {
-            self.out[hop.from as usize].push(hop);
+    pub fn restore_weaker_edges(&mut self) {
+        for hop in std::mem::take(&mut self.weaker_edges) {
+            self.outgoing[hop.from as usize].push(hop);
         }
     }
 
     /// The edges out of a node.
     #[must_use]
     pub fn hops_of(&self, node: u32) -> &[Hop] {
-        &self.out[node as usize]
+        &self.outgoing[node as usize]
     }
 
     /// All edges.
     pub fn hops(&self) -> impl Iterator<Item = Hop> + Clone {
-        self.out.iter().flatten().copied()
+        self.outgoing.iter().flatten().copied()
     }
 
     fn is_helper(&self, node: u32) -> bool {
@@ -106,19 +108,19 @@ impl Component {
 
     /// The transactions to which an edge leads, through helpers if it leads to one.
     #[must_use]
-    pub fn reached(&self, hop: Hop) -> Vec<Hop> {
+    pub fn expand_helpers(&self, hop: Hop) -> Vec<Hop> {
         if !self.is_helper(hop.to) {
             return vec![hop];
         }
         let mut reached = Vec::new();
-        let mut open = vec![hop.to];
-        let mut seen = open.clone();
-        while let Some(helper) = open.pop() {
+        let mut stack = vec![hop.to];
+        let mut seen = stack.clone();
+        while let Some(helper) = stack.pop() {
             for onward in self.hops_of(helper) {
                 if self.is_helper(onward.to) {
                     if !seen.contains(&onward.to) {
                         seen.push(onward.to);
-                        open.push(onward.to);
+                        stack.push(onward.to);
                     }
                 } else {
                     reached.push(Hop { to: onward.to, ..hop });
@@ -144,24 +146,30 @@ impl Component {
     /// Whether a closed walk meets no transaction twice and, if that is asked, whether each of its hops is the surest relation
     /// between its two.
     #[must_use]
-    pub fn is_proper(&self, path: &[Hop], is_surest: bool) -> bool {
-        let is_simple = (1..path.len()).all(|at| path[..at].iter().all(|hop| hop.from != path[at].from));
+    pub fn is_valid_cycle(&self, path: &[Hop], strongest_only: bool) -> bool {
+        let is_simple = (1..path.len())
+            .all(|position| path[..position].iter().all(|hop| hop.from != path[position].from));
         is_simple
-            && (!is_surest || path.iter().all(|hop| self.rank(hop.relation) == self.surest(hop.from, hop.to)))
+            && (!strongest_only
+                || path.iter().all(|hop| self.rank(hop.relation) == self.strongest_rank(hop.from, hop.to)))
     }
 
-    fn surest(&self, from: u32, to: u32) -> usize {
-        let is_data = |hop: &&Hop| self.rank(hop.relation) < self.order.len();
-        let leads = |hop: &&Hop| self.reached(**hop).iter().any(|reached| reached.to == to);
-        let ranks =
-            self.hops_of(from).iter().filter(is_data).filter(leads).map(|hop| self.rank(hop.relation));
-        ranks.min().unwrap_or(self.order.len())
+    fn strongest_rank(&self, from: u32, to: u32) -> usize {
+        let is_data = |hop: &&Hop| self.rank(hop.relation) < self.precedence.len();
+        let reaches_target = |hop: &&Hop| self.expand_helpers(**hop).iter().any(|reached| reached.to == to);
+        let ranks = self
+            .hops_of(from)
+            .iter()
+            .filter(is_data)
+            .filter(reaches_target)
+            .map(|hop| self.rank(hop.relation));
+        ranks.min().unwrap_or(self.precedence.len())
     }
 
     /// A cycle in the graph's own numbers.
     #[must_use]
-    pub fn in_graph(&self, hops: &[Hop]) -> Vec<Hop> {
-        let node = |number: u32| self.transactions[number as usize];
+    pub fn to_graph_ids(&self, hops: &[Hop]) -> Vec<Hop> {
+        let node = |local_id: u32| self.transactions[local_id as usize];
         hops.iter().map(|hop| Hop { from: node(hop.from), to: node(hop.to), ..*hop }).collect()
     }
 }

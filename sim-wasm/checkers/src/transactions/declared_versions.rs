@@ -1,16 +1,16 @@
 //! Orders of versions that an author tells: the settings `versions` and `transaction_order`.
 
-use super::reading::{TransactionStatus, Transactions};
-use super::versions::{Touch, VersionConstraint, VersionId, Versions};
-use crate::verdict::Malformed;
+use super::parse::{TransactionStatus, Transactions};
+use super::versions::{KeyAccess, VersionConstraint, VersionId, Versions};
+use crate::verdict::MalformedEvidence;
 use std::collections::BTreeMap;
 use trace::Value;
 
 /// Each version of a key and the next.
 #[must_use]
-pub fn chain(key: u32, initial: VersionId, writes: &[VersionId]) -> Vec<VersionConstraint> {
-    let all: Vec<VersionId> = [initial].into_iter().chain(writes.iter().copied()).collect();
-    all.windows(2).map(|pair| (key, pair[0], pair[1])).collect()
+pub fn chain_constraints(key: u32, initial: VersionId, writes: &[VersionId]) -> Vec<VersionConstraint> {
+    let versions: Vec<VersionId> = [initial].into_iter().chain(writes.iter().copied()).collect();
+    versions.windows(2).map(|pair| (key, pair[0], pair[1])).collect()
 }
 
 /// The orders of versions that were set, by key.
@@ -18,44 +18,44 @@ pub fn chain(key: u32, initial: VersionId, writes: &[VersionId]) -> Vec<VersionC
 /// # Errors
 /// When it is no such order, or leaves out what committed.
 pub fn parse_version_orders(
-    all: &Transactions<'_>,
+    txns: &Transactions<'_>,
     versions: &Value,
-) -> Result<BTreeMap<u32, Vec<VersionId>>, Malformed> {
+) -> Result<BTreeMap<u32, Vec<VersionId>>, MalformedEvidence> {
     let pairs = match versions {
         Value::Null => return Ok(BTreeMap::new()),
         Value::Map(pairs) => pairs,
         other => {
-            return Err(Malformed::whole(format!(
+            return Err(MalformedEvidence::new(format!(
                 "`versions` must be a map from keys to lists of values, not {other}"
             )));
         }
     };
-    let keys = 0..u32::try_from(all.keys.len()).unwrap_or(u32::MAX);
+    let keys = 0..u32::try_from(txns.keys.len()).unwrap_or(u32::MAX);
     let mut orders = BTreeMap::new();
     for (name, order) in pairs {
         let Value::List(order) = order else {
-            return Err(Malformed::whole(format!(
+            return Err(MalformedEvidence::new(format!(
                 "`versions` of {name} must be a list of values, not {order}"
             )));
         };
-        let Some(key) = keys.clone().find(|key| all.key(*key) == *name) else { continue };
+        let Some(key) = keys.clone().find(|key| txns.key(*key) == *name) else { continue };
         let mut writes = Vec::new();
         for value in order {
-            let write = all.write_of(key, value).filter(|write| !writes.contains(write));
+            let write = txns.write_of(key, value).filter(|write| !writes.contains(write));
             writes.push(write.ok_or_else(|| {
-                Malformed::whole(format!(
+                MalformedEvidence::new(format!(
                     "`versions` of {name} contains {value} twice, or no transaction wrote {value}"
                 ))
             })?);
         }
-        let is_left_out = |(index, _): &(u32, _)| !writes.contains(index);
-        let missing = (0_u32..).zip(&all.written).filter(is_left_out).find(|(_, (version, write))| {
-            version.key == key && write.is_last && all.status(write.by) == TransactionStatus::Committed
+        let is_omitted = |(index, _): &(u32, _)| !writes.contains(index);
+        let missing = (0_u32..).zip(&txns.written).filter(is_omitted).find(|(_, (version, write))| {
+            version.key == key && write.is_last && txns.status(write.txn) == TransactionStatus::Committed
         });
         if let Some((write, _)) = missing {
-            return Err(Malformed::whole(format!(
+            return Err(MalformedEvidence::new(format!(
                 "`versions` of {name} must contain {}, which a transaction committed",
-                all.value_of(write)
+                txns.value_of(write)
             )));
         }
         orders.insert(key, writes);
@@ -67,37 +67,37 @@ pub fn parse_version_orders(
 ///
 /// # Errors
 /// When it is no such order.
-pub fn ordered(
-    all: &Transactions<'_>,
+pub fn transaction_order_constraints(
+    txns: &Transactions<'_>,
     versions: &Versions<'_>,
     order: &Value,
-) -> Result<Vec<VersionConstraint>, Malformed> {
+) -> Result<Vec<VersionConstraint>, MalformedEvidence> {
     let pairs = match order {
         Value::Null => return Ok(Vec::new()),
         Value::Map(pairs) => pairs,
         other => {
-            return Err(Malformed::whole(format!(
+            return Err(MalformedEvidence::new(format!(
                 "`transaction_order` must be a map from numbers to positions, not {other}"
             )));
         }
     };
-    let mut places: BTreeMap<u32, i64> = BTreeMap::new();
-    for (number, place) in pairs {
-        let by = number.parse::<u32>().ok().filter(|by| (*by as usize) < all.all.len());
-        let (Some(by), Some(place)) = (by, place.as_int()) else {
-            return Err(Malformed::whole(format!(
-                "`transaction_order` has {number}: {place}, which is not a transaction and its position"
+    let mut positions: BTreeMap<u32, i64> = BTreeMap::new();
+    for (number, position) in pairs {
+        let txn = number.parse::<u32>().ok().filter(|txn| (*txn as usize) < txns.entries.len());
+        let (Some(txn), Some(position)) = (txn, position.as_int()) else {
+            return Err(MalformedEvidence::new(format!(
+                "`transaction_order` has {number}: {position}, which is not a transaction and its position"
             )));
         };
-        places.insert(by, place);
+        positions.insert(txn, position);
     }
     let mut constraints = Vec::new();
-    for (key, touches) in (0_u32..).zip(&versions.touches) {
-        let placed = |touch: &Touch| Some((*places.get(&touch.by)?, touch.write?));
-        let mut writes: Vec<(i64, VersionId)> = touches.iter().filter_map(placed).collect();
+    for (key, accesses) in (0_u32..).zip(&versions.accesses) {
+        let positioned_write = |access: &KeyAccess| Some((*positions.get(&access.txn)?, access.write?));
+        let mut writes: Vec<(i64, VersionId)> = accesses.iter().filter_map(positioned_write).collect();
         writes.sort_unstable();
         let writes: Vec<VersionId> = writes.into_iter().map(|(_, write)| write).collect();
-        constraints.extend(chain(key, versions.initial(key), &writes));
+        constraints.extend(chain_constraints(key, versions.initial(key), &writes));
     }
     Ok(constraints)
 }

@@ -15,7 +15,7 @@ pub enum Relation {
     /// It had returned before the other was called.
     Realtime,
     /// Onward from a helper: whatever led to the helper leads on.
-    Onward,
+    FromHelper,
 }
 
 impl Relation {
@@ -40,9 +40,9 @@ pub struct Edge {
 }
 
 /// A graph of transactions. Nodes from `transactions` on are helpers: they stand for many edges of one kind, and are
-/// left by [`Relation::Onward`] only.
+/// left by [`Relation::FromHelper`] only.
 #[derive(Debug, Clone, Default)]
-pub struct Graph {
+pub struct DependencyGraph {
     /// How many of the nodes are transactions.
     pub transactions: u32,
     /// How many nodes there are.
@@ -55,17 +55,17 @@ pub struct Graph {
 pub const NO_KEY: u32 = u32::MAX;
 
 /// Up to so many targets are linked one by one.
-const DIRECT_MAX: usize = 2;
+const DIRECT_TARGETS_MAX: usize = 2;
 
 /// Targets that many sources may be linked to.
 #[derive(Debug, Clone)]
-pub struct Fan {
+pub struct FanOut {
     targets: Vec<u32>,
     /// The first helper: one for each beginning of the targets, then one for each end of them.
-    helpers: u32,
+    first_helper: u32,
 }
 
-impl Graph {
+impl DependencyGraph {
     /// A graph without edges.
     #[must_use]
     pub const fn new(transactions: u32) -> Self {
@@ -79,57 +79,57 @@ impl Graph {
         }
     }
 
-    fn onward(&mut self, from: u32, to: u32) {
-        self.link(from, to, Relation::Onward, NO_KEY);
+    fn link_from_helper(&mut self, from: u32, to: u32) {
+        self.link(from, to, Relation::FromHelper, NO_KEY);
     }
 
     /// Makes ready to link sources to all `targets`. A source that is a target must not be linked to itself, so there are two
     /// chains of helpers, one for the targets before it and one for those after.
-    pub fn fan(&mut self, mut targets: Vec<u32>) -> Fan {
+    pub fn fan_out(&mut self, mut targets: Vec<u32>) -> FanOut {
         targets.sort_unstable();
         targets.dedup();
-        let fan = Fan { helpers: self.nodes, targets };
-        let count = fan.targets.len();
-        if count <= DIRECT_MAX {
-            return fan;
+        let fan_out = FanOut { first_helper: self.nodes, targets };
+        let count = fan_out.targets.len();
+        if count <= DIRECT_TARGETS_MAX {
+            return fan_out;
         }
         let size = u32::try_from(count).unwrap_or(u32::MAX);
         self.nodes += 2 * size;
-        for (index, &target) in (0..size).zip(&fan.targets) {
-            let (beginning, end) = (fan.helpers + index, fan.helpers + size + index);
-            self.onward(beginning, target);
-            self.onward(end, target);
+        for (index, &target) in (0..size).zip(&fan_out.targets) {
+            let (prefix, suffix) = (fan_out.first_helper + index, fan_out.first_helper + size + index);
+            self.link_from_helper(prefix, target);
+            self.link_from_helper(suffix, target);
             if index > 0 {
-                self.onward(beginning, beginning - 1);
-                self.onward(end - 1, end);
+                self.link_from_helper(prefix, prefix - 1);
+                self.link_from_helper(suffix - 1, suffix);
             }
         }
-        fan
+        fan_out
     }
 
     /// Links a source to all targets of a fan but itself.
-    pub fn spread(&mut self, source: u32, fan: &Fan, relation: Relation, key: u32) {
-        let count = fan.targets.len();
-        if count <= DIRECT_MAX {
-            fan.targets.iter().for_each(|&target| self.link(source, target, relation, key));
+    pub fn link_to_all(&mut self, source: u32, fan_out: &FanOut, relation: Relation, key: u32) {
+        let count = fan_out.targets.len();
+        if count <= DIRECT_TARGETS_MAX {
+            fan_out.targets.iter().for_each(|&target| self.link(source, target, relation, key));
             return;
         }
         let size = u32::try_from(count).unwrap_or(u32::MAX);
-        let Ok(own) = fan.targets.binary_search(&source) else {
-            return self.link(source, fan.helpers + size, relation, key);
+        let Ok(source_index) = fan_out.targets.binary_search(&source) else {
+            return self.link(source, fan_out.first_helper + size, relation, key);
         };
-        let own = u32::try_from(own).unwrap_or(u32::MAX);
-        if own > 0 {
-            self.link(source, fan.helpers + own - 1, relation, key);
+        let source_index = u32::try_from(source_index).unwrap_or(u32::MAX);
+        if source_index > 0 {
+            self.link(source, fan_out.first_helper + source_index - 1, relation, key);
         }
-        if own + 1 < size {
-            self.link(source, fan.helpers + size + own + 1, relation, key);
+        if source_index + 1 < size {
+            self.link(source, fan_out.first_helper + size + source_index + 1, relation, key);
         }
     }
 
     /// Links what had returned to what was called after. `calls` are (moment, transaction) in order of time, and so are
     /// `returns`. One helper stands for each time at which calls follow on returns.
-    pub fn realtime(&mut self, calls: &[(u32, u32)], returns: &[(u32, u32)]) {
+    pub fn link_realtime(&mut self, calls: &[(u32, u32)], returns: &[(u32, u32)]) {
         let mut barrier: Option<u32> = None;
         let mut returned = returns.iter().peekable();
         for &(called, transaction) in calls {
@@ -139,13 +139,15 @@ impl Graph {
                     is_new = true;
                     let next = self.nodes;
                     self.nodes += 1;
-                    barrier.into_iter().for_each(|last| self.onward(last, next));
+                    barrier.into_iter().for_each(|last| self.link_from_helper(last, next));
                     barrier = Some(next);
                 }
-                barrier.into_iter().for_each(|here| self.link(before, here, Relation::Realtime, NO_KEY));
+                barrier
+                    .into_iter()
+                    .for_each(|current| self.link(before, current, Relation::Realtime, NO_KEY));
                 returned.next();
             }
-            barrier.into_iter().for_each(|here| self.onward(here, transaction));
+            barrier.into_iter().for_each(|current| self.link_from_helper(current, transaction));
         }
     }
 
@@ -158,51 +160,52 @@ impl Graph {
     /// The strongly connected components with at least two transactions, each in order of its nodes.
     #[must_use]
     pub fn components(&self) -> Vec<Vec<u32>> {
-        let adjacent = Adjacent::of(self.nodes, self.edges.iter().map(|edge| (edge.from, edge.to)));
+        let adjacency =
+            AdjacencyList::from_edges(self.nodes, self.edges.iter().map(|edge| (edge.from, edge.to)));
         let is_cyclic = |nodes: &Vec<u32>| nodes.iter().filter(|node| !self.is_helper(**node)).count() > 1;
-        adjacent.components().into_iter().filter(is_cyclic).collect()
+        adjacency.components().into_iter().filter(is_cyclic).collect()
     }
 }
 
 /// The neighbours of nodes, one after the other.
 #[derive(Debug)]
-pub struct Adjacent {
-    first: Vec<u32>,
-    next: Vec<u32>,
+pub struct AdjacencyList {
+    offsets: Vec<u32>,
+    targets: Vec<u32>,
 }
 
-impl Adjacent {
+impl AdjacencyList {
     /// From edges.
-    pub fn of(nodes: u32, edges: impl Iterator<Item = (u32, u32)> + Clone) -> Self {
-        let mut first = vec![0_u32; nodes as usize + 1];
+    pub fn from_edges(nodes: u32, edges: impl Iterator<Item = (u32, u32)> + Clone) -> Self {
+        let mut offsets = vec![0_u32; nodes as usize + 1];
         for (from, _) in edges.clone() {
-            first[from as usize] += 1;
+            offsets[from as usize] += 1;
         }
         let mut sum = 0;
-        for count in &mut first {
+        for count in &mut offsets {
             sum += *count;
             *count = sum;
         }
         // Filled from behind, so that `first` comes to be where each node's begin.
-        let mut next = vec![0_u32; sum as usize];
+        let mut targets = vec![0_u32; sum as usize];
         for (from, to) in edges {
-            first[from as usize] -= 1;
-            next[first[from as usize] as usize] = to;
+            offsets[from as usize] -= 1;
+            targets[offsets[from as usize] as usize] = to;
         }
-        Self { first, next }
+        Self { offsets, targets }
     }
 
     /// The neighbours of a node.
     #[must_use]
-    pub fn of_node(&self, node: u32) -> &[u32] {
-        &self.next[self.first[node as usize] as usize..self.first[node as usize + 1] as usize]
+    pub fn neighbours(&self, node: u32) -> &[u32] {
+        &self.targets[self.offsets[node as usize] as usize..self.offsets[node as usize + 1] as usize]
     }
 
     /// The strongly connected components of more than one node, each in order of its nodes (Tarjan 1972, with a stack
     /// of its own instead of the machine's).
     #[must_use]
     pub fn components(&self) -> Vec<Vec<u32>> {
-        let mut search = Tarjan::new(self.first.len() - 1);
+        let mut search = Tarjan::new(self.offsets.len() - 1);
         for root in 0..search.low.len() {
             if search.low[root] == UNSEEN {
                 search.visit(u32::try_from(root).unwrap_or(u32::MAX), self);
@@ -220,7 +223,7 @@ struct Tarjan {
     /// The lowest number reached; [`UNSEEN`] before the visit, [`DONE`] after its component is known.
     low: Vec<u32>,
     visited: u32,
-    open: Vec<u32>,
+    stack: Vec<u32>,
     /// Nodes under way: each with its own number and how many of its neighbours were looked at.
     path: Vec<(u32, u32, u32)>,
     components: Vec<Vec<u32>>,
@@ -228,50 +231,50 @@ struct Tarjan {
 
 impl Tarjan {
     fn new(nodes: usize) -> Self {
-        let (low, open, path, components) = (vec![UNSEEN; nodes], Vec::new(), Vec::new(), Vec::new());
-        Self { low, visited: 0, open, path, components }
+        let (low, stack, path, components) = (vec![UNSEEN; nodes], Vec::new(), Vec::new(), Vec::new());
+        Self { low, visited: 0, stack, path, components }
     }
 
     fn enter(&mut self, node: u32) {
         self.low[node as usize] = self.visited;
         self.path.push((node, self.visited, 0));
-        self.open.push(node);
+        self.stack.push(node);
         self.visited += 1;
     }
 
-    fn visit(&mut self, root: u32, adjacent: &Adjacent) {
+    fn visit(&mut self, root: u32, adjacency: &AdjacencyList) {
         self.enter(root);
-        while let Some((node, number, looked)) = self.path.last_mut() {
+        while let Some((node, visit_index, next_neighbour)) = self.path.last_mut() {
             let node = *node;
-            let neighbours = adjacent.of_node(node);
-            if let Some(&next) = neighbours.get(*looked as usize) {
-                *looked += 1;
+            let neighbours = adjacency.neighbours(node);
+            if let Some(&next) = neighbours.get(*next_neighbour as usize) {
+                *next_neighbour += 1;
                 match self.low[next as usize] {
                     UNSEEN => self.enter(next),
                     low => self.low[node as usize] = self.low[node as usize].min(low),
                 }
                 continue;
             }
-            let number = *number;
+            let visit_index = *visit_index;
             self.path.pop();
             let low = self.low[node as usize];
-            if let Some((before, ..)) = self.path.last() {
-                self.low[*before as usize] = self.low[*before as usize].min(low);
+            if let Some((parent, ..)) = self.path.last() {
+                self.low[*parent as usize] = self.low[*parent as usize].min(low);
             }
-            if low == number {
-                self.close(node);
+            if low == visit_index {
+                self.pop_component(node);
             }
         }
     }
 
-    fn close(&mut self, root: u32) {
-        let from = self.open.iter().rposition(|node| *node == root).unwrap_or(0);
-        if self.open.len() - from > 1 {
-            let mut component = self.open[from..].to_vec();
+    fn pop_component(&mut self, root: u32) {
+        let from = self.stack.iter().rposition(|node| *node == root).unwrap_or(0);
+        if self.stack.len() - from > 1 {
+            let mut component = self.stack[from..].to_vec();
             component.sort_unstable();
             self.components.push(component);
         }
-        for node in self.open.drain(from..) {
+        for node in self.stack.drain(from..) {
             self.low[node as usize] = DONE;
         }
     }

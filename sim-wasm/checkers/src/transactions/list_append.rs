@@ -1,21 +1,21 @@
 //! `list_append`: whether transactions that append to lists and read them were isolated.
 
-use super::found::{Found, shown, shown_list};
-use super::graph::{Graph, Relation};
-use super::judge::{self, Dependencies, Request};
-use super::orders::{KeyOrder, Orders, UNREAD};
-use super::reading::{Action, ListRead, Micro, TransactionStatus, Transactions, Writes, items};
-use crate::check::{Check, Needs};
+use super::anomalies::{FoundAnomalies, format_list, format_value};
+use super::checker::{self, Dependencies, IsolationRequirements};
+use super::graph::{DependencyGraph, Relation};
+use super::list_orders::{KeyOrder, ListOrders, UNREAD};
+use super::parse::{ListRead, MicroAction, MicroOp, TransactionStatus, Transactions, WriteKind, list_items};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Malformed};
+use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Settings, Value};
 
 /// The check.
 pub const CHECK: Check = Check {
     name: "list_append",
-    needs: Needs::History,
-    settings: &judge::SETTINGS,
+    needs: EvidenceKind::History,
+    settings: &checker::SETTINGS,
     description: "Transactions that append to lists and read them are as isolated as `models` demands. The function is `txn` {txn}, a \
            list of [\"append\", key, element] and [\"r\", key, null]. The response has the same list with the lists that were \
            read. Clients append each element to a key only once.\n\n\
@@ -54,62 +54,66 @@ pub const CHECK: Check = Check {
            - `transactions`, `open`, `aborted`: the numbers of transactions that committed, that have an unknown outcome, and \
            that failed.\n\n\
            Source: Kingsbury and Alvaro, Elle, VLDB 2020; Adya, Weak Consistency, 1999.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let request = Request::read(settings)?;
-    let all = Transactions::read(&evidence.history, Writes::Append)?;
-    let lists = Lists { orders: Orders::of(&all), all: &all };
-    let mut found = Found::new(request.cases_max);
-    let mut graph = Graph::new(u32::try_from(all.all.len()).unwrap_or(u32::MAX));
-    graph.edges.reserve(all.micros.len() * 2);
-    lists.analyze(&mut found, &mut graph);
-    Ok(judge::judge(&all, &request, graph, found, &lists))
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let requirements = IsolationRequirements::from_settings(settings)?;
+    let txns = Transactions::parse(&evidence.history, WriteKind::Append)?;
+    let analysis = ListAnalysis { orders: ListOrders::infer(&txns), txns: &txns };
+    let mut found = FoundAnomalies::new(requirements.cases_max);
+    let mut graph = DependencyGraph::new(u32::try_from(txns.entries.len()).unwrap_or(u32::MAX));
+    graph.edges.reserve(txns.micro_ops.len() * 2);
+    analysis.analyze(&mut found, &mut graph);
+    Ok(checker::check_graph(&txns, &requirements, graph, found, &analysis))
 }
 
-struct Lists<'a> {
-    all: &'a Transactions<'a>,
-    orders: Orders<'a>,
+struct ListAnalysis<'a> {
+    txns: &'a Transactions<'a>,
+    orders: ListOrders<'a>,
 }
 
-impl<'a> Lists<'a> {
-    fn analyze(&self, found: &mut Found, graph: &mut Graph) {
-        for (number, key) in (0_u32..).zip(&self.orders.keys) {
-            self.versions(number, key, found);
-            self.reads(number, key, found);
-            self.lost_updates(number, key, found);
-            self.link(number, key, graph);
+impl<'a> ListAnalysis<'a> {
+    fn analyze(&self, found: &mut FoundAnomalies, graph: &mut DependencyGraph) {
+        for (key_id, key) in (0_u32..).zip(&self.orders.keys) {
+            self.check_version_order(key_id, key, found);
+            self.check_reads(key_id, key, found);
+            self.check_lost_updates(key_id, key, found);
+            self.add_dependencies(key_id, key, graph);
         }
-        for (by, transaction) in (0_u32..).zip(&self.all.all) {
+        for (txn, transaction) in (0_u32..).zip(&self.txns.entries) {
             if transaction.status == TransactionStatus::Committed {
-                self.within(by, found);
+                self.check_internal(txn, found);
             }
         }
     }
 
-    fn by(&self, write: u32) -> u32 {
-        self.all.by_index(write).by
+    fn txn_of(&self, write: u32) -> u32 {
+        self.txns.write_info(write).txn
     }
 
     fn is_aborted(&self, write: u32) -> bool {
-        self.all.status(self.by(write)) == TransactionStatus::Aborted
+        self.txns.status(self.txn_of(write)) == TransactionStatus::Aborted
     }
 
     /// What the order of a key shows by itself.
-    fn versions(&self, number: u32, key: &KeyOrder<'a>, found: &mut Found) {
+    fn check_version_order(&self, key_id: u32, key: &KeyOrder<'a>, found: &mut FoundAnomalies) {
         if let Some((one, other)) = key.incompatible {
             let (one, other) = (key.reads[one], key.reads[other]);
-            found.add("incompatible-order", &[one.by, other.by], || self.incompatible(number, one, other));
+            found.add("incompatible-order", &[one.txn, other.txn], || {
+                self.describe_incompatible(key_id, one, other)
+            });
         }
         let mut aborted: Option<u32> = None;
         for write in key.order.iter().flatten().copied() {
-            match (self.all.status(self.by(write)), aborted) {
+            match (self.txns.status(self.txn_of(write)), aborted) {
                 (TransactionStatus::Aborted, None) => aborted = Some(write),
                 (TransactionStatus::Committed, Some(before)) => {
-                    let (one, other) = (self.by(before), self.by(write));
-                    found.add("dirty-update", &[one, other], || self.dirty_update(number, before, write));
+                    let (one, other) = (self.txn_of(before), self.txn_of(write));
+                    found.add("dirty-update", &[one, other], || {
+                        self.describe_dirty_update(key_id, before, write)
+                    });
                     aborted = None;
                 }
                 _ => {}
@@ -117,20 +121,20 @@ impl<'a> Lists<'a> {
         }
     }
 
-    fn incompatible(&self, number: u32, one: ListRead<'_>, other: ListRead<'_>) -> String {
-        let second = if one.by == other.by { "it also" } else { "T2" };
+    fn describe_incompatible(&self, key_id: u32, one: ListRead<'_>, other: ListRead<'_>) -> String {
+        let second = if one.txn == other.txn { "it also" } else { "T2" };
         format!(
             "T1 read {} from {}, and {second} read {}. A list only grows at its end, so one of them must be the beginning of \
              the other.",
-            shown_list(one.list),
-            self.all.key(number),
-            shown_list(other.list)
+            format_list(one.list),
+            self.txns.key(key_id),
+            format_list(other.list)
         )
     }
 
-    fn dirty_update(&self, number: u32, before: u32, write: u32) -> String {
+    fn describe_dirty_update(&self, key_id: u32, before: u32, write: u32) -> String {
         let (before, write, key) =
-            (self.all.value_of(before), self.all.value_of(write), self.all.key(number));
+            (self.txns.value_of(before), self.txns.value_of(write), self.txns.key(key_id));
         format!(
             "T1 failed, but its {before} is still in {key}, before the {write} that T2 appended. A failed transaction must leave \
              no writes."
@@ -138,44 +142,45 @@ impl<'a> Lists<'a> {
     }
 
     /// What is wrong with reads of a key one by one.
-    fn reads(&self, number: u32, key: &KeyOrder<'a>, found: &mut Found) {
-        let bad = |write: &Option<u32>| write.is_none_or(|write| self.is_aborted(write));
-        let first_bad = key.order.iter().position(bad).unwrap_or(usize::MAX);
+    fn check_reads(&self, key_id: u32, key: &KeyOrder<'a>, found: &mut FoundAnomalies) {
+        let is_invalid = |write: &Option<u32>| write.is_none_or(|write| self.is_aborted(write));
+        let first_invalid = key.order.iter().position(is_invalid).unwrap_or(usize::MAX);
         for read in &key.reads {
             if key.is_agreed(read.list) {
-                if read.list.len() > first_bad {
-                    self.elements(number, read, found);
+                if read.list.len() > first_invalid {
+                    self.check_elements(key_id, read, found);
                 }
             } else {
-                self.elements(number, read, found);
-                self.duplicates(number, read, found);
+                self.check_elements(key_id, read, found);
+                self.check_duplicates(key_id, read, found);
             }
-            self.intermediate(number, key, read, found);
+            self.check_intermediate_read(key_id, key, read, found);
         }
     }
 
-    fn writer(&self, number: u32, key: &KeyOrder<'a>, list: &[Value]) -> Option<u32> {
+    fn last_write(&self, key_id: u32, key: &KeyOrder<'a>, list: &[Value]) -> Option<u32> {
         match list {
             [] => None,
             list if key.is_agreed(list) => key.order[list.len() - 1],
-            [.., last] => self.all.write_of(number, last),
+            [.., last] => self.txns.write_of(key_id, last),
         }
     }
 
     /// Elements that nobody appended, or that an aborted transaction did: the first of each kind.
-    fn elements(&self, number: u32, read: &ListRead<'a>, found: &mut Found) {
-        let writes = || read.list.iter().map(|element| (element, self.all.write_of(number, element)));
-        let describe = || (shown_list(read.list), self.all.key(number));
+    fn check_elements(&self, key_id: u32, read: &ListRead<'a>, found: &mut FoundAnomalies) {
+        let writes = || read.list.iter().map(|element| (element, self.txns.write_of(key_id, element)));
+        let describe = || (format_list(read.list), self.txns.key(key_id));
         if let Some((element, _)) = writes().find(|(_, write)| write.is_none()) {
-            found.add("thin-air-read", &[read.by], || {
+            found.add("thin-air-read", &[read.txn], || {
                 let (list, key) = describe();
                 format!("T1 read {list} from {key}, but no transaction ever appended {element} to {key}.")
             });
         }
-        let aborted =
-            writes().find_map(|(element, write)| Some((element, write.filter(|at| self.is_aborted(*at))?)));
+        let aborted = writes().find_map(|(element, write)| {
+            Some((element, write.filter(|position| self.is_aborted(*position))?))
+        });
         if let Some((element, write)) = aborted {
-            found.add("G1a", &[read.by, self.by(write)], || {
+            found.add("G1a", &[read.txn, self.txn_of(write)], || {
                 let (list, key) = describe();
                 format!(
                     "T1 read {list} from {key}. It contains the {element} that T2 appended, but T2 failed."
@@ -184,52 +189,59 @@ impl<'a> Lists<'a> {
         }
     }
 
-    fn duplicates(&self, number: u32, read: &ListRead<'a>, found: &mut Found) {
+    fn check_duplicates(&self, key_id: u32, read: &ListRead<'a>, found: &mut FoundAnomalies) {
         let mut seen = BTreeSet::new();
-        let twice = read.list.iter().find(|element| {
-            let write = self.all.write_of(number, element);
+        let duplicate = read.list.iter().find(|element| {
+            let write = self.txns.write_of(key_id, element);
             write.is_some_and(|write| !seen.insert(write))
         });
-        if let Some(element) = twice {
-            found.add("duplicate-elements", &[read.by], || {
-                let (list, key) = (shown_list(read.list), self.all.key(number));
+        if let Some(element) = duplicate {
+            found.add("duplicate-elements", &[read.txn], || {
+                let (list, key) = (format_list(read.list), self.txns.key(key_id));
                 format!("T1 read {list} from {key}. It contains {element} twice, but {element} was appended only once.")
             });
         }
     }
 
-    fn intermediate(&self, number: u32, key: &KeyOrder<'a>, read: &ListRead<'a>, found: &mut Found) {
-        let Some(write) = self.writer(number, key, read.list) else { return };
-        let writer = self.all.by_index(write);
-        if writer.is_last || writer.by == read.by || self.is_aborted(write) {
+    fn check_intermediate_read(
+        &self,
+        key_id: u32,
+        key: &KeyOrder<'a>,
+        read: &ListRead<'a>,
+        found: &mut FoundAnomalies,
+    ) {
+        let Some(write) = self.last_write(key_id, key, read.list) else { return };
+        let writer = self.txns.write_info(write);
+        if writer.is_last || writer.txn == read.txn || self.is_aborted(write) {
             return;
         }
-        found.add("G1b", &[read.by, writer.by], || {
-            let (list, key) = (shown_list(read.list), self.all.key(number));
+        found.add("G1b", &[read.txn, writer.txn], || {
+            let (list, key) = (format_list(read.list), self.txns.key(key_id));
             format!(
                 "T1 read {list} from {key}. It ends with {}, but T2 appended more to {key} before it committed.",
-                self.all.value_of(write)
+                self.txns.value_of(write)
             )
         });
     }
 
     /// Transactions that read the same version of a key and then appended to it.
-    fn lost_updates(&self, number: u32, key: &KeyOrder<'a>, found: &mut Found) {
+    fn check_lost_updates(&self, key_id: u32, key: &KeyOrder<'a>, found: &mut FoundAnomalies) {
         let mut updates: BTreeMap<usize, Vec<u32>> = BTreeMap::new();
         for read in key.reads.iter().filter(|read| key.is_agreed(read.list)) {
-            let micro_ops = &self.all.all[read.by as usize].micros;
-            let at = read.micro as usize;
-            let touches = |micro: &usize| self.all.micros[*micro].key == number;
-            let writes =
-                |micro: usize| touches(&micro) && matches!(self.all.micros[micro].action, Action::Write(_));
-            let is_first = !(micro_ops.start..at).any(|micro| touches(&micro));
-            if is_first && (at + 1..micro_ops.end).any(writes) {
-                updates.entry(read.list.len()).or_default().push(read.by);
+            let micro_ops = &self.txns.entries[read.txn as usize].micro_ops;
+            let position = read.micro_op_index as usize;
+            let has_key = |index: &usize| self.txns.micro_ops[*index].key == key_id;
+            let writes = |index: usize| {
+                has_key(&index) && matches!(self.txns.micro_ops[index].action, MicroAction::WriteInfo(_))
+            };
+            let is_first = !(micro_ops.start..position).any(|index| has_key(&index));
+            if is_first && (position + 1..micro_ops.end).any(writes) {
+                updates.entry(read.list.len()).or_default().push(read.txn);
             }
         }
-        for (length, by) in updates.iter().filter(|(_, by)| by.len() > 1) {
-            found.add("lost-update", &by[..2], || {
-                let (list, key) = (shown_list(&key.longest()[..*length]), self.all.key(number));
+        for (length, updaters) in updates.iter().filter(|(_, updaters)| updaters.len() > 1) {
+            found.add("lost-update", &updaters[..2], || {
+                let (list, key) = (format_list(&key.longest()[..*length]), self.txns.key(key_id));
                 format!(
                     "T1 and T2 both read {list} from {key} and then appended to it. So one of them missed the append of the \
                      other."
@@ -239,180 +251,195 @@ impl<'a> Lists<'a> {
     }
 
     /// What a transaction's own steps say about its reads.
-    fn within(&self, by: u32, found: &mut Found) {
-        let micro_ops = self.all.micro_ops_of(by);
-        for (at, micro_op) in micro_ops.iter().enumerate() {
-            let Action::Read(Some(read)) = micro_op.action else { continue };
+    fn check_internal(&self, txn: u32, found: &mut FoundAnomalies) {
+        let micro_ops = self.txns.micro_ops_of(txn);
+        for (position, micro_op) in micro_ops.iter().enumerate() {
+            let MicroAction::Read(Some(read)) = micro_op.action else { continue };
             if micro_ops.iter().filter(|other| other.key == micro_op.key).count() == 1 {
                 continue;
             }
-            let read = items(read);
-            let own = |write: u32| self.all.value_of(write);
-            let later = micro_ops[at + 1..].iter().filter(|later| later.key == micro_op.key);
-            let mut writes = later
-                .filter_map(|later| if let Action::Write(write) = later.action { Some(write) } else { None });
-            if let Some(write) = writes.find(|write| self.has(micro_op.key, read, *write)) {
-                found.add("future-read", &[by], || {
-                    let (list, key, element) = (shown_list(read), self.all.key(micro_op.key), own(write));
+            let read = list_items(read);
+            let value_of = |write: u32| self.txns.value_of(write);
+            let later = micro_ops[position + 1..].iter().filter(|later| later.key == micro_op.key);
+            let mut writes = later.filter_map(|later| {
+                if let MicroAction::WriteInfo(write) = later.action { Some(write) } else { None }
+            });
+            if let Some(write) = writes.find(|write| self.contains_write(micro_op.key, read, *write)) {
+                found.add("future-read", &[txn], || {
+                    let (list, key, element) =
+                        (format_list(read), self.txns.key(micro_op.key), value_of(write));
                     format!("T1 read {list} from {key} before it appended {element} itself.")
                 });
             }
             let mut appended: Vec<Value> = Vec::new();
-            let mut known: Option<&[Value]> = None;
-            for earlier in micro_ops[..at].iter().rev().filter(|earlier| earlier.key == micro_op.key) {
+            let mut previous_read: Option<&[Value]> = None;
+            for earlier in micro_ops[..position].iter().rev().filter(|earlier| earlier.key == micro_op.key) {
                 match earlier.action {
-                    Action::Write(write) => appended.push(own(write)),
-                    Action::Read(earlier) => {
-                        known = earlier.map(items);
+                    MicroAction::WriteInfo(write) => appended.push(value_of(write)),
+                    MicroAction::Read(earlier) => {
+                        previous_read = earlier.map(list_items);
                         break;
                     }
                 }
             }
             appended.reverse();
-            let fits = match known {
-                Some(known) => read.len() == known.len() + appended.len() && read.starts_with(known),
+            let is_consistent = match previous_read {
+                Some(previous_read) => {
+                    read.len() == previous_read.len() + appended.len() && read.starts_with(previous_read)
+                }
                 None => true,
             };
-            if !fits || !read.ends_with(&appended) {
-                found.add("internal", &[by], || self.internal(micro_op.key, read, known, &appended));
+            if !is_consistent || !read.ends_with(&appended) {
+                found.add("internal", &[txn], || {
+                    self.describe_internal(micro_op.key, read, previous_read, &appended)
+                });
             }
         }
     }
 
-    fn has(&self, key: u32, list: &[Value], write: u32) -> bool {
+    fn contains_write(&self, key: u32, list: &[Value], write: u32) -> bool {
         let order = &self.orders.keys[key as usize];
-        match self.orders.places[write as usize] {
-            place if order.is_agreed(list) => place != UNREAD && (place as usize) < list.len(),
-            _ => list.contains(&self.all.value_of(write)),
+        match self.orders.positions[write as usize] {
+            position if order.is_agreed(list) => position != UNREAD && (position as usize) < list.len(),
+            _ => list.contains(&self.txns.value_of(write)),
         }
     }
 
-    fn internal(&self, key: u32, read: &[Value], known: Option<&[Value]>, appended: &[Value]) -> String {
-        let (list, key) = (shown_list(read), self.all.key(key));
-        let before = match known {
-            Some(known) => format!("read {}", shown_list(known)),
+    fn describe_internal(
+        &self,
+        key: u32,
+        read: &[Value],
+        previous_read: Option<&[Value]>,
+        appended: &[Value],
+    ) -> String {
+        let (list, key) = (format_list(read), self.txns.key(key));
+        let before = match previous_read {
+            Some(previous_read) => format!("read {}", format_list(previous_read)),
             None => String::new(),
         };
-        let own = match appended {
+        let appends = match appended {
             [] => String::new(),
-            appended => format!("appended {}", shown(&Value::List(appended.to_vec()))),
+            appended => format!("appended {}", format_value(&Value::List(appended.to_vec()))),
         };
-        let and = if before.is_empty() || own.is_empty() { "" } else { " and " };
+        let and = if before.is_empty() || appends.is_empty() { "" } else { " and " };
         format!(
-            "T1 read {list} from {key}, although it had {before}{and}{own} earlier in the same transaction."
+            "T1 read {list} from {key}, although it had {before}{and}{appends} earlier in the same transaction."
         )
     }
 
     /// The relations that a key shows.
-    fn link(&self, number: u32, key: &KeyOrder<'a>, graph: &mut Graph) {
+    fn add_dependencies(&self, key_id: u32, key: &KeyOrder<'a>, graph: &mut DependencyGraph) {
         let count = key.order.len();
-        let counts =
-            |write: &Option<u32>| write.filter(|write| !self.is_aborted(*write)).map(|write| self.by(write));
+        let effective_writer = |write: &Option<u32>| {
+            write.filter(|write| !self.is_aborted(*write)).map(|write| self.txn_of(write))
+        };
         // The writer of each version, or of the one before where nobody did or it was aborted.
         let mut last: Option<u32> = None;
         let mut writers: Vec<Option<u32>> = Vec::with_capacity(count);
         for write in &key.order {
-            let by = counts(write);
-            if let (Some(last), Some(by)) = (last, by) {
-                graph.link(last, by, Relation::WriteWrite, number);
+            let txn = effective_writer(write);
+            if let (Some(last), Some(txn)) = (last, txn) {
+                graph.link(last, txn, Relation::WriteWrite, key_id);
             }
-            last = by.or(last);
+            last = txn.or(last);
             writers.push(last);
         }
         let mut next: Vec<Option<u32>> = vec![None; count + 1];
-        for at in (0..count).rev() {
-            next[at] = counts(&key.order[at]).or(next[at + 1]);
+        for position in (0..count).rev() {
+            next[position] = effective_writer(&key.order[position]).or(next[position + 1]);
         }
-        let fan = graph.fan(key.unread.iter().map(|write| self.by(*write)).collect());
-        last.into_iter().for_each(|last| graph.spread(last, &fan, Relation::WriteWrite, number));
+        let fan_out = graph.fan_out(key.unread.iter().map(|write| self.txn_of(*write)).collect());
+        last.into_iter().for_each(|last| graph.link_to_all(last, &fan_out, Relation::WriteWrite, key_id));
         for read in &key.reads {
             let length = read.list.len();
-            let wrote = if key.is_agreed(read.list) {
+            let writer = if key.is_agreed(read.list) {
                 let next = next[length];
-                next.into_iter().for_each(|next| graph.link(read.by, next, Relation::ReadWrite, number));
+                next.into_iter().for_each(|next| graph.link(read.txn, next, Relation::ReadWrite, key_id));
                 if next.is_none() {
-                    graph.spread(read.by, &fan, Relation::ReadWrite, number);
+                    graph.link_to_all(read.txn, &fan_out, Relation::ReadWrite, key_id);
                 }
-                length.checked_sub(1).and_then(|at| writers[at])
+                length.checked_sub(1).and_then(|position| writers[position])
             } else {
-                counts(&self.writer(number, key, read.list))
+                effective_writer(&self.last_write(key_id, key, read.list))
             };
-            wrote.into_iter().for_each(|wrote| graph.link(wrote, read.by, Relation::WriteRead, number));
+            writer.into_iter().for_each(|writer| graph.link(writer, read.txn, Relation::WriteRead, key_id));
         }
     }
 }
 
-impl<'a> Dependencies for Lists<'a> {
-    fn order(&self) -> [Relation; 3] {
+impl<'a> Dependencies for ListAnalysis<'a> {
+    fn precedence(&self) -> [Relation; 3] {
         [Relation::WriteWrite, Relation::WriteRead, Relation::ReadWrite]
     }
 
     fn explain(&self, from: u32, to: u32, relation: Relation, key: u32, names: (&str, &str)) -> String {
         let order = &self.orders.keys[key as usize];
         let (a, b) = names;
-        let name = self.all.key(key);
-        let reads = |by: u32| order.reads.iter().filter(move |read| read.by == by);
+        let name = self.txns.key(key);
+        let reads = |txn: u32| order.reads.iter().filter(move |read| read.txn == txn);
         match relation {
             Relation::WriteRead => {
-                let is_of = |read: &&ListRead<'_>| {
-                    self.writer(key, order, read.list).map(|write| self.by(write)) == Some(from)
+                let ends_with_source = |read: &&ListRead<'_>| {
+                    self.last_write(key, order, read.list).map(|write| self.txn_of(write)) == Some(from)
                 };
-                let list =
-                    reads(to).find(is_of).or_else(|| reads(to).next()).map_or(&[][..], |read| read.list);
-                format!("{b} read {} from {name}, which includes the append of {a}", shown_list(list))
+                let list = reads(to)
+                    .find(ends_with_source)
+                    .or_else(|| reads(to).next())
+                    .map_or(&[][..], |read| read.list);
+                format!("{b} read {} from {name}, which includes the append of {a}", format_list(list))
             }
             Relation::ReadWrite => {
                 let writes: Vec<Value> =
-                    self.writes(to, key).iter().map(|write| self.all.value_of(*write)).collect();
+                    self.writes(to, key).iter().map(|write| self.txns.value_of(*write)).collect();
                 let missed = |read: &ListRead<'a>| -> Option<(&'a [Value], Value)> {
                     let element = writes.iter().find(|element| !read.list.contains(element))?;
                     Some((read.list, element.clone()))
                 };
                 let (list, element) = reads(from).find_map(missed).unwrap_or((&[], Value::Null));
-                format!("{a} read {} from {name}, which misses the {element} of {b}", shown_list(list))
+                format!("{a} read {} from {name}, which misses the {element} of {b}", format_list(list))
             }
             _ => {
-                let (one, other) = self.successive(from, to, key);
-                let place = match self.orders.places.get(other as usize) {
+                let (one, other) = self.closest_writes(from, to, key);
+                let evidence = match self.orders.positions.get(other as usize) {
                     Some(&UNREAD) if order.incompatible.is_some() => {
                         format!("which comes after everything that the reads of {name} agree on")
                     }
                     Some(&UNREAD) => format!("which no read of {name} contains, so it came later"),
                     _ => {
-                        let who = order.reads.get(order.longest).map(|read| self.all.operation(read.by));
-                        let who = who.map_or("?", |operation| self.all.history.client(operation));
+                        let reader = order.reads.get(order.longest).map(|read| self.txns.operation(read.txn));
+                        let reader = reader.map_or("?", |operation| self.txns.history.client(operation));
                         format!(
-                            "which comes later in the list {} that {who} read",
-                            shown_list(order.longest())
+                            "which comes later in the list {} that {reader} read",
+                            format_list(order.longest())
                         )
                     }
                 };
-                let (one, other) = (self.all.value_of(one), self.all.value_of(other));
-                format!("{a} appended {one} to {name}, and {b} appended {other}, {place}")
+                let (one, other) = (self.txns.value_of(one), self.txns.value_of(other));
+                format!("{a} appended {one} to {name}, and {b} appended {other}, {evidence}")
             }
         }
     }
 }
 
-impl Lists<'_> {
+impl ListAnalysis<'_> {
     /// The writes of a transaction to a key, in order.
-    fn writes(&self, by: u32, key: u32) -> Vec<u32> {
-        let write = |micro_op: &Micro<'_>| match micro_op.action {
-            Action::Write(write) if micro_op.key == key => Some(write),
+    fn writes(&self, txn: u32, key: u32) -> Vec<u32> {
+        let write = |micro_op: &MicroOp<'_>| match micro_op.action {
+            MicroAction::WriteInfo(write) if micro_op.key == key => Some(write),
             _ => None,
         };
-        self.all.micro_ops_of(by).iter().filter_map(write).collect()
+        self.txns.micro_ops_of(txn).iter().filter_map(write).collect()
     }
 
     /// A write of one transaction and a later one of another.
-    fn successive(&self, from: u32, to: u32, key: u32) -> (u32, u32) {
-        let place = |write: u32| self.orders.places[write as usize];
-        let (ones, others) = (self.writes(from, key), self.writes(to, key));
-        let pairs = || ones.iter().flat_map(|one| others.iter().map(|other| (*one, *other)));
-        let later = pairs().filter(|(one, other)| place(*one) < place(*other));
+    fn closest_writes(&self, from: u32, to: u32, key: u32) -> (u32, u32) {
+        let position = |write: u32| self.orders.positions[write as usize];
+        let (from_writes, to_writes) = (self.writes(from, key), self.writes(to, key));
+        let pairs = || from_writes.iter().flat_map(|one| to_writes.iter().map(|other| (*one, *other)));
+        let later = pairs().filter(|(one, other)| position(*one) < position(*other));
         // The closest two: what lies between them would only distract.
         later
-            .min_by_key(|(one, other)| place(*other) - place(*one))
+            .min_by_key(|(one, other)| position(*other) - position(*one))
             .or_else(|| pairs().next())
             .unwrap_or((0, 0))
     }

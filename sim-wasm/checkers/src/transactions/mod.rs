@@ -1,16 +1,16 @@
 //! Whether transactions are isolated: dependencies between them, and the cycles that must not be.
 
+mod anomalies;
+mod checker;
 pub mod component;
+mod cycle_kinds;
 pub mod cycles;
 mod declared_versions;
-mod found;
 pub mod graph;
-mod judge;
-mod kinds;
 mod list_append;
+mod list_orders;
 pub mod models;
-mod orders;
-mod reading;
+mod parse;
 mod rw_register;
 mod versions;
 
@@ -28,4 +28,4 @@ pub(crate) const LIST_APPEND: Check = list_append::CHECK;
 /// Registers.
 pub(crate) const RW_REGISTER: Check = rw_register::CHECK;
 
-pub(crate) use judge::{BUDGET, MODELS};
+pub(crate) use checker::{BUDGET, MODELS};

@@ -10,7 +10,7 @@ use std::sync::LazyLock;
 use trace::nearest;
 
 /// A set of names of models, or of anomalies.
-pub type Names = BTreeSet<String>;
+pub type NameSet = BTreeSet<String>;
 
 /// Each model with those that it directly implies and the anomalies that it, and not they, rules out. What has neither
 /// stands at the end: it only is implied.
@@ -122,7 +122,7 @@ const ALIASES: &[(&str, &str)] = &[
 
 /// The anomalies that are cycles or groups of such: each also with `-process` and `-realtime`. Each stands with those of
 /// which it is a special case.
-const CYCLIC: &[(&str, &[&str])] = &[
+const CYCLE_ANOMALIES: &[(&str, &[&str])] = &[
     ("G0", &["G1c"]),
     ("G1c", &["G1"]),
     ("G1", &[]),
@@ -135,7 +135,7 @@ const CYCLIC: &[(&str, &[&str])] = &[
 ];
 
 /// The other anomalies, each with those of which it is a sign.
-const OTHERS: &[(&str, &[&str])] = &[
+const OTHER_ANOMALIES: &[(&str, &[&str])] = &[
     ("G1a", &["G1"]),
     ("G1b", &["G1"]),
     ("internal", &[]),
@@ -153,7 +153,7 @@ const OTHERS: &[(&str, &[&str])] = &[
 ///
 /// # Errors
 /// When there is none of this name: a sentence that names what was probably meant.
-pub fn model(name: &str) -> Result<&'static str, String> {
+pub fn canonical_model(name: &str) -> Result<&'static str, String> {
     if let Some((known, ..)) = MODELS.iter().find(|(known, ..)| *known == name) {
         return Ok(known);
     }
@@ -168,94 +168,101 @@ pub fn model(name: &str) -> Result<&'static str, String> {
 ///
 /// # Errors
 /// When there is none of this name: a sentence that names what was probably meant.
-pub fn anomaly(name: &str) -> Result<(), String> {
+pub fn validate_anomaly(name: &str) -> Result<(), String> {
     let all = &TABLES.anomalies;
     if all.iter().any(|known| known == name) {
         return Ok(());
     }
-    let near = nearest(name, all.iter().map(String::as_str));
-    Err(format!("there is no anomaly \"{name}\"; did you mean \"{near}\"?"))
+    let suggestion = nearest(name, all.iter().map(String::as_str));
+    Err(format!("there is no anomaly \"{name}\"; did you mean \"{suggestion}\"?"))
 }
 
 /// What is added to a cycle's name when it needs the order within a process, or real time.
 pub const SUFFIXES: [&str; 3] = ["", "-process", "-realtime"];
 
 /// The anomalies of which this one is directly a sign.
-fn signs_of(anomaly: &str) -> Names {
-    if let Some((_, implied)) = OTHERS.iter().find(|(name, _)| *name == anomaly) {
+fn directly_implied_by(anomaly: &str) -> NameSet {
+    if let Some((_, implied)) = OTHER_ANOMALIES.iter().find(|(name, _)| *name == anomaly) {
         return implied.iter().map(|name| (*name).to_owned()).collect();
     }
     let level = SUFFIXES.iter().rposition(|suffix| anomaly.ends_with(suffix)).unwrap_or(0);
     let base = anomaly.strip_suffix(SUFFIXES[level]).unwrap_or(anomaly);
-    let Some((_, implied)) = CYCLIC.iter().find(|(name, _)| *name == base) else { return Names::new() };
-    let alike = implied.iter().map(|name| format!("{name}{}", SUFFIXES[level]));
+    let Some((_, implied)) = CYCLE_ANOMALIES.iter().find(|(name, _)| *name == base) else {
+        return NameSet::new();
+    };
+    let same_level = implied.iter().map(|name| format!("{name}{}", SUFFIXES[level]));
     // What needs no time needs no more than a process's; a process's order is one of real time.
-    let later = SUFFIXES.get(level + 1).map(|suffix| format!("{base}{suffix}"));
-    alike.chain(later).collect()
+    let next_level = SUFFIXES.get(level + 1).map(|suffix| format!("{base}{suffix}"));
+    same_level.chain(next_level).collect()
 }
 
 /// A set of anomalies, or of models, by their places in the tables.
-type Set = u64;
+type TableBitSet = u64;
 
 /// What follows from the tables above.
-struct Tables {
+struct ImplicationTables {
     /// All anomalies.
     anomalies: Vec<String>,
     /// Of each anomaly, itself and all of which it is a sign.
-    implied: Vec<Set>,
+    implied: Vec<TableBitSet>,
     /// Of each model, itself and all that it implies.
-    weaker: Vec<Set>,
+    weaker: Vec<TableBitSet>,
     /// Of each model, the anomalies that rule it out.
-    proscribed: Vec<Set>,
+    proscribed: Vec<TableBitSet>,
 }
 
-static TABLES: LazyLock<Tables> = LazyLock::new(Tables::new);
+static TABLES: LazyLock<ImplicationTables> = LazyLock::new(ImplicationTables::new);
 
-impl Tables {
+impl ImplicationTables {
     fn new() -> Self {
-        let cyclic = CYCLIC.iter().flat_map(|(name, _)| SUFFIXES.map(|suffix| format!("{name}{suffix}")));
+        let cyclic =
+            CYCLE_ANOMALIES.iter().flat_map(|(name, _)| SUFFIXES.map(|suffix| format!("{name}{suffix}")));
         let anomalies: Vec<String> =
-            cyclic.chain(OTHERS.iter().map(|(name, _)| (*name).to_owned())).collect();
-        let place = |name: &str| anomalies.iter().position(|known| known == name);
-        let signs = |name: &String| signs_of(name).iter().filter_map(|other| place(other)).collect();
-        let implied = closures(&anomalies.iter().map(signs).collect::<Vec<_>>());
+            cyclic.chain(OTHER_ANOMALIES.iter().map(|(name, _)| (*name).to_owned())).collect();
+        let index_of = |name: &str| anomalies.iter().position(|known| known == name);
+        let successors =
+            |name: &String| directly_implied_by(name).iter().filter_map(|other| index_of(other)).collect();
+        let implied = transitive_closures(&anomalies.iter().map(successors).collect::<Vec<_>>());
         let model = |name: &str| MODELS.iter().position(|(known, ..)| *known == name);
         let direct =
             |(_, implied, _): &(_, &[&str], _)| implied.iter().filter_map(|other| model(other)).collect();
-        let weaker = closures(&MODELS.iter().map(direct).collect::<Vec<_>>());
-        let named =
-            |names: &[&str]| names.iter().filter_map(|name| place(name)).fold(0, |set, at| set | 1 << at);
-        let ruled_out = |weaker: &Set| {
-            let direct = members(*weaker).fold(0, |set, at| set | named(MODELS[at].2));
-            (0..implied.len()).filter(|at| implied[*at] & direct != 0).fold(0, |set, at| set | 1 << at)
+        let weaker = transitive_closures(&MODELS.iter().map(direct).collect::<Vec<_>>());
+        let to_set = |names: &[&str]| {
+            names.iter().filter_map(|name| index_of(name)).fold(0, |set, index| set | 1 << index)
+        };
+        let ruled_out = |weaker: &TableBitSet| {
+            let direct = members(*weaker).fold(0, |set, index| set | to_set(MODELS[index].2));
+            (0..implied.len())
+                .filter(|index| implied[*index] & direct != 0)
+                .fold(0, |set, index| set | 1 << index)
         };
         let proscribed = weaker.iter().map(ruled_out).collect();
         Self { anomalies, implied, weaker, proscribed }
     }
 
-    fn set(&self, names: &Names) -> Set {
-        let is_in = |at: &usize| names.contains(&self.anomalies[*at]);
-        (0..self.anomalies.len()).filter(is_in).fold(0, |set, at| set | 1 << at)
+    fn to_set(&self, names: &NameSet) -> TableBitSet {
+        let is_in = |index: &usize| names.contains(&self.anomalies[*index]);
+        (0..self.anomalies.len()).filter(is_in).fold(0, |set, index| set | 1 << index)
     }
 
-    fn names(&self, set: Set) -> Names {
-        members(set).map(|at| self.anomalies[at].clone()).collect()
+    fn names(&self, set: TableBitSet) -> NameSet {
+        members(set).map(|index| self.anomalies[index].clone()).collect()
     }
 }
 
-fn members(set: Set) -> impl Iterator<Item = usize> {
-    (0..Set::BITS as usize).filter(move |at| set >> at & 1 == 1)
+fn members(set: TableBitSet) -> impl Iterator<Item = usize> {
+    (0..TableBitSet::BITS as usize).filter(move |index| set >> index & 1 == 1)
 }
 
 /// Of each place, itself and all places that can be reached from it.
-fn closures(next: &[Vec<usize>]) -> Vec<Set> {
+fn transitive_closures(next: &[Vec<usize>]) -> Vec<TableBitSet> {
     let closure = |from: usize| {
-        let (mut all, mut open): (Set, Vec<usize>) = (1 << from, vec![from]);
-        while let Some(at) = open.pop() {
-            for &other in &next[at] {
+        let (mut all, mut stack): (TableBitSet, Vec<usize>) = (1 << from, vec![from]);
+        while let Some(index) = stack.pop() {
+            for &other in &next[index] {
                 if all >> other & 1 == 0 {
                     all |= 1 << other;
-                    open.push(other);
+                    stack.push(other);
                 }
             }
         }
@@ -266,67 +273,67 @@ fn closures(next: &[Vec<usize>]) -> Vec<Set> {
 
 /// These anomalies and all of which they are signs.
 #[must_use]
-pub fn implied_by(anomalies: &Names) -> Names {
-    let set = members(TABLES.set(anomalies)).fold(0, |set, at| set | TABLES.implied[at]);
+pub fn implied_by(anomalies: &NameSet) -> NameSet {
+    let set = members(TABLES.to_set(anomalies)).fold(0, |set, index| set | TABLES.implied[index]);
     TABLES.names(set)
 }
 
 /// These anomalies and all that are signs of them.
 #[must_use]
-pub fn signs(anomalies: &Names) -> Names {
-    let of = TABLES.set(anomalies);
-    let is_sign = |at: &usize| TABLES.implied[*at] & of != 0;
-    (0..TABLES.implied.len()).filter(is_sign).map(|at| TABLES.anomalies[at].clone()).collect()
+pub fn implying(anomalies: &NameSet) -> NameSet {
+    let targets = TABLES.to_set(anomalies);
+    let implies_target = |index: &usize| TABLES.implied[*index] & targets != 0;
+    (0..TABLES.implied.len()).filter(implies_target).map(|index| TABLES.anomalies[index].clone()).collect()
 }
 
-/// The anomalies that may not be there if all these models hold, by the names of [`model`].
+/// The anomalies that may not be there if all these models hold, by the names of [`canonical_model`].
 #[must_use]
-pub fn proscribed_by(models: &[&str]) -> Names {
-    let required = (0..MODELS.len()).filter(|at| models.contains(&MODELS[*at].0));
-    TABLES.names(required.fold(0, |set, at| set | TABLES.proscribed[at]))
+pub fn proscribed_by(models: &[&str]) -> NameSet {
+    let required = (0..MODELS.len()).filter(|index| models.contains(&MODELS[*index].0));
+    TABLES.names(required.fold(0, |set, index| set | TABLES.proscribed[index]))
 }
 
-fn impossible_set(anomalies: &Names) -> Set {
-    let found = TABLES.set(anomalies);
-    let is_impossible = |at: &usize| TABLES.proscribed[*at] & found != 0;
-    (0..MODELS.len()).filter(is_impossible).fold(0, |set, at| set | 1 << at)
+fn impossible_set(anomalies: &NameSet) -> TableBitSet {
+    let found = TABLES.to_set(anomalies);
+    let is_impossible = |index: &usize| TABLES.proscribed[*index] & found != 0;
+    (0..MODELS.len()).filter(is_impossible).fold(0, |set, index| set | 1 << index)
 }
 
 /// Whether one more anomaly rules out a model that those found do not.
 #[must_use]
-pub fn rules_out_more(found: &Names, anomaly: &str) -> bool {
-    impossible_set(&Names::from([anomaly.to_owned()])) & !impossible_set(found) != 0
+pub fn rules_out_more(found: &NameSet, anomaly: &str) -> bool {
+    impossible_set(&NameSet::from([anomaly.to_owned()])) & !impossible_set(found) != 0
 }
 
 /// The weakest models that cannot hold where these anomalies are: every model that implies one of them cannot either.
 #[must_use]
-pub fn weakest_impossible(anomalies: &Names) -> Names {
+pub fn weakest_impossible(anomalies: &NameSet) -> NameSet {
     let impossible = impossible_set(anomalies);
-    let is_weakest = |at: &usize| TABLES.weaker[*at] & impossible == 1 << at;
-    members(impossible).filter(is_weakest).map(|at| MODELS[at].0.to_owned()).collect()
+    let is_weakest = |index: &usize| TABLES.weaker[*index] & impossible == 1 << index;
+    members(impossible).filter(is_weakest).map(|index| MODELS[index].0.to_owned()).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn names(names: &[&str]) -> Names {
+    fn names(names: &[&str]) -> NameSet {
         names.iter().map(|name| (*name).to_owned()).collect()
     }
 
     #[test]
     fn every_name_in_the_tables_is_known() {
-        let all: Names = TABLES.anomalies.iter().cloned().collect();
+        let all: NameSet = TABLES.anomalies.iter().cloned().collect();
         assert!(all.len() < 64 && MODELS.len() < 64);
         for (name, implied, proscribes) in MODELS {
-            assert!(implied.iter().all(|other| model(other) == Ok(other)), "{name}");
+            assert!(implied.iter().all(|other| canonical_model(other) == Ok(other)), "{name}");
             assert!(proscribes.iter().all(|anomaly| all.contains(*anomaly)), "{name}");
         }
         for (alias, name) in ALIASES {
-            assert_eq!(model(alias).as_ref(), Ok(name));
+            assert_eq!(canonical_model(alias).as_ref(), Ok(name));
         }
         for name in &all {
-            assert!(signs_of(name).is_subset(&all), "{name}");
+            assert!(directly_implied_by(name).is_subset(&all), "{name}");
         }
     }
 
@@ -342,13 +349,13 @@ mod tests {
             (&["G-nonadjacent-item-process"], &["strong-session-snapshot-isolation"]),
             (&[], &[]),
         ];
-        for (found, not) in table {
-            assert_eq!(weakest_impossible(&names(found)), names(not), "{found:?}");
+        for (found, expected) in table {
+            assert_eq!(weakest_impossible(&names(found)), names(expected), "{found:?}");
         }
     }
 
     #[test]
-    fn a_model_proscribes_all_that_is_a_sign_of_what_it_rules_out() {
+    fn a_model_proscribes_every_anomaly_that_implies_a_forbidden_one() {
         let snapshot = proscribed_by(&["snapshot-isolation"]);
         assert!(snapshot.contains("G-nonadjacent-item") && snapshot.contains("incompatible-order"));
         assert!(!snapshot.contains("G2-item") && !snapshot.contains("G-single-item-process"));
@@ -357,11 +364,14 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_name_is_told_with_the_nearest() {
+    fn an_unknown_name_gets_a_suggestion() {
         assert_eq!(
-            model("strict-serialisable").unwrap_err(),
+            canonical_model("strict-serialisable").unwrap_err(),
             "there is no consistency model \"strict-serialisable\"; did you mean \"strict-serializable\"?"
         );
-        assert_eq!(anomaly("G1d").unwrap_err(), "there is no anomaly \"G1d\"; did you mean \"G1c\"?");
+        assert_eq!(
+            validate_anomaly("G1d").unwrap_err(),
+            "there is no anomaly \"G1d\"; did you mean \"G1c\"?"
+        );
     }
 }

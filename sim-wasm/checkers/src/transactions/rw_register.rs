@@ -1,21 +1,21 @@
 //! `rw_register`: whether transactions that write values and read them were isolated.
 
-use super::declared_versions::{chain, ordered, parse_version_orders};
-use super::found::Found;
-use super::graph::{Adjacent, Graph, Relation};
-use super::judge::{self, Dependencies, Request};
-use super::reading::{Action, INITIAL, TransactionStatus, Transactions, Writes};
-use super::versions::{Circle, Source, Touch, VersionConstraint, VersionId, Versions};
-use crate::check::{Check, Needs};
+use super::anomalies::FoundAnomalies;
+use super::checker::{self, Dependencies, IsolationRequirements};
+use super::declared_versions::{chain_constraints, parse_version_orders, transaction_order_constraints};
+use super::graph::{AdjacencyList, DependencyGraph, Relation};
+use super::parse::{INITIAL, MicroAction, TransactionStatus, Transactions, WriteKind};
+use super::versions::{KeyAccess, VersionConstraint, VersionCycle, VersionId, VersionOrderSource, Versions};
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
-use crate::verdict::{Finding, Malformed};
+use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Settings, Value};
 
 /// The check.
 pub const CHECK: Check = Check {
     name: "rw_register",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: &SETTINGS,
     description: "Transactions that write registers and read them are as isolated as `models` demands. The function is `txn` {txn}, a \
            list of [\"w\", key, value] and [\"r\", key, null]. The response has the same list with the values that were read. \
@@ -29,180 +29,197 @@ pub const CHECK: Check = Check {
            check misses many anomalies. For example, it can't see that two transactions wrote the same two keys in opposite \
            orders.\n\n\
            Source: Kingsbury and Alvaro, Elle, VLDB 2020; Adya, Weak Consistency, 1999.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
-const fn flag(name: &'static str, description: &'static str) -> Setting {
+const fn flag_setting(name: &'static str, description: &'static str) -> Setting {
     Setting { name, value_type: SettingType::Flag { default: false }, description }
 }
 
-const fn anything(name: &'static str, description: &'static str) -> Setting {
+const fn value_setting(name: &'static str, description: &'static str) -> Setting {
     Setting { name, value_type: SettingType::Any, description }
 }
 
 const SETTINGS: [Setting; 10] = [
-    judge::MODELS,
-    judge::ANOMALIES,
-    flag(
+    checker::MODELS,
+    checker::ANOMALIES,
+    flag_setting(
         "wfr_keys",
         "Whether a transaction that reads a key and then writes it replaces the value that it read.",
     ),
-    flag(
+    flag_setting(
         "sequential_keys",
         "Whether each key is sequentially consistent on its own, so that a process sees its versions in their order.",
     ),
-    flag(
+    flag_setting(
         "linearizable_keys",
         "Whether each key is linearizable on its own, so that clients see its versions in their order in real time.",
     ),
-    anything(
+    value_setting(
         "transaction_order",
         "The position of each transaction in the order of versions: `{\"0\": 1, \"1\": 4}`. Operations are numbered from 0.",
     ),
-    anything(
+    value_setting(
         "versions",
         "All versions of each key in the order of the store, without null: `{\"x\": [1, 2, 3]}`.",
     ),
-    flag(
+    flag_setting(
         "outside_writes",
         "Whether clients outside of the history may write too. If not, a value that no transaction wrote is a thin-air-read.",
     ),
-    judge::BUDGET,
-    judge::CYCLES_MAX,
+    checker::BUDGET,
+    checker::CYCLES_MAX,
 ];
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let request = Request::read(settings)?;
-    let all = Transactions::read(&evidence.history, Writes::Set)?;
-    let mut found = Found::new(request.cases_max);
-    let mut versions = Versions::of(&all);
-    let declared = parse_version_orders(&all, settings.value("versions"))?;
-    let ordered = ordered(&all, &versions, settings.value("transaction_order"))?;
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let requirements = IsolationRequirements::from_settings(settings)?;
+    let txns = Transactions::parse(&evidence.history, WriteKind::Set)?;
+    let mut found = FoundAnomalies::new(requirements.cases_max);
+    let mut versions = Versions::new(&txns);
+    let declared = parse_version_orders(&txns, settings.value("versions"))?;
+    let ordered = transaction_order_constraints(&txns, &versions, settings.value("transaction_order"))?;
     let is_declared = |key: u32| declared.contains_key(&key);
-    let chains =
-        declared.iter().flat_map(|(key, writes)| chain(*key, versions.initial(*key), writes)).collect();
-    let sources: [(Source, Vec<VersionConstraint>); 5] = [
-        (Source::Declared, chains),
-        (Source::Ordered, ordered),
+    let chains = declared
+        .iter()
+        .flat_map(|(key, writes)| chain_constraints(*key, versions.initial(*key), writes))
+        .collect();
+    let sources: [(VersionOrderSource, Vec<VersionConstraint>); 5] = [
+        (VersionOrderSource::Declared, chains),
+        (VersionOrderSource::TransactionOrder, ordered),
         (
-            Source::WritesFollowReads,
+            VersionOrderSource::WritesFollowReads,
             if settings.flag("wfr_keys") { versions.writes_follow_reads() } else { Vec::new() },
         ),
         (
-            Source::Sequential,
+            VersionOrderSource::Sequential,
             if settings.flag("sequential_keys") { versions.sequential() } else { Vec::new() },
         ),
         (
-            Source::Linearizable,
+            VersionOrderSource::Linearizable,
             if settings.flag("linearizable_keys") { versions.linearizable() } else { Vec::new() },
         ),
     ];
     let is_exact = !declared.is_empty() || *settings.value("transaction_order") != Value::Null;
-    let mut circles = Vec::new();
+    let mut cycles = Vec::new();
     for (source, mut constraints) in sources {
         // Where the store says what the order is, nothing need be concluded.
-        constraints.retain(|(key, ..)| source == Source::Declared || !is_declared(*key));
+        constraints.retain(|(key, ..)| source == VersionOrderSource::Declared || !is_declared(*key));
         if !constraints.is_empty() {
-            circles.extend(versions.learn(source, &constraints));
+            cycles.extend(versions.add_constraints(source, &constraints));
         }
     }
-    let mut graph = Graph::new(u32::try_from(all.all.len()).unwrap_or(u32::MAX));
-    let registers = Registers { all: &all, versions, is_exact, is_closed: !settings.flag("outside_writes") };
-    circles.iter().for_each(|circle| registers.circle(circle, &mut found));
-    registers.check_reads(&mut found);
-    registers.link(&mut graph, &is_declared);
-    Ok(judge::judge(&all, &request, graph, found, &registers))
+    let mut graph = DependencyGraph::new(u32::try_from(txns.entries.len()).unwrap_or(u32::MAX));
+    let analysis = RegisterAnalysis {
+        txns: &txns,
+        versions,
+        is_exact,
+        has_all_writes: !settings.flag("outside_writes"),
+    };
+    cycles.iter().for_each(|cycle| analysis.report_version_cycle(cycle, &mut found));
+    analysis.check_reads(&mut found);
+    analysis.add_dependencies(&mut graph, &is_declared);
+    Ok(checker::check_graph(&txns, &requirements, graph, found, &analysis))
 }
 
-struct Registers<'a> {
-    all: &'a Transactions<'a>,
+struct RegisterAnalysis<'a> {
+    txns: &'a Transactions<'a>,
     versions: Versions<'a>,
     is_exact: bool,
-    is_closed: bool,
+    has_all_writes: bool,
 }
 
-impl Registers<'_> {
-    fn circle(&self, circle: &Circle, found: &mut Found) {
-        let values: Vec<String> =
-            circle.versions.iter().map(|version| self.versions.value(*version).to_json()).collect();
-        let mut who: Vec<u32> = Vec::new();
-        for version in &circle.versions {
-            who.extend(self.versions.writers[*version as usize]);
-            who.extend(self.versions.readers[*version as usize].iter().take(2));
+impl RegisterAnalysis<'_> {
+    fn report_version_cycle(&self, report_version_cycle: &VersionCycle, found: &mut FoundAnomalies) {
+        let values: Vec<String> = report_version_cycle
+            .versions
+            .iter()
+            .map(|version| self.versions.value(*version).to_json())
+            .collect();
+        let mut involved: Vec<u32> = Vec::new();
+        for version in &report_version_cycle.versions {
+            involved.extend(self.versions.writers[*version as usize]);
+            involved.extend(self.versions.readers[*version as usize].iter().take(2));
         }
-        who.sort_unstable();
-        who.dedup();
-        who.truncate(4);
-        found.add("cyclic-versions", &who, || {
-            let key = self.all.key(circle.key);
-            let (values, why) = (values.join(" and "), circle.source.words());
-            format!("According to {why}, the versions {values} of {key} came before each other. So {key} went back to an old value.")
+        involved.sort_unstable();
+        involved.dedup();
+        involved.truncate(4);
+        found.add("cyclic-versions", &involved, || {
+            let key = self.txns.key(report_version_cycle.key);
+            let (values, reason) = (values.join(" and "), report_version_cycle.source.description());
+            format!("According to {reason}, the versions {values} of {key} came before each other. So {key} went back to an old value.")
         });
     }
 
-    fn check_reads(&self, found: &mut Found) {
-        for (by, transaction) in (0_u32..).zip(&self.all.all) {
+    fn check_reads(&self, found: &mut FoundAnomalies) {
+        for (txn, transaction) in (0_u32..).zip(&self.txns.entries) {
             if transaction.status == TransactionStatus::Committed {
-                self.within(by, found);
+                self.check_transaction(txn, found);
             }
         }
-        for (key, touches) in (0_u32..).zip(&self.versions.touches) {
-            self.lost_updates(key, touches, found);
+        for (key, accesses) in (0_u32..).zip(&self.versions.accesses) {
+            self.check_lost_updates(key, accesses, found);
         }
     }
 
-    fn within(&self, by: u32, found: &mut Found) {
-        let micro_ops = self.all.micro_ops_of(by);
-        for (at, micro_op) in micro_ops.iter().enumerate() {
-            let Action::Read(Some(read)) = micro_op.action else { continue };
-            let earlier = micro_ops[..at].iter().rev().find(|earlier| earlier.key == micro_op.key);
+    fn check_transaction(&self, txn: u32, found: &mut FoundAnomalies) {
+        let micro_ops = self.txns.micro_ops_of(txn);
+        for (position, micro_op) in micro_ops.iter().enumerate() {
+            let MicroAction::Read(Some(read)) = micro_op.action else { continue };
+            let earlier = micro_ops[..position].iter().rev().find(|earlier| earlier.key == micro_op.key);
             let expected = earlier.and_then(|earlier| match earlier.action {
-                Action::Write(write) => Some((self.all.value_of(write), "written")),
-                Action::Read(read) => Some((read?.clone(), "read")),
+                MicroAction::WriteInfo(write) => Some((self.txns.value_of(write), "written")),
+                MicroAction::Read(read) => Some((read?.clone(), "read")),
             });
-            if let Some((value, did)) = expected.filter(|(value, _)| value != read) {
-                let key = || self.all.key(micro_op.key);
-                found.add("internal", &[by], || {
+            if let Some((value, verb)) = expected.filter(|(value, _)| value != read) {
+                let key = || self.txns.key(micro_op.key);
+                found.add("internal", &[txn], || {
                     format!(
-                        "T1 read {read} from {}, although it had {did} {value} earlier in the same transaction.",
+                        "T1 read {read} from {}, although it had {verb} {value} earlier in the same transaction.",
                         key()
                     )
                 });
             }
             if *read != INITIAL {
-                self.source(by, at, micro_op.key, read, found);
+                self.check_read_source(txn, position, micro_op.key, read, found);
             }
         }
     }
 
     /// Who wrote what was read, and whether it may be read.
-    fn source(&self, by: u32, at: usize, key: u32, read: &Value, found: &mut Found) {
-        let name = || self.all.key(key);
-        let Some(write) = self.all.write_of(key, read) else {
-            if self.is_closed {
-                found.add("thin-air-read", &[by], || {
+    fn check_read_source(
+        &self,
+        txn: u32,
+        position: usize,
+        key: u32,
+        read: &Value,
+        found: &mut FoundAnomalies,
+    ) {
+        let name = || self.txns.key(key);
+        let Some(write) = self.txns.write_of(key, read) else {
+            if self.has_all_writes {
+                found.add("thin-air-read", &[txn], || {
                     format!("T1 read {read} from {0}, but no transaction ever wrote {read} to {0}.", name())
                 });
             }
             return;
         };
-        let writer = self.all.by_index(write);
-        let own = self.all.all[by as usize].micros.start + at;
-        if writer.by == by {
-            if writer.micro as usize > own {
-                found.add("future-read", &[by], || {
+        let writer = self.txns.write_info(write);
+        let read_index = self.txns.entries[txn as usize].micro_ops.start + position;
+        if writer.txn == txn {
+            if writer.micro_op_index as usize > read_index {
+                found.add("future-read", &[txn], || {
                     format!("T1 read {read} from {} before it wrote {read} itself.", name())
                 });
             }
             return;
         }
-        if self.all.status(writer.by) == TransactionStatus::Aborted {
-            found.add("G1a", &[by, writer.by], || {
+        if self.txns.status(writer.txn) == TransactionStatus::Aborted {
+            found.add("G1a", &[txn, writer.txn], || {
                 format!("T1 read {read} from {}. T2 wrote this value, but T2 failed.", name())
             });
         } else if !writer.is_last {
-            found.add("G1b", &[by, writer.by], || {
+            found.add("G1b", &[txn, writer.txn], || {
                 format!(
                     "T1 read {read} from {}. T2 wrote this value, but replaced it before it committed.",
                     name()
@@ -211,17 +228,18 @@ impl Registers<'_> {
         }
     }
 
-    fn lost_updates(&self, key: u32, touches: &[Touch], found: &mut Found) {
+    fn check_lost_updates(&self, key: u32, accesses: &[KeyAccess], found: &mut FoundAnomalies) {
         let mut updates: BTreeMap<VersionId, Vec<u32>> = BTreeMap::new();
-        for touch in touches.iter().filter(|touch| self.all.status(touch.by) == TransactionStatus::Committed)
+        for access in
+            accesses.iter().filter(|access| self.txns.status(access.txn) == TransactionStatus::Committed)
         {
-            if let (Some(read), Some(_)) = (touch.read, touch.write) {
-                updates.entry(read).or_default().push(touch.by);
+            if let (Some(read), Some(_)) = (access.read, access.write) {
+                updates.entry(read).or_default().push(access.txn);
             }
         }
-        for (version, by) in updates.iter().filter(|(_, by)| by.len() > 1) {
-            found.add("lost-update", &by[..2], || {
-                let (value, key) = (self.versions.value(*version), self.all.key(key));
+        for (version, updaters) in updates.iter().filter(|(_, updaters)| updaters.len() > 1) {
+            found.add("lost-update", &updaters[..2], || {
+                let (value, key) = (self.versions.value(*version), self.txns.key(key));
                 format!(
                     "T1 and T2 both read {value} from {key} and then wrote {key}. So one of them overwrote the write of the \
                      other without having read it."
@@ -230,12 +248,12 @@ impl Registers<'_> {
         }
     }
 
-    fn link(&self, graph: &mut Graph, is_declared: &dyn Fn(u32) -> bool) {
+    fn add_dependencies(&self, graph: &mut DependencyGraph, is_declared: &dyn Fn(u32) -> bool) {
         let versions = &self.versions;
         let size = u32::try_from(versions.writers.len()).unwrap_or(u32::MAX);
-        let next = Adjacent::of(size, versions.before.iter().map(|before| (before.from, before.to)));
-        for (key, touches) in (0_u32..).zip(&versions.touches) {
-            let link = |graph: &mut Graph, version: VersionId| {
+        let next = AdjacencyList::from_edges(size, versions.edges.iter().map(|edge| (edge.from, edge.to)));
+        for (key, accesses) in (0_u32..).zip(&versions.accesses) {
+            let link = |graph: &mut DependencyGraph, version: VersionId| {
                 for later in versions.installed_after(&next, version) {
                     let Some(to) = versions.writers[later as usize] else { continue };
                     let writer = versions.writers[version as usize];
@@ -248,20 +266,27 @@ impl Registers<'_> {
             if is_declared(key) {
                 link(graph, initial);
             } else {
-                let fan = graph.fan(
-                    touches.iter().filter(|touch| touch.write.is_some()).map(|touch| touch.by).collect(),
+                let fan_out = graph.fan_out(
+                    accesses
+                        .iter()
+                        .filter(|access| access.write.is_some())
+                        .map(|access| access.txn)
+                        .collect(),
                 );
                 let readers = &versions.readers[initial as usize];
-                readers.iter().for_each(|from| graph.spread(*from, &fan, Relation::ReadWrite, key));
+                readers.iter().for_each(|from| graph.link_to_all(*from, &fan_out, Relation::ReadWrite, key));
             }
             let mut linked: Vec<VersionId> = Vec::new();
-            for touch in touches {
-                for version in touch.read.into_iter().chain(touch.write).filter(|version| *version != initial)
+            for access in accesses {
+                for version in
+                    access.read.into_iter().chain(access.write).filter(|version| *version != initial)
                 {
                     linked.push(version);
                 }
-                let wrote = touch.read.and_then(|read| versions.writers[read as usize]);
-                wrote.into_iter().for_each(|wrote| graph.link(wrote, touch.by, Relation::WriteRead, key));
+                let writer = access.read.and_then(|read| versions.writers[read as usize]);
+                writer
+                    .into_iter()
+                    .for_each(|writer| graph.link(writer, access.txn, Relation::WriteRead, key));
             }
             linked.sort_unstable();
             linked.dedup();
@@ -269,22 +294,22 @@ impl Registers<'_> {
         }
     }
 
-    fn touch(&self, by: u32, key: u32) -> Option<&Touch> {
-        self.versions.touches[key as usize].iter().find(|touch| touch.by == by)
+    fn access(&self, txn: u32, key: u32) -> Option<&KeyAccess> {
+        self.versions.accesses[key as usize].iter().find(|access| access.txn == txn)
     }
 
     /// Why one version is later than another, in brackets.
-    fn later(&self, one: VersionId, other: VersionId) -> String {
+    fn describe_version_order(&self, one: VersionId, other: VersionId) -> String {
         if self.versions.is_initial(one) {
             return " (null is the initial value)".to_owned();
         }
-        let known = self.versions.before.iter().find(|before| before.from == one && before.to == other);
-        known.map_or_else(String::new, |before| format!(" (according to {})", before.source.words()))
+        let known = self.versions.edges.iter().find(|edge| edge.from == one && edge.to == other);
+        known.map_or_else(String::new, |edge| format!(" (according to {})", edge.source.description()))
     }
 }
 
-impl Dependencies for Registers<'_> {
-    fn order(&self) -> [Relation; 3] {
+impl Dependencies for RegisterAnalysis<'_> {
+    fn precedence(&self) -> [Relation; 3] {
         // What a read saw is certain; what was concluded from assumptions is less so.
         if self.is_exact {
             [Relation::WriteWrite, Relation::WriteRead, Relation::ReadWrite]
@@ -294,23 +319,26 @@ impl Dependencies for Registers<'_> {
     }
 
     fn explain(&self, from: u32, to: u32, relation: Relation, key: u32, (a, b): (&str, &str)) -> String {
-        let name = self.all.key(key);
-        let (one, other) = (self.touch(from, key), self.touch(to, key));
+        let name = self.txns.key(key);
+        let (one, other) = (self.access(from, key), self.access(to, key));
         let value =
             |version: Option<VersionId>| version.map_or(INITIAL, |version| self.versions.value(version));
-        let written = other.and_then(|touch| touch.write);
-        let (earlier, did) = match relation {
+        let written = other.and_then(|access| access.write);
+        let (earlier, verb) = match relation {
             Relation::WriteRead => {
-                let read = value(other.and_then(|touch| touch.read));
+                let read = value(other.and_then(|access| access.read));
                 return format!("{b} read {read} from {name}, which {a} had written");
             }
-            Relation::ReadWrite => (one.and_then(|touch| touch.read), "read"),
-            _ => (one.and_then(|touch| touch.write), "wrote"),
+            Relation::ReadWrite => (one.and_then(|access| access.read), "read"),
+            _ => (one.and_then(|access| access.write), "wrote"),
         };
-        let why = earlier.zip(written).map(|(one, other)| self.later(one, other)).unwrap_or_default();
-        let preposition = if did == "read" { "from" } else { "to" };
+        let reason = earlier
+            .zip(written)
+            .map(|(one, other)| self.describe_version_order(one, other))
+            .unwrap_or_default();
+        let preposition = if verb == "read" { "from" } else { "to" };
         format!(
-            "{a} {did} {} {preposition} {name}, and {b} wrote the later value {}{why}",
+            "{a} {verb} {} {preposition} {name}, and {b} wrote the later value {}{reason}",
             value(earlier),
             value(written)
         )

@@ -1,8 +1,8 @@
 //! In which order the versions of a register came. A register's value shows who wrote it and not what it replaced, so the order
 //! must come from elsewhere: from what the store tells, or from what is assumed about it.
 
-use super::graph::Adjacent;
-use super::reading::{Action, INITIAL, TransactionStatus, Transactions};
+use super::graph::AdjacencyList;
+use super::parse::{INITIAL, MicroAction, TransactionStatus, Transactions};
 use indexmap::IndexSet;
 use rustc_hash::FxBuildHasher;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,11 +16,11 @@ pub type VersionConstraint = (u32, VersionId, VersionId);
 
 /// Where one version's place before another comes from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Source {
+pub enum VersionOrderSource {
     /// The store's own order: the setting `versions`.
     Declared,
     /// The setting `transaction_order`.
-    Ordered,
+    TransactionOrder,
     /// A transaction read one and then wrote the other: `wfr_keys`.
     WritesFollowReads,
     /// A process met one before the other: `sequential_keys`.
@@ -29,13 +29,13 @@ pub enum Source {
     Linearizable,
 }
 
-impl Source {
+impl VersionOrderSource {
     /// What says which version came first.
     #[must_use]
-    pub const fn words(self) -> &'static str {
+    pub const fn description(self) -> &'static str {
         match self {
             Self::Declared => "the store's order of versions",
-            Self::Ordered => "the given order of transactions",
+            Self::TransactionOrder => "the given order of transactions",
             Self::WritesFollowReads => "what the writers had read before",
             Self::Sequential => "the order in which a process saw them",
             Self::Linearizable => "their order in real time",
@@ -45,9 +45,9 @@ impl Source {
 
 /// What a transaction does to a key that others can see: its first read, if before its own writes, and its last write.
 #[derive(Debug, Clone, Copy)]
-pub struct Touch {
+pub struct KeyAccess {
     /// Whose.
-    pub by: u32,
+    pub txn: u32,
     /// The version read.
     pub read: Option<VersionId>,
     /// The version written.
@@ -56,158 +56,166 @@ pub struct Touch {
 
 /// A version came before another.
 #[derive(Debug, Clone, Copy)]
-pub struct Before {
+pub struct VersionEdge {
     /// The earlier.
     pub from: VersionId,
     /// The later.
     pub to: VersionId,
     /// Why.
-    pub source: Source,
+    pub source: VersionOrderSource,
 }
 
 /// Versions of one key that would each be before the other.
 #[derive(Debug)]
-pub struct Circle {
+pub struct VersionCycle {
     /// The key.
     pub key: u32,
     /// The source by which it came.
-    pub source: Source,
+    pub source: VersionOrderSource,
     /// The versions.
     pub versions: Vec<VersionId>,
 }
 
 /// All versions of all keys.
 pub struct Versions<'a> {
-    all: &'a Transactions<'a>,
-    outside: IndexSet<(u32, String), FxBuildHasher>,
+    txns: &'a Transactions<'a>,
+    external: IndexSet<(u32, String), FxBuildHasher>,
     /// The value of each of `outside`.
-    outside_values: Vec<Value>,
+    external_values: Vec<Value>,
     /// Of each key, in order of calls, what transactions that did not abort do to it.
-    pub touches: Vec<Vec<Touch>>,
+    pub accesses: Vec<Vec<KeyAccess>>,
     /// By version: the transaction that installed it.
     pub writers: Vec<Option<u32>>,
     /// By version: those that read it.
     pub readers: Vec<Vec<u32>>,
     /// What is known of the order.
-    pub before: Vec<Before>,
+    pub edges: Vec<VersionEdge>,
 }
 
 impl<'a> Versions<'a> {
     /// All versions, in no order yet.
     #[must_use]
-    pub fn of(all: &'a Transactions<'a>) -> Self {
+    pub fn new(txns: &'a Transactions<'a>) -> Self {
         let mut versions = Self {
-            all,
-            outside: IndexSet::default(),
-            outside_values: Vec::new(),
-            touches: vec![Vec::new(); all.keys.len()],
-            writers: vec![None; all.written.len() + all.keys.len()],
-            readers: vec![Vec::new(); all.written.len() + all.keys.len()],
-            before: Vec::new(),
+            txns,
+            external: IndexSet::default(),
+            external_values: Vec::new(),
+            accesses: vec![Vec::new(); txns.keys.len()],
+            writers: vec![None; txns.written.len() + txns.keys.len()],
+            readers: vec![Vec::new(); txns.written.len() + txns.keys.len()],
+            edges: Vec::new(),
         };
-        for by in 0..u32::try_from(all.all.len()).unwrap_or(u32::MAX) {
-            if all.status(by) != TransactionStatus::Aborted {
-                versions.touch(by);
+        for txn in 0..u32::try_from(txns.entries.len()).unwrap_or(u32::MAX) {
+            if txns.status(txn) != TransactionStatus::Aborted {
+                versions.add_transaction(txn);
             }
         }
         versions
     }
 
-    fn touch(&mut self, by: u32) {
-        let mut touched: BTreeMap<u32, Touch> = BTreeMap::new();
-        for micro_op in self.all.micro_ops_of(by) {
-            let is_new = !touched.contains_key(&micro_op.key);
+    fn add_transaction(&mut self, txn: u32) {
+        let mut by_key: BTreeMap<u32, KeyAccess> = BTreeMap::new();
+        for micro_op in self.txns.micro_ops_of(txn) {
+            let is_new = !by_key.contains_key(&micro_op.key);
             let read = match micro_op.action {
-                Action::Read(Some(read)) if is_new => Some(self.version(micro_op.key, read)),
+                MicroAction::Read(Some(read)) if is_new => Some(self.intern_version(micro_op.key, read)),
                 _ => None,
             };
-            let touch = touched.entry(micro_op.key).or_insert(Touch { by, read, write: None });
-            if let Action::Write(write) = micro_op.action {
-                touch.write = Some(write);
+            let access = by_key.entry(micro_op.key).or_insert(KeyAccess { txn, read, write: None });
+            if let MicroAction::WriteInfo(write) = micro_op.action {
+                access.write = Some(write);
             }
         }
-        for (key, touch) in touched {
-            touch.read.into_iter().for_each(|read| self.readers[read as usize].push(by));
-            touch.write.into_iter().for_each(|write| self.writers[write as usize] = Some(by));
-            if touch.read.is_some() || touch.write.is_some() {
-                self.touches[key as usize].push(touch);
+        for (key, access) in by_key {
+            access.read.into_iter().for_each(|read| self.readers[read as usize].push(txn));
+            access.write.into_iter().for_each(|write| self.writers[write as usize] = Some(txn));
+            if access.read.is_some() || access.write.is_some() {
+                self.accesses[key as usize].push(access);
             }
         }
     }
 
     /// The version that has this value.
-    fn version(&mut self, key: u32, value: &Value) -> VersionId {
+    fn intern_version(&mut self, key: u32, value: &Value) -> VersionId {
         if *value == INITIAL {
             return self.initial(key);
         }
-        if let Some(write) = self.all.write_of(key, value) {
+        if let Some(write) = self.txns.write_of(key, value) {
             return write;
         }
-        let (index, is_new) = self.outside.insert_full((key, value.to_json()));
+        let (index, is_new) = self.external.insert_full((key, value.to_json()));
         if is_new {
-            self.outside_values.push(value.clone());
+            self.external_values.push(value.clone());
             self.writers.push(None);
             self.readers.push(Vec::new());
         }
-        u32::try_from(self.all.written.len() + self.all.keys.len() + index).unwrap_or(u32::MAX)
+        u32::try_from(self.txns.written.len() + self.txns.keys.len() + index).unwrap_or(u32::MAX)
     }
 
     /// The initial version of a key.
     #[must_use]
     pub fn initial(&self, key: u32) -> VersionId {
-        u32::try_from(self.all.written.len()).unwrap_or(u32::MAX) + key
+        u32::try_from(self.txns.written.len()).unwrap_or(u32::MAX) + key
     }
 
     /// Whether a version is some key's initial one.
     #[must_use]
     pub fn is_initial(&self, version: VersionId) -> bool {
-        (self.all.written.len()..self.all.written.len() + self.all.keys.len()).contains(&(version as usize))
+        (self.txns.written.len()..self.txns.written.len() + self.txns.keys.len())
+            .contains(&(version as usize))
     }
 
     /// The value of a version.
     #[must_use]
     pub fn value(&self, version: VersionId) -> Value {
-        let (writes, keys, version) = (self.all.written.len(), self.all.keys.len(), version as usize);
+        let (writes, keys, version) = (self.txns.written.len(), self.txns.keys.len(), version as usize);
         match version.checked_sub(writes + keys) {
-            Some(outside) => self.outside_values[outside].clone(),
+            Some(external) => self.external_values[external].clone(),
             None if version >= writes => INITIAL,
-            None => self.all.value_of(u32::try_from(version).unwrap_or(u32::MAX)),
+            None => self.txns.value_of(u32::try_from(version).unwrap_or(u32::MAX)),
         }
     }
 
     /// Takes in what a source says, key by key, unless a key's versions would go round in a circle then: such are given back.
-    pub fn learn(&mut self, source: Source, constraints: &[VersionConstraint]) -> Vec<Circle> {
-        let key_of = self.keys();
-        let initial = (0_u32..).zip(&key_of).filter(|(version, _)| !self.is_initial(*version));
-        let star = initial.map(|(version, key)| (self.initial(*key), version));
-        let known = self.before.iter().map(|before| (before.from, before.to));
+    pub fn add_constraints(
+        &mut self,
+        source: VersionOrderSource,
+        constraints: &[VersionConstraint],
+    ) -> Vec<VersionCycle> {
+        let key_of = self.version_keys();
+        let non_initial = (0_u32..).zip(&key_of).filter(|(version, _)| !self.is_initial(*version));
+        let from_initial = non_initial.map(|(version, key)| (self.initial(*key), version));
+        let known = self.edges.iter().map(|edge| (edge.from, edge.to));
         let new = constraints.iter().map(|(_, from, to)| (*from, *to));
-        let edges: Vec<(u32, u32)> = star.chain(known).chain(new).filter(|(from, to)| from != to).collect();
+        let edges: Vec<(u32, u32)> =
+            from_initial.chain(known).chain(new).filter(|(from, to)| from != to).collect();
         let size = u32::try_from(self.writers.len()).unwrap_or(u32::MAX);
-        let circles = Adjacent::of(size, edges.iter().copied()).components();
-        let bad: BTreeSet<u32> = circles.iter().map(|versions| key_of[versions[0] as usize]).collect();
-        let good = constraints.iter().filter(|(key, from, to)| from != to && !bad.contains(key));
-        self.before.extend(good.map(|&(_, from, to)| Before { from, to, source }));
-        let circle = |versions: Vec<u32>| Circle { key: key_of[versions[0] as usize], source, versions };
-        circles.into_iter().map(circle).collect()
+        let cycles = AdjacencyList::from_edges(size, edges.iter().copied()).components();
+        let cyclic_keys: BTreeSet<u32> = cycles.iter().map(|versions| key_of[versions[0] as usize]).collect();
+        let accepted = constraints.iter().filter(|(key, from, to)| from != to && !cyclic_keys.contains(key));
+        self.edges.extend(accepted.map(|&(_, from, to)| VersionEdge { from, to, source }));
+        let cycle = |versions: Vec<u32>| VersionCycle { key: key_of[versions[0] as usize], source, versions };
+        cycles.into_iter().map(cycle).collect()
     }
 
     /// The key of each version.
-    fn keys(&self) -> Vec<u32> {
-        let written = self.all.written.keys().map(|version| version.key);
-        let initial = 0..u32::try_from(self.all.keys.len()).unwrap_or(u32::MAX);
-        written.chain(initial).chain(self.outside.iter().map(|(key, _)| *key)).collect()
+    fn version_keys(&self) -> Vec<u32> {
+        let written = self.txns.written.keys().map(|version| version.key);
+        let initial = 0..u32::try_from(self.txns.keys.len()).unwrap_or(u32::MAX);
+        written.chain(initial).chain(self.external.iter().map(|(key, _)| *key)).collect()
     }
 
     /// What follows if writes follow reads within a transaction.
     #[must_use]
     pub fn writes_follow_reads(&self) -> Vec<VersionConstraint> {
-        let constraint = |key: u32, touch: &Touch| Some((key, touch.read?, touch.write?));
-        self.all_touches().filter_map(|(key, touch)| constraint(key, touch)).collect()
+        let constraint = |key: u32, access: &KeyAccess| Some((key, access.read?, access.write?));
+        self.all_accesses().filter_map(|(key, access)| constraint(key, access)).collect()
     }
 
-    fn all_touches(&self) -> impl Iterator<Item = (u32, &Touch)> {
-        (0_u32..).zip(&self.touches).flat_map(|(key, touches)| touches.iter().map(move |touch| (key, touch)))
+    fn all_accesses(&self) -> impl Iterator<Item = (u32, &KeyAccess)> {
+        (0_u32..)
+            .zip(&self.accesses)
+            .flat_map(|(key, accesses)| accesses.iter().map(move |access| (key, access)))
     }
 
     /// What follows if every process meets the versions of a key in their order.
@@ -215,14 +223,16 @@ impl<'a> Versions<'a> {
     pub fn sequential(&self) -> Vec<VersionConstraint> {
         let mut constraints = Vec::new();
         let mut last: BTreeMap<(u32, u32), VersionId> = BTreeMap::new();
-        for (key, touch) in
-            self.all_touches().filter(|(_, touch)| self.all.status(touch.by) == TransactionStatus::Committed)
+        for (key, access) in self
+            .all_accesses()
+            .filter(|(_, access)| self.txns.status(access.txn) == TransactionStatus::Committed)
         {
-            let place = (self.all.operation(touch.by).process, key);
-            let (Some(first), Some(end)) = (touch.read.or(touch.write), touch.write.or(touch.read)) else {
+            let process_and_key = (self.txns.operation(access.txn).process, key);
+            let (Some(first), Some(end)) = (access.read.or(access.write), access.write.or(access.read))
+            else {
                 continue;
             };
-            if let Some(before) = last.insert(place, end) {
+            if let Some(before) = last.insert(process_and_key, end) {
                 constraints.push((key, before, first));
             }
         }
@@ -234,29 +244,30 @@ impl<'a> Versions<'a> {
     #[must_use]
     pub fn linearizable(&self) -> Vec<VersionConstraint> {
         let mut constraints = Vec::new();
-        for (key, touches) in (0_u32..).zip(&self.touches) {
-            let mut events: Vec<(u32, bool, &Touch)> = Vec::new();
-            for touch in touches {
-                let operation = self.all.operation(touch.by);
-                events.push((operation.called.0, false, touch));
-                let returned =
-                    operation.returned.filter(|_| self.all.status(touch.by) == TransactionStatus::Committed);
-                events.extend(returned.map(|location| (location.0, true, touch)));
+        for (key, accesses) in (0_u32..).zip(&self.accesses) {
+            let mut events: Vec<(u32, bool, &KeyAccess)> = Vec::new();
+            for access in accesses {
+                let operation = self.txns.operation(access.txn);
+                events.push((operation.called.0, false, access));
+                let returned = operation
+                    .returned
+                    .filter(|_| self.txns.status(access.txn) == TransactionStatus::Committed);
+                events.extend(returned.map(|location| (location.0, true, access)));
             }
             // A call at the moment of a return is not after it.
-            events.sort_by_key(|(location, is_return, touch)| (*location, *is_return, touch.by));
-            let mut done: Vec<(u32, VersionId)> = Vec::new();
-            for (location, is_return, touch) in events {
-                let (Some(first), Some(end)) = (touch.read.or(touch.write), touch.write.or(touch.read))
+            events.sort_by_key(|(location, is_return, access)| (*location, *is_return, access.txn));
+            let mut frontier: Vec<(u32, VersionId)> = Vec::new();
+            for (location, is_return, access) in events {
+                let (Some(first), Some(end)) = (access.read.or(access.write), access.write.or(access.read))
                 else {
                     continue;
                 };
                 if is_return {
-                    let called = self.all.operation(touch.by).called.0;
-                    done.retain(|(returned, _)| *returned >= called);
-                    done.push((location, end));
+                    let called = self.txns.operation(access.txn).called.0;
+                    frontier.retain(|(returned, _)| *returned >= called);
+                    frontier.push((location, end));
                 } else {
-                    constraints.extend(done.iter().map(|(_, before)| (key, *before, first)));
+                    constraints.extend(frontier.iter().map(|(_, before)| (key, *before, first)));
                 }
             }
         }
@@ -265,19 +276,19 @@ impl<'a> Versions<'a> {
 
     /// The versions that come next after one and that a transaction installed.
     #[must_use]
-    pub fn installed_after(&self, next: &Adjacent, version: VersionId) -> Vec<VersionId> {
+    pub fn installed_after(&self, next: &AdjacencyList, version: VersionId) -> Vec<VersionId> {
         let mut installed = Vec::new();
-        let mut open = vec![version];
+        let mut stack = vec![version];
         let mut seen = BTreeSet::from([version]);
-        while let Some(version) = open.pop() {
-            for &later in next.of_node(version) {
+        while let Some(version) = stack.pop() {
+            for &later in next.neighbours(version) {
                 if !seen.insert(later) {
                     continue;
                 }
                 if self.writers[later as usize].is_some() {
                     installed.push(later);
                 } else {
-                    open.push(later);
+                    stack.push(later);
                 }
             }
         }
@@ -289,19 +300,19 @@ impl<'a> Versions<'a> {
 mod tests {
     use super::*;
     use crate::history::{Completion, History, Operation};
-    use crate::transactions::reading::Writes;
+    use crate::transactions::parse::WriteKind;
     use crate::verdict::Location;
     use trace::Time;
 
     /// Writes of one key by processes of their own, each called and returned at these moments.
-    fn writes(spans: &[(u32, u32)]) -> History {
+    fn write_history(spans: &[(u32, u32)]) -> History {
         let operation = |(number, &(called, returned)): (usize, &(u32, u32))| {
             let txn = format!(r#"{{"txn": [["w", "x", {number}]]}}"#);
             let txn = Value::from_json(&txn).unwrap();
             Operation {
                 node: None,
                 process: number as u32,
-                f: "txn".to_owned(),
+                function: "txn".to_owned(),
                 input: txn.clone(),
                 completion: Completion::Ok(txn),
                 called: Location(called),
@@ -316,7 +327,7 @@ mod tests {
     }
 
     #[test]
-    fn only_what_is_next_in_time_is_linked_and_the_rest_follows() {
+    fn linearizable_constraints_are_the_transitive_reduction_of_real_time_order() {
         let mut number = 1_u32;
         let mut below = |sides: u32| {
             number = number.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
@@ -329,9 +340,9 @@ mod tests {
                 spans.push((called, called + below(12)));
             }
             spans.sort_unstable();
-            let history = writes(&spans);
-            let all = Transactions::read(&history, Writes::Set).unwrap();
-            let constraints = Versions::of(&all).linearizable();
+            let history = write_history(&spans);
+            let txns = Transactions::parse(&history, WriteKind::Set).unwrap();
+            let constraints = Versions::new(&txns).linearizable();
             let is_before = |one: usize, other: usize| spans[one].1 < spans[other].0;
             assert!(
                 constraints.iter().all(|&(_, one, other)| is_before(one as usize, other as usize)),

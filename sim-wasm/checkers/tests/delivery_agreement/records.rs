@@ -5,8 +5,8 @@ use checkers::{Location, Record};
 use trace::{Time, Value};
 
 /// The next record of a run: a moment later, or at the same time.
-pub fn record(records: &[Record], who: &str, what: Value, dice: &mut Dice) -> Record {
+pub fn next_record(records: &[Record], process: &str, value: Value, rng: &mut Dice) -> Record {
     let last = records.last().map_or(Time::ZERO, |record| record.at);
     let location = Location(u32::try_from(records.len() + 1).unwrap());
-    Record { location, at: last + Time::from_ms(dice.below(4)), who: who.to_owned(), what }
+    Record { location, at: last + Time::from_ms(rng.below(4)), node: process.to_owned(), value }
 }

@@ -1,41 +1,44 @@
 //! Twin of the counters: every choice of the adds of which nobody knows whether they happened, one by one.
 
 use crate::common::Dice;
-use crate::world::{Model, RUNS, Tally, describe_history, failed, found, history, map, result, verdict};
-use checkers::{Completion, History, Location, Operation, check};
+use crate::generator::{
+    FakeCluster, RUNS, VerdictCounts, describe_history, failed, map, random_history, result, run_check,
+    verdict,
+};
+use checkers::{Completion, History, Location, Operation, find_check};
 use std::collections::BTreeSet;
 use trace::{Time, Value};
 
-struct Counter {
+struct FakeCounter {
     sum: i64,
-    goes_down: bool,
+    allows_decrement: bool,
     is_faulty: bool,
 }
 
-impl Model for Counter {
-    fn next_request(&mut self, dice: &mut Dice, _: u32, is_final: bool) -> (&'static str, Value) {
-        if is_final || dice.falls(1, 4) {
+impl FakeCluster for FakeCounter {
+    fn next_request(&mut self, rng: &mut Dice, _: u32, is_final: bool) -> (&'static str, Value) {
+        if is_final || rng.falls(1, 4) {
             return ("read", Value::Null);
         }
-        let size = *dice.one_of(&[1, 2, 5, 40]);
-        let down = if self.goes_down { size as i64 } else { 0 };
-        ("add", map([("delta", Value::Int(dice.below(2 * size) as i64 - down))]))
+        let size = *rng.one_of(&[1, 2, 5, 40]);
+        let shift = if self.allows_decrement { size as i64 } else { 0 };
+        ("add", map([("delta", Value::Int(rng.below(2 * size) as i64 - shift))]))
     }
 
-    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Completion {
-        if operation.f == "read" {
-            let off = if self.is_faulty && dice.falls(1, 3) { dice.below(9) as i64 - 4 } else { 0 };
-            return match dice.below(8) {
-                0 => Completion::Open,
+    fn respond(&mut self, rng: &mut Dice, operation: &Operation) -> Completion {
+        if operation.function == "read" {
+            let error = if self.is_faulty && rng.falls(1, 3) { rng.below(9) as i64 - 4 } else { 0 };
+            return match rng.below(8) {
+                0 => Completion::Info,
                 1 => failed(),
-                _ => Completion::Ok(map([("value", Value::Int(self.sum + off))])),
+                _ => Completion::Ok(map([("value", Value::Int(self.sum + error))])),
             };
         }
         let delta = operation.argument("delta").and_then(Value::as_int).unwrap();
-        match dice.below(4) {
+        match rng.below(4) {
             0 => {
-                self.sum += delta * i64::from(dice.falls(1, 2));
-                Completion::Open
+                self.sum += delta * i64::from(rng.falls(1, 2));
+                Completion::Info
             }
             1 => failed(),
             _ => {
@@ -47,74 +50,80 @@ impl Model for Counter {
 }
 
 /// Every sum that would be right.
-fn sums(history: &History) -> BTreeSet<i64> {
-    let deltas = |is: fn(&Operation) -> bool| -> Vec<i64> {
-        let adds = history.operations.iter().filter(|operation| operation.f == "add" && is(operation));
+fn acceptable_sums(history: &History) -> BTreeSet<i64> {
+    let deltas = |predicate: fn(&Operation) -> bool| -> Vec<i64> {
+        let adds =
+            history.operations.iter().filter(|operation| operation.function == "add" && predicate(operation));
         adds.map(|add| add.argument("delta").and_then(Value::as_int).unwrap()).collect()
     };
     let certain: i64 = deltas(Operation::is_ok).iter().sum();
-    let perhaps = deltas(Operation::is_open);
-    let choices = 0_u32..1 << perhaps.len();
-    let sum = |choice: u32| -> i64 {
-        perhaps.iter().enumerate().filter(|(index, _)| choice >> index & 1 == 1).map(|(_, delta)| delta).sum()
+    let indeterminate = deltas(Operation::is_open);
+    let subsets = 0_u32..1 << indeterminate.len();
+    let sum = |subset: u32| -> i64 {
+        indeterminate
+            .iter()
+            .enumerate()
+            .filter(|(index, _)| subset >> index & 1 == 1)
+            .map(|(_, delta)| delta)
+            .sum()
     };
-    choices.map(|choice| certain + sum(choice)).collect()
+    subsets.map(|subset| certain + sum(subset)).collect()
 }
 
-fn is_judged_as_by_its_twin(name: &str, goes_down: bool) {
-    let (mut dice, mut tally) = (Dice::of(4), Tally::default());
+fn assert_matches_reference(name: &str, allows_decrement: bool) {
+    let (mut rng, mut verdicts) = (Dice::of(4), VerdictCounts::default());
     for _ in 0..RUNS {
-        let mut counter = Counter { sum: 0, goes_down, is_faulty: dice.falls(1, 2) };
-        let calls = (dice.below(12), dice.below(4));
-        let history = history(&mut dice, &mut counter, 3, calls);
-        let sums = sums(&history);
+        let mut counter = FakeCounter { sum: 0, allows_decrement, is_faulty: rng.falls(1, 2) };
+        let calls = (rng.below(12), rng.below(4));
+        let history = random_history(&mut rng, &mut counter, 3, calls);
+        let sums = acceptable_sums(&history);
         let finals = history.operations.iter().filter(|operation| operation.is_final);
         let finals: Vec<i64> = finals
             .filter_map(|read| {
                 read.output().map(|response| response.get("value").and_then(Value::as_int).unwrap())
             })
             .collect();
-        let is_added = history.operations.iter().any(|operation| operation.f == "add");
+        let has_adds = history.operations.iter().any(|operation| operation.function == "add");
         let error_count = finals.iter().filter(|value| !sums.contains(value)).count();
-        let expected = match (error_count, finals.is_empty(), is_added) {
+        let expected = match (error_count, finals.is_empty(), has_adds) {
             (1.., ..) => "fail",
             (_, true, _) | (_, _, false) => "unknown",
             _ => "pass",
         };
-        let finding = found(check(name).unwrap(), &history);
+        let finding = run_check(find_check(name).unwrap(), &history);
         assert_eq!(verdict(&finding), expected, "{}", describe_history(&history));
         let Value::List(ranges) = result(&finding, "acceptable") else { panic!("a list") };
-        let mut unfolded = BTreeSet::new();
+        let mut expanded = BTreeSet::new();
         for range in ranges {
             let Value::List(ends) = range else { panic!("a range") };
-            unfolded.extend(ends[0].as_int().unwrap()..=ends[1].as_int().unwrap());
+            expanded.extend(ends[0].as_int().unwrap()..=ends[1].as_int().unwrap());
         }
-        assert_eq!(unfolded, sums, "{}", describe_history(&history));
+        assert_eq!(expanded, sums, "{}", describe_history(&history));
         let Value::List(errors) = result(&finding, "errors") else { panic!("a list") };
         assert_eq!(errors.len(), error_count, "{}", describe_history(&history));
-        tally.take(expected);
+        verdicts.add(expected);
     }
-    assert!(tally.is_frequent_both_ways(), "{tally:?}");
+    assert!(verdicts.is_balanced(), "{verdicts:?}");
 }
 
 #[test]
-fn a_growing_counter_is_judged_as_its_twin_does() {
-    is_judged_as_by_its_twin("g_counter", false);
+fn g_counter_matches_the_reference_model() {
+    assert_matches_reference("g_counter", false);
 }
 
 #[test]
-fn a_counter_is_judged_as_its_twin_does() {
-    is_judged_as_by_its_twin("pn_counter", true);
+fn pn_counter_matches_the_reference_model() {
+    assert_matches_reference("pn_counter", true);
 }
 
 #[test]
-fn many_equal_adds_of_which_nobody_knows_are_no_search() {
+fn many_equal_indeterminate_adds_stay_within_the_budget() {
     let add = |delta| Operation {
         node: None,
         process: 0,
-        f: "add".to_owned(),
+        function: "add".to_owned(),
         input: map([("delta", Value::Int(delta))]),
-        completion: Completion::Open,
+        completion: Completion::Info,
         called: Location(1),
         returned: None,
         called_at: Time::ZERO,
@@ -123,12 +132,12 @@ fn many_equal_adds_of_which_nobody_knows_are_no_search() {
     };
     let read = |value| {
         let completion = Completion::Ok(map([("value", Value::Int(value))]));
-        Operation { f: "read".to_owned(), completion, ..add(0) }
+        Operation { function: "read".to_owned(), completion, ..add(0) }
     };
     let adds = || (0..10_000).map(|_| add(3));
     for (value, expected) in [(29_997, "pass"), (29_998, "fail"), (30_003, "fail")] {
         let operations = adds().chain([read(value)]).collect();
         let history = History { processes: vec!["c1".to_owned()], operations, is_timed: true };
-        assert_eq!(verdict(&found(check("g_counter").unwrap(), &history)), expected, "{value}");
+        assert_eq!(verdict(&run_check(find_check("g_counter").unwrap(), &history)), expected, "{value}");
     }
 }

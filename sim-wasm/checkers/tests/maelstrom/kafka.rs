@@ -1,7 +1,7 @@
 //! A cluster of logs that answers as it should, or now and then as it should not.
 
 use crate::common::Dice;
-use crate::world::{Model, failed, map};
+use crate::generator::{FakeCluster, failed, map};
 use checkers::{Completion, Operation};
 use std::collections::BTreeMap;
 use trace::Value;
@@ -11,7 +11,7 @@ const KEYS: [&str; 2] = ["a", "b"];
 
 /// Logs with gaps, committed offsets, and where clients are.
 #[derive(Default)]
-pub struct Logs {
+pub struct FakeKafka {
     logs: BTreeMap<String, Vec<(i64, i64)>>,
     committed: BTreeMap<String, i64>,
     positions: BTreeMap<(u32, String), i64>,
@@ -19,112 +19,113 @@ pub struct Logs {
     /// Of a hundred answers, how many are wrong.
     error_percent: u64,
     /// Whether clients mostly commit, and whatever comes to their minds.
-    commits: bool,
+    is_commit_heavy: bool,
 }
 
 fn offsets(pairs: impl Iterator<Item = (String, i64)>) -> Value {
     Value::Map(pairs.map(|(key, offset)| (key, Value::Int(offset))).collect())
 }
 
-impl Model for Logs {
-    fn next_request(&mut self, dice: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value) {
-        let key = Value::text(*dice.one_of(&KEYS));
-        let chance = match () {
-            () if is_final && dice.falls(3, 4) => 9,
-            () if self.commits && dice.falls(3, 4) => 15 + dice.below(4),
-            () => dice.below(20),
+impl FakeCluster for FakeKafka {
+    fn next_request(&mut self, rng: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value) {
+        let key = Value::text(*rng.one_of(&KEYS));
+        let roll = match () {
+            () if is_final && rng.falls(3, 4) => 9,
+            () if self.is_commit_heavy && rng.falls(3, 4) => 15 + rng.below(4),
+            () => rng.below(20),
         };
-        match chance {
+        match roll {
             0..7 => {
                 self.next_message += 1;
                 ("send", map([("key", key), ("msg", Value::Int(self.next_message))]))
             }
-            7..13 => self.poll(dice, process, is_final),
-            13..15 => ("txn", map([("txn", self.transaction(dice))])),
+            7..13 => self.poll_request(rng, process, is_final),
+            13..15 => ("txn", map([("txn", self.transaction_request(rng))])),
             15..17 => {
-                let keys = KEYS.iter().filter(|_| dice.falls(2, 3)).map(|key| (*key).to_owned());
+                let keys = KEYS.iter().filter(|_| rng.falls(2, 3)).map(|key| (*key).to_owned());
                 let offset =
                     |key: &String| self.positions.get(&(process, key.clone())).map_or(0, |next| next - 1);
                 let keys: Vec<String> = keys.collect();
-                let mut offset = |key: &String| if self.commits { dice.below(3) as i64 } else { offset(key) };
+                let mut offset =
+                    |key: &String| if self.is_commit_heavy { rng.below(3) as i64 } else { offset(key) };
                 let keys: Vec<(String, i64)> =
                     keys.into_iter().map(|key| (key.clone(), offset(&key))).collect();
                 ("commit_offsets", map([("offsets", offsets(keys.into_iter()))]))
             }
-            17..19 => ("list_committed_offsets", map([("keys", some_keys(dice))])),
-            _ if dice.falls(1, 3) => ("assign", Value::Null),
-            _ => ("assign", map([("keys", some_keys(dice))])),
+            17..19 => ("list_committed_offsets", map([("keys", random_keys(rng))])),
+            _ if rng.falls(1, 3) => ("assign", Value::Null),
+            _ => ("assign", map([("keys", random_keys(rng))])),
         }
     }
 
-    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Completion {
-        match dice.below(24) {
+    fn respond(&mut self, rng: &mut Dice, operation: &Operation) -> Completion {
+        match rng.below(24) {
             0 => {
-                if dice.falls(1, 2) {
-                    self.happens(dice, operation);
+                if rng.falls(1, 2) {
+                    self.execute(rng, operation);
                 }
-                Completion::Open
+                Completion::Info
             }
             1 => {
-                if self.should_misbehave(dice) {
-                    self.happens(dice, operation);
+                if self.should_misbehave(rng) {
+                    self.execute(rng, operation);
                 }
                 failed()
             }
-            _ => Completion::Ok(self.happens(dice, operation)),
+            _ => Completion::Ok(self.execute(rng, operation)),
         }
     }
 }
 
-fn some_keys(dice: &mut Dice) -> Value {
-    Value::List(KEYS.iter().filter(|_| dice.falls(2, 3)).map(|key| Value::text(*key)).collect())
+fn random_keys(rng: &mut Dice) -> Value {
+    Value::List(KEYS.iter().filter(|_| rng.falls(2, 3)).map(|key| Value::text(*key)).collect())
 }
 
-impl Logs {
+impl FakeKafka {
     /// Of a hundred answers so many are wrong; whether clients mostly commit.
-    pub fn that_err(error_percent: u64, commits: bool) -> Self {
-        Self { error_percent, commits, ..Self::default() }
+    pub fn new(error_percent: u64, is_commit_heavy: bool) -> Self {
+        Self { error_percent, is_commit_heavy, ..Self::default() }
     }
 
-    fn should_misbehave(&self, dice: &mut Dice) -> bool {
-        dice.falls(self.error_percent, 100)
+    fn should_misbehave(&self, rng: &mut Dice) -> bool {
+        rng.falls(self.error_percent, 100)
     }
 
-    fn poll(&mut self, dice: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value) {
-        if dice.falls(1, 3) {
+    fn poll_request(&mut self, rng: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value) {
+        if rng.falls(1, 3) {
             return ("poll", Value::Null);
         }
         let from = |key: &str| self.positions.get(&(process, key.to_owned())).copied().unwrap_or(0);
-        let keys: Vec<&&str> = KEYS.iter().filter(|_| dice.falls(4, 5)).collect();
+        let keys: Vec<&&str> = KEYS.iter().filter(|_| rng.falls(4, 5)).collect();
         let requested: Vec<(String, i64)> = keys
             .into_iter()
-            .map(|key| ((*key).to_owned(), if is_final { dice.below(3) as i64 } else { from(key) }))
+            .map(|key| ((*key).to_owned(), if is_final { rng.below(3) as i64 } else { from(key) }))
             .collect();
         ("poll", map([("offsets", offsets(requested.into_iter()))]))
     }
 
-    fn transaction(&mut self, dice: &mut Dice) -> Value {
+    fn transaction_request(&mut self, rng: &mut Dice) -> Value {
         let mut step = |_| {
-            if dice.falls(1, 3) {
+            if rng.falls(1, 3) {
                 return Value::List(vec![Value::text("poll")]);
             }
             self.next_message += 1;
-            let key = Value::text(*dice.one_of(&KEYS));
+            let key = Value::text(*rng.one_of(&KEYS));
             Value::List(vec![Value::text("send"), key, Value::Int(self.next_message)])
         };
         Value::List((0..3).map(&mut step).collect())
     }
 
-    fn happens(&mut self, dice: &mut Dice, operation: &Operation) -> Value {
-        match operation.f.as_str() {
+    fn execute(&mut self, rng: &mut Dice, operation: &Operation) -> Value {
+        match operation.function.as_str() {
             "send" => {
                 let key = operation.argument("key").and_then(Value::as_text).unwrap();
                 let message = operation.argument("msg").and_then(Value::as_int).unwrap();
-                map([("offset", Value::Int(self.append(dice, key, message)))])
+                map([("offset", Value::Int(self.append(rng, key, message)))])
             }
             "poll" => {
                 let requested = operation.argument("offsets").cloned();
-                map([("msgs", self.polled(dice, operation.process, requested.as_ref(), i64::MAX))])
+                map([("msgs", self.execute_poll(rng, operation.process, requested.as_ref(), i64::MAX))])
             }
             "txn" => {
                 // What a transaction sends itself it does not poll, unless something is wrong.
@@ -133,15 +134,16 @@ impl Logs {
                     Value::List(step) => step.get(2).and_then(Value::as_int),
                     _ => None,
                 });
-                let below = own.min().unwrap_or(i64::MAX);
-                let below = if self.should_misbehave(dice) { i64::MAX } else { below };
-                let steps = steps.iter().map(|step| self.execute_step(dice, operation.process, step, below));
+                let visible_below = own.min().unwrap_or(i64::MAX);
+                let visible_below = if self.should_misbehave(rng) { i64::MAX } else { visible_below };
+                let steps =
+                    steps.iter().map(|step| self.execute_step(rng, operation.process, step, visible_below));
                 map([("txn", Value::List(steps.collect()))])
             }
             "commit_offsets" => {
                 let Some(Value::Map(requested)) = operation.argument("offsets") else { panic!("offsets") };
                 for (key, offset) in requested {
-                    if !self.should_misbehave(dice) {
+                    if !self.should_misbehave(rng) {
                         self.committed.insert(key.clone(), offset.as_int().unwrap());
                     }
                 }
@@ -150,14 +152,14 @@ impl Logs {
             "list_committed_offsets" => {
                 let Some(Value::List(keys)) = operation.argument("keys") else { panic!("keys") };
                 let keys: Vec<String> = keys.iter().map(|key| key.as_text().unwrap().to_owned()).collect();
-                self.forget(operation.process, Some(&keys));
+                self.reset_positions(operation.process, Some(&keys));
                 let mut listed: Vec<(String, i64)> = Vec::new();
                 for key in keys {
-                    let off = if self.should_misbehave(dice) { dice.below(6) as i64 - 2 } else { 0 };
+                    let error = if self.should_misbehave(rng) { rng.below(6) as i64 - 2 } else { 0 };
                     if let Some(offset) = self.committed.get(&key) {
-                        listed.push((key, offset + off));
-                    } else if dice.falls(1, 4) {
-                        listed.push((key, off));
+                        listed.push((key, offset + error));
+                    } else if rng.falls(1, 4) {
+                        listed.push((key, error));
                     }
                 }
                 map([("offsets", offsets(listed.into_iter()))])
@@ -167,42 +169,54 @@ impl Logs {
                     let Value::List(keys) = keys else { panic!("keys") };
                     keys.iter().map(|key| key.as_text().unwrap().to_owned()).collect::<Vec<String>>()
                 });
-                self.forget(operation.process, keys.as_deref());
+                self.reset_positions(operation.process, keys.as_deref());
                 Value::Null
             }
         }
     }
 
-    fn forget(&mut self, process: u32, but: Option<&[String]>) {
+    fn reset_positions(&mut self, process: u32, except: Option<&[String]>) {
         self.positions
-            .retain(|(whose, key), _| *whose != process || but.is_some_and(|keys| keys.contains(key)));
+            .retain(|(owner, key), _| *owner != process || except.is_some_and(|keys| keys.contains(key)));
     }
 
-    fn execute_step(&mut self, dice: &mut Dice, process: u32, execute_step: &Value, below: i64) -> Value {
+    fn execute_step(
+        &mut self,
+        rng: &mut Dice,
+        process: u32,
+        execute_step: &Value,
+        visible_below: i64,
+    ) -> Value {
         let Value::List(items) = execute_step else { panic!("a step") };
         if items.len() == 1 {
-            return Value::List(vec![items[0].clone(), self.polled(dice, process, None, below)]);
+            return Value::List(vec![items[0].clone(), self.execute_poll(rng, process, None, visible_below)]);
         }
         let (key, message) = (items[1].as_text().unwrap(), items[2].as_int().unwrap());
-        let offset = self.append(dice, key, message);
+        let offset = self.append(rng, key, message);
         let entry = Value::List(vec![Value::Int(offset), items[2].clone()]);
         Value::List(vec![items[0].clone(), items[1].clone(), entry])
     }
 
-    fn append(&mut self, dice: &mut Dice, key: &str, message: i64) -> i64 {
-        let (is_faulty, is_forgotten) = (self.should_misbehave(dice), self.should_misbehave(dice));
+    fn append(&mut self, rng: &mut Dice, key: &str, message: i64) -> i64 {
+        let (is_faulty, is_lost) = (self.should_misbehave(rng), self.should_misbehave(rng));
         let log = self.logs.entry(key.to_owned()).or_default();
         let next = log.iter().map(|(offset, _)| offset + 1).max().unwrap_or(0);
-        let gap = i64::from(dice.falls(1, 6)) * 1_000_000_000_000;
-        let offset = if is_faulty { dice.below(4) as i64 } else { next + gap };
-        if !is_forgotten {
+        let gap = i64::from(rng.falls(1, 6)) * 1_000_000_000_000;
+        let offset = if is_faulty { rng.below(4) as i64 } else { next + gap };
+        if !is_lost {
             log.push((offset, message));
             log.sort_unstable();
         }
         offset
     }
 
-    fn polled(&mut self, dice: &mut Dice, process: u32, requested: Option<&Value>, below: i64) -> Value {
+    fn execute_poll(
+        &mut self,
+        rng: &mut Dice,
+        process: u32,
+        requested: Option<&Value>,
+        visible_below: i64,
+    ) -> Value {
         let mut response = Vec::new();
         for key in KEYS {
             let position = self.positions.get(&(process, key.to_owned())).copied().unwrap_or(0);
@@ -213,13 +227,13 @@ impl Logs {
             let Some(from) = from else { continue };
             let log = self.logs.get(key).cloned().unwrap_or_default();
             // A message that may not be seen yet hides those after it.
-            let visible = log.into_iter().take_while(|(_, message)| *message < below);
+            let visible = log.into_iter().take_while(|(_, message)| *message < visible_below);
             let mut entries: Vec<(i64, i64)> = visible.filter(|(offset, _)| *offset >= from).collect();
-            if dice.falls(1, 3) {
-                entries.truncate(dice.below(3) as usize);
+            if rng.falls(1, 3) {
+                entries.truncate(rng.below(3) as usize);
             }
-            if self.should_misbehave(dice) && !entries.is_empty() {
-                self.spoil(dice, &mut entries);
+            if self.should_misbehave(rng) && !entries.is_empty() {
+                self.corrupt(rng, &mut entries);
             }
             if let Some((last, _)) = entries.iter().max() {
                 self.positions.insert((process, key.to_owned()), last + 1);
@@ -228,20 +242,20 @@ impl Logs {
                 .iter()
                 .map(|(offset, message)| Value::List(vec![Value::Int(*offset), Value::Int(*message)]));
             let entries: Vec<Value> = entries.collect();
-            if !entries.is_empty() || dice.falls(1, 2) {
+            if !entries.is_empty() || rng.falls(1, 2) {
                 response.push((key.to_owned(), Value::List(entries)));
             }
         }
         Value::Map(response)
     }
 
-    fn spoil(&self, dice: &mut Dice, entries: &mut Vec<(i64, i64)>) {
-        let index = dice.below(entries.len() as u64) as usize;
-        match dice.below(7) {
+    fn corrupt(&self, rng: &mut Dice, entries: &mut Vec<(i64, i64)>) {
+        let index = rng.below(entries.len() as u64) as usize;
+        match rng.below(7) {
             0 => drop(entries.remove(index)),
             1 => entries.push(entries[index]),
             2 => entries.reverse(),
-            3 => entries[index].1 = 1 + dice.below(self.next_message as u64 + 2) as i64,
+            3 => entries[index].1 = 1 + rng.below(self.next_message as u64 + 2) as i64,
             4 => entries[index].0 += 1,
             5 => entries.insert(0, (0, entries[index].1)),
             _ => drop(entries.remove(0)),

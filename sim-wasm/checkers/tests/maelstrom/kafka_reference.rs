@@ -1,23 +1,23 @@
 //! Twin of `kafka`: every anomaly counted by scanning the whole history once more for each thing that could show it.
 
 use crate::common::Dice;
-use crate::kafka::Logs;
-use crate::world::{RUNS, Tally, describe_history, found, history, result, verdict};
-use checkers::{History, Operation, check};
+use crate::generator::{RUNS, VerdictCounts, describe_history, random_history, result, run_check, verdict};
+use crate::kafka::FakeKafka;
+use checkers::{History, Operation, find_check};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
 
 /// A message that was sent: by which operation, to which key, what, and where it was told to stand.
-type Send<'a> = (&'a Operation, String, i64, Option<i64>);
+type ReferenceSend<'a> = (&'a Operation, String, i64, Option<i64>);
 
 /// A message that was polled: by which operation, of which key, and where it stood; in order.
-type Poll<'a> = (&'a Operation, String, i64, i64);
+type ReferencePoll<'a> = (&'a Operation, String, i64, i64);
 
 /// A history taken apart.
 struct KafkaReference<'a> {
     history: &'a History,
-    sends: Vec<Send<'a>>,
-    polls: Vec<Poll<'a>>,
+    sends: Vec<ReferenceSend<'a>>,
+    polls: Vec<ReferencePoll<'a>>,
 }
 
 fn text(value: &Value) -> String {
@@ -37,18 +37,18 @@ fn pairs(value: Option<&Value>) -> Vec<(String, Value)> {
 }
 
 impl<'a> KafkaReference<'a> {
-    fn of(history: &'a History) -> Self {
+    fn new(history: &'a History) -> Self {
         let mut reference = Self { history, sends: Vec::new(), polls: Vec::new() };
         for operation in &history.operations {
             let response = operation.output();
-            match operation.f.as_str() {
+            match operation.function.as_str() {
                 "send" => {
                     let offset = response.map(|response| response.get("offset").unwrap().as_int().unwrap());
                     let key = text(operation.argument("key").unwrap());
                     let message = operation.argument("msg").unwrap().as_int().unwrap();
                     reference.sends.push((operation, key, message, offset));
                 }
-                "poll" => reference.poll(operation, response.and_then(|response| response.get("msgs"))),
+                "poll" => reference.add_poll(operation, response.and_then(|response| response.get("msgs"))),
                 "txn" => {
                     let requested = list(operation.argument("txn").unwrap());
                     for (index, step) in requested.iter().enumerate() {
@@ -64,7 +64,7 @@ impl<'a> KafkaReference<'a> {
                                     offset,
                                 ));
                             }
-                            _ => reference.poll(operation, response.map(|response| &list(response)[1])),
+                            _ => reference.add_poll(operation, response.map(|response| &list(response)[1])),
                         }
                     }
                 }
@@ -74,7 +74,7 @@ impl<'a> KafkaReference<'a> {
         reference
     }
 
-    fn poll(&mut self, operation: &'a Operation, response: Option<&Value>) {
+    fn add_poll(&mut self, operation: &'a Operation, response: Option<&Value>) {
         for (key, entries) in pairs(response) {
             for entry in list(&entries) {
                 let [offset, message] = list(entry) else { panic!("an entry") };
@@ -89,7 +89,7 @@ impl<'a> KafkaReference<'a> {
     }
 
     /// Everything that is known to stand somewhere.
-    fn stands(&self) -> BTreeSet<(String, i64, i64)> {
+    fn entries(&self) -> BTreeSet<(String, i64, i64)> {
         let sent = self
             .sends
             .iter()
@@ -98,37 +98,47 @@ impl<'a> KafkaReference<'a> {
         sent.chain(polled).collect()
     }
 
-    fn is_gap(&self, key: &str, after: i64, before: i64) -> bool {
-        self.stands().iter().any(|(whose, offset, _)| whose == key && *offset > after && *offset < before)
+    fn has_entry_between(&self, key: &str, after: i64, before: i64) -> bool {
+        self.entries()
+            .iter()
+            .any(|(entry_key, offset, _)| entry_key == key && *offset > after && *offset < before)
     }
 
-    fn polled(&self, key: &str, message: i64) -> bool {
-        self.polls.iter().any(|(_, whose, _, what)| whose == key && *what == message)
+    fn is_polled(&self, key: &str, message: i64) -> bool {
+        self.polls
+            .iter()
+            .any(|(_, entry_key, _, entry_message)| entry_key == key && *entry_message == message)
     }
 
     fn polled_by(&self, operation: &Operation, key: &str) -> Vec<(i64, i64)> {
-        let own = self.polls.iter().filter(|(who, whose, ..)| std::ptr::eq(*who, operation) && whose == key);
+        let own = self
+            .polls
+            .iter()
+            .filter(|(source, entry_key, ..)| std::ptr::eq(*source, operation) && entry_key == key);
         own.map(|(_, _, offset, message)| (*offset, *message)).collect()
     }
 
     fn sent_by(&self, operation: &Operation, key: &str) -> Vec<(i64, Option<i64>)> {
-        let own = self.sends.iter().filter(|(who, whose, ..)| std::ptr::eq(*who, operation) && whose == key);
+        let own = self
+            .sends
+            .iter()
+            .filter(|(source, entry_key, ..)| std::ptr::eq(*source, operation) && entry_key == key);
         own.map(|(_, _, message, offset)| (*message, *offset)).collect()
     }
 
     /// How often each anomaly is there.
     fn counts(&self) -> BTreeMap<&'static str, usize> {
         let mut counts = BTreeMap::new();
-        self.logs(&mut counts);
-        self.wrongly_polled(&mut counts);
-        self.missing(&mut counts);
+        self.count_log_conflicts(&mut counts);
+        self.count_invalid_reads(&mut counts);
+        self.count_missing(&mut counts);
         for (index, operation) in self.history.operations.iter().enumerate() {
             for key in ["a", "b"] {
-                self.within(operation, key, &mut counts);
-                self.poll_after_poll(index, key, &mut counts);
-                self.send_after_send(index, key, &mut counts);
+                self.count_internal(operation, key, &mut counts);
+                self.count_between_polls(index, key, &mut counts);
+                self.count_between_sends(index, key, &mut counts);
                 if self.history.is_timed {
-                    self.committed(operation, key, &mut counts);
+                    self.count_commit_anomalies(operation, key, &mut counts);
                 }
             }
         }
@@ -136,28 +146,35 @@ impl<'a> KafkaReference<'a> {
         counts
     }
 
-    fn logs(&self, counts: &mut BTreeMap<&'static str, usize>) {
-        let stands = self.stands();
-        let places: BTreeSet<(&String, i64)> = stands.iter().map(|(key, offset, _)| (key, *offset)).collect();
+    fn count_log_conflicts(&self, counts: &mut BTreeMap<&'static str, usize>) {
+        let entries = self.entries();
+        let offsets: BTreeSet<(&String, i64)> =
+            entries.iter().map(|(key, offset, _)| (key, *offset)).collect();
         let messages: BTreeSet<(&String, i64)> =
-            stands.iter().map(|(key, _, message)| (key, *message)).collect();
-        let at = |place: &&(&String, i64)| {
-            stands.iter().filter(|(key, offset, _)| (key, *offset) == **place).count() > 1
+            entries.iter().map(|(key, _, message)| (key, *message)).collect();
+        let is_inconsistent = |slot: &&(&String, i64)| {
+            entries.iter().filter(|(key, offset, _)| (key, *offset) == **slot).count() > 1
         };
-        let of = |what: &&(&String, i64)| {
-            stands.iter().filter(|(key, _, message)| (key, *message) == **what).count() > 1
+        let is_duplicate = |entry_message: &&(&String, i64)| {
+            entries.iter().filter(|(key, _, message)| (key, *message) == **entry_message).count() > 1
         };
-        counts.insert("inconsistent-offsets", places.iter().filter(at).count());
-        counts.insert("duplicate", messages.iter().filter(of).count());
+        counts.insert("inconsistent-offsets", offsets.iter().filter(is_inconsistent).count());
+        counts.insert("duplicate", messages.iter().filter(is_duplicate).count());
     }
 
-    fn wrongly_polled(&self, counts: &mut BTreeMap<&'static str, usize>) {
+    fn count_invalid_reads(&self, counts: &mut BTreeMap<&'static str, usize>) {
         let messages: BTreeSet<(&String, i64)> =
             self.polls.iter().map(|(_, key, _, message)| (key, *message)).collect();
         for (key, message) in messages {
-            let sends = self.sends.iter().filter(|(_, whose, what, _)| whose == key && *what == message);
+            let sends = self
+                .sends
+                .iter()
+                .filter(|(_, entry_key, entry_message, _)| entry_key == key && *entry_message == message);
             let sends: Vec<&Operation> = sends.map(|(operation, ..)| *operation).collect();
-            let polls = self.polls.iter().filter(|(_, whose, _, what)| whose == key && *what == message);
+            let polls = self
+                .polls
+                .iter()
+                .filter(|(_, entry_key, _, entry_message)| entry_key == key && *entry_message == message);
             let is_early = |poll: &Operation| sends.iter().all(|send| poll.returned.unwrap() < send.called);
             let kind = if sends.is_empty() {
                 "unsent-read"
@@ -172,13 +189,13 @@ impl<'a> KafkaReference<'a> {
         }
     }
 
-    fn missing(&self, counts: &mut BTreeMap<&'static str, usize>) {
+    fn count_missing(&self, counts: &mut BTreeMap<&'static str, usize>) {
         for (send, key, message, offset) in &self.sends {
             let Some(offset) = offset else { continue };
-            if self.polled(key, *message) {
+            if self.is_polled(key, *message) {
                 continue;
             }
-            if self.polls.iter().any(|(_, whose, at, _)| whose == key && at >= offset) {
+            if self.polls.iter().any(|(_, entry_key, at, _)| entry_key == key && at >= offset) {
                 *counts.entry("lost-write").or_default() += 1;
             }
             let is_covering_poll = |poll: &&Operation| {
@@ -189,7 +206,7 @@ impl<'a> KafkaReference<'a> {
                     None => true,
                 };
                 let is_later = !self.history.is_timed || poll.called > send.returned.unwrap();
-                poll.f == "poll" && poll.is_final && poll.is_ok() && requested && is_later
+                poll.function == "poll" && poll.is_final && poll.is_ok() && requested && is_later
             };
             if self.history.operations.iter().any(|operation| is_covering_poll(&operation)) {
                 *counts.entry("unseen").or_default() += 1;
@@ -197,7 +214,7 @@ impl<'a> KafkaReference<'a> {
         }
     }
 
-    fn within(&self, operation: &Operation, key: &str, counts: &mut BTreeMap<&'static str, usize>) {
+    fn count_internal(&self, operation: &Operation, key: &str, counts: &mut BTreeMap<&'static str, usize>) {
         let polled = self.polled_by(operation, key);
         let sent = self.sent_by(operation, key);
         let own = |message: &i64| polled.iter().any(|(_, other)| other == message);
@@ -206,27 +223,29 @@ impl<'a> KafkaReference<'a> {
         for index in 1..polled.len() {
             let (before, after) = (polled[index - 1].0, polled[index].0);
             *counts.entry("int-nonmonotonic-poll").or_default() += usize::from(after <= before);
-            *counts.entry("int-poll-skip").or_default() += usize::from(self.is_gap(key, before, after));
+            *counts.entry("int-poll-skip").or_default() +=
+                usize::from(self.has_entry_between(key, before, after));
         }
         for index in 1..sent.len() {
             let (Some(before), Some(after)) = (sent[index - 1].1, sent[index].1) else { continue };
             *counts.entry("int-nonmonotonic-send").or_default() += usize::from(after <= before);
-            *counts.entry("int-send-skip").or_default() += usize::from(self.is_gap(key, before, after));
+            *counts.entry("int-send-skip").or_default() +=
+                usize::from(self.has_entry_between(key, before, after));
         }
     }
 
     /// Whether a process forgets where it was in a key.
-    fn forgets(operation: &Operation, key: &str) -> bool {
+    fn resets_position(operation: &Operation, key: &str) -> bool {
         let is_assigned =
             || operation.argument("keys").is_some_and(|keys| list(keys).contains(&Value::text(key)));
-        match operation.f.as_str() {
+        match operation.function.as_str() {
             "assign" => !operation.is_failed() && !is_assigned(),
             "list_committed_offsets" => operation.is_ok() && !is_assigned(),
             _ => false,
         }
     }
 
-    fn poll_after_poll(&self, index: usize, key: &str, counts: &mut BTreeMap<&'static str, usize>) {
+    fn count_between_polls(&self, index: usize, key: &str, counts: &mut BTreeMap<&'static str, usize>) {
         let operation = &self.history.operations[index];
         let Some((first, _)) = self.polled_by(operation, key).first().copied() else { return };
         let requested =
@@ -234,59 +253,72 @@ impl<'a> KafkaReference<'a> {
         let before = self.history.operations[..index].iter().rev();
         let own = before.filter(|other| other.process == operation.process);
         let last = own
-            .take_while(|other| !Self::forgets(other, key))
+            .take_while(|other| !Self::resets_position(other, key))
             .find_map(|other| self.polled_by(other, key).last().copied());
         let after = requested.map(|from| from - 1).or(last.map(|(offset, _)| offset));
         let Some(after) = after else { return };
         *counts.entry("nonmonotonic-poll").or_default() += usize::from(first <= after);
-        *counts.entry("poll-skip").or_default() += usize::from(self.is_gap(key, after, first));
+        *counts.entry("poll-skip").or_default() += usize::from(self.has_entry_between(key, after, first));
     }
 
     /// Where a message stands that was sent; of an open send, the last place where it was polled.
-    fn place(&self, key: &str, (message, offset): (i64, Option<i64>), operation: &Operation) -> Option<i64> {
-        let polls = self.polls.iter().filter(|(_, whose, _, what)| whose == key && *what == message);
+    fn offset_of(
+        &self,
+        key: &str,
+        (message, offset): (i64, Option<i64>),
+        operation: &Operation,
+    ) -> Option<i64> {
+        let polls = self
+            .polls
+            .iter()
+            .filter(|(_, entry_key, _, entry_message)| entry_key == key && *entry_message == message);
         offset.or_else(|| polls.filter(|_| operation.is_open()).map(|(_, _, at, _)| *at).max())
     }
 
-    fn send_after_send(&self, index: usize, key: &str, counts: &mut BTreeMap<&'static str, usize>) {
+    fn count_between_sends(&self, index: usize, key: &str, counts: &mut BTreeMap<&'static str, usize>) {
         let operation = &self.history.operations[index];
-        let places = |operation: &Operation| -> Vec<i64> {
+        let offsets = |operation: &Operation| -> Vec<i64> {
             let sent = self.sent_by(operation, key);
-            sent.into_iter().filter_map(|sent| self.place(key, sent, operation)).collect()
+            sent.into_iter().filter_map(|sent| self.offset_of(key, sent, operation)).collect()
         };
-        let Some(first) = places(operation).first().copied() else { return };
+        let Some(first) = offsets(operation).first().copied() else { return };
         let mut before = self.history.operations[..index].iter().rev();
         let last = before
-            .find(|other| other.process == operation.process && !places(other).is_empty())
-            .and_then(|other| places(other).last().copied());
-        let is_back = last.is_some_and(|last| first <= last);
-        *counts.entry("nonmonotonic-send").or_default() += usize::from(is_back);
+            .find(|other| other.process == operation.process && !offsets(other).is_empty())
+            .and_then(|other| offsets(other).last().copied());
+        let is_nonmonotonic = last.is_some_and(|last| first <= last);
+        *counts.entry("nonmonotonic-send").or_default() += usize::from(is_nonmonotonic);
     }
 
-    fn committed(&self, list_of: &Operation, key: &str, counts: &mut BTreeMap<&'static str, usize>) {
-        let is_requested = || list(list_of.argument("keys").unwrap()).contains(&Value::text(key));
-        if list_of.f != "list_committed_offsets" || !list_of.is_ok() || !is_requested() {
+    fn count_commit_anomalies(
+        &self,
+        listing: &Operation,
+        key: &str,
+        counts: &mut BTreeMap<&'static str, usize>,
+    ) {
+        let is_requested = || list(listing.argument("keys").unwrap()).contains(&Value::text(key));
+        if listing.function != "list_committed_offsets" || !listing.is_ok() || !is_requested() {
             return;
         }
-        let response = list_of.output().unwrap().get("offsets").and_then(|response| response.get(key));
+        let response = listing.output().unwrap().get("offsets").and_then(|response| response.get(key));
         let listed = response.and_then(Value::as_int);
         let commits: Vec<(&Operation, i64)> = self
             .history
             .operations
             .iter()
-            .filter(|operation| operation.f == "commit_offsets" && !operation.is_failed())
+            .filter(|operation| operation.function == "commit_offsets" && !operation.is_failed())
             .filter_map(|commit| Some((commit, commit.argument("offsets")?.get(key)?.as_int()?)))
             .collect();
-        let requested = commits.iter().filter(|(commit, _)| commit.called < list_of.returned.unwrap());
+        let requested = commits.iter().filter(|(commit, _)| commit.called < listing.returned.unwrap());
         let is_lost = commits.iter().any(|(newer, offset)| {
-            let is_done = newer.returned.is_some_and(|returned| returned < list_of.called);
+            let is_acknowledged = newer.returned.is_some_and(|returned| returned < listing.called);
             let same = requested.clone().filter(|(_, other)| Some(*other) == listed);
             let is_newer = same.clone().all(|(older, _)| older.returned.is_some_and(|at| at < newer.called));
-            is_done && is_newer && listed.is_none_or(|listed| listed < *offset)
+            is_acknowledged && is_newer && listed.is_none_or(|listed| listed < *offset)
         });
         *counts.entry("committed-offset-lost").or_default() += usize::from(is_lost);
-        let most = requested.map(|(_, offset)| *offset).max().unwrap_or(0).max(0);
-        let is_ahead = listed.is_some_and(|listed| listed > most);
+        let max_offset = requested.map(|(_, offset)| *offset).max().unwrap_or(0).max(0);
+        let is_ahead = listed.is_some_and(|listed| listed > max_offset);
         *counts.entry("committed-offset-ahead").or_default() += usize::from(is_ahead);
     }
 
@@ -297,15 +329,21 @@ impl<'a> KafkaReference<'a> {
             for key in ["a", "b"] {
                 let requested = poll
                     .argument("offsets")
-                    .filter(|_| poll.f == "poll")
+                    .filter(|_| poll.function == "poll")
                     .and_then(|requested| requested.get(key));
                 let requested = requested.and_then(Value::as_int).map(|from| from - 1);
                 let response = self.polled_by(poll, key).iter().map(|(offset, _)| *offset).max();
                 let Some(reached) = requested.max(response) else { continue };
-                let sent = self.sends.iter().filter_map(|(who, whose, _, at)| Some((*who, whose, (*at)?)));
-                let polled = self.polls.iter().map(|(who, whose, at, _)| (*who, whose, *at));
-                let beyond = sent.chain(polled).filter(|(_, whose, at)| *whose == key && *at > reached);
-                let Some(since) = beyond.map(|(who, ..)| who.returned_at.unwrap()).min() else { continue };
+                let sent = self
+                    .sends
+                    .iter()
+                    .filter_map(|(source, entry_key, _, at)| Some((*source, entry_key, (*at)?)));
+                let polled = self.polls.iter().map(|(source, entry_key, at, _)| (*source, entry_key, *at));
+                let beyond =
+                    sent.chain(polled).filter(|(_, entry_key, at)| *entry_key == key && *at > reached);
+                let Some(since) = beyond.map(|(source, ..)| source.returned_at.unwrap()).min() else {
+                    continue;
+                };
                 worst = worst.max(poll.called_at.0.saturating_sub(since.0));
             }
         }
@@ -314,29 +352,29 @@ impl<'a> KafkaReference<'a> {
 }
 
 #[test]
-fn logs_are_judged_as_their_twin_does() {
-    let (mut dice, mut tally) = (Dice::of(7), Tally::default());
+fn kafka_matches_the_reference_model() {
+    let (mut rng, mut verdicts) = (Dice::of(7), VerdictCounts::default());
     let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
     for _ in 0..RUNS {
-        let mut logs = Logs::that_err(*dice.one_of(&[0, 0, 10, 25]), dice.falls(1, 4));
-        let (clients, calls) = (1 + dice.below(3), (dice.below(26), dice.below(6)));
-        let history = history(&mut dice, &mut logs, clients, calls);
-        let reference = KafkaReference::of(&history);
+        let mut cluster = FakeKafka::new(*rng.one_of(&[0, 0, 10, 25]), rng.falls(1, 4));
+        let (clients, calls) = (1 + rng.below(3), (rng.below(26), rng.below(6)));
+        let history = random_history(&mut rng, &mut cluster, clients, calls);
+        let reference = KafkaReference::new(&history);
         let counts = reference.counts();
         for kind in counts.keys() {
             *seen.entry(kind).or_default() += 1;
         }
-        let finding = found(check("kafka").unwrap(), &history);
+        let finding = run_check(find_check("kafka").unwrap(), &history);
         let reported: Vec<&str> =
             list(result(&finding, "error_types")).iter().filter_map(Value::as_text).collect();
-        let found: BTreeMap<&str, usize> = reported
+        let actual: BTreeMap<&str, usize> = reported
             .iter()
             .map(|kind| {
                 let count = result(&finding, kind).get("count").and_then(Value::as_int).unwrap();
                 (*kind, usize::try_from(count).unwrap())
             })
             .collect();
-        assert_eq!(found, counts, "{}", describe_history(&history));
+        assert_eq!(actual, counts, "{}", describe_history(&history));
         let expected = match counts.keys().any(|kind| *kind != "int-send-skip") {
             true => "fail",
             false if reference.polls.is_empty() => "unknown",
@@ -345,9 +383,9 @@ fn logs_are_judged_as_their_twin_does() {
         assert_eq!(verdict(&finding), expected, "{}", describe_history(&history));
         let lag = result(&finding, "worst_realtime_lag").get("lag").and_then(Value::as_int);
         assert_eq!(lag, reference.worst_lag().map(|lag| lag as i64), "{}", describe_history(&history));
-        tally.take(expected);
+        verdicts.add(expected);
     }
-    assert!(tally.is_frequent_both_ways(), "{tally:?}");
+    assert!(verdicts.is_balanced(), "{verdicts:?}");
     assert_eq!(seen.len(), 16, "{seen:?}");
     assert!(seen.values().all(|count| *count > 50), "{seen:?}");
 }

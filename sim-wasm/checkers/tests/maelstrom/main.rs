@@ -4,9 +4,9 @@
 #[path = "../common/mod.rs"]
 mod common;
 mod counters;
-mod hostile;
+mod generator;
 mod kafka;
 mod kafka_reference;
+mod malformed;
 mod sets;
 mod simple;
-mod world;

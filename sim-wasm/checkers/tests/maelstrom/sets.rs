@@ -1,73 +1,76 @@
 //! Twin of the sets: every element beside every read, by the definition.
 
 use crate::common::Dice;
-use crate::world::{Model, RUNS, Tally, describe_history, failed, found, history, map, result, verdict};
-use checkers::{Completion, Finding, History, Location, Operation, check};
+use crate::generator::{
+    FakeCluster, RUNS, VerdictCounts, describe_history, failed, map, random_history, result, run_check,
+    verdict,
+};
+use checkers::{Completion, Finding, History, Location, Operation, find_check};
 use trace::{Time, Value};
 
 /// Two replicas that exchange what they have now and then.
 #[derive(Default)]
-struct Replicas {
+struct FakeSet {
     names: [&'static str; 3],
     next: i64,
-    has: [Vec<i64>; 2],
+    replicas: [Vec<i64>; 2],
     is_faulty: bool,
 }
 
-impl Model for Replicas {
-    fn next_request(&mut self, dice: &mut Dice, _: u32, is_final: bool) -> (&'static str, Value) {
-        if is_final || dice.falls(1, 2) {
+impl FakeCluster for FakeSet {
+    fn next_request(&mut self, rng: &mut Dice, _: u32, is_final: bool) -> (&'static str, Value) {
+        if is_final || rng.falls(1, 2) {
             return ("read", Value::Null);
         }
         // Now and then somebody tries again.
-        if !dice.falls(1, 6) {
+        if !rng.falls(1, 6) {
             self.next += 1;
         }
         (self.names[0], map([(self.names[1], Value::Int(self.next))]))
     }
 
-    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Completion {
+    fn respond(&mut self, rng: &mut Dice, operation: &Operation) -> Completion {
         let replica = (operation.process % 2) as usize;
-        if dice.falls(1, 2) || operation.is_final {
-            let all: Vec<i64> = self.has.concat();
-            for has in &mut self.has {
-                has.extend(&all);
-                has.sort_unstable();
-                has.dedup();
+        if rng.falls(1, 2) || operation.is_final {
+            let all: Vec<i64> = self.replicas.concat();
+            for elements in &mut self.replicas {
+                elements.extend(&all);
+                elements.sort_unstable();
+                elements.dedup();
             }
         }
-        if operation.f == "read" {
-            return self.read(dice, replica);
+        if operation.function == "read" {
+            return self.read(rng, replica);
         }
         let element = operation.argument(self.names[1]).and_then(Value::as_int).unwrap();
-        let happens = |dice: &mut Dice, chance| dice.falls(chance, 20);
-        let (completion, adds) = match dice.below(6) {
-            0 => (Completion::Open, happens(dice, 10)),
-            1 => (failed(), self.is_faulty && happens(dice, 3)),
-            _ => (Completion::Ok(Value::Null), !(self.is_faulty && happens(dice, 2))),
+        let happens = |rng: &mut Dice, twentieths| rng.falls(twentieths, 20);
+        let (completion, is_applied) = match rng.below(6) {
+            0 => (Completion::Info, happens(rng, 10)),
+            1 => (failed(), self.is_faulty && happens(rng, 3)),
+            _ => (Completion::Ok(Value::Null), !(self.is_faulty && happens(rng, 2))),
         };
-        if adds {
-            self.has[replica].push(element);
+        if is_applied {
+            self.replicas[replica].push(element);
         }
         completion
     }
 }
 
-impl Replicas {
-    fn read(&mut self, dice: &mut Dice, replica: usize) -> Completion {
-        let mut elements = self.has[replica].clone();
+impl FakeSet {
+    fn read(&mut self, rng: &mut Dice, replica: usize) -> Completion {
+        let mut elements = self.replicas[replica].clone();
         elements.sort_unstable();
         elements.dedup();
-        if self.is_faulty && dice.falls(1, 6) && !elements.is_empty() {
-            match dice.below(4) {
+        if self.is_faulty && rng.falls(1, 6) && !elements.is_empty() {
+            match rng.below(4) {
                 0 => elements.push(elements[0]),
-                1 => elements.push(1 + dice.below(9) as i64),
+                1 => elements.push(1 + rng.below(9) as i64),
                 2 => drop(elements.pop()),
-                _ => self.has = [Vec::new(), Vec::new()],
+                _ => self.replicas = [Vec::new(), Vec::new()],
             }
         }
-        match dice.below(8) {
-            0 => Completion::Open,
+        match rng.below(8) {
+            0 => Completion::Info,
             1 => failed(),
             _ => Completion::Ok(map([(
                 self.names[2],
@@ -79,12 +82,12 @@ impl Replicas {
 
 /// What the twin makes of a history.
 #[derive(Default)]
-struct Expected {
+struct ExpectedSetResults {
     lists: [Vec<i64>; 5],
     stable_count: i64,
     stable_latencies: Vec<u64>,
     lost_latencies: Vec<u64>,
-    has_reads_of_order: bool,
+    is_timed: bool,
 }
 
 const LISTS: [&str; 5] = ["lost", "never_read", "stale", "duplicated", "unexpected"];
@@ -96,44 +99,48 @@ fn numbers(operation: &Operation, field: &str) -> Option<Vec<i64>> {
     }
 }
 
-fn expected(history: &History, names: [&str; 3]) -> Expected {
-    let mut expected = Expected { has_reads_of_order: history.is_timed, ..Expected::default() };
+fn reference_results(history: &History, names: [&str; 3]) -> ExpectedSetResults {
+    let mut expected = ExpectedSetResults { is_timed: history.is_timed, ..ExpectedSetResults::default() };
     let reads: Vec<(&Operation, Vec<i64>)> = history
         .operations
         .iter()
-        .filter(|operation| operation.f == "read")
+        .filter(|operation| operation.function == "read")
         .filter_map(|read| Some((read, numbers(read, names[2])?)))
         .collect();
     for element in 0..40 {
         let adds: Vec<&Operation> = history
             .operations
             .iter()
-            .filter(|operation| operation.f == names[0])
+            .filter(|operation| operation.function == names[0])
             .filter(|add| add.argument(names[1]) == Some(&Value::Int(element)))
             .collect();
-        let has = |read: &(&Operation, Vec<i64>)| read.1.contains(&element);
-        let is_read = reads.iter().any(has);
+        let contains = |read: &(&Operation, Vec<i64>)| read.1.contains(&element);
+        let is_read = reads.iter().any(contains);
         if reads.iter().any(|(_, list)| list.iter().filter(|item| **item == element).count() > 1) {
             expected.lists[3].push(element);
         }
-        let tried: Vec<&&Operation> = adds.iter().filter(|add| !add.is_failed()).collect();
-        let begin = tried.first().copied().or(adds.first()).map(|add| add.called);
+        let attempts: Vec<&&Operation> = adds.iter().filter(|add| !add.is_failed()).collect();
+        let first_call = attempts.first().copied().or(adds.first()).map(|add| add.called);
         let is_early = |read: &(&Operation, Vec<i64>)| {
-            history.is_timed && has(read) && begin.is_some_and(|begin| read.0.returned.unwrap() < begin)
+            history.is_timed
+                && contains(read)
+                && first_call.is_some_and(|first_call| read.0.returned.unwrap() < first_call)
         };
-        if is_read && (tried.is_empty() || reads.iter().any(is_early)) {
+        if is_read && (attempts.is_empty() || reads.iter().any(is_early)) {
             expected.lists[4].push(element);
         }
-        let Some(begin) = begin else { continue };
-        let reads = reads.iter().filter(|(read, _)| read.returned.unwrap() > begin);
+        let Some(first_call) = first_call else { continue };
+        let reads = reads.iter().filter(|(read, _)| read.returned.unwrap() > first_call);
         let mut known: Option<(Location, Time)> = None;
         let acknowledged = adds.iter().filter(|add| add.is_ok()).copied();
-        for operation in acknowledged.chain(reads.clone().filter(|read| has(read)).map(|(read, _)| *read)) {
+        for operation in
+            acknowledged.chain(reads.clone().filter(|read| contains(read)).map(|(read, _)| *read))
+        {
             let at = (operation.returned.unwrap(), operation.returned_at.unwrap());
             known = Some(known.map_or(at, |known| known.min(at)));
         }
-        let last = |wanted: bool| {
-            reads.clone().filter(|read| has(read) == wanted).map(|(read, _)| *read).next_back()
+        let last = |is_present: bool| {
+            reads.clone().filter(|read| contains(read) == is_present).map(|(read, _)| *read).next_back()
         };
         let (present, absent) = (last(true), last(false));
         let location = |read: Option<&Operation>| read.map_or(-1, |read| i64::from(read.called.0));
@@ -161,19 +168,19 @@ fn expected(history: &History, names: [&str; 3]) -> Expected {
     expected
 }
 
-impl Expected {
+impl ExpectedSetResults {
     fn verdict(&self) -> &'static str {
-        let is_lost = self.has_reads_of_order && !self.lists[0].is_empty();
+        let is_lost = self.is_timed && !self.lists[0].is_empty();
         if is_lost || !self.lists[3].is_empty() || !self.lists[4].is_empty() {
             "fail"
-        } else if self.has_reads_of_order && self.stable_count > 0 {
+        } else if self.is_timed && self.stable_count > 0 {
             "pass"
         } else {
             "unknown"
         }
     }
 
-    fn agrees(&self, finding: &Finding, history: &History) {
+    fn assert_matches(&self, finding: &Finding, history: &History) {
         for (field, expected) in LISTS.iter().zip(&self.lists) {
             let Value::List(items) = result(finding, field) else { panic!("a list") };
             let element = |item: &Value| match item {
@@ -216,28 +223,28 @@ fn quantiles(latencies: &[u64]) -> Value {
     map([("0", at(0.0)), ("0.5", at(0.5)), ("0.95", at(0.95)), ("0.99", at(0.99)), ("1", at(1.0))])
 }
 
-fn is_judged_as_by_its_twin(name: &str, names: [&'static str; 3], seed: u64) {
-    let (mut dice, mut tally) = (Dice::of(seed), Tally::default());
+fn assert_matches_reference(name: &str, names: [&'static str; 3], seed: u64) {
+    let (mut rng, mut verdicts) = (Dice::of(seed), VerdictCounts::default());
     for _ in 0..RUNS {
-        let is_faulty = dice.falls(1, 2);
-        let mut replicas = Replicas { names, is_faulty, ..Replicas::default() };
-        let (clients, calls) = (1 + dice.below(4), (dice.below(16), dice.below(4)));
-        let history = history(&mut dice, &mut replicas, clients, calls);
-        let expected = expected(&history, names);
-        let finding = found(check(name).unwrap(), &history);
+        let is_faulty = rng.falls(1, 2);
+        let mut replicas = FakeSet { names, is_faulty, ..FakeSet::default() };
+        let (clients, calls) = (1 + rng.below(4), (rng.below(16), rng.below(4)));
+        let history = random_history(&mut rng, &mut replicas, clients, calls);
+        let expected = reference_results(&history, names);
+        let finding = run_check(find_check(name).unwrap(), &history);
         assert_eq!(verdict(&finding), expected.verdict(), "{}", describe_history(&history));
-        expected.agrees(&finding, &history);
-        tally.take(expected.verdict());
+        expected.assert_matches(&finding, &history);
+        verdicts.add(expected.verdict());
     }
-    assert!(tally.is_frequent_both_ways(), "{tally:?}");
+    assert!(verdicts.is_balanced(), "{verdicts:?}");
 }
 
 #[test]
-fn a_set_is_judged_as_its_twin_does() {
-    is_judged_as_by_its_twin("g_set", ["add", "element", "value"], 5);
+fn g_set_matches_the_reference_model() {
+    assert_matches_reference("g_set", ["add", "element", "value"], 5);
 }
 
 #[test]
-fn a_broadcast_is_judged_as_its_twin_does() {
-    is_judged_as_by_its_twin("broadcast", ["broadcast", "message", "messages"], 6);
+fn broadcast_matches_the_reference_model() {
+    assert_matches_reference("broadcast", ["broadcast", "message", "messages"], 6);
 }

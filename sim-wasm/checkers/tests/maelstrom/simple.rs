@@ -1,80 +1,83 @@
 //! Twins of `echo`, `unique_ids` and `stats`.
 
 use crate::common::Dice;
-use crate::world::{Model, RUNS, Tally, describe_history, failed, found, history, map, result, verdict};
-use checkers::{Completion, History, Operation, check};
+use crate::generator::{
+    FakeCluster, RUNS, VerdictCounts, describe_history, failed, map, random_history, result, run_check,
+    verdict,
+};
+use checkers::{Completion, History, Operation, find_check};
 use trace::Value;
 
 /// Values of which some are alike and not equal.
 const VALUES: [&str; 8] =
     ["1", "1.0", "\"1\"", "null", "[1]", "{\"a\": 1, \"b\": 2}", "{\"b\": 2, \"a\": 1}", "\"x\""];
 
-fn value(dice: &mut Dice) -> Value {
-    Value::from_json(dice.one_of(&VALUES)).unwrap()
+fn random_value(rng: &mut Dice) -> Value {
+    Value::from_json(rng.one_of(&VALUES)).unwrap()
 }
 
-struct Echo;
+struct FakeEcho;
 
-impl Model for Echo {
-    fn next_request(&mut self, dice: &mut Dice, _: u32, _: bool) -> (&'static str, Value) {
-        ("echo", map([("echo", value(dice))]))
+impl FakeCluster for FakeEcho {
+    fn next_request(&mut self, rng: &mut Dice, _: u32, _: bool) -> (&'static str, Value) {
+        ("echo", map([("echo", random_value(rng))]))
     }
 
-    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Completion {
-        match dice.below(8) {
-            0 => Completion::Open,
+    fn respond(&mut self, rng: &mut Dice, operation: &Operation) -> Completion {
+        match rng.below(8) {
+            0 => Completion::Info,
             1 => failed(),
-            2 => Completion::Ok(map([("echo", value(dice))])),
+            2 => Completion::Ok(map([("echo", random_value(rng))])),
             _ => Completion::Ok(operation.input.clone()),
         }
     }
 }
 
 #[test]
-fn an_echo_is_judged_as_its_twin_does() {
-    let (mut dice, mut tally) = (Dice::of(1), Tally::default());
+fn echo_matches_the_reference_model() {
+    let (mut rng, mut verdicts) = (Dice::of(1), VerdictCounts::default());
     for _ in 0..RUNS {
-        let calls = dice.below(8);
-        let history = history(&mut dice, &mut Echo, 2, (calls, 0));
+        let calls = rng.below(8);
+        let history = random_history(&mut rng, &mut FakeEcho, 2, (calls, 0));
         let responses = history.operations.iter().filter_map(|operation| match &operation.completion {
             Completion::Ok(response) => Some(operation.input.get("echo") == response.get("echo")),
             _ => None,
         });
-        let right: Vec<bool> = responses.collect();
-        let expected = match (right.len(), right.iter().all(|right| *right)) {
+        let correct: Vec<bool> = responses.collect();
+        let expected = match (correct.len(), correct.iter().all(|correct| *correct)) {
             (0, _) => "unknown",
             (_, true) => "pass",
             (_, false) => "fail",
         };
-        let finding = found(check("echo").unwrap(), &history);
+        let finding = run_check(find_check("echo").unwrap(), &history);
         assert_eq!(verdict(&finding), expected, "{}", describe_history(&history));
-        let error_count = right.iter().filter(|right| !**right).count();
+        let error_count = correct.iter().filter(|correct| !**correct).count();
         assert_eq!(
             result(&finding, "error_count"),
             &Value::Int(error_count as i64),
             "{}",
             describe_history(&history)
         );
-        tally.take(expected);
+        verdicts.add(expected);
     }
-    assert!(tally.is_frequent_both_ways(), "{tally:?}");
+    assert!(verdicts.is_balanced(), "{verdicts:?}");
 }
 
-struct Ids {
+struct FakeIdGenerator {
     next: i64,
-    repeats: bool,
+    has_duplicates: bool,
 }
 
-impl Model for Ids {
+impl FakeCluster for FakeIdGenerator {
     fn next_request(&mut self, _: &mut Dice, _: u32, _: bool) -> (&'static str, Value) {
         ("generate", Value::Null)
     }
 
-    fn respond(&mut self, dice: &mut Dice, _: &Operation) -> Completion {
-        match dice.below(10) {
-            0 => Completion::Open,
+    fn respond(&mut self, rng: &mut Dice, _: &Operation) -> Completion {
+        match rng.below(10) {
+            0 => Completion::Info,
             1 => failed(),
-            2..4 if self.repeats => Completion::Ok(map([("id", value(dice))])),
+            2..4 if self.has_duplicates => Completion::Ok(map([("id", random_value(rng))])),
             _ => {
                 self.next += 1;
                 Completion::Ok(map([("id", Value::Int(self.next))]))
@@ -84,18 +87,18 @@ impl Model for Ids {
 }
 
 #[test]
-fn ids_are_judged_as_their_twin_does() {
-    let (mut dice, mut tally) = (Dice::of(2), Tally::default());
+fn unique_ids_matches_the_reference_model() {
+    let (mut rng, mut verdicts) = (Dice::of(2), VerdictCounts::default());
     for _ in 0..RUNS {
-        let mut ids = Ids { next: 0, repeats: dice.falls(2, 3) };
-        let calls = dice.below(14);
-        let history = history(&mut dice, &mut ids, 3, (calls, 0));
+        let mut ids = FakeIdGenerator { next: 0, has_duplicates: rng.falls(2, 3) };
+        let calls = rng.below(14);
+        let history = random_history(&mut rng, &mut ids, 3, (calls, 0));
         let id_of = |operation: &Operation| operation.output().and_then(|output| output.get("id")).cloned();
         let returned_ids: Vec<Value> = history.operations.iter().filter_map(id_of).collect();
-        let often = |id: &Value| returned_ids.iter().filter(|other| *other == id).count();
+        let occurrences = |id: &Value| returned_ids.iter().filter(|other| *other == id).count();
         let mut repeated: Vec<&Value> = Vec::new();
         for id in &returned_ids {
-            if often(id) > 1 && !repeated.contains(&id) {
+            if occurrences(id) > 1 && !repeated.contains(&id) {
                 repeated.push(id);
             }
         }
@@ -104,7 +107,7 @@ fn ids_are_judged_as_their_twin_does() {
             (_, 0) => "pass",
             _ => "fail",
         };
-        let finding = found(check("unique_ids").unwrap(), &history);
+        let finding = run_check(find_check("unique_ids").unwrap(), &history);
         assert_eq!(verdict(&finding), expected, "{}", describe_history(&history));
         let counts = [
             ("attempted_count", history.operations.len()),
@@ -122,46 +125,46 @@ fn ids_are_judged_as_their_twin_does() {
         let Value::List(pairs) = result(&finding, "duplicated") else { panic!("a list") };
         for pair in pairs {
             let Value::List(pair) = pair else { panic!("a pair") };
-            assert_eq!(pair[1], Value::Int(often(&pair[0]) as i64), "{}", describe_history(&history));
+            assert_eq!(pair[1], Value::Int(occurrences(&pair[0]) as i64), "{}", describe_history(&history));
         }
-        tally.take(expected);
+        verdicts.add(expected);
     }
-    assert!(tally.is_frequent_both_ways(), "{tally:?}");
+    assert!(verdicts.is_balanced(), "{verdicts:?}");
 }
 
-struct Anything;
+struct RandomOutcomes;
 
-impl Model for Anything {
-    fn next_request(&mut self, dice: &mut Dice, _: u32, _: bool) -> (&'static str, Value) {
-        (dice.one_of(&["read", "write", "cas"]), Value::Null)
+impl FakeCluster for RandomOutcomes {
+    fn next_request(&mut self, rng: &mut Dice, _: u32, _: bool) -> (&'static str, Value) {
+        (rng.one_of(&["read", "write", "cas"]), Value::Null)
     }
 
-    fn respond(&mut self, dice: &mut Dice, _: &Operation) -> Completion {
-        match dice.below(3) {
-            0 => Completion::Open,
+    fn respond(&mut self, rng: &mut Dice, _: &Operation) -> Completion {
+        match rng.below(3) {
+            0 => Completion::Info,
             1 => failed(),
             _ => Completion::Ok(Value::Null),
         }
     }
 }
 
-fn counted(history: &History, f: Option<&str>) -> [i64; 4] {
-    let of = |is: fn(&Operation) -> bool| {
-        let all = history.operations.iter().filter(|operation| f.is_none_or(|f| operation.f == f));
-        all.filter(|operation| is(operation)).count() as i64
+fn count_outcomes(history: &History, f: Option<&str>) -> [i64; 4] {
+    let count = |predicate: fn(&Operation) -> bool| {
+        let all = history.operations.iter().filter(|operation| f.is_none_or(|f| operation.function == f));
+        all.filter(|operation| predicate(operation)).count() as i64
     };
-    [of(|_| true), of(Operation::is_ok), of(Operation::is_failed), of(Operation::is_open)]
+    [count(|_| true), count(Operation::is_ok), count(Operation::is_failed), count(Operation::is_open)]
 }
 
 #[test]
-fn operations_are_counted_as_a_twin_does() {
-    let (mut dice, mut tally) = (Dice::of(3), Tally::default());
+fn stats_matches_the_reference_model() {
+    let (mut rng, mut verdicts) = (Dice::of(3), VerdictCounts::default());
     let fields = ["count", "ok_count", "fail_count", "info_count"];
     for _ in 0..RUNS {
-        let calls = dice.below(14);
-        let history = history(&mut dice, &mut Anything, 3, (calls, 0));
-        let finding = found(check("stats").unwrap(), &history);
-        for (field, count) in fields.iter().zip(counted(&history, None)) {
+        let calls = rng.below(14);
+        let history = random_history(&mut rng, &mut RandomOutcomes, 3, (calls, 0));
+        let finding = run_check(find_check("stats").unwrap(), &history);
+        for (field, count) in fields.iter().zip(count_outcomes(&history, None)) {
             assert_eq!(
                 result(&finding, field),
                 &Value::Int(count),
@@ -172,7 +175,7 @@ fn operations_are_counted_as_a_twin_does() {
         let by_function = result(&finding, "by_f");
         let mut expected = if history.operations.is_empty() { "unknown" } else { "pass" };
         for f in ["read", "write", "cas"] {
-            let counts = counted(&history, Some(f));
+            let counts = count_outcomes(&history, Some(f));
             if counts[0] == 0 {
                 assert_eq!(by_function.get(f), None);
                 continue;
@@ -185,7 +188,7 @@ fn operations_are_counted_as_a_twin_does() {
             }
         }
         assert_eq!(verdict(&finding), expected, "{}", describe_history(&history));
-        tally.take(expected);
+        verdicts.add(expected);
     }
-    assert!(tally.is_frequent_both_ways(), "{tally:?}");
+    assert!(verdicts.is_balanced(), "{verdicts:?}");
 }

@@ -1,7 +1,7 @@
 //! What the twins share: records, their fields, and the comparison of verdicts.
 
 use crate::common::Dice;
-use checkers::{Evidence, Location, Record, Verdict, check};
+use checkers::{Evidence, Location, Record, Verdict, find_check};
 use trace::{Time, Value};
 
 /// Random sequences for each check.
@@ -12,16 +12,21 @@ const SHARE: u64 = 10;
 
 /// Records in the making.
 #[derive(Default)]
-pub struct Run {
+pub struct RecordBuilder {
     pub records: Vec<Record>,
     now_ms: u64,
 }
 
-impl Run {
+impl RecordBuilder {
     /// Something becomes known of somebody.
-    pub fn note(&mut self, who: &str, what: Value) {
+    pub fn push(&mut self, process: &str, value: Value) {
         let location = Location(self.records.len() as u32 + 1);
-        self.records.push(Record { location, at: Time(self.now_ms * 1_000), who: who.to_owned(), what });
+        self.records.push(Record {
+            location,
+            at: Time(self.now_ms * 1_000),
+            node: process.to_owned(),
+            value,
+        });
     }
 
     /// Time passes.
@@ -35,13 +40,13 @@ impl Run {
 }
 
 /// One of three.
-pub fn somebody(dice: &mut Dice) -> &'static str {
-    dice.one_of(&["n1", "n2", "n3"])
+pub fn random_node(rng: &mut Dice) -> &'static str {
+    rng.one_of(&["n1", "n2", "n3"])
 }
 
 /// From `least` to `most`.
-pub fn between(dice: &mut Dice, least: i64, most: i64) -> i64 {
-    least + dice.below((most - least + 1) as u64) as i64
+pub fn between(rng: &mut Dice, min: i64, max: i64) -> i64 {
+    min + rng.below((max - min + 1) as u64) as i64
 }
 
 pub fn map(pairs: &[(&str, Value)]) -> Value {
@@ -54,14 +59,14 @@ pub fn options(text: &[(&str, &str)]) -> Vec<(String, Value)> {
 
 /// A field that is there and not null.
 pub fn get<'a>(record: &'a Record, name: &str) -> Option<&'a Value> {
-    record.what.get(name).filter(|value| **value != Value::Null)
+    record.value.get(name).filter(|value| **value != Value::Null)
 }
 
 pub fn int(record: &Record, name: &str) -> Option<i64> {
     get(record, name).and_then(Value::as_int)
 }
 
-pub fn is(record: &Record, name: &str, word: &str) -> bool {
+pub fn field_equals(record: &Record, name: &str, word: &str) -> bool {
     get(record, name).and_then(Value::as_text) == Some(word)
 }
 
@@ -79,17 +84,17 @@ pub fn pairs(records: &[Record]) -> impl Iterator<Item = ((usize, &Record), (usi
 }
 
 /// Whether somebody died between two positions.
-pub fn died(records: &[Record], who: &str, from: usize, to: usize) -> bool {
-    records[from..to].iter().any(|record| record.who == who && record.what == Value::Null)
+pub fn has_crashed(records: &[Record], process: &str, from: usize, to: usize) -> bool {
+    records[from..to].iter().any(|record| record.node == process && record.value == Value::Null)
 }
 
 /// Nothing to judge, or whether it is right.
-pub type Judged = Option<bool>;
+pub type OptionalPass = Option<bool>;
 
-pub fn verdict(name: &str, records: &[Record], options: &[(String, Value)]) -> Judged {
+pub fn verdict(name: &str, records: &[Record], options: &[(String, Value)]) -> OptionalPass {
     let evidence = Evidence { records: records.to_vec(), ..Evidence::default() };
-    let finding = check(name).unwrap().judge(&evidence, options);
-    match finding.unwrap_or_else(|why| panic!("{name}: {why:?}{}", describe_records(records))).verdict {
+    let finding = find_check(name).unwrap().judge(&evidence, options);
+    match finding.unwrap_or_else(|error| panic!("{name}: {error:?}{}", describe_records(records))).verdict {
         Verdict::Pass => Some(true),
         Verdict::Fail(_) => Some(false),
         Verdict::Unknown { .. } => None,
@@ -97,46 +102,47 @@ pub fn verdict(name: &str, records: &[Record], options: &[(String, Value)]) -> J
 }
 
 /// Checks whose witness needs more than itself: who else there is, and what else was proposed.
-const BY_THE_OTHERS: [&str; 2] = ["one_value_chosen", "agreement"];
+const CONTEXT_DEPENDENT: [&str; 2] = ["one_value_chosen", "agreement"];
 
 /// The records that are named as the witness are wrong by themselves, without all others.
-fn is_shown_by_its_witness(name: &str, records: &[Record], options: &[(String, Value)]) -> bool {
+fn is_witness_sufficient(name: &str, records: &[Record], options: &[(String, Value)]) -> bool {
     let evidence = Evidence { records: records.to_vec(), ..Evidence::default() };
-    let finding = check(name).unwrap().judge(&evidence, options).unwrap();
+    let finding = find_check(name).unwrap().judge(&evidence, options).unwrap();
     let witness = &finding.failure().unwrap().witness;
-    let shown: Vec<Record> =
+    let witness_records: Vec<Record> =
         records.iter().filter(|record| witness.contains(&record.location)).cloned().collect();
-    let is_whole = witness.is_sorted() && shown.len() == witness.len();
-    is_whole && (BY_THE_OTHERS.contains(&name) || verdict(name, &shown, options) == Some(false))
+    let is_well_formed = witness.is_sorted() && witness_records.len() == witness.len();
+    is_well_formed
+        && (CONTEXT_DEPENDENT.contains(&name) || verdict(name, &witness_records, options) == Some(false))
 }
 
 pub fn describe_records(records: &[Record]) -> String {
-    let line = |record: &Record| format!("\n@{} {} is {}", record.at.0 / 1_000, record.who, record.what);
+    let line = |record: &Record| format!("\n@{} {} is {}", record.at.0 / 1_000, record.node, record.value);
     records.iter().map(line).collect()
 }
 
 /// A check agrees with its twin on random sequences, and both verdicts are frequent.
-pub fn agree(
+pub fn assert_matches_reference(
     name: &str,
-    set: &[(&str, &str)],
-    make: impl Fn(&mut Dice) -> Vec<Record>,
-    reference: impl Fn(&[Record]) -> Judged,
+    settings: &[(&str, &str)],
+    generate: impl Fn(&mut Dice) -> Vec<Record>,
+    reference: impl Fn(&[Record]) -> OptionalPass,
 ) {
     let (mut passed, mut failed) = (0, 0);
-    let options = options(set);
+    let options = options(settings);
     for seed in 0..ROUNDS {
-        let records = make(&mut Dice::of(seed));
-        let (ours, theirs) = (verdict(name, &records, &options), reference(&records));
-        assert_eq!(ours, theirs, "{name} {set:?}, seed {seed}{}", describe_records(&records));
-        let is_shown = ours != Some(false) || is_shown_by_its_witness(name, &records, &options);
+        let records = generate(&mut Dice::of(seed));
+        let (actual, expected) = (verdict(name, &records, &options), reference(&records));
+        assert_eq!(actual, expected, "{name} {settings:?}, seed {seed}{}", describe_records(&records));
+        let has_witness = actual != Some(false) || is_witness_sufficient(name, &records, &options);
         assert!(
-            is_shown,
-            "{name} {set:?}, seed {seed}: the witness shows nothing{}",
+            has_witness,
+            "{name} {settings:?}, seed {seed}: the witness shows nothing{}",
             describe_records(&records)
         );
-        passed += u64::from(ours == Some(true));
-        failed += u64::from(ours == Some(false));
+        passed += u64::from(actual == Some(true));
+        failed += u64::from(actual == Some(false));
     }
-    println!("{name} {set:?}: {passed} passed, {failed} failed of {ROUNDS}");
+    println!("{name} {settings:?}: {passed} passed, {failed} failed of {ROUNDS}");
     assert!(passed * SHARE >= ROUNDS && failed * SHARE >= ROUNDS, "{name}: {passed} passed, {failed} failed");
 }

@@ -2,12 +2,13 @@
 
 use crate::comparison::options;
 use checkers::formats::netsplit;
-use checkers::{Location, Refused, check};
+use checkers::{CheckError, Location, find_check};
 
 /// Check, setting, evidence, the line and the words; line 0 is none.
-type Row = (&'static str, &'static [(&'static str, &'static str)], &'static str, u32, &'static str);
+type MalformedRecordCase =
+    (&'static str, &'static [(&'static str, &'static str)], &'static str, u32, &'static str);
 
-const TABLE: &[Row] = &[
+const TABLE: &[MalformedRecordCase] = &[
     ("raft", &[], "n1 is 3", 1, "the record of n1 must be a map, or null after a crash, not 3"),
     (
         "raft",
@@ -185,11 +186,11 @@ const TABLE: &[Row] = &[
 ];
 
 #[test]
-fn what_is_no_evidence_is_told_with_its_place() {
-    for (name, set, text, line, message) in TABLE {
+fn malformed_evidence_is_rejected_with_its_location() {
+    for (name, settings, text, line, message) in TABLE {
         let evidence = netsplit::read(text).unwrap();
-        match check(name).unwrap().judge(&evidence, &options(set)) {
-            Err(Refused::Evidence(error)) => {
+        match find_check(name).unwrap().judge(&evidence, &options(settings)) {
+            Err(CheckError::Evidence(error)) => {
                 assert_eq!(
                     (error.location, error.message.as_str()),
                     (Some(Location(*line)), *message),
@@ -202,7 +203,7 @@ fn what_is_no_evidence_is_told_with_its_place() {
 }
 
 #[test]
-fn without_records_nobody_can_say() {
+fn the_verdict_is_unknown_without_live_records() {
     for check in checkers::protocols::CHECKS {
         let finding = check.judge(&netsplit::read("n1 is null").unwrap(), &[]).unwrap();
         assert!(matches!(finding.verdict, checkers::Verdict::Unknown { .. }), "{}: {finding:?}", check.name);

@@ -10,7 +10,7 @@ use trace::Value;
 /// Mutations of all histories together, at least.
 const ROUNDS: usize = 20_000;
 
-const ODD: [&str; 14] = [
+const EDGE_VALUES: [&str; 14] = [
     "null",
     "true",
     "-1",
@@ -27,7 +27,7 @@ const ODD: [&str; 14] = [
     "{\"term\": 9223372036854775807}",
 ];
 
-fn kept(check: &str) -> Vec<Vec<Record>> {
+fn golden_records(check: &str) -> Vec<Vec<Record>> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories");
     let folders = ["ok", "bad", "unknown"].map(|kind| root.join(kind).join(check));
     let mut paths: Vec<_> = folders
@@ -44,46 +44,46 @@ fn kept(check: &str) -> Vec<Vec<Record>> {
 }
 
 /// Puts something odd in the place of a value, or of some value inside it.
-fn replace(dice: &mut Dice, value: &mut Value) {
+fn replace(rng: &mut Dice, value: &mut Value) {
     let part = match value {
-        Value::List(items) if dice.falls(3, 4) => dice_of(dice, items),
-        Value::Map(pairs) if dice.falls(7, 8) => dice_of(dice, pairs).map(|(_, value)| value),
+        Value::List(items) if rng.falls(3, 4) => choose_mut(rng, items),
+        Value::Map(pairs) if rng.falls(7, 8) => choose_mut(rng, pairs).map(|(_, value)| value),
         _ => None,
     };
     match part {
-        Some(part) => replace(dice, part),
-        None => *value = Value::from_json(dice.one_of(&ODD)).unwrap(),
+        Some(part) => replace(rng, part),
+        None => *value = Value::from_json(rng.one_of(&EDGE_VALUES)).unwrap(),
     }
 }
 
-fn dice_of<'a, T>(dice: &mut Dice, items: &'a mut [T]) -> Option<&'a mut T> {
-    let index = dice.below(items.len().max(1) as u64) as usize;
+fn choose_mut<'a, T>(rng: &mut Dice, items: &'a mut [T]) -> Option<&'a mut T> {
+    let index = rng.below(items.len().max(1) as u64) as usize;
     items.get_mut(index)
 }
 
-fn mutate(dice: &mut Dice, records: &mut Vec<Record>) {
-    let index = dice.below(records.len() as u64) as usize;
-    match dice.below(5) {
+fn mutate(rng: &mut Dice, records: &mut Vec<Record>) {
+    let index = rng.below(records.len() as u64) as usize;
+    match rng.below(5) {
         0 => drop(records.remove(index)),
         1 => records.push(records[index].clone()),
         2 => {
-            let other = dice.below(records.len() as u64) as usize;
+            let other = rng.below(records.len() as u64) as usize;
             records.swap(index, other);
         }
-        _ => replace(dice, &mut records[index].what),
+        _ => replace(rng, &mut records[index].value),
     }
 }
 
 #[test]
-fn no_records_make_a_check_panic() {
-    let mut dice = Dice::of(1);
+fn checks_never_panic_on_mutated_records() {
+    let mut rng = Dice::of(1);
     for check in checkers::protocols::CHECKS {
-        let kept = kept(check.name);
+        let goldens = golden_records(check.name);
         for _ in 0..ROUNDS / checkers::protocols::CHECKS.len() + 1 {
-            let mut records = dice.one_of(&kept).clone();
-            for _ in 0..1 + dice.below(3) {
+            let mut records = rng.one_of(&goldens).clone();
+            for _ in 0..1 + rng.below(3) {
                 if !records.is_empty() {
-                    mutate(&mut dice, &mut records);
+                    mutate(&mut rng, &mut records);
                 }
             }
             // A finding or a refusal: whichever it is, it came.

@@ -2,36 +2,36 @@
 
 use crate::common::Dice;
 use crate::comparison::*;
-use checkers::{Evidence, Record, check};
+use checkers::{Evidence, Record, find_check};
 use trace::Value;
 
 /// Terms and entries that a run may have.
-const MOST: usize = 4;
+const SIZE_MAX: usize = 4;
 
 /// The node that leads most often, and is looked at most.
-const FAVOURITE: usize = 1;
+const PREFERRED_NODE: usize = 1;
 
 /// What a run's nodes go by, so that most of what they show is right.
-struct Cluster {
-    nodes: [Node; 3],
+struct FakeRaftCluster {
+    nodes: [FakeRaftNode; 3],
     /// Who may lead each term.
-    leader: [usize; MOST + 1],
+    leader: [usize; SIZE_MAX + 1],
     /// The log of all leaders, and one that parts from it at `fork`.
     log: Vec<Value>,
-    other: Vec<Value>,
+    forked_log: Vec<Value>,
     fork: usize,
     /// How many entries will ever be committed.
     committed: usize,
     /// How often in twenty something is wrong.
-    chaos: u64,
+    error_rate: u64,
 }
 
 #[derive(Clone, Copy, Default)]
-struct Node {
+struct FakeRaftNode {
     term: usize,
     commit: usize,
-    led: [usize; MOST + 1],
-    votes: [Option<&'static str>; MOST + 1],
+    leader_log_lengths: [usize; SIZE_MAX + 1],
+    votes: [Option<&'static str>; SIZE_MAX + 1],
 }
 
 fn entry(as_list: bool, term: i64, command: i64) -> Value {
@@ -41,65 +41,73 @@ fn entry(as_list: bool, term: i64, command: i64) -> Value {
     map(&[("term", Value::Int(term)), ("command", Value::Int(command))])
 }
 
-impl Cluster {
-    fn of(dice: &mut Dice) -> Self {
-        let as_list = dice.falls(1, 2);
-        let turn = between(dice, 0, MOST as i64);
-        let term = |index: i64| if index < turn { 1 } else { 3 };
-        let log: Vec<Value> = (0..MOST as i64).map(|index| entry(as_list, term(index), index % 2)).collect();
-        let fork = dice.below(MOST as u64) as usize;
-        let mut other = log[..fork].to_vec();
-        other.resize(MOST, entry(as_list, 2, 7));
+impl FakeRaftCluster {
+    fn random(rng: &mut Dice) -> Self {
+        let as_list = rng.falls(1, 2);
+        let term_change = between(rng, 0, SIZE_MAX as i64);
+        let term = |index: i64| if index < term_change { 1 } else { 3 };
+        let log: Vec<Value> =
+            (0..SIZE_MAX as i64).map(|index| entry(as_list, term(index), index % 2)).collect();
+        let fork = rng.below(SIZE_MAX as u64) as usize;
+        let mut forked_log = log[..fork].to_vec();
+        forked_log.resize(SIZE_MAX, entry(as_list, 2, 7));
         let leader =
-            [(); MOST + 1].map(|()| if dice.falls(1, 2) { FAVOURITE } else { dice.below(3) as usize });
-        let chaos = *dice.one_of(&[0, 1, 3, 8]);
-        let committed = dice.below(MOST as u64) as usize;
-        Self { nodes: [Node::default(); 3], leader, log, other, fork, committed, chaos }
+            [(); SIZE_MAX + 1].map(|()| if rng.falls(1, 2) { PREFERRED_NODE } else { rng.below(3) as usize });
+        let error_rate = *rng.one_of(&[0, 1, 3, 8]);
+        let committed = rng.below(SIZE_MAX as u64) as usize;
+        Self { nodes: [FakeRaftNode::default(); 3], leader, log, forked_log, fork, committed, error_rate }
     }
 
-    fn should_misbehave(&self, dice: &mut Dice) -> bool {
-        dice.falls(self.chaos, 20)
+    fn should_misbehave(&self, rng: &mut Dice) -> bool {
+        rng.falls(self.error_rate, 20)
     }
 
-    fn view(&mut self, dice: &mut Dice, n: usize) -> Value {
+    fn view(&mut self, rng: &mut Dice, n: usize) -> Value {
         let mut node = self.nodes[n];
-        node.term = (node.term + usize::from(dice.falls(1, 4))).clamp(1, MOST);
-        let leads = (self.leader[node.term] == n && dice.falls(7, 8)) || self.should_misbehave(dice);
-        let vote = *node.votes[node.term].get_or_insert(somebody(dice));
-        let (log, length) = if leads {
-            let length = (self.committed + dice.below(3) as usize).max(node.led[node.term]).min(MOST);
-            node.led[node.term] = length;
+        node.term = (node.term + usize::from(rng.falls(1, 4))).clamp(1, SIZE_MAX);
+        let is_leader = (self.leader[node.term] == n && rng.falls(7, 8)) || self.should_misbehave(rng);
+        let vote = *node.votes[node.term].get_or_insert(random_node(rng));
+        let (log, length) = if is_leader {
+            let length = (self.committed + rng.below(3) as usize)
+                .max(node.leader_log_lengths[node.term])
+                .min(SIZE_MAX);
+            node.leader_log_lengths[node.term] = length;
             (&self.log, length)
-        } else if node.commit <= self.fork && dice.falls(1, 4) {
-            (&self.other, dice.below(MOST as u64 + 1) as usize)
+        } else if node.commit <= self.fork && rng.falls(1, 4) {
+            (&self.forked_log, rng.below(SIZE_MAX as u64 + 1) as usize)
         } else {
-            (&self.log, dice.below(MOST as u64 + 1) as usize)
+            (&self.log, rng.below(SIZE_MAX as u64 + 1) as usize)
         };
         let known = if *log == self.log { length.min(self.committed) } else { 0 };
-        node.commit = node.commit.max(dice.below(known as u64 + 1) as usize);
+        node.commit = node.commit.max(rng.below(known as u64 + 1) as usize);
         self.nodes[n] = node;
         let log = log[..length].to_vec();
-        self.shown(dice, node, (leads, vote, log))
+        self.view_with_errors(rng, node, (is_leader, vote, log))
     }
 
     /// With what is wrong.
-    fn shown(&self, dice: &mut Dice, node: Node, (leads, vote, mut log): (bool, &str, Vec<Value>)) -> Value {
+    fn view_with_errors(
+        &self,
+        rng: &mut Dice,
+        node: FakeRaftNode,
+        (is_leader, vote, mut log): (bool, &str, Vec<Value>),
+    ) -> Value {
         let mut corrupt = |value: usize| {
             let value =
-                if self.should_misbehave(dice) { dice.below(MOST as u64 + 1) as usize } else { value };
+                if self.should_misbehave(rng) { rng.below(SIZE_MAX as u64 + 1) as usize } else { value };
             Value::Int(value as i64)
         };
         let (term, commit, applied) = (corrupt(node.term), corrupt(node.commit), corrupt(node.commit / 2));
-        let vote = if self.should_misbehave(dice) { somebody(dice) } else { vote };
-        if self.should_misbehave(dice) {
-            log.truncate(dice.below(MOST as u64) as usize);
+        let vote = if self.should_misbehave(rng) { random_node(rng) } else { vote };
+        if self.should_misbehave(rng) {
+            log.truncate(rng.below(SIZE_MAX as u64) as usize);
         }
-        if !log.is_empty() && self.should_misbehave(dice) {
-            let index = dice.below(log.len() as u64) as usize;
-            log[index] = entry(dice.falls(1, 2), between(dice, 1, 3), between(dice, 0, 1));
+        if !log.is_empty() && self.should_misbehave(rng) {
+            let index = rng.below(log.len() as u64) as usize;
+            log[index] = entry(rng.falls(1, 2), between(rng, 1, 3), between(rng, 0, 1));
         }
-        let role = Value::text(if leads { "leader" } else { "follower" });
-        let vote = if dice.falls(1, 3) { Value::Null } else { Value::text(vote) };
+        let role = Value::text(if is_leader { "leader" } else { "follower" });
+        let vote = if rng.falls(1, 3) { Value::Null } else { Value::text(vote) };
         map(&[
             ("role", role),
             ("term", term),
@@ -112,29 +120,29 @@ impl Cluster {
 }
 
 /// Three nodes, four to ten records; now and then one dies, or does not show a part.
-fn cluster(dice: &mut Dice) -> Vec<Record> {
-    let (mut cluster, mut run) = (Cluster::of(dice), Run::default());
-    for step in 0..4 + dice.below(7) {
-        let n = if dice.falls(1, 2) { FAVOURITE } else { dice.below(3) as usize };
-        let who = ["n1", "n2", "n3"][n];
+fn random_raft_run(rng: &mut Dice) -> Vec<Record> {
+    let (mut cluster, mut run) = (FakeRaftCluster::random(rng), RecordBuilder::default());
+    for step in 0..4 + rng.below(7) {
+        let n = if rng.falls(1, 2) { PREFERRED_NODE } else { rng.below(3) as usize };
+        let process = ["n1", "n2", "n3"][n];
         run.wait(1);
-        if step > 0 && dice.falls(1, 10) {
+        if step > 0 && rng.falls(1, 10) {
             cluster.nodes[n].commit = 0;
-            run.note(who, Value::Null);
+            run.push(process, Value::Null);
             continue;
         }
-        let mut view = cluster.view(dice, n);
-        if let (true, Value::Map(pairs)) = (step > 0 && dice.falls(1, 10), &mut view) {
-            let name = *dice.one_of(&["log", "commit", "applied", "vote"]);
+        let mut view = cluster.view(rng, n);
+        if let (true, Value::Map(pairs)) = (step > 0 && rng.falls(1, 10), &mut view) {
+            let name = *rng.one_of(&["log", "commit", "applied", "vote"]);
             pairs.retain(|(key, _)| key != name);
         }
-        run.note(who, view);
+        run.push(process, view);
     }
     run.records
 }
 
-fn leads(record: &Record) -> bool {
-    is(record, "role", "leader")
+fn is_leader(record: &Record) -> bool {
+    field_equals(record, "role", "leader")
 }
 
 fn term(record: &Record) -> Option<i64> {
@@ -150,18 +158,18 @@ fn log(record: &Record) -> Option<Vec<Value>> {
 }
 
 /// The first entries of a log.
-fn beginning(record: &Record, length: Option<i64>) -> Vec<Value> {
+fn log_prefix(record: &Record, length: Option<i64>) -> Vec<Value> {
     let mut log = log(record).unwrap_or_default();
     log.truncate(length.unwrap_or(0) as usize);
     log
 }
 
 fn committed(record: &Record) -> Vec<Value> {
-    beginning(record, int(record, "commit"))
+    log_prefix(record, int(record, "commit"))
 }
 
 fn applied(record: &Record) -> Vec<Value> {
-    beginning(record, int(record, "commit").max(int(record, "applied")))
+    log_prefix(record, int(record, "commit").max(int(record, "applied")))
 }
 
 fn entry_term(entry: &Value) -> Option<i64> {
@@ -172,87 +180,87 @@ fn entry_term(entry: &Value) -> Option<i64> {
 }
 
 /// Nobody can say without anything to judge; else whether nothing is wrong.
-fn judged(has_any: bool, is_right: bool) -> Judged {
-    if is_right { has_any.then_some(true) } else { Some(false) }
+fn verdict_of(has_evidence: bool, is_valid: bool) -> OptionalPass {
+    if is_valid { has_evidence.then_some(true) } else { Some(false) }
 }
 
-fn one_leader_a_term(records: &[Record]) -> Judged {
-    let two = |((_, a), (_, b)): ((usize, &Record), (usize, &Record))| {
-        leads(a) && leads(b) && term(a) == term(b) && a.who != b.who
+fn one_leader_a_term(records: &[Record]) -> OptionalPass {
+    let is_conflict = |((_, a), (_, b)): ((usize, &Record), (usize, &Record))| {
+        is_leader(a) && is_leader(b) && term(a) == term(b) && a.node != b.node
     };
-    judged(records.iter().any(leads), !pairs(records).any(two))
+    verdict_of(records.iter().any(is_leader), !pairs(records).any(is_conflict))
 }
 
-fn one_vote_a_term(records: &[Record]) -> Judged {
-    let two = |((_, a), (_, b)): ((usize, &Record), (usize, &Record))| {
-        a.who == b.who && term(a) == term(b) && vote(a).is_some() && vote(b).is_some() && vote(a) != vote(b)
+fn one_vote_a_term(records: &[Record]) -> OptionalPass {
+    let is_conflict = |((_, a), (_, b)): ((usize, &Record), (usize, &Record))| {
+        a.node == b.node && term(a) == term(b) && vote(a).is_some() && vote(b).is_some() && vote(a) != vote(b)
     };
-    judged(records.iter().any(|record| vote(record).is_some()), !pairs(records).any(two))
+    verdict_of(records.iter().any(|record| vote(record).is_some()), !pairs(records).any(is_conflict))
 }
 
-fn term_never_goes_back(records: &[Record]) -> Judged {
-    let of_one: Vec<_> = pairs(records)
-        .filter(|((_, a), (_, b))| a.who == b.who && term(a).is_some() && term(b).is_some())
+fn term_never_goes_back(records: &[Record]) -> OptionalPass {
+    let same_node: Vec<_> = pairs(records)
+        .filter(|((_, a), (_, b))| a.node == b.node && term(a).is_some() && term(b).is_some())
         .map(|((_, a), (_, b))| (term(a), term(b)))
         .collect();
-    judged(of_one.iter().any(|(a, b)| a != b), !of_one.iter().any(|(a, b)| b < a))
+    verdict_of(same_node.iter().any(|(a, b)| a != b), !same_node.iter().any(|(a, b)| b < a))
 }
 
-fn log_matching(records: &[Record]) -> Judged {
-    let mut is_right = true;
+fn log_matching(records: &[Record]) -> OptionalPass {
+    let mut is_valid = true;
     for a in records.iter().filter_map(log) {
         for b in records.iter().filter_map(log) {
             for index in 0..a.len().min(b.len()) {
-                let is_same_place = entry_term(&a[index]) == entry_term(&b[index]);
-                is_right &= !is_same_place || a[..=index] == b[..=index];
+                let is_same_term = entry_term(&a[index]) == entry_term(&b[index]);
+                is_valid &= !is_same_term || a[..=index] == b[..=index];
             }
         }
     }
-    judged(records.iter().filter_map(log).any(|log| !log.is_empty()), is_right)
+    verdict_of(records.iter().filter_map(log).any(|log| !log.is_empty()), is_valid)
 }
 
-fn leader_append_only(records: &[Record]) -> Judged {
-    let of_one: Vec<_> = pairs(records)
-        .filter(|((_, a), (_, b))| a.who == b.who && leads(a) && leads(b) && term(a) == term(b))
+fn leader_append_only(records: &[Record]) -> OptionalPass {
+    let same_node: Vec<_> = pairs(records)
+        .filter(|((_, a), (_, b))| a.node == b.node && is_leader(a) && is_leader(b) && term(a) == term(b))
         .filter_map(|((_, a), (_, b))| Some((log(a)?, log(b)?)))
         .collect();
-    judged(of_one.iter().any(|(a, b)| a != b), of_one.iter().all(|(a, b)| b.starts_with(a)))
+    verdict_of(same_node.iter().any(|(a, b)| a != b), same_node.iter().all(|(a, b)| b.starts_with(a)))
 }
 
-fn leader_completeness(records: &[Record]) -> Judged {
-    let (mut has_any, mut is_right) = (false, true);
-    for knower in records.iter().filter(|record| term(record).is_some()) {
-        for leader in records.iter().filter(|record| leads(record) && term(record) > term(knower)) {
+fn leader_completeness(records: &[Record]) -> OptionalPass {
+    let (mut has_evidence, mut is_valid) = (false, true);
+    for committer in records.iter().filter(|record| term(record).is_some()) {
+        for leader in records.iter().filter(|record| is_leader(record) && term(record) > term(committer)) {
             let Some(log) = log(leader) else { continue };
-            for (index, entry) in committed(knower).iter().enumerate() {
-                has_any = true;
-                is_right &= log.get(index) == Some(entry);
+            for (index, entry) in committed(committer).iter().enumerate() {
+                has_evidence = true;
+                is_valid &= log.get(index) == Some(entry);
             }
         }
     }
-    judged(has_any, is_right)
+    verdict_of(has_evidence, is_valid)
 }
 
-fn state_machine_safety(records: &[Record]) -> Judged {
+fn state_machine_safety(records: &[Record]) -> OptionalPass {
     let differ = |((_, a), (_, b)): ((usize, &Record), (usize, &Record))| {
         applied(a).iter().zip(applied(b)).any(|(one, other)| *one != other)
     };
-    judged(records.iter().any(|record| !applied(record).is_empty()), !pairs(records).any(differ))
+    verdict_of(records.iter().any(|record| !applied(record).is_empty()), !pairs(records).any(differ))
 }
 
-fn commit_never_goes_back(records: &[Record], is_durable: bool) -> Judged {
+fn commit_never_goes_back(records: &[Record], is_durable: bool) -> OptionalPass {
     let commit = |record: &Record| int(record, "commit");
-    let back = |((i, a), (j, b)): ((usize, &Record), (usize, &Record))| {
-        let is_same_incarnation = is_durable || !died(records, &a.who, i, j);
-        a.who == b.who && is_same_incarnation && commit(b).is_some() && commit(b) < commit(a)
+    let is_decrease = |((i, a), (j, b)): ((usize, &Record), (usize, &Record))| {
+        let is_same_incarnation = is_durable || !has_crashed(records, &a.node, i, j);
+        a.node == b.node && is_same_incarnation && commit(b).is_some() && commit(b) < commit(a)
     };
-    judged(records.iter().any(|record| commit(record) > Some(0)), !pairs(records).any(back))
+    verdict_of(records.iter().any(|record| commit(record) > Some(0)), !pairs(records).any(is_decrease))
 }
 
 /// Each property with the name of its violation.
-type RaftReference = (&'static str, fn(&[Record]) -> Judged);
+type RaftReference = (&'static str, fn(&[Record]) -> OptionalPass);
 
-const ALL: [RaftReference; 8] = [
+const REFERENCES: [RaftReference; 8] = [
     ("election-safety", one_leader_a_term),
     ("two-votes", one_vote_a_term),
     ("term-goes-back", term_never_goes_back),
@@ -264,63 +272,68 @@ const ALL: [RaftReference; 8] = [
 ];
 
 #[test]
-fn one_leader_a_term_agrees_with_its_twin() {
-    agree("one_leader_a_term", &[], cluster, one_leader_a_term);
+fn one_leader_a_term_matches_the_reference_model() {
+    assert_matches_reference("one_leader_a_term", &[], random_raft_run, one_leader_a_term);
 }
 
 #[test]
-fn one_vote_a_term_agrees_with_its_twin() {
-    agree("one_vote_a_term", &[], cluster, one_vote_a_term);
+fn one_vote_a_term_matches_the_reference_model() {
+    assert_matches_reference("one_vote_a_term", &[], random_raft_run, one_vote_a_term);
 }
 
 #[test]
-fn term_never_goes_back_agrees_with_its_twin() {
-    agree("term_never_goes_back", &[], cluster, term_never_goes_back);
+fn term_never_goes_back_matches_the_reference_model() {
+    assert_matches_reference("term_never_goes_back", &[], random_raft_run, term_never_goes_back);
 }
 
 #[test]
-fn log_matching_agrees_with_its_twin() {
-    agree("log_matching", &[], cluster, log_matching);
+fn log_matching_matches_the_reference_model() {
+    assert_matches_reference("log_matching", &[], random_raft_run, log_matching);
 }
 
 #[test]
-fn leader_append_only_agrees_with_its_twin() {
-    agree("leader_append_only", &[], cluster, leader_append_only);
+fn leader_append_only_matches_the_reference_model() {
+    assert_matches_reference("leader_append_only", &[], random_raft_run, leader_append_only);
 }
 
 #[test]
-fn leader_completeness_agrees_with_its_twin() {
-    agree("leader_completeness", &[], cluster, leader_completeness);
+fn leader_completeness_matches_the_reference_model() {
+    assert_matches_reference("leader_completeness", &[], random_raft_run, leader_completeness);
 }
 
 #[test]
-fn state_machine_safety_agrees_with_its_twin() {
-    agree("state_machine_safety", &[], cluster, state_machine_safety);
+fn state_machine_safety_matches_the_reference_model() {
+    assert_matches_reference("state_machine_safety", &[], random_raft_run, state_machine_safety);
 }
 
 #[test]
-fn commit_never_goes_back_agrees_with_its_twin() {
+fn commit_never_goes_back_matches_the_reference_model() {
     let reference = |is_durable| move |records: &[Record]| commit_never_goes_back(records, is_durable);
-    agree("commit_never_goes_back", &[], cluster, reference(false));
-    agree("commit_never_goes_back", &[("durable", "true")], cluster, reference(true));
+    assert_matches_reference("commit_never_goes_back", &[], random_raft_run, reference(false));
+    assert_matches_reference(
+        "commit_never_goes_back",
+        &[("durable", "true")],
+        random_raft_run,
+        reference(true),
+    );
 }
 
 #[test]
-fn raft_agrees_with_all_twins_and_names_what_they_name() {
+fn raft_reports_the_same_anomalies_as_the_reference_models() {
     let reference = |records: &[Record]| {
-        let mut expected: Vec<&str> = ALL
+        let mut expected: Vec<&str> = REFERENCES
             .iter()
             .filter(|(_, reference)| reference(records) == Some(false))
             .map(|reference| reference.0)
             .collect();
         let evidence = Evidence { records: records.to_vec(), ..Evidence::default() };
-        let finding = check("raft").unwrap().judge(&evidence, &[]).unwrap();
+        let finding = find_check("raft").unwrap().judge(&evidence, &[]).unwrap();
         let anomalies = finding.failure().map(|failure| failure.anomalies.clone()).unwrap_or_default();
-        let mut named: Vec<&str> = anomalies.iter().map(|anomaly| anomaly.name.as_str()).collect();
-        named.sort_unstable();
+        let mut actual: Vec<&str> = anomalies.iter().map(|anomaly| anomaly.name.as_str()).collect();
+        actual.sort_unstable();
         expected.sort_unstable();
-        assert_eq!(named, expected, "{}", describe_records(records));
-        judged(records.iter().any(leads), expected.is_empty())
+        assert_eq!(actual, expected, "{}", describe_records(records));
+        verdict_of(records.iter().any(is_leader), expected.is_empty())
     };
-    agree("raft", &[], cluster, reference);
+    assert_matches_reference("raft", &[], random_raft_run, reference);
 }

@@ -1,29 +1,31 @@
 //! The same properties from their definitions, by trying every order: slow, plain, and with nothing of the checks in it.
 
-use crate::small::{End, Small, SmallStep, Transaction};
+use crate::small::{SmallHistory, SmallOutcome, SmallStep, SmallTransaction};
 
 /// A read from another transaction, or from the state before any write.
 #[derive(Debug, Clone, Copy)]
-struct Read {
+struct ReferenceRead {
     reader: usize,
     key: usize,
     from: Option<usize>,
 }
 
 /// A history whose reads all name their writes.
-pub struct Named<'a> {
-    all: &'a Small,
+pub struct SessionReference<'a> {
+    history: &'a SmallHistory,
     /// What happened.
-    happened: Vec<usize>,
+    committed: Vec<usize>,
     /// In order of their transactions and steps.
-    reads: Vec<Read>,
+    reads: Vec<ReferenceRead>,
 }
 
-impl<'a> Named<'a> {
+impl<'a> SessionReference<'a> {
     /// None when a read is wrong on its own.
-    pub fn of(all: &'a Small) -> Option<Self> {
+    pub fn new(history: &'a SmallHistory) -> Option<Self> {
         let mut reads = Vec::new();
-        for (reader, transaction) in all.iter().enumerate().filter(|(_, one)| one.end == End::Ok) {
+        for (reader, transaction) in
+            history.iter().enumerate().filter(|(_, txn)| txn.outcome == SmallOutcome::Ok)
+        {
             for (index, step) in transaction.steps.iter().enumerate().filter(|(_, step)| !step.is_write) {
                 let own = last_write(&transaction.steps[..index], step.key);
                 if let Some(own) = own {
@@ -32,30 +34,30 @@ impl<'a> Named<'a> {
                     }
                     continue;
                 }
-                reads.push(Read { reader, key: step.key, from: source(all, reader, *step)? });
+                reads.push(ReferenceRead { reader, key: step.key, from: source(history, reader, *step)? });
             }
         }
         let was_read = |index: usize| reads.iter().any(|read| read.from == Some(index));
-        let happened = (0..all.len()).filter(|index| match all[*index].end {
-            End::Ok => true,
-            End::Failed => false,
-            End::Open => was_read(*index),
+        let committed = (0..history.len()).filter(|index| match history[*index].outcome {
+            SmallOutcome::Ok => true,
+            SmallOutcome::Failed => false,
+            SmallOutcome::Unknown => was_read(*index),
         });
-        Some(Self { all, happened: happened.collect(), reads })
+        Some(Self { history, committed: committed.collect(), reads })
     }
 
-    fn writes(&self, one: usize, key: usize) -> bool {
-        last_write(&self.all[one].steps, key).is_some()
+    fn writes(&self, txn: usize, key: usize) -> bool {
+        last_write(&self.history[txn].steps, key).is_some()
     }
 
     fn writers(&self) -> Vec<usize> {
-        let is_writer = |one: &usize| self.all[*one].steps.iter().any(|step| step.is_write);
-        self.happened.iter().copied().filter(is_writer).collect()
+        let is_writer = |txn: &usize| self.history[*txn].steps.iter().any(|step| step.is_write);
+        self.committed.iter().copied().filter(is_writer).collect()
     }
 
     /// Whether one is before another in the same session.
-    fn session(&self, first: usize, then: usize) -> bool {
-        first < then && self.all[first].session == self.all[then].session
+    fn is_session_ordered(&self, first: usize, second: usize) -> bool {
+        first < second && self.history[first].session == self.history[second].session
     }
 
     /// Whether one read from another.
@@ -65,17 +67,18 @@ impl<'a> Named<'a> {
 
     /// What happened before what: sessions and reads, step after step.
     fn happened_before(&self) -> Vec<Vec<bool>> {
-        let count = self.all.len();
+        let count = self.history.len();
         let mut before = vec![vec![false; count]; count];
-        for first in &self.happened {
-            for then in &self.happened {
-                before[*first][*then] = self.session(*first, *then) || self.reads_from(*first, *then);
+        for first in &self.committed {
+            for second in &self.committed {
+                before[*first][*second] =
+                    self.is_session_ordered(*first, *second) || self.reads_from(*first, *second);
             }
         }
         for middle in 0..count {
             for first in 0..count {
-                for then in 0..count {
-                    before[first][then] |= before[first][middle] && before[middle][then];
+                for second in 0..count {
+                    before[first][second] |= before[first][middle] && before[middle][second];
                 }
             }
         }
@@ -83,30 +86,32 @@ impl<'a> Named<'a> {
     }
 
     /// Whether some order of all keeps sessions and reads and has every read of the newest that its reader knows of.
-    fn explained(&self, knows: impl Fn(usize, &Read) -> bool) -> bool {
-        any_order(&self.happened, |order| {
-            let place = |one: usize| order.iter().position(|other| *other == one).unwrap();
-            let keeps = self.happened.iter().all(|first| {
-                self.happened.iter().all(|then| {
-                    !(self.session(*first, *then) || self.reads_from(*first, *then))
-                        || place(*first) < place(*then)
+    fn has_valid_order(&self, is_visible: impl Fn(usize, &ReferenceRead) -> bool) -> bool {
+        any_permutation(&self.committed, |order| {
+            let position = |txn: usize| order.iter().position(|other| *other == txn).unwrap();
+            let respects_order = self.committed.iter().all(|first| {
+                self.committed.iter().all(|second| {
+                    !(self.is_session_ordered(*first, *second) || self.reads_from(*first, *second))
+                        || position(*first) < position(*second)
                 })
             });
-            keeps
+            respects_order
                 && self.reads.iter().all(|read| {
-                    self.happened.iter().all(|other| {
+                    self.committed.iter().all(|other| {
                         !self.writes(*other, read.key)
                             || Some(*other) == read.from
-                            || !knows(*other, read)
-                            || read.from.is_some_and(|from| place(*other) < place(from))
+                            || !is_visible(*other, read)
+                            || read.from.is_some_and(|from| position(*other) < position(from))
                     })
                 })
         })
     }
 
     pub fn read_committed(&self) -> bool {
-        let is_before = |first: &Read, then: &Read| std::ptr::from_ref(first) < std::ptr::from_ref(then);
-        self.explained(|other, read| {
+        let is_before = |first: &ReferenceRead, second: &ReferenceRead| {
+            std::ptr::from_ref(first) < std::ptr::from_ref(second)
+        };
+        self.has_valid_order(|other, read| {
             self.reads.iter().any(|before| {
                 before.reader == read.reader && is_before(before, read) && before.from == Some(other)
             })
@@ -114,41 +119,42 @@ impl<'a> Named<'a> {
     }
 
     pub fn read_atomic(&self) -> bool {
-        self.explained(|other, read| {
-            other != read.reader && (self.session(other, read.reader) || self.reads_from(other, read.reader))
+        self.has_valid_order(|other, read| {
+            other != read.reader
+                && (self.is_session_ordered(other, read.reader) || self.reads_from(other, read.reader))
         })
     }
 
     pub fn causal(&self) -> bool {
         let before = self.happened_before();
-        self.explained(|other, read| before[other][read.reader])
+        self.has_valid_order(|other, read| before[other][read.reader])
     }
 
     /// Every session's own transactions and all writes, in every order that keeps sessions, played on a store.
     pub fn pram(&self) -> bool {
         (0..8).all(|session| {
             let writers = self.writers();
-            let seen = self.happened.iter().copied();
+            let seen = self.committed.iter().copied();
             let seen: Vec<usize> =
-                seen.filter(|one| self.all[*one].session == session || writers.contains(one)).collect();
-            self.plays(&seen, [0; 3], session)
+                seen.filter(|txn| self.history[*txn].session == session || writers.contains(txn)).collect();
+            self.can_replay(&seen, [0; 3], session)
         })
     }
 
     /// Whether what is left can be played on a store in some order.
-    fn plays(&self, left: &[usize], store: [i64; 3], session: usize) -> bool {
-        let is_next = |one: &&usize| !left.iter().any(|other| self.session(*other, **one));
-        left.is_empty()
-            || left.iter().filter(is_next).any(|one| {
-                let rest: Vec<usize> = left.iter().copied().filter(|other| other != one).collect();
-                self.played(*one, store, session).is_some_and(|store| self.plays(&rest, store, session))
+    fn can_replay(&self, remaining: &[usize], store: [i64; 3], session: usize) -> bool {
+        let is_next = |txn: &&usize| !remaining.iter().any(|other| self.is_session_ordered(*other, **txn));
+        remaining.is_empty()
+            || remaining.iter().filter(is_next).any(|txn| {
+                let rest: Vec<usize> = remaining.iter().copied().filter(|other| other != txn).collect();
+                self.apply(*txn, store, session).is_some_and(|store| self.can_replay(&rest, store, session))
             })
     }
 
     /// The store after a transaction; none when the session reads something else than is there.
-    fn played(&self, one: usize, mut store: [i64; 3], session: usize) -> Option<[i64; 3]> {
-        let is_own = self.all[one].session == session && self.all[one].end == End::Ok;
-        for step in &self.all[one].steps {
+    fn apply(&self, txn: usize, mut store: [i64; 3], session: usize) -> Option<[i64; 3]> {
+        let is_own = self.history[txn].session == session && self.history[txn].outcome == SmallOutcome::Ok;
+        for step in &self.history[txn].steps {
             if step.is_write {
                 store[step.key] = step.value;
             } else if is_own && store[step.key] != step.value {
@@ -160,36 +166,36 @@ impl<'a> Named<'a> {
 
     /// Whether every session has an order of all writes that keeps `base` and in which each of its reads is of
     /// something at least as new as everything on its list.
-    fn each_session(
+    fn has_order_per_session(
         &self,
         base: impl Fn(usize, usize, usize) -> bool,
-        knows: impl Fn(usize, usize) -> Vec<usize>,
+        visible_writes: impl Fn(usize, usize) -> Vec<usize>,
         forbids: impl Fn(usize, usize) -> bool,
     ) -> bool {
         let writers = self.writers();
         (0..8).all(|session| {
-            let mine = |read: &&usize| self.all[self.reads[**read].reader].session == session;
+            let is_own = |read: &&usize| self.history[self.reads[**read].reader].session == session;
             let indexes: Vec<usize> = (0..self.reads.len()).collect();
-            let mine: Vec<usize> = indexes.iter().filter(mine).copied().collect();
-            let goes_back = mine.iter().any(|read| {
-                mine.iter().filter(|before| *before < read).any(|before| forbids(*before, *read))
+            let own_reads: Vec<usize> = indexes.iter().filter(is_own).copied().collect();
+            let goes_back = own_reads.iter().any(|read| {
+                own_reads.iter().filter(|before| *before < read).any(|before| forbids(*before, *read))
             });
             !goes_back
-                && any_order(&writers, |order| {
-                    let place = |one: usize| order.iter().position(|other| *other == one).unwrap();
-                    let keeps = writers.iter().all(|first| {
-                        writers
-                            .iter()
-                            .all(|then| !base(session, *first, *then) || place(*first) < place(*then))
+                && any_permutation(&writers, |order| {
+                    let position = |txn: usize| order.iter().position(|other| *other == txn).unwrap();
+                    let respects_order = writers.iter().all(|first| {
+                        writers.iter().all(|second| {
+                            !base(session, *first, *second) || position(*first) < position(*second)
+                        })
                     });
-                    keeps
-                        && mine.iter().all(|index| {
+                    respects_order
+                        && own_reads.iter().all(|index| {
                             let read = self.reads[*index];
-                            let known = mine.iter().filter(|before| *before < index);
-                            let known = known.flat_map(|before| knows(*before, *index));
-                            known
-                                .filter(|one| self.writes(*one, read.key))
-                                .all(|one| read.from.is_some_and(|from| place(one) <= place(from)))
+                            let visible = own_reads.iter().filter(|before| *before < index);
+                            let visible = visible.flat_map(|before| visible_writes(*before, *index));
+                            visible
+                                .filter(|txn| self.writes(*txn, read.key))
+                                .all(|txn| read.from.is_some_and(|from| position(txn) <= position(from)))
                         })
                 })
         })
@@ -198,50 +204,50 @@ impl<'a> Named<'a> {
     pub fn read_your_writes(&self) -> bool {
         let writers = self.writers();
         (0..8).all(|session| {
-            let own = |one: usize| self.all[one].session == session;
-            any_order(&writers, |order| {
-                let place = |one: usize| order.iter().position(|other| *other == one).unwrap();
-                let keeps = writers.iter().filter(|then| own(**then)).all(|then| {
-                    let knew = |first: usize| {
-                        self.session(first, *then)
+            let own = |txn: usize| self.history[txn].session == session;
+            any_permutation(&writers, |order| {
+                let position = |txn: usize| order.iter().position(|other| *other == txn).unwrap();
+                let respects_order = writers.iter().filter(|second| own(**second)).all(|second| {
+                    let was_visible = |first: usize| {
+                        self.is_session_ordered(first, *second)
                             || self.reads.iter().any(|read| {
-                                own(read.reader) && read.reader <= *then && read.from == Some(first)
+                                own(read.reader) && read.reader <= *second && read.from == Some(first)
                             })
                     };
-                    writers.iter().all(|first| !knew(*first) || place(*first) < place(*then))
+                    writers.iter().all(|first| !was_visible(*first) || position(*first) < position(*second))
                 });
-                keeps
+                respects_order
                     && self.reads.iter().filter(|read| own(read.reader)).all(|read| {
-                        let mut wrote = writers
-                            .iter()
-                            .filter(|one| self.session(**one, read.reader) && self.writes(**one, read.key));
-                        wrote.all(|one| read.from.is_some_and(|from| place(*one) <= place(from)))
+                        let mut wrote = writers.iter().filter(|txn| {
+                            self.is_session_ordered(**txn, read.reader) && self.writes(**txn, read.key)
+                        });
+                        wrote.all(|txn| read.from.is_some_and(|from| position(*txn) <= position(from)))
                     })
             })
         })
     }
 
     pub fn monotonic_reads(&self) -> bool {
-        self.each_session(
-            |_, first, then| self.session(first, then),
+        self.has_order_per_session(
+            |_, first, second| self.is_session_ordered(first, second),
             |before, _| self.reads[before].from.into_iter().collect(),
             |_, _| false,
         )
     }
 
     pub fn monotonic_writes(&self) -> bool {
-        self.each_session(
-            |_, first, then| self.session(first, then),
+        self.has_order_per_session(
+            |_, first, second| self.is_session_ordered(first, second),
             |before, _| {
                 let seen = self.reads[before].from;
                 self.writers()
                     .into_iter()
-                    .filter(|one| seen.is_some_and(|seen| self.session(*one, seen)))
+                    .filter(|txn| seen.is_some_and(|seen| self.is_session_ordered(*txn, seen)))
                     .collect()
             },
-            |before, then| match (self.reads[before].from, self.reads[then].from) {
+            |before, second| match (self.reads[before].from, self.reads[second].from) {
                 (Some(seen), Some(from)) => {
-                    self.writes(seen, self.reads[then].key) && self.session(from, seen)
+                    self.writes(seen, self.reads[second].key) && self.is_session_ordered(from, seen)
                 }
                 _ => false,
             },
@@ -249,18 +255,18 @@ impl<'a> Named<'a> {
     }
 
     pub fn writes_follow_reads(&self) -> bool {
-        let happened = self.happened_before();
-        if (0..self.all.len()).any(|one| happened[one][one]) {
+        let precedes = self.happened_before();
+        if (0..self.history.len()).any(|txn| precedes[txn][txn]) {
             return false;
         }
-        self.each_session(
-            |_, first, then| happened[first][then],
-            |before, _| self.reads[before].from.map(|seen| self.context(seen)).unwrap_or_default(),
-            |before, then| match (self.reads[before].from, self.reads[then].from) {
+        self.has_order_per_session(
+            |_, first, second| precedes[first][second],
+            |before, _| self.reads[before].from.map(|seen| self.read_dependencies(seen)).unwrap_or_default(),
+            |before, second| match (self.reads[before].from, self.reads[second].from) {
                 (Some(seen), Some(from)) => {
-                    self.writes(seen, self.reads[then].key)
-                        && happened[from][seen]
-                        && self.all[from].session != self.all[seen].session
+                    self.writes(seen, self.reads[second].key)
+                        && precedes[from][seen]
+                        && self.history[from].session != self.history[seen].session
                 }
                 _ => false,
             },
@@ -268,16 +274,18 @@ impl<'a> Named<'a> {
     }
 
     /// What a transaction's session had read from by its end, and what these had.
-    fn context(&self, one: usize) -> Vec<usize> {
-        let mut known: Vec<usize> = vec![one];
+    fn read_dependencies(&self, txn: usize) -> Vec<usize> {
+        let mut visible: Vec<usize> = vec![txn];
         loop {
             let more = self.reads.iter().filter_map(|read| {
-                let follows = known.iter().any(|one| read.reader == *one || self.session(read.reader, *one));
-                read.from.filter(|from| follows && !known[1..].contains(from))
+                let follows = visible
+                    .iter()
+                    .any(|txn| read.reader == *txn || self.is_session_ordered(read.reader, *txn));
+                read.from.filter(|from| follows && !visible[1..].contains(from))
             });
             match more.collect::<Vec<_>>().first() {
-                Some(from) => known.push(*from),
-                None => return known.split_off(1),
+                Some(from) => visible.push(*from),
+                None => return visible.split_off(1),
             }
         }
     }
@@ -288,27 +296,28 @@ fn last_write(steps: &[SmallStep], key: usize) -> Option<i64> {
 }
 
 /// The transaction that a value is from, `Some(None)` for the state before any write, none when it is from nowhere.
-fn source(all: &Small, reader: usize, step: SmallStep) -> Option<Option<usize>> {
+fn source(history: &SmallHistory, reader: usize, step: SmallStep) -> Option<Option<usize>> {
     if step.value == 0 {
         return Some(None);
     }
-    let writes =
-        |one: &Transaction| one.end != End::Failed && last_write(&one.steps, step.key) == Some(step.value);
-    let found = all.iter().position(writes)?;
-    let is_later = all[found].session == all[reader].session && found >= reader;
+    let writes = |txn: &SmallTransaction| {
+        txn.outcome != SmallOutcome::Failed && last_write(&txn.steps, step.key) == Some(step.value)
+    };
+    let found = history.iter().position(writes)?;
+    let is_later = history[found].session == history[reader].session && found >= reader;
     (!is_later).then_some(Some(found))
 }
 
 /// Whether any order of some things will do.
-fn any_order(things: &[usize], mut will_do: impl FnMut(&[usize]) -> bool) -> bool {
-    let mut order = things.to_vec();
+fn any_permutation(items: &[usize], mut is_valid: impl FnMut(&[usize]) -> bool) -> bool {
+    let mut order = items.to_vec();
     order.sort_unstable();
     loop {
-        if will_do(&order) {
+        if is_valid(&order) {
             return true;
         }
         let Some(pivot) = order.windows(2).rposition(|pair| pair[0] < pair[1]) else { return false };
-        let next = order.iter().rposition(|one| *one > order[pivot]).unwrap();
+        let next = order.iter().rposition(|txn| *txn > order[pivot]).unwrap();
         order.swap(pivot, next);
         order[pivot + 1..].reverse();
     }

@@ -14,27 +14,27 @@ pub struct SmallStep {
 
 /// How a transaction ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum End {
+pub enum SmallOutcome {
     Ok,
     Failed,
-    Open,
+    Unknown,
 }
 
 /// A transaction.
 #[derive(Debug, Clone)]
-pub struct Transaction {
+pub struct SmallTransaction {
     pub session: usize,
     pub is_single: bool,
     pub steps: Vec<SmallStep>,
-    pub end: End,
+    pub outcome: SmallOutcome,
 }
 
 /// Transactions in order of their calls; none but the last of a session is open.
-pub type Small = Vec<Transaction>;
+pub type SmallHistory = Vec<SmallTransaction>;
 
 /// What a random history is like.
 #[derive(Clone, Copy)]
-pub struct Shape {
+pub struct HistoryShape {
     pub sessions: u64,
     pub keys: u64,
     pub transactions_max: u64,
@@ -42,48 +42,48 @@ pub struct Shape {
     /// How many transactions may write.
     pub writers_max: usize,
     /// How many reads of twelve, at most, are of any value that was written before.
-    pub wildness_max: u64,
+    pub stale_rate_max: u64,
 }
 
 /// A random history. Every value is written to its key once.
-pub fn random(dice: &mut Dice, shape: &Shape) -> Small {
-    let count = shape.transactions_max - dice.below(3);
-    let sessions = shape.sessions - dice.below(2);
-    let keys = shape.keys - dice.below(2);
-    let mut is_over = [false; 8];
+pub fn random_history(rng: &mut Dice, shape: &HistoryShape) -> SmallHistory {
+    let count = shape.transactions_max - rng.below(3);
+    let sessions = shape.sessions - rng.below(2);
+    let keys = shape.keys - rng.below(2);
+    let mut has_ended = [false; 8];
     let mut written = vec![0_i64; keys as usize];
-    let mut history: Small = Vec::new();
+    let mut history: SmallHistory = Vec::new();
     let mut writers = 0;
     for _ in 0..count {
-        let session = dice.below(sessions) as usize;
-        let session = if is_over[session] { session + 4 } else { session };
-        if is_over[session] {
+        let session = rng.below(sessions) as usize;
+        let session = if has_ended[session] { session + 4 } else { session };
+        if has_ended[session] {
             continue;
         }
-        let end = match dice.below(16) {
-            0 => End::Failed,
-            1 => End::Open,
-            _ => End::Ok,
+        let outcome = match rng.below(16) {
+            0 => SmallOutcome::Failed,
+            1 => SmallOutcome::Unknown,
+            _ => SmallOutcome::Ok,
         };
-        is_over[session] = end == End::Open;
+        has_ended[session] = outcome == SmallOutcome::Unknown;
         let may_write = writers < shape.writers_max;
-        let steps = (0..=dice.below(shape.steps_max)).map(|_| {
-            let (is_write, key) = (may_write && dice.falls(1, 2), dice.below(keys) as usize);
+        let steps = (0..=rng.below(shape.steps_max)).map(|_| {
+            let (is_write, key) = (may_write && rng.falls(1, 2), rng.below(keys) as usize);
             let value = if is_write { written[key] + 1 } else { 0 };
             written[key] = written[key].max(value);
             SmallStep { is_write, key, value }
         });
         let steps: Vec<SmallStep> = steps.collect();
         writers += usize::from(steps.iter().any(|step| step.is_write));
-        history.push(Transaction { session, is_single: shape.steps_max == 1, steps, end });
+        history.push(SmallTransaction { session, is_single: shape.steps_max == 1, steps, outcome });
     }
-    fill(dice, &mut history, shape);
+    assign_read_values(rng, &mut history, shape);
     history
 }
 
 /// Gives each read a value: the newest, or any that was written before, or, seldom, any at all.
-fn fill(dice: &mut Dice, history: &mut Small, shape: &Shape) {
-    let wildness = 1 + dice.below(shape.wildness_max);
+fn assign_read_values(rng: &mut Dice, history: &mut SmallHistory, shape: &HistoryShape) {
+    let stale_rate = 1 + rng.below(shape.stale_rate_max);
     let mut written = vec![vec![0]; shape.keys as usize];
     for transaction in history {
         let mut seen = written.clone();
@@ -94,16 +94,17 @@ fn fill(dice: &mut Dice, history: &mut Small, shape: &Shape) {
                 continue;
             }
             let newest = values[values.len() - 1];
-            step.value = match dice.below(120) {
+            step.value = match rng.below(120) {
                 0 => 99,
-                1 => dice.below(6) as i64,
-                _ if values.len() == written[step.key].len() && dice.falls(wildness, 12) => {
-                    *dice.one_of(values)
+                1 => rng.below(6) as i64,
+                _ if values.len() == written[step.key].len() && rng.falls(stale_rate, 12) => {
+                    *rng.one_of(values)
                 }
                 _ => newest,
             };
         }
-        let is_lost = transaction.end == End::Failed || (transaction.end == End::Open && dice.falls(1, 2));
+        let is_lost = transaction.outcome == SmallOutcome::Failed
+            || (transaction.outcome == SmallOutcome::Unknown && rng.falls(1, 2));
         for step in transaction.steps.iter().filter(|step| step.is_write && !is_lost) {
             let values = &mut written[step.key];
             // What a transaction overwrites itself nobody should see.
@@ -118,23 +119,23 @@ fn fill(dice: &mut Dice, history: &mut Small, shape: &Shape) {
 }
 
 /// The same as evidence.
-pub fn evidence(small: &Small) -> Evidence {
+pub fn to_evidence(small: &SmallHistory) -> Evidence {
     let mut history = History { is_timed: true, ..History::default() };
     for (index, transaction) in (0_u32..).zip(small) {
-        let process = history.process_number(&format!("c{}", transaction.session));
+        let process = history.intern_process(&format!("c{}", transaction.session));
         let (f, input, output) = bodies(transaction);
         history.operations.push(Operation {
             node: None,
             process,
-            f: f.to_owned(),
+            function: f.to_owned(),
             input,
-            completion: match transaction.end {
-                End::Ok => Completion::Ok(output),
-                End::Failed => Completion::Failed { with: Value::Null },
-                End::Open => Completion::Open,
+            completion: match transaction.outcome {
+                SmallOutcome::Ok => Completion::Ok(output),
+                SmallOutcome::Failed => Completion::Fail { error: Value::Null },
+                SmallOutcome::Unknown => Completion::Info,
             },
             called: Location(2 * index),
-            returned: (transaction.end != End::Open).then_some(Location(2 * index + 1)),
+            returned: (transaction.outcome != SmallOutcome::Unknown).then_some(Location(2 * index + 1)),
             called_at: Time::ZERO,
             returned_at: None,
             is_final: false,
@@ -147,7 +148,7 @@ fn value(value: i64) -> Value {
     if value == 0 { Value::Null } else { Value::Int(value) }
 }
 
-fn bodies(transaction: &Transaction) -> (&'static str, Value, Value) {
+fn bodies(transaction: &SmallTransaction) -> (&'static str, Value, Value) {
     let key = |step: &SmallStep| Value::text(["x", "y", "z"][step.key]);
     if transaction.is_single {
         let step = &transaction.steps[0];
@@ -168,13 +169,13 @@ fn bodies(transaction: &Transaction) -> (&'static str, Value, Value) {
 }
 
 /// Its sessions, line by line.
-pub fn shown(small: &Small) -> String {
+pub fn describe_history(small: &SmallHistory) -> String {
     let step = |step: &SmallStep| {
         format!("{}{}={}", if step.is_write { "w" } else { "r" }, ["x", "y", "z"][step.key], step.value)
     };
-    let line = |one: &Transaction| {
-        let steps: Vec<String> = one.steps.iter().map(step).collect();
-        format!("c{} {} {:?}", one.session, steps.join(" "), one.end)
+    let line = |transaction: &SmallTransaction| {
+        let steps: Vec<String> = transaction.steps.iter().map(step).collect();
+        format!("c{} {} {:?}", transaction.session, steps.join(" "), transaction.outcome)
     };
     small.iter().map(line).collect::<Vec<_>>().join("\n")
 }

@@ -6,7 +6,10 @@ use super::names::unmarked;
 use super::state::Verdict;
 use crate::session::HostResponse;
 use crate::values::{to_python, view_from_python};
-use checkers::{Check, Evidence, FAMILIES, Finding, History, Location, Malformed, Needs, Record, Refused};
+use checkers::{
+    Check, CheckError, Evidence, EvidenceKind, FAMILIES, Finding, History, Location, MalformedEvidence,
+    Record,
+};
 use monty_types::{CallArgs, ObjectRef};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -32,7 +35,7 @@ impl DirectorHost<'_> {
         let name = arguments.text("name")?;
         let options = options(check, arguments)?;
         let is_bounded = |(name, _): &(String, Value)| name == "at_most" || name == "at_least";
-        if check.is_number && !options.iter().any(is_bounded) {
+        if check.is_measurement && !options.iter().any(is_bounded) {
             return Err(arguments.value_error(format!(
                 "a check of a number says at_most= or at_least=; measure.{} only measures",
                 check.name
@@ -41,8 +44,8 @@ impl DirectorHost<'_> {
         let (evidence, unplaced) = self.evidence(check, &options, arguments)?;
         let finding = match check.judge(&evidence, &options) {
             Ok(finding) => finding,
-            Err(Refused::Settings(message)) => return Err(arguments.value_error(message)),
-            Err(Refused::Evidence(why)) => self.malformed(arguments, check, why)?,
+            Err(CheckError::Settings(message)) => return Err(arguments.value_error(message)),
+            Err(CheckError::Evidence(why)) => self.malformed(arguments, check, why)?,
         };
         self.note_finding(name, &finding, &unplaced);
         Ok(HostResponse::Value(to_python(&finding.as_value())))
@@ -55,8 +58,8 @@ impl DirectorHost<'_> {
         let (evidence, _) = self.evidence(check, &options, arguments)?;
         match check.judge(&evidence, &options) {
             Ok(finding) => Ok(HostResponse::Value(to_python(&finding.as_value()))),
-            Err(Refused::Settings(message)) => Err(arguments.value_error(message)),
-            Err(Refused::Evidence(why)) => Err(arguments.value_error(why.message)),
+            Err(CheckError::Settings(message)) => Err(arguments.value_error(message)),
+            Err(CheckError::Evidence(why)) => Err(arguments.value_error(why.message)),
         }
     }
 
@@ -118,7 +121,7 @@ impl DirectorHost<'_> {
     fn note_finding(&mut self, name: &str, finding: &Finding, unplaced: &BTreeSet<Location>) {
         let verdict = match &finding.verdict {
             checkers::Verdict::Pass => Verdict::Holds,
-            checkers::Verdict::Unknown { why } => Verdict::Unknown { why: why.clone() },
+            checkers::Verdict::Unknown { reason: why } => Verdict::Unknown { why: why.clone() },
             checkers::Verdict::Fail(failure) => Verdict::Failed {
                 witness: failure
                     .witness
@@ -137,13 +140,13 @@ impl DirectorHost<'_> {
         &self,
         arguments: &Arguments<'_>,
         check: &Check,
-        why: Malformed,
+        why: MalformedEvidence,
     ) -> Result<Finding, PyError> {
-        let Malformed { location, message } = why;
+        let MalformedEvidence { location, message } = why;
         let event = location.and_then(|location| self.world.recorder().log.iter().nth(location.0 as usize));
-        let is_response = check.needs != Needs::Records
+        let is_response = check.needs != EvidenceKind::Records
             && event.is_some_and(|event| matches!(event.kind, EventKind::Return { .. }));
-        let is_view = check.needs == Needs::Records && arguments.get("of").is_none();
+        let is_view = check.needs == EvidenceKind::Records && arguments.get("of").is_none();
         match location {
             Some(location) if is_response || is_view => {
                 Ok(Finding::fail(format!("{}.", capital(&message)), vec![location]))
@@ -172,21 +175,21 @@ impl DirectorHost<'_> {
         let trace = self.trace_so_far();
         let mut unplaced = BTreeSet::new();
         let evidence = match (check.needs, &of) {
-            (Needs::History, _) => {
+            (EvidenceKind::History, _) => {
                 Evidence { history: self.history(&of, &trace, arguments)?, ..Evidence::default() }
             }
-            (Needs::Trace, _) => {
+            (EvidenceKind::Trace, _) => {
                 Evidence { history: self.history(&of, &trace, arguments)?, trace, ..Evidence::default() }
             }
-            (Needs::Records, Of::Everything) => {
+            (EvidenceKind::Records, Of::Everything) => {
                 Evidence { records: self.watched(check, options, arguments)?, trace, ..Evidence::default() }
             }
-            (Needs::Records, Of::Load(_)) => {
+            (EvidenceKind::Records, Of::Load(_)) => {
                 return Err(
                     arguments.wants("of", "a list of facts (dicts), or nothing for the views watched")
                 );
             }
-            (Needs::Records, Of::Some(items)) => {
+            (EvidenceKind::Records, Of::Some(items)) => {
                 let facts = items.iter().map(|item| fact(*item, &trace, arguments));
                 let facts = facts.collect::<Result<Vec<_>, _>>()?;
                 let locations = |is_placed: bool| {
@@ -208,11 +211,11 @@ impl DirectorHost<'_> {
 
     fn history(&mut self, of: &Of<'_>, trace: &Trace, arguments: &Arguments<'_>) -> Result<History, PyError> {
         let (wanted, last) = match of {
-            Of::Everything => return Ok(History::of_trace(trace, |_| true)),
+            Of::Everything => return Ok(History::from_trace(trace, |_| true)),
             Of::Load(number) => self.load_operations(number, arguments)?,
             Of::Some(items) => (chosen(items, trace, arguments)?, BTreeSet::new()),
         };
-        let mut history = History::of_trace(trace, |op| wanted.contains(&op));
+        let mut history = History::from_trace(trace, |op| wanted.contains(&op));
         for operation in &mut history.operations {
             operation.is_final |= last.contains(&EventId(operation.called.0));
         }
@@ -239,7 +242,7 @@ fn options(check: &Check, arguments: &Arguments<'_>) -> Result<Vec<(String, Valu
 
 fn kind(arguments: &Arguments<'_>) -> &'static Check {
     let name = arguments.owner.and_then(|name| name.as_str()).unwrap_or_default();
-    checkers::check(name).expect("the methods are made from the table of checks")
+    checkers::find_check(name).expect("the methods are made from the table of checks")
 }
 
 /// The operations behind a list of what `call` gave, of `ops()`, or of events' numbers.
@@ -295,7 +298,7 @@ fn fact(item: ObjectRef<'_>, trace: &Trace, arguments: &Arguments<'_>) -> Result
         by_then.saturating_sub(1)
     };
     let location = Location(u32::try_from(event.unwrap_or_else(last)).unwrap_or(u32::MAX));
-    Ok((Record { location, at: at.unwrap_or_default(), who, what }, event.is_some()))
+    Ok((Record { location, at: at.unwrap_or_default(), node: who, value: what }, event.is_some()))
 }
 
 fn witness_of(object: Option<ObjectRef<'_>>) -> Option<Vec<EventId>> {
@@ -325,11 +328,11 @@ pub fn render_checks() -> String {
 }
 
 fn render_check(check: &Check, text: &mut String) {
-    let number = if check.is_number { " Its result is a number." } else { "" };
+    let number = if check.is_measurement { " Its result is a number." } else { "" };
     let by = match check.needs {
-        Needs::History => "operations",
-        Needs::Records => "views or facts",
-        Needs::Trace => "the whole run",
+        EvidenceKind::History => "operations",
+        EvidenceKind::Records => "views or facts",
+        EvidenceKind::Trace => "the whole run",
     };
     let _ = write!(text, "\n### `check.{}`\n\n{}\n\nLooks at {by}.{number}\n", check.name, check.description);
     if !check.settings.is_empty() {

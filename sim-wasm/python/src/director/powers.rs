@@ -5,7 +5,7 @@ use super::arguments::{Arguments, Form};
 use super::host::{DirectorHost, Done, in_ms};
 use crate::api::DIRECTOR_PAGE;
 use crate::session::HostResponse;
-use checkers::checks;
+use checkers::all_checks;
 use engine::World;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -195,7 +195,7 @@ pub fn objects() -> &'static str {
 /// The methods of an object, `workload` and the judges among them.
 pub fn methods(object: &str) -> BTreeSet<String> {
     if JUDGES.contains(&object) {
-        return checks().map(|check| check.name.to_owned()).collect();
+        return all_checks().map(|check| check.name.to_owned()).collect();
     }
     if object == "workload" {
         return WORKLOADS.iter().map(|workload| workload.name.replace('-', "_")).collect();

@@ -4,7 +4,7 @@
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, Done};
 use crate::session::HostResponse;
-use checkers::{Check, Location, Record, grown};
+use checkers::{Check, Location, Record, list_delta};
 use engine::{CurrentViews, FieldChange, ViewChange, ViewSnapshot, World};
 use std::collections::BTreeSet;
 use trace::{Setting, Value};
@@ -118,7 +118,7 @@ fn records(world: &World, reads: &Reads) -> Option<Vec<Record>> {
         };
         left = left.checked_sub(what.count())?;
         let who = world.directory().name(snapshot.process).to_owned();
-        Some(Record { location: Location(snapshot.event.0), at: snapshot.at, who, what })
+        Some(Record { location: Location(snapshot.event.0), at: snapshot.at, node: who, value: what })
     };
     world.views().map(record).collect()
 }
@@ -133,10 +133,10 @@ fn select_field(
 ) -> Option<Value> {
     match value {
         Value::List(items) if reads.log.as_deref() == Some(name) => Some(match change_of(name, snapshot) {
-            Some(FieldChange::Spliced { prefix_len: kept, suffix: more }) => grown(*kept, more.clone()),
-            Some(_) => grown(0, items.clone()),
-            None if matches!(snapshot.change, ViewChange::Whole(_)) => grown(0, items.clone()),
-            None => grown(items.len(), Vec::new()),
+            Some(FieldChange::Spliced { prefix_len: kept, suffix: more }) => list_delta(*kept, more.clone()),
+            Some(_) => list_delta(0, items.clone()),
+            None if matches!(snapshot.change, ViewChange::Whole(_)) => list_delta(0, items.clone()),
+            None => list_delta(items.len(), Vec::new()),
         }),
         _ => {
             let mut room = SMALL_VALUES_MAX;

@@ -5,28 +5,28 @@ use std::ops::Range;
 
 /// The gaps that something covers. Gaps once covered stay so; the next free one is found in almost constant time
 /// (union-find with path halving).
-pub(super) struct Cover {
+pub(super) struct GapCover {
     /// For each gap, itself if it is free, else a gap nearer to the next free one.
     next: Vec<usize>,
 }
 
-impl Cover {
+impl GapCover {
     /// So many gaps, all free; the one after the last is always free.
-    pub(super) fn of(gaps: usize) -> Self {
+    pub(super) fn new(gaps: usize) -> Self {
         Self { next: (0..=gaps).collect() }
     }
 
     /// Covers some gaps.
     pub(super) fn add(&mut self, range: Range<usize>) {
-        let mut gap = self.free_from(range.start);
+        let mut gap = self.next_free(range.start);
         while gap < range.end {
             self.next[gap] = gap + 1;
-            gap = self.free_from(gap);
+            gap = self.next_free(gap);
         }
     }
 
     /// The first free gap from `gap` on.
-    pub(super) fn free_from(&mut self, mut gap: usize) -> usize {
+    pub(super) fn next_free(&mut self, mut gap: usize) -> usize {
         while self.next[gap] != gap {
             self.next[gap] = self.next[self.next[gap]];
             gap = self.next[gap];
@@ -35,13 +35,13 @@ impl Cover {
     }
 
     /// Whether no gap of a range is free.
-    pub(super) fn has_all(&mut self, range: &Range<usize>) -> bool {
-        self.free_from(range.start) >= range.end
+    pub(super) fn covers(&mut self, range: &Range<usize>) -> bool {
+        self.next_free(range.start) >= range.end
     }
 }
 
 /// The fewest ranges that together cover `target`, in order, by their positions. They must cover it.
-pub(super) fn chain(
+pub(super) fn minimal_cover(
     ranges: impl Iterator<Item = (usize, Range<usize>)>,
     target: &Range<usize>,
 ) -> Vec<usize> {
@@ -51,13 +51,13 @@ pub(super) fn chain(
     let (mut chain, mut reached) = (Vec::new(), target.start);
     while reached < target.end {
         let mut farthest: Option<(usize, usize)> = None;
-        while let Some((which, range)) = ranges.next_if(|(_, range)| range.start <= reached) {
+        while let Some((index, range)) = ranges.next_if(|(_, range)| range.start <= reached) {
             if farthest.is_none_or(|(_, end)| range.end > end) {
-                farthest = Some((which, range.end));
+                farthest = Some((index, range.end));
             }
         }
-        let Some((which, end)) = farthest.filter(|(_, end)| *end > reached) else { break };
-        chain.push(which);
+        let Some((index, end)) = farthest.filter(|(_, end)| *end > reached) else { break };
+        chain.push(index);
         reached = end;
     }
     chain
@@ -69,20 +69,20 @@ mod tests {
 
     #[test]
     fn the_next_free_gap_is_the_first_that_nothing_covers() {
-        let mut cover = Cover::of(8);
+        let mut cover = GapCover::new(8);
         cover.add(1..3);
         cover.add(5..7);
         cover.add(2..4);
-        assert_eq!([0, 1, 3, 4, 5, 7].map(|gap| cover.free_from(gap)), [0, 4, 4, 4, 7, 7]);
-        assert!(cover.has_all(&(1..4)) && !cover.has_all(&(1..5)));
+        assert_eq!([0, 1, 3, 4, 5, 7].map(|gap| cover.next_free(gap)), [0, 4, 4, 4, 7, 7]);
+        assert!(cover.covers(&(1..4)) && !cover.covers(&(1..5)));
         cover.add(4..8);
-        assert_eq!(cover.free_from(1), 8);
+        assert_eq!(cover.next_free(1), 8);
     }
 
     #[test]
-    fn a_chain_is_the_shortest_that_covers() {
+    fn the_minimal_cover_uses_the_fewest_ranges() {
         let ranges = [0..2, 1..5, 2..3, 4..9, 5..6];
-        let found = chain(ranges.iter().cloned().enumerate(), &(1..8));
+        let found = minimal_cover(ranges.iter().cloned().enumerate(), &(1..8));
         assert_eq!(found, [1, 3]);
     }
 }

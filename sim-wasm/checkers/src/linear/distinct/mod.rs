@@ -19,10 +19,10 @@ mod set;
 mod stack;
 mod unknown;
 
-pub use reason::{Contradiction, NotCovered, Reason};
+pub use reason::{Contradiction, ContradictionReason, NotCovered};
 
 use lifetimes::ValueLifetimes;
-use reason::Stop;
+use reason::DecisionError;
 
 /// The place of a return that never came.
 pub const OPEN: u32 = u32::MAX;
@@ -30,9 +30,9 @@ pub const OPEN: u32 = u32::MAX;
 /// One operation on a container whose values are all different. Places of calls and returns are all different, and only
 /// their order counts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Use {
+pub struct ContainerOperation {
     /// What was done.
-    pub what: What,
+    pub action: ContainerAction,
     /// Where it was called.
     pub called: u32,
     /// Where it returned; [`OPEN`] when nobody knows whether and when it happened.
@@ -41,7 +41,7 @@ pub struct Use {
 
 /// What was done. An open one may have happened at any moment after its call, or never.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum What {
+pub enum ContainerAction {
     /// The value was put in.
     Insert(u32),
     /// The value was taken out.
@@ -55,61 +55,61 @@ pub enum What {
 }
 
 /// What comes of a decider: `None` when the operations can be put in one order, else why they cannot.
-pub type Decided = Result<Option<Contradiction>, NotCovered>;
+pub type ContainerVerdict = Result<Option<Contradiction>, NotCovered>;
 
 /// Decides a queue: what was inserted first is removed first. O(n log n).
 ///
 /// # Errors
 /// When this is not the special case.
-pub fn queue(uses: &[Use]) -> Decided {
-    decide(uses, &queue::QUEUE)
+pub fn queue(operations: &[ContainerOperation]) -> ContainerVerdict {
+    decide(operations, &queue::QUEUE)
 }
 
 /// Decides a stack: what was inserted last is removed first. O(n log n).
 ///
 /// # Errors
 /// When this is not the special case.
-pub fn stack(uses: &[Use]) -> Decided {
-    decide(uses, &stack::STACK)
+pub fn stack(operations: &[ContainerOperation]) -> ContainerVerdict {
+    decide(operations, &stack::STACK)
 }
 
 /// Decides a priority queue: the smallest value is removed first. O(n log n).
 ///
 /// # Errors
 /// When this is not the special case.
-pub fn priority_queue(uses: &[Use]) -> Decided {
-    decide(uses, &priority_queue::PRIORITY_QUEUE)
+pub fn priority_queue(operations: &[ContainerOperation]) -> ContainerVerdict {
+    decide(operations, &priority_queue::PRIORITY_QUEUE)
 }
 
 /// Decides a set: values are removed and looked for by name, in any order. O(n log n), for the sorting of places.
 ///
 /// # Errors
 /// When this is not the special case.
-pub fn set(uses: &[Use]) -> Decided {
-    decide(uses, &set::SET)
+pub fn set(operations: &[ContainerOperation]) -> ContainerVerdict {
+    decide(operations, &set::SET)
 }
 
 /// What makes a container.
-struct Container {
+struct ContainerRules {
     /// Whether values are looked for.
     has_contains: bool,
     /// Decides when it is known what each removal took.
-    decide: fn(&ValueLifetimes) -> Result<(), Stop>,
+    decide: fn(&ValueLifetimes) -> Result<(), DecisionError>,
     /// Whether a value that surely came in, and whose removal is sought, must be out before the other is taken.
-    hinders: fn(&lifetimes::ValueLifetime, &lifetimes::ValueLifetime) -> bool,
+    blocks: fn(&lifetimes::ValueLifetime, &lifetimes::ValueLifetime) -> bool,
 }
 
-fn decide(uses: &[Use], container: &Container) -> Decided {
-    let decided = ValueLifetimes::of(uses, container.has_contains).and_then(|lifetimes| {
-        if lifetimes.unknown.is_empty() {
-            (container.decide)(&lifetimes)
+fn decide(operations: &[ContainerOperation], rules: &ContainerRules) -> ContainerVerdict {
+    let result = ValueLifetimes::new(operations, rules.has_contains).and_then(|lifetimes| {
+        if lifetimes.unknown_removals.is_empty() {
+            (rules.decide)(&lifetimes)
         } else {
-            unknown::decide(lifetimes, container)
+            unknown::decide(lifetimes, rules)
         }
     });
-    match decided {
+    match result {
         Ok(()) => Ok(None),
-        Err(Stop::Contradiction(contradiction)) => Ok(Some(contradiction)),
-        Err(Stop::NotCovered(why)) => Err(why),
+        Err(DecisionError::Contradiction(contradiction)) => Ok(Some(contradiction)),
+        Err(DecisionError::NotCovered(reason)) => Err(reason),
     }
 }

@@ -6,34 +6,40 @@
 //! and not itself would have to be. So a value can be removed if and only if its removal has a moment at which no
 //! smaller value must be inside.
 
-use super::Container;
-use super::cover::Cover;
+use super::ContainerRules;
+use super::cover::GapCover;
 use super::lifetimes::{ValueLifetime, ValueLifetimes};
-use super::reason::{Reason, Stop};
+use super::reason::{ContradictionReason, DecisionError};
 
-pub(super) const PRIORITY_QUEUE: Container = Container { has_contains: false, decide, hinders };
+pub(super) const PRIORITY_QUEUE: ContainerRules = ContainerRules { has_contains: false, decide, blocks };
 
-fn decide(lifetimes: &ValueLifetimes) -> Result<(), Stop> {
+fn decide(lifetimes: &ValueLifetimes) -> Result<(), DecisionError> {
     let mut by_value: Vec<&ValueLifetime> = lifetimes.entries.iter().collect();
     by_value.sort_unstable_by_key(|lifetime| lifetime.value);
-    let mut smaller = Cover::of(lifetimes.places + 1);
+    let mut smaller = GapCover::new(lifetimes.endpoint_count + 1);
     for lifetime in by_value {
-        let removal = removal(lifetime);
-        if smaller.has_all(&removal) {
-            let chain = lifetimes.chain(&removal, |other| other.value < lifetime.value);
-            let reason = Reason::NotSmallest { removed: lifetime.value, inside: lifetimes.values(&chain) };
-            return Err(Stop::because(reason, lifetime.operations().chain(lifetimes.operations(&chain))));
+        let removal = removal_gaps(lifetime);
+        if smaller.covers(&removal) {
+            let chain = lifetimes.minimal_cover(&removal, |other| other.value < lifetime.value);
+            let reason = ContradictionReason::NotSmallest {
+                removed: lifetime.value,
+                present: lifetimes.values(&chain),
+            };
+            return Err(DecisionError::contradiction(
+                reason,
+                lifetime.operations().chain(lifetimes.operations(&chain)),
+            ));
         }
-        smaller.add(lifetime.inside());
+        smaller.add(lifetime.present_gaps());
     }
-    lifetimes.judge_empties()
+    lifetimes.check_empty_removals()
 }
 
 /// The gaps in which it can be removed.
-fn removal(lifetime: &ValueLifetime) -> std::ops::Range<usize> {
+fn removal_gaps(lifetime: &ValueLifetime) -> std::ops::Range<usize> {
     lifetime.removed.start.max(lifetime.inserted.start)..lifetime.removed.end
 }
 
-fn hinders(first: &ValueLifetime, second: &ValueLifetime) -> bool {
-    first.value < second.value && first.inserted.end <= removal(second).start
+fn blocks(first: &ValueLifetime, second: &ValueLifetime) -> bool {
+    first.value < second.value && first.inserted.end <= removal_gaps(second).start
 }

@@ -2,22 +2,22 @@
 //! removal has its insertion: one value overtakes another, or the queue is found empty while something is inside
 //! (Henzinger, Sezgin, Vafeiadis, CONCUR 2013: the patterns VOrd and VWit).
 
-use super::Container;
+use super::ContainerRules;
 use super::lifetimes::{ValueLifetime, ValueLifetimes};
-use super::reason::{Reason, Stop};
+use super::reason::{ContradictionReason, DecisionError};
 
-pub(super) const QUEUE: Container = Container { has_contains: false, decide, hinders };
+pub(super) const QUEUE: ContainerRules = ContainerRules { has_contains: false, decide, blocks };
 
-fn decide(lifetimes: &ValueLifetimes) -> Result<(), Stop> {
-    judge_order(lifetimes)?;
-    lifetimes.judge_empties()
+fn decide(lifetimes: &ValueLifetimes) -> Result<(), DecisionError> {
+    check_fifo_order(lifetimes)?;
+    lifetimes.check_empty_removals()
 }
 
 /// Looks for two values of which the first was in before the second was inserted, and the second out before the removal
 /// of the first was called: at each call of an insertion, the latest such call among those that were in is compared.
-fn judge_order(lifetimes: &ValueLifetimes) -> Result<(), Stop> {
-    let mut ends: Vec<Option<&ValueLifetime>> = vec![None; lifetimes.places];
-    let mut starts: Vec<Option<&ValueLifetime>> = vec![None; lifetimes.places];
+fn check_fifo_order(lifetimes: &ValueLifetimes) -> Result<(), DecisionError> {
+    let mut ends: Vec<Option<&ValueLifetime>> = vec![None; lifetimes.endpoint_count];
+    let mut starts: Vec<Option<&ValueLifetime>> = vec![None; lifetimes.endpoint_count];
     for lifetime in &lifetimes.entries {
         starts[lifetime.inserted.start] = Some(lifetime);
         if let Some(end) = ends.get_mut(lifetime.inserted.end) {
@@ -30,8 +30,12 @@ fn judge_order(lifetimes: &ValueLifetimes) -> Result<(), Stop> {
             && second.removed.end < first.removed.start
         {
             let was_first_removed = first.remove.is_some();
-            let reason = Reason::Overtaken { first: first.value, second: second.value, was_first_removed };
-            return Err(Stop::because(reason, first.operations().chain(second.operations())));
+            let reason = ContradictionReason::Overtaken {
+                first: first.value,
+                second: second.value,
+                was_first_removed,
+            };
+            return Err(DecisionError::contradiction(reason, first.operations().chain(second.operations())));
         }
         if let Some(ended) = ended
             && latest.is_none_or(|lifetime| ended.removed.start > lifetime.removed.start)
@@ -42,6 +46,6 @@ fn judge_order(lifetimes: &ValueLifetimes) -> Result<(), Stop> {
     Ok(())
 }
 
-const fn hinders(first: &ValueLifetime, second: &ValueLifetime) -> bool {
+const fn blocks(first: &ValueLifetime, second: &ValueLifetime) -> bool {
     first.inserted.end < second.inserted.start
 }

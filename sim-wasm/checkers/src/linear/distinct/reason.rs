@@ -1,6 +1,6 @@
 //! Why operations on a container contradict each other, or why they are no special case.
 
-use crate::words::listed;
+use crate::phrases::join_and;
 
 /// Operations that no order explains.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -8,12 +8,12 @@ pub struct Contradiction {
     /// Positions in what was given, ascending.
     pub operations: Vec<usize>,
     /// Why no order explains them.
-    pub reason: Reason,
+    pub reason: ContradictionReason,
 }
 
 /// Why no order explains some operations. Values are as they were given.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Reason {
+pub enum ContradictionReason {
     /// It was taken out, or seen, and nobody ever put it in.
     NeverInserted {
         /// Which.
@@ -40,7 +40,7 @@ pub enum Reason {
         value: u32,
     },
     /// It was looked for and not found while it was surely inside.
-    MissedWhileInside {
+    MissedWhilePresent {
         /// Which.
         value: u32,
     },
@@ -59,7 +59,7 @@ pub enum Reason {
         /// What was removed.
         removed: u32,
         /// Smaller values, one of which was inside at each moment, in order of time.
-        inside: Vec<u32>,
+        present: Vec<u32>,
     },
     /// In a stack, at each moment of a while one of these was surely inside, so one of them lay below all others: it
     /// came in before that while and left after it. None can have.
@@ -68,9 +68,9 @@ pub enum Reason {
         values: Vec<u32>,
     },
     /// It was found empty, and at each moment of that one of these was surely inside.
-    EmptyWhileInside {
+    EmptyWhilePresent {
         /// The values, in order of time.
-        inside: Vec<u32>,
+        present: Vec<u32>,
     },
     /// These must have been taken out, each in time, by removals of which nobody knows what they took: there are too few.
     TooFewRemovals {
@@ -79,7 +79,7 @@ pub enum Reason {
     },
 }
 
-impl Reason {
+impl ContradictionReason {
     /// The reason in a sentence; `name` tells how a value is shown.
     pub fn describe(&self, name: impl Fn(u32) -> String) -> String {
         match self {
@@ -96,27 +96,29 @@ impl Reason {
             Self::SeenAfterRemoved { value } => {
                 format!("A client found {0} after {0} had been removed.", name(*value))
             }
-            Self::MissedWhileInside { value } => {
+            Self::MissedWhilePresent { value } => {
                 format!(
                     "A client didn't find {0}, although {0} was there during the whole call.",
                     name(*value)
                 )
             }
             Self::Overtaken { first, second, was_first_removed } => {
-                overtaken(&name(*first), &name(*second), *was_first_removed)
+                describe_overtaken(&name(*first), &name(*second), *was_first_removed)
             }
-            Self::NotSmallest { removed, inside } => not_smallest(&name(*removed), &named(inside, name)),
-            Self::NoneAtBottom { values } => none_at_bottom(&named(values, name)),
-            Self::EmptyWhileInside { inside } => empty_while_inside(&named(inside, name)),
+            Self::NotSmallest { removed, present } => {
+                describe_not_smallest(&name(*removed), &value_names(present, name))
+            }
+            Self::NoneAtBottom { values } => describe_none_at_bottom(&value_names(values, name)),
+            Self::EmptyWhilePresent { present } => describe_empty_while_present(&value_names(present, name)),
             Self::TooFewRemovals { values } => format!(
                 "Later operations show that {} had been removed, but there are too few removals that could have done it.",
-                listed(&named(values, name), "nothing")
+                join_and(&value_names(values, name), "nothing")
             ),
         }
     }
 }
 
-fn overtaken(first: &str, second: &str, was_first_removed: bool) -> String {
+fn describe_overtaken(first: &str, second: &str, was_first_removed: bool) -> String {
     let end = if was_first_removed {
         format!("before any client started to remove {first}")
     } else {
@@ -125,17 +127,17 @@ fn overtaken(first: &str, second: &str, was_first_removed: bool) -> String {
     format!("{first} was in the queue before {second} was added, but {second} was removed {end}.")
 }
 
-fn not_smallest(removed: &str, inside: &[String]) -> String {
-    match inside {
+fn describe_not_smallest(removed: &str, present: &[String]) -> String {
+    match present {
         [one] => format!("{removed} was removed while {one} was there, which must be removed first."),
         many => format!(
             "{removed} was removed while one of {} was there at every moment. All of these must be removed first.",
-            listed(many, "nothing")
+            join_and(many, "nothing")
         ),
     }
 }
 
-fn none_at_bottom(values: &[String]) -> String {
+fn describe_none_at_bottom(values: &[String]) -> String {
     match values {
         [below, above] => format!(
             "{above} was pushed after {below}, so it was above {below}. But {below} was popped while {above} was still on the \
@@ -144,24 +146,24 @@ fn none_at_bottom(values: &[String]) -> String {
         many => format!(
             "At every moment, at least one of {} was on the stack. So one of them was at the bottom all that time: pushed \
              before the others and popped after them. None of them was.",
-            listed(many, "nothing")
+            join_and(many, "nothing")
         ),
     }
 }
 
-fn empty_while_inside(inside: &[String]) -> String {
-    match inside {
+fn describe_empty_while_present(present: &[String]) -> String {
+    match present {
         [one] => format!("A client found nothing, although {one} was there."),
         many => {
             format!(
                 "A client found nothing, although one of {} was there at every moment.",
-                listed(many, "nothing")
+                join_and(many, "nothing")
             )
         }
     }
 }
 
-fn named(values: &[u32], name: impl Fn(u32) -> String) -> Vec<String> {
+fn value_names(values: &[u32], name: impl Fn(u32) -> String) -> Vec<String> {
     values.iter().map(|value| name(*value)).collect()
 }
 
@@ -179,21 +181,24 @@ pub enum NotCovered {
         count: usize,
     },
     /// The container has no such operation, or one of which nobody knows what it took returned.
-    Unsuitable {
+    UnsupportedOperation {
         /// Which, by its position in what was given.
         operation: usize,
     },
 }
 
 /// Why a decider stops before its end.
-pub(super) enum Stop {
+pub(super) enum DecisionError {
     Contradiction(Contradiction),
     NotCovered(NotCovered),
 }
 
-impl Stop {
+impl DecisionError {
     /// A contradiction of some operations.
-    pub(super) fn because(reason: Reason, operations: impl IntoIterator<Item = usize>) -> Self {
+    pub(super) fn contradiction(
+        reason: ContradictionReason,
+        operations: impl IntoIterator<Item = usize>,
+    ) -> Self {
         let mut operations: Vec<usize> = operations.into_iter().collect();
         operations.sort_unstable();
         operations.dedup();
@@ -206,26 +211,26 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reasons_are_told_in_sentences_with_the_names_of_values() {
+    fn reasons_are_described_with_the_names_of_their_values() {
         let cases = [
             (
-                Reason::Overtaken { first: 1, second: 2, was_first_removed: true },
+                ContradictionReason::Overtaken { first: 1, second: 2, was_first_removed: true },
                 "v1 was in the queue before v2 was added, but v2 was removed before any client started to remove v1.",
             ),
             (
-                Reason::Overtaken { first: 1, second: 2, was_first_removed: false },
+                ContradictionReason::Overtaken { first: 1, second: 2, was_first_removed: false },
                 "v1 was in the queue before v2 was added, but v2 was removed and v1 never was.",
             ),
             (
-                Reason::NotSmallest { removed: 9, inside: vec![1, 2] },
+                ContradictionReason::NotSmallest { removed: 9, present: vec![1, 2] },
                 "v9 was removed while one of v1 and v2 was there at every moment. All of these must be removed first.",
             ),
             (
-                Reason::NoneAtBottom { values: vec![1, 2] },
+                ContradictionReason::NoneAtBottom { values: vec![1, 2] },
                 "v2 was pushed after v1, so it was above v1. But v1 was popped while v2 was still on the stack.",
             ),
             (
-                Reason::EmptyWhileInside { inside: vec![1, 2, 3] },
+                ContradictionReason::EmptyWhilePresent { present: vec![1, 2, 3] },
                 "A client found nothing, although one of v1, v2 and v3 was there at every moment.",
             ),
         ];

@@ -2,70 +2,76 @@
 //! must be: from the first moment at which its insertion has returned or somebody who saw it has, to the last at which
 //! its removal is called or somebody who sees it still calls.
 
-use super::Container;
+use super::ContainerRules;
 use super::lifetimes::{SetLookup, ValueLifetime, ValueLifetimes};
-use super::reason::{Reason, Stop};
+use super::reason::{ContradictionReason, DecisionError};
 use indexmap::IndexMap;
 use rustc_hash::FxBuildHasher;
 
-pub(super) const SET: Container = Container { has_contains: true, decide, hinders: |_, _| false };
+pub(super) const SET: ContainerRules = ContainerRules { has_contains: true, decide, blocks: |_, _| false };
 
-type Looks<'a> = IndexMap<u32, Vec<&'a SetLookup>, FxBuildHasher>;
+type LookupsByValue<'a> = IndexMap<u32, Vec<&'a SetLookup>, FxBuildHasher>;
 
-fn decide(lifetimes: &ValueLifetimes) -> Result<(), Stop> {
-    let mut looks = Looks::default();
-    for lookup in &lifetimes.looks {
-        looks.entry(lookup.value).or_default().push(lookup);
+fn decide(lifetimes: &ValueLifetimes) -> Result<(), DecisionError> {
+    let mut lookups = LookupsByValue::default();
+    for lookup in &lifetimes.lookups {
+        lookups.entry(lookup.value).or_default().push(lookup);
     }
     let mut narrowed = Vec::with_capacity(lifetimes.entries.len());
     for lifetime in &lifetimes.entries {
-        narrowed.push(narrow(lifetime, looks.swap_remove(&lifetime.value).unwrap_or_default())?);
+        narrowed.push(narrow(lifetime, lookups.swap_remove(&lifetime.value).unwrap_or_default())?);
     }
-    if let Some(lookup) = looks.values().flatten().find(|lookup| lookup.is_found) {
-        return Err(Stop::because(Reason::NeverInserted { value: lookup.value }, [lookup.operation]));
+    if let Some(lookup) = lookups.values().flatten().find(|lookup| lookup.is_found) {
+        return Err(DecisionError::contradiction(
+            ContradictionReason::NeverInserted { value: lookup.value },
+            [lookup.operation],
+        ));
     }
-    let empties = lifetimes.empties.clone();
+    let empty_removals = lifetimes.empty_removals.clone();
     ValueLifetimes {
         entries: narrowed,
-        empties,
-        looks: Vec::new(),
-        unknown: Vec::new(),
-        places: lifetimes.places,
+        empty_removals,
+        lookups: Vec::new(),
+        unknown_removals: Vec::new(),
+        endpoint_count: lifetimes.endpoint_count,
     }
-    .judge_empties()
+    .check_empty_removals()
 }
 
 /// The life of a value, only as long as what was seen of it asks.
-fn narrow(lifetime: &ValueLifetime, looks: Vec<&SetLookup>) -> Result<ValueLifetime, Stop> {
-    let mut narrow = lifetime.clone();
+fn narrow(lifetime: &ValueLifetime, lookups: Vec<&SetLookup>) -> Result<ValueLifetime, DecisionError> {
+    let mut narrowed = lifetime.clone();
     let value = lifetime.value;
-    for lookup in looks.iter().filter(|lookup| lookup.is_found) {
+    for lookup in lookups.iter().filter(|lookup| lookup.is_found) {
         if lookup.gaps.end < lifetime.inserted.start {
-            return Err(Stop::because(
-                Reason::SeenBeforeInserted { value },
+            return Err(DecisionError::contradiction(
+                ContradictionReason::SeenBeforeInserted { value },
                 [lifetime.insert, lookup.operation],
             ));
         }
         if lookup.gaps.start > lifetime.removed.end {
             let operations = lifetime.operations().chain([lookup.operation]);
-            return Err(Stop::because(Reason::SeenAfterRemoved { value }, operations));
+            return Err(DecisionError::contradiction(
+                ContradictionReason::SeenAfterRemoved { value },
+                operations,
+            ));
         }
-        if lookup.gaps.end < narrow.inserted.end {
-            (narrow.inserted.end, narrow.insert) = (lookup.gaps.end, lookup.operation);
+        if lookup.gaps.end < narrowed.inserted.end {
+            (narrowed.inserted.end, narrowed.insert) = (lookup.gaps.end, lookup.operation);
         }
-        if lookup.gaps.start > narrow.removed.start {
-            (narrow.removed.start, narrow.remove) = (lookup.gaps.start, Some(lookup.operation));
+        if lookup.gaps.start > narrowed.removed.start {
+            (narrowed.removed.start, narrowed.remove) = (lookup.gaps.start, Some(lookup.operation));
         }
     }
-    let inside = narrow.inside();
-    let missed = looks.iter().find(|lookup| {
-        !lookup.is_found && inside.start <= lookup.gaps.start && lookup.gaps.end <= inside.end
+    let present = narrowed.present_gaps();
+    let missed = lookups.iter().find(|lookup| {
+        !lookup.is_found && present.start <= lookup.gaps.start && lookup.gaps.end <= present.end
     });
     match missed {
         Some(lookup) => {
-            let operations = lifetime.operations().chain(narrow.operations()).chain([lookup.operation]);
-            Err(Stop::because(Reason::MissedWhileInside { value }, operations))
+            let operations = lifetime.operations().chain(narrowed.operations()).chain([lookup.operation]);
+            Err(DecisionError::contradiction(ContradictionReason::MissedWhilePresent { value }, operations))
         }
-        None => Ok(narrow),
+        None => Ok(narrowed),
     }
 }

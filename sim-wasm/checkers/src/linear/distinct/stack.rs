@@ -11,72 +11,76 @@
 //! "Before the block and after it" is a hole in the gaps of the insertion and one in those of the removal. Holes only
 //! grow, so each value waits for its two, and each hole is looked at once: O(n log n) with two segment trees.
 
-use super::Container;
+use super::ContainerRules;
 use super::cover;
 use super::lifetimes::{ValueLifetime, ValueLifetimes};
-use super::reason::{Reason, Stop};
+use super::reason::{ContradictionReason, DecisionError};
 use std::ops::Range;
 
-pub(super) const STACK: Container = Container { has_contains: false, decide, hinders };
+pub(super) const STACK: ContainerRules =
+    ContainerRules { has_contains: false, decide, blocks: blocks_removal };
 
-fn decide(lifetimes: &ValueLifetimes) -> Result<(), Stop> {
-    lifetimes.judge_empties()?;
-    let left = left_over(lifetimes);
-    if left.is_empty() { Ok(()) } else { Err(contradiction(lifetimes, &left)) }
+fn decide(lifetimes: &ValueLifetimes) -> Result<(), DecisionError> {
+    lifetimes.check_empty_removals()?;
+    let remaining = eliminate_bottom_values(lifetimes);
+    if remaining.is_empty() { Ok(()) } else { Err(contradiction(lifetimes, &remaining)) }
 }
 
 /// The values that remain when no block has one at its bottom any more.
-fn left_over(lifetimes: &ValueLifetimes) -> Vec<usize> {
-    let mut depths = Depths::of(lifetimes.places + 1);
-    let mut waiting = Waiting::of(lifetimes.places + 1);
+fn eliminate_bottom_values(lifetimes: &ValueLifetimes) -> Vec<usize> {
+    let mut depths = DepthTree::new(lifetimes.endpoint_count + 1);
+    let mut waiters = WaiterTree::new(lifetimes.endpoint_count + 1);
     let mut remaining: Vec<bool> =
-        lifetimes.entries.iter().map(|lifetime| !lifetime.inside().is_empty()).collect();
-    for (which, lifetime) in lifetimes.entries.iter().enumerate().filter(|(which, _)| remaining[*which]) {
-        depths.add(&lifetime.inside(), 1);
-        waiting.add(&lifetime.inserted, (which, false));
-        waiting.add(&lifetime.removed, (which, true));
+        lifetimes.entries.iter().map(|lifetime| !lifetime.present_gaps().is_empty()).collect();
+    for (index, lifetime) in lifetimes.entries.iter().enumerate().filter(|(index, _)| remaining[*index]) {
+        depths.add(&lifetime.present_gaps(), 1);
+        waiters.add(&lifetime.inserted, (index, false));
+        waiters.add(&lifetime.removed, (index, true));
     }
     let mut holes = Vec::new();
     depths.take_holes(&mut holes);
     let mut found = vec![[false; 2]; lifetimes.entries.len()];
     while let Some(hole) = holes.pop() {
-        for (which, is_removal) in waiting.take(hole) {
-            found[which][usize::from(is_removal)] = true;
-            if remaining[which] && found[which] == [true; 2] {
-                remaining[which] = false;
-                depths.add(&lifetimes.entries[which].inside(), -1);
+        for (index, is_removal) in waiters.take(hole) {
+            found[index][usize::from(is_removal)] = true;
+            if remaining[index] && found[index] == [true; 2] {
+                remaining[index] = false;
+                depths.add(&lifetimes.entries[index].present_gaps(), -1);
                 depths.take_holes(&mut holes);
             }
         }
     }
-    (0..remaining.len()).filter(|which| remaining[*which]).collect()
+    (0..remaining.len()).filter(|index| remaining[*index]).collect()
 }
 
 /// Of the blocks that are left, the one that the fewest values cover: none of them was at its bottom.
-fn contradiction(lifetimes: &ValueLifetimes, left: &[usize]) -> Stop {
-    let inside = |which: &usize| lifetimes.entries[*which].inside();
-    let mut left = left.to_vec();
-    left.sort_unstable_by_key(|which| inside(which).start);
+fn contradiction(lifetimes: &ValueLifetimes, remaining: &[usize]) -> DecisionError {
+    let present = |index: &usize| lifetimes.entries[*index].present_gaps();
+    let mut remaining = remaining.to_vec();
+    remaining.sort_unstable_by_key(|index| present(index).start);
     let mut blocks: Vec<(Range<usize>, Vec<usize>)> = Vec::new();
-    for which in left {
+    for index in remaining {
         match blocks.last_mut() {
-            Some((block, values)) if inside(&which).start < block.end => {
-                block.end = block.end.max(inside(&which).end);
-                values.push(which);
+            Some((block, values)) if present(&index).start < block.end => {
+                block.end = block.end.max(present(&index).end);
+                values.push(index);
             }
-            _ => blocks.push((inside(&which), vec![which])),
+            _ => blocks.push((present(&index), vec![index])),
         }
     }
-    let chains = blocks
-        .into_iter()
-        .map(|(block, values)| cover::chain(values.iter().map(|which| (*which, inside(which))), &block));
+    let chains = blocks.into_iter().map(|(block, values)| {
+        cover::minimal_cover(values.iter().map(|index| (*index, present(index))), &block)
+    });
     let chain = chains.min_by_key(Vec::len).unwrap_or_default();
-    let chain = shortened(lifetimes, &chain);
-    Stop::because(Reason::NoneAtBottom { values: lifetimes.values(chain) }, lifetimes.operations(chain))
+    let chain = trim_chain(lifetimes, &chain);
+    DecisionError::contradiction(
+        ContradictionReason::NoneAtBottom { values: lifetimes.values(chain) },
+        lifetimes.operations(chain),
+    )
 }
 
 /// The same without the ends that are not needed.
-fn shortened<'a>(lifetimes: &ValueLifetimes, mut chain: &'a [usize]) -> &'a [usize] {
+fn trim_chain<'a>(lifetimes: &ValueLifetimes, mut chain: &'a [usize]) -> &'a [usize] {
     while let [_, rest @ ..] = chain
         && has_no_bottom(lifetimes, rest)
     {
@@ -92,22 +96,22 @@ fn shortened<'a>(lifetimes: &ValueLifetimes, mut chain: &'a [usize]) -> &'a [usi
 
 /// Whether none of these, each of which is surely inside when the next comes in, can be below all others.
 fn has_no_bottom(lifetimes: &ValueLifetimes, chain: &[usize]) -> bool {
-    let lifetimes = || chain.iter().map(|which| &lifetimes.entries[*which]);
-    let begin = lifetimes().map(|lifetime| lifetime.inside().start).min();
-    let end = lifetimes().map(|lifetime| lifetime.inside().end).max();
+    let lifetimes = || chain.iter().map(|index| &lifetimes.entries[*index]);
+    let begin = lifetimes().map(|lifetime| lifetime.present_gaps().start).min();
+    let end = lifetimes().map(|lifetime| lifetime.present_gaps().end).max();
     let (Some(begin), Some(end)) = (begin, end) else { return false };
     !lifetimes().any(|lifetime| lifetime.inserted.start < begin && lifetime.removed.end > end)
 }
 
-const fn hinders(first: &ValueLifetime, second: &ValueLifetime) -> bool {
+const fn blocks_removal(first: &ValueLifetime, second: &ValueLifetime) -> bool {
     second.inserted.end < first.inserted.start && first.inserted.end < second.removed.start
 }
 
 /// How many values are surely inside in each gap: a segment tree of least depths.
-struct Depths {
+struct DepthTree {
     size: usize,
     /// Of each node, the least depth below it, without what its ancestors add.
-    least: Vec<i32>,
+    minimum: Vec<i32>,
     /// Of each node, what is added to all below it.
     added: Vec<i32>,
 }
@@ -115,10 +119,10 @@ struct Depths {
 /// Deeper than a stack can be: a hole that has been taken.
 const TAKEN: i32 = i32::MAX / 2;
 
-impl Depths {
-    fn of(gaps: usize) -> Self {
+impl DepthTree {
+    fn new(gaps: usize) -> Self {
         let size = gaps.next_power_of_two();
-        Self { size, least: vec![0; 2 * size], added: vec![0; 2 * size] }
+        Self { size, minimum: vec![0; 2 * size], added: vec![0; 2 * size] }
     }
 
     fn add(&mut self, range: &Range<usize>, depth: i32) {
@@ -130,14 +134,14 @@ impl Depths {
             return;
         }
         if range.start <= gaps.start && gaps.end <= range.end {
-            self.least[node] += depth;
+            self.minimum[node] += depth;
             self.added[node] += depth;
             return;
         }
         let middle = usize::midpoint(gaps.start, gaps.end);
         self.add_below(2 * node, gaps.start..middle, range, depth);
         self.add_below(2 * node + 1, middle..gaps.end, range, depth);
-        self.settle(node);
+        self.update_minimum(node);
     }
 
     /// Takes the gaps in which nobody is inside, each once.
@@ -146,47 +150,47 @@ impl Depths {
     }
 
     fn take_below(&mut self, node: usize, above: i32, holes: &mut Vec<usize>) {
-        if self.least[node] + above > 0 {
+        if self.minimum[node] + above > 0 {
             return;
         }
         if node >= self.size {
             holes.push(node - self.size);
-            self.least[node] = TAKEN;
+            self.minimum[node] = TAKEN;
             return;
         }
         let above = above + self.added[node];
         self.take_below(2 * node, above, holes);
         self.take_below(2 * node + 1, above, holes);
-        self.settle(node);
+        self.update_minimum(node);
     }
 
-    fn settle(&mut self, node: usize) {
-        self.least[node] = self.least[2 * node].min(self.least[2 * node + 1]) + self.added[node];
+    fn update_minimum(&mut self, node: usize) {
+        self.minimum[node] = self.minimum[2 * node].min(self.minimum[2 * node + 1]) + self.added[node];
     }
 }
 
 /// Who waits for a hole in which gaps: a segment tree of ranges. An end of a life: whose, and whether it is its removal.
-struct Waiting {
+struct WaiterTree {
     size: usize,
     nodes: Vec<Vec<(usize, bool)>>,
 }
 
-impl Waiting {
-    fn of(gaps: usize) -> Self {
+impl WaiterTree {
+    fn new(gaps: usize) -> Self {
         let size = gaps.next_power_of_two();
         Self { size, nodes: vec![Vec::new(); 2 * size] }
     }
 
-    fn add(&mut self, range: &Range<usize>, who: (usize, bool)) {
+    fn add(&mut self, range: &Range<usize>, waiter: (usize, bool)) {
         let (mut begin, mut end) = (range.start + self.size, range.end + self.size);
         while begin < end {
             if begin % 2 == 1 {
-                self.nodes[begin].push(who);
+                self.nodes[begin].push(waiter);
                 begin += 1;
             }
             if end % 2 == 1 {
                 end -= 1;
-                self.nodes[end].push(who);
+                self.nodes[end].push(waiter);
             }
             begin /= 2;
             end /= 2;

@@ -1,117 +1,119 @@
 //! A number that is added to.
 
-use super::known::Known;
-use super::{Model, Nature, StateMachine, invalid_argument, invalid_result, named, optional};
+use super::id_table::IdTable;
+use super::{
+    CallEffect, ObjectModel, StateMachine, invalid_argument, invalid_result, name_with_key, optional_result,
+};
 use crate::history::Operation;
-use crate::verdict::Malformed;
+use crate::verdict::MalformedEvidence;
 use trace::{Settings, Value};
 
 const FUNCTIONS: &[&str] = &["add", "read"];
 
 /// Its states are sums; they are wide enough for any sum of numbers that a history can hold.
-pub(super) struct Counter {
+pub(super) struct CounterModel {
     initial: i64,
-    sums: Known<i128>,
-    calls: Known<Call>,
+    sums: IdTable<i128>,
+    calls: IdTable<CounterCall>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-enum Call {
+enum CounterCall {
     /// Adds, and perhaps told the sum after it.
     Add(i64, Option<i64>),
     Read(i64),
 }
 
-impl Counter {
+impl CounterModel {
     /// It begins where `initial` says, or at 0.
-    pub(super) fn new(settings: &Settings) -> Result<Self, Malformed> {
+    pub(super) fn new(settings: &Settings) -> Result<Self, MalformedEvidence> {
         let initial = match settings.value("initial") {
             Value::Null => 0,
             Value::Int(initial) => *initial,
             other => {
-                return Err(Malformed::whole(format!(
+                return Err(MalformedEvidence::new(format!(
                     "the `initial` value of a counter must be a whole number, not {other}"
                 )));
             }
         };
-        Ok(Self { initial, sums: Known::default(), calls: Known::default() })
+        Ok(Self { initial, sums: IdTable::default(), calls: IdTable::default() })
     }
 }
 
-impl StateMachine for Counter {
-    fn start(&mut self) -> u32 {
-        self.sums.number(i128::from(self.initial))
+impl StateMachine for CounterModel {
+    fn initial_state(&mut self) -> u32 {
+        self.sums.intern(i128::from(self.initial))
     }
 
     fn step(&mut self, state: u32, call: u32) -> Option<u32> {
         let sum = *self.sums.get(state);
         match *self.calls.get(call) {
-            Call::Read(value) => (i128::from(value) == sum).then_some(state),
-            Call::Add(delta, actual) => {
+            CounterCall::Read(value) => (i128::from(value) == sum).then_some(state),
+            CounterCall::Add(delta, actual) => {
                 let next = sum + i128::from(delta);
-                actual.is_none_or(|actual| i128::from(actual) == next).then(|| self.sums.number(next))
+                actual.is_none_or(|actual| i128::from(actual) == next).then(|| self.sums.intern(next))
             }
         }
     }
 
-    fn nature(&self, call: u32) -> Nature {
+    fn call_effect(&self, call: u32) -> CallEffect {
         match self.calls.get(call) {
-            Call::Read(_) | Call::Add(0, _) => Nature::Reads,
-            Call::Add(..) => Nature::Changes,
+            CounterCall::Read(_) | CounterCall::Add(0, _) => CallEffect::ReadOnly,
+            CounterCall::Add(..) => CallEffect::Update,
         }
     }
 
-    fn size(&self) -> usize {
-        self.sums.size()
+    fn size_in_words(&self) -> usize {
+        self.sums.size_in_words()
     }
 }
 
-impl Model for Counter {
-    fn call(&mut self, operation: &Operation, _: &str) -> Result<u32, Malformed> {
-        let whole = |actual: &Value| {
+impl ObjectModel for CounterModel {
+    fn encode(&mut self, operation: &Operation, _: &str) -> Result<u32, MalformedEvidence> {
+        let as_integer = |actual: &Value| {
             actual.as_int().ok_or_else(|| invalid_result(operation, "a whole number as `value`", actual))
         };
-        let call = match operation.f.as_str() {
-            "read" => {
-                Call::Read(operation.response_field("value")?.map(whole).transpose()?.unwrap_or_default())
-            }
+        let call = match operation.function.as_str() {
+            "read" => CounterCall::Read(
+                operation.response_field("value")?.map(as_integer).transpose()?.unwrap_or_default(),
+            ),
             "add" => {
-                let actual = operation.required("delta")?;
+                let actual = operation.required_argument("delta")?;
                 let delta = actual
                     .as_int()
                     .ok_or_else(|| invalid_argument(operation, "a whole number as `delta`", actual))?;
-                Call::Add(delta, optional(operation, "value").map(whole).transpose()?)
+                CounterCall::Add(delta, optional_result(operation, "value").map(as_integer).transpose()?)
             }
             _ => return Err(operation.unknown_function(FUNCTIONS)),
         };
-        Ok(self.calls.number(call))
+        Ok(self.calls.intern(call))
     }
 
-    fn details(&self, call: u32, _: &str) -> String {
+    fn describe_call(&self, call: u32, _: &str) -> String {
         match self.calls.get(call) {
-            Call::Read(value) => value.to_string(),
-            Call::Add(delta, None) => delta.to_string(),
-            Call::Add(delta, Some(sum)) => format!("{delta}: {sum}"),
+            CounterCall::Read(value) => value.to_string(),
+            CounterCall::Add(delta, None) => delta.to_string(),
+            CounterCall::Add(delta, Some(sum)) => format!("{delta}: {sum}"),
         }
     }
 
-    fn name(&self, key: Option<&Value>) -> String {
-        named("counter", key)
+    fn object_name(&self, key: Option<&Value>) -> String {
+        name_with_key("counter", key)
     }
 
     fn describe_state(&self, state: u32) -> String {
         format!("was at {}", self.sums.get(state))
     }
 
-    fn objection(&self, state: u32, call: u32, name: &str) -> String {
+    fn describe_rejection(&self, state: u32, call: u32, name: &str) -> String {
         let state_text = self.describe_state(state);
         match self.calls.get(call) {
-            Call::Read(value) => format!("returned {value}, but {name} {state_text}"),
-            Call::Add(delta, Some(actual)) => {
+            CounterCall::Read(value) => format!("returned {value}, but {name} {state_text}"),
+            CounterCall::Add(delta, Some(actual)) => {
                 let sum = self.sums.get(state) + i128::from(*delta);
                 format!("of {delta} returned {actual} (expected {sum}, because {name} {state_text})")
             }
-            Call::Add(delta, None) => format!("added {delta} to {name}"),
+            CounterCall::Add(delta, None) => format!("added {delta} to {name}"),
         }
     }
 }

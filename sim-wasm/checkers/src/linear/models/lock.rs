@@ -1,77 +1,78 @@
 //! What is held by one at a time, or by so many.
 
-use super::known::Known;
-use super::{Model, Nature, StateMachine, format_value, named};
+use super::id_table::IdTable;
+use super::{CallEffect, ObjectModel, StateMachine, format_value, name_with_key};
 use crate::history::Operation;
 use crate::intern::Interner;
-use crate::verdict::Malformed;
-use crate::words::counted;
+use crate::phrases::pluralize;
+use crate::verdict::MalformedEvidence;
 use trace::{Settings, Value};
 
 const FUNCTIONS: &[&str] = &["acquire", "release"];
 
 /// A lock; its state is 0 when it is free, else its owner's number and 1.
 #[derive(Default)]
-pub(super) struct Lock {
+pub(super) struct LockModel {
     owners: Interner,
-    calls: Known<Call>,
+    calls: IdTable<LockCall>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-enum Call {
+enum LockCall {
     Acquire(u32),
     Release(u32),
 }
 
-impl Lock {
+impl LockModel {
     fn owner(&self, owner: u32) -> String {
         let owner = self.owners.value(owner);
         owner.as_text().map_or_else(|| format_value(owner), str::to_owned)
     }
 }
 
-impl StateMachine for Lock {
-    fn start(&mut self) -> u32 {
+impl StateMachine for LockModel {
+    fn initial_state(&mut self) -> u32 {
         0
     }
 
     fn step(&mut self, state: u32, call: u32) -> Option<u32> {
         match *self.calls.get(call) {
-            Call::Acquire(owner) => (state == 0).then_some(owner + 1),
-            Call::Release(owner) => (state == owner + 1).then_some(0),
+            LockCall::Acquire(owner) => (state == 0).then_some(owner + 1),
+            LockCall::Release(owner) => (state == owner + 1).then_some(0),
         }
     }
 
-    fn nature(&self, _: u32) -> Nature {
-        Nature::Changes
+    fn call_effect(&self, _: u32) -> CallEffect {
+        CallEffect::Update
     }
 
-    fn size(&self) -> usize {
+    fn size_in_words(&self) -> usize {
         0
     }
 }
 
-impl Model for Lock {
-    fn call(&mut self, operation: &Operation, who: &str) -> Result<u32, Malformed> {
-        if !FUNCTIONS.contains(&operation.f.as_str()) {
+impl ObjectModel for LockModel {
+    fn encode(&mut self, operation: &Operation, process: &str) -> Result<u32, MalformedEvidence> {
+        if !FUNCTIONS.contains(&operation.function.as_str()) {
             return Err(operation.unknown_function(FUNCTIONS));
         }
         let owner = match operation.argument("owner") {
-            Some(owner) => self.owners.number(owner),
-            None => self.owners.number(&Value::text(client(who))),
+            Some(owner) => self.owners.intern(owner),
+            None => self.owners.intern(&Value::text(client(process))),
         };
-        let call = if operation.f == "acquire" { Call::Acquire(owner) } else { Call::Release(owner) };
-        Ok(self.calls.number(call))
+        let call =
+            if operation.function == "acquire" { LockCall::Acquire(owner) } else { LockCall::Release(owner) };
+        Ok(self.calls.intern(call))
     }
 
-    fn details(&self, call: u32, who: &str) -> String {
-        let (Call::Acquire(owner) | Call::Release(owner)) = *self.calls.get(call);
+    fn describe_call(&self, call: u32, process: &str) -> String {
+        let (LockCall::Acquire(owner) | LockCall::Release(owner)) = *self.calls.get(call);
         let owner = self.owner(owner);
-        if owner == client(who) { String::new() } else { format!("for {owner}") }
+        if owner == client(process) { String::new() } else { format!("for {owner}") }
     }
 
-    fn name(&self, key: Option<&Value>) -> String {
-        named("lock", key)
+    fn object_name(&self, key: Option<&Value>) -> String {
+        name_with_key("lock", key)
     }
 
     fn describe_state(&self, state: u32) -> String {
@@ -81,32 +82,32 @@ impl Model for Lock {
         }
     }
 
-    fn objection(&self, state: u32, call: u32, name: &str) -> String {
+    fn describe_rejection(&self, state: u32, call: u32, name: &str) -> String {
         let holder = state.checked_sub(1).map(|holder| self.owner(holder));
-        let (Call::Acquire(owner) | Call::Release(owner)) = *self.calls.get(call);
+        let (LockCall::Acquire(owner) | LockCall::Release(owner)) = *self.calls.get(call);
         let owner = self.owner(owner);
         match (self.calls.get(call), holder) {
-            (Call::Acquire(_), Some(holder)) if holder == owner => {
+            (LockCall::Acquire(_), Some(holder)) if holder == owner => {
                 format!("succeeded, but {owner} already held {name}")
             }
             (_, Some(holder)) => format!("succeeded for {owner}, but {holder} held {name}"),
-            (Call::Acquire(_), None) => format!("succeeded for {owner}"),
-            (Call::Release(_), None) => format!("succeeded for {owner}, but {name} was free"),
+            (LockCall::Acquire(_), None) => format!("succeeded for {owner}"),
+            (LockCall::Release(_), None) => format!("succeeded for {owner}, but {name} was free"),
         }
     }
 }
 
 /// A client goes on as another process when a call gave no answer, and holds what it held.
-fn client(who: &str) -> &str {
-    who.split('/').next().unwrap_or(who)
+fn client(process: &str) -> &str {
+    process.split('/').next().unwrap_or(process)
 }
 
 /// A semaphore; its state is how many permits are held.
-pub(super) struct Semaphore {
+pub(super) struct SemaphoreModel {
     permits: u32,
 }
 
-impl Semaphore {
+impl SemaphoreModel {
     /// All permits free.
     pub(super) fn new(settings: &Settings) -> Self {
         Self { permits: u32::try_from(settings.count("permits")).unwrap_or(u32::MAX) }
@@ -116,8 +117,8 @@ impl Semaphore {
 /// The number of `acquire`; that of `release` is 1.
 const ACQUIRE: u32 = 0;
 
-impl StateMachine for Semaphore {
-    fn start(&mut self) -> u32 {
+impl StateMachine for SemaphoreModel {
+    fn initial_state(&mut self) -> u32 {
         0
     }
 
@@ -125,38 +126,38 @@ impl StateMachine for Semaphore {
         if call == ACQUIRE { (state < self.permits).then_some(state + 1) } else { state.checked_sub(1) }
     }
 
-    fn nature(&self, _: u32) -> Nature {
-        Nature::Changes
+    fn call_effect(&self, _: u32) -> CallEffect {
+        CallEffect::Update
     }
 
-    fn size(&self) -> usize {
+    fn size_in_words(&self) -> usize {
         0
     }
 }
 
-impl Model for Semaphore {
-    fn call(&mut self, operation: &Operation, _: &str) -> Result<u32, Malformed> {
-        match operation.f.as_str() {
+impl ObjectModel for SemaphoreModel {
+    fn encode(&mut self, operation: &Operation, _: &str) -> Result<u32, MalformedEvidence> {
+        match operation.function.as_str() {
             "acquire" => Ok(ACQUIRE),
             "release" => Ok(ACQUIRE + 1),
             _ => Err(operation.unknown_function(FUNCTIONS)),
         }
     }
 
-    fn details(&self, _: u32, _: &str) -> String {
+    fn describe_call(&self, _: u32, _: &str) -> String {
         String::new()
     }
 
-    fn name(&self, key: Option<&Value>) -> String {
-        named("semaphore", key)
+    fn object_name(&self, key: Option<&Value>) -> String {
+        name_with_key("semaphore", key)
     }
 
     fn describe_state(&self, state: u32) -> String {
-        format!("had {} of {} free", self.permits - state, counted(self.permits, "permit"))
+        format!("had {} of {} free", self.permits - state, pluralize(self.permits, "permit"))
     }
 
-    fn objection(&self, state: u32, call: u32, name: &str) -> String {
-        let did = if call == ACQUIRE { "acquired" } else { "released" };
-        format!("{did} a permit, but {name} {}", self.describe_state(state))
+    fn describe_rejection(&self, state: u32, call: u32, name: &str) -> String {
+        let verb = if call == ACQUIRE { "acquired" } else { "released" };
+        format!("{verb} a permit, but {name} {}", self.describe_state(state))
     }
 }

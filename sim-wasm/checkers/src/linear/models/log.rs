@@ -1,33 +1,36 @@
 //! A list that is only added to, read by offsets from 0.
 
-use super::known::Known;
-use super::{Model, Nature, StateMachine, format_value, invalid_argument, invalid_result, named, optional};
+use super::id_table::IdTable;
+use super::{
+    CallEffect, ObjectModel, StateMachine, format_value, invalid_argument, invalid_result, name_with_key,
+    optional_result,
+};
 use crate::history::Operation;
 use crate::intern::Interner;
-use crate::verdict::Malformed;
+use crate::verdict::MalformedEvidence;
 use trace::Value;
 
 const FUNCTIONS: &[&str] = &["append", "read"];
 
 /// A log; its state is 0 when it is empty, else the number of its last entry and 1.
 #[derive(Default)]
-pub(super) struct Log {
+pub(super) struct LogModel {
     values: Interner,
-    entries: Known<Entry>,
-    calls: Known<Call>,
+    entries: IdTable<LinkedEntry>,
+    calls: IdTable<LogCall>,
 }
 
 /// An entry after all that are before it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-struct Entry {
-    before: u32,
+struct LinkedEntry {
+    previous: u32,
     value: u32,
     offset: u32,
 }
 
 /// Values are numbers.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-enum Call {
+enum LogCall {
     Append {
         value: u32,
         offset: Option<i64>,
@@ -44,28 +47,28 @@ enum Call {
     },
 }
 
-impl Log {
-    fn append_call(&mut self, operation: &Operation) -> Result<Call, Malformed> {
-        let value = self.values.number(operation.required("value")?);
-        let offset = optional(operation, "offset").map(|actual| {
+impl LogModel {
+    fn encode_append(&mut self, operation: &Operation) -> Result<LogCall, MalformedEvidence> {
+        let value = self.values.intern(operation.required_argument("value")?);
+        let offset = optional_result(operation, "offset").map(|actual| {
             actual.as_int().ok_or_else(|| invalid_result(operation, "a whole number as `offset`", actual))
         });
-        Ok(Call::Append { value, offset: offset.transpose()? })
+        Ok(LogCall::Append { value, offset: offset.transpose()? })
     }
 
-    fn read_call(&mut self, operation: &Operation) -> Result<Call, Malformed> {
-        let actual = operation.required("offset")?;
+    fn encode_read(&mut self, operation: &Operation) -> Result<LogCall, MalformedEvidence> {
+        let actual = operation.required_argument("offset")?;
         let offset = actual.as_int().and_then(|offset| u32::try_from(offset).ok());
         let offset = offset.ok_or_else(|| invalid_argument(operation, "an `offset` from 0 up", actual))?;
-        match optional(operation, "values") {
+        match optional_result(operation, "values") {
             Some(Value::List(values)) => {
-                let values = values.iter().map(|value| self.values.number(value)).collect();
-                Ok(Call::ReadFrom { offset, values })
+                let values = values.iter().map(|value| self.values.intern(value)).collect();
+                Ok(LogCall::ReadFrom { offset, values })
             }
             Some(other) => Err(invalid_result(operation, "a list as `values`", other)),
             None => {
                 let value = operation.response_field("value")?.filter(|value| **value != Value::Null);
-                Ok(Call::Read { offset, value: value.map(|value| self.values.number(value)) })
+                Ok(LogCall::Read { offset, value: value.map(|value| self.values.intern(value)) })
             }
         }
     }
@@ -75,109 +78,118 @@ impl Log {
     }
 
     /// The values from the last back.
-    fn backwards(&self, mut state: u32) -> impl Iterator<Item = u32> {
+    fn values_reversed(&self, mut state: u32) -> impl Iterator<Item = u32> {
         std::iter::from_fn(move || {
             let entry = self.entries.get(state.checked_sub(1)?);
-            state = entry.before;
+            state = entry.previous;
             Some(entry.value)
         })
     }
 
-    fn at(&self, state: u32, offset: u32) -> Option<u32> {
+    fn value_at(&self, state: u32, offset: u32) -> Option<u32> {
         let back = self.length(state).checked_sub(offset)?.checked_sub(1)?;
-        self.backwards(state).nth(back as usize)
+        self.values_reversed(state).nth(back as usize)
     }
 
     fn ends_with(&self, state: u32, offset: u32, values: &[u32]) -> bool {
         let count = self.length(state).saturating_sub(offset) as usize;
         count == values.len()
-            && self.backwards(state).zip(values.iter().rev()).all(|(own, actual)| own == *actual)
+            && self.values_reversed(state).zip(values.iter().rev()).all(|(stored, actual)| stored == *actual)
     }
 
     fn format_value(&self, value: u32) -> String {
         format_value(self.values.value(value))
     }
 
-    fn list(&self, values: &[u32]) -> String {
+    fn format_list(&self, values: &[u32]) -> String {
         format_value(&Value::List(values.iter().map(|value| self.values.value(*value).clone()).collect()))
     }
 }
 
-impl StateMachine for Log {
-    fn start(&mut self) -> u32 {
+impl StateMachine for LogModel {
+    fn initial_state(&mut self) -> u32 {
         0
     }
 
     fn step(&mut self, state: u32, call: u32) -> Option<u32> {
         match self.calls.get(call) {
-            Call::Append { value, offset } => {
-                let entry = Entry { before: state, value: *value, offset: self.length(state) };
-                let fits = offset.is_none_or(|offset| offset == i64::from(entry.offset));
-                fits.then(|| self.entries.number(entry) + 1)
+            LogCall::Append { value, offset } => {
+                let entry = LinkedEntry { previous: state, value: *value, offset: self.length(state) };
+                let is_valid = offset.is_none_or(|offset| offset == i64::from(entry.offset));
+                is_valid.then(|| self.entries.intern(entry) + 1)
             }
-            Call::Read { offset, value } => (self.at(state, *offset) == *value).then_some(state),
-            Call::ReadFrom { offset, values } => self.ends_with(state, *offset, values).then_some(state),
+            LogCall::Read { offset, value } => (self.value_at(state, *offset) == *value).then_some(state),
+            LogCall::ReadFrom { offset, values } => self.ends_with(state, *offset, values).then_some(state),
         }
     }
 
-    fn nature(&self, call: u32) -> Nature {
-        if matches!(self.calls.get(call), Call::Append { .. }) { Nature::Changes } else { Nature::Reads }
+    fn call_effect(&self, call: u32) -> CallEffect {
+        if matches!(self.calls.get(call), LogCall::Append { .. }) {
+            CallEffect::Update
+        } else {
+            CallEffect::ReadOnly
+        }
     }
 
-    fn size(&self) -> usize {
-        self.entries.size()
+    fn size_in_words(&self) -> usize {
+        self.entries.size_in_words()
     }
 }
 
-impl Model for Log {
-    fn call(&mut self, operation: &Operation, _: &str) -> Result<u32, Malformed> {
-        let call = match operation.f.as_str() {
-            "append" => self.append_call(operation)?,
-            "read" => self.read_call(operation)?,
+impl ObjectModel for LogModel {
+    fn encode(&mut self, operation: &Operation, _: &str) -> Result<u32, MalformedEvidence> {
+        let call = match operation.function.as_str() {
+            "append" => self.encode_append(operation)?,
+            "read" => self.encode_read(operation)?,
             _ => return Err(operation.unknown_function(FUNCTIONS)),
         };
-        Ok(self.calls.number(call))
+        Ok(self.calls.intern(call))
     }
 
-    fn details(&self, call: u32, _: &str) -> String {
+    fn describe_call(&self, call: u32, _: &str) -> String {
         match self.calls.get(call) {
-            Call::Append { value, offset: None } => self.format_value(*value),
-            Call::Append { value, offset: Some(offset) } => {
+            LogCall::Append { value, offset: None } => self.format_value(*value),
+            LogCall::Append { value, offset: Some(offset) } => {
                 format!("{} at {offset}", self.format_value(*value))
             }
-            Call::Read { offset, value: Some(value) } => format!("{} at {offset}", self.format_value(*value)),
-            Call::Read { offset, value: None } => format!("nothing at {offset}"),
-            Call::ReadFrom { offset, values } => format!("{} from {offset}", self.list(values)),
+            LogCall::Read { offset, value: Some(value) } => {
+                format!("{} at {offset}", self.format_value(*value))
+            }
+            LogCall::Read { offset, value: None } => format!("nothing at {offset}"),
+            LogCall::ReadFrom { offset, values } => format!("{} from {offset}", self.format_list(values)),
         }
     }
 
-    fn name(&self, key: Option<&Value>) -> String {
-        named("log", key)
+    fn object_name(&self, key: Option<&Value>) -> String {
+        name_with_key("log", key)
     }
 
     fn describe_state(&self, state: u32) -> String {
-        let mut values: Vec<u32> = self.backwards(state).collect();
+        let mut values: Vec<u32> = self.values_reversed(state).collect();
         values.reverse();
-        if values.is_empty() { "was empty".to_owned() } else { format!("held {}", self.list(&values)) }
+        if values.is_empty() { "was empty".to_owned() } else { format!("held {}", self.format_list(&values)) }
     }
 
-    fn objection(&self, state: u32, call: u32, name: &str) -> String {
+    fn describe_rejection(&self, state: u32, call: u32, name: &str) -> String {
         let state_text = self.describe_state(state);
         match self.calls.get(call) {
-            Call::Append { value, offset } => {
+            LogCall::Append { value, offset } => {
                 let (text, next) = (self.format_value(*value), self.length(state));
                 let offset = offset.unwrap_or_default();
                 format!("returned offset {offset} for {text}, but the next offset of {name} was {next}")
             }
-            Call::Read { offset, value } => {
+            LogCall::Read { offset, value } => {
                 let describe = |value: Option<u32>| {
                     value.map_or_else(|| "nothing".to_owned(), |value| self.format_value(value))
                 };
-                let there = describe(self.at(state, *offset));
-                format!("returned {} for offset {offset}, but {name} held {there} there", describe(*value))
+                let stored = describe(self.value_at(state, *offset));
+                format!("returned {} for offset {offset}, but {name} held {stored} there", describe(*value))
             }
-            Call::ReadFrom { offset, values } => {
-                format!("returned {} from offset {offset} on, but {name} {state_text}", self.list(values))
+            LogCall::ReadFrom { offset, values } => {
+                format!(
+                    "returned {} from offset {offset} on, but {name} {state_text}",
+                    self.format_list(values)
+                )
             }
         }
     }

@@ -1,42 +1,44 @@
 //! A value that is read and written, compared and set; and such values under keys, which can be appended to.
 
-use super::known::Known;
-use super::{Blamed, Model, Nature, StateMachine, format_value, invalid_argument, named};
+use super::id_table::IdTable;
+use super::{
+    CallEffect, ConflictSource, ObjectModel, StateMachine, format_value, invalid_argument, name_with_key,
+};
 use crate::history::Operation;
 use crate::intern::Interner;
-use crate::verdict::Malformed;
+use crate::verdict::MalformedEvidence;
 use indexmap::IndexMap;
 use rustc_hash::FxBuildHasher;
 use std::collections::BTreeMap;
 use trace::{Settings, Value};
 
 /// A register; its state is the number of the value that it holds.
-pub(super) struct Register {
-    kind: &'static Kind,
+pub(super) struct RegisterModel {
+    kind: &'static RegisterKind,
     values: Interner,
-    calls: Known<Call>,
-    start: u32,
+    calls: IdTable<RegisterCall>,
+    initial_state: u32,
     absent: u32,
     appends_lists: bool,
     /// What appending gave.
-    appended: IndexMap<(u32, u32), Option<u32>, FxBuildHasher>,
+    append_cache: IndexMap<(u32, u32), Option<u32>, FxBuildHasher>,
     /// The failed operation that would have written a value: `c1's write of`.
-    failed: BTreeMap<u32, String>,
+    failed_writes: BTreeMap<u32, String>,
 }
 
-struct Kind {
+struct RegisterKind {
     functions: &'static [&'static str],
     has_keys: bool,
 }
 
-const PLAIN: Kind = Kind { functions: &["read", "write"], has_keys: false };
-const WITH_CAS: Kind = Kind { functions: &["read", "write", "cas"], has_keys: false };
-const OF_KEYS: Kind =
-    Kind { functions: &["get", "put", "append", "cas", "delete", "read", "write"], has_keys: true };
+const PLAIN: RegisterKind = RegisterKind { functions: &["read", "write"], has_keys: false };
+const WITH_CAS: RegisterKind = RegisterKind { functions: &["read", "write", "cas"], has_keys: false };
+const KEY_VALUE: RegisterKind =
+    RegisterKind { functions: &["get", "put", "append", "cas", "delete", "read", "write"], has_keys: true };
 
 /// Values are numbers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-enum Call {
+enum RegisterCall {
     Read(u32),
     Write(u32),
     Cas { from: u32, to: u32, creates: bool },
@@ -44,7 +46,7 @@ enum Call {
     Delete,
 }
 
-impl Register {
+impl RegisterModel {
     /// It is read and written.
     pub(super) fn plain(settings: &Settings) -> Self {
         Self::new(&PLAIN, settings)
@@ -56,141 +58,151 @@ impl Register {
     }
 
     /// One for each key.
-    pub(super) fn of_keys(settings: &Settings) -> Self {
-        Self::new(&OF_KEYS, settings)
+    pub(super) fn key_value(settings: &Settings) -> Self {
+        Self::new(&KEY_VALUE, settings)
     }
 
-    fn new(kind: &'static Kind, settings: &Settings) -> Self {
+    fn new(kind: &'static RegisterKind, settings: &Settings) -> Self {
         let mut values = Interner::default();
         let initial = settings.value("initial");
         let absent = if kind.has_keys { settings.value("absent") } else { &Value::Null };
-        let start = if *initial == Value::Null { absent } else { initial };
+        let initial_state = if *initial == Value::Null { absent } else { initial };
         Self {
             kind,
-            start: values.number(start),
-            absent: values.number(absent),
+            initial_state: values.intern(initial_state),
+            absent: values.intern(absent),
             values,
-            calls: Known::default(),
+            calls: IdTable::default(),
             appends_lists: settings.choice("appends") == "list",
-            appended: IndexMap::default(),
-            failed: BTreeMap::new(),
+            append_cache: IndexMap::default(),
+            failed_writes: BTreeMap::new(),
         }
     }
 
-    fn read_call(&mut self, operation: &Operation) -> Result<Call, Malformed> {
-        let mut value = |name| operation.required(name).map(|value| self.values.number(value));
-        Ok(match operation.f.as_str() {
+    fn parse_call(&mut self, operation: &Operation) -> Result<RegisterCall, MalformedEvidence> {
+        let mut value = |name| operation.required_argument(name).map(|value| self.values.intern(value));
+        Ok(match operation.function.as_str() {
             "read" | "get" => match operation.response_field("value")? {
-                Some(actual) => Call::Read(self.values.number(actual)),
-                None => Call::Read(self.absent),
+                Some(actual) => RegisterCall::Read(self.values.intern(actual)),
+                None => RegisterCall::Read(self.absent),
             },
-            "write" | "put" => Call::Write(value("value")?),
-            "append" => Call::Append(value("value")?),
-            "delete" => Call::Delete,
-            _ => Call::Cas { from: value("from")?, to: value("to")?, creates: creates(operation)? },
+            "write" | "put" => RegisterCall::Write(value("value")?),
+            "append" => RegisterCall::Append(value("value")?),
+            "delete" => RegisterCall::Delete,
+            _ => RegisterCall::Cas {
+                from: value("from")?,
+                to: value("to")?,
+                creates: creates_if_missing(operation)?,
+            },
         })
     }
 
     fn append(&mut self, state: u32, item: u32) -> Option<u32> {
-        if let Some(known) = self.appended.get(&(state, item)) {
-            return *known;
+        if let Some(cached) = self.append_cache.get(&(state, item)) {
+            return *cached;
         }
         let old = if state == self.absent { None } else { Some(self.values.value(state)) };
-        let appended = joined(old, self.values.value(item), self.appends_lists);
-        let number = appended.map(|value| self.values.number(&value));
-        self.appended.insert((state, item), number);
-        number
+        let appended = concatenate(old, self.values.value(item), self.appends_lists);
+        let id = appended.map(|value| self.values.intern(&value));
+        self.append_cache.insert((state, item), id);
+        id
     }
 
     /// Why nobody could have read a value, if nobody wrote it.
-    fn unwritten(&self, value: u32) -> String {
-        let writes = |call: &Call| match call {
-            Call::Write(to) | Call::Cas { to, .. } => *to == value,
-            Call::Append(_) => true,
-            Call::Delete => value == self.absent,
-            Call::Read(_) => false,
+    fn never_written_note(&self, value: u32) -> String {
+        let writes = |call: &RegisterCall| match call {
+            RegisterCall::Write(to) | RegisterCall::Cas { to, .. } => *to == value,
+            RegisterCall::Append(_) => true,
+            RegisterCall::Delete => value == self.absent,
+            RegisterCall::Read(_) => false,
         };
-        if value == self.start || self.calls.iter().any(writes) {
+        if value == self.initial_state || self.calls.iter().any(writes) {
             return String::new();
         }
-        match self.failed.get(&value) {
+        match self.failed_writes.get(&value) {
             Some(write) => format!(". {write} {} had failed", self.format_value(value)),
             None => format!(". No client ever wrote {}", self.format_value(value)),
         }
     }
 
-    fn format_value(&self, number: u32) -> String {
-        format_value(self.values.value(number))
+    fn format_value(&self, id: u32) -> String {
+        format_value(self.values.value(id))
     }
 }
 
-impl StateMachine for Register {
-    fn start(&mut self) -> u32 {
-        self.start
+impl StateMachine for RegisterModel {
+    fn initial_state(&mut self) -> u32 {
+        self.initial_state
     }
 
     fn step(&mut self, state: u32, call: u32) -> Option<u32> {
         match *self.calls.get(call) {
-            Call::Read(value) => (state == value).then_some(state),
-            Call::Write(value) => Some(value),
-            Call::Cas { from, to, creates } => {
+            RegisterCall::Read(value) => (state == value).then_some(state),
+            RegisterCall::Write(value) => Some(value),
+            RegisterCall::Cas { from, to, creates } => {
                 (state == from || (creates && state == self.absent)).then_some(to)
             }
-            Call::Append(item) => self.append(state, item),
-            Call::Delete => Some(self.absent),
+            RegisterCall::Append(item) => self.append(state, item),
+            RegisterCall::Delete => Some(self.absent),
         }
     }
 
-    fn nature(&self, call: u32) -> Nature {
+    fn call_effect(&self, call: u32) -> CallEffect {
         match self.calls.get(call) {
-            Call::Read(_) => Nature::Reads,
-            Call::Cas { from, to, creates: false } if from == to => Nature::Reads,
-            Call::Write(_) | Call::Delete => Nature::Overwrites,
-            Call::Cas { .. } | Call::Append(_) => Nature::Changes,
+            RegisterCall::Read(_) => CallEffect::ReadOnly,
+            RegisterCall::Cas { from, to, creates: false } if from == to => CallEffect::ReadOnly,
+            RegisterCall::Write(_) | RegisterCall::Delete => CallEffect::Overwrite,
+            RegisterCall::Cas { .. } | RegisterCall::Append(_) => CallEffect::Update,
         }
     }
 
-    fn size(&self) -> usize {
+    fn size_in_words(&self) -> usize {
         8 * self.values.len()
     }
 }
 
-impl Model for Register {
-    fn call(&mut self, operation: &Operation, _: &str) -> Result<u32, Malformed> {
-        if !self.kind.functions.contains(&operation.f.as_str()) {
+impl ObjectModel for RegisterModel {
+    fn encode(&mut self, operation: &Operation, _: &str) -> Result<u32, MalformedEvidence> {
+        if !self.kind.functions.contains(&operation.function.as_str()) {
             return Err(operation.unknown_function(self.kind.functions));
         }
         if self.kind.has_keys {
-            operation.required("key")?;
+            operation.required_argument("key")?;
         }
-        let call = self.read_call(operation)?;
-        Ok(self.calls.number(call))
+        let call = self.parse_call(operation)?;
+        Ok(self.calls.intern(call))
     }
 
-    fn did_not_happen(&mut self, operation: &Operation, who: &str) {
-        let (field, preposition) = match operation.f.as_str() {
+    fn record_failed(&mut self, operation: &Operation, process: &str) {
+        let (field, preposition) = match operation.function.as_str() {
             "write" | "put" => ("value", "of"),
             "cas" => ("to", "to"),
             _ => return,
         };
         if let Some(value) = operation.argument(field) {
-            let number = self.values.number(value);
-            self.failed.entry(number).or_insert_with(|| format!("{who}'s {} {preposition}", operation.f));
+            let id = self.values.intern(value);
+            self.failed_writes
+                .entry(id)
+                .or_insert_with(|| format!("{process}'s {} {preposition}", operation.function));
         }
     }
 
-    fn details(&self, call: u32, _: &str) -> String {
+    fn describe_call(&self, call: u32, _: &str) -> String {
         match *self.calls.get(call) {
-            Call::Read(value) | Call::Write(value) | Call::Append(value) => self.format_value(value),
-            Call::Cas { from, to, .. } => format!("{} to {}", self.format_value(from), self.format_value(to)),
-            Call::Delete => String::new(),
+            RegisterCall::Read(value) | RegisterCall::Write(value) | RegisterCall::Append(value) => {
+                self.format_value(value)
+            }
+            RegisterCall::Cas { from, to, .. } => {
+                format!("{} to {}", self.format_value(from), self.format_value(to))
+            }
+            RegisterCall::Delete => String::new(),
         }
     }
 
-    fn name(&self, key: Option<&Value>) -> String {
+    fn object_name(&self, key: Option<&Value>) -> String {
         match key {
             Some(key) => format!("key {}", format_value(key)),
-            None => named("register", None),
+            None => name_with_key("register", None),
         }
     }
 
@@ -198,45 +210,47 @@ impl Model for Register {
         format!("held {}", self.format_value(state))
     }
 
-    fn objection(&self, state: u32, call: u32, name: &str) -> String {
+    fn describe_rejection(&self, state: u32, call: u32, name: &str) -> String {
         let state_text = self.describe_state(state);
         match *self.calls.get(call) {
-            Call::Read(value) => {
+            RegisterCall::Read(value) => {
                 format!(
                     "returned {}, but {name} {state_text}{}",
                     self.format_value(value),
-                    self.unwritten(value)
+                    self.never_written_note(value)
                 )
             }
-            Call::Cas { from, to, .. } => {
-                let unwritten = self.unwritten(from);
+            RegisterCall::Cas { from, to, .. } => {
+                let note = self.never_written_note(from);
                 format!(
-                    "changed {} to {}, but {name} {state_text}{unwritten}",
+                    "changed {} to {}, but {name} {state_text}{note}",
                     self.format_value(from),
                     self.format_value(to)
                 )
             }
-            Call::Append(item) => {
+            RegisterCall::Append(item) => {
                 format!(
                     "appended {}, but {name} {state_text}, which can't be appended to",
                     self.format_value(item)
                 )
             }
-            Call::Write(_) | Call::Delete => format!("overwrote {name}"),
+            RegisterCall::Write(_) | RegisterCall::Delete => format!("overwrote {name}"),
         }
     }
 
-    fn blamed(&self, _: u32, call: u32) -> Blamed {
+    fn conflict_source(&self, _: u32, call: u32) -> ConflictSource {
         match *self.calls.get(call) {
-            Call::Read(value) | Call::Cas { from: value, .. } if !self.unwritten(value).is_empty() => {
-                Blamed::Nothing
+            RegisterCall::Read(value) | RegisterCall::Cas { from: value, .. }
+                if !self.never_written_note(value).is_empty() =>
+            {
+                ConflictSource::Unattributed
             }
-            _ => Blamed::AnyChange,
+            _ => ConflictSource::AnyChange,
         }
     }
 }
 
-fn creates(operation: &Operation) -> Result<bool, Malformed> {
+fn creates_if_missing(operation: &Operation) -> Result<bool, MalformedEvidence> {
     match operation.argument("create_if_not_exists") {
         None | Some(Value::Null) => Ok(false),
         Some(Value::Bool(creates)) => Ok(*creates),
@@ -245,7 +259,7 @@ fn creates(operation: &Operation) -> Result<bool, Malformed> {
 }
 
 /// A value with another at its end, if that is possible; `None` is one that is not there.
-fn joined(old: Option<&Value>, item: &Value, as_list: bool) -> Option<Value> {
+fn concatenate(old: Option<&Value>, item: &Value, as_list: bool) -> Option<Value> {
     match (old, item) {
         (None, Value::Text(_)) if !as_list => Some(item.clone()),
         (None, _) => Some(Value::List(vec![item.clone()])),

@@ -1,98 +1,101 @@
 //! Whether committed offsets are kept: what is listed for a key is what somebody committed, and no commit that was done
 //! is forgotten. Nothing is assumed of which commit wins: a later one of a lower offset may replace a higher one.
 
-use super::super::words::response_location;
-use super::acts::{Act, Acts, Key, Map, Rest};
-use super::cases::{AnomalyExample, Cases, Kind};
+use super::super::values::response_location;
+use super::anomalies::{AnomalyExample, KafkaAnomalies, KafkaAnomaly};
+use super::operations::{ConsumerAction, KafkaOp, KafkaOps, KeyIndex, OrderedMap};
 use crate::verdict::Location;
 
 /// All commits and lists of one key.
 #[derive(Default)]
-struct Book {
+struct CommitHistory {
     /// Those that did not fail, in order of their calls.
-    commits: Vec<Commit>,
+    commits: Vec<OffsetCommit>,
     /// Lists that were answered: which act, and what was listed.
     lists: Vec<(usize, Option<i64>)>,
 }
 
 /// A commit of an offset.
 #[derive(Debug, Clone, Copy)]
-struct Commit {
-    act: usize,
+struct OffsetCommit {
+    op: usize,
     offset: i64,
     called: Location,
     /// `None` for one that may still happen.
     returned: Option<Location>,
 }
 
-pub(super) fn judge(acts: &Acts<'_>, cases: &mut Cases) {
-    if !acts.history.is_timed {
+pub(super) fn judge(ops: &KafkaOps<'_>, anomalies: &mut KafkaAnomalies) {
+    if !ops.history.is_timed {
         return;
     }
-    let mut books: Map<Key, Book> = Map::default();
-    for (index, act) in acts.all.iter().enumerate() {
-        match &act.rest {
-            Rest::Commit(offsets) if !act.operation.is_failed() => {
-                let (called, returned) = (act.operation.called, act.operation.returned);
+    let mut histories: OrderedMap<KeyIndex, CommitHistory> = OrderedMap::default();
+    for (index, op) in ops.all.iter().enumerate() {
+        match &op.action {
+            ConsumerAction::Commit(offsets) if !op.operation.is_failed() => {
+                let (called, returned) = (op.operation.called, op.operation.returned);
                 for &(key, offset) in offsets {
-                    books.entry(key).or_default().commits.push(Commit {
-                        act: index,
+                    histories.entry(key).or_default().commits.push(OffsetCommit {
+                        op: index,
                         offset,
                         called,
                         returned,
                     });
                 }
             }
-            Rest::List(keys, listed) if act.operation.is_ok() => {
-                let listed: Map<Key, i64> = listed.iter().copied().collect();
+            ConsumerAction::List(keys, listed) if op.operation.is_ok() => {
+                let listed: OrderedMap<KeyIndex, i64> = listed.iter().copied().collect();
                 for key in keys {
-                    books.entry(*key).or_default().lists.push((index, listed.get(key).copied()));
+                    histories.entry(*key).or_default().lists.push((index, listed.get(key).copied()));
                 }
             }
             _ => {}
         }
     }
-    for (key, book) in &books {
-        book.judge(acts, *key, cases);
+    for (key, history) in &histories {
+        history.judge(ops, *key, anomalies);
     }
 }
 
-impl Book {
-    fn judge(&self, acts: &Acts<'_>, key: Key, cases: &mut Cases) {
+impl CommitHistory {
+    fn judge(&self, ops: &KafkaOps<'_>, key: KeyIndex, anomalies: &mut KafkaAnomalies) {
         let highest = self.prefix_maxima();
-        let last_returns = LastReturns::of(&self.commits);
-        let mut done: Vec<(usize, Location)> = self
+        let last_returns = LastReturns::new(&self.commits);
+        let mut acknowledged: Vec<(usize, Location)> = self
             .commits
             .iter()
             .enumerate()
             .filter_map(|(rank, commit)| Some((rank, commit.returned?)))
             .collect();
-        done.sort_by_key(|(_, returned)| *returned);
-        let mut done = done.into_iter().peekable();
-        let mut kept = Highest::of(self.commits.len());
+        acknowledged.sort_by_key(|(_, returned)| *returned);
+        let mut acknowledged = acknowledged.into_iter().peekable();
+        let mut maxima = SuffixMaxima::new(self.commits.len());
         for &(index, listed) in &self.lists {
-            let list = &acts.all[index];
+            let list = &ops.all[index];
             let (called, returned) = (list.operation.called, response_location(list.operation));
-            while let Some((rank, _)) = done.next_if(|(_, at)| *at < called) {
-                kept.raise(rank, self.commits[rank].offset);
+            while let Some((rank, _)) = acknowledged.next_if(|(_, at)| *at < called) {
+                maxima.insert(rank, self.commits[rank].offset);
             }
             // Commits that were called after all commits of what is listed had returned.
             let newer = match listed {
                 None => Some(0),
-                Some(offset) => self.newer(&last_returns, offset, returned),
+                Some(offset) => self.first_newer_commit(&last_returns, offset, returned),
             };
-            let lost = newer.and_then(|from| kept.from(from)).filter(|(offset, _)| listed < Some(*offset));
+            let lost =
+                newer.and_then(|from| maxima.max_from(from)).filter(|(offset, _)| listed < Some(*offset));
             if let Some((offset, rank)) = lost {
-                let commit = &acts.all[self.commits[rank].act];
-                cases.note(Kind::CommittedOffsetLost, || {
-                    acts.commit_lost(key, (list, listed), (commit, offset))
+                let commit = &ops.all[self.commits[rank].op];
+                anomalies.record(KafkaAnomaly::CommittedOffsetLost, || {
+                    ops.describe_lost_commit(key, (list, listed), (commit, offset))
                 });
             }
             let called_count = self.commits.partition_point(|commit| commit.called < returned);
-            let most = called_count.checked_sub(1).map_or(0, |last| highest[last].max(0));
-            if let Some(listed) = listed.filter(|listed| *listed > most) {
-                let most = called_count.checked_sub(1).map(|last| highest[last]);
-                cases.note(Kind::CommittedOffsetAhead, || acts.commit_ahead(key, (list, listed), most));
+            let max_offset = called_count.checked_sub(1).map_or(0, |last| highest[last].max(0));
+            if let Some(listed) = listed.filter(|listed| *listed > max_offset) {
+                let max_offset = called_count.checked_sub(1).map(|last| highest[last]);
+                anomalies.record(KafkaAnomaly::CommittedOffsetAhead, || {
+                    ops.describe_offset_ahead(key, (list, listed), max_offset)
+                });
             }
         }
     }
@@ -110,10 +113,10 @@ impl Book {
 
     /// The first commit that was called after all commits of `offset` called before `end` had returned; none while one
     /// may still happen.
-    fn newer(&self, last_returns: &LastReturns, offset: i64, end: Location) -> Option<usize> {
+    fn first_newer_commit(&self, last_returns: &LastReturns, offset: i64, end: Location) -> Option<usize> {
         match last_returns.before(offset, end) {
             LastReturn::None => Some(0),
-            LastReturn::Open => None,
+            LastReturn::Pending => None,
             LastReturn::At(returned) => Some(self.commits.partition_point(|commit| commit.called < returned)),
         }
     }
@@ -126,87 +129,92 @@ enum LastReturn {
     None,
     At(Location),
     /// One did not.
-    Open,
+    Pending,
 }
 
 /// By offset, its commits in order of their calls: when each was called, and when it and all before it had returned.
-struct LastReturns(Map<i64, Vec<(Location, LastReturn)>>);
+struct LastReturns(OrderedMap<i64, Vec<(Location, LastReturn)>>);
 
 impl LastReturns {
-    fn of(commits: &[Commit]) -> Self {
-        let mut by_offset: Map<i64, Vec<(Location, LastReturn)>> = Map::default();
+    fn new(commits: &[OffsetCommit]) -> Self {
+        let mut by_offset: OrderedMap<i64, Vec<(Location, LastReturn)>> = OrderedMap::default();
         for commit in commits {
-            let all = by_offset.entry(commit.offset).or_default();
-            let own = commit.returned.map_or(LastReturn::Open, LastReturn::At);
-            let last = all.last().map_or(own, |(_, before)| own.max(*before));
-            all.push((commit.called, last));
+            let returns = by_offset.entry(commit.offset).or_default();
+            let own = commit.returned.map_or(LastReturn::Pending, LastReturn::At);
+            let last = returns.last().map_or(own, |(_, before)| own.max(*before));
+            returns.push((commit.called, last));
         }
         Self(by_offset)
     }
 
     fn before(&self, offset: i64, end: Location) -> LastReturn {
-        let Some(all) = self.0.get(&offset) else { return LastReturn::None };
-        let count = all.partition_point(|(called, _)| *called < end);
-        count.checked_sub(1).map_or(LastReturn::None, |last| all[last].1)
+        let Some(returns) = self.0.get(&offset) else { return LastReturn::None };
+        let count = returns.partition_point(|(called, _)| *called < end);
+        count.checked_sub(1).map_or(LastReturn::None, |last| returns[last].1)
     }
 }
 
 /// The highest offset among the commits from some rank on, as they come to be done: a Fenwick tree over ranks from
 /// the last to the first.
-struct Highest(Vec<Option<(i64, usize)>>);
+struct SuffixMaxima(Vec<Option<(i64, usize)>>);
 
-impl Highest {
-    fn of(ranks: usize) -> Self {
+impl SuffixMaxima {
+    fn new(ranks: usize) -> Self {
         Self(vec![None; ranks + 1])
     }
 
-    fn raise(&mut self, rank: usize, offset: i64) {
-        let mut at = self.0.len() - 1 - rank;
-        while at < self.0.len() {
-            self.0[at] = self.0[at].max(Some((offset, rank)));
-            at += at.isolate_lowest_one();
+    fn insert(&mut self, rank: usize, offset: i64) {
+        let mut index = self.0.len() - 1 - rank;
+        while index < self.0.len() {
+            self.0[index] = self.0[index].max(Some((offset, rank)));
+            index += index.isolate_lowest_one();
         }
     }
 
-    fn from(&self, rank: usize) -> Option<(i64, usize)> {
-        let mut at = (self.0.len() - 1).saturating_sub(rank);
+    fn max_from(&self, rank: usize) -> Option<(i64, usize)> {
+        let mut index = (self.0.len() - 1).saturating_sub(rank);
         let mut highest = None;
-        while at > 0 {
-            highest = highest.max(self.0[at]);
-            at -= at.isolate_lowest_one();
+        while index > 0 {
+            highest = highest.max(self.0[index]);
+            index -= index.isolate_lowest_one();
         }
         highest
     }
 }
 
-impl Acts<'_> {
-    fn commit_lost(
+impl KafkaOps<'_> {
+    fn describe_lost_commit(
         &self,
-        key: Key,
-        (list, listed): (&Act<'_>, Option<i64>),
-        (commit, offset): (&Act<'_>, i64),
+        key: KeyIndex,
+        (list, listed): (&KafkaOp<'_>, Option<i64>),
+        (commit, offset): (&KafkaOp<'_>, i64),
     ) -> AnomalyExample {
         let response = listed.map_or_else(|| "no offset".to_owned(), |listed| format!("offset {listed}"));
         let reason = format!(
             "{} contains {response} for key {}, but {} had already committed offset {offset}. The commit is lost, so \
              clients will process the same messages again.",
             self.describe(list),
-            self.key(key),
+            self.quoted_key(key),
             self.describe(commit)
         );
         (reason, commit.operation.locations().chain(list.operation.locations()).collect())
     }
 
-    fn commit_ahead(&self, key: Key, (list, listed): (&Act<'_>, i64), most: Option<i64>) -> AnomalyExample {
-        let explanation = most.map_or_else(
+    fn describe_offset_ahead(
+        &self,
+        key: KeyIndex,
+        (list, listed): (&KafkaOp<'_>, i64),
+        max_offset: Option<i64>,
+    ) -> AnomalyExample {
+        let explanation = max_offset.map_or_else(
             || "no client had committed any offset".to_owned(),
-            |most| format!("clients had only committed up to offset {most}"),
+            |max_offset| format!("clients had only committed up to offset {max_offset}"),
         );
         let reason = format!(
             "{} contains offset {listed} for key {}, but {explanation} by then. A client that continues from there skips \
              messages that nobody has processed.",
             self.describe(list),
-            self.key(key)
+            self.quoted_key(key)
         );
         (reason, list.operation.locations().collect())
     }

@@ -1,114 +1,124 @@
 //! Messages that were acknowledged and that nobody ever polled: lost when somebody read past them, unseen when somebody
 //! looked for them in the end.
 
-use super::super::words::{int, response_location};
-use super::acts::{Act, Acts, Key, Map, Sent};
-use super::cases::{AnomalyExample, Cases, Kind};
-use super::logs::Logs;
+use super::super::values::{int_value, response_location};
+use super::anomalies::{AnomalyExample, KafkaAnomalies, KafkaAnomaly};
+use super::logs::KafkaLogs;
+use super::operations::{KafkaOp, KafkaOps, KafkaSend, KeyIndex, OrderedMap};
 use crate::verdict::Location;
 use trace::Value;
 
 /// Of one key, the final polls that asked for it: when each was called, from where on it asked, and which act it is.
-type Looks = Vec<(Location, i64, usize)>;
+type PollStarts = Vec<(Location, i64, usize)>;
 
 /// Judges; gives how many messages of each key were never polled.
-pub(super) fn judge(acts: &Acts<'_>, logs: &Logs, cases: &mut Cases) -> Value {
-    let finals = Finals::of(acts);
-    let mut unseen: Map<Key, usize> = Map::default();
-    for act in &acts.all {
-        for sent in &act.sends {
+pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaAnomalies) -> Value {
+    let final_polls = FinalPolls::new(ops);
+    let mut unseen: OrderedMap<KeyIndex, usize> = OrderedMap::default();
+    for op in &ops.all {
+        for sent in &op.sends {
             let Some(offset) = sent.offset.filter(|_| !logs.is_polled(sent.key, sent.message)) else {
                 continue;
             };
             *unseen.entry(sent.key).or_default() += 1;
-            let highest = logs.log(sent.key).and_then(|log| log.highest);
-            if let Some((past, reader)) = highest.filter(|(highest, _)| offset <= *highest) {
-                cases.note(Kind::LostWrite, || acts.lost((act, sent, offset), (&acts.all[reader], past)));
+            let highest = logs.log(sent.key).and_then(|log| log.highest_polled);
+            if let Some((polled_offset, reader)) = highest.filter(|(highest, _)| offset <= *highest) {
+                anomalies.record(KafkaAnomaly::LostWrite, || {
+                    ops.describe_lost((op, sent, offset), (&ops.all[reader], polled_offset))
+                });
             }
-            let after = if acts.history.is_timed { response_location(act.operation) } else { Location(0) };
-            if let Some(poll) = finals.find_covering(sent.key, offset, after) {
-                cases.note(Kind::Unseen, || acts.unseen((act, sent, offset), &acts.all[poll]));
+            let after = if ops.history.is_timed { response_location(op.operation) } else { Location(0) };
+            if let Some(poll) = final_polls.find_covering(sent.key, offset, after) {
+                anomalies
+                    .record(KafkaAnomaly::Unseen, || ops.describe_unseen((op, sent, offset), &ops.all[poll]));
             }
         }
     }
-    Value::Map(unseen.iter().map(|(key, count)| (acts.key_name(*key).to_owned(), int(*count))).collect())
+    Value::Map(unseen.iter().map(|(key, count)| (ops.key_name(*key).to_owned(), int_value(*count))).collect())
 }
 
 /// The final polls.
-struct Finals {
+struct FinalPolls {
     /// Those that named no offsets.
-    of_all: Looks,
-    by_key: Map<Key, Looks>,
+    without_offsets: PollStarts,
+    by_key: OrderedMap<KeyIndex, PollStarts>,
 }
 
-impl Finals {
-    fn of(acts: &Acts<'_>) -> Self {
-        let mut finals = Self { of_all: Looks::new(), by_key: Map::default() };
-        let is_final_poll =
-            |act: &Act<'_>| act.operation.is_final && act.operation.is_ok() && act.operation.f == "poll";
-        for (index, act) in acts.all.iter().enumerate().filter(|(_, act)| is_final_poll(act)) {
-            let called = act.operation.called;
-            match &act.start_offsets {
-                None => finals.of_all.push((called, i64::MIN, index)),
+impl FinalPolls {
+    fn new(ops: &KafkaOps<'_>) -> Self {
+        let mut final_polls = Self { without_offsets: PollStarts::new(), by_key: OrderedMap::default() };
+        let is_final_poll = |op: &KafkaOp<'_>| {
+            op.operation.is_final && op.operation.is_ok() && op.operation.function == "poll"
+        };
+        for (index, op) in ops.all.iter().enumerate().filter(|(_, op)| is_final_poll(op)) {
+            let called = op.operation.called;
+            match &op.start_offsets {
+                None => final_polls.without_offsets.push((called, i64::MIN, index)),
                 Some(requested) => {
                     for (key, from) in requested {
-                        finals.by_key.entry(*key).or_default().push((called, *from, index));
+                        final_polls.by_key.entry(*key).or_default().push((called, *from, index));
                     }
                 }
             }
         }
-        finals.by_key.values_mut().for_each(lower);
-        lower(&mut finals.of_all);
-        finals
+        final_polls.by_key.values_mut().for_each(keep_suffix_minima);
+        keep_suffix_minima(&mut final_polls.without_offsets);
+        final_polls
     }
 
     /// A final poll, called after `after`, that asked for a key from `offset` or below.
-    fn find_covering(&self, key: Key, offset: i64, after: Location) -> Option<usize> {
-        let among = |looks: &Looks| {
-            let index = looks.partition_point(|(called, ..)| *called <= after);
-            looks.get(index).filter(|(_, from, _)| *from <= offset).map(|(.., act)| *act)
+    fn find_covering(&self, key: KeyIndex, offset: i64, after: Location) -> Option<usize> {
+        let search = |polls: &PollStarts| {
+            let index = polls.partition_point(|(called, ..)| *called <= after);
+            polls.get(index).filter(|(_, from, _)| *from <= offset).map(|(.., op)| *op)
         };
-        self.by_key.get(&key).and_then(among).or_else(|| among(&self.of_all))
+        self.by_key.get(&key).and_then(search).or_else(|| search(&self.without_offsets))
     }
 }
 
 /// Each look with the lowest offset among it and those after it.
-fn lower(looks: &mut Looks) {
-    for index in (1..looks.len()).rev() {
-        let (_, from, act) = looks[index];
-        let before = &mut looks[index - 1];
+fn keep_suffix_minima(polls: &mut PollStarts) {
+    for index in (1..polls.len()).rev() {
+        let (_, from, op) = polls[index];
+        let before = &mut polls[index - 1];
         if from < before.1 {
-            (before.1, before.2) = (from, act);
+            (before.1, before.2) = (from, op);
         }
     }
 }
 
-impl Acts<'_> {
+impl KafkaOps<'_> {
     /// `c1's send stored message 8 at offset 1 of key "a"`.
-    fn stored(&self, (act, sent, offset): (&Act<'_>, &Sent, i64)) -> String {
-        let (send, message, key) = (self.describe(act), self.message(sent.message), self.key(sent.key));
+    fn describe_send(&self, (op, sent, offset): (&KafkaOp<'_>, &KafkaSend, i64)) -> String {
+        let (send, message, key) = (self.describe(op), self.message(sent.message), self.quoted_key(sent.key));
         format!("{send} stored message {message} at offset {offset} of key {key}")
     }
 
-    fn lost(&self, sent: (&Act<'_>, &Sent, i64), (reader, past): (&Act<'_>, i64)) -> AnomalyExample {
+    fn describe_lost(
+        &self,
+        sent: (&KafkaOp<'_>, &KafkaSend, i64),
+        (reader, polled_offset): (&KafkaOp<'_>, i64),
+    ) -> AnomalyExample {
         let poll = self.describe(reader);
-        let passed = if past == sent.2 {
+        let proof = if polled_offset == sent.2 {
             format!("{poll} returned another message from that offset")
         } else {
-            format!("{poll} already returned the later offset {past}")
+            format!("{poll} already returned the later offset {polled_offset}")
         };
-        let reason =
-            format!("{}, but no poll ever returned it. {passed}, so the message is lost.", self.stored(sent));
+        let reason = format!(
+            "{}, but no poll ever returned it. {proof}, so the message is lost.",
+            self.describe_send(sent)
+        );
         (reason, sent.0.operation.locations().chain([response_location(reader.operation)]).collect())
     }
 
-    fn unseen(&self, sent: (&Act<'_>, &Sent, i64), poll: &Act<'_>) -> AnomalyExample {
+    fn describe_unseen(&self, sent: (&KafkaOp<'_>, &KafkaSend, i64), poll: &KafkaOp<'_>) -> AnomalyExample {
         let from = poll.start_offsets.as_ref().and_then(|requested| requested.get(&sent.1.key));
         let requested = from.map_or_else(String::new, |from| format!(", which started at offset {from}"));
         let final_poll = self.history.describe_as(poll.operation, "final poll");
         let reason = format!(
             "{}, but no poll ever returned it. It was missing even from {final_poll}{requested}.",
-            self.stored(sent)
+            self.describe_send(sent)
         );
         (reason, sent.0.operation.locations().chain(poll.operation.locations()).collect())
     }

@@ -6,25 +6,25 @@
 //!
 //! Architecture Invariant: nothing is as large as an offset. Offsets are sorted and searched, never counted up to.
 
-mod acts;
-mod cases;
+mod anomalies;
 mod committed;
+mod integrity;
 mod lag;
 mod logs;
 mod missing;
+mod operations;
 mod order;
-mod truth;
 
-use crate::check::{Check, Needs};
+use crate::check::{Check, EvidenceKind};
 use crate::verdict::Finding;
-use acts::Acts;
-use cases::Cases;
-use logs::Logs;
+use anomalies::KafkaAnomalies;
+use logs::KafkaLogs;
+use operations::KafkaOps;
 
 /// The check.
 pub(super) const KAFKA: Check = Check {
     name: "kafka",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: &[],
     description: "Each key has a log of messages, and each message has one offset in it.\n\n\
            Functions:\n\n\
@@ -72,22 +72,25 @@ pub(super) const KAFKA: Check = Check {
            Source: Maelstrom's workload `kafka` and Jepsen's `jepsen.tests.kafka`. Those compare two polls of a process, where \
            this check compares a poll with the offset that it asks for. They also look for cycles, but ignore committed \
            offsets.",
-    is_number: false,
+    is_measurement: false,
     run: |evidence, _| {
-        let acts = Acts::read(&evidence.history)?;
-        let logs = Logs::of(&acts)?;
-        let mut cases = Cases::default();
-        truth::judge(&acts, &logs, &mut cases);
-        order::judge(&acts, &logs, &mut cases);
-        committed::judge(&acts, &mut cases);
-        let unseen = missing::judge(&acts, &logs, &mut cases);
-        let finding = match cases.failure() {
+        let ops = KafkaOps::read(&evidence.history)?;
+        let logs = KafkaLogs::reconstruct(&ops)?;
+        let mut anomalies = KafkaAnomalies::default();
+        integrity::judge(&ops, &logs, &mut anomalies);
+        order::judge(&ops, &logs, &mut anomalies);
+        committed::judge(&ops, &mut anomalies);
+        let unseen = missing::judge(&ops, &logs, &mut anomalies);
+        let finding = match anomalies.failure() {
             Some(failure) => failure,
-            None if logs.is_unpolled() => Finding::unknown(
+            None if logs.has_no_polled_messages() => Finding::unknown(
                 "no poll returned a message, so nothing shows whether the cluster kept the messages",
             ),
             None => Finding::pass(),
         };
-        Ok(cases.results(finding).with("unseen_count", unseen).with("worst_realtime_lag", lag::worst(&acts)))
+        Ok(anomalies
+            .add_results(finding)
+            .with("unseen_count", unseen)
+            .with("worst_realtime_lag", lag::worst(&ops)))
     },
 };

@@ -1,7 +1,7 @@
 //! What became of each element: which read had it last, which had it not, and what that makes of it.
 
-use super::super::words::response_location;
-use super::{Element, Sets};
+use super::super::values::response_location;
+use super::{SetElement, SetHistory};
 use crate::history::Operation;
 use crate::verdict::Location;
 use trace::Time;
@@ -11,12 +11,12 @@ pub(super) struct SetAnalysis<'a> {
     /// Of those that somebody tried to add: what became of each.
     pub statuses: Vec<(u32, ElementStatus<'a>)>,
     /// Those that were read and should not have been, each with its first such read and why.
-    pub unexpected: Vec<(u32, &'a Operation, Unexpected<'a>)>,
+    pub unexpected: Vec<(u32, &'a Operation, UnexpectedCause<'a>)>,
 }
 
 /// Why an element should not have been read.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Unexpected<'a> {
+pub(super) enum UnexpectedCause<'a> {
     /// Nobody tried to add it.
     NeverAdded,
     /// All who tried failed; this was the first.
@@ -35,12 +35,12 @@ pub(super) struct ElementStatus<'a> {
     /// Of the reads that do not, the one called last.
     pub absent: Option<&'a Operation>,
     /// What that makes of it.
-    pub outcome: Outcome,
+    pub outcome: ElementOutcome,
 }
 
 /// What reads make of an element.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Outcome {
+pub(super) enum ElementOutcome {
     /// From some read on all have it.
     Stable,
     /// It was known, and from some read on none has it.
@@ -50,86 +50,90 @@ pub(super) enum Outcome {
 }
 
 impl<'a> SetAnalysis<'a> {
-    pub(super) fn of(sets: &Sets<'a>) -> Self {
-        let mut by_return: Vec<u32> = (0_u32..).zip(&sets.reads).map(|(position, _)| position).collect();
-        by_return
-            .sort_by_key(|position| std::cmp::Reverse(response_location(sets.reads[*position as usize])));
+    pub(super) fn new(set: &SetHistory<'a>) -> Self {
+        let mut by_return: Vec<u32> = (0_u32..).zip(&set.reads).map(|(position, _)| position).collect();
+        by_return.sort_by_key(|position| std::cmp::Reverse(response_location(set.reads[*position as usize])));
         let mut analysis = Self { statuses: Vec::new(), unexpected: Vec::new() };
-        for (number, element) in (0_u32..).zip(&sets.elements) {
-            if let Some((read, why)) = element.unexpected(sets) {
-                analysis.unexpected.push((number, read, why));
+        for (id, element) in (0_u32..).zip(&set.elements) {
+            if let Some((read, cause)) = element.unexpected(set) {
+                analysis.unexpected.push((id, read, cause));
             }
             if element.added.is_some() || element.failed.is_some() {
-                analysis.statuses.push((number, element.status(sets, &by_return)));
+                analysis.statuses.push((id, element.status(set, &by_return)));
             }
         }
         analysis
     }
 }
 
-impl<'a> Element<'a> {
-    fn reads<'s>(&'s self, sets: &'s Sets<'a>) -> impl DoubleEndedIterator<Item = &'a Operation> + 's {
-        self.present.iter().map(|position| sets.reads[*position as usize])
+impl<'a> SetElement<'a> {
+    fn reads<'s>(&'s self, set: &'s SetHistory<'a>) -> impl DoubleEndedIterator<Item = &'a Operation> + 's {
+        self.present.iter().map(|position| set.reads[*position as usize])
     }
 
-    fn unexpected(&self, sets: &Sets<'a>) -> Option<(&'a Operation, Unexpected<'a>)> {
-        let first = self.reads(sets).next()?;
+    fn unexpected(&self, set: &SetHistory<'a>) -> Option<(&'a Operation, UnexpectedCause<'a>)> {
+        let first = self.reads(set).next()?;
         match (self.added, self.failed) {
-            (None, None) => Some((first, Unexpected::NeverAdded)),
-            (None, Some(failed)) => Some((first, Unexpected::Failed(failed))),
+            (None, None) => Some((first, UnexpectedCause::NeverAdded)),
+            (None, Some(failed)) => Some((first, UnexpectedCause::Failed(failed))),
             (Some(added), _) => {
                 let is_too_early =
-                    |read: &&Operation| sets.history.is_timed && response_location(read) < added.called;
-                self.reads(sets).find(is_too_early).map(|read| (read, Unexpected::TooEarly(added)))
+                    |read: &&Operation| set.history.is_timed && response_location(read) < added.called;
+                self.reads(set).find(is_too_early).map(|read| (read, UnexpectedCause::TooEarly(added)))
             }
         }
     }
 
     /// The call from which reads count.
-    fn called(&self) -> Location {
+    fn first_add_call(&self) -> Location {
         self.added.or(self.failed).map_or(Location(0), |add| add.called)
     }
 
-    fn status(&self, sets: &Sets<'a>, by_return: &[u32]) -> ElementStatus<'a> {
-        let called = self.called();
-        let counted = |read: &&Operation| response_location(read) > called;
-        let present = self.reads(sets).rev().find(counted);
-        let first_read = self.reads(sets).filter(counted).min_by_key(|read| response_location(read));
+    fn status(&self, set: &SetHistory<'a>, by_return: &[u32]) -> ElementStatus<'a> {
+        let called = self.first_add_call();
+        let is_relevant = |read: &&Operation| response_location(read) > called;
+        let present = self.reads(set).rev().find(is_relevant);
+        let first_read = self.reads(set).filter(is_relevant).min_by_key(|read| response_location(read));
         let known =
             self.acknowledged.into_iter().chain(first_read).min_by_key(|known| response_location(known));
-        let absent = self.last_absent(sets, by_return);
-        ElementStatus { known, present, absent, outcome: outcome(known, present, absent) }
+        let absent = self.last_absent(set, by_return);
+        ElementStatus { known, present, absent, outcome: classify(known, present, absent) }
     }
 
     /// Of the reads that returned after the add was called and do not have the element, the one called last. The walk
     /// from the last read back passes only reads that have it. What was called before the add matters only when
     /// nothing was called after it; then few can have been under way.
-    fn last_absent(&self, sets: &Sets<'a>, by_return: &[u32]) -> Option<&'a Operation> {
-        let called = self.called();
-        let mut having = self.present.iter().rev().peekable();
+    fn last_absent(&self, set: &SetHistory<'a>, by_return: &[u32]) -> Option<&'a Operation> {
+        let called = self.first_add_call();
+        let mut containing = self.present.iter().rev().peekable();
         for (position, read) in
-            sets.reads.iter().enumerate().rev().take_while(|(_, read)| read.called > called)
+            set.reads.iter().enumerate().rev().take_while(|(_, read)| read.called > called)
         {
-            if having.next_if(|present| **present as usize == position).is_none() {
+            if containing.next_if(|present| **present as usize == position).is_none() {
                 return Some(read);
             }
         }
-        if sets.reads.last().is_some_and(|last| last.called > called) {
+        if set.reads.last().is_some_and(|last| last.called > called) {
             return None;
         }
-        let under_way =
-            by_return.iter().take_while(|at| response_location(sets.reads[**at as usize]) > called);
-        let absent = under_way.filter(|at| self.present.binary_search(at).is_err());
-        absent.max().map(|at| sets.reads[*at as usize])
+        let in_flight = by_return
+            .iter()
+            .take_while(|position| response_location(set.reads[**position as usize]) > called);
+        let absent = in_flight.filter(|position| self.present.binary_search(position).is_err());
+        absent.max().map(|position| set.reads[*position as usize])
     }
 }
 
-fn outcome(known: Option<&Operation>, present: Option<&Operation>, absent: Option<&Operation>) -> Outcome {
+fn classify(
+    known: Option<&Operation>,
+    present: Option<&Operation>,
+    absent: Option<&Operation>,
+) -> ElementOutcome {
     match (known, present, absent) {
-        (_, Some(_), None) => Outcome::Stable,
-        (_, Some(present), Some(absent)) if absent.called < present.called => Outcome::Stable,
-        (Some(known), _, Some(absent)) if response_location(known) < absent.called => Outcome::Lost,
-        _ => Outcome::NeverRead,
+        (_, Some(_), None) => ElementOutcome::Stable,
+        (_, Some(present), Some(absent)) if absent.called < present.called => ElementOutcome::Stable,
+        (Some(known), _, Some(absent)) if response_location(known) < absent.called => ElementOutcome::Lost,
+        _ => ElementOutcome::NeverRead,
     }
 }
 

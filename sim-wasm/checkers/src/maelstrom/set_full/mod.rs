@@ -4,30 +4,30 @@
 mod analysis;
 mod report;
 
-use super::words::{items, response_location};
-use crate::check::{Check, Needs};
+use super::values::{require_list, response_location};
+use crate::check::{Check, EvidenceKind};
 use crate::history::{History, Operation};
 use crate::intern::Interner;
-use crate::verdict::{Finding, Malformed};
+use crate::verdict::{Finding, MalformedEvidence};
 use analysis::SetAnalysis;
 use trace::Value;
 
 /// The check of broadcasts.
 pub(super) const BROADCAST: Check = Check {
     name: "broadcast",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: &[],
     description: "Every message that was broadcast stays in the `messages` that `read` returns. The rules and the results are those \
            of `g_set`: `broadcast` of a `message` is its `add` of an element. Calls of `topology` are ignored.\n\n\
            Source: Maelstrom's workload `broadcast`.",
-    is_number: false,
+    is_measurement: false,
     run: |evidence, _| judge(&evidence.history, &MESSAGES),
 };
 
 /// The check of sets.
 pub(super) const G_SET: Check = Check {
     name: "g_set",
-    needs: Needs::History,
+    needs: EvidenceKind::History,
     settings: &[],
     description: "Every element that a client added stays in the set. `add` takes an `element`, and `read` returns the elements as \
            the list `value`.\n\n\
@@ -56,49 +56,49 @@ pub(super) const G_SET: Check = Check {
            Latencies are whole milliseconds, rounded down, and 0 if there is no such read. They are given as the quantiles 0, \
            0.5, 0.95, 0.99 and 1: of n sorted values, quantile p is the one at index min(n - 1, floor(n * p)).\n\n\
            Source: Maelstrom's workload `g-set` and Jepsen's checker `set-full`.",
-    is_number: false,
+    is_measurement: false,
     run: |evidence, _| judge(&evidence.history, &ELEMENTS),
 };
 
 /// What the operations of a workload are called.
 #[derive(Debug)]
-struct Names {
+struct SetVocabulary {
     add: &'static str,
     element: &'static str,
     elements: &'static str,
     /// Functions that are left out.
-    others: &'static [&'static str],
+    ignored: &'static [&'static str],
     /// The past tense of `add`: "no client added it".
     added: &'static str,
 }
 
-const ELEMENTS: Names =
-    Names { add: "add", element: "element", elements: "value", others: &[], added: "added" };
+const ELEMENTS: SetVocabulary =
+    SetVocabulary { add: "add", element: "element", elements: "value", ignored: &[], added: "added" };
 
-const MESSAGES: Names = Names {
+const MESSAGES: SetVocabulary = SetVocabulary {
     add: "broadcast",
     element: "message",
     elements: "messages",
-    others: &["topology"],
+    ignored: &["topology"],
     added: "broadcast",
 };
 
 /// A history by elements: each has the number under which it was first seen.
-struct Sets<'a> {
+struct SetHistory<'a> {
     history: &'a History,
-    names: &'static Names,
+    names: &'static SetVocabulary,
     values: Interner,
     /// By the element's number.
-    elements: Vec<Element<'a>>,
+    elements: Vec<SetElement<'a>>,
     /// Those that were answered, in order of their calls.
     reads: Vec<&'a Operation>,
     /// A read that lists an element more often than once, and how often: by the element's number, the worst.
-    repeated: Vec<(u32, &'a Operation, usize)>,
+    duplicates: Vec<(u32, &'a Operation, usize)>,
 }
 
 /// What was asked and read of one element.
 #[derive(Default)]
-struct Element<'a> {
+struct SetElement<'a> {
     /// The first add that did not fail.
     added: Option<&'a Operation>,
     /// The first add that failed.
@@ -109,45 +109,45 @@ struct Element<'a> {
     present: Vec<u32>,
 }
 
-fn judge(history: &History, names: &'static Names) -> Result<Finding, Malformed> {
-    let sets = Sets::read(history, names)?;
-    let analysis = SetAnalysis::of(&sets);
-    Ok(report::finding(&sets, &analysis))
+fn judge(history: &History, names: &'static SetVocabulary) -> Result<Finding, MalformedEvidence> {
+    let set = SetHistory::read(history, names)?;
+    let analysis = SetAnalysis::new(&set);
+    Ok(report::finding(&set, &analysis))
 }
 
-impl<'a> Sets<'a> {
-    fn read(history: &'a History, names: &'static Names) -> Result<Self, Malformed> {
-        let mut sets = Self {
+impl<'a> SetHistory<'a> {
+    fn read(history: &'a History, names: &'static SetVocabulary) -> Result<Self, MalformedEvidence> {
+        let mut set = Self {
             history,
             names,
             values: Interner::default(),
             elements: Vec::new(),
             reads: Vec::new(),
-            repeated: Vec::new(),
+            duplicates: Vec::new(),
         };
         for operation in &history.operations {
-            match operation.f.as_str() {
-                "read" => sets.take_read(operation)?,
-                f if f == names.add => sets.take_add(operation)?,
-                f if names.others.contains(&f) => {}
+            match operation.function.as_str() {
+                "read" => set.record_read(operation)?,
+                f if f == names.add => set.record_add(operation)?,
+                f if names.ignored.contains(&f) => {}
                 _ => return Err(operation.unknown_function(&[names.add, "read"])),
             }
         }
-        sets.keep_the_worst_repeats();
-        Ok(sets)
+        set.keep_largest_duplicates();
+        Ok(set)
     }
 
-    fn number(&mut self, value: &Value) -> u32 {
-        let number = self.values.number(value);
-        if number as usize == self.elements.len() {
-            self.elements.push(Element::default());
+    fn intern(&mut self, value: &Value) -> u32 {
+        let id = self.values.intern(value);
+        if id as usize == self.elements.len() {
+            self.elements.push(SetElement::default());
         }
-        number
+        id
     }
 
-    fn take_add(&mut self, operation: &'a Operation) -> Result<(), Malformed> {
-        let number = self.number(operation.required(self.names.element)?);
-        let element = &mut self.elements[number as usize];
+    fn record_add(&mut self, operation: &'a Operation) -> Result<(), MalformedEvidence> {
+        let id = self.intern(operation.required_argument(self.names.element)?);
+        let element = &mut self.elements[id as usize];
         if operation.is_failed() {
             element.failed.get_or_insert(operation);
             return Ok(());
@@ -161,25 +161,25 @@ impl<'a> Sets<'a> {
         Ok(())
     }
 
-    fn take_read(&mut self, operation: &'a Operation) -> Result<(), Malformed> {
+    fn record_read(&mut self, operation: &'a Operation) -> Result<(), MalformedEvidence> {
         let Some(response) = operation.response_field(self.names.elements)? else { return Ok(()) };
-        let what = format!("`{}`", self.names.elements);
-        let values = items(response, response_location(operation), &what)?;
-        let mut numbers: Vec<u32> = values.iter().map(|value| self.number(value)).collect();
-        numbers.sort_unstable();
+        let subject = format!("`{}`", self.names.elements);
+        let values = require_list(response, response_location(operation), &subject)?;
+        let mut ids: Vec<u32> = values.iter().map(|value| self.intern(value)).collect();
+        ids.sort_unstable();
         let position = u32::try_from(self.reads.len()).expect("a history has fewer reads than 2^32");
-        for same in numbers.chunk_by(|a, b| a == b) {
-            self.elements[same[0] as usize].present.push(position);
-            if same.len() > 1 {
-                self.repeated.push((same[0], operation, same.len()));
+        for group in ids.chunk_by(|a, b| a == b) {
+            self.elements[group[0] as usize].present.push(position);
+            if group.len() > 1 {
+                self.duplicates.push((group[0], operation, group.len()));
             }
         }
         self.reads.push(operation);
         Ok(())
     }
 
-    fn keep_the_worst_repeats(&mut self) {
-        self.repeated.sort_by_key(|(number, _, times)| (*number, usize::MAX - times));
-        self.repeated.dedup_by_key(|(number, _, _)| *number);
+    fn keep_largest_duplicates(&mut self) {
+        self.duplicates.sort_by_key(|(id, _, count)| (*id, usize::MAX - count));
+        self.duplicates.dedup_by_key(|(id, _, _)| *id);
     }
 }

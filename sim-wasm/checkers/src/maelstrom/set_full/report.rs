@@ -1,11 +1,11 @@
 //! The finding on a set: results by Maelstrom's names, and failures in sentences.
 
-use super::super::words::{int, list, response_location, several, sorted};
-use super::Sets;
-use super::analysis::{ElementStatus, Outcome, SetAnalysis, Unexpected};
+use super::super::values::{describe_values, int_value, list_value, response_location, sorted};
+use super::SetHistory;
+use super::analysis::{ElementOutcome, ElementStatus, SetAnalysis, UnexpectedCause};
 use crate::history::Operation;
+use crate::phrases::{capitalize, format_times, node_suffix};
 use crate::verdict::{Finding, Location};
-use crate::words::{capital, on, times};
 use trace::Value;
 
 /// How many of the slowest elements are described.
@@ -17,49 +17,54 @@ const QUANTILES: [(&str, usize); 5] = [("0", 0), ("0.5", 50), ("0.95", 95), ("0.
 /// Elements by number, with what became of each.
 type ElementStatuses<'a> = Vec<(u32, ElementStatus<'a>)>;
 
-pub(super) fn finding(sets: &Sets<'_>, analysis: &SetAnalysis<'_>) -> Finding {
-    let of = |outcome| -> ElementStatuses<'_> {
+pub(super) fn finding(set: &SetHistory<'_>, analysis: &SetAnalysis<'_>) -> Finding {
+    let with_outcome = |outcome| -> ElementStatuses<'_> {
         analysis.statuses.iter().filter(|(_, status)| status.outcome == outcome).copied().collect()
     };
-    let (stable, lost, never_read) = (of(Outcome::Stable), of(Outcome::Lost), of(Outcome::NeverRead));
-    let finding = verdict(sets, analysis, &stable, &lost);
+    let (stable, lost, never_read) = (
+        with_outcome(ElementOutcome::Stable),
+        with_outcome(ElementOutcome::Lost),
+        with_outcome(ElementOutcome::NeverRead),
+    );
+    let finding = verdict(set, analysis, &stable, &lost);
     let mut stale: ElementStatuses<'_> =
         stable.iter().filter(|(_, status)| status.stable_latency() > 0).copied().collect();
-    stale.sort_by_key(|(number, status)| (u64::MAX - status.stable_latency(), *number));
+    stale.sort_by_key(|(id, status)| (u64::MAX - status.stable_latency(), *id));
     let elements =
-        |statuses: &ElementStatuses<'_>| list(&sets.sorted(statuses.iter().map(|(number, _)| *number)));
-    let worst = stale.iter().take(WORST_MAX).map(|(number, status)| described(sets, *number, status));
-    let unexpected = sets.sorted(analysis.unexpected.iter().map(|(number, ..)| *number));
+        |statuses: &ElementStatuses<'_>| list_value(&set.sorted(statuses.iter().map(|(id, _)| *id)));
+    let worst = stale.iter().take(WORST_MAX).map(|(id, status)| stale_element_value(set, *id, status));
+    let unexpected = set.sorted(analysis.unexpected.iter().map(|(id, ..)| *id));
     finding
-        .with("attempt_count", int(analysis.statuses.len()))
-        .with("stable_count", int(stable.len()))
-        .with("lost_count", int(lost.len()))
+        .with("attempt_count", int_value(analysis.statuses.len()))
+        .with("stable_count", int_value(stable.len()))
+        .with("lost_count", int_value(lost.len()))
         .with("lost", elements(&lost))
-        .with("never_read_count", int(never_read.len()))
+        .with("never_read_count", int_value(never_read.len()))
         .with("never_read", elements(&never_read))
-        .with("stale_count", int(stale.len()))
+        .with("stale_count", int_value(stale.len()))
         .with("stale", elements(&stale))
         .with("worst_stale", Value::List(worst.collect()))
         .with("stable_latencies", quantiles(stable.iter().map(|(_, status)| status.stable_latency())))
         .with("lost_latencies", quantiles(lost.iter().map(|(_, status)| status.lost_latency())))
-        .with("duplicated_count", int(sets.repeated.len()))
-        .with("duplicated", repeated(sets))
-        .with("unexpected_count", int(unexpected.len()))
-        .with("unexpected", list(&unexpected))
+        .with("duplicated_count", int_value(set.duplicates.len()))
+        .with("duplicated", duplicates_value(set))
+        .with("unexpected_count", int_value(unexpected.len()))
+        .with("unexpected", list_value(&unexpected))
 }
 
 fn verdict(
-    sets: &Sets<'_>,
+    set: &SetHistory<'_>,
     analysis: &SetAnalysis<'_>,
     stable: &ElementStatuses<'_>,
     lost: &ElementStatuses<'_>,
 ) -> Finding {
-    let is_timed = sets.history.is_timed;
-    let loss = lost.first().filter(|_| is_timed).map(|first| sets.lost(first, lost));
-    let repeated = sets.repeated.first().map(|first| sets.repeats(first));
+    let is_timed = set.history.is_timed;
+    let loss = lost.first().filter(|_| is_timed).map(|first| set.describe_lost(first, lost));
+    let duplicate = set.duplicates.first().map(|first| set.describe_duplicate(first));
     let unexpected =
-        analysis.unexpected.first().map(|first| sets.unexpected(first, analysis.unexpected.len()));
-    let failures: Vec<(String, Vec<Location>)> = [loss, repeated, unexpected].into_iter().flatten().collect();
+        analysis.unexpected.first().map(|first| set.describe_unexpected(first, analysis.unexpected.len()));
+    let failures: Vec<(String, Vec<Location>)> =
+        [loss, duplicate, unexpected].into_iter().flatten().collect();
     if !failures.is_empty() {
         let reason: Vec<&str> = failures.iter().map(|(reason, _)| reason.as_str()).collect();
         let mut locations: Vec<Location> =
@@ -74,7 +79,7 @@ fn verdict(
         );
     }
     if stable.is_empty() {
-        return Finding::unknown(if sets.reads.is_empty() {
+        return Finding::unknown(if set.reads.is_empty() {
             "no read succeeded, so nothing shows which values the cluster kept"
         } else {
             "no value was acknowledged or read before the last read started, so none can be lost"
@@ -84,13 +89,13 @@ fn verdict(
 }
 
 /// An element that took long to be seen by all.
-fn described(sets: &Sets<'_>, number: u32, status: &ElementStatus<'_>) -> Value {
+fn stale_element_value(set: &SetHistory<'_>, id: u32, status: &ElementStatus<'_>) -> Value {
     let absent_at = status.absent.map_or(0, |read| read.called_at.as_ms());
     Value::map([
-        ("element", sets.values.value(number).clone()),
-        ("stable_latency", int(status.stable_latency())),
-        ("known_at", int(status.known_at().as_ms())),
-        ("last_absent_at", int(absent_at)),
+        ("element", set.values.value(id).clone()),
+        ("stable_latency", int_value(status.stable_latency())),
+        ("known_at", int_value(status.known_at().as_ms())),
+        ("last_absent_at", int_value(absent_at)),
     ])
 }
 
@@ -98,91 +103,101 @@ fn quantiles(latencies: impl Iterator<Item = u64>) -> Value {
     let mut latencies: Vec<u64> = latencies.collect();
     latencies.sort_unstable();
     let Some(last) = latencies.len().checked_sub(1) else { return Value::Map(Vec::new()) };
-    let at = |hundredths: usize| latencies[(latencies.len() * hundredths / 100).min(last)];
-    Value::map(QUANTILES.map(|(name, hundredths)| (name, int(at(hundredths)))))
+    let at = |percent: usize| latencies[(latencies.len() * percent / 100).min(last)];
+    Value::map(QUANTILES.map(|(name, percent)| (name, int_value(at(percent)))))
 }
 
-fn repeated(sets: &Sets<'_>) -> Value {
+fn duplicates_value(set: &SetHistory<'_>) -> Value {
     let pair =
-        |(number, _, times): &(u32, &Operation, usize)| vec![sets.values.value(*number).clone(), int(*times)];
-    Value::List(sets.repeated.iter().map(|repeat| Value::List(pair(repeat))).collect())
+        |(id, _, times): &(u32, &Operation, usize)| vec![set.values.value(*id).clone(), int_value(*times)];
+    Value::List(set.duplicates.iter().map(|duplicate| Value::List(pair(duplicate))).collect())
 }
 
-impl Sets<'_> {
-    fn sorted(&self, numbers: impl Iterator<Item = u32>) -> Vec<&Value> {
-        sorted(numbers.map(|number| self.values.value(number)))
+impl SetHistory<'_> {
+    fn sorted(&self, ids: impl Iterator<Item = u32>) -> Vec<&Value> {
+        sorted(ids.map(|id| self.values.value(id)))
     }
 
     /// `Message 3 is lost: c1's broadcast on n1 was acknowledged at 2 ms, but c2's read on n2 (8 to 9 ms) doesn't contain
     /// it.`, the last read that did, and how many are lost.
-    fn lost(
+    fn describe_lost(
         &self,
-        (number, status): &(u32, ElementStatus<'_>),
-        lost: &ElementStatuses<'_>,
+        (id, status): &(u32, ElementStatus<'_>),
+        describe_lost: &ElementStatuses<'_>,
     ) -> (String, Vec<Location>) {
-        let (history, what) = (self.history, self.names.element);
-        let element = self.values.value(*number);
-        let known = status.known.map_or_else(String::new, |known| self.known(known));
+        let (history, noun) = (self.history, self.names.element);
+        let element = self.values.value(*id);
+        let known = status.known.map_or_else(String::new, |known| self.describe_known(known));
         let absent = status.absent.map_or_else(String::new, |read| history.describe(read));
         let last = match status.present {
             None => " No read ever contained it.".to_owned(),
             Some(read) if status.known.is_some_and(|known| std::ptr::eq(known, read)) => String::new(),
             Some(read) => format!(" The last read that contained it was {}.", history.describe(read)),
         };
-        let all = if lost.len() == 1 {
+        let total = if describe_lost.len() == 1 {
             String::new()
         } else {
-            let elements = self.sorted(lost.iter().map(|(number, _)| *number));
-            format!(" In total, {} {what}s are lost: {}.", lost.len(), several(elements.into_iter()))
+            let elements = self.sorted(describe_lost.iter().map(|(id, _)| *id));
+            format!(
+                " In total, {} {noun}s are lost: {}.",
+                describe_lost.len(),
+                describe_values(elements.into_iter())
+            )
         };
         let before = [status.known, status.present].into_iter().flatten().map(response_location);
         let locations = before.chain(status.absent.into_iter().flat_map(Operation::locations));
-        let what = capital(what);
+        let noun = capitalize(noun);
         let reason =
-            format!("{what} {element} is lost: {known}, but {absent} doesn't contain it.{last}{all}");
+            format!("{noun} {element} is lost: {known}, but {absent} doesn't contain it.{last}{total}");
         (reason, locations.collect())
     }
 
     /// How an element was known.
-    fn known(&self, known: &Operation) -> String {
-        if known.f != self.names.add {
-            return format!("{} contained it", self.history.describe(known));
+    fn describe_known(&self, describe_known: &Operation) -> String {
+        if describe_known.function != self.names.add {
+            return format!("{} contained it", self.history.describe(describe_known));
         }
-        let at = self.history.at(known.returned_at.unwrap_or(known.called_at));
-        format!("{}'s {}{} was acknowledged{at}", self.history.client(known), known.f, on(known))
+        let at = self.history.time_suffix(describe_known.returned_at.unwrap_or(describe_known.called_at));
+        format!(
+            "{}'s {}{} was acknowledged{at}",
+            self.history.client(describe_known),
+            describe_known.function,
+            node_suffix(describe_known)
+        )
     }
 
-    fn repeats(&self, (number, read, count): &(u32, &Operation, usize)) -> (String, Vec<Location>) {
-        let (what, element) = (self.names.element, self.values.value(*number));
+    fn describe_duplicate(&self, (id, read, count): &(u32, &Operation, usize)) -> (String, Vec<Location>) {
+        let (noun, element) = (self.names.element, self.values.value(*id));
         let reason = format!(
-            "{} contains duplicates: {what} {element} is in it {} (expected once).",
+            "{} contains duplicates: {noun} {element} is in it {} (expected once).",
             self.history.describe(read),
-            times(*count)
+            format_times(*count)
         );
         (reason, vec![response_location(read)])
     }
 
-    fn unexpected(
+    fn describe_unexpected(
         &self,
-        (number, read, why): &(u32, &Operation, Unexpected<'_>),
+        (id, read, cause): &(u32, &Operation, UnexpectedCause<'_>),
         count: usize,
     ) -> (String, Vec<Location>) {
-        let (history, what) = (self.history, self.names.element);
-        let (because, other) = match why {
-            Unexpected::NeverAdded => (format!("no client ever {} it", self.names.added), None),
-            Unexpected::Failed(add) => (format!("{} had failed", history.describe(add)), Some(*add)),
-            Unexpected::TooEarly(add) => {
+        let (history, noun) = (self.history, self.names.element);
+        let (explanation, other) = match cause {
+            UnexpectedCause::NeverAdded => (format!("no client ever {} it", self.names.added), None),
+            UnexpectedCause::Failed(add) => (format!("{} had failed", history.describe(add)), Some(*add)),
+            UnexpectedCause::TooEarly(add) => {
                 let later = history.only_later(add.called_at);
                 (format!("{} {} it {later}", history.client(add), self.names.added), Some(*add))
             }
         };
         let others = match count {
             1 => String::new(),
-            _ => format!(" In total, reads contain {count} unexpected {what}s."),
+            _ => format!(" In total, reads contain {count} unexpected {noun}s."),
         };
         let locations = other.into_iter().flat_map(Operation::locations).chain([response_location(read)]);
-        let element = self.values.value(*number);
-        let reason = format!("{} contains {what} {element}, but {because}.{others}", history.describe(read));
+        let element = self.values.value(*id);
+        let reason =
+            format!("{} contains {noun} {element}, but {explanation}.{others}", history.describe(read));
         (reason, locations.collect())
     }
 }

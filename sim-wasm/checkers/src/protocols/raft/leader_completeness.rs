@@ -1,25 +1,25 @@
 //! Leader completeness: what is committed is in the logs of all later leaders.
 
-use super::super::fields::{locations, number};
-use super::election::NOBODY_LED;
-use super::logs::{Log, Prefix};
-use super::views::{RaftField, View, Views};
-use super::{Property, SETTINGS};
-use crate::check::{Check, Needs};
+use super::super::fields::{count_value, locations};
+use super::election::NO_LEADER;
+use super::logs::{LogId, LogPrefix};
+use super::views::{RaftField, RaftView, RaftViews};
+use super::{RaftProperty, SETTINGS};
+use crate::check::{Check, EvidenceKind};
 use crate::verdict::Finding;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(super) const PROPERTY: Property = Property {
+pub(super) const PROPERTY: RaftProperty = RaftProperty {
     check: CHECK.name,
     anomaly: "leader-completeness",
-    needs: &[RaftField::Role, RaftField::Term, RaftField::Log, RaftField::Commit],
-    any: &[],
+    required: &[RaftField::Role, RaftField::Term, RaftField::Log, RaftField::Commit],
+    any_of: &[],
     judge,
 };
 
 pub(super) const CHECK: Check = Check {
     name: "leader_completeness",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: SETTINGS,
     description: "**Leader completeness**: the log of every leader contains all entries that were committed in earlier terms. An entry \
            was committed in the lowest term in which a node showed a commit index that covers it. A commit index after the \
@@ -27,49 +27,49 @@ pub(super) const CHECK: Check = Check {
            The verdict is unknown if no node became leader after an entry was committed.\n\n\
            Results: `committed` is the number of committed entries with a later leader.\n\n\
            Source: Ongaro and Ousterhout, USENIX ATC 2014, section 5.4 and figure 3.",
-    is_number: false,
+    is_measurement: false,
     run: |evidence, settings| PROPERTY.run(evidence, settings),
 };
 
 /// The lowest term in which each prefix was known to be committed, and who showed it.
-type Committed<'v, 'a> = BTreeMap<Log, (i64, &'v View<'a>)>;
+type CommitTerms<'v, 'a> = BTreeMap<LogId, (i64, &'v RaftView<'a>)>;
 
-fn judge(views: &Views<'_>) -> Finding {
-    let committed = committed(views);
-    let leaders = leaders(views);
+fn judge(views: &RaftViews<'_>) -> Finding {
+    let committed = commit_terms(views);
+    let leaders = leader_logs(views);
     for (log, term, leader) in &leaders {
-        let mut has: Vec<Log> = views.logs.up(*log).map(|(log, _)| log).collect();
-        has.reverse();
-        let lacks = |log: Log, prefix: &Prefix<'_>| has.get(prefix.length - 1) != Some(&log);
-        let earlier = committed.iter().filter(|(_, (known_in, _))| known_in < term);
-        let lacking = earlier.filter_map(|(entry, (_, knower))| {
-            views.logs.get(*entry).filter(|prefix| lacks(*entry, prefix)).map(|prefix| (prefix, *knower))
+        let mut prefixes: Vec<LogId> = views.logs.ancestors(*log).map(|(log, _)| log).collect();
+        prefixes.reverse();
+        let lacks = |log: LogId, prefix: &LogPrefix<'_>| prefixes.get(prefix.length - 1) != Some(&log);
+        let earlier = committed.iter().filter(|(_, (commit_term, _))| commit_term < term);
+        let missing = earlier.filter_map(|(entry, (_, committer))| {
+            views.logs.get(*entry).filter(|prefix| lacks(*entry, prefix)).map(|prefix| (prefix, *committer))
         });
-        if let Some((prefix, knower)) = lacking.min_by_key(|(prefix, _)| prefix.length) {
-            let reason = without(views, (leader, *term, *log), knower, prefix);
-            return Finding::fail(reason, locations([knower.record, leader.record]));
+        if let Some((prefix, committer)) = missing.min_by_key(|(prefix, _)| prefix.length) {
+            let reason = describe_missing_entry(views, (leader, *term, *log), committer, prefix);
+            return Finding::fail(reason, locations([committer.record, leader.record]));
         }
     }
     let last_term = leaders.iter().map(|(_, term, _)| *term).max();
-    let judged = committed.values().filter(|(known_in, _)| Some(*known_in) < last_term).count();
+    let judged = committed.values().filter(|(commit_term, _)| Some(*commit_term) < last_term).count();
     match (leaders.is_empty(), judged) {
-        (true, _) => Finding::unknown(NOBODY_LED),
+        (true, _) => Finding::unknown(NO_LEADER),
         (_, 0) => Finding::unknown(
             "no node became leader after an entry was committed, so there is nothing to judge",
         ),
-        _ => Finding::pass().with("committed", number(judged)),
+        _ => Finding::pass().with("committed", count_value(judged)),
     }
 }
 
 /// Of every entry the lowest term in which it was known. Whoever knows of an entry knows of all before it, so the terms
 /// of a log's prefixes never fall towards its end, and it is enough to walk down as long as they are higher.
-fn committed<'v, 'a>(views: &'v Views<'a>) -> Committed<'v, 'a> {
-    let mut committed = Committed::new();
+fn commit_terms<'v, 'a>(views: &'v RaftViews<'a>) -> CommitTerms<'v, 'a> {
+    let mut committed = CommitTerms::new();
     for view in &views.all {
         let Some(term) = view.term else { continue };
-        for (log, _) in views.logs.up(view.committed) {
+        for (log, _) in views.logs.ancestors(view.committed) {
             match committed.get(&log) {
-                Some((known_in, _)) if *known_in <= term => break,
+                Some((commit_term, _)) if *commit_term <= term => break,
                 _ => committed.insert(log, (term, view)),
             };
         }
@@ -78,38 +78,38 @@ fn committed<'v, 'a>(views: &'v Views<'a>) -> Committed<'v, 'a> {
 }
 
 /// Every log that a leader had in a term, once, in the order in which they were seen.
-fn leaders<'v, 'a>(views: &'v Views<'a>) -> Vec<(Log, i64, &'v View<'a>)> {
+fn leader_logs<'v, 'a>(views: &'v RaftViews<'a>) -> Vec<(LogId, i64, &'v RaftView<'a>)> {
     let mut seen = BTreeSet::new();
-    let led = views.all.iter().filter_map(|view| Some((view.log?, view.led()?, view)));
-    led.filter(|(log, term, _)| seen.insert((*log, *term))).collect()
+    let logs = views.all.iter().filter_map(|view| Some((view.log?, view.leader_term()?, view)));
+    logs.filter(|(log, term, _)| seen.insert((*log, *term))).collect()
 }
 
-fn without(
-    views: &Views<'_>,
-    (leader, term, log): (&View<'_>, i64, Log),
-    knower: &View<'_>,
-    prefix: &Prefix<'_>,
+fn describe_missing_entry(
+    views: &RaftViews<'_>,
+    (leader, term, log): (&RaftView<'_>, i64, LogId),
+    committer: &RaftView<'_>,
+    prefix: &LogPrefix<'_>,
 ) -> String {
-    let newest = views.logs.get(knower.committed).map_or(prefix.term, |newest| newest.term);
-    let why = if knower.leads && Some(newest) < knower.term {
+    let newest = views.logs.get(committer.committed).map_or(prefix.term, |newest| newest.term);
+    let advice = if committer.is_leader && Some(newest) < committer.term {
         format!(
             "{} had committed only entries up to term {newest}. A leader must not commit an entry of an earlier term on its own, \
              but only together with an entry of its current term.",
-            knower.who()
+            committer.node()
         )
     } else {
         "A node must not vote for a candidate whose log is less up to date than its own.".to_owned()
     };
     format!(
         "At {}, {} knew that {} at index {} was committed (in term {}). At {}, {} was leader of term {term}, but its log {}. \
-         {why}",
-        knower.record.at,
-        knower.who(),
+         {advice}",
+        committer.record.at,
+        committer.node(),
         prefix.entry,
         views.index(prefix.length),
-        knower.term.unwrap_or_default(),
+        committer.term.unwrap_or_default(),
         leader.record.at,
-        leader.who(),
-        views.logs.instead(log, prefix)
+        leader.node(),
+        views.logs.describe_entry_at(log, prefix)
     )
 }

@@ -1,67 +1,79 @@
 //! Log matching: logs that hold an entry of the same index and term are the same up to there.
 
-use super::super::fields::{locations, number};
-use super::logs::{Log, Prefix};
-use super::views::{RaftField, Views};
-use super::{Property, SETTINGS};
-use crate::check::{Check, Needs};
+use super::super::fields::{count_value, locations};
+use super::logs::{LogId, LogPrefix};
+use super::views::{RaftField, RaftViews};
+use super::{RaftProperty, SETTINGS};
+use crate::check::{Check, EvidenceKind};
 use crate::verdict::Finding;
 use std::collections::BTreeMap;
 
-pub(super) const PROPERTY: Property =
-    Property { check: CHECK.name, anomaly: "log-matching", needs: &[RaftField::Log], any: &[], judge };
+pub(super) const PROPERTY: RaftProperty = RaftProperty {
+    check: CHECK.name,
+    anomaly: "log-matching",
+    required: &[RaftField::Log],
+    any_of: &[],
+    judge,
+};
 
 pub(super) const CHECK: Check = Check {
     name: "log_matching",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: SETTINGS,
     description: "**Log matching**: if two logs have an entry with the same index and term, all entries up to that index are equal. The \
            check compares all logs of all nodes with each other, also those from different times.\n\n\
            The verdict is unknown if no log had an entry.\n\n\
            Results: `entries` is the number of different pairs of index and term.\n\n\
            Source: Ongaro and Ousterhout, USENIX ATC 2014, section 5.3 and figure 3.",
-    is_number: false,
+    is_measurement: false,
     run: |evidence, settings| PROPERTY.run(evidence, settings),
 };
 
-fn judge(views: &Views<'_>) -> Finding {
-    let mut known: BTreeMap<(usize, i64), Log> = BTreeMap::new();
+fn judge(views: &RaftViews<'_>) -> Finding {
+    let mut by_index_and_term: BTreeMap<(usize, i64), LogId> = BTreeMap::new();
     for (log, prefix) in views.logs.all() {
-        let first = *known.entry((prefix.length, prefix.term)).or_insert(log);
+        let first = *by_index_and_term.entry((prefix.length, prefix.term)).or_insert(log);
         if let Some(other) = views.logs.get(first).filter(|_| first != log) {
             let witness = locations([other.first_record, prefix.first_record]);
-            return Finding::fail(differ(views, (first, other), (log, prefix)), witness);
+            return Finding::fail(describe_mismatch(views, (first, other), (log, prefix)), witness);
         }
     }
-    if known.is_empty() {
+    if by_index_and_term.is_empty() {
         return Finding::unknown("no log ever had an entry, so there is nothing to judge");
     }
-    Finding::pass().with("entries", number(known.len()))
+    Finding::pass().with("entries", count_value(by_index_and_term.len()))
 }
 
-fn differ(views: &Views<'_>, (first, one): (Log, &Prefix<'_>), (log, other): (Log, &Prefix<'_>)) -> String {
-    let (index, term) = (views.index(one.length), one.term);
-    let at = |prefix: &Prefix<'_>| {
-        format!("the log of {} (at {})", prefix.first_record.who, prefix.first_record.at)
+fn describe_mismatch(
+    views: &RaftViews<'_>,
+    (first, first_prefix): (LogId, &LogPrefix<'_>),
+    (log, other): (LogId, &LogPrefix<'_>),
+) -> String {
+    let (index, term) = (views.index(first_prefix.length), first_prefix.term);
+    let describe_log = |prefix: &LogPrefix<'_>| {
+        format!("the log of {} (at {})", prefix.first_record.node, prefix.first_record.at)
     };
-    let parted = views.logs.parting(first, log).filter(|parted| parted.length < one.length);
-    let Some(parted) = parted else {
+    let divergence =
+        views.logs.first_divergence(first, log).filter(|divergence| divergence.length < first_prefix.length);
+    let Some(divergence) = divergence else {
         return format!(
             "At index {index}, {} has {}, but {} has {}. Both entries are of term {term}, so they must be equal.",
-            at(one),
-            one.entry,
-            at(other),
+            describe_log(first_prefix),
+            first_prefix.entry,
+            describe_log(other),
             other.entry
         );
     };
-    let there =
-        views.logs.get(views.logs.first(log, parted.length)).map_or(parted.entry, |there| there.entry);
+    let conflicting = views
+        .logs
+        .get(views.logs.truncated(log, divergence.length))
+        .map_or(divergence.entry, |conflicting| conflicting.entry);
     format!(
-        "At index {}, {} has {}, but {} has {there}. Both have an entry of term {term} at index {index}, so all earlier entries \
+        "At index {}, {} has {}, but {} has {conflicting}. Both have an entry of term {term} at index {index}, so all earlier entries \
          must be equal. A follower must reject new entries if the entry before them doesn't match.",
-        views.index(parted.length),
-        at(one),
-        parted.entry,
-        at(other)
+        views.index(divergence.length),
+        describe_log(first_prefix),
+        divergence.entry,
+        describe_log(other)
     )
 }

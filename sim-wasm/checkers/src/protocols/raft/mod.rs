@@ -10,25 +10,25 @@ mod leader_append_only;
 mod leader_completeness;
 mod log_matching;
 mod logs;
-mod memory;
 mod state_machine;
+mod term;
 mod views;
 mod vote;
 
-use super::fields::word;
-use crate::check::{Check, Needs};
+use super::fields::word_setting;
+use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
-use crate::verdict::{Anomaly, Failure, Finding, Malformed, Verdict};
+use crate::verdict::{Anomaly, Failure, Finding, MalformedEvidence, Verdict};
 use trace::settings::count;
 use trace::{Setting, SettingType, Settings, Value};
-use views::{RaftField, Views};
+use views::{RaftField, RaftViews};
 
 /// The checks of Raft.
 pub const CHECKS: [Check; 9] = [
     CHECK,
     election::CHECK,
     vote::CHECK,
-    memory::CHECK,
+    term::CHECK,
     log_matching::CHECK,
     leader_append_only::CHECK,
     leader_completeness::CHECK,
@@ -38,23 +38,27 @@ pub const CHECKS: [Check; 9] = [
 
 /// What may be set, the same for all of them.
 const SETTINGS: &[Setting] = &[
-    word("role", "role", "The field with the role of a node: a word, or true and false."),
-    word("leader", "leader", "The value of that field for a leader: a word, or `true`."),
-    word("term", "term", "The field with the current term of a node, a whole number."),
-    word("vote", "vote", "The field with the candidate that a node voted for in its current term, or null."),
-    word(
+    word_setting("role", "role", "The field with the role of a node: a word, or true and false."),
+    word_setting("leader", "leader", "The value of that field for a leader: a word, or `true`."),
+    word_setting("term", "term", "The field with the current term of a node, a whole number."),
+    word_setting(
+        "vote",
+        "vote",
+        "The field with the candidate that a node voted for in its current term, or null.",
+    ),
+    word_setting(
         "log",
         "log",
         "The field with the log of a node: a list of entries. Each entry is a map with its term, or a list that begins with its \
          term. The log must be complete, so the check can't judge compacted logs.",
     ),
-    word("entry_term", "term", "The field of a log entry with its term."),
-    word(
+    word_setting("entry_term", "term", "The field of a log entry with its term."),
+    word_setting(
         "commit",
         "commit",
         "The field with the commit index: the last entry that a node knows to be committed.",
     ),
-    word("applied", "applied", "The field with the index of the last entry that a node has applied."),
+    word_setting("applied", "applied", "The field with the index of the last entry that a node has applied."),
     count("first", 1, (0, 1), "The index of the first log entry: 1 as in the paper, or 0."),
     Setting {
         name: "durable",
@@ -64,20 +68,20 @@ const SETTINGS: &[Setting] = &[
 ];
 
 /// One of Raft's properties.
-struct Property {
+struct RaftProperty {
     check: &'static str,
     /// Its violation.
     anomaly: &'static str,
     /// What must be shown for it; of `any`, one at least.
-    needs: &'static [RaftField],
-    any: &'static [RaftField],
-    judge: fn(&Views<'_>) -> Finding,
+    required: &'static [RaftField],
+    any_of: &'static [RaftField],
+    judge: fn(&RaftViews<'_>) -> Finding,
 }
 
-const PROPERTIES: [Property; 8] = [
+const PROPERTIES: [RaftProperty; 8] = [
     election::PROPERTY,
     vote::PROPERTY,
-    memory::PROPERTY,
+    term::PROPERTY,
     log_matching::PROPERTY,
     leader_append_only::PROPERTY,
     leader_completeness::PROPERTY,
@@ -85,27 +89,27 @@ const PROPERTIES: [Property; 8] = [
     commit::PROPERTY,
 ];
 
-impl Property {
+impl RaftProperty {
     /// Judges by itself.
-    fn run(&self, evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-        let views = Views::read_shown(evidence, settings, self.needs, self.any)?;
-        if let (false, Some(field)) = (self.is_served_by(&views), self.any.first()) {
-            field.must_be_shown(evidence, settings)?;
+    fn run(&self, evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+        let views = RaftViews::read_available(evidence, settings, self.required, self.any_of)?;
+        if let (false, Some(field)) = (self.can_judge(&views), self.any_of.first()) {
+            field.require(evidence, settings)?;
         }
         Ok((self.judge)(&views))
     }
 
     /// Whether the parts that it needs were read.
-    fn is_served_by(&self, views: &Views<'_>) -> bool {
-        let read = |field| views.parts.contains(field);
-        self.needs.iter().all(read) && (self.any.is_empty() || self.any.iter().any(read))
+    fn can_judge(&self, views: &RaftViews<'_>) -> bool {
+        let was_read = |field| views.fields.contains(field);
+        self.required.iter().all(was_read) && (self.any_of.is_empty() || self.any_of.iter().any(was_read))
     }
 }
 
 /// Everything at once.
 pub const CHECK: Check = Check {
     name: "raft",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: SETTINGS,
     description: "All safety properties of **Raft** hold. This check runs the eight checks below at once. Nodes must show `role` and \
            `term`. If they don't show the fields of a property, the check leaves it out. The message explains the violation \
@@ -124,16 +128,20 @@ pub const CHECK: Check = Check {
            Results: `judged` lists the checks that had something to judge, `unjudged` the others.\n\n\
            Source: Ongaro and Ousterhout, \"In Search of an Understandable Consensus Algorithm\", USENIX ATC 2014, figures 2 \
            and 3.",
-    is_number: false,
+    is_measurement: false,
     run,
 };
 
-fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
-    let views =
-        Views::read_shown(evidence, settings, &[RaftField::Role, RaftField::Term], &RaftField::ALL[2..])?;
+fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
+    let views = RaftViews::read_available(
+        evidence,
+        settings,
+        &[RaftField::Role, RaftField::Term],
+        &RaftField::ALL[2..],
+    )?;
     let (mut anomalies, mut judged, mut unjudged) = (Vec::new(), Vec::new(), Vec::new());
     for property in &PROPERTIES {
-        let finding = property.is_served_by(&views).then(|| (property.judge)(&views));
+        let finding = property.can_judge(&views).then(|| (property.judge)(&views));
         match finding.map(|finding| finding.verdict) {
             None | Some(Verdict::Unknown { .. }) => unjudged.push(Value::text(property.check)),
             Some(Verdict::Pass) => judged.push(Value::text(property.check)),
@@ -149,8 +157,8 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malformed> {
         Some(Anomaly { reason, witness, .. }) => {
             Verdict::Fail(Failure { reason: reason.clone(), witness: witness.clone(), anomalies })
         }
-        None if views.all.iter().any(|view| view.leads) => Verdict::Pass,
-        None => Verdict::Unknown { why: election::NOBODY_LED.to_owned() },
+        None if views.all.iter().any(|view| view.is_leader) => Verdict::Pass,
+        None => Verdict::Unknown { reason: election::NO_LEADER.to_owned() },
     };
-    Ok(Finding::of(verdict).with("judged", Value::List(judged)).with("unjudged", Value::List(unjudged)))
+    Ok(Finding::new(verdict).with("judged", Value::List(judged)).with("unjudged", Value::List(unjudged)))
 }

@@ -1,23 +1,23 @@
 //! State machine safety: no two nodes apply different entries at one index.
 
-use super::super::fields::{locations, number, other};
-use super::logs::{Log, Prefix};
-use super::views::{RaftField, View, Views};
-use super::{Property, SETTINGS};
-use crate::check::{Check, Needs};
+use super::super::fields::{count_value, describe_second_node, locations};
+use super::logs::{LogId, LogPrefix};
+use super::views::{RaftField, RaftView, RaftViews};
+use super::{RaftProperty, SETTINGS};
+use crate::check::{Check, EvidenceKind};
 use crate::verdict::Finding;
 
-pub(super) const PROPERTY: Property = Property {
+pub(super) const PROPERTY: RaftProperty = RaftProperty {
     check: CHECK.name,
     anomaly: "state-machine-safety",
-    needs: &[RaftField::Log],
-    any: &[RaftField::Commit, RaftField::Applied],
+    required: &[RaftField::Log],
+    any_of: &[RaftField::Commit, RaftField::Applied],
     judge,
 };
 
 pub(super) const CHECK: Check = Check {
     name: "state_machine_safety",
-    needs: Needs::Records,
+    needs: EvidenceKind::Records,
     settings: SETTINGS,
     description: "**State machine safety**: no two nodes commit or apply different entries at the same index, and no node does so at \
            different times. A node has committed or applied its log up to `commit` or `applied`, whichever is higher. One of \
@@ -25,27 +25,27 @@ pub(super) const CHECK: Check = Check {
            The verdict is unknown if no entry was committed.\n\n\
            Results: `committed` is the number of committed entries.\n\n\
            Source: Ongaro and Ousterhout, USENIX ATC 2014, section 5.4.3 and figure 3.",
-    is_number: false,
+    is_measurement: false,
     run: |evidence, settings| PROPERTY.run(evidence, settings),
 };
 
-fn judge(views: &Views<'_>) -> Finding {
+fn judge(views: &RaftViews<'_>) -> Finding {
     // What was applied at each index: the whole log up to there, and by whom.
-    let mut applied: Vec<(Log, &View<'_>)> = Vec::new();
+    let mut applied: Vec<(LogId, &RaftView<'_>)> = Vec::new();
     for view in &views.all {
-        let mut clash = None;
+        let mut conflict = None;
         let mut new = Vec::new();
-        for (log, prefix) in views.logs.up(view.applied) {
+        for (log, prefix) in views.logs.ancestors(view.applied) {
             match applied.get(prefix.length - 1) {
                 Some((first, _)) if *first == log => break,
-                Some(first) => clash = Some((*first, prefix)),
+                Some(first) => conflict = Some((*first, prefix)),
                 None => new.push((log, view)),
             }
         }
-        if let Some(((first, by), prefix)) = clash {
+        if let Some(((first, first_view), prefix)) = conflict {
             return Finding::fail(
-                differ(views, (first, by), (prefix, view)),
-                locations([by.record, view.record]),
+                describe_conflict(views, (first, first_view), (prefix, view)),
+                locations([first_view.record, view.record]),
             );
         }
         applied.extend(new.into_iter().rev());
@@ -53,27 +53,27 @@ fn judge(views: &Views<'_>) -> Finding {
     if applied.is_empty() {
         return Finding::unknown("no entry was ever committed, so there is nothing to judge");
     }
-    Finding::pass().with("committed", number(applied.len()))
+    Finding::pass().with("committed", count_value(applied.len()))
 }
 
-fn differ(
-    views: &Views<'_>,
-    (first, by): (Log, &View<'_>),
-    (prefix, view): (&Prefix<'_>, &View<'_>),
+fn describe_conflict(
+    views: &RaftViews<'_>,
+    (first, first_view): (LogId, &RaftView<'_>),
+    (prefix, view): (&LogPrefix<'_>, &RaftView<'_>),
 ) -> String {
     let entry = views.logs.get(first).map_or(prefix.entry, |prefix| prefix.entry);
-    let did = |view: &View<'_>| {
+    let verb = |view: &RaftView<'_>| {
         if views.logs.length(view.committed) < prefix.length { "applied" } else { "committed" }
     };
     format!(
         "At index {}, {} had {} {entry} (at {}), but {} had {} {} (at {}). All nodes must apply the same entries in the same \
          order.",
         views.index(prefix.length),
-        by.who(),
-        did(by),
-        by.record.at,
-        other(by.record, view.record),
-        did(view),
+        first_view.node(),
+        verb(first_view),
+        first_view.record.at,
+        describe_second_node(first_view.record, view.record),
+        verb(view),
         prefix.entry,
         view.record.at
     )

@@ -2,7 +2,7 @@
 
 use crate::common::Dice;
 use checkers::formats::netsplit;
-use checkers::{Check, Completion, Evidence, Location, Refused, check};
+use checkers::{Check, CheckError, Completion, Evidence, Location, find_check};
 use std::path::Path;
 use trace::{Time, Value};
 
@@ -11,10 +11,10 @@ const NAMES: [&str; 8] =
     ["echo", "unique_ids", "broadcast", "g_set", "g_counter", "pn_counter", "kafka", "stats"];
 
 /// How many spoiled histories each check is given.
-const SPOILED: u64 = 1_000;
+const MUTATIONS: u64 = 1_000;
 
 /// A check, what it is given, and how its refusal begins: the line and what is wrong there.
-const SENSELESS: &[(&str, &str, &str)] = &[
+const MALFORMED: &[(&str, &str, &str)] = &[
     ("echo", "c1 calls ecco {\"echo\": 1}", "1: unknown function `ecco`"),
     ("echo", "c1 calls echo", "1: the `echo` request has no field `echo`"),
     (
@@ -112,11 +112,11 @@ const SENSELESS: &[(&str, &str, &str)] = &[
 ];
 
 #[test]
-fn what_makes_no_sense_is_refused_with_what_would() {
-    for (name, text, message) in SENSELESS {
+fn malformed_evidence_is_rejected_with_a_message() {
+    for (name, text, message) in MALFORMED {
         let evidence = netsplit::read(text).unwrap();
-        let refused = check(name).unwrap().judge(&evidence, &[]).expect_err(text);
-        let Refused::Evidence(malformed) = refused else { panic!("{text}: {refused:?}") };
+        let refused = find_check(name).unwrap().judge(&evidence, &[]).expect_err(text);
+        let CheckError::Evidence(malformed) = refused else { panic!("{text}: {refused:?}") };
         let actual =
             format!("{}: {}", malformed.location.map_or(0, |location| location.0), malformed.message);
         assert!(actual.starts_with(message), "{text}: {actual}");
@@ -124,28 +124,28 @@ fn what_makes_no_sense_is_refused_with_what_would() {
 }
 
 #[test]
-fn no_spoiled_history_makes_a_check_panic() {
-    let mut dice = Dice::of(8);
+fn checks_never_panic_on_mutated_histories() {
+    let mut rng = Dice::of(8);
     for name in NAMES {
-        let (check, histories) = (check(name).unwrap(), kept(name));
+        let (check, histories) = (find_check(name).unwrap(), golden_histories(name));
         let mut judged = 0;
-        for _ in 0..SPOILED {
-            let mut evidence = dice.one_of(&histories).clone();
-            for _ in 0..=dice.below(3) {
-                spoil(&mut dice, &mut evidence);
+        for _ in 0..MUTATIONS {
+            let mut evidence = rng.one_of(&histories).clone();
+            for _ in 0..=rng.below(3) {
+                mutate(&mut rng, &mut evidence);
             }
-            judged += u64::from(judges(check, &evidence));
+            judged += u64::from(has_verdict(check, &evidence));
         }
-        assert!(judged > SPOILED / 10, "of {SPOILED} histories of {name} only {judged} could be judged");
+        assert!(judged > MUTATIONS / 10, "of {MUTATIONS} histories of {name} only {judged} could be judged");
     }
 }
 
-fn judges(check: &Check, evidence: &Evidence) -> bool {
+fn has_verdict(check: &Check, evidence: &Evidence) -> bool {
     check.judge(evidence, &[]).is_ok_and(|finding| finding.as_value().count() > 0)
 }
 
 /// The histories that are kept for a check.
-fn kept(name: &str) -> Vec<Evidence> {
+fn golden_histories(name: &str) -> Vec<Evidence> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories");
     let mut files = Vec::new();
     for kind in ["ok", "bad", "unknown"] {
@@ -156,7 +156,7 @@ fn kept(name: &str) -> Vec<Evidence> {
     files.iter().map(|path| netsplit::read(&std::fs::read_to_string(path).unwrap()).unwrap()).collect()
 }
 
-const ODD: [&str; 12] = [
+const EDGE_VALUES: [&str; 12] = [
     "null",
     "true",
     "-1",
@@ -171,44 +171,44 @@ const ODD: [&str; 12] = [
     "[\"poll\"]",
 ];
 
-fn spoil(dice: &mut Dice, evidence: &mut Evidence) {
+fn mutate(rng: &mut Dice, evidence: &mut Evidence) {
     let history = &mut evidence.history;
     let count = history.operations.len() as u64;
     if count == 0 {
         return;
     }
-    let (one, other) = (dice.below(count) as usize, dice.below(count) as usize);
-    let odd = Value::from_json(dice.one_of(&ODD)).unwrap();
-    match dice.below(11) {
-        0 => drop(history.operations.remove(one)),
-        1 => history.operations.insert(other, history.operations[one].clone()),
-        2 => history.operations.swap(one, other),
-        3 => history.operations[one].completion = Completion::Open,
-        4 => history.operations[one].completion = Completion::Failed { with: odd },
-        5 => history.operations[one].completion = history.operations[other].completion.clone(),
-        6 => history.operations[one].returned = dice.falls(1, 2).then_some(Location(dice.below(20) as u32)),
-        7 => history.operations[one].called_at = Time(*dice.one_of(&[0, 5, u64::MAX])),
+    let (index, other) = (rng.below(count) as usize, rng.below(count) as usize);
+    let edge_value = Value::from_json(rng.one_of(&EDGE_VALUES)).unwrap();
+    match rng.below(11) {
+        0 => drop(history.operations.remove(index)),
+        1 => history.operations.insert(other, history.operations[index].clone()),
+        2 => history.operations.swap(index, other),
+        3 => history.operations[index].completion = Completion::Info,
+        4 => history.operations[index].completion = Completion::Fail { error: edge_value },
+        5 => history.operations[index].completion = history.operations[other].completion.clone(),
+        6 => history.operations[index].returned = rng.falls(1, 2).then_some(Location(rng.below(20) as u32)),
+        7 => history.operations[index].called_at = Time(*rng.one_of(&[0, 5, u64::MAX])),
         8 => history.is_timed = !history.is_timed,
-        9 => replace(dice, &mut history.operations[one].input, odd),
+        9 => replace(rng, &mut history.operations[index].input, edge_value),
         _ => {
-            if let Completion::Ok(response) = &mut history.operations[one].completion {
-                replace(dice, response, odd);
+            if let Completion::Ok(response) = &mut history.operations[index].completion {
+                replace(rng, response, edge_value);
             }
         }
     }
 }
 
 /// Puts an odd value somewhere into another.
-fn replace(dice: &mut Dice, value: &mut Value, odd: Value) {
+fn replace(rng: &mut Dice, value: &mut Value, edge_value: Value) {
     match value {
-        Value::List(items) if !items.is_empty() && dice.falls(4, 5) => {
-            let index = dice.below(items.len() as u64) as usize;
-            replace(dice, &mut items[index], odd);
+        Value::List(items) if !items.is_empty() && rng.falls(4, 5) => {
+            let index = rng.below(items.len() as u64) as usize;
+            replace(rng, &mut items[index], edge_value);
         }
-        Value::Map(pairs) if !pairs.is_empty() && dice.falls(4, 5) => {
-            let index = dice.below(pairs.len() as u64) as usize;
-            replace(dice, &mut pairs[index].1, odd);
+        Value::Map(pairs) if !pairs.is_empty() && rng.falls(4, 5) => {
+            let index = rng.below(pairs.len() as u64) as usize;
+            replace(rng, &mut pairs[index].1, edge_value);
         }
-        _ => *value = odd,
+        _ => *value = edge_value,
     }
 }

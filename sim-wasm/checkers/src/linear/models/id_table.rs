@@ -6,53 +6,53 @@ use std::hash::Hash;
 
 /// Things that were seen, each with the number of its first sight, from 0.
 #[derive(Debug)]
-pub(super) struct Known<T> {
-    things: IndexSet<T, FxBuildHasher>,
+pub(super) struct IdTable<T> {
+    items: IndexSet<T, FxBuildHasher>,
     /// Words of 64 bits outside of the table.
-    outside: usize,
+    heap_words: usize,
 }
 
-impl<T> Default for Known<T> {
+impl<T> Default for IdTable<T> {
     fn default() -> Self {
-        Self { things: IndexSet::default(), outside: 0 }
+        Self { items: IndexSet::default(), heap_words: 0 }
     }
 }
 
-impl<T: Eq + Hash> Known<T> {
+impl<T: Eq + Hash> IdTable<T> {
     /// The number of a thing.
-    pub(super) fn number(&mut self, thing: T) -> u32 {
-        index(self.things.insert_full(thing).0)
+    pub(super) fn intern(&mut self, item: T) -> u32 {
+        index(self.items.insert_full(item).0)
     }
 
     /// The number of a thing that was seen.
-    pub(super) fn find<Q: ?Sized + Hash + Equivalent<T>>(&self, thing: &Q) -> Option<u32> {
-        self.things.get_index_of(thing).map(index)
+    pub(super) fn find<Q: ?Sized + Hash + Equivalent<T>>(&self, item: &Q) -> Option<u32> {
+        self.items.get_index_of(item).map(index)
     }
 
     /// The thing behind a number.
-    pub(super) fn get(&self, number: u32) -> &T {
-        &self.things[number as usize]
+    pub(super) fn get(&self, id: u32) -> &T {
+        &self.items[id as usize]
     }
 
     /// All there are.
     pub(super) fn iter(&self) -> impl Iterator<Item = &T> {
-        self.things.iter()
+        self.items.iter()
     }
 
     /// Their size in words of 64 bits.
-    pub(super) fn size(&self) -> usize {
-        self.things.len() * (size_of::<T>() / 8 + 3) + self.outside
+    pub(super) fn size_in_words(&self) -> usize {
+        self.items.len() * (size_of::<T>() / 8 + 3) + self.heap_words
     }
 }
 
-impl<U: Copy + Eq + Hash> Known<Box<[U]>> {
+impl<U: Copy + Eq + Hash> IdTable<Box<[U]>> {
     /// The number of a list.
     pub(super) fn list(&mut self, list: &[U]) -> u32 {
         if let Some(found) = self.find(list) {
             return found;
         }
-        self.outside += size_of_val(list).div_ceil(8);
-        self.number(list.into())
+        self.heap_words += size_of_val(list).div_ceil(8);
+        self.intern(list.into())
     }
 }
 

@@ -1,14 +1,14 @@
 //! What both checks of transactions share: their settings, the search for cycles, the verdict, and its words.
 
+use super::anomalies::FoundAnomalies;
 use super::component::{Component, Hop};
-use super::cycles::{Cycle, Search};
-use super::found::Found;
-use super::graph::{Graph, Relation};
-use super::models::{self, Names, SUFFIXES};
-use super::reading::{TransactionStatus, Transactions};
+use super::cycles::{Cycle, CycleSearch};
+use super::graph::{DependencyGraph, Relation};
+use super::models::{self, NameSet, SUFFIXES};
+use super::parse::{TransactionStatus, Transactions};
 use crate::budget::Budget;
-use crate::verdict::{Anomaly, Failure, Finding, Malformed, Verdict};
-use crate::words::listed;
+use crate::phrases::join_and;
+use crate::verdict::{Anomaly, Failure, Finding, MalformedEvidence, Verdict};
 use trace::{Setting, SettingType, Settings, Value, settings::count};
 
 /// What may be set about both.
@@ -48,49 +48,50 @@ pub const CYCLES_MAX: Setting = count(
 
 /// What is asked.
 #[derive(Debug)]
-pub struct Request {
+pub struct IsolationRequirements {
     /// The models, by the names under which they are known here.
     models: Vec<&'static str>,
     /// The anomalies by name.
-    anomalies: Names,
+    anomalies: NameSet,
     /// All that must not be.
-    proscribed: Names,
+    proscribed: NameSet,
     budget: u64,
     /// Cases of each anomaly that are told.
     pub cases_max: usize,
 }
 
 /// Found, but no fault: nobody can say.
-const EMPTY: &str = "empty-transaction-graph";
-const TIMEOUT: &str = "cycle-search-timeout";
+const EMPTY_GRAPH: &str = "empty-transaction-graph";
+const SEARCH_TIMEOUT: &str = "cycle-search-timeout";
 /// A fault whatever is asked.
 pub const MALFORMED_REPLY: &str = "malformed-reply";
 
-impl Request {
+impl IsolationRequirements {
     /// What was set.
     ///
     /// # Errors
     /// When there is no such model or anomaly.
-    pub fn read(settings: &Settings) -> Result<Self, Malformed> {
+    pub fn from_settings(settings: &Settings) -> Result<Self, MalformedEvidence> {
         let mut models = Vec::new();
         for name in settings.words("models") {
-            models.push(models::model(name).map_err(Malformed::whole)?);
+            models.push(models::canonical_model(name).map_err(MalformedEvidence::new)?);
         }
-        let mut anomalies = Names::new();
+        let mut anomalies = NameSet::new();
         for name in settings.words("anomalies") {
-            models::anomaly(name).map_err(Malformed::whole)?;
+            models::validate_anomaly(name).map_err(MalformedEvidence::new)?;
             anomalies.insert(name.to_owned());
         }
         if models.is_empty() && anomalies.is_empty() {
             models.push("strict-serializable");
         }
-        let proscribed = models::proscribed_by(&models).union(&models::signs(&anomalies)).cloned().collect();
+        let proscribed =
+            models::proscribed_by(&models).union(&models::implying(&anomalies)).cloned().collect();
         let cases_max = usize::try_from(settings.count("cycles_max")).unwrap_or(usize::MAX);
         Ok(Self { models, anomalies, proscribed, budget: settings.count("budget"), cases_max })
     }
 
     /// Which order of time matters to what is asked. One of real time has that of each process in it.
-    fn time(&self) -> Option<Relation> {
+    fn time_relation(&self) -> Option<Relation> {
         let needs = |suffix: &str| self.proscribed.iter().any(|name| name.ends_with(suffix));
         let [_, process, realtime] = SUFFIXES;
         match (needs(realtime), needs(process)) {
@@ -102,15 +103,15 @@ impl Request {
 
     fn describe(&self) -> String {
         let names = self.models.iter().copied().chain(self.anomalies.iter().map(String::as_str));
-        listed(&names.collect::<Vec<_>>(), "nothing")
+        join_and(&names.collect::<Vec<_>>(), "nothing")
     }
 
     /// What an anomaly breaks: `serializable doesn't allow`.
-    fn broken(&self) -> String {
+    fn violation_phrase(&self) -> String {
         match self.models.as_slice() {
             [] => "must not happen here".to_owned(),
             [model] => format!("{model} doesn't allow"),
-            models => format!("{} don't allow", listed(models, "nothing")),
+            models => format!("{} don't allow", join_and(models, "nothing")),
         }
     }
 }
@@ -118,7 +119,7 @@ impl Request {
 /// How a check tells the relations that it found.
 pub trait Dependencies {
     /// The relations of data, the surest first.
-    fn order(&self) -> [Relation; 3];
+    fn precedence(&self) -> [Relation; 3];
 
     /// Why one transaction came before another by a relation of data on a key, without a full stop. `names` are those of the two.
     fn explain(&self, from: u32, to: u32, relation: Relation, key: u32, names: (&str, &str)) -> String;
@@ -126,126 +127,129 @@ pub trait Dependencies {
 
 /// Searches the graph, and says what comes of all that was found.
 #[must_use]
-pub fn judge(
-    all: &Transactions<'_>,
-    request: &Request,
-    mut graph: Graph,
-    mut found: Found,
+pub fn check_graph(
+    txns: &Transactions<'_>,
+    requirements: &IsolationRequirements,
+    mut graph: DependencyGraph,
+    mut found: FoundAnomalies,
     dependencies: &dyn Dependencies,
 ) -> Finding {
-    for (by, reason) in &all.misfits {
-        found.add(MALFORMED_REPLY, &[*by], || {
+    for (txn, reason) in &txns.malformed_responses {
+        found.add(MALFORMED_REPLY, &[*txn], || {
             format!("The response to T1 doesn't match its request: {reason}.")
         });
     }
-    let required_time = request.time();
-    let time = if all.history.is_timed { required_time } else { required_time.map(|_| Relation::Process) };
-    link_time(all, time, &mut graph);
+    let required_time = requirements.time_relation();
+    let time = if txns.history.is_timed { required_time } else { required_time.map(|_| Relation::Process) };
+    link_time(txns, time, &mut graph);
     if graph.edges.is_empty() {
-        found.add(EMPTY, &[], String::new);
+        found.add(EMPTY_GRAPH, &[], String::new);
     }
-    let mut judging = Judging { all, request, dependencies, found, time };
-    judging.cycles(&graph);
-    let is_untimed = required_time == Some(Relation::Realtime) && !all.history.is_timed;
-    judging.finding(is_untimed)
+    let mut checker = IsolationChecker { txns, requirements, dependencies, found, time };
+    checker.find_cycles(&graph);
+    let is_untimed = required_time == Some(Relation::Realtime) && !txns.history.is_timed;
+    checker.finding(is_untimed)
 }
 
 /// The order of processes, or of real time.
-fn link_time(all: &Transactions<'_>, time: Option<Relation>, graph: &mut Graph) {
+fn link_time(txns: &Transactions<'_>, time: Option<Relation>, graph: &mut DependencyGraph) {
     let committed = || {
-        (0_u32..).zip(&all.all).filter(|(_, transaction)| transaction.status == TransactionStatus::Committed)
+        (0_u32..)
+            .zip(&txns.entries)
+            .filter(|(_, transaction)| transaction.status == TransactionStatus::Committed)
     };
     match time {
         Some(Relation::Realtime) => {
-            let happened = (0_u32..)
-                .zip(&all.all)
+            let not_aborted = (0_u32..)
+                .zip(&txns.entries)
                 .filter(|(_, transaction)| transaction.status != TransactionStatus::Aborted);
             let mut calls: Vec<(u32, u32)> =
-                happened.map(|(by, _)| (all.operation(by).called.0, by)).collect();
-            let returned = |by: u32| all.operation(by).returned.map(|location| (location.0, by));
-            let mut returns: Vec<(u32, u32)> = committed().filter_map(|(by, _)| returned(by)).collect();
+                not_aborted.map(|(txn, _)| (txns.operation(txn).called.0, txn)).collect();
+            let returned = |txn: u32| txns.operation(txn).returned.map(|location| (location.0, txn));
+            let mut returns: Vec<(u32, u32)> = committed().filter_map(|(txn, _)| returned(txn)).collect();
             calls.sort_unstable();
             returns.sort_unstable();
-            graph.realtime(&calls, &returns);
+            graph.link_realtime(&calls, &returns);
         }
         Some(_) => {
-            let mut last: Vec<Option<u32>> = vec![None; all.history.processes.len()];
-            for (by, _) in committed() {
-                let operation = all.operation(by);
+            let mut last: Vec<Option<u32>> = vec![None; txns.history.processes.len()];
+            for (txn, _) in committed() {
+                let operation = txns.operation(txn);
                 let Some(last) = last.get_mut(operation.process as usize) else { continue };
                 let is_after = |before: &u32| {
-                    all.operation(*before).returned.is_none_or(|location| location <= operation.called)
+                    txns.operation(*before).returned.is_none_or(|location| location <= operation.called)
                 };
                 if let Some(before) = last.filter(is_after) {
-                    graph.link(before, by, Relation::Process, super::graph::NO_KEY);
+                    graph.link(before, txn, Relation::Process, super::graph::NO_KEY);
                 }
-                *last = Some(by);
+                *last = Some(txn);
             }
         }
         None => {}
     }
 }
 
-struct Judging<'a> {
-    all: &'a Transactions<'a>,
-    request: &'a Request,
+struct IsolationChecker<'a> {
+    txns: &'a Transactions<'a>,
+    requirements: &'a IsolationRequirements,
     dependencies: &'a dyn Dependencies,
-    found: Found,
+    found: FoundAnomalies,
     time: Option<Relation>,
 }
 
-impl Judging<'_> {
-    fn cycles(&mut self, graph: &Graph) {
-        let mut budget = Budget::of(self.request.budget);
-        let mut components = Component::all(graph, self.dependencies.order());
+impl IsolationChecker<'_> {
+    fn find_cycles(&mut self, graph: &DependencyGraph) {
+        let mut budget = Budget::new(self.requirements.budget);
+        let mut components = Component::find_all(graph, self.dependencies.precedence());
         let mut known = Vec::new();
         for component in &components {
-            let mut search = Search::new(component, &mut budget);
-            let cycles = search.all(self.time);
-            if search.is_spent {
-                self.found.add(TIMEOUT, &[], String::new);
+            let mut search = CycleSearch::new(component, &mut budget);
+            let cycles = search.find_all(self.time);
+            if search.is_exhausted {
+                self.found.add(SEARCH_TIMEOUT, &[], String::new);
             }
-            cycles.iter().for_each(|cycle| self.keep(component, cycle));
+            cycles.iter().for_each(|cycle| self.record_cycle(component, cycle));
             known.push(cycles);
         }
         // Only now is it known what is ruled out anyway.
         for (component, cycles) in components.iter_mut().zip(&known) {
-            component.unsift();
+            component.restore_weaker_edges();
             let names = self.found.names();
             let is_informative = |name: &str| self.is_informative(&names, name);
-            let further = Search::new(component, &mut budget).further(self.time, cycles, is_informative);
-            further.iter().for_each(|cycle| self.keep(component, cycle));
+            let additional =
+                CycleSearch::new(component, &mut budget).find_additional(self.time, cycles, is_informative);
+            additional.iter().for_each(|cycle| self.record_cycle(component, cycle));
         }
     }
 
     /// Whether an anomaly would rule out a model, or fail what is asked, where all those found do not.
-    fn is_informative(&self, names: &Names, name: &str) -> bool {
-        let proscribed = &self.request.proscribed;
+    fn is_informative(&self, names: &NameSet, name: &str) -> bool {
+        let proscribed = &self.requirements.proscribed;
         let is_first = proscribed.contains(name) && names.is_disjoint(proscribed);
         is_first || models::rules_out_more(names, name)
     }
 
-    fn keep(&mut self, component: &Component, cycle: &Cycle) {
-        let mut hops = component.in_graph(&cycle.hops);
+    fn record_cycle(&mut self, component: &Component, cycle: &Cycle) {
+        let mut hops = component.to_graph_ids(&cycle.hops);
         // It is told from what was called first.
-        let first = (0..hops.len()).min_by_key(|at| hops[*at].from).unwrap_or(0);
+        let first = (0..hops.len()).min_by_key(|position| hops[*position].from).unwrap_or(0);
         hops.rotate_left(first);
         let transactions: Vec<u32> = hops.iter().map(|hop| hop.from).collect();
         let is_skew = is_write_skew(&hops);
         let reason = self.describe_cycle(&hops, is_skew);
         self.found.add(&cycle.name, &transactions, || reason.clone());
-        if is_skew && self.request.anomalies.contains("write-skew") {
+        if is_skew && self.requirements.anomalies.contains("write-skew") {
             self.found.add("write-skew", &transactions, || reason);
         }
     }
 
     fn describe_cycle(&self, hops: &[Hop], is_skew: bool) -> String {
-        let name = |at: usize| format!("T{}", at % hops.len() + 1);
+        let name = |position: usize| format!("T{}", position % hops.len() + 1);
         let mut text = String::new();
-        for (at, hop) in hops.iter().enumerate() {
-            let (from, to) = (name(at), name(at + 1));
-            let why = self.why(hop, (&from, &to));
-            text += &format!("{why}, so {from} came before {to}.\n");
+        for (position, hop) in hops.iter().enumerate() {
+            let (from, to) = (name(position), name(position + 1));
+            let reason = self.describe_hop(hop, (&from, &to));
+            text += &format!("{reason}, so {from} came before {to}.\n");
         }
         text += "This is a cycle, so no order of these transactions explains what they read.";
         if is_skew {
@@ -254,18 +258,21 @@ impl Judging<'_> {
         text
     }
 
-    fn why(&self, hop: &Hop, (from, to): (&str, &str)) -> String {
-        let client = |by: u32| self.all.history.client(self.all.operation(by));
-        let same = client(hop.from) == client(hop.to);
+    fn describe_hop(&self, hop: &Hop, (from, to): (&str, &str)) -> String {
+        let client = |txn: u32| self.txns.history.client(self.txns.operation(txn));
+        let is_same_client = client(hop.from) == client(hop.to);
         match hop.relation {
-            Relation::Process | Relation::Realtime if same => {
+            Relation::Process | Relation::Realtime if is_same_client => {
                 format!("{} started {to} after {from} had returned", client(hop.from))
             }
             Relation::Process | Relation::Realtime => {
-                let (one, other) = (self.all.operation(hop.from), self.all.operation(hop.to));
-                match one.returned_at {
-                    Some(at) if at < other.called_at => {
-                        format!("{from} had returned (at {at}) before {to} started (at {})", other.called_at)
+                let (first, second) = (self.txns.operation(hop.from), self.txns.operation(hop.to));
+                match first.returned_at {
+                    Some(position) if position < second.called_at => {
+                        format!(
+                            "{from} had returned (at {position}) before {to} started (at {})",
+                            second.called_at
+                        )
                     }
                     _ => format!("{from} had returned before {to} started"),
                 }
@@ -275,45 +282,48 @@ impl Judging<'_> {
     }
 
     fn finding(&self, is_untimed: bool) -> Finding {
-        let all = self.found.names();
-        let is_fault = |name: &&String| self.request.proscribed.contains(*name) || *name == MALFORMED_REPLY;
-        let is_open = |name: &String| name == EMPTY || name == TIMEOUT;
-        let faults: Names = all.iter().filter(is_fault).cloned().collect();
-        let reported: Names = all.iter().filter(|name| is_fault(name) || is_open(name)).cloned().collect();
-        let not = if reported.is_empty() { Names::new() } else { models::weakest_impossible(&all) };
-        let verdict = if !faults.is_empty() {
-            Verdict::Fail(self.failure(&faults, &not))
-        } else if let Some(why) = self.unknown(&reported, is_untimed) {
-            Verdict::Unknown { why }
+        let found = self.found.names();
+        let is_violation =
+            |name: &&String| self.requirements.proscribed.contains(*name) || *name == MALFORMED_REPLY;
+        let is_inconclusive = |name: &String| name == EMPTY_GRAPH || name == SEARCH_TIMEOUT;
+        let violations: NameSet = found.iter().filter(is_violation).cloned().collect();
+        let reported: NameSet =
+            found.iter().filter(|name| is_violation(name) || is_inconclusive(name)).cloned().collect();
+        let impossible_models =
+            if reported.is_empty() { NameSet::new() } else { models::weakest_impossible(&found) };
+        let verdict = if !violations.is_empty() {
+            Verdict::Fail(self.failure(&violations, &impossible_models))
+        } else if let Some(reason) = self.unknown_reason(&reported, is_untimed) {
+            Verdict::Unknown { reason }
         } else {
             Verdict::Pass
         };
-        let count = |status| Value::Int(i64::try_from(self.all.count(status)).unwrap_or(i64::MAX));
+        let count = |status| Value::Int(i64::try_from(self.txns.count(status)).unwrap_or(i64::MAX));
         let cases = |name: &String| Value::Int(i64::try_from(self.found.cases(name).0).unwrap_or(i64::MAX));
-        let also: Names = all.difference(&reported).cloned().collect();
-        Finding::of(verdict)
-            .with("anomaly_types", words(&reported))
-            .with("not", words(&not))
+        let others: NameSet = found.difference(&reported).cloned().collect();
+        Finding::new(verdict)
+            .with("anomaly_types", names_value(&reported))
+            .with("not", names_value(&impossible_models))
             .with("anomalies", Value::Map(reported.iter().map(|name| (name.clone(), cases(name))).collect()))
-            .with("also", words(&also))
+            .with("also", names_value(&others))
             .with("transactions", count(TransactionStatus::Committed))
             .with("open", count(TransactionStatus::Open))
             .with("aborted", count(TransactionStatus::Aborted))
     }
 
-    fn unknown(&self, reported: &Names, is_untimed: bool) -> Option<String> {
-        let required = self.request.describe();
-        if reported.contains(EMPTY) {
+    fn unknown_reason(&self, reported: &NameSet, is_untimed: bool) -> Option<String> {
+        let required = self.requirements.describe();
+        if reported.contains(EMPTY_GRAPH) {
             return Some(
                 "no two committed transactions are related by a key or by time, so there is nothing to judge"
                     .to_owned(),
             );
         }
-        if reported.contains(TIMEOUT) {
-            let spent = crate::budget::Spent { limit: self.request.budget };
-            return Some(format!("no cycle that violates {required} was found, but {}", spent.why()));
+        if reported.contains(SEARCH_TIMEOUT) {
+            let exhausted = crate::budget::BudgetExhausted { limit: self.requirements.budget };
+            return Some(format!("no cycle that violates {required} was found, but {}", exhausted.reason()));
         }
-        if self.request.proscribed.is_empty() {
+        if self.requirements.proscribed.is_empty() {
             return Some(format!(
                 "this check can't judge {required}, because no anomaly of transactions violates it"
             ));
@@ -325,15 +335,15 @@ impl Judging<'_> {
         })
     }
 
-    fn failure(&self, faults: &Names, not: &Names) -> Failure {
+    fn failure(&self, violations: &NameSet, impossible_models: &NameSet) -> Failure {
         let mut anomalies = Vec::new();
-        for name in by_severity(faults) {
+        for name in by_severity(violations) {
             for case in self.found.cases(&name).1 {
-                let reason = format!("{}\n{}", self.all.introduced(&case.transactions), case.reason);
+                let reason = format!("{}\n{}", self.txns.describe(&case.transactions), case.reason);
                 anomalies.push(Anomaly {
                     name: name.clone(),
                     reason,
-                    witness: self.all.locations(&case.transactions),
+                    witness: self.txns.locations(&case.transactions),
                 });
             }
         }
@@ -344,25 +354,26 @@ impl Judging<'_> {
         });
         let reason = format!(
             "The history has {}, which {}.\n{}\n{}",
-            meaning(&first.name),
-            self.request.broken(),
+            describe_anomaly(&first.name),
+            self.requirements.violation_phrase(),
             first.reason,
-            ruled_out(not)
+            describe_ruled_out(impossible_models)
         );
         Failure { reason, witness: first.witness, anomalies }
     }
 }
 
-fn ruled_out(not: &Names) -> String {
-    if not.is_empty() {
+fn describe_ruled_out(impossible_models: &NameSet) -> String {
+    if impossible_models.is_empty() {
         return "No consistency model allows this.".to_owned();
     }
-    let models: Vec<&str> = not.iter().map(String::as_str).chain(["every stronger model"]).collect();
-    format!("This rules out {}.", listed(&models, ""))
+    let models: Vec<&str> =
+        impossible_models.iter().map(String::as_str).chain(["every stronger model"]).collect();
+    format!("This rules out {}.", join_and(&models, ""))
 }
 
 /// An anomaly in plain words and, where that differs, by its name: `an aborted read (G1a)`, `a lost update`.
-fn meaning(name: &str) -> String {
+fn describe_anomaly(name: &str) -> String {
     let level = SUFFIXES.iter().rposition(|suffix| name.ends_with(suffix)).unwrap_or(0);
     let cycle = ["a cycle", "a cycle in process order", "a cycle in real time"][level];
     let meaning = match name.strip_suffix(SUFFIXES[level]).unwrap_or(name) {
@@ -387,8 +398,8 @@ fn meaning(name: &str) -> String {
 
 /// Two transactions each of which read what the other changed, on two keys.
 fn is_write_skew(hops: &[Hop]) -> bool {
-    let [one, other] = hops else { return false };
-    one.relation == Relation::ReadWrite && other.relation == Relation::ReadWrite && one.key != other.key
+    let [first, second] = hops else { return false };
+    first.relation == Relation::ReadWrite && second.relation == Relation::ReadWrite && first.key != second.key
 }
 
 /// The order in which anomalies are told: what can be seen in one transaction before what takes several.
@@ -406,7 +417,7 @@ const REPORT_ORDER: [&str; 11] = [
     "lost-update",
 ];
 
-fn by_severity(names: &Names) -> Vec<String> {
+fn by_severity(names: &NameSet) -> Vec<String> {
     let rank =
         |name: &str| REPORT_ORDER.iter().position(|known| *known == name).unwrap_or(REPORT_ORDER.len());
     let level = |name: &str| SUFFIXES.iter().rposition(|suffix| name.ends_with(suffix));
@@ -417,6 +428,6 @@ fn by_severity(names: &Names) -> Vec<String> {
     names
 }
 
-fn words(names: &Names) -> Value {
+fn names_value(names: &NameSet) -> Value {
     Value::List(names.iter().map(Value::text).collect())
 }

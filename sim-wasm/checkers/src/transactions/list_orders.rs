@@ -1,7 +1,7 @@
 //! The orders in which elements were appended to lists, as the reads show them: a list only grows at its end, so each read
 //! is the beginning of every longer one.
 
-use super::reading::{ListRead, TransactionStatus, Transactions};
+use super::parse::{ListRead, TransactionStatus, Transactions};
 use trace::Value;
 
 /// What is known of one key.
@@ -23,41 +23,41 @@ pub struct KeyOrder<'a> {
 pub const UNREAD: u32 = u32::MAX;
 
 /// What is known of all keys.
-pub struct Orders<'a> {
+pub struct ListOrders<'a> {
     /// By the numbers of keys.
     pub keys: Vec<KeyOrder<'a>>,
     /// Where each write stands in the order of its key, by the write's position.
-    pub places: Vec<u32>,
+    pub positions: Vec<u32>,
 }
 
-impl<'a> Orders<'a> {
+impl<'a> ListOrders<'a> {
     /// From all reads.
     #[must_use]
-    pub fn of(all: &Transactions<'a>) -> Self {
+    pub fn infer(txns: &Transactions<'a>) -> Self {
         let mut keys: Vec<KeyOrder<'a>> = Vec::new();
-        keys.resize_with(all.keys.len(), KeyOrder::default);
-        all.lists.iter().for_each(|read| keys[read.key as usize].take(*read));
-        let mut places = vec![UNREAD; all.written.len()];
-        for (number, key) in (0_u32..).zip(&mut keys) {
-            key.settle(number, all, &mut places);
+        keys.resize_with(txns.keys.len(), KeyOrder::default);
+        txns.list_reads.iter().for_each(|read| keys[read.key as usize].add_read(*read));
+        let mut positions = vec![UNREAD; txns.written.len()];
+        for (key_id, key) in (0_u32..).zip(&mut keys) {
+            key.build_order(key_id, txns, &mut positions);
         }
-        for (index, (version, write)) in (0_u32..).zip(&all.written) {
-            if places[index as usize] == UNREAD && all.status(write.by) != TransactionStatus::Aborted {
+        for (index, (version, write)) in (0_u32..).zip(&txns.written) {
+            if positions[index as usize] == UNREAD && txns.status(write.txn) != TransactionStatus::Aborted {
                 keys[version.key as usize].unread.push(index);
             }
         }
-        Self { keys, places }
+        Self { keys, positions }
     }
 }
 
 impl<'a> KeyOrder<'a> {
-    fn take(&mut self, read: ListRead<'a>) {
+    fn add_read(&mut self, read: ListRead<'a>) {
         let index = self.reads.len();
         self.reads.push(read);
         let longest = self.reads[self.longest].list;
         let (short, long) =
             if read.list.len() <= longest.len() { (read.list, longest) } else { (longest, read.list) };
-        if self.incompatible.is_none() && !begins(long, short) {
+        if self.incompatible.is_none() && !starts_with(long, short) {
             self.incompatible = Some((self.longest, index));
         }
         if read.list.len() > longest.len() {
@@ -72,28 +72,28 @@ impl<'a> KeyOrder<'a> {
     }
 
     /// Up to where all reads agree.
-    fn agreed(&self) -> &'a [Value] {
+    fn agreed_prefix(&self) -> &'a [Value] {
         let longest = self.longest();
         if self.incompatible.is_none() {
             return longest;
         }
         // A list that ends before it differs says nothing against the longer ones.
-        let differs =
+        let first_difference =
             |read: &ListRead<'a>| longest.iter().zip(read.list).position(|(one, other)| one != other);
-        let agreed = self.reads.iter().filter_map(differs).min();
+        let agreed = self.reads.iter().filter_map(first_difference).min();
         &longest[..agreed.unwrap_or(longest.len())]
     }
 
-    fn settle(&mut self, number: u32, all: &Transactions<'a>, places: &mut [u32]) {
-        for element in self.agreed() {
-            let write = all.write_of(number, element);
+    fn build_order(&mut self, key_id: u32, txns: &Transactions<'a>, positions: &mut [u32]) {
+        for element in self.agreed_prefix() {
+            let write = txns.write_of(key_id, element);
             if let Some(write) = write {
-                let place = &mut places[write as usize];
+                let position = &mut positions[write as usize];
                 // After an element that is there twice nobody can say what the order is.
-                if *place != UNREAD {
+                if *position != UNREAD {
                     return;
                 }
-                *place = u32::try_from(self.order.len()).unwrap_or(u32::MAX);
+                *position = u32::try_from(self.order.len()).unwrap_or(u32::MAX);
             }
             self.order.push(write);
         }
@@ -107,11 +107,11 @@ impl<'a> KeyOrder<'a> {
 }
 
 /// Whether a list begins with another.
-fn begins(list: &[Value], with: &[Value]) -> bool {
+fn starts_with(list: &[Value], prefix: &[Value]) -> bool {
     // Nearly all elements are whole numbers, and nearly all of the time goes here.
     let is_same = |(one, other): (&Value, &Value)| match (one, other) {
         (Value::Int(one), Value::Int(other)) => one == other,
         (one, other) => one == other,
     };
-    list.len() >= with.len() && list.iter().zip(with).all(is_same)
+    list.len() >= prefix.len() && list.iter().zip(prefix).all(is_same)
 }

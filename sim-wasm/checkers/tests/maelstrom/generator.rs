@@ -8,50 +8,56 @@ use trace::{Time, Value};
 pub const RUNS: u64 = 20_000;
 
 /// A cluster that makes up requests and answers them.
-pub trait Model {
+pub trait FakeCluster {
     /// The next request of a client: the function and its arguments.
-    fn next_request(&mut self, dice: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value);
+    fn next_request(&mut self, rng: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value);
     /// How a request ends.
-    fn respond(&mut self, dice: &mut Dice, operation: &Operation) -> Completion;
+    fn respond(&mut self, rng: &mut Dice, operation: &Operation) -> Completion;
 }
 
 /// A history of so many operations of so many clients, then so many final ones.
-pub fn history(dice: &mut Dice, model: &mut dyn Model, clients: u64, (calls, finals): (u64, u64)) -> History {
-    let mut history = History { is_timed: !dice.falls(1, 20), ..History::default() };
-    let mut under_way: Vec<(u32, Option<usize>)> = Vec::new();
+pub fn random_history(
+    rng: &mut Dice,
+    cluster: &mut dyn FakeCluster,
+    clients: u64,
+    (calls, finals): (u64, u64),
+) -> History {
+    let mut history = History { is_timed: !rng.falls(1, 20), ..History::default() };
+    let mut pending: Vec<(u32, Option<usize>)> = Vec::new();
     for client in 0..clients {
-        under_way.push((history.process_number(&format!("c{client}")), None));
+        pending.push((history.intern_process(&format!("c{client}")), None));
     }
     let (mut location, mut now, mut issued) = (0, 0, 0);
-    while issued < calls + finals || under_way.iter().any(|(_, operation)| operation.is_some()) {
+    while issued < calls + finals || pending.iter().any(|(_, operation)| operation.is_some()) {
         location += 1;
-        now += dice.below(3_000);
-        let client = usize::try_from(dice.below(clients)).unwrap();
-        let (process, operation) = under_way[client];
+        now += rng.below(3_000);
+        let client = usize::try_from(rng.below(clients)).unwrap();
+        let (process, operation) = pending[client];
         // Final operations begin when all others have ended.
         let is_final = issued >= calls;
-        let must_wait = issued == calls && under_way.iter().any(|(_, operation)| operation.is_some());
+        let must_wait = issued == calls && pending.iter().any(|(_, operation)| operation.is_some());
         match operation {
             Some(index) => {
-                let completion = model.respond(dice, &history.operations[index]);
+                let completion = cluster.respond(rng, &history.operations[index]);
                 let operation = &mut history.operations[index];
-                operation.returned = (completion != Completion::Open).then_some(Location(location));
+                operation.returned = (completion != Completion::Info).then_some(Location(location));
                 operation.returned_at = Some(Time(now));
                 operation.completion = completion;
-                let is_open = operation.is_open();
+                let is_indeterminate = operation.is_open();
                 let next = format!("c{client}/{location}");
-                under_way[client] = (if is_open { history.process_number(&next) } else { process }, None);
+                pending[client] =
+                    (if is_indeterminate { history.intern_process(&next) } else { process }, None);
             }
             None if issued < calls + finals && !must_wait => {
                 issued += 1;
-                let (f, input) = model.next_request(dice, process, is_final);
-                under_way[client].1 = Some(history.operations.len());
+                let (f, input) = cluster.next_request(rng, process, is_final);
+                pending[client].1 = Some(history.operations.len());
                 history.operations.push(Operation {
                     node: None,
                     process,
-                    f: f.to_owned(),
+                    function: f.to_owned(),
                     input,
-                    completion: Completion::Open,
+                    completion: Completion::Info,
                     called: Location(location),
                     returned: None,
                     called_at: Time(now),
@@ -66,9 +72,9 @@ pub fn history(dice: &mut Dice, model: &mut dyn Model, clients: u64, (calls, fin
 }
 
 /// What a check finds in a history.
-pub fn found(check: &Check, history: &History) -> Finding {
+pub fn run_check(check: &Check, history: &History) -> Finding {
     let evidence = Evidence { history: history.clone(), ..Evidence::default() };
-    check.judge(&evidence, &[]).unwrap_or_else(|why| panic!("{why:?}\n{}", describe_history(history)))
+    check.judge(&evidence, &[]).unwrap_or_else(|error| panic!("{error:?}\n{}", describe_history(history)))
 }
 
 /// A result by its name.
@@ -95,7 +101,7 @@ pub fn describe_history(history: &History) -> String {
             operation.returned.map(|location| location.0),
             operation.called_at,
             history.process(operation),
-            operation.f,
+            operation.function,
             operation.input,
             operation.completion,
             if operation.is_final { "(final)" } else { "" },
@@ -107,20 +113,20 @@ pub fn describe_history(history: &History) -> String {
 
 /// How many verdicts of each kind there were.
 #[derive(Debug, Default)]
-pub struct Tally {
+pub struct VerdictCounts {
     passes: u64,
     fails: u64,
 }
 
-impl Tally {
+impl VerdictCounts {
     /// Takes note of a verdict.
-    pub fn take(&mut self, verdict: &str) {
+    pub fn add(&mut self, verdict: &str) {
         self.passes += u64::from(verdict == "pass");
         self.fails += u64::from(verdict == "fail");
     }
 
     /// At least a tenth pass and at least a tenth fail.
-    pub fn is_frequent_both_ways(&self) -> bool {
+    pub fn is_balanced(&self) -> bool {
         self.passes * 10 >= RUNS && self.fails * 10 >= RUNS
     }
 }
@@ -132,5 +138,5 @@ pub fn map<const N: usize>(pairs: [(&str, Value); N]) -> Value {
 
 /// What is certain not to have happened.
 pub const fn failed() -> Completion {
-    Completion::Failed { with: Value::Null }
+    Completion::Fail { error: Value::Null }
 }

@@ -4,28 +4,28 @@ use crate::history::{History, Operation};
 use trace::Time;
 
 /// Names in a row: `1`, `1 and 2`, `1, 2 and 3`; `none` when there are none.
-pub(crate) fn listed<S: AsRef<str>>(names: &[S], none: &str) -> String {
-    joined(names, "and", none)
+pub(crate) fn join_and<S: AsRef<str>>(names: &[S], if_empty: &str) -> String {
+    join_with(names, "and", if_empty)
 }
 
 /// Names to choose from: `1`, `1 or 2`, `1, 2 or 3`; `none` when there are none.
-pub(crate) fn either<S: AsRef<str>>(names: &[S], none: &str) -> String {
-    joined(names, "or", none)
+pub(crate) fn join_or<S: AsRef<str>>(names: &[S], if_empty: &str) -> String {
+    join_with(names, "or", if_empty)
 }
 
-fn joined<S: AsRef<str>>(names: &[S], word: &str, none: &str) -> String {
+fn join_with<S: AsRef<str>>(names: &[S], conjunction: &str, if_empty: &str) -> String {
     match names {
-        [] => none.to_owned(),
+        [] => if_empty.to_owned(),
         [one] => one.as_ref().to_owned(),
-        [begin @ .., last] => {
-            let begin: Vec<&str> = begin.iter().map(AsRef::as_ref).collect();
-            format!("{} {word} {}", begin.join(", "), last.as_ref())
+        [leading @ .., last] => {
+            let leading: Vec<&str> = leading.iter().map(AsRef::as_ref).collect();
+            format!("{} {conjunction} {}", leading.join(", "), last.as_ref())
         }
     }
 }
 
 /// `never`, `once`, `twice`, `3 times`.
-pub(crate) fn times(count: usize) -> String {
+pub(crate) fn format_times(count: usize) -> String {
     match count {
         0 => "never".to_owned(),
         1 => "once".to_owned(),
@@ -35,9 +35,9 @@ pub(crate) fn times(count: usize) -> String {
 }
 
 /// A number and what it counts: `1 read`, `3 reads`.
-pub(crate) fn counted(count: impl TryInto<u64>, thing: &str) -> String {
+pub(crate) fn pluralize(count: impl TryInto<u64>, noun: &str) -> String {
     let count = count.try_into().unwrap_or(u64::MAX);
-    if count == 1 { format!("1 {thing}") } else { format!("{count} {thing}s") }
+    if count == 1 { format!("1 {noun}") } else { format!("{count} {noun}s") }
 }
 
 impl History {
@@ -57,16 +57,24 @@ impl History {
 
     /// An operation as a part of a sentence: `c2's read on n3 (510 to 520 ms)`.
     pub(crate) fn describe(&self, operation: &Operation) -> String {
-        self.describe_as(operation, if operation.f == "txn" { "transaction" } else { &operation.f })
+        self.describe_as(
+            operation,
+            if operation.function == "txn" { "transaction" } else { &operation.function },
+        )
     }
 
     /// The same with other words for what it did: `c1's write of 5 on n1 (300 to 310 ms)`.
-    pub(crate) fn describe_as(&self, operation: &Operation, what: &str) -> String {
-        format!("{}'s {what}{}{}", self.client(operation), on(operation), self.when(operation))
+    pub(crate) fn describe_as(&self, operation: &Operation, action: &str) -> String {
+        format!(
+            "{}'s {action}{}{}",
+            self.client(operation),
+            node_suffix(operation),
+            self.interval_suffix(operation)
+        )
     }
 
     /// ` (510 to 520 ms)`; nothing where the history has no times.
-    pub(crate) fn when(&self, operation: &Operation) -> String {
+    pub(crate) fn interval_suffix(&self, operation: &Operation) -> String {
         if !self.has_times() {
             return if operation.is_open() { " (outcome unknown)".to_owned() } else { String::new() };
         }
@@ -82,7 +90,7 @@ impl History {
     }
 
     /// ` at 520 ms`; nothing where the history has no times.
-    pub(crate) fn at(&self, time: Time) -> String {
+    pub(crate) fn time_suffix(&self, time: Time) -> String {
         if self.has_times() { format!(" at {time}") } else { String::new() }
     }
 
@@ -98,14 +106,14 @@ impl History {
 }
 
 /// ` on n3`; nothing where the history does not name the node.
-pub(crate) fn on(operation: &Operation) -> String {
+pub(crate) fn node_suffix(operation: &Operation) -> String {
     operation.node.as_ref().map_or_else(String::new, |node| format!(" on {node}"))
 }
 
 /// A word as the beginning of a sentence.
-pub(crate) fn capital(word: &str) -> String {
-    let mut letters = word.chars();
-    letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
+pub(crate) fn capitalize(word: &str) -> String {
+    let mut chars = word.chars();
+    chars.next().map_or_else(String::new, |first| first.to_uppercase().chain(chars).collect())
 }
 
 #[cfg(test)]
@@ -113,17 +121,17 @@ mod tests {
     use super::*;
     use crate::formats::netsplit;
 
-    fn described(text: &str) -> Vec<String> {
+    fn describe_all(text: &str) -> Vec<String> {
         let history = netsplit::read(text).unwrap().history;
         history.operations.iter().map(|operation| history.describe(operation)).collect()
     }
 
     #[test]
-    fn an_operation_is_named_with_its_client_node_and_times() {
+    fn an_operation_is_described_with_its_client_node_and_times() {
         let text = "@5 c1 calls write on n1 {\"value\": 3}\n@9 c2 calls txn\n@9 c2 ok\n@12.5 c1 gives up\n@14 c1 calls \
                     read\n@20 c1 fails";
         assert_eq!(
-            described(text),
+            describe_all(text),
             [
                 "c1's write on n1 (sent at 5 ms, outcome unknown)",
                 "c2's transaction (at 9 ms)",
@@ -133,23 +141,23 @@ mod tests {
     }
 
     #[test]
-    fn a_history_without_times_gets_none() {
+    fn descriptions_omit_times_if_the_history_has_none() {
         assert_eq!(
-            described("c1 calls read\nc1 ok\nc1 calls read"),
+            describe_all("c1 calls read\nc1 ok\nc1 calls read"),
             ["c1's read", "c1's read (outcome unknown)"]
         );
     }
 
     #[test]
-    fn lists_and_counts_read_as_people_write_them() {
-        assert_eq!(listed(&["a", "b", "c"], ""), "a, b and c");
-        assert_eq!(either(&["a", "b"], ""), "a or b");
+    fn lists_and_counts_are_formatted_as_english() {
+        assert_eq!(join_and(&["a", "b", "c"], ""), "a, b and c");
+        assert_eq!(join_or(&["a", "b"], ""), "a or b");
         assert_eq!(
-            (either(&["a"], ""), listed::<&str>(&[], "nothing")),
+            (join_or(&["a"], ""), join_and::<&str>(&[], "nothing")),
             ("a".to_owned(), "nothing".to_owned())
         );
         assert_eq!(
-            (counted(1_u8, "read"), counted(0_u8, "read")),
+            (pluralize(1_u8, "read"), pluralize(0_u8, "read")),
             ("1 read".to_owned(), "0 reads".to_owned())
         );
     }

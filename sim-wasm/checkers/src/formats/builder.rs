@@ -12,9 +12,9 @@ pub struct HistoryEntry {
     /// Whose, by name.
     pub process: String,
     /// What happened.
-    pub kind: Kind,
+    pub kind: HistoryEntryKind,
     /// Of which function.
-    pub f: String,
+    pub function: String,
     /// What was asked or given.
     pub value: Value,
     /// All that is told of it, for what only some formats have.
@@ -23,7 +23,7 @@ pub struct HistoryEntry {
 
 /// What happened in a step, in Jepsen's words.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Kind {
+pub enum HistoryEntryKind {
     /// It was called.
     Invoke,
     /// It happened.
@@ -42,7 +42,7 @@ pub trait Dialect {
     fn output(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String>;
     /// Whether nobody knows how a call ended.
     fn is_open(&self, entry: &HistoryEntry, _call: &Operation) -> Result<bool, String> {
-        Ok(entry.kind == Kind::Info)
+        Ok(entry.kind == HistoryEntryKind::Info)
     }
 }
 
@@ -58,7 +58,7 @@ pub fn process_name(raw: &Value) -> Result<String, String> {
     }
 }
 
-impl Kind {
+impl HistoryEntryKind {
     /// By Jepsen's word.
     pub fn by_name(name: &str) -> Result<Self, String> {
         match name {
@@ -73,112 +73,112 @@ impl Kind {
 
 impl HistoryEntry {
     /// A step from a map as Jepsen writes it.
-    pub fn of(raw: Value) -> Result<Self, String> {
+    pub fn parse(raw: Value) -> Result<Self, String> {
         if !matches!(raw, Value::Map(_)) {
             return Err(format!("an operation must be a map, not {raw}"));
         }
         let field = |name: &str| raw.get(name).ok_or_else(|| format!("this operation has no `{name}`"));
-        let word = |name: &str| {
+        let text_field = |name: &str| {
             let value = field(name)?;
             value.as_text().ok_or_else(|| format!("`{name}` must be a word, not {value}"))
         };
         let process = process_name(field("process")?)?;
-        let kind = Kind::by_name(word("type")?)?;
-        let f = word("f")?.to_owned();
+        let kind = HistoryEntryKind::by_name(text_field("type")?)?;
+        let function = text_field("f")?.to_owned();
         let value = raw.get("value").cloned().unwrap_or(Value::Null);
-        Ok(Self { process, kind, f, value, raw })
+        Ok(Self { process, kind, function, value, raw })
     }
 }
 
 /// A history while its steps are read.
 #[derive(Default)]
-pub struct Pairs {
+pub struct HistoryBuilder {
     history: History,
     /// The open operation of each process.
     open: BTreeMap<String, usize>,
     /// The number of each process, and how many it has been: after an operation of which nobody knows how it ended it
     /// goes on as another.
     clients: BTreeMap<String, (Option<u32>, u32)>,
-    now: i64,
-    index: Option<i64>,
+    now_ns: i64,
+    last_index: Option<i64>,
 }
 
-impl Pairs {
+impl HistoryBuilder {
     /// Takes the next step.
-    pub fn take(
+    pub fn push(
         &mut self,
         entry: &HistoryEntry,
         location: Location,
         dialect: &impl Dialect,
     ) -> Result<(), String> {
-        self.in_order(&entry.raw)?;
+        self.check_order(&entry.raw)?;
         if entry.process == NEMESIS {
             return Ok(());
         }
-        let at = Time(u64::try_from(self.now / 1_000).unwrap_or_default());
-        if entry.kind == Kind::Invoke {
-            return self.call(entry, dialect.input(entry)?, (location, at));
+        let at = Time(u64::try_from(self.now_ns / 1_000).unwrap_or_default());
+        if entry.kind == HistoryEntryKind::Invoke {
+            return self.invoke(entry, dialect.input(entry)?, (location, at));
         }
         let call = self.open_call(entry)?;
         let is_open = dialect.is_open(entry, call)?;
         let completion = match entry.kind {
-            _ if is_open => Completion::Open,
-            Kind::Ok => Completion::Ok(dialect.output(entry, call)?),
-            _ => Completion::Failed { with: entry.raw.get("error").cloned().unwrap_or(Value::Null) },
+            _ if is_open => Completion::Info,
+            HistoryEntryKind::Ok => Completion::Ok(dialect.output(entry, call)?),
+            _ => Completion::Fail { error: entry.raw.get("error").cloned().unwrap_or(Value::Null) },
         };
-        self.end(&entry.process, completion, (location, at));
+        self.complete(&entry.process, completion, (location, at));
         Ok(())
     }
 
     /// What was read.
-    pub fn history(self) -> History {
+    pub fn finish(self) -> History {
         History { is_timed: true, ..self.history }
     }
 
     /// `time` (in nanoseconds) and `index` never go back.
-    fn in_order(&mut self, raw: &Value) -> Result<(), String> {
+    fn check_order(&mut self, raw: &Value) -> Result<(), String> {
         let number = |name: &str| match raw.get(name) {
             None | Some(Value::Null) => Ok(None),
             Some(Value::Int(int)) if *int >= 0 => Ok(Some(*int)),
             Some(other) => Err(format!("`{name}` must be a whole number from 0 up, not {other}")),
         };
         if let Some(time) = number("time")? {
-            if time < self.now {
-                return Err(format!("time goes back from {} ns to {time} ns", self.now));
+            if time < self.now_ns {
+                return Err(format!("time goes back from {} ns to {time} ns", self.now_ns));
             }
-            self.now = time;
+            self.now_ns = time;
         }
         if let Some(index) = number("index")? {
-            if let Some(last) = self.index.filter(|last| index <= *last) {
+            if let Some(last) = self.last_index.filter(|last| index <= *last) {
                 return Err(format!("index {index} must be higher than the index before it, {last}"));
             }
             if u32::try_from(index).is_err() {
                 return Err(format!("index {index} is too high for a history"));
             }
-            self.index = Some(index);
+            self.last_index = Some(index);
         }
         Ok(())
     }
 
-    fn call(
+    fn invoke(
         &mut self,
         entry: &HistoryEntry,
         fields: Vec<(String, Value)>,
         (location, at): (Location, Time),
     ) -> Result<(), String> {
         if let Some(open) = self.open.get(&entry.process) {
-            let open = &self.history.operations[*open].f;
-            return Err(format!("{} calls `{}` before its `{open}` returned", entry.process, entry.f));
+            let open = &self.history.operations[*open].function;
+            return Err(format!("{} calls `{}` before its `{open}` returned", entry.process, entry.function));
         }
-        let process = self.number(&entry.process);
+        let process = self.current_process(&entry.process);
         self.open.insert(entry.process.clone(), self.history.operations.len());
-        let named = ("type".to_owned(), Value::text(entry.f.as_str()));
+        let type_field = ("type".to_owned(), Value::text(entry.function.as_str()));
         self.history.operations.push(Operation {
             node: None,
             process,
-            f: entry.f.clone(),
-            input: Value::Map([named].into_iter().chain(fields).collect()),
-            completion: Completion::Open,
+            function: entry.function.clone(),
+            input: Value::Map([type_field].into_iter().chain(fields).collect()),
+            completion: Completion::Info,
             called: location,
             returned: None,
             called_at: at,
@@ -188,7 +188,7 @@ impl Pairs {
         Ok(())
     }
 
-    fn number(&mut self, name: &str) -> u32 {
+    fn current_process(&mut self, name: &str) -> u32 {
         let (number, count) = self.clients.entry(name.to_owned()).or_default();
         *number.get_or_insert_with(|| {
             *count += 1;
@@ -200,19 +200,23 @@ impl Pairs {
 
     fn open_call(&self, entry: &HistoryEntry) -> Result<&Operation, String> {
         let open = self.open.get(&entry.process).and_then(|index| self.history.operations.get(*index));
-        let call = open.ok_or_else(|| format!("{} has no open call of `{}`", entry.process, entry.f))?;
-        if call.f == entry.f {
+        let call =
+            open.ok_or_else(|| format!("{} has no open call of `{}`", entry.process, entry.function))?;
+        if call.function == entry.function {
             Ok(call)
         } else {
-            Err(format!("{} called `{}`, but this is the response to a `{}`", entry.process, call.f, entry.f))
+            Err(format!(
+                "{} called `{}`, but this is the response to a `{}`",
+                entry.process, call.function, entry.function
+            ))
         }
     }
 
-    fn end(&mut self, process: &str, completion: Completion, (location, at): (Location, Time)) {
+    fn complete(&mut self, process: &str, completion: Completion, (location, at): (Location, Time)) {
         let Some(index) = self.open.remove(process) else { return };
         let operation = &mut self.history.operations[index];
         operation.returned_at = Some(at);
-        if matches!(completion, Completion::Open) {
+        if matches!(completion, Completion::Info) {
             self.clients.entry(process.to_owned()).or_default().0 = None;
         } else {
             operation.returned = Some(location);

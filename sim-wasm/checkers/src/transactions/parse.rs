@@ -3,8 +3,8 @@
 
 use crate::history::{Completion, History, Operation};
 use crate::intern::Interner;
-use crate::verdict::{Location, Malformed};
-use crate::words::counted;
+use crate::phrases::pluralize;
+use crate::verdict::{Location, MalformedEvidence};
 use indexmap::IndexMap;
 use indexmap::map::Entry;
 use rustc_hash::FxBuildHasher;
@@ -13,17 +13,17 @@ use trace::Value;
 
 /// What a history's transactions may do to a key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Writes {
+pub enum WriteKind {
     /// `["append", key, element]`: a key holds a list.
     Append,
     /// `["w", key, value]`: a key holds one value.
     Set,
 }
 
-impl Writes {
+impl WriteKind {
     /// The word that stands in a micro-operation.
     #[must_use]
-    pub const fn word(self) -> &'static str {
+    pub const fn function(self) -> &'static str {
         match self {
             Self::Append => "append",
             Self::Set => "w",
@@ -44,49 +44,49 @@ pub enum TransactionStatus {
 
 /// A transaction of a history: its position is that of its operation.
 #[derive(Debug, Clone)]
-pub struct Transaction {
+pub struct ParsedTransaction {
     /// What became of it.
     pub status: TransactionStatus,
-    /// Its micro-operations: a range of [`Transactions::micros`].
-    pub micros: Range<usize>,
+    /// Its micro-operations: a range of [`Transactions::micro_ops`].
+    pub micro_ops: Range<usize>,
 }
 
 /// One step of a transaction.
 #[derive(Debug, Clone, Copy)]
-pub struct Micro<'a> {
+pub struct MicroOp<'a> {
     /// On which key: its number.
     pub key: u32,
     /// What it does.
-    pub action: Action<'a>,
+    pub action: MicroAction<'a>,
 }
 
 /// What a step does.
 #[derive(Debug, Clone, Copy)]
-pub enum Action<'a> {
+pub enum MicroAction<'a> {
     /// It writes: a position in [`Transactions::written`].
-    Write(u32),
+    WriteInfo(u32),
     /// It reads, and was given this (`None` where the transaction gave nothing).
     Read(Option<&'a Value>),
 }
 
 /// One write. All writes to a key differ, so that a value tells who wrote it.
 #[derive(Debug, Clone, Copy)]
-pub struct Write {
+pub struct WriteInfo {
     /// By which transaction.
-    pub by: u32,
+    pub txn: u32,
     /// Whether it is this transaction's last to the key.
     pub is_last: bool,
-    /// Which of [`Transactions::micros`] it is.
-    pub micro: u32,
+    /// Which of [`Transactions::micro_ops`] it is.
+    pub micro_op_index: u32,
 }
 
 /// A read of a list by a transaction that committed.
 #[derive(Debug, Clone, Copy)]
 pub struct ListRead<'a> {
     /// Whose.
-    pub by: u32,
-    /// Which of [`Transactions::micros`].
-    pub micro: u32,
+    pub txn: u32,
+    /// Which of [`Transactions::micro_ops`].
+    pub micro_op_index: u32,
     /// Of which key.
     pub key: u32,
     /// What was read.
@@ -95,7 +95,7 @@ pub struct ListRead<'a> {
 
 /// A list that was read; null stands for the empty one.
 #[must_use]
-pub fn items(read: &Value) -> &[Value] {
+pub fn list_items(read: &Value) -> &[Value] {
     match read {
         Value::List(items) => items,
         _ => &[],
@@ -104,11 +104,11 @@ pub fn items(read: &Value) -> &[Value] {
 
 /// The name of a value of a key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Version {
+pub struct WrittenValue {
     /// The number of the key.
     pub key: u32,
     /// Whether `bits` is the number of a value in the table of those that are not whole numbers.
-    pub is_other: bool,
+    pub is_interned: bool,
     /// The whole number itself, or the number of the value.
     pub bits: i64,
 }
@@ -118,20 +118,20 @@ pub struct Transactions<'a> {
     /// Where they were read from.
     pub history: &'a History,
     /// How they write.
-    pub writes: Writes,
+    pub write_kind: WriteKind,
     /// One for each operation, in order of their calls.
-    pub all: Vec<Transaction>,
+    pub entries: Vec<ParsedTransaction>,
     /// The steps of all.
-    pub micros: Vec<Micro<'a>>,
+    pub micro_ops: Vec<MicroOp<'a>>,
     /// What was read of lists, if these are lists: taken while each reply is at hand, for there are many.
-    pub lists: Vec<ListRead<'a>>,
+    pub list_reads: Vec<ListRead<'a>>,
     /// The keys.
     pub keys: Interner,
     /// What was written, and by whom.
-    pub written: IndexMap<Version, Write, FxBuildHasher>,
+    pub written: IndexMap<WrittenValue, WriteInfo, FxBuildHasher>,
     /// Replies that are none to what was asked: whose, and what is wrong, in a sentence without a full stop.
-    pub misfits: Vec<(u32, String)>,
-    others: Interner,
+    pub malformed_responses: Vec<(u32, String)>,
+    non_integers: Interner,
 }
 
 /// The value that a key has before anybody writes to it.
@@ -142,87 +142,89 @@ impl<'a> Transactions<'a> {
     ///
     /// # Errors
     /// When one is no transaction, or the same value is written to a key twice.
-    pub fn read(history: &'a History, writes: Writes) -> Result<Self, Malformed> {
+    pub fn parse(history: &'a History, write_kind: WriteKind) -> Result<Self, MalformedEvidence> {
         let count = history.operations.len();
-        let mut reading = Self {
+        let mut txns = Self {
             history,
-            writes,
-            all: Vec::with_capacity(count),
-            micros: Vec::with_capacity(count * 4),
-            lists: Vec::new(),
+            write_kind,
+            entries: Vec::with_capacity(count),
+            micro_ops: Vec::with_capacity(count * 4),
+            list_reads: Vec::new(),
             keys: Interner::default(),
             written: IndexMap::with_capacity_and_hasher(count * 2, FxBuildHasher),
-            misfits: Vec::new(),
-            others: Interner::default(),
+            malformed_responses: Vec::new(),
+            non_integers: Interner::default(),
         };
         for operation in &history.operations {
-            reading.take(operation)?;
+            txns.add_transaction(operation)?;
         }
-        Ok(reading)
+        Ok(txns)
     }
 
-    fn take(&mut self, operation: &'a Operation) -> Result<(), Malformed> {
-        if operation.f != "txn" {
+    fn add_transaction(&mut self, operation: &'a Operation) -> Result<(), MalformedEvidence> {
+        if operation.function != "txn" {
             return Err(operation.unknown_function(&["txn"]));
         }
-        let malformed = |message: String| Malformed::at(operation.called, message);
-        let request = parse_micro_ops(operation.required("txn")?).map_err(malformed)?;
-        let first = self.micros.len();
-        let by = u32::try_from(self.all.len())
+        let malformed = |message: String| MalformedEvidence::at(operation.called, message);
+        let request = parse_micro_ops(operation.required_argument("txn")?).map_err(malformed)?;
+        let first = self.micro_ops.len();
+        let txn = u32::try_from(self.entries.len())
             .map_err(|_| malformed("there are too many transactions".to_owned()))?;
-        let (status, response) = match validated_response(operation, request, self.writes) {
+        let (status, response) = match validated_response(operation, request, self.write_kind) {
             Ok(Some(response)) => (TransactionStatus::Committed, Some(response)),
             Ok(None) => (status_of(operation), None),
             Err(message) => {
-                self.misfits.push((by, message));
+                self.malformed_responses.push((txn, message));
                 // It said that it committed, but what it read cannot be known: only its writes count.
                 (TransactionStatus::Open, None)
             }
         };
         for (index, micro_op) in request.iter().enumerate() {
-            let reply = response.and_then(|response| response.get(index)).and_then(third);
-            self.add_micro_op(micro_op, reply, by, first, operation.called)?;
+            let result = response.and_then(|response| response.get(index)).and_then(micro_op_value);
+            self.add_micro_op(micro_op, result, txn, first, operation.called)?;
         }
-        self.all.push(Transaction { status, micros: first..self.micros.len() });
+        self.entries.push(ParsedTransaction { status, micro_ops: first..self.micro_ops.len() });
         Ok(())
     }
 
     fn add_micro_op(
         &mut self,
         micro_op: &'a Value,
-        reply: Option<&'a Value>,
-        by: u32,
+        result: Option<&'a Value>,
+        txn: u32,
         first: usize,
         location: Location,
-    ) -> Result<(), Malformed> {
-        let (word, key) =
-            word_and_key(micro_op).ok_or_else(|| Malformed::at(location, self.unreadable(micro_op)))?;
-        let key = self.keys.number(key);
-        if word == "r" {
-            if let Some(read) = reply.filter(|_| self.writes == Writes::Append) {
-                let micro = u32::try_from(self.micros.len()).unwrap_or(u32::MAX);
-                self.lists.push(ListRead { by, micro, key, list: items(read) });
+    ) -> Result<(), MalformedEvidence> {
+        let (function, key) = function_and_key(micro_op)
+            .ok_or_else(|| MalformedEvidence::at(location, self.invalid_micro_op_message(micro_op)))?;
+        let key = self.keys.intern(key);
+        if function == "r" {
+            if let Some(read) = result.filter(|_| self.write_kind == WriteKind::Append) {
+                let micro_op_index = u32::try_from(self.micro_ops.len()).unwrap_or(u32::MAX);
+                self.list_reads.push(ListRead { txn, micro_op_index, key, list: list_items(read) });
             }
-            self.micros.push(Micro { key, action: Action::Read(reply) });
+            self.micro_ops.push(MicroOp { key, action: MicroAction::Read(result) });
             return Ok(());
         }
-        let value = third(micro_op).filter(|value| word == self.writes.word() && **value != Value::Null);
-        let value = value.ok_or_else(|| Malformed::at(location, self.unreadable(micro_op)))?;
-        self.write(key, value, by, first, location)
+        let value = micro_op_value(micro_op)
+            .filter(|value| function == self.write_kind.function() && **value != Value::Null);
+        let value =
+            value.ok_or_else(|| MalformedEvidence::at(location, self.invalid_micro_op_message(micro_op)))?;
+        self.add_write(key, value, txn, first, location)
     }
 
-    fn write(
+    fn add_write(
         &mut self,
         key: u32,
         value: &Value,
-        by: u32,
+        txn: u32,
         first: usize,
         location: Location,
-    ) -> Result<(), Malformed> {
+    ) -> Result<(), MalformedEvidence> {
         let version = self.new_version(key, value);
-        let micro = u32::try_from(self.micros.len()).unwrap_or(u32::MAX);
+        let micro_op_index = u32::try_from(self.micro_ops.len()).unwrap_or(u32::MAX);
         let Entry::Vacant(entry) = self.written.entry(version) else {
-            return Err(Malformed::at(
+            return Err(MalformedEvidence::at(
                 location,
                 format!(
                     "{value} is written to {} twice, but all writes to a key must differ, so that a read shows its write",
@@ -231,27 +233,27 @@ impl<'a> Transactions<'a> {
             ));
         };
         let index = u32::try_from(entry.index()).unwrap_or(u32::MAX);
-        entry.insert(Write { by, is_last: true, micro });
-        let before = self.micros[first..].iter().rev().find_map(|earlier| match earlier.action {
-            Action::Write(write) if earlier.key == key => Some(write),
+        entry.insert(WriteInfo { txn, is_last: true, micro_op_index });
+        let before = self.micro_ops[first..].iter().rev().find_map(|earlier| match earlier.action {
+            MicroAction::WriteInfo(write) if earlier.key == key => Some(write),
             _ => None,
         });
         if let Some(before) = before {
             self.written[before as usize].is_last = false;
         }
-        self.micros.push(Micro { key, action: Action::Write(index) });
+        self.micro_ops.push(MicroOp { key, action: MicroAction::WriteInfo(index) });
         Ok(())
     }
 
-    fn unreadable(&self, micro_op: &Value) -> String {
-        let word = self.writes.word();
-        format!("a step of `txn` must be [\"r\", key, null] or [\"{word}\", key, value], not {micro_op}")
+    fn invalid_micro_op_message(&self, micro_op: &Value) -> String {
+        let function = self.write_kind.function();
+        format!("a step of `txn` must be [\"r\", key, null] or [\"{function}\", key, value], not {micro_op}")
     }
 
-    fn new_version(&mut self, key: u32, value: &Value) -> Version {
+    fn new_version(&mut self, key: u32, value: &Value) -> WrittenValue {
         match value {
-            Value::Int(bits) => Version { key, is_other: false, bits: *bits },
-            _ => Version { key, is_other: true, bits: i64::from(self.others.number(value)) },
+            Value::Int(bits) => WrittenValue { key, is_interned: false, bits: *bits },
+            _ => WrittenValue { key, is_interned: true, bits: i64::from(self.non_integers.intern(value)) },
         }
     }
 
@@ -259,15 +261,15 @@ impl<'a> Transactions<'a> {
     #[must_use]
     pub fn write_of(&self, key: u32, value: &Value) -> Option<u32> {
         let version = match value {
-            Value::Int(bits) => Version { key, is_other: false, bits: *bits },
-            _ => Version { key, is_other: true, bits: i64::from(self.others.find(value)?) },
+            Value::Int(bits) => WrittenValue { key, is_interned: false, bits: *bits },
+            _ => WrittenValue { key, is_interned: true, bits: i64::from(self.non_integers.find(value)?) },
         };
         self.written.get_index_of(&version).and_then(|index| u32::try_from(index).ok())
     }
 
     /// A write by its position.
     #[must_use]
-    pub fn by_index(&self, write: u32) -> Write {
+    pub fn write_info(&self, write: u32) -> WriteInfo {
         self.written[write as usize]
     }
 
@@ -276,8 +278,8 @@ impl<'a> Transactions<'a> {
     pub fn value_of(&self, write: u32) -> Value {
         let found = self.written.get_index(write as usize);
         found.map_or(INITIAL, |(version, _)| {
-            if version.is_other {
-                u32::try_from(version.bits).map_or(INITIAL, |number| self.others.value(number).clone())
+            if version.is_interned {
+                u32::try_from(version.bits).map_or(INITIAL, |id| self.non_integers.value(id).clone())
             } else {
                 Value::Int(version.bits)
             }
@@ -293,34 +295,34 @@ impl<'a> Transactions<'a> {
 
     /// The steps of a transaction.
     #[must_use]
-    pub fn micro_ops_of(&self, by: u32) -> &[Micro<'a>] {
-        &self.micros[self.all[by as usize].micros.clone()]
+    pub fn micro_ops_of(&self, txn: u32) -> &[MicroOp<'a>] {
+        &self.micro_ops[self.entries[txn as usize].micro_ops.clone()]
     }
 
     /// The operation of a transaction.
     #[must_use]
-    pub fn operation(&self, by: u32) -> &'a Operation {
-        &self.history.operations[by as usize]
+    pub fn operation(&self, txn: u32) -> &'a Operation {
+        &self.history.operations[txn as usize]
     }
 
     /// What became of a transaction.
     #[must_use]
-    pub fn status(&self, by: u32) -> TransactionStatus {
-        self.all[by as usize].status
+    pub fn status(&self, txn: u32) -> TransactionStatus {
+        self.entries[txn as usize].status
     }
 
     /// How many came to this.
     #[must_use]
     pub fn count(&self, status: TransactionStatus) -> usize {
-        self.all.iter().filter(|transaction| transaction.status == status).count()
+        self.entries.iter().filter(|transaction| transaction.status == status).count()
     }
 }
 
 fn status_of(operation: &Operation) -> TransactionStatus {
     match operation.completion {
         Completion::Ok(_) => TransactionStatus::Committed,
-        Completion::Failed { .. } => TransactionStatus::Aborted,
-        Completion::Open => TransactionStatus::Open,
+        Completion::Fail { .. } => TransactionStatus::Aborted,
+        Completion::Info => TransactionStatus::Open,
     }
 }
 
@@ -332,15 +334,15 @@ fn parse_micro_ops(txn: &Value) -> Result<&[Value], String> {
     }
 }
 
-fn word_and_key(micro_op: &Value) -> Option<(&str, &Value)> {
+fn function_and_key(micro_op: &Value) -> Option<(&str, &Value)> {
     let Value::List(parts) = micro_op else { return None };
     match parts.as_slice() {
-        [Value::Text(word), key] | [Value::Text(word), key, _] => Some((word, key)),
+        [Value::Text(function), key] | [Value::Text(function), key, _] => Some((function, key)),
         _ => None,
     }
 }
 
-fn third(micro_op: &Value) -> Option<&Value> {
+fn micro_op_value(micro_op: &Value) -> Option<&Value> {
     let Value::List(parts) = micro_op else { return None };
     parts.get(2)
 }
@@ -349,7 +351,7 @@ fn third(micro_op: &Value) -> Option<&Value> {
 fn validated_response<'a>(
     operation: &'a Operation,
     request: &[Value],
-    writes: Writes,
+    write_kind: WriteKind,
 ) -> Result<Option<&'a [Value]>, String> {
     let Some(output) = operation.output() else { return Ok(None) };
     let Some(response) = output.get("txn") else { return Err(format!("it has no `txn`: {output}")) };
@@ -357,20 +359,22 @@ fn validated_response<'a>(
     if response.len() != request.len() {
         return Err(format!(
             "the request has {}, but the response has {}",
-            counted(request.len(), "step"),
+            pluralize(request.len(), "step"),
             response.len()
         ));
     }
-    for (micro_op, reply) in request.iter().zip(response) {
-        let (requested, returned) = (word_and_key(micro_op), word_and_key(reply));
-        let fits = match third(reply) {
-            written if requested.is_none_or(|(word, _)| word != "r") => written == third(micro_op),
+    for (micro_op, result) in request.iter().zip(response) {
+        let (requested, returned) = (function_and_key(micro_op), function_and_key(result));
+        let is_valid = match micro_op_value(result) {
+            written if requested.is_none_or(|(function, _)| function != "r") => {
+                written == micro_op_value(micro_op)
+            }
             Some(Value::List(_) | Value::Null) => true,
-            Some(_) => writes == Writes::Set,
+            Some(_) => write_kind == WriteKind::Set,
             None => false,
         };
-        if !fits || requested != returned {
-            return Err(format!("the request has {micro_op}, but the response has {reply}"));
+        if !is_valid || requested != returned {
+            return Err(format!("the request has {micro_op}, but the response has {result}"));
         }
     }
     Ok(Some(response))

@@ -1,6 +1,6 @@
 //! What was found wrong: how often each kind, and the first few in sentences.
 
-use super::super::words::int;
+use super::super::values::int_value;
 use crate::verdict::{Anomaly, Failure, Finding, Location, Verdict};
 use trace::Value;
 
@@ -12,7 +12,7 @@ const KINDS_MAX: usize = 3;
 
 /// What can be wrong with logs, the plainest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum KafkaAnomaly {
     InconsistentOffsets,
     Duplicate,
     UnsentRead,
@@ -32,23 +32,23 @@ pub(super) enum Kind {
 }
 
 /// All kinds by name, in their order.
-const KINDS: [(Kind, &str); 16] = [
-    (Kind::InconsistentOffsets, "inconsistent-offsets"),
-    (Kind::Duplicate, "duplicate"),
-    (Kind::UnsentRead, "unsent-read"),
-    (Kind::AbortedRead, "G1a"),
-    (Kind::PrecommittedRead, "precommitted-read"),
-    (Kind::LostWrite, "lost-write"),
-    (Kind::InternalNonmonotonicPoll, "int-nonmonotonic-poll"),
-    (Kind::InternalPollSkip, "int-poll-skip"),
-    (Kind::NonmonotonicPoll, "nonmonotonic-poll"),
-    (Kind::PollSkip, "poll-skip"),
-    (Kind::InternalNonmonotonicSend, "int-nonmonotonic-send"),
-    (Kind::NonmonotonicSend, "nonmonotonic-send"),
-    (Kind::CommittedOffsetLost, "committed-offset-lost"),
-    (Kind::CommittedOffsetAhead, "committed-offset-ahead"),
-    (Kind::Unseen, "unseen"),
-    (Kind::InternalSendSkip, "int-send-skip"),
+const KINDS: [(KafkaAnomaly, &str); 16] = [
+    (KafkaAnomaly::InconsistentOffsets, "inconsistent-offsets"),
+    (KafkaAnomaly::Duplicate, "duplicate"),
+    (KafkaAnomaly::UnsentRead, "unsent-read"),
+    (KafkaAnomaly::AbortedRead, "G1a"),
+    (KafkaAnomaly::PrecommittedRead, "precommitted-read"),
+    (KafkaAnomaly::LostWrite, "lost-write"),
+    (KafkaAnomaly::InternalNonmonotonicPoll, "int-nonmonotonic-poll"),
+    (KafkaAnomaly::InternalPollSkip, "int-poll-skip"),
+    (KafkaAnomaly::NonmonotonicPoll, "nonmonotonic-poll"),
+    (KafkaAnomaly::PollSkip, "poll-skip"),
+    (KafkaAnomaly::InternalNonmonotonicSend, "int-nonmonotonic-send"),
+    (KafkaAnomaly::NonmonotonicSend, "nonmonotonic-send"),
+    (KafkaAnomaly::CommittedOffsetLost, "committed-offset-lost"),
+    (KafkaAnomaly::CommittedOffsetAhead, "committed-offset-ahead"),
+    (KafkaAnomaly::Unseen, "unseen"),
+    (KafkaAnomaly::InternalSendSkip, "int-send-skip"),
 ];
 
 /// A sentence about one case, and the places that show it.
@@ -56,30 +56,30 @@ pub(super) type AnomalyExample = (String, Vec<Location>);
 
 /// All that was found.
 #[derive(Debug, Default)]
-pub(super) struct Cases {
+pub(super) struct KafkaAnomalies {
     /// By kind: how many, and the first few.
-    found: [(usize, Vec<AnomalyExample>); KINDS.len()],
+    by_kind: [(usize, Vec<AnomalyExample>); KINDS.len()],
 }
 
-impl Cases {
+impl KafkaAnomalies {
     /// Takes note of a case; what is said of it is made only when it will be told.
-    pub(super) fn note(&mut self, kind: Kind, example: impl FnOnce() -> AnomalyExample) {
-        let (count, first) = &mut self.found[kind as usize];
+    pub(super) fn record(&mut self, kind: KafkaAnomaly, example: impl FnOnce() -> AnomalyExample) {
+        let (count, examples) = &mut self.by_kind[kind as usize];
         *count += 1;
-        if first.len() < EXAMPLES_MAX {
-            first.push(example());
+        if examples.len() < EXAMPLES_MAX {
+            examples.push(example());
         }
     }
 
     /// The kinds that were found, with how many and the first few.
-    fn kinds(&self) -> impl Iterator<Item = (Kind, &'static str, usize, &[AnomalyExample])> {
-        let kinds = KINDS.iter().zip(&self.found).filter(|(_, (count, _))| *count > 0);
-        kinds.map(|((kind, name), (count, first))| (*kind, *name, *count, first.as_slice()))
+    fn kinds(&self) -> impl Iterator<Item = (KafkaAnomaly, &'static str, usize, &[AnomalyExample])> {
+        let kinds = KINDS.iter().zip(&self.by_kind).filter(|(_, (count, _))| *count > 0);
+        kinds.map(|((kind, name), (count, examples))| (*kind, *name, *count, examples.as_slice()))
     }
 
     fn failing(&self) -> impl Iterator<Item = (&'static str, usize, &[AnomalyExample])> {
-        let kinds = self.kinds().filter(|(kind, ..)| *kind != Kind::InternalSendSkip);
-        kinds.map(|(_, name, count, first)| (name, count, first))
+        let kinds = self.kinds().filter(|(kind, ..)| *kind != KafkaAnomaly::InternalSendSkip);
+        kinds.map(|(_, name, count, examples)| (name, count, examples))
     }
 
     /// The failure, if anything that fails was found.
@@ -108,18 +108,18 @@ impl Cases {
             reasons.push(format!("Also found: {}.", others.join(", ")));
         }
         let witness = first.witness.clone();
-        Some(Finding::of(Verdict::Fail(Failure { reason: reasons.join("\n"), witness, anomalies })))
+        Some(Finding::new(Verdict::Fail(Failure { reason: reasons.join("\n"), witness, anomalies })))
     }
 
     /// The finding with what was found in its results.
-    pub(super) fn results(&self, mut finding: Finding) -> Finding {
+    pub(super) fn add_results(&self, mut finding: Finding) -> Finding {
         let all = self.kinds().map(|(_, name, ..)| Value::text(name)).collect();
         let bad = self.failing().map(|(name, ..)| Value::text(name)).collect();
         finding = finding.with("error_types", Value::List(all)).with("bad_error_types", Value::List(bad));
         for (_, name, count, examples) in self.kinds() {
             let errors = examples.iter().map(|(reason, _)| Value::text(reason.as_str())).collect();
-            let found = Value::map([("count", int(count)), ("errors", Value::List(errors))]);
-            finding = finding.with(name, found);
+            let summary = Value::map([("count", int_value(count)), ("errors", Value::List(errors))]);
+            finding = finding.with(name, summary);
         }
         finding
     }
@@ -130,7 +130,7 @@ mod tests {
     use super::KINDS;
 
     #[test]
-    fn every_kind_is_named_at_its_own_place() {
+    fn the_table_of_kinds_is_in_the_order_of_the_enum() {
         assert!(KINDS.iter().enumerate().all(|(index, (kind, _))| *kind as usize == index));
     }
 }

@@ -1,0 +1,225 @@
+//! What both checks do: read the history, search part by part, tell what came of it.
+
+use super::explain;
+use super::fast_path::{FastPathResult, INITIAL_SEARCH_OPERATIONS_MAX, INITIAL_SEARCH_STEPS};
+use super::models::{self, ObjectModel, ProductMachine};
+use super::order::{ProcessFrontier, RealTimeFrontier};
+use super::search::{SearchOutcome, SearchResult, search};
+use super::subhistory::{Subhistories, Subhistory};
+use crate::budget::Budget;
+use crate::history::History;
+use crate::verdict::{Finding, MalformedEvidence, Verdict};
+use trace::{Settings, Value};
+
+/// What an order has to keep to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum OrderConstraint {
+    /// What returned before something else was called comes before it.
+    RealTime,
+    /// What a process did comes in the order in which it did it.
+    ProcessOrder,
+}
+
+/// A history that is judged.
+pub(super) struct OrderChecker<'a> {
+    pub(super) history: &'a History,
+    pub(super) model: Box<dyn ObjectModel>,
+    pub(super) parts: Subhistories,
+    pub(super) constraint: OrderConstraint,
+}
+
+/// Judges a history: all parts, the smallest first, up to the first that is wrong.
+///
+/// # Errors
+/// When an operation is none of the model's.
+pub(super) fn check_history(
+    history: &History,
+    settings: &Settings,
+    constraint: OrderConstraint,
+) -> Result<Finding, MalformedEvidence> {
+    let budget = settings.count("budget");
+    // What is in the order of real time is in that of the processes as well, and is found much faster: key by key, and
+    // soon given up where it is wrong.
+    if constraint == OrderConstraint::ProcessOrder && has_sequential_processes(history) {
+        let finding = check_with_constraint(history, settings, OrderConstraint::RealTime, budget / 2)?;
+        if finding.is_pass() {
+            return Ok(finding);
+        }
+    }
+    check_with_constraint(history, settings, constraint, budget)
+}
+
+/// Whether every process waited for an answer before it called again, and real time is known.
+fn has_sequential_processes(history: &History) -> bool {
+    let mut returned = vec![None; history.processes.len()];
+    history.is_timed
+        && history.operations.iter().filter(|operation| operation.is_ok() || operation.is_open()).all(
+            |operation| {
+                let Some(last) = returned.get_mut(operation.process as usize) else { return false };
+                let waited = last.is_none_or(|last| last < operation.called);
+                *last = operation.returned.max(*last);
+                waited
+            },
+        )
+}
+
+fn check_with_constraint(
+    history: &History,
+    settings: &Settings,
+    constraint: OrderConstraint,
+    budget: u64,
+) -> Result<Finding, MalformedEvidence> {
+    let mut model = models::from_settings(settings)?;
+    let parts = Subhistories::split(history, &mut *model, constraint == OrderConstraint::RealTime)?;
+    if parts.ok_count() == 0 {
+        return Ok(Finding::unknown("no operation succeeded, so there is nothing to judge"));
+    }
+    let mut checker = OrderChecker { history, model, parts, constraint };
+    let mut budget = Budget::new(budget);
+    let mut by_size: Vec<usize> = (0..checker.parts.parts.len()).collect();
+    by_size.sort_by_key(|index| checker.parts.parts[*index].ops.len());
+    let mut states = 0;
+    let mut orders = vec![None; by_size.len()];
+    for index in by_size {
+        match checker.check_part(index, &mut budget, &mut states) {
+            SubhistoryResult::Ordered(order) => orders[index] = Some(order),
+            SubhistoryResult::Valid => {}
+            SubhistoryResult::NotPassed { finding, ordered } => {
+                return Ok(checker.with_results(finding, states, ordered));
+            }
+        }
+    }
+    let diagram = orders
+        .into_iter()
+        .collect::<Option<Vec<_>>>()
+        .and_then(|orders| explain::success_diagram(&checker, &orders));
+    let ordered = checker.parts.ok_count();
+    Ok(checker.with_results(Finding { diagram, ..Finding::pass() }, states, ordered))
+}
+
+/// What is known of a part.
+enum SubhistoryResult {
+    /// This order explains it.
+    Ordered(Vec<u32>),
+    /// Some order explains it.
+    Valid,
+    /// The whole is not explained, or nobody knows; `ordered` of its operations were.
+    NotPassed { finding: Finding, ordered: usize },
+}
+
+fn unknown_result(reason: String) -> SubhistoryResult {
+    SubhistoryResult::NotPassed { finding: Finding::unknown(reason), ordered: 0 }
+}
+
+impl OrderChecker<'_> {
+    fn check_part(&mut self, index: usize, budget: &mut Budget, states: &mut usize) -> SubhistoryResult {
+        let Some(container) = self.container(index) else {
+            return self.search_and_explain(index, budget, states).unwrap_or_else(unknown_result);
+        };
+        if self.parts.parts[index].ops.len() <= INITIAL_SEARCH_OPERATIONS_MAX {
+            let mut initial_budget = Budget::new(INITIAL_SEARCH_STEPS.min(budget.remaining()));
+            let result = self.search_and_explain(index, &mut initial_budget, states);
+            budget.charge(initial_budget);
+            if let Ok(result) = result {
+                return result;
+            }
+        }
+        match self.try_fast_path(index, &container) {
+            FastPathResult::Valid => SubhistoryResult::Valid,
+            FastPathResult::Invalid(reason, counterexample) => {
+                self.explain_contradiction(&reason, counterexample)
+            }
+            FastPathResult::NotApplicable => {
+                self.search_and_explain(index, budget, states).unwrap_or_else(unknown_result)
+            }
+        }
+    }
+
+    /// Searches a part; why it was given up, if it was.
+    fn search_and_explain(
+        &mut self,
+        index: usize,
+        budget: &mut Budget,
+        states: &mut usize,
+    ) -> Result<SubhistoryResult, String> {
+        let result = self.search(index, budget);
+        *states += result.states;
+        match result.outcome {
+            SearchOutcome::Ordered(order) => Ok(SubhistoryResult::Ordered(order)),
+            SearchOutcome::Stuck { longest, next } => {
+                let ordered = self.parts.parts[index].ok_count_in(&longest);
+                Ok(SubhistoryResult::NotPassed {
+                    finding: explain::explain_failure(self, index, &longest, &next),
+                    ordered,
+                })
+            }
+            SearchOutcome::LimitReached(reason) => Err(reason),
+        }
+    }
+
+    /// What contradicts itself is few, and is searched alone for the explanation.
+    fn explain_contradiction(&mut self, reason: &str, counterexample: Subhistory) -> SubhistoryResult {
+        let witness = |part: &Subhistory, history: &History| {
+            let mut locations: Vec<_> =
+                part.ops.iter().flat_map(|op| history.operations[op.history_index].locations()).collect();
+            locations.sort_unstable();
+            locations
+        };
+        let locations = witness(&counterexample, self.history);
+        let count = counterexample.ops.len();
+        self.parts.parts.push(counterexample);
+        let result = self.search_and_explain(
+            self.parts.parts.len() - 1,
+            &mut Budget::new(INITIAL_SEARCH_STEPS),
+            &mut 0,
+        );
+        self.parts.parts.pop();
+        match result {
+            Ok(SubhistoryResult::NotPassed { mut finding, ordered }) => {
+                if let Verdict::Fail(failure) = &mut finding.verdict {
+                    failure.reason =
+                        format!("{reason}\n{count} operations are enough to show it. {}", failure.reason);
+                    failure.witness = locations;
+                }
+                SubhistoryResult::NotPassed { finding, ordered }
+            }
+            _ => SubhistoryResult::NotPassed { finding: Finding::fail(reason, locations), ordered: 0 },
+        }
+    }
+
+    fn search(&mut self, index: usize, budget: &mut Budget) -> SearchResult {
+        let part = &self.parts.parts[index];
+        let calls = || part.ops.iter().map(|op| op.call);
+        match self.constraint {
+            OrderConstraint::RealTime => {
+                let order = RealTimeFrontier::new(part, self.history);
+                search(&mut *self.model, &calls().collect::<Vec<u32>>(), part.ok_count, order, budget)
+            }
+            OrderConstraint::ProcessOrder if self.parts.keys.len() == 1 => {
+                let order = ProcessFrontier::new(part, self.history);
+                search(&mut *self.model, &calls().collect::<Vec<u32>>(), part.ok_count, order, budget)
+            }
+            OrderConstraint::ProcessOrder => {
+                let mut product = ProductMachine::new(&mut *self.model, self.parts.keys.len());
+                let calls: Vec<u32> = part.ops.iter().map(|op| product.call(op.key, op.call)).collect();
+                search(&mut product, &calls, part.ok_count, ProcessFrontier::new(part, self.history), budget)
+            }
+        }
+    }
+
+    fn with_results(&self, finding: Finding, states: usize, ordered: usize) -> Finding {
+        let count = |count: usize| Value::Int(i64::try_from(count).unwrap_or(i64::MAX));
+        finding
+            .with("operations", count(self.parts.operation_count()))
+            .with("parts", count(self.parts.parts.len()))
+            .with("states", count(states))
+            .with("ordered", count(ordered))
+    }
+}
+
+impl Subhistory {
+    /// How many of these happened for sure.
+    pub(super) fn ok_count_in(&self, operations: &[u32]) -> usize {
+        operations.iter().filter(|operation| (**operation as usize) < self.ok_count).count()
+    }
+}

@@ -1,0 +1,58 @@
+//! Objects under several keys as one object: what is not sequentially consistent as a whole may well be for each key
+//! alone, so that keys cannot be judged apart.
+
+use super::id_table::IdTable;
+use super::{CallEffect, ObjectModel, StateMachine};
+
+/// All keys of a model; a state is the state of each key.
+pub(in crate::linear) struct ProductMachine<'a> {
+    model: &'a mut dyn ObjectModel,
+    key_count: usize,
+    states: IdTable<Box<[u32]>>,
+    /// Which key, and what there.
+    calls: IdTable<(usize, u32)>,
+    /// Where a state is changed.
+    scratch: Vec<u32>,
+}
+
+impl<'a> ProductMachine<'a> {
+    /// So many keys of a model.
+    pub(in crate::linear) fn new(model: &'a mut dyn ObjectModel, key_count: usize) -> Self {
+        Self { model, key_count, states: IdTable::default(), calls: IdTable::default(), scratch: Vec::new() }
+    }
+
+    /// The number of a call under a key.
+    pub(in crate::linear) fn call(&mut self, key: usize, call: u32) -> u32 {
+        self.calls.intern((key, call))
+    }
+}
+
+impl StateMachine for ProductMachine<'_> {
+    fn initial_state(&mut self) -> u32 {
+        let initial_state = self.model.initial_state();
+        self.states.list(&vec![initial_state; self.key_count])
+    }
+
+    fn step(&mut self, state: u32, call: u32) -> Option<u32> {
+        let (key, call) = *self.calls.get(call);
+        let before = self.states.get(state)[key];
+        let after = self.model.step(before, call)?;
+        if after == before {
+            return Some(state);
+        }
+        self.scratch.clear();
+        self.scratch.extend(self.states.get(state).iter());
+        self.scratch[key] = after;
+        Some(self.states.list(&self.scratch))
+    }
+
+    /// A write under another key overwrites nothing of what an unanswered operation did, but that one may as well come
+    /// after the write.
+    fn call_effect(&self, call: u32) -> CallEffect {
+        self.model.call_effect(self.calls.get(call).1)
+    }
+
+    fn size_in_words(&self) -> usize {
+        self.states.size_in_words() + self.model.size_in_words()
+    }
+}

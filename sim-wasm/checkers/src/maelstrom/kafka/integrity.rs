@@ -1,0 +1,144 @@
+//! Whether logs are what they must be: one message an offset, one offset a message, and nothing polled that was not sent.
+
+use super::super::values::response_location;
+use super::anomalies::{AnomalyExample, KafkaAnomalies, KafkaAnomaly};
+use super::logs::{KafkaEntry, KafkaLogs};
+use super::operations::{KafkaOp, KafkaOps, KafkaSend, KeyIndex, MessageIndex};
+use crate::verdict::Location;
+use std::collections::BTreeSet;
+
+pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaAnomalies) {
+    for (key, log) in logs.all() {
+        for group in log.entries.chunk_by(|a, b| a.offset == b.offset) {
+            if let [first, second, ..] = group {
+                anomalies.record(KafkaAnomaly::InconsistentOffsets, || {
+                    ops.describe_inconsistent_offset(key, first, second)
+                });
+            }
+        }
+        let mut by_message: Vec<&KafkaEntry> = log.entries.iter().collect();
+        by_message.sort_by_key(|entry| (entry.message, entry.offset));
+        for group in by_message.chunk_by(|a, b| a.message == b.message) {
+            if let [first, second, ..] = group {
+                anomalies.record(KafkaAnomaly::Duplicate, || ops.describe_duplicate(key, first, second));
+            }
+        }
+    }
+    // A message is told once, however many polled it.
+    let mut reported = BTreeSet::new();
+    for op in &ops.all {
+        for (key, entries) in &op.polled {
+            for &(offset, message) in entries {
+                if reported.contains(&(*key, message)) {
+                    continue;
+                }
+                if let Some((kind, example)) = ops.check_polled_message(logs, op, (*key, offset, message)) {
+                    reported.insert((*key, message));
+                    anomalies.record(kind, || example);
+                }
+            }
+        }
+        check_precommitted_reads(ops, op, anomalies);
+    }
+}
+
+fn check_precommitted_reads(ops: &KafkaOps<'_>, op: &KafkaOp<'_>, anomalies: &mut KafkaAnomalies) {
+    if op.sends.is_empty() || op.polled.is_empty() {
+        return;
+    }
+    let polled: BTreeSet<(KeyIndex, MessageIndex)> = op
+        .polled
+        .iter()
+        .flat_map(|(key, entries)| entries.iter().map(|(_, message)| (*key, *message)))
+        .collect();
+    for sent in op.sends.iter().filter(|sent| polled.contains(&(sent.key, sent.message))) {
+        anomalies.record(KafkaAnomaly::PrecommittedRead, || {
+            let (txn, message, key) = (ops.describe(op), ops.message(sent.message), ops.quoted_key(sent.key));
+            let reason = format!(
+                "{txn} polled message {message} of key {key}, which the same transaction sends. A poll must only return \
+                 messages of committed transactions."
+            );
+            (reason, op.operation.locations().collect())
+        });
+    }
+}
+
+impl KafkaOps<'_> {
+    /// The operation that shows where a message is stored, with what it did: `c1's send stored`, `c2's poll returned`.
+    fn describe_source(&self, key: KeyIndex, entry: &KafkaEntry) -> String {
+        let op = &self.all[entry.op];
+        let is_sent = |sent: &KafkaSend| {
+            (sent.key, sent.message, sent.offset) == (key, entry.message, Some(entry.offset))
+        };
+        let verb = if op.sends.iter().any(is_sent) { "stored" } else { "returned" };
+        format!("{} {verb}", self.describe(op))
+    }
+
+    fn locations(&self, entries: [&KafkaEntry; 2]) -> Vec<Location> {
+        entries.iter().map(|entry| response_location(self.all[entry.op].operation)).collect()
+    }
+
+    fn describe_inconsistent_offset(
+        &self,
+        key: KeyIndex,
+        first: &KafkaEntry,
+        second: &KafkaEntry,
+    ) -> AnomalyExample {
+        let reason = format!(
+            "Offset {} of key {} holds two messages. {} message {} there, and {} message {}.",
+            first.offset,
+            self.quoted_key(key),
+            self.describe_source(key, first),
+            self.message(first.message),
+            self.describe_source(key, second),
+            self.message(second.message)
+        );
+        (reason, self.locations([first, second]))
+    }
+
+    fn describe_duplicate(&self, key: KeyIndex, first: &KafkaEntry, second: &KafkaEntry) -> AnomalyExample {
+        let reason = format!(
+            "Message {} of key {} was sent once, but it is in the log twice. {} it at offset {}, and {} it at offset {}.",
+            self.message(first.message),
+            self.quoted_key(key),
+            self.describe_source(key, first),
+            first.offset,
+            self.describe_source(key, second),
+            second.offset
+        );
+        (reason, self.locations([first, second]))
+    }
+
+    /// Why a message should not have been polled, if so.
+    fn check_polled_message(
+        &self,
+        logs: &KafkaLogs,
+        op: &KafkaOp<'_>,
+        (key, offset, message): (KeyIndex, i64, MessageIndex),
+    ) -> Option<(KafkaAnomaly, AnomalyExample)> {
+        let senders = logs.senders(key, message);
+        let polled = || {
+            let (poll, message, key) = (self.describe(op), self.message(message), self.quoted_key(key));
+            format!("{poll} returned message {message} at offset {offset} of key {key}, but")
+        };
+        let at = response_location(op.operation);
+        match (senders.sent.map(|sent| &self.all[sent]), senders.failed.map(|failed| &self.all[failed])) {
+            (None, None) => {
+                Some((KafkaAnomaly::UnsentRead, (format!("{} no client ever sent it.", polled()), vec![at])))
+            }
+            (None, Some(failed)) => {
+                let reason = format!("{} {} had failed.", polled(), self.describe(failed));
+                Some((
+                    KafkaAnomaly::AbortedRead,
+                    (reason, failed.operation.locations().chain([at]).collect()),
+                ))
+            }
+            (Some(sent), _) if self.history.is_timed && at < sent.operation.called => {
+                let (client, later) = (self.client(sent), self.history.only_later(sent.operation.called_at));
+                let reason = format!("{} {client} sent it {later}.", polled());
+                Some((KafkaAnomaly::UnsentRead, (reason, vec![at, sent.operation.called])))
+            }
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,198 @@
+//! Explains a cycle: who wrote and read what, in which order, and why that cannot be.
+
+use super::chain::AccessChain;
+use super::graph::{Inference, PrecedenceEdge, PrecedenceGraph, PrecedenceKind, Visibility};
+use super::model::{INITIAL, TxnId};
+use super::text::{SessionText, TxnAccess};
+use crate::verdict::{Failure, Location};
+
+/// Why a reader had to know of what it overlooked, in a check's words, as half a sentence.
+pub(super) type ExplainVisibility = fn(&SessionText, &Inference) -> String;
+
+/// A circle as a failure.
+pub(super) fn cycle_failure(
+    graph: &PrecedenceGraph,
+    start: TxnId,
+    cycle: &[PrecedenceEdge],
+    explain: ExplainVisibility,
+) -> Failure {
+    let mut explainer =
+        CycleExplainer { graph, text: SessionText(graph.model), explain, witness: Vec::new() };
+    let inferences = supporting_inferences(graph, cycle);
+    let reason = match inferences.as_slice() {
+        [] => explainer.explain_causal_cycle(start, cycle),
+        [only] => explainer.explain_stale_read(*only, cycle),
+        _ => explainer.explain_conflicting_reads(&inferences, cycle),
+    };
+    explainer.witness.sort_unstable();
+    explainer.witness.dedup();
+    Failure { reason, witness: explainer.witness, anomalies: Vec::new() }
+}
+
+/// The inferences that a path rests on, each after those that it rests on itself.
+pub(super) fn supporting_inferences(graph: &PrecedenceGraph, path: &[PrecedenceEdge]) -> Vec<usize> {
+    let mut inferences: Vec<usize> = path.iter().filter_map(|(kind, _)| inference_index(*kind)).collect();
+    let mut next = 0;
+    while let Some(index) = inferences.get(next).copied() {
+        next += 1;
+        for other in visibility_path(graph, index).into_iter().filter_map(|(kind, _)| inference_index(kind)) {
+            if !inferences.contains(&other) {
+                inferences.push(other);
+            }
+        }
+    }
+    inferences.sort_unstable();
+    inferences.dedup();
+    inferences
+}
+
+const fn inference_index(kind: PrecedenceKind) -> Option<usize> {
+    match kind {
+        PrecedenceKind::Inferred(index) => Some(index),
+        PrecedenceKind::Session | PrecedenceKind::Read(_) => None,
+    }
+}
+
+/// How the reader of an inference had to know of what it overlooked: a path from there to the reader.
+fn visibility_path(graph: &PrecedenceGraph, index: usize) -> Vec<PrecedenceEdge> {
+    let inference = graph.inferred[index];
+    match inference.visibility {
+        Visibility::Session => vec![(PrecedenceKind::Session, inference.reader)],
+        Visibility::Seen { write, by } => {
+            let to_write = (write != inference.earlier)
+                .then(|| {
+                    graph.cheapest_path(inference.earlier, write, |kind| inference_index(kind).is_none())
+                })
+                .flatten();
+            let read = graph.model.transaction(by).reads.iter().find(|read| read.from == write);
+            let read = read.map(|read| (PrecedenceKind::Read(read.key), by));
+            let session = (by != inference.reader).then_some((PrecedenceKind::Session, inference.reader));
+            to_write.into_iter().flatten().chain(read).chain(session).collect()
+        }
+        // What is inferred from a path was seen when it was inferred, so it rests on earlier inferences only.
+        Visibility::Path => graph
+            .cheapest_path(inference.earlier, inference.reader, |kind| {
+                inference_index(kind).is_none_or(|other| other < index)
+            })
+            .unwrap_or_default(),
+    }
+}
+
+/// The rest of a circle, from where one of its legs ends to where it begins.
+fn rest_of_cycle(cycle: &[PrecedenceEdge], edge: usize) -> Vec<PrecedenceEdge> {
+    let after = cycle.iter().skip(edge + 1);
+    after.chain(cycle.iter().take(edge)).copied().collect()
+}
+
+struct CycleExplainer<'g, 'm, 'a> {
+    graph: &'g PrecedenceGraph<'m, 'a>,
+    text: SessionText<'m, 'a>,
+    explain: ExplainVisibility,
+    witness: Vec<Location>,
+}
+
+impl CycleExplainer<'_, '_, '_> {
+    /// A circle of sessions and reads alone, told from a read on, so that the write which that read is of comes last.
+    fn explain_causal_cycle(&mut self, start: TxnId, cycle: &[PrecedenceEdge]) -> String {
+        let read =
+            cycle.iter().position(|(kind, _)| matches!(kind, PrecedenceKind::Read(_))).unwrap_or_default();
+        let edge = cycle.get(read).copied();
+        let mut rotated = rest_of_cycle(cycle, read);
+        rotated.extend(edge);
+        let first = edge.map_or(start, |(_, first)| first);
+        let description =
+            self.describe_chain(AccessChain::starting_at(self.graph, first).follow(&rotated).close_cycle());
+        format!(
+            "These operations form a cycle, so each of them would have to happen before itself: {description}. A value must be \
+             written before a client reads it."
+        )
+    }
+
+    /// One reader overlooked one write: the commonest way to go wrong.
+    fn explain_stale_read(&mut self, index: usize, cycle: &[PrecedenceEdge]) -> String {
+        let inference = self.graph.inferred[index];
+        let (key, later) = (inference.key, inference.later);
+        let (wrote, reads) = (TxnAccess::Write { key }, TxnAccess::Read { key, from: later });
+        let explanation = (self.explain)(&self.text, &inference);
+        let (old, newer) = (self.text.write(later, key), self.text.write(inference.earlier, key));
+        let label = if later == INITIAL { "the initial value" } else { "the old value" };
+        let read = self.text.read(inference.reader, &format!("{label} {old}"));
+        let read = format!("{read} (expected {newer} or a newer value)");
+        let path = visibility_path(self.graph, index);
+        if later == INITIAL {
+            let chain = AccessChain::starting_at(self.graph, inference.earlier).with_access(wrote);
+            let description = self.describe_chain(chain.follow(&path).with_access(reads));
+            return format!("{read}. {explanation}: {description}.");
+        }
+        let edge =
+            cycle.iter().position(|(kind, _)| inference_index(*kind) == Some(index)).unwrap_or_default();
+        let chain = AccessChain::starting_at(self.graph, later)
+            .with_access(wrote)
+            .follow(&rest_of_cycle(cycle, edge))
+            .with_access(wrote);
+        let description = self.describe_chain(chain.follow(&path).with_access(reads));
+        format!("{read}. {explanation}: {description}.")
+    }
+
+    /// Several reads demand orders of the writes that do not go together.
+    fn explain_conflicting_reads(&mut self, inferences: &[usize], cycle: &[PrecedenceEdge]) -> String {
+        let mut lines = vec![
+            "These reads contradict each other, because no order of the writes explains them.".to_owned(),
+        ];
+        lines.extend(inferences.iter().map(|index| self.explain_inference(*index)));
+        let connections = self.describe_connections(cycle);
+        if !connections.is_empty() {
+            lines.push(format!("Also, {}.", connections.join("; ")));
+        }
+        lines.push("Together, this is a cycle.".to_owned());
+        lines.join("\n")
+    }
+
+    /// What one inference shows.
+    fn explain_inference(&mut self, index: usize) -> String {
+        let inference = self.graph.inferred[index];
+        let (key, later) = (inference.key, inference.later);
+        let explanation = (self.explain)(&self.text, &inference);
+        let chain =
+            AccessChain::starting_at(self.graph, inference.earlier).with_access(TxnAccess::Write { key });
+        let description = self.describe_chain(
+            chain
+                .follow(&visibility_path(self.graph, index))
+                .with_access(TxnAccess::Read { key, from: later }),
+        );
+        if later == INITIAL {
+            return format!("{description}. {explanation}, but the last read returned the initial value.");
+        }
+        let (newer, older) = (self.text.write(later, key), self.text.write(inference.earlier, key));
+        format!("{description}. {explanation}, so {older} came before {newer}.")
+    }
+
+    /// How sessions and reads join what the inferences of a circle showed.
+    fn describe_connections(&mut self, cycle: &[PrecedenceEdge]) -> Vec<String> {
+        let Some(edge) = cycle.iter().position(|(kind, _)| inference_index(*kind).is_some()) else {
+            return Vec::new();
+        };
+        let mut rotated = rest_of_cycle(cycle, edge);
+        rotated.extend(cycle.get(edge));
+        let mut connections = Vec::new();
+        let inference = |kind: PrecedenceKind| inference_index(kind).map(|index| self.graph.inferred[index]);
+        let mut previous = cycle.get(edge).and_then(|(kind, _)| inference(*kind));
+        for part in rotated.split_inclusive(|(kind, _)| inference_index(*kind).is_some()) {
+            let (Some(((kind, _), path)), Some(from)) = (part.split_last(), previous) else { break };
+            let next = inference(*kind);
+            if let (false, Some(next)) = (path.is_empty() || from.later == INITIAL, next) {
+                let chain = AccessChain::starting_at(self.graph, from.later)
+                    .with_access(TxnAccess::Write { key: from.key });
+                connections.push(chain.follow(path).with_access(TxnAccess::Write { key: next.key }));
+            }
+            previous = next;
+        }
+        connections.into_iter().map(|chain| self.describe_chain(chain)).collect()
+    }
+
+    fn describe_chain(&mut self, chain: AccessChain) -> String {
+        let (description, locations) = chain.describe();
+        self.witness.extend(locations);
+        description
+    }
+}

@@ -1,0 +1,184 @@
+//! Words for transactions: who wrote and read what.
+
+use super::model::{SessionHistory, TxnId};
+use super::reads::{AnomalousRead, ReadAnomaly};
+use crate::history::{History, Operation};
+use crate::verdict::Failure;
+use trace::Value;
+
+/// What a transaction did that matters to a story.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum TxnAccess {
+    /// It wrote a key.
+    Write { key: u32 },
+    /// It read a key from another.
+    Read { key: u32, from: TxnId },
+}
+
+/// What anything is called.
+#[derive(Clone, Copy)]
+pub(super) struct SessionText<'m, 'a>(pub &'m SessionHistory<'a>);
+
+impl SessionText<'_, '_> {
+    /// The client of a transaction.
+    pub fn client(&self, transaction: TxnId) -> &str {
+        self.0.history.client(self.0.operation(transaction))
+    }
+
+    /// `c2's read on n3 (20 to 22 ms) returned x=1`, or `c2's transaction (20 to 22 ms) read x=1`.
+    pub fn read(&self, reader: TxnId, value: &str) -> String {
+        describe_read(self.0.history, self.0.operation(reader), value)
+    }
+
+    /// `x=1`; `key 3=1` where keys are no words; `1` where there is one register.
+    pub fn value(&self, key: u32, value: u32) -> String {
+        let value = self.0.interners.values.value(value);
+        match self.0.interners.keys.value(key) {
+            Value::Null => value.to_string(),
+            Value::Text(key) => format!("{key}={value}"),
+            key => format!("key {key}={value}"),
+        }
+    }
+
+    /// The value that a transaction gave a key.
+    pub fn write(&self, transaction: TxnId, key: u32) -> String {
+        let written = self.0.transaction(transaction).writes.get(&key).copied();
+        self.value(key, written.unwrap_or(self.0.initial))
+    }
+
+    /// `c1 wrote x=2 and y=2 in its second transaction`.
+    pub fn accesses(&self, transaction: TxnId, accesses: &[TxnAccess]) -> String {
+        format!("{} {}", self.client(transaction), self.accesses_without_client(transaction, accesses))
+    }
+
+    /// The same without who it was.
+    pub fn accesses_without_client(&self, transaction: TxnId, accesses: &[TxnAccess]) -> String {
+        let mut description = String::new();
+        for (index, access) in accesses.iter().enumerate() {
+            let previous = index.checked_sub(1).and_then(|previous| accesses.get(previous));
+            description.push_str(&match (previous, access) {
+                (None, TxnAccess::Write { key }) => format!("wrote {}", self.write(transaction, *key)),
+                (None, TxnAccess::Read { key, from }) => format!("read {}", self.write(*from, *key)),
+                (Some(TxnAccess::Write { .. }), TxnAccess::Write { key }) => {
+                    format!(" and {}", self.write(transaction, *key))
+                }
+                (Some(first @ TxnAccess::Read { .. }), TxnAccess::Read { key, from }) => {
+                    let then = if self.is_read_before(transaction, *first, *access) { "then " } else { "" };
+                    format!(" and {then}{}", self.write(*from, *key))
+                }
+                (Some(_), TxnAccess::Write { key }) => {
+                    format!(" and wrote {}", self.write(transaction, *key))
+                }
+                (Some(_), TxnAccess::Read { key, from }) => format!(" and read {}", self.write(*from, *key)),
+            });
+        }
+        description + &self.transaction_suffix(self.0.operation(transaction), accesses.len())
+    }
+
+    /// Whether a transaction read one thing before another.
+    fn is_read_before(&self, transaction: TxnId, first: TxnAccess, second: TxnAccess) -> bool {
+        let reads = &self.0.transaction(transaction).reads;
+        let position = |access| {
+            reads.iter().position(|read| TxnAccess::Read { key: read.key, from: read.from } == access)
+        };
+        position(first) < position(second)
+    }
+
+    /// ` in its second transaction`, for one that has steps; of a process with only one, that several deeds are one.
+    fn transaction_suffix(&self, operation: &Operation, access_count: usize) -> String {
+        if operation.function != "txn" {
+            return String::new();
+        }
+        let all = self.0.history.operations.iter();
+        let transactions = all.filter(|other| other.process == operation.process && other.function == "txn");
+        let transactions: Vec<&Operation> = transactions.collect();
+        let position =
+            transactions.iter().position(|other| std::ptr::eq(*other, operation)).unwrap_or_default();
+        match (transactions.len(), access_count) {
+            (0 | 1, 0 | 1) => String::new(),
+            (0 | 1, _) => " in one transaction".to_owned(),
+            _ => format!(" in its {} transaction", ordinal(position + 1)),
+        }
+    }
+
+    /// A read that no order of the writes explains; nothing when several writes could be meant.
+    pub fn read_failure(&self, anomaly: &AnomalousRead) -> Option<Failure> {
+        let history = self.0.history;
+        let (reader, value) =
+            (&history.operations[anomaly.operation], self.value(anomaly.key, anomaly.value));
+        let read = describe_read(history, reader, &value);
+        let describe_writer = |writer: usize| history.describe(&history.operations[writer]);
+        let (reason, writer) = match anomaly.kind {
+            ReadAnomaly::Ambiguous => return None,
+            ReadAnomaly::ThinAir => (format!("{read}, but no client ever wrote it."), None),
+            ReadAnomaly::Aborted { writer } => (
+                format!("{read}, but {}, which wrote it, had failed.", describe_writer(writer)),
+                Some(writer),
+            ),
+            ReadAnomaly::Intermediate { writer, last } => {
+                let (writer_text, last) = (describe_writer(writer), self.value(anomaly.key, last));
+                let reason = format!(
+                    "{read}, but {writer_text} replaced it with {last} before it committed. Others must only see the last value."
+                );
+                (reason, Some(writer))
+            }
+            ReadAnomaly::FutureWrite { writer } if writer == anomaly.operation => {
+                (format!("{read} before the same transaction wrote it."), None)
+            }
+            ReadAnomaly::FutureWrite { writer } => (
+                format!("{read}, but only {} wrote it, and only later.", describe_writer(writer)),
+                Some(writer),
+            ),
+            ReadAnomaly::Internal { written } => {
+                let written = self.value(anomaly.key, written);
+                (format!("{read} (expected {written}, which the same transaction had just written)."), None)
+            }
+        };
+        let location = |operation: &Operation| operation.returned.unwrap_or(operation.called);
+        let mut witness: Vec<_> =
+            writer.map(|writer| history.operations[writer].called).into_iter().collect();
+        witness.push(location(reader));
+        witness.sort_unstable();
+        let name = match anomaly.kind {
+            ReadAnomaly::Aborted { .. } => "G1a",
+            ReadAnomaly::Intermediate { .. } => "G1b",
+            ReadAnomaly::Internal { .. } => "internal",
+            ReadAnomaly::ThinAir | ReadAnomaly::FutureWrite { .. } | ReadAnomaly::Ambiguous => {
+                "thin-air-read"
+            }
+        };
+        Some(Failure { reason, witness, anomalies: Vec::new() }.with_anomaly(name))
+    }
+
+    /// A read that could be of several writes.
+    pub fn ambiguous_read(&self, anomaly: &AnomalousRead) -> String {
+        let (history, value) = (self.0.history, self.value(anomaly.key, anomaly.value));
+        format!(
+            "{}, but more than one write may have written it; all values of a key must differ, also from `initial`",
+            describe_read(history, &history.operations[anomaly.operation], &value)
+        )
+    }
+}
+
+/// `c2's read on n3 (20 to 22 ms) returned x=1`, or `c2's transaction (20 to 22 ms) read x=1`.
+fn describe_read(history: &History, reader: &Operation, value: &str) -> String {
+    let verb = if reader.function == "txn" { "read" } else { "returned" };
+    format!("{} {verb} {value}", history.describe(reader))
+}
+
+/// `first`, and from the eleventh on `11th`.
+fn ordinal(number: usize) -> String {
+    const WORDS: [&str; 10] =
+        ["first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth"];
+    if let Some(word) = number.checked_sub(1).and_then(|index| WORDS.get(index)) {
+        return (*word).to_owned();
+    }
+    let suffix = match (number % 10, number % 100) {
+        (_, 11..=13) => "th",
+        (1, _) => "st",
+        (2, _) => "nd",
+        (3, _) => "rd",
+        _ => "th",
+    };
+    format!("{number}{suffix}")
+}
