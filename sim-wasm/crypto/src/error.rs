@@ -8,40 +8,40 @@ pub enum CryptoError {
     /// Bytes of another length than the one wanted.
     Length {
         /// What they should be, with its article.
-        what: &'static str,
+        subject: &'static str,
         /// How many bytes that is.
-        wanted: usize,
+        expected: usize,
         /// How many there were.
-        got: usize,
+        actual: usize,
     },
     /// A number that is too small or too large.
     Range {
         /// What it counts, with its article.
-        what: &'static str,
+        subject: &'static str,
         /// The smallest that will do.
-        least: u64,
+        min: u64,
         /// The largest that will do.
-        most: u64,
+        max: u64,
         /// What it was.
-        got: u64,
+        actual: u64,
     },
     /// A box that was not sealed with this key, nonce and associated data, or was changed since.
-    NotOpened,
+    DecryptionFailed,
     /// A public share with which everybody's shared secret is all zeros.
     ZeroSecret,
     /// Text that is no hexadecimal.
-    NotHex {
+    InvalidHex {
         /// The first character that is no digit, from 0; `None` when their number is odd.
-        at: Option<usize>,
+        position: Option<usize>,
     },
     /// Text that is no base64.
-    NotBase64 {
+    InvalidBase64 {
         /// The first character that base64 does not have, from 0; `None` when length, padding or the
         /// last bits are wrong.
-        at: Option<usize>,
+        position: Option<usize>,
     },
     /// What should be unfolded is not what was folded.
-    Damaged,
+    Corrupt,
     /// What should be unfolded would be larger than allowed.
     TooLarge {
         /// The largest number of bytes allowed.
@@ -52,36 +52,39 @@ pub enum CryptoError {
 impl fmt::Display for CryptoError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Length { what, wanted, got } => {
-                write!(f, "{what} has {wanted} bytes, and this one has {got}")?;
+            Self::Length { subject, expected, actual } => {
+                write!(f, "{subject} has {expected} bytes, and this one has {actual}")?;
                 // The commonest cause by far: a key that came by message, still as text.
-                let is_hex = *got == wanted * 2;
+                let is_hex = *actual == expected * 2;
                 f.write_str(if is_hex { "; is it still in hex? unhex() it first" } else { "" })
             }
-            Self::Range { what, least, most, got } => {
-                write!(f, "{what} is at least {least} and at most {most}, and this one is {got}")
+            Self::Range { subject, min, max, actual } => {
+                write!(f, "{subject} is at least {min} and at most {max}, and this one is {actual}")
             }
-            Self::NotOpened => f.write_str(
+            Self::DecryptionFailed => f.write_str(
                 "the box does not open: key, nonce and associated data must be those it was sealed with, and \
                  no bit of it may have changed",
             ),
             Self::ZeroSecret => f.write_str(
                 "this public share makes the shared secret all zeros, which anybody can guess: refuse it",
             ),
-            Self::NotHex { at: Some(at) } => {
-                write!(f, "this is no hex: character {at} (from 0) is none of 0-9 and a-f")
+            Self::InvalidHex { position: Some(position) } => {
+                write!(f, "this is no hex: character {position} (from 0) is none of 0-9 and a-f")
             }
-            Self::NotHex { at: None } => {
+            Self::InvalidHex { position: None } => {
                 f.write_str("this is no hex: a byte takes two digits, so their number is even")
             }
-            Self::NotBase64 { at: Some(at) } => {
-                write!(f, "this is no base64: character {at} (from 0) is none of A-Z, a-z, 0-9, +, / and =")
+            Self::InvalidBase64 { position: Some(position) } => {
+                write!(
+                    f,
+                    "this is no base64: character {position} (from 0) is none of A-Z, a-z, 0-9, +, / and ="
+                )
             }
-            Self::NotBase64 { at: None } => f.write_str(
+            Self::InvalidBase64 { position: None } => f.write_str(
                 "this is no base64: its length must divide by four, = may stand at its end only, and the \
                  bits that it leaves over must be zero",
             ),
-            Self::Damaged => {
+            Self::Corrupt => {
                 f.write_str("this is not what fold() gave: it was cut or changed, or never folded")
             }
             Self::TooLarge { limit } => write!(f, "this unfolds to more than the {limit} bytes allowed"),
@@ -95,14 +98,23 @@ impl std::error::Error for CryptoError {}
 ///
 /// # Errors
 /// When there are fewer or more.
-pub(crate) fn exactly<const N: usize>(what: &'static str, bytes: &[u8]) -> Result<[u8; N], CryptoError> {
-    bytes.try_into().map_err(|_| CryptoError::Length { what, wanted: N, got: bytes.len() })
+pub(crate) fn to_array<const N: usize>(subject: &'static str, bytes: &[u8]) -> Result<[u8; N], CryptoError> {
+    bytes.try_into().map_err(|_| CryptoError::Length { subject, expected: N, actual: bytes.len() })
 }
 
 /// The number, if it lies between two others, both included.
 ///
 /// # Errors
 /// When it does not.
-pub(crate) fn within(what: &'static str, least: u64, most: u64, got: u64) -> Result<u64, CryptoError> {
-    if (least..=most).contains(&got) { Ok(got) } else { Err(CryptoError::Range { what, least, most, got }) }
+pub(crate) fn check_range(
+    subject: &'static str,
+    min: u64,
+    max: u64,
+    actual: u64,
+) -> Result<u64, CryptoError> {
+    if (min..=max).contains(&actual) {
+        Ok(actual)
+    } else {
+        Err(CryptoError::Range { subject, min, max, actual })
+    }
 }

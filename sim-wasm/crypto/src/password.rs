@@ -4,7 +4,7 @@
 //! memory too, is built on it and would cost the learner's own browser that memory. What a hash costs in
 //! simulated time is not decided here.
 
-use crate::error::{CryptoError, within};
+use crate::error::{CryptoError, check_range};
 use crate::hash::HASH_BYTES;
 use sha2::Sha256;
 
@@ -15,8 +15,8 @@ pub const ROUNDS_MAX: u32 = 100_000;
 ///
 /// # Errors
 /// When `rounds` is 0 or more than [`ROUNDS_MAX`].
-pub fn slow_hash(password: &[u8], salt: &[u8], rounds: u32) -> Result<[u8; HASH_BYTES], CryptoError> {
-    within("the number of rounds", 1, u64::from(ROUNDS_MAX), u64::from(rounds))?;
+pub fn pbkdf2(password: &[u8], salt: &[u8], rounds: u32) -> Result<[u8; HASH_BYTES], CryptoError> {
+    check_range("the number of rounds", 1, u64::from(ROUNDS_MAX), u64::from(rounds))?;
     let mut hash = [0; HASH_BYTES];
     pbkdf2::pbkdf2_hmac::<Sha256>(password, salt, rounds, &mut hash);
     Ok(hash)

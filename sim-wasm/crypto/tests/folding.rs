@@ -2,106 +2,106 @@
 
 mod support;
 
-use crypto::{CryptoError, PLAIN_BYTES_MAX, fold, hex, sha256, unfold};
+use crypto::{CryptoError, UNCOMPRESSED_BYTES_MAX, compress, decompress, hex, sha256};
 use support::Dice;
 
 /// Text of words from a small vocabulary, as logs and messages are.
-fn prose(dice: &mut Dice, words: usize) -> Vec<u8> {
+fn random_text(rng: &mut Dice, words: usize) -> Vec<u8> {
     let vocabulary =
         ["node", "leader", "append", "commit", "term", "index", "{\"type\": ", "12", "the", "log"];
-    let word = |_| [vocabulary[dice.roll(vocabulary.len())], " "].concat();
+    let word = |_| [vocabulary[rng.roll(vocabulary.len())], " "].concat();
     (0..words).map(word).collect::<String>().into_bytes()
 }
 
 /// Data of many kinds and lengths.
 fn samples() -> Vec<Vec<u8>> {
-    let mut dice = Dice(7);
+    let mut rng = Dice(7);
     let mut samples = vec![Vec::new(), vec![0], vec![7; 100_000]];
     for length in [1, 2, 3, 10, 100, 1_000, 40_000, 70_000, 200_000] {
-        samples.push(dice.bytes(length));
-        samples.push(prose(&mut dice, length / 4));
+        samples.push(rng.bytes(length));
+        samples.push(random_text(&mut rng, length / 4));
     }
     samples
 }
 
 #[test]
-fn what_is_folded_comes_back() {
+fn compression_round_trips() {
     for data in samples() {
-        let folded = fold(&data).unwrap();
-        assert_eq!(unfold(&folded, data.len()).as_ref(), Ok(&data), "{} bytes", data.len());
+        let compressed = compress(&data).unwrap();
+        assert_eq!(decompress(&compressed, data.len()).as_ref(), Ok(&data), "{} bytes", data.len());
     }
 }
 
 #[test]
-fn text_becomes_less_and_noise_hardly_more() {
-    let mut dice = Dice(3);
-    let text = prose(&mut dice, 10_000);
-    let folded = fold(&text).unwrap().len();
-    assert!(folded * 3 < text.len(), "{} bytes of text to {folded}", text.len());
-    let noise = dice.bytes(50_000);
+fn text_shrinks_and_random_data_barely_grows() {
+    let mut rng = Dice(3);
+    let text = random_text(&mut rng, 10_000);
+    let compressed = compress(&text).unwrap().len();
+    assert!(compressed * 3 < text.len(), "{} bytes of text to {compressed}", text.len());
+    let noise = rng.bytes(50_000);
     // A check of 4, and 5 for each block of at most 32 KiB that is stored as it is.
-    assert!(fold(&noise).unwrap().len() <= noise.len() + 4 + 5 * 2);
+    assert!(compress(&noise).unwrap().len() <= noise.len() + 4 + 5 * 2);
 }
 
 #[test]
-fn a_limit_is_kept_to_the_byte() {
-    let folded = fold(&[1; 1_000]).unwrap();
-    assert_eq!(unfold(&folded, 1_000).map(|data| data.len()), Ok(1_000));
+fn the_size_limit_is_exact() {
+    let compressed = compress(&[1; 1_000]).unwrap();
+    assert_eq!(decompress(&compressed, 1_000).map(|data| data.len()), Ok(1_000));
     for limit in [999, 500, 3, 1, 0] {
-        assert_eq!(unfold(&folded, limit), Err(CryptoError::TooLarge { limit }), "{limit}");
+        assert_eq!(decompress(&compressed, limit), Err(CryptoError::TooLarge { limit }), "{limit}");
     }
-    let nothing = fold(&[]).unwrap();
-    assert_eq!(unfold(&nothing, 0), Ok(Vec::new()));
+    let empty = compress(&[]).unwrap();
+    assert_eq!(decompress(&empty, 0), Ok(Vec::new()));
 }
 
 #[test]
-fn a_kilobyte_that_hides_a_megabyte_is_refused() {
+fn a_decompression_bomb_is_rejected() {
     // DEFLATE holds at most 258 bytes in 2 bits: 1,032 in one byte, and 1,020,000 in 989 and some headers.
-    let bomb = fold(&vec![0; 1_020_000]).unwrap();
+    let bomb = compress(&vec![0; 1_020_000]).unwrap();
     assert!(bomb.len() <= 1_024, "{} bytes", bomb.len());
-    assert_eq!(unfold(&bomb, 1_000_000), Err(CryptoError::TooLarge { limit: 1_000_000 }));
+    assert_eq!(decompress(&bomb, 1_000_000), Err(CryptoError::TooLarge { limit: 1_000_000 }));
 }
 
 #[test]
-fn nothing_is_folded_or_unfolded_beyond_the_largest_size() {
-    assert!(fold(&vec![0; PLAIN_BYTES_MAX + 1]).is_err());
-    let most = fold(&vec![0; PLAIN_BYTES_MAX]).unwrap();
-    assert_eq!(unfold(&most, usize::MAX).map(|data| data.len()), Ok(PLAIN_BYTES_MAX));
+fn data_above_the_maximum_size_is_rejected_in_both_directions() {
+    assert!(compress(&vec![0; UNCOMPRESSED_BYTES_MAX + 1]).is_err());
+    let largest = compress(&vec![0; UNCOMPRESSED_BYTES_MAX]).unwrap();
+    assert_eq!(decompress(&largest, usize::MAX).map(|data| data.len()), Ok(UNCOMPRESSED_BYTES_MAX));
     // A longer one, as a forger would make it.
-    let deflated = miniz_oxide::deflate::compress_to_vec(&vec![0; PLAIN_BYTES_MAX + 1], 6);
+    let deflated = miniz_oxide::deflate::compress_to_vec(&vec![0; UNCOMPRESSED_BYTES_MAX + 1], 6);
     let forged = [&sha256(&deflated)[..4], &deflated].concat();
-    assert_eq!(unfold(&forged, usize::MAX), Err(CryptoError::TooLarge { limit: PLAIN_BYTES_MAX }));
+    assert_eq!(decompress(&forged, usize::MAX), Err(CryptoError::TooLarge { limit: UNCOMPRESSED_BYTES_MAX }));
 }
 
 #[test]
-fn folded_bytes_are_part_of_traces_and_stay_as_they_are() {
+fn compressed_output_is_stable_because_it_appears_in_traces() {
     // Not a published value: what the pinned codec gives. It changes with the codec, and then so do the
     // digests of all runs that fold.
-    let all: Vec<u8> = samples().iter().flat_map(|data| fold(data).unwrap()).collect();
+    let all: Vec<u8> = samples().iter().flat_map(|data| compress(data).unwrap()).collect();
     assert_eq!(hex(&sha256(&all)), "f6027ef93b03293d54298160b32f2b09b419bd36344ca709d5eed8ed56e6efea");
 }
 
 #[test]
-fn forged_folds_give_errors_or_bytes_and_never_a_panic() {
+fn forged_input_never_causes_a_panic() {
     // The check is no secret: a forger makes it fit. Then the decoder itself must hold.
-    let mut dice = Dice(11);
-    let deflated = &fold(&prose(&mut dice, 300)).unwrap()[4..];
-    let mut refused = 0;
+    let mut rng = Dice(11);
+    let deflated = &compress(&random_text(&mut rng, 300)).unwrap()[4..];
+    let mut rejected = 0;
     for _ in 0..20_000 {
-        let damaged = dice.damaged(deflated);
-        let forged = [&sha256(&damaged)[..4], &damaged].concat();
-        match unfold(&forged, 10_000) {
+        let corrupted = rng.damaged(deflated);
+        let forged = [&sha256(&corrupted)[..4], &corrupted].concat();
+        match decompress(&forged, 10_000) {
             Ok(data) => assert!(data.len() <= 10_000),
             Err(error) => {
-                assert!(matches!(error, CryptoError::Damaged | CryptoError::TooLarge { limit: 10_000 }));
-                refused += 1;
+                assert!(matches!(error, CryptoError::Corrupt | CryptoError::TooLarge { limit: 10_000 }));
+                rejected += 1;
             }
         }
     }
-    assert!(refused > 10_000, "{refused} of 20,000 are refused");
+    assert!(rejected > 10_000, "{rejected} of 20,000 are refused");
     for length in 0..3_000 {
-        let noise = dice.bytes(length % 300);
+        let noise = rng.bytes(length % 300);
         let forged = [&sha256(&noise)[..4], &noise].concat();
-        assert!(unfold(&forged, 10_000).map_or(0, |data| data.len()) <= 10_000);
+        assert!(decompress(&forged, 10_000).map_or(0, |data| data.len()) <= 10_000);
     }
 }

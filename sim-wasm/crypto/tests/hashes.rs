@@ -2,7 +2,7 @@
 
 mod support;
 
-use crypto::{CryptoError, hex, hkdf, hmac_sha256, sha256, slow_hash};
+use crypto::{CryptoError, hex, hkdf, hmac_sha256, pbkdf2, sha256};
 use support::bytes;
 
 #[test]
@@ -20,8 +20,8 @@ fn sha256_gives_the_published_hashes() {
         (&million, "cdc76e5c9914fb9281a1c7e284d73e67f1809a48a497200e046d39ccc7112cd0"),
         (&eighty, "594847328451bdfa85056225462cc1d867d877fb388df0ce35f25ab5562bfbb5"),
     ];
-    for (message, wanted) in cases {
-        assert_eq!(hex(&sha256(message.as_bytes())), wanted, "{} bytes", message.len());
+    for (message, expected) in cases {
+        assert_eq!(hex(&sha256(message.as_bytes())), expected, "{} bytes", message.len());
     }
 }
 
@@ -48,26 +48,26 @@ fn hmac_sha256_gives_the_published_tags() {
         ),
         (&long_key, long_text.as_bytes(), "9b09ffa71b942fcb27635fbcd5b0e944bfdc63644f0713938a7f51535c3a35e2"),
     ];
-    for (key, data, wanted) in cases {
-        assert_eq!(hex(&hmac_sha256(key, data)), wanted);
+    for (key, data, expected) in cases {
+        assert_eq!(hex(&hmac_sha256(key, data)), expected);
     }
 }
 
 #[test]
 fn hkdf_gives_the_published_keys() {
     // RFC 5869, appendix A.1 to A.3: those with SHA-256.
-    let run = |from: u8, to: u8| (from..=to).collect::<Vec<u8>>();
+    let byte_range = |from: u8, to: u8| (from..=to).collect::<Vec<u8>>();
     let cases = [
         (
             vec![0x0b; 22],
-            run(0x00, 0x0c),
-            run(0xf0, 0xf9),
+            byte_range(0x00, 0x0c),
+            byte_range(0xf0, 0xf9),
             "3cb25f25faacd57a90434f64d0362f2a2d2d0a90cf1a5a4c5db02d56ecc4c5bf34007208d5b887185865",
         ),
         (
-            run(0x00, 0x4f),
-            run(0x60, 0xaf),
-            run(0xb0, 0xff),
+            byte_range(0x00, 0x4f),
+            byte_range(0x60, 0xaf),
+            byte_range(0xb0, 0xff),
             "b11e398dc80327a1c8e7f78c596a49344f012eda2d4efad8a050cc4c19afa97c59045a99cac7827271cb41c65e590e09\
              da3275600c2f09b8367793a9aca3db71cc30c58179ec3e87c14c01d5c1f3434f1d87",
         ),
@@ -78,14 +78,14 @@ fn hkdf_gives_the_published_keys() {
             "8da4e775a563c18f715f802a063c5a31b8a11f5c5ee1879ec3454e5f3c738d2d9d201395faa4b61a96c8",
         ),
     ];
-    for (secret, salt, info, wanted) in cases {
-        let wanted = bytes(wanted);
-        assert_eq!(hkdf(&secret, &salt, &info, wanted.len()), Ok(wanted));
+    for (secret, salt, info, expected) in cases {
+        let expected = bytes(expected);
+        assert_eq!(hkdf(&secret, &salt, &info, expected.len()), Ok(expected));
     }
 }
 
 #[test]
-fn hkdf_derives_no_more_than_its_definition_allows() {
+fn hkdf_rejects_lengths_out_of_range() {
     assert_eq!(hkdf(b"s", b"", b"", 8_160).map(|key| key.len()), Ok(8_160));
     for length in [0, 8_161, usize::MAX] {
         let error = hkdf(b"s", b"", b"", length).unwrap_err();
@@ -94,20 +94,24 @@ fn hkdf_derives_no_more_than_its_definition_allows() {
 }
 
 #[test]
-fn slow_hash_gives_the_published_hashes() {
+fn pbkdf2_gives_the_published_hashes() {
     // RFC 7914, section 11. Each 32 bytes of PBKDF2 stand alone, so these are the first half of its 64.
     let one = "55ac046e56e3089fec1691c22544b605f94185216dde0465e68b9d57c20dacbc";
     let many = "4ddcd8f60b98be21830cee5ef22701f9641a4418d04c0414aeff08876b34ab56";
-    assert_eq!(slow_hash(b"passwd", b"salt", 1).map(|hash| hex(&hash)).as_deref(), Ok(one));
-    assert_eq!(slow_hash(b"Password", b"NaCl", 80_000).map(|hash| hex(&hash)).as_deref(), Ok(many));
+    assert_eq!(pbkdf2(b"passwd", b"salt", 1).map(|hash| hex(&hash)).as_deref(), Ok(one));
+    assert_eq!(pbkdf2(b"Password", b"NaCl", 80_000).map(|hash| hex(&hash)).as_deref(), Ok(many));
 }
 
 #[test]
-fn slow_hash_has_a_least_and_a_most() {
+fn pbkdf2_rejects_round_counts_out_of_range() {
     for rounds in [0, 100_001, u32::MAX] {
-        let error = slow_hash(b"p", b"s", rounds).unwrap_err();
-        let wanted =
-            CryptoError::Range { what: "the number of rounds", least: 1, most: 100_000, got: rounds.into() };
-        assert_eq!(error, wanted);
+        let error = pbkdf2(b"p", b"s", rounds).unwrap_err();
+        let expected = CryptoError::Range {
+            subject: "the number of rounds",
+            min: 1,
+            max: 100_000,
+            actual: rounds.into(),
+        };
+        assert_eq!(error, expected);
     }
 }

@@ -10,10 +10,10 @@ use crypto::{
 use support::bytes;
 
 /// A published box: key, nonce, associated data, plaintext, ciphertext and tag.
-type Published = (Vec<u8>, Vec<u8>, Vec<u8>, Vec<u8>, Vec<u8>);
+type AeadVector = (Vec<u8>, Vec<u8>, Vec<u8>, Vec<u8>, Vec<u8>);
 
 /// RFC 8439, section 2.8.2.
-fn sunscreen() -> Published {
+fn sunscreen_vector() -> AeadVector {
     let sealed = "d31a8d34648e60db7b86afbc53ef7ec2 a4aded51296e08fea9e2b5a736ee62d6
                   3dbea45e8ca9671282fafb69da92728b 1a71de0a9e060b2905d6a5b67ecd3b36
                   92ddbd7f2d778b8c9803aee328091b58 fab324e4fad675945585808b4831d7bc
@@ -31,7 +31,7 @@ fn sunscreen() -> Published {
 }
 
 /// RFC 8439, appendix A.5.
-fn internet_drafts() -> Published {
+fn internet_drafts_vector() -> AeadVector {
     let sealed = "64a0861575861af460f062c79be643bd 5e805cfd345cf389f108670ac76c8cb2
                   4c6cfc18755d43eea09ee94e382d26b0 bdb7b73c321b0100d4f03b7f355894cf
                   332f830e710b97ce98c8a84abd0b9481 14ad176e008d33bd60f982b1ff37c855
@@ -55,27 +55,27 @@ fn internet_drafts() -> Published {
 }
 
 #[test]
-fn boxes_are_those_of_rfc_8439_and_open() {
-    for (key, nonce, associated, text, sealed) in [sunscreen(), internet_drafts()] {
+fn seal_and_open_match_rfc_8439() {
+    for (key, nonce, associated, text, sealed) in [sunscreen_vector(), internet_drafts_vector()] {
         assert_eq!(seal(&key, &nonce, &text, &associated).as_ref(), Ok(&sealed));
         assert_eq!(open(&key, &nonce, &sealed, &associated), Ok(text));
     }
-    let (key, nonce, ..) = sunscreen();
+    let (key, nonce, ..) = sunscreen_vector();
     let empty = seal(&key, &nonce, b"", b"").unwrap();
     assert_eq!((empty.len(), open(&key, &nonce, &empty, b"")), (16, Ok(Vec::new())));
 }
 
 #[test]
-fn a_box_opens_with_nothing_else_than_what_it_was_sealed_with() {
-    let (key, nonce, associated, _, sealed) = sunscreen();
+fn open_fails_if_any_input_differs() {
+    let (key, nonce, associated, _, sealed) = sunscreen_vector();
     let changed = |bytes: &[u8]| bytes.iter().map(|byte| byte ^ 1).collect::<Vec<u8>>();
-    let not_opened = Err(CryptoError::NotOpened);
-    assert_eq!(open(&changed(&key), &nonce, &sealed, &associated), not_opened);
-    assert_eq!(open(&key, &changed(&nonce), &sealed, &associated), not_opened);
-    assert_eq!(open(&key, &nonce, &changed(&sealed), &associated), not_opened);
-    assert_eq!(open(&key, &nonce, &sealed, &changed(&associated)), not_opened);
-    assert_eq!(open(&key, &nonce, &sealed, b""), not_opened);
-    assert_eq!(open(&key, &nonce, b"", &associated), not_opened);
+    let failure = Err(CryptoError::DecryptionFailed);
+    assert_eq!(open(&changed(&key), &nonce, &sealed, &associated), failure);
+    assert_eq!(open(&key, &changed(&nonce), &sealed, &associated), failure);
+    assert_eq!(open(&key, &nonce, &changed(&sealed), &associated), failure);
+    assert_eq!(open(&key, &nonce, &sealed, &changed(&associated)), failure);
+    assert_eq!(open(&key, &nonce, &sealed, b""), failure);
+    assert_eq!(open(&key, &nonce, b"", &associated), failure);
 }
 
 #[test]
@@ -93,9 +93,9 @@ fn x25519_gives_the_published_secrets() {
             "95cbde9476e8907d7aade45cb4b873f88b595a68799fa152e6f8f7647aac7957",
         ),
     ];
-    for (secret, share, wanted) in cases {
-        let shared = x25519_shared(&bytes(secret), &bytes(share)).unwrap();
-        assert_eq!(hex(&shared), wanted);
+    for (secret, public_key, expected) in cases {
+        let shared = x25519_shared(&bytes(secret), &bytes(public_key)).unwrap();
+        assert_eq!(hex(&shared), expected);
     }
 }
 
@@ -104,28 +104,28 @@ fn both_sides_agree_as_in_rfc_7748() {
     // Section 6.1.
     let alice = bytes("77076d0a7318a57d3c16c17251b26645df4c2f87ebc0992ab177fba51db92c2a");
     let bob = bytes("5dab087e624a8a4b79e17f8b83800ee66f3bb1292618b6fd1c2f8b27ff88e0eb");
-    let (of_alice, of_bob) = (x25519_public(&alice).unwrap(), x25519_public(&bob).unwrap());
-    assert_eq!(hex(&of_alice), "8520f0098930a754748b7ddcb43ef75a0dbf3a0d26381af4eba4a98eaa9b4e6a");
-    assert_eq!(hex(&of_bob), "de9edb7d7b7dc1b4d35b61c2ece435373f8343c85b78674dadfc7e146f882b4f");
+    let (alice_public, bob_public) = (x25519_public(&alice).unwrap(), x25519_public(&bob).unwrap());
+    assert_eq!(hex(&alice_public), "8520f0098930a754748b7ddcb43ef75a0dbf3a0d26381af4eba4a98eaa9b4e6a");
+    assert_eq!(hex(&bob_public), "de9edb7d7b7dc1b4d35b61c2ece435373f8343c85b78674dadfc7e146f882b4f");
     let shared = "4a5d9d5ba4ce2de1728e3bf480350f25e07e21c947d19e3376f09b3c1e161742";
-    assert_eq!(hex(&x25519_shared(&alice, &of_bob).unwrap()), shared);
-    assert_eq!(hex(&x25519_shared(&bob, &of_alice).unwrap()), shared);
+    assert_eq!(hex(&x25519_shared(&alice, &bob_public).unwrap()), shared);
+    assert_eq!(hex(&x25519_shared(&bob, &alice_public).unwrap()), shared);
 }
 
 #[test]
-fn a_thousand_times_x25519_is_that_of_rfc_7748() {
+fn x25519_matches_rfc_7748_after_1000_iterations() {
     // Section 5.2: the secret becomes the next share, the shared secret the next secret.
-    let mut share = [0; 32];
-    share[0] = 9;
-    let mut secret = share;
+    let mut public_key = [0; 32];
+    public_key[0] = 9;
+    let mut secret = public_key;
     for _ in 0..1_000 {
-        (secret, share) = (x25519_shared(&secret, &share).unwrap(), secret);
+        (secret, public_key) = (x25519_shared(&secret, &public_key).unwrap(), secret);
     }
     assert_eq!(hex(&secret), "684cf59ba83309552800ef566f2f4d3c1c3887c49360e3875f2eb94d99532c51");
 }
 
 #[test]
-fn shares_that_make_the_secret_zero_are_refused() {
+fn public_keys_of_small_order_are_rejected() {
     // The points of small order: 0, 1, two of order 8, p - 1, p and p + 1 (p = 2^255 - 19).
     let weak = [
         "0000000000000000000000000000000000000000000000000000000000000000",
@@ -136,13 +136,17 @@ fn shares_that_make_the_secret_zero_are_refused() {
         "edffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f",
         "eeffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f",
     ];
-    for share in weak {
-        assert_eq!(x25519_shared(&[0x42; 32], &bytes(share)), Err(CryptoError::ZeroSecret), "{share}");
+    for public_key in weak {
+        assert_eq!(
+            x25519_shared(&[0x42; 32], &bytes(public_key)),
+            Err(CryptoError::ZeroSecret),
+            "{public_key}"
+        );
     }
 }
 
 /// RFC 8032, section 7.1, tests 1 to 3 and "SHA(abc)": seed, public key, message, signature.
-const SIGNED: [(&str, &str, &str, &str); 4] = [
+const SIGNATURE_VECTORS: [(&str, &str, &str, &str); 4] = [
     (
         "9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60",
         "d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a",
@@ -175,8 +179,8 @@ const SIGNED: [(&str, &str, &str, &str); 4] = [
 ];
 
 #[test]
-fn signatures_are_those_of_rfc_8032_and_hold() {
-    for (seed, public, message, signature) in SIGNED {
+fn signatures_match_rfc_8032_and_verify() {
+    for (seed, public, message, signature) in SIGNATURE_VECTORS {
         let (seed, message) = (bytes(seed), bytes(message));
         assert_eq!(ed25519_public(&seed).map(|key| hex(&key)).as_deref(), Ok(public));
         assert_eq!(ed25519_sign(&seed, &message).map(|actual| hex(&actual)).as_deref(), Ok(signature));
@@ -185,10 +189,10 @@ fn signatures_are_those_of_rfc_8032_and_hold() {
 }
 
 #[test]
-fn a_signature_holds_for_its_message_and_its_signer_alone() {
-    for (index, (_, public, message, signature)) in SIGNED.iter().enumerate() {
+fn a_signature_is_valid_only_for_its_message_and_key() {
+    for (index, (_, public, message, signature)) in SIGNATURE_VECTORS.iter().enumerate() {
         let (public, message, signature) = (bytes(public), bytes(message), bytes(signature));
-        let other = SIGNED[(index + 1) % SIGNED.len()];
+        let other = SIGNATURE_VECTORS[(index + 1) % SIGNATURE_VECTORS.len()];
         assert!(!ed25519_verify(&bytes(other.1), &message, &signature));
         assert!(!ed25519_verify(&public, &bytes(other.2), &signature));
         assert!(!ed25519_verify(&public, &message, &bytes(other.3)));
@@ -198,7 +202,7 @@ fn a_signature_holds_for_its_message_and_its_signer_alone() {
 }
 
 #[test]
-fn a_key_of_small_order_signs_nothing() {
+fn a_key_of_small_order_fails_verification() {
     // With the neutral point as key and as R, and S = 0, the equation of RFC 8032 holds for every message.
     let neutral = bytes("0100000000000000000000000000000000000000000000000000000000000000");
     let signature = [&neutral[..], &[0; 32]].concat();
@@ -206,14 +210,14 @@ fn a_key_of_small_order_signs_nothing() {
 }
 
 #[test]
-fn a_signature_cannot_be_rewritten() {
+fn signatures_are_not_malleable() {
     // S and S + L say the same to who does not look (RFC 8032, section 5.1.7, wants S < L).
     let order = bytes("edd3f55c1a631258d69cf7a2def9de1400000000000000000000000000000010");
-    let (_, public, message, signature) = SIGNED[1];
+    let (_, public, message, signature) = SIGNATURE_VECTORS[1];
     let mut signature = bytes(signature);
     let mut carry = 0;
-    for (digit, more) in signature[32..].iter_mut().zip(order) {
-        let sum = u16::from(*digit) + u16::from(more) + carry;
+    for (digit, addend) in signature[32..].iter_mut().zip(order) {
+        let sum = u16::from(*digit) + u16::from(addend) + carry;
         (*digit, carry) = (sum as u8, sum >> 8);
     }
     assert_eq!(carry, 0);
@@ -221,7 +225,7 @@ fn a_signature_cannot_be_rewritten() {
 }
 
 #[test]
-fn wrong_lengths_say_what_was_wanted() {
+fn length_errors_state_the_expected_length() {
     let message = |error: CryptoError| error.to_string();
     assert_eq!(
         message(seal(b"short", &[0; 12], b"", b"").unwrap_err()),
@@ -242,7 +246,7 @@ fn wrong_lengths_say_what_was_wanted() {
 }
 
 #[test]
-fn equal_is_what_its_name_says() {
+fn equal_compares_content_and_length() {
     assert!(equal(b"", b"") && equal(b"abc", b"abc"));
     assert!(!equal(b"abc", b"abd") && !equal(b"abc", b"ab") && !equal(b"", b"a"));
 }

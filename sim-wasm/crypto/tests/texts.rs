@@ -6,7 +6,7 @@ use crypto::{CryptoError, base64, hex, pack, unbase64, unhex, unpack};
 use support::Dice;
 
 #[test]
-fn texts_are_those_of_rfc_4648() {
+fn encodings_match_rfc_4648() {
     // Section 10; hex is written there in large letters, which are read as well.
     let cases = [
         ("", "", ""),
@@ -27,17 +27,17 @@ fn texts_are_those_of_rfc_4648() {
 }
 
 #[test]
-fn any_bytes_come_back() {
-    let mut dice = Dice(1);
+fn random_bytes_round_trip() {
+    let mut rng = Dice(1);
     for length in 0..200 {
-        let bytes = dice.bytes(length);
+        let bytes = rng.bytes(length);
         assert_eq!(unhex(&hex(&bytes)).as_ref(), Ok(&bytes));
         assert_eq!(unbase64(&base64(&bytes)).as_ref(), Ok(&bytes));
     }
 }
 
 #[test]
-fn what_is_no_hex_says_where() {
+fn hex_errors_report_the_position() {
     let cases = [
         ("0g", Some(1)),
         ("ffüf", Some(2)),
@@ -46,15 +46,15 @@ fn what_is_no_hex_says_where() {
         ("0 ", Some(1)),
         ("abc", None),
     ];
-    for (text, at) in cases {
-        assert_eq!(unhex(text), Err(CryptoError::NotHex { at }), "{text}");
+    for (text, position) in cases {
+        assert_eq!(unhex(text), Err(CryptoError::InvalidHex { position }), "{text}");
     }
     let message = unhex("0g").unwrap_err().to_string();
     assert_eq!(message, "this is no hex: character 1 (from 0) is none of 0-9 and a-f");
 }
 
 #[test]
-fn what_is_no_base64_says_where() {
+fn base64_errors_report_the_position() {
     let cases = [
         ("Zm9v!mFy", Some(4)),
         ("Zgü", Some(2)),
@@ -70,19 +70,19 @@ fn what_is_no_base64_says_where() {
         ("Zh==", None),
         ("Zm9=", None),
     ];
-    for (text, at) in cases {
-        assert_eq!(unbase64(text), Err(CryptoError::NotBase64 { at }), "{text}");
+    for (text, position) in cases {
+        assert_eq!(unbase64(text), Err(CryptoError::InvalidBase64 { position }), "{text}");
     }
 }
 
 #[test]
-fn whatever_is_read_is_the_one_text_of_its_bytes() {
-    let mut dice = Dice(2);
-    let letters: Vec<char> = "abyzAZ0189+/=gü \0".chars().collect();
+fn only_canonical_encodings_are_accepted() {
+    let mut rng = Dice(2);
+    let alphabet: Vec<char> = "abyzAZ0189+/=gü \0".chars().collect();
     let (mut in_hex, mut in_base64) = (0, 0);
     for _ in 0..20_000 {
-        let length = dice.roll(9);
-        let text: String = (0..length).map(|_| letters[dice.roll(letters.len())]).collect();
+        let length = rng.roll(9);
+        let text: String = (0..length).map(|_| alphabet[rng.roll(alphabet.len())]).collect();
         if let Ok(bytes) = unhex(&text) {
             assert_eq!(hex(&bytes), text.to_lowercase());
             in_hex += usize::from(!text.is_empty());
@@ -96,24 +96,24 @@ fn whatever_is_read_is_the_one_text_of_its_bytes() {
 }
 
 #[test]
-fn numbers_stand_in_their_width_with_the_highest_byte_first() {
+fn numbers_are_packed_big_endian_in_the_given_width() {
     assert_eq!(pack(0x0102, 2), Ok(vec![1, 2]));
     assert_eq!(pack(0x0102, 4), Ok(vec![0, 0, 1, 2]));
     assert_eq!(pack(0, 1), Ok(vec![0]));
     assert_eq!(pack(u64::MAX, 8), Ok(vec![255; 8]));
     for width in 1..=8 {
-        let most = u64::MAX >> (64 - 8 * width);
-        for number in [0, 1, most / 2, most] {
+        let max = u64::MAX >> (64 - 8 * width);
+        for number in [0, 1, max / 2, max] {
             assert_eq!(unpack(&pack(number, width).unwrap()), Ok(number));
         }
         if width < 8 {
-            assert!(pack(most + 1, width).is_err(), "{} does not fit in {width}", most + 1);
+            assert!(pack(max + 1, width).is_err(), "{} does not fit in {width}", max + 1);
         }
     }
 }
 
 #[test]
-fn numbers_that_do_not_fit_say_what_does() {
+fn range_errors_state_the_valid_range() {
     let message = |error: CryptoError| error.to_string();
     assert_eq!(
         message(pack(256, 1).unwrap_err()),

@@ -80,7 +80,7 @@ impl NodeHost<'_> {
         let cost = arguments.whole("cost_ms", "cost_ms", 1..=SLOW_HASH_MS_MAX, None)?;
         self.handles(KEY_PAIR_BYTES);
         let salt = [salt, &cost.to_be_bytes()].concat();
-        let hash = crypto::slow_hash(password, &salt, SLOW_HASH_ROUNDS)
+        let hash = crypto::pbkdf2(password, &salt, SLOW_HASH_ROUNDS)
             .map_err(|error| crypto_error(arguments, &error))?;
         self.occupy(id, Time::from_ms(cost.unsigned_abs()), Some(MontyObject::bytes(hash)))
     }

@@ -65,7 +65,7 @@ impl NodeHost<'_> {
 
     pub(super) fn fold(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let data = arguments.data("data", "what is folded", None)?;
-        let folded = crypto::fold(data).map_err(|error| crypto_error(arguments, &error))?;
+        let folded = crypto::compress(data).map_err(|error| crypto_error(arguments, &error))?;
         self.handles(data.len().saturating_mul(8));
         let cost = Time((data.len() as u64).div_ceil(FOLDED_PER_MICROSECOND));
         self.occupy(id, cost, Some(MontyObject::bytes(folded)))
@@ -73,9 +73,10 @@ impl NodeHost<'_> {
 
     pub(super) fn unfold(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let data = arguments.bytes("data", "what is unfolded")?;
-        let most = crypto::PLAIN_BYTES_MAX as i64;
+        let most = crypto::UNCOMPRESSED_BYTES_MAX as i64;
         let limit = arguments.whole("limit", "limit, a number of bytes,", 0..=most, Some(most))?;
-        let plain = crypto::unfold(data, limit as usize).map_err(|error| crypto_error(arguments, &error))?;
+        let plain =
+            crypto::decompress(data, limit as usize).map_err(|error| crypto_error(arguments, &error))?;
         self.handles(plain.len());
         let cost = Time((plain.len() as u64).div_ceil(UNFOLDED_PER_MICROSECOND));
         self.occupy(id, cost, Some(MontyObject::bytes(plain)))

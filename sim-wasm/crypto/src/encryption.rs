@@ -1,7 +1,7 @@
 //! Authenticated encryption: ChaCha20-Poly1305 (RFC 8439). A box hides its contents, and opens only for
 //! who has the key, and only unchanged.
 
-use crate::error::{CryptoError, exactly};
+use crate::error::{CryptoError, to_array};
 use chacha20poly1305::aead::AeadInOut;
 use chacha20poly1305::{ChaCha20Poly1305, KeyInit};
 
@@ -31,19 +31,19 @@ pub fn seal(key: &[u8], nonce: &[u8], plaintext: &[u8], associated: &[u8]) -> Re
 /// What was sealed.
 ///
 /// # Errors
-/// When the key or the nonce has the wrong length; [`CryptoError::NotOpened`] when this is not the box
+/// When the key or the nonce has the wrong length; [`CryptoError::DecryptionFailed`] when this is not the box
 /// that [`seal`] gave for this key, nonce and associated data.
 pub fn open(key: &[u8], nonce: &[u8], sealed: &[u8], associated: &[u8]) -> Result<Vec<u8>, CryptoError> {
     let (cipher, nonce) = cipher(key, nonce)?;
-    let (ciphertext, tag) = sealed.split_last_chunk::<TAG_BYTES>().ok_or(CryptoError::NotOpened)?;
+    let (ciphertext, tag) = sealed.split_last_chunk::<TAG_BYTES>().ok_or(CryptoError::DecryptionFailed)?;
     let mut plaintext = ciphertext.to_vec();
     cipher
         .decrypt_inout_detached(&nonce.into(), associated, plaintext.as_mut_slice().into(), &(*tag).into())
-        .map_err(|_| CryptoError::NotOpened)?;
+        .map_err(|_| CryptoError::DecryptionFailed)?;
     Ok(plaintext)
 }
 
 fn cipher(key: &[u8], nonce: &[u8]) -> Result<(ChaCha20Poly1305, [u8; NONCE_BYTES]), CryptoError> {
-    let key: [u8; SEAL_KEY_BYTES] = exactly("the key of a box", key)?;
-    Ok((ChaCha20Poly1305::new(&key.into()), exactly("a nonce", nonce)?))
+    let key: [u8; SEAL_KEY_BYTES] = to_array("the key of a box", key)?;
+    Ok((ChaCha20Poly1305::new(&key.into()), to_array("a nonce", nonce)?))
 }

@@ -1,6 +1,6 @@
 //! Signatures: Ed25519 (RFC 8032). Deterministic, so signing needs no random bytes.
 
-use crate::error::{CryptoError, exactly};
+use crate::error::{CryptoError, to_array};
 use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
 
 /// Bytes of the seed that is a signer's secret.
@@ -15,7 +15,7 @@ pub const SIGNATURE_BYTES: usize = 64;
 /// # Errors
 /// When the seed does not have [`SEED_BYTES`].
 pub fn ed25519_public(seed: &[u8]) -> Result<[u8; VERIFYING_KEY_BYTES], CryptoError> {
-    Ok(signer(seed)?.verifying_key().to_bytes())
+    Ok(signing_key(seed)?.verifying_key().to_bytes())
 }
 
 /// The signature of `message`.
@@ -23,7 +23,7 @@ pub fn ed25519_public(seed: &[u8]) -> Result<[u8; VERIFYING_KEY_BYTES], CryptoEr
 /// # Errors
 /// When the seed does not have [`SEED_BYTES`].
 pub fn ed25519_sign(seed: &[u8], message: &[u8]) -> Result<[u8; SIGNATURE_BYTES], CryptoError> {
-    Ok(signer(seed)?.sign(message).to_bytes())
+    Ok(signing_key(seed)?.sign(message).to_bytes())
 }
 
 /// Whether `signature` is one of `message` by who has the seed of `public`. Whatever is no key or no
@@ -36,6 +36,6 @@ pub fn ed25519_verify(public: &[u8], message: &[u8], signature: &[u8]) -> bool {
     VerifyingKey::from_bytes(public).is_ok_and(|public| public.verify_strict(message, &signature).is_ok())
 }
 
-fn signer(seed: &[u8]) -> Result<SigningKey, CryptoError> {
-    Ok(SigningKey::from_bytes(&exactly("a seed", seed)?))
+fn signing_key(seed: &[u8]) -> Result<SigningKey, CryptoError> {
+    Ok(SigningKey::from_bytes(&to_array("a seed", seed)?))
 }

@@ -14,8 +14,8 @@ pub fn hex(bytes: &[u8]) -> String {
 /// # Errors
 /// When a character is no digit, or the number of digits is odd.
 pub fn unhex(text: &str) -> Result<Vec<u8>, CryptoError> {
-    let at = || stranger(text, |letter| letter.is_ascii_hexdigit());
-    base16ct::mixed::decode_vec(text).map_err(|_| CryptoError::NotHex { at: at() })
+    let position = || first_invalid_position(text, |character| character.is_ascii_hexdigit());
+    base16ct::mixed::decode_vec(text).map_err(|_| CryptoError::InvalidHex { position: position() })
 }
 
 /// Four characters for every three bytes, padded with `=`.
@@ -30,11 +30,15 @@ pub fn base64(bytes: &[u8]) -> String {
 /// # Errors
 /// When the text is not one that [`base64`] gives.
 pub fn unbase64(text: &str) -> Result<Vec<u8>, CryptoError> {
-    let at = || stranger(text, |letter| letter.is_ascii_alphanumeric() || matches!(letter, '+' | '/' | '='));
-    Base64::decode_vec(text).map_err(|_| CryptoError::NotBase64 { at: at() })
+    let position = || {
+        first_invalid_position(text, |character| {
+            character.is_ascii_alphanumeric() || matches!(character, '+' | '/' | '=')
+        })
+    };
+    Base64::decode_vec(text).map_err(|_| CryptoError::InvalidBase64 { position: position() })
 }
 
 /// Where the first character stands that is none of those known.
-fn stranger(text: &str, known: impl Fn(char) -> bool) -> Option<usize> {
-    text.chars().position(|letter| !known(letter))
+fn first_invalid_position(text: &str, is_valid: impl Fn(char) -> bool) -> Option<usize> {
+    text.chars().position(|character| !is_valid(character))
 }
