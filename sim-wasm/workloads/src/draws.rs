@@ -36,15 +36,15 @@ impl<'a> Draws<'a> {
     }
 
     /// A span of time under a law.
-    pub fn time(&mut self, law: Latency) -> Time {
+    pub fn time(&mut self, distribution: Latency) -> Time {
         // A law makes one draw at most; its key says nothing here.
         let draw = Draw { kind: DrawKind::Workload, subject: 0, sequence: 0 };
-        match law {
+        match distribution {
             Latency::Constant(time) => time,
             Latency::Uniform(low, high) => {
                 Time(low.0 + self.below(high.0.saturating_sub(low.0).saturating_add(1)))
             }
-            Latency::Exponential(_) => law.sample(&mut Drawn(self.below(EXPONENTIAL_OPTIONS)), draw),
+            Latency::Exponential(_) => distribution.sample(&mut Drawn(self.below(EXPONENTIAL_OPTIONS)), draw),
         }
     }
 }
@@ -83,10 +83,12 @@ mod tests {
         let draw = Draw { kind: DrawKind::Workload, subject: 3, sequence: 9 };
         let mut random = Random { seed: 11 };
         let ms = Time::from_ms;
-        for law in [Latency::Constant(ms(5)), Latency::Uniform(ms(1), ms(9)), Latency::Exponential(ms(20))] {
-            let theirs = law.sample(&mut random, draw);
-            let ours = Draws::new(&mut |options| random.choose(draw, options)).time(law);
-            assert_eq!(theirs, ours, "{law:?}");
+        for distribution in
+            [Latency::Constant(ms(5)), Latency::Uniform(ms(1), ms(9)), Latency::Exponential(ms(20))]
+        {
+            let theirs = distribution.sample(&mut random, draw);
+            let ours = Draws::new(&mut |options| random.choose(draw, options)).time(distribution);
+            assert_eq!(theirs, ours, "{distribution:?}");
         }
     }
 

@@ -6,7 +6,7 @@ pub const TIMEOUT: i64 = 0;
 
 /// Our own, for an answer that is not of the promised form: nobody knows what the node did. Codes from
 /// 1000 on are for such uses, and leave everything open.
-pub const MALFORMED_REPLY: i64 = 1_000;
+pub const MALFORMED_RESPONSE: i64 = 1_000;
 
 /// An error code of Maelstrom's protocol.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -18,7 +18,7 @@ pub struct ErrorCode {
     /// Whether it says for certain that the operation did not happen.
     pub is_definite: bool,
     /// Whether asking again, unchanged, may help.
-    pub may_pass: bool,
+    pub is_retryable: bool,
 }
 
 /// All that have a name.
@@ -36,8 +36,8 @@ pub const ERRORS: [ErrorCode; 11] = [
     error(30, "txn-conflict", true, true),
 ];
 
-const fn error(code: i64, name: &'static str, is_definite: bool, may_pass: bool) -> ErrorCode {
-    ErrorCode { code, name, is_definite, may_pass }
+const fn error(code: i64, name: &'static str, is_definite: bool, is_retryable: bool) -> ErrorCode {
+    ErrorCode { code, name, is_definite, is_retryable }
 }
 
 /// Whether the code says for certain that the operation did not happen. Codes without a name never do.
@@ -48,24 +48,24 @@ pub fn is_definite(code: i64) -> bool {
 
 /// Whether asking again, unchanged, may help.
 #[must_use]
-pub fn may_pass(code: i64) -> bool {
-    ERRORS.iter().any(|error| error.code == code && error.may_pass)
+pub fn is_retryable(code: i64) -> bool {
+    ERRORS.iter().any(|error| error.code == code && error.is_retryable)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{is_definite, may_pass};
+    use super::{is_definite, is_retryable};
 
     #[test]
-    fn only_silence_and_crashes_of_the_named_leave_it_open() {
-        let open: Vec<i64> = (0..31).filter(|code| !is_definite(*code)).collect();
-        let named = [1, 10, 11, 12, 14, 20, 21, 22, 30];
-        assert_eq!(open, (0..31).filter(|code| !named.contains(code)).collect::<Vec<_>>());
+    fn timeouts_crashes_and_unknown_codes_are_indefinite() {
+        let indefinite: Vec<i64> = (0..31).filter(|code| !is_definite(*code)).collect();
+        let definite = [1, 10, 11, 12, 14, 20, 21, 22, 30];
+        assert_eq!(indefinite, (0..31).filter(|code| !definite.contains(code)).collect::<Vec<_>>());
         assert!(!is_definite(1_000));
     }
 
     #[test]
-    fn a_failed_comparison_does_not_pass_by_asking_again() {
-        assert!(may_pass(11) && !may_pass(22));
+    fn a_failed_precondition_is_not_retryable() {
+        assert!(is_retryable(11) && !is_retryable(22));
     }
 }

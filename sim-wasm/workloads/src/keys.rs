@@ -2,36 +2,41 @@
 //! favourites may change.
 
 use crate::draws::Draws;
-use crate::fixed::inverse_power;
+use crate::fixed_point::inverse_power;
 use std::sync::Arc;
 
 /// Keys by their popularity. Key 0 is the most popular one until the favourites change.
 #[derive(Debug, Clone)]
-pub struct Keys {
+pub struct KeyDistribution {
     count: u64,
     /// The sum of all weights up to each rank; none when all are alike.
-    weights: Option<Arc<[u64]>>,
-    shift: Option<Shift>,
-    drawn: u64,
+    cumulative_weights: Option<Arc<[u64]>>,
+    shift: Option<HotKeyShift>,
+    sample_count: u64,
 }
 
 /// How favourites change: as if every key moved on by so many places.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Shift {
+pub struct HotKeyShift {
     /// After so many draws, again and again; at least 1.
     pub every: u64,
     /// By so many keys.
     pub by: u64,
 }
 
-impl Keys {
+impl KeyDistribution {
     /// Most keys there may be.
     pub const COUNT_MAX: u64 = 100_000;
 
     /// `count` keys, all alike.
     #[must_use]
     pub fn uniform(count: u64) -> Self {
-        Self { count: count.clamp(1, Self::COUNT_MAX), weights: None, shift: None, drawn: 0 }
+        Self {
+            count: count.clamp(1, Self::COUNT_MAX),
+            cumulative_weights: None,
+            shift: None,
+            sample_count: 0,
+        }
     }
 
     /// `count` keys under Zipf's law: the key of rank `r`, from 1, is drawn in proportion to
@@ -44,13 +49,13 @@ impl Keys {
             sum += inverse_power(rank, hundredths).max(1);
             sum
         });
-        Self { weights: Some(weights.collect()), ..keys }
+        Self { cumulative_weights: Some(weights.collect()), ..keys }
     }
 
     /// The same, with favourites that change.
     #[must_use]
-    pub fn shifting(self, shift: Shift) -> Self {
-        Self { shift: Some(Shift { every: shift.every.max(1), by: shift.by }), ..self }
+    pub fn with_shift(self, shift: HotKeyShift) -> Self {
+        Self { shift: Some(HotKeyShift { every: shift.every.max(1), by: shift.by }), ..self }
     }
 
     /// How many there are.
@@ -60,41 +65,40 @@ impl Keys {
     }
 
     /// Draws one, `0..count`.
-    pub fn draw(&mut self, draws: &mut Draws<'_>) -> u64 {
-        let rank = self.rank(draws);
-        let shifted = self.shift.map_or(0, |shift| self.drawn / shift.every * shift.by);
-        self.drawn += 1;
+    pub fn sample(&mut self, draws: &mut Draws<'_>) -> u64 {
+        let rank = self.sample_rank(draws);
+        let shifted = self.shift.map_or(0, |shift| self.sample_count / shift.every * shift.by);
+        self.sample_count += 1;
         (rank + shifted) % self.count
     }
 
-    fn rank(&self, draws: &mut Draws<'_>) -> u64 {
-        let Some(weights) = &self.weights else { return draws.below(self.count) };
-        let place = draws.below(weights.last().copied().unwrap_or(1));
-        weights.partition_point(|sum| *sum <= place) as u64
+    fn sample_rank(&self, draws: &mut Draws<'_>) -> u64 {
+        let Some(weights) = &self.cumulative_weights else { return draws.below(self.count) };
+        let point = draws.below(weights.last().copied().unwrap_or(1));
+        weights.partition_point(|sum| *sum <= point) as u64
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Keys, Shift};
+    use super::{HotKeyShift, KeyDistribution};
     use crate::draws::Draws;
     use engine::{Chooser, Draw, DrawKind, Random};
 
-    fn counts(mut keys: Keys, draws: u64) -> Vec<u64> {
+    fn counts(mut keys: KeyDistribution, draws: u64) -> Vec<u64> {
         let mut random = Random { seed: 21 };
         let mut counts = vec![0; keys.count() as usize];
-        for count in 0..draws {
-            let mut choose = |options| {
-                random.choose(Draw { kind: DrawKind::Workload, subject: 1, sequence: count }, options)
-            };
-            counts[keys.draw(&mut Draws::new(&mut choose)) as usize] += 1;
+        for sequence in 0..draws {
+            let mut choose =
+                |options| random.choose(Draw { kind: DrawKind::Workload, subject: 1, sequence }, options);
+            counts[keys.sample(&mut Draws::new(&mut choose)) as usize] += 1;
         }
         counts
     }
 
     #[test]
     fn zipf_gives_each_rank_its_share() {
-        let counts = counts(Keys::zipf(4, 100), 100_000);
+        let counts = counts(KeyDistribution::zipf(4, 100), 100_000);
         // 1 + 1/2 + 1/3 + 1/4 = 25/12: shares 0.48, 0.24, 0.16, 0.12; six standard deviations are 950.
         for (count, share) in counts.iter().zip([48_000_u64, 24_000, 16_000, 12_000]) {
             assert!(count.abs_diff(share) < 950, "{counts:?}");
@@ -102,20 +106,20 @@ mod tests {
     }
 
     #[test]
-    fn a_power_of_zero_is_uniform() {
+    fn an_exponent_of_zero_is_uniform() {
         // 25,000 each; six standard deviations are 822.
-        for keys in [Keys::zipf(4, 0), Keys::uniform(4)] {
+        for keys in [KeyDistribution::zipf(4, 0), KeyDistribution::uniform(4)] {
             let counts = counts(keys, 100_000);
             assert!(counts.iter().all(|count| count.abs_diff(25_000) < 822), "{counts:?}");
         }
     }
 
     #[test]
-    fn favourites_change_when_they_should() {
-        let mut keys = Keys::zipf(10, 100).shifting(Shift { every: 3, by: 4 });
+    fn hot_keys_shift_at_the_given_interval() {
+        let mut keys = KeyDistribution::zipf(10, 100).with_shift(HotKeyShift { every: 3, by: 4 });
         let mut drawn = Vec::new();
         for _ in 0..9 {
-            drawn.push(keys.draw(&mut Draws::new(&mut |_| 0)));
+            drawn.push(keys.sample(&mut Draws::new(&mut |_| 0)));
         }
         assert_eq!(drawn, [0, 0, 0, 4, 4, 4, 8, 8, 8]);
     }

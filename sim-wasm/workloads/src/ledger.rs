@@ -3,7 +3,7 @@
 
 use crate::draws::Draws;
 use crate::errors;
-use crate::service_time::{Cores, ServiceTime};
+use crate::service_time::{ServerCores, ServiceTime};
 use crate::workload::{body, int, type_of};
 use engine::{Context, Effect, Input, Process};
 use std::collections::BTreeMap;
@@ -20,30 +20,30 @@ use trace::{Payload, ProcessId, Value};
 /// An effect happens when the work on it is done. It outlives a crash, as what is done in the world does;
 /// work under way does not.
 #[derive(Debug, Clone)]
-pub struct Ledger {
-    service: ServiceTime,
-    cores: Cores,
+pub struct EffectLedger {
+    service_time: ServiceTime,
+    cores: ServerCores,
     fails_every: u64,
     effects: BTreeMap<String, u64>,
     /// Work under way, by the token of the timer that ends it.
-    under_way: BTreeMap<u64, (ProcessId, Value)>,
-    taken: u64,
-    worked: u64,
+    in_progress: BTreeMap<u64, (ProcessId, Value)>,
+    accepted_count: u64,
+    finished_count: u64,
 }
 
-impl Ledger {
-    /// One with these service times and cores (see [`Cores::new`]). Every `fails_every`-th answer is an
+impl EffectLedger {
+    /// One with these service times and cores (see [`ServerCores::new`]). Every `fails_every`-th answer is an
     /// error instead, 11 or status 503, and then nothing is done; none is when that is 0.
     #[must_use]
-    pub fn new(service: ServiceTime, slowness: &[u64], fails_every: u64) -> Self {
+    pub fn new(service_time: ServiceTime, slowness: &[u64], fails_every: u64) -> Self {
         Self {
-            service,
-            cores: Cores::new(slowness),
+            service_time,
+            cores: ServerCores::new(slowness),
             fails_every,
             effects: BTreeMap::new(),
-            under_way: BTreeMap::new(),
-            taken: 0,
-            worked: 0,
+            in_progress: BTreeMap::new(),
+            accepted_count: 0,
+            finished_count: 0,
         }
     }
 
@@ -57,58 +57,61 @@ impl Ledger {
         Value::Map(self.effects.iter().map(|(id, count)| (id.clone(), int(*count))).collect())
     }
 
-    fn take(&mut self, from: ProcessId, request: &Value, context: &mut Context<'_>) {
+    fn accept(&mut self, from: ProcessId, request: &Value, context: &mut Context<'_>) {
         match type_of(request) {
             "ledger" => {
                 respond(from, request, body("ledger_ok", [("effects", self.effects_value())]), context)
             }
             "effect" | "request" => {
-                let work = self.service.sample(&mut Draws::new(&mut |options| context.choose(options)));
-                let done = self.cores.take(context.now, work);
-                self.taken += 1;
-                self.under_way.insert(self.taken, (from, request.clone()));
-                context.effects.push(Effect::SetTimer { token: self.taken, after: done.since(context.now) });
+                let work = self.service_time.sample(&mut Draws::new(&mut |options| context.choose(options)));
+                let finishes_at = self.cores.enqueue(context.now, work);
+                self.accepted_count += 1;
+                self.in_progress.insert(self.accepted_count, (from, request.clone()));
+                context.effects.push(Effect::SetTimer {
+                    token: self.accepted_count,
+                    after: finishes_at.since(context.now),
+                });
             }
             _ => respond(from, request, error(10, "a ledger knows effect, request and ledger"), context),
         }
     }
 
-    fn done(&mut self, token: u64, context: &mut Context<'_>) {
-        let Some((from, request)) = self.under_way.remove(&token) else { return };
-        self.worked += 1;
-        let fails = self.fails_every > 0 && self.worked.is_multiple_of(self.fails_every);
-        let reply = match type_of(&request) {
-            "effect" => self.effect(&request, fails),
-            _ => self.request(&request, fails),
+    fn finish(&mut self, token: u64, context: &mut Context<'_>) {
+        let Some((from, request)) = self.in_progress.remove(&token) else { return };
+        self.finished_count += 1;
+        let fails = self.fails_every > 0 && self.finished_count.is_multiple_of(self.fails_every);
+        let response = match type_of(&request) {
+            "effect" => self.handle_effect(&request, fails),
+            _ => self.handle_http(&request, fails),
         };
-        respond(from, &request, reply, context);
+        respond(from, &request, response, context);
     }
 
-    fn effect(&mut self, request: &Value, fails: bool) -> Value {
+    fn handle_effect(&mut self, request: &Value, fails: bool) -> Value {
         match request.get("id").and_then(Value::as_text) {
             _ if fails => error(TEMPORARILY_UNAVAILABLE, "as every so many times"),
             None => error(MALFORMED_REQUEST, "an effect needs an id, which is text"),
-            Some(id) => body("effect_ok", [("count", int(self.count(id)))]),
+            Some(id) => body("effect_ok", [("count", int(self.record_effect(id)))]),
         }
     }
 
-    fn request(&mut self, request: &Value, fails: bool) -> Value {
+    fn handle_http(&mut self, handle_http: &Value, fails: bool) -> Value {
         if fails {
-            return page(503, "as every so many times");
+            return http_response(503, "as every so many times");
         }
-        let is_post = request.get("method").and_then(Value::as_text) == Some("POST");
-        let header = |name: &str| request.get("headers")?.get(name)?.as_text();
+        let is_post = handle_http.get("method").and_then(Value::as_text) == Some("POST");
+        let header = |name: &str| handle_http.get("headers")?.get(name)?.as_text();
         match header("idempotency-key").or_else(|| header("request-id")).filter(|_| is_post) {
             Some(id) => {
-                let count = self.count(id);
-                page(200, &format!("{id} done {count} times"))
+                let count = self.record_effect(id);
+                http_response(200, &format!("{id} done {count} times"))
             }
-            None if is_post => page(400, "a POST needs an idempotency-key or a request-id"),
-            None => page(200, request.get("path").and_then(Value::as_text).unwrap_or_default()),
+            None if is_post => http_response(400, "a POST needs an idempotency-key or a request-id"),
+            None => http_response(200, handle_http.get("path").and_then(Value::as_text).unwrap_or_default()),
         }
     }
 
-    fn count(&mut self, id: &str) -> u64 {
+    fn record_effect(&mut self, id: &str) -> u64 {
         let count = self.effects.entry(id.to_owned()).or_insert(0);
         *count += 1;
         *count
@@ -125,32 +128,32 @@ fn error(code: i64, text: &str) -> Value {
     body("error", [("code", Value::Int(code)), ("text", Value::text(text))])
 }
 
-fn page(status: i64, text: &str) -> Value {
+fn http_response(status: i64, text: &str) -> Value {
     let (status, headers) = (Value::Int(status), Value::Map(Vec::new()));
     body("request_ok", [("status", status), ("headers", headers), ("text", Value::text(text))])
 }
 
-fn respond(to: ProcessId, request: &Value, reply: Value, context: &mut Context<'_>) {
-    let Value::Map(mut pairs) = reply else { return };
+fn respond(to: ProcessId, request: &Value, response: Value, context: &mut Context<'_>) {
+    let Value::Map(mut pairs) = response else { return };
     pairs.extend(request.get("msg_id").map(|id| ("in_reply_to".to_owned(), id.clone())));
     context.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(Value::Map(pairs))) });
 }
 
-impl Process for Ledger {
+impl Process for EffectLedger {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         match input {
             Input::Message(delivery) => {
                 if let Payload::Body(request) = &**delivery.payload {
-                    self.take(delivery.from, request, context);
+                    self.accept(delivery.from, request, context);
                 }
             }
-            Input::Timer { token } => self.done(token, context),
+            Input::Timer { token } => self.finish(token, context),
             _ => {}
         }
     }
 
     fn on_crash(&mut self) {
-        self.under_way.clear();
+        self.in_progress.clear();
         self.cores.clear();
     }
 

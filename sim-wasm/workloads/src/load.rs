@@ -1,17 +1,17 @@
 //! A workload under way: it gives its clients their requests, waits for answers with patience, and
 //! writes everything down. It belongs to a director, who hands it the cues that are its own.
 
-use crate::agenda::{Agenda, Place};
 use crate::draws::Draws;
-use crate::operation::{Counts, Kind, Operation};
-use crate::pace::{Gaps, Pace};
-use crate::plan::Plan;
+use crate::operation::{ClientOperation, LoadCounters, OperationPurpose};
+use crate::pace::{ArrivalProcess, Pace};
+use crate::plan::LoadPlan;
+use crate::timers::{LoadTimers, TimerKey};
 use crate::workload::{ClientInfo, PlannedRequest, Workload};
 use engine::{Draw, DrawKind, World};
 use std::collections::VecDeque;
 use trace::{ProcessId, Time};
 
-mod flow;
+mod phases;
 mod requests;
 
 /// Where a load stands.
@@ -33,7 +33,7 @@ pub enum LoadPhase {
 
 /// A workload under way.
 ///
-/// A client has one request outstanding, unless requests may overlap ([`crate::Busy::Overlap`]). Client `i` talks to
+/// A client has one request outstanding, unless requests may overlap ([`crate::BusyPolicy::Overlap`]). Client `i` talks to
 /// node `i` modulo their number. One that does
 /// not know how its operation ended is replaced by a fresh one, as in Jepsen: its process goes on, its
 /// `session` grows.
@@ -48,96 +48,96 @@ pub enum LoadPhase {
 pub struct Load {
     number: u16,
     workload: Box<dyn Workload>,
-    plan: Plan,
+    plan: LoadPlan,
     nodes: Vec<ProcessId>,
     node_names: Vec<String>,
     /// The clients, and behind them one more for each request that a client has under way besides its first.
-    clients: Vec<Client>,
+    clients: Vec<ClientSlot>,
     /// How many of them are clients.
-    real: usize,
+    client_count: usize,
     phase: LoadPhase,
     /// When operations began to begin.
-    began: Time,
-    gaps: Option<Gaps>,
+    started_at: Time,
+    gaps: Option<ArrivalProcess>,
     /// When the last arrival was planned, in nanoseconds since `began`.
     last_arrival_ns: u64,
     /// Operations that wait for a client, by when they arrived.
     waiting: VecDeque<Time>,
     /// The client whose turn it is.
-    turn: usize,
+    next_client: usize,
     /// Until when final requests begin.
-    finals_until: Time,
-    agenda: Agenda<Task>,
-    set_up: Vec<Operation>,
-    operations: Vec<Operation>,
-    counts: Counts,
+    finals_deadline: Time,
+    timers: LoadTimers<LoadTimer>,
+    setup_operations: Vec<ClientOperation>,
+    operations: Vec<ClientOperation>,
+    counts: LoadCounters,
 }
 
 /// Operations that wait for a client at most.
 const WAITING_MAX: usize = 10_000;
 /// Requests that may be under way at once where they overlap.
-const UNDER_WAY_MAX: usize = 10_000;
+const IN_FLIGHT_MAX: usize = 10_000;
 /// Final requests of a client at most: where answers take no time, time alone ends nothing.
 const FINALS_MAX: u32 = 10_000;
 /// How long a client in a closed loop waits at least when its answer took no time at all: without it
 /// simulated time would stand still.
-const GAP_MIN: Time = Time::from_ms(1);
+const THINK_TIME_MIN: Time = Time::from_ms(1);
 
 #[derive(Debug, Clone)]
-struct Client {
+struct ClientSlot {
     process: ProcessId,
     name: String,
     /// Its place, or that of the client beside whose request it asks.
-    place: usize,
+    client_index: usize,
     session: u32,
     /// Its last `msg_id`.
-    messages: i64,
+    last_msg_id: i64,
     /// How many final requests it made.
-    finals: u32,
-    doing: Doing,
+    final_count: u32,
+    state: SlotState,
 }
 
 #[derive(Debug, Clone, Copy)]
-enum Doing {
+enum SlotState {
     /// Nothing: it is free.
-    Nothing,
+    Idle,
     /// It waits before it asks what it has to ask.
-    Pausing,
+    Delaying,
     /// It thinks until this stands first on the agenda.
-    Thinking(Place),
+    Thinking(TimerKey),
     /// It waits for an answer.
-    Waiting(Request),
+    Waiting(InFlightRequest),
 }
 
 /// A request that waits for its answer, or its repetition.
 #[derive(Debug, Clone, Copy)]
-struct Request {
-    kind: Kind,
+struct InFlightRequest {
+    kind: OperationPurpose,
     /// Its place among the operations, or those of the set-up.
     index: usize,
     msg_id: i64,
     /// Its timeout, or when it is asked again.
-    patience: Place,
+    timer: TimerKey,
     /// Whether an earlier request of the same operation may have had its effect.
-    is_unsure: bool,
+    is_indefinite: bool,
 }
 
 #[derive(Debug, Clone)]
-enum Task {
+enum LoadTimer {
     /// An operation arrives.
     Arrival,
     /// A client in a closed loop has thought.
-    Thought(usize),
+    ThinkTimeOver(usize),
     /// A client sends what it had planned.
-    Invoke(usize, Kind, PlannedRequest),
+    Invoke(usize, OperationPurpose, PlannedRequest),
     /// A client has waited long enough.
     Timeout(usize),
     /// A client asks again.
     Retry(usize),
     /// No more operations begin.
-    Limit,
+    TimeLimit,
     /// The cluster had its time to recover.
-    Recovered,
+    RecoveryOver,
 }
 
 /// What a draw decides.
@@ -146,13 +146,13 @@ enum DrawPurpose {
     /// When an operation arrives; counted by arrival.
     Arrival = 1,
     /// Who takes it; counted by operation.
-    Turn = 2,
+    Client = 2,
     /// What it asks; counted by operation.
     Request = 3,
     /// How long a client thinks; counted by operation.
-    Think = 4,
+    ThinkTime = 4,
     /// What follows an answer; counted by operation.
-    Learn = 5,
+    FollowUp = 5,
     /// A final request; counted by round and client.
     Final = 6,
 }
@@ -169,11 +169,11 @@ impl Load {
     ///
     /// # Panics
     /// When there is no client or no node.
-    pub fn begin(
+    pub fn start(
         world: &mut World,
         number: u16,
         workload: Box<dyn Workload>,
-        plan: Plan,
+        plan: LoadPlan,
         clients: Vec<ProcessId>,
         nodes: Vec<ProcessId>,
     ) -> Self {
@@ -181,10 +181,11 @@ impl Load {
         let name = |process: &ProcessId| world.directory().name(*process).to_owned();
         let node_names = nodes.iter().map(name).collect();
         let clients = clients.iter().enumerate();
-        let clients: Vec<_> =
-            clients.map(|(place, client)| Client::new(*client, name(client), place)).collect();
+        let clients: Vec<_> = clients
+            .map(|(client_index, client)| ClientSlot::new(*client, name(client), client_index))
+            .collect();
         let gaps = match plan.pace {
-            Pace::Open { rate, arrivals, .. } => Some(Gaps::new(rate, arrivals)),
+            Pace::Open { rate, arrivals, .. } => Some(ArrivalProcess::new(rate, arrivals)),
             Pace::Closed { .. } => None,
         };
         let mut load = Self {
@@ -193,50 +194,50 @@ impl Load {
             plan,
             nodes,
             node_names,
-            real: clients.len(),
+            client_count: clients.len(),
             clients,
             phase: LoadPhase::SettingUp,
-            began: world.now(),
+            started_at: world.now(),
             gaps,
             last_arrival_ns: 0,
             waiting: VecDeque::new(),
-            turn: 0,
-            finals_until: Time::ZERO,
-            agenda: Agenda::new(u64::from(number)),
-            set_up: Vec::new(),
+            next_client: 0,
+            finals_deadline: Time::ZERO,
+            timers: LoadTimers::new(u64::from(number)),
+            setup_operations: Vec::new(),
             operations: Vec::new(),
-            counts: Counts::default(),
+            counts: LoadCounters::default(),
         };
-        load.set_up(world);
+        load.start_setup(world);
         load
     }
 
     /// Takes a cue that came at its time. `false` when it is not one of this load's.
-    pub fn on_time(&mut self, token: u64, world: &mut World) -> bool {
-        if !self.agenda.owns(token) {
+    pub fn on_timer(&mut self, token: u64, world: &mut World) -> bool {
+        if !self.timers.owns(token) {
             return false;
         }
-        while let Some(task) = self.agenda.due(world.now()) {
-            self.act(task, world);
+        while let Some(timer) = self.timers.pop_due(world.now()) {
+            self.fire_timer(timer, world);
         }
-        self.agenda.slept(world);
+        self.timers.rearm(world);
         true
     }
 
     /// Ends the run before its time limit. Operations under way go on to their ends.
     pub fn stop(&mut self, world: &mut World) {
         if self.phase == LoadPhase::Running {
-            self.limit(world);
+            self.start_draining(world);
         }
     }
 
     /// Makes the final requests, once all operations have ended. `false` when they have not.
     pub fn finish(&mut self, world: &mut World) -> bool {
-        let may = self.phase == LoadPhase::Drained;
-        if may {
-            self.finals(world);
+        let is_drained = self.phase == LoadPhase::Drained;
+        if is_drained {
+            self.start_finals(world);
         }
-        may
+        is_drained
     }
 
     /// Where it stands.
@@ -253,31 +254,31 @@ impl Load {
 
     /// Every operation so far, in order of beginning, the set-up apart.
     #[must_use]
-    pub fn operations(&self) -> &[Operation] {
+    pub fn operations(&self) -> &[ClientOperation] {
         &self.operations
     }
 
     /// The requests of the set-up.
     #[must_use]
-    pub fn set_up_requests(&self) -> &[Operation] {
-        &self.set_up
+    pub fn setup_operations(&self) -> &[ClientOperation] {
+        &self.setup_operations
     }
 
     /// What is only counted.
     #[must_use]
-    pub const fn counts(&self) -> Counts {
+    pub const fn counts(&self) -> LoadCounters {
         self.counts
     }
 
     /// The clients' processes, in order.
     pub fn clients(&self) -> impl Iterator<Item = ProcessId> + '_ {
-        self.clients[..self.real].iter().map(|client| client.process)
+        self.clients[..self.client_count].iter().map(|client| client.process)
     }
 
-    /// The highest number that its workload has given to something, see [`Workload::numbered`].
+    /// The highest number that its workload has given to something, see [`Workload::last_unique_number`].
     #[must_use]
-    pub fn numbered(&self) -> u64 {
-        self.workload.numbered()
+    pub fn last_unique_number(&self) -> u64 {
+        self.workload.last_unique_number()
     }
 
     /// Lets `new` be asked from now on instead of `old`.
@@ -286,7 +287,7 @@ impl Load {
     }
 
     fn client_info(&self, client: usize, now: Time) -> ClientInfo<'_> {
-        client_info((&self.clients, self.real), &self.node_names, client, now)
+        client_info((&self.clients, self.client_count), &self.node_names, client, now)
     }
 
     /// Lets `draw` draw for one thing.
@@ -301,25 +302,33 @@ impl Load {
     }
 }
 
-impl Client {
-    const fn new(process: ProcessId, name: String, place: usize) -> Self {
-        Self { process, name, place, session: 0, messages: 0, finals: 0, doing: Doing::Nothing }
+impl ClientSlot {
+    const fn new(process: ProcessId, name: String, client_index: usize) -> Self {
+        Self {
+            process,
+            name,
+            client_index,
+            session: 0,
+            last_msg_id: 0,
+            final_count: 0,
+            state: SlotState::Idle,
+        }
     }
 
-    const fn is_free(&self) -> bool {
-        matches!(self.doing, Doing::Nothing)
+    const fn is_idle(&self) -> bool {
+        matches!(self.state, SlotState::Idle)
     }
 }
 
 /// A client as its workload sees it; with all of them stands how many are clients.
 fn client_info<'a>(
-    (all, clients): (&'a [Client], usize),
+    (slots, client_count): (&'a [ClientSlot], usize),
     nodes: &'a [String],
     client: usize,
     now: Time,
 ) -> ClientInfo<'a> {
-    let Client { name, session, place, .. } = &all[client];
-    ClientInfo { index: *place, clients, name, nodes, session: *session, now }
+    let ClientSlot { name, session, client_index, .. } = &slots[client];
+    ClientInfo { index: *client_index, client_count, name, nodes, session: *session, now }
 }
 
 /// Lets `draw` draw for one thing of the load of this number.

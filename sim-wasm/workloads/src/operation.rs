@@ -5,9 +5,9 @@ use trace::{EventId, OpId, OpOutcome, ProcessId, Time, Value};
 
 /// What an operation is part of.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub enum OperationPurpose {
     /// The set-up, which no history tells of.
-    SetUp,
+    Setup,
     /// The load.
     Load,
     /// The load, asked because of what the same client was answered before.
@@ -18,9 +18,9 @@ pub enum Kind {
 
 /// One operation of a client: a request, asked once or more often, and how it ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Operation {
+pub struct ClientOperation {
     /// What it is part of.
-    pub kind: Kind,
+    pub purpose: OperationPurpose,
     /// Its id in the trace, `None` for the set-up.
     pub op: Option<OpId>,
     /// Who asked.
@@ -32,15 +32,15 @@ pub struct Operation {
     /// The request's body, without `msg_id`.
     pub request: Value,
     /// When it arrived: earlier than `invoked` when no client was free.
-    pub due: Time,
+    pub arrived_at: Time,
     /// When it was asked first.
-    pub invoked: Time,
+    pub invoked_at: Time,
     /// Its event in the trace, `None` for the set-up.
     pub invoke_event: Option<EventId>,
     /// How often it was asked.
-    pub requests: u32,
+    pub attempts: u32,
     /// When it ended, `None` while it goes on.
-    pub ended: Option<Time>,
+    pub completed_at: Option<Time>,
     /// Its end in the trace, `None` for the set-up.
     pub return_event: Option<EventId>,
     /// How it ended, `None` while it goes on.
@@ -49,16 +49,16 @@ pub struct Operation {
     pub malformed: Option<String>,
 }
 
-impl Operation {
+impl ClientOperation {
     /// The request's `type`.
     #[must_use]
-    pub fn f(&self) -> &str {
+    pub fn request_type(&self) -> &str {
         type_of(&self.request)
     }
 
     /// The answer's body, when it was answered without an error.
     #[must_use]
-    pub fn reply(&self) -> Option<&Value> {
+    pub fn response(&self) -> Option<&Value> {
         success_body(self.outcome.as_ref()?)
     }
 
@@ -72,17 +72,17 @@ impl Operation {
     /// clients are.
     #[must_use]
     pub fn latency(&self) -> Option<Time> {
-        self.ended.map(|ended| ended.since(self.due))
+        self.completed_at.map(|completed_at| completed_at.since(self.arrived_at))
     }
 }
 
 /// What is only counted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Counts {
+pub struct LoadCounters {
     /// Operations that arrived.
     pub arrived: u64,
     /// Of these, those that began.
-    pub begun: u64,
+    pub started: u64,
     /// Of those that arrived, the ones that never began because no client was free.
     pub skipped: u64,
     /// Of those that arrived, the ones that never began because their deadline or the time limit came first.

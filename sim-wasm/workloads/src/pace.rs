@@ -22,7 +22,7 @@ impl Rate {
     }
 
     /// The mean time between two, in nanoseconds; `None` when there are none.
-    fn gap_ns(self) -> Option<u64> {
+    fn mean_gap_ns(self) -> Option<u64> {
         Some((self.per.0.saturating_mul(1_000)).checked_div(self.operations)?.max(1))
     }
 }
@@ -37,15 +37,15 @@ pub enum Pace {
         /// In what pattern.
         arrivals: Arrivals,
         /// What happens when no client is free.
-        busy: Busy,
+        busy: BusyPolicy,
         /// Which of the free clients is taken.
-        turns: Turns,
+        selection: ClientSelection,
     },
     /// Each client asks, waits for the answer, thinks, and asks again: as many operations are under way
     /// at once as there are clients.
     Closed {
         /// How long it thinks; at least 1 ms when the answer took no time at all.
-        think: Latency,
+        think_time: Latency,
     },
 }
 
@@ -57,7 +57,7 @@ pub enum Arrivals {
     /// Exponential gaps: arrivals that know nothing of each other.
     Poisson,
     /// Always the same gap, the first at once.
-    Every,
+    Periodic,
     /// Groups of `size` in one instant, as far apart as the rate demands, the first at once.
     Bursts {
         /// How many at once, at least 1.
@@ -74,7 +74,7 @@ pub enum Arrivals {
 
 /// What happens when an operation arrives and no client is free.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Busy {
+pub enum BusyPolicy {
     /// It waits for one, and no other arrives meanwhile: as Maelstrom does it.
     Wait,
     /// It waits in line; others go on arriving behind it.
@@ -88,23 +88,23 @@ pub enum Busy {
 
 /// Which of the free clients is taken.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Turns {
+pub enum ClientSelection {
     /// The next in turn: as Jepsen does it since 0.3.
-    Rotating,
+    RoundRobin,
     /// Any, all equally likely: as Jepsen did it until 0.2.
     Random,
 }
 
 /// Tells the gaps between arrivals.
 #[derive(Debug, Clone)]
-pub(crate) struct Gaps {
+pub(crate) struct ArrivalProcess {
     rate: Rate,
     arrivals: Arrivals,
     /// How many gaps were told.
     gap_count: u64,
 }
 
-impl Gaps {
+impl ArrivalProcess {
     pub const fn new(rate: Rate, arrivals: Arrivals) -> Self {
         Self { rate, arrivals, gap_count: 0 }
     }
@@ -112,8 +112,10 @@ impl Gaps {
     /// How long after the beginning the first arrives, in nanoseconds; `None` when nothing does.
     pub fn first_ns(&self, draws: &mut Draws<'_>) -> Option<u64> {
         match self.arrivals {
-            Arrivals::Staggered | Arrivals::Every | Arrivals::Bursts { .. } => self.rate.gap_ns().map(|_| 0),
-            Arrivals::Poisson => Some(exponential_ns(self.rate.gap_ns()?, draws)),
+            Arrivals::Staggered | Arrivals::Periodic | Arrivals::Bursts { .. } => {
+                self.rate.mean_gap_ns().map(|_| 0)
+            }
+            Arrivals::Poisson => Some(exponential_ns(self.rate.mean_gap_ns()?, draws)),
             Arrivals::Ramp { to, over } => self.ramp_ns(to, over, Time::ZERO, draws),
         }
     }
@@ -122,17 +124,17 @@ impl Gaps {
     pub fn next_ns(&mut self, elapsed: Time, draws: &mut Draws<'_>) -> Option<u64> {
         self.gap_count += 1;
         match self.arrivals {
-            Arrivals::Staggered => Some(draws.below(self.rate.gap_ns()?.saturating_mul(2))),
-            Arrivals::Poisson => Some(exponential_ns(self.rate.gap_ns()?, draws)),
-            Arrivals::Every => Some(self.since_last(1)),
-            Arrivals::Bursts { size } => Some(self.since_last(size.max(1))),
+            Arrivals::Staggered => Some(draws.below(self.rate.mean_gap_ns()?.saturating_mul(2))),
+            Arrivals::Poisson => Some(exponential_ns(self.rate.mean_gap_ns()?, draws)),
+            Arrivals::Periodic => Some(self.periodic_gap_ns(1)),
+            Arrivals::Bursts { size } => Some(self.periodic_gap_ns(size.max(1))),
             Arrivals::Ramp { to, over } => self.ramp_ns(to, over, elapsed, draws),
         }
     }
 
     /// The gap before arrival `told` when arrivals come in groups of `size`, without a rounding error
     /// that adds up.
-    fn since_last(&self, size: u64) -> u64 {
+    fn periodic_gap_ns(&self, size: u64) -> u64 {
         let at = |arrival: u64| {
             let group = u128::from(arrival / size * size);
             group * u128::from(self.rate.per.0) * 1_000 / u128::from(self.rate.operations.max(1))
@@ -149,12 +151,12 @@ impl Gaps {
         let mut gap = 0_u64;
         loop {
             gap = gap.saturating_add(exponential_ns(mean, draws));
-            let gone = (elapsed + Time(gap / 1_000)).min(over);
-            let rate = if over == Time::ZERO { to } else { between(from, to, gone, over) };
+            let progress = (elapsed + Time(gap / 1_000)).min(over);
+            let rate = if over == Time::ZERO { to } else { interpolate(from, to, progress, over) };
             if draws.below(peak) < rate {
                 return Some(gap);
             }
-            if gone == over && to == 0 {
+            if progress == over && to == 0 {
                 return None;
             }
         }
@@ -165,9 +167,9 @@ impl Gaps {
 const NS_TIMES_MICRO: u64 = 1_000_000_000_000_000;
 
 /// What lies between two rates when so much of a ramp is gone.
-fn between(from: u64, to: u64, gone: Time, over: Time) -> u64 {
-    let (gone, over) = (u128::from(gone.0), u128::from(over.0));
-    ((u128::from(from) * (over - gone) + u128::from(to) * gone) / over) as u64
+fn interpolate(from: u64, to: u64, progress: Time, over: Time) -> u64 {
+    let (progress, over) = (u128::from(progress.0), u128::from(over.0));
+    ((u128::from(from) * (over - progress) + u128::from(to) * progress) / over) as u64
 }
 
 /// Millionths of an operation a second.
@@ -182,7 +184,7 @@ fn exponential_ns(mean: u64, draws: &mut Draws<'_>) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use super::{Arrivals, Gaps, Rate};
+    use super::{ArrivalProcess, Arrivals, Rate};
     use crate::draws::Draws;
     use engine::{Chooser, Draw, DrawKind, Random};
     use trace::Time;
@@ -190,47 +192,47 @@ mod tests {
     /// The arrivals of the first so many seconds, in nanoseconds.
     fn arrivals(arrivals: Arrivals, rate: Rate, seconds: u64) -> Vec<u64> {
         let mut random = Random { seed: 5 };
-        let mut count = 0;
+        let mut sequence = 0;
         let mut choose = |options| {
-            count += 1;
-            random.choose(Draw { kind: DrawKind::Workload, subject: 1, sequence: count }, options)
+            sequence += 1;
+            random.choose(Draw { kind: DrawKind::Workload, subject: 1, sequence }, options)
         };
         let mut draws = Draws::new(&mut choose);
-        let mut gaps = Gaps::new(rate, arrivals);
+        let mut gaps = ArrivalProcess::new(rate, arrivals);
         let mut at = gaps.first_ns(&mut draws);
-        let mut all = Vec::new();
+        let mut times = Vec::new();
         while let Some(now) = at.filter(|now| *now < seconds * 1_000_000_000) {
-            all.push(now);
+            times.push(now);
             at = gaps.next_ns(Time(now / 1_000), &mut draws).map(|gap| now + gap);
         }
-        all
+        times
     }
 
     #[test]
     fn every_pattern_keeps_its_rate() {
         // 1,000 a second for 100 seconds. Poisson: standard deviation 316; staggered: a gap of 1 ms has
         // one of 0.577 ms, so 183. Six of them either way; the even patterns are exact.
-        for (pattern, slack) in [
+        for (pattern, tolerance) in [
             (Arrivals::Staggered, 1_100),
             (Arrivals::Poisson, 1_900),
-            (Arrivals::Every, 0),
+            (Arrivals::Periodic, 0),
             (Arrivals::Bursts { size: 20 }, 0),
             (Arrivals::Ramp { to: Rate::per_second(1_000), over: Time::from_ms(7) }, 1_900),
         ] {
             let count = arrivals(pattern, Rate::per_second(1_000), 100).len();
-            assert!(count.abs_diff(100_000) <= slack, "{pattern:?}: {count}");
+            assert!(count.abs_diff(100_000) <= tolerance, "{pattern:?}: {count}");
         }
     }
 
     #[test]
-    fn bursts_come_together_and_rates_without_a_whole_gap_do_not_drift() {
+    fn bursts_arrive_together_and_fractional_gaps_do_not_drift() {
         let at = arrivals(Arrivals::Bursts { size: 3 }, Rate::per_second(7), 3);
         assert_eq!(at[..7], [0, 0, 0, 428_571_428, 428_571_428, 428_571_428, 857_142_857]);
-        assert_eq!(arrivals(Arrivals::Every, Rate::per_second(7), 3)[14], 2_000_000_000);
+        assert_eq!(arrivals(Arrivals::Periodic, Rate::per_second(7), 3)[14], 2_000_000_000);
     }
 
     #[test]
-    fn a_ramp_rises_evenly_and_one_to_nothing_ends() {
+    fn a_ramp_rises_linearly_and_a_ramp_to_zero_ends() {
         // From 0 to 1,000 a second over 10 s: a quarter of its 5,000 in the first half; six standard
         // deviations of 1,250 are 212.
         let ramp = |to| Arrivals::Ramp { to: Rate::per_second(to), over: Time::from_ms(10_000) };
@@ -242,8 +244,9 @@ mod tests {
     }
 
     #[test]
-    fn at_no_rate_nothing_arrives() {
-        for pattern in [Arrivals::Staggered, Arrivals::Poisson, Arrivals::Every, Arrivals::Bursts { size: 2 }]
+    fn nothing_arrives_at_rate_zero() {
+        for pattern in
+            [Arrivals::Staggered, Arrivals::Poisson, Arrivals::Periodic, Arrivals::Bursts { size: 2 }]
         {
             assert_eq!(arrivals(pattern, Rate::per_second(0), 10), [0; 0], "{pattern:?}");
         }

@@ -10,16 +10,16 @@ pub struct KeyPool {
     active: Vec<u64>,
     writes_max: u64,
     /// The number of the next write of each key.
-    next_write: BTreeMap<u64, u64>,
+    next_value: BTreeMap<u64, u64>,
     /// Writes are numbered behind this one ...
-    first: u64,
+    value_base: u64,
     /// ... and this is the highest number so far.
-    last: u64,
+    last_value: u64,
 }
 
 /// What to do to a key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Touch {
+pub enum PoolAccess {
     /// Read it.
     Read(u64),
     /// Write to it this number, which it never had.
@@ -34,71 +34,77 @@ impl KeyPool {
     #[must_use]
     pub fn new(count: u64, writes_max: u64) -> Self {
         let active = (0..count.clamp(1, Self::COUNT_MAX)).collect();
-        Self { active, writes_max: writes_max.max(1), next_write: BTreeMap::new(), first: 0, last: 0 }
+        Self {
+            active,
+            writes_max: writes_max.max(1),
+            next_value: BTreeMap::new(),
+            value_base: 0,
+            last_value: 0,
+        }
     }
 
     /// A read or a write, equally likely. Each key in the pool is touched twice as often as the one before
     /// it.
-    pub fn touch(&mut self, draws: &mut Draws<'_>) -> Touch {
+    pub fn next_access(&mut self, draws: &mut Draws<'_>) -> PoolAccess {
         loop {
-            let writes = draws.happens(1, 2);
+            let is_write = draws.happens(1, 2);
             // One of 2^count - 1 numbers: 1 of them has one binary digit, 2 have two, 4 three, ...
-            let place = (draws.below((1 << self.active.len()) - 1) + 1).ilog2() as usize;
-            let key = self.active[place];
-            if !writes {
-                return Touch::Read(key);
+            let index = (draws.below((1 << self.active.len()) - 1) + 1).ilog2() as usize;
+            let key = self.active[index];
+            if !is_write {
+                return PoolAccess::Read(key);
             }
-            let write = self.next_write.get(&key).copied().unwrap_or(self.first + 1);
-            if write <= self.first.saturating_add(self.writes_max) {
-                self.last = self.last.max(write);
-                self.next_write.insert(key, write + 1);
-                return Touch::Write(key, write);
+            let value = self.next_value.get(&key).copied().unwrap_or(self.value_base + 1);
+            if value <= self.value_base.saturating_add(self.writes_max) {
+                self.last_value = self.last_value.max(value);
+                self.next_value.insert(key, value + 1);
+                return PoolAccess::Write(key, value);
             }
-            self.replace(place);
+            self.replace(index);
         }
     }
 
     /// The highest number of a write so far.
     #[must_use]
-    pub const fn numbered(&self) -> u64 {
-        self.last
+    pub const fn last_unique_number(&self) -> u64 {
+        self.last_value
     }
 
     /// Numbers the writes of each key behind this one.
-    pub const fn number_after(&mut self, last: u64) {
-        (self.first, self.last) = (last, last);
+    pub const fn continue_numbers_after(&mut self, last_value: u64) {
+        (self.value_base, self.last_value) = (last_value, last_value);
     }
 
-    fn replace(&mut self, place: usize) {
-        let fresh = self.active.iter().max().map_or(0, |key| key + 1);
-        self.next_write.remove(&self.active[place]);
-        self.active[place] = fresh;
+    fn replace(&mut self, index: usize) {
+        let new_key = self.active.iter().max().map_or(0, |key| key + 1);
+        self.next_value.remove(&self.active[index]);
+        self.active[index] = new_key;
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{KeyPool, Touch};
+    use super::{KeyPool, PoolAccess};
     use crate::draws::Draws;
     use engine::{Chooser, Draw, DrawKind, Random};
     use std::collections::{BTreeMap, BTreeSet};
 
-    fn touches(mut pool: KeyPool, touches: u64) -> Vec<Touch> {
+    fn accesses(mut pool: KeyPool, accesses: u64) -> Vec<PoolAccess> {
         let mut random = Random { seed: 8 };
-        let mut count = 0;
+        let mut sequence = 0;
         let mut choose = |options| {
-            count += 1;
-            random.choose(Draw { kind: DrawKind::Workload, subject: 1, sequence: count }, options)
+            sequence += 1;
+            random.choose(Draw { kind: DrawKind::Workload, subject: 1, sequence }, options)
         };
         let mut draws = Draws::new(&mut choose);
-        (0..touches).map(|_| pool.touch(&mut draws)).collect()
+        (0..accesses).map(|_| pool.next_access(&mut draws)).collect()
     }
 
     #[test]
-    fn each_key_is_touched_twice_as_often_as_the_one_before() {
+    fn each_key_is_accessed_twice_as_often_as_the_one_before() {
         let mut counts = BTreeMap::new();
-        for touch in touches(KeyPool::new(4, u64::MAX), 30_000) {
-            let (Touch::Read(key) | Touch::Write(key, _)) = touch;
+        for access in accesses(KeyPool::new(4, u64::MAX), 30_000) {
+            let (PoolAccess::Read(key) | PoolAccess::Write(key, _)) = access;
             *counts.entry(key).or_insert(0_u64) += 1;
         }
         // Shares 1, 2, 4, 8 of 15: 2,000, 4,000, 8,000, 16,000; six standard deviations are 520 at most.
@@ -108,11 +114,11 @@ mod tests {
     }
 
     #[test]
-    fn no_key_is_written_too_often_nor_twice_with_one_number() {
+    fn writes_per_key_are_limited_and_their_values_are_unique() {
         let mut written = BTreeSet::new();
-        for touch in touches(KeyPool::new(10, 16), 10_000) {
-            if let Touch::Write(key, write) = touch {
-                assert!((1..=16).contains(&write) && written.insert((key, write)), "{key}: {write}");
+        for access in accesses(KeyPool::new(10, 16), 10_000) {
+            if let PoolAccess::Write(key, value) = access {
+                assert!((1..=16).contains(&value) && written.insert((key, value)), "{key}: {value}");
             }
         }
         // Half of 10,000 write, 16 to a key.

@@ -12,14 +12,14 @@ pub struct Rpc {
     /// What it asks for.
     pub description: &'static str,
     /// What the request holds beside `type` and `msg_id`.
-    pub request: &'static [Field],
+    pub request: &'static [RpcField],
     /// What the answer holds beside `type`, `in_reply_to` and perhaps `msg_id`.
-    pub reply: &'static [Field],
+    pub response: &'static [RpcField],
 }
 
 /// A field of a body.
 #[derive(Debug, Clone, Copy)]
-pub struct Field {
+pub struct RpcField {
     /// Its key.
     pub name: &'static str,
     /// What stands under it.
@@ -48,13 +48,17 @@ pub enum FieldType {
 }
 
 /// A field that must be there.
-pub(crate) const fn field(name: &'static str, field_type: FieldType, description: &'static str) -> Field {
-    Field { name, field_type, is_optional: false, description }
+pub(crate) const fn field(name: &'static str, field_type: FieldType, description: &'static str) -> RpcField {
+    RpcField { name, field_type, is_optional: false, description }
 }
 
 /// A field that may be missing.
-pub(crate) const fn optional(name: &'static str, field_type: FieldType, description: &'static str) -> Field {
-    Field { name, field_type, is_optional: true, description }
+pub(crate) const fn optional(
+    name: &'static str,
+    field_type: FieldType,
+    description: &'static str,
+) -> RpcField {
+    RpcField { name, field_type, is_optional: true, description }
 }
 
 /// Keys that every answer may have.
@@ -63,7 +67,7 @@ const ENVELOPE: [&str; 3] = ["type", "in_reply_to", "msg_id"];
 impl FieldType {
     /// Whether `value` is one of these.
     #[must_use]
-    pub const fn admits(self, value: &Value) -> bool {
+    pub const fn accepts(self, value: &Value) -> bool {
         match self {
             Self::Any => true,
             Self::Int => matches!(value, Value::Int(_)),
@@ -91,29 +95,32 @@ impl FieldType {
 impl Rpc {
     /// What is wrong with an answer that is no error, as the end of a sentence; `None` when nothing is.
     #[must_use]
-    pub fn refuses(&self, reply: &Value) -> Option<String> {
+    pub fn validation_error(&self, response: &Value) -> Option<String> {
         let expected = format!("{}_ok", self.name);
-        if reply.get("type").and_then(Value::as_text) != Some(&expected) {
+        if response.get("type").and_then(Value::as_text) != Some(&expected) {
             return Some(format!("its type must be \"{expected}\""));
         }
-        self.reply.iter().find_map(|field| field.refuses(reply)).or_else(|| self.has_too_much(reply))
+        self.response
+            .iter()
+            .find_map(|field| field.validation_error(response))
+            .or_else(|| self.unknown_field_error(response))
     }
 
-    fn has_too_much(&self, reply: &Value) -> Option<String> {
-        let Value::Map(pairs) = reply else { return None };
+    fn unknown_field_error(&self, response: &Value) -> Option<String> {
+        let Value::Map(pairs) = response else { return None };
         let is_known =
-            |key: &str| ENVELOPE.contains(&key) || self.reply.iter().any(|field| field.name == key);
+            |key: &str| ENVELOPE.contains(&key) || self.response.iter().any(|field| field.name == key);
         let (key, _) = pairs.iter().find(|(key, _)| !is_known(key))?;
         Some(format!("it must not have the field \"{key}\""))
     }
 }
 
-impl Field {
-    fn refuses(&self, reply: &Value) -> Option<String> {
-        match reply.get(self.name) {
+impl RpcField {
+    fn validation_error(&self, response: &Value) -> Option<String> {
+        match response.get(self.name) {
             None if self.is_optional => None,
             None => Some(format!("\"{}\" is missing", self.name)),
-            Some(value) if self.field_type.admits(value) => None,
+            Some(value) if self.field_type.accepts(value) => None,
             Some(_) => Some(format!("\"{}\" must be {}", self.name, self.field_type.description())),
         }
     }
@@ -128,21 +135,21 @@ mod tests {
         name: "read",
         description: "Reads.",
         request: &[],
-        reply: &[field("value", FieldType::Int, "it"), optional("version", FieldType::Int, "its version")],
+        response: &[field("value", FieldType::Int, "it"), optional("version", FieldType::Int, "its version")],
     };
 
-    fn refuses(reply: &str) -> Option<String> {
-        READ.refuses(&Value::from_json(reply).unwrap())
+    fn validation_error(response: &str) -> Option<String> {
+        READ.validation_error(&Value::from_json(response).unwrap())
     }
 
     #[test]
-    fn an_answer_of_the_promised_form_passes() {
-        assert_eq!(refuses(r#"{"type": "read_ok", "in_reply_to": 1, "value": 3}"#), None);
-        assert_eq!(refuses(r#"{"type": "read_ok", "msg_id": 4, "value": 3, "version": 1}"#), None);
+    fn a_response_that_matches_the_schema_is_valid() {
+        assert_eq!(validation_error(r#"{"type": "read_ok", "in_reply_to": 1, "value": 3}"#), None);
+        assert_eq!(validation_error(r#"{"type": "read_ok", "msg_id": 4, "value": 3, "version": 1}"#), None);
     }
 
     #[test]
-    fn what_is_wrong_is_said_in_words() {
+    fn an_invalid_response_gets_an_explanation() {
         let cases = [
             (r#"{"type": "reed_ok", "value": 3}"#, "its type must be \"read_ok\""),
             (r#"{"value": 3}"#, "its type must be \"read_ok\""),
@@ -151,8 +158,8 @@ mod tests {
             (r#"{"type": "read_ok", "value": 3, "val": 4}"#, "it must not have the field \"val\""),
             ("[]", "its type must be \"read_ok\""),
         ];
-        for (reply, expected) in cases {
-            assert_eq!(refuses(reply).as_deref(), Some(expected), "{reply}");
+        for (response, expected) in cases {
+            assert_eq!(validation_error(response).as_deref(), Some(expected), "{response}");
         }
     }
 }

@@ -10,7 +10,7 @@ pub enum ServiceTime {
     /// As a travelling time is drawn: constant, uniform or exponential.
     Plain(Latency),
     /// Usually the one, now and then the other: the slow one in thirty.
-    TwoPoint {
+    Bimodal {
         /// Usually.
         usual: Time,
         /// Now and then ...
@@ -25,8 +25,8 @@ impl ServiceTime {
     #[must_use]
     pub fn sample(self, draws: &mut Draws<'_>) -> Time {
         match self {
-            Self::Plain(law) => draws.time(law),
-            Self::TwoPoint { usual, slow, one_in } => {
+            Self::Plain(distribution) => draws.time(distribution),
+            Self::Bimodal { usual, slow, one_in } => {
                 if draws.happens(1, one_in.max(1)) {
                     slow
                 } else {
@@ -39,18 +39,18 @@ impl ServiceTime {
 
 /// The cores of a server: each works on one request at a time, in order of arrival.
 #[derive(Debug, Clone)]
-pub struct Cores {
+pub struct ServerCores {
     /// When each is free again, and how many times slower than others it is.
     cores: Vec<(Time, u64)>,
 }
 
-impl Cores {
+impl ServerCores {
     /// One for each number, which tells how many times slower than a good one it is; at least 1, and at
     /// least one core.
     #[must_use]
     pub fn new(slowness: &[u64]) -> Self {
         let mut cores: Vec<(Time, u64)> =
-            slowness.iter().map(|times| (Time::ZERO, (*times).max(1))).collect();
+            slowness.iter().map(|factor| (Time::ZERO, (*factor).max(1))).collect();
         if cores.is_empty() {
             cores.push((Time::ZERO, 1));
         }
@@ -58,8 +58,8 @@ impl Cores {
     }
 
     /// Takes a request in at `now` that is so much work for a good core; gives when it will be done.
-    pub fn take(&mut self, now: Time, work: Time) -> Time {
-        let core = self.cores.iter_mut().min_by_key(|(free, _)| *free).expect("there is a core");
+    pub fn enqueue(&mut self, now: Time, work: Time) -> Time {
+        let core = self.cores.iter_mut().min_by_key(|(free_at, _)| *free_at).expect("there is a core");
         core.0 = core.0.max(now) + Time(work.0.saturating_mul(core.1));
         core.0
     }
@@ -72,24 +72,24 @@ impl Cores {
 
 #[cfg(test)]
 mod tests {
-    use super::{Cores, ServiceTime};
+    use super::{ServerCores, ServiceTime};
     use crate::draws::Draws;
     use trace::Time;
 
     #[test]
     fn requests_queue_for_the_core_that_is_free_first() {
         let ms = Time::from_ms;
-        let mut cores = Cores::new(&[1, 4]);
-        let done: Vec<Time> = (0..4).map(|_| cores.take(ms(100), ms(10))).collect();
+        let mut cores = ServerCores::new(&[1, 4]);
+        let done: Vec<Time> = (0..4).map(|_| cores.enqueue(ms(100), ms(10))).collect();
         // The good core at 110, the slow one at 140, then the good one twice more.
         assert_eq!(done, [ms(110), ms(140), ms(120), ms(130)]);
-        assert_eq!(cores.take(ms(500), ms(10)), ms(510));
+        assert_eq!(cores.enqueue(ms(500), ms(10)), ms(510));
     }
 
     #[test]
-    fn one_in_so_many_is_slow() {
-        let law = ServiceTime::TwoPoint { usual: Time(1), slow: Time(9), one_in: 30 };
-        let slow = (0..30).filter(|at| law.sample(&mut Draws::new(&mut |_| *at)) == Time(9)).count();
+    fn a_bimodal_distribution_is_slow_at_the_given_ratio() {
+        let distribution = ServiceTime::Bimodal { usual: Time(1), slow: Time(9), one_in: 30 };
+        let slow = (0..30).filter(|at| distribution.sample(&mut Draws::new(&mut |_| *at)) == Time(9)).count();
         assert_eq!(slow, 1);
     }
 }

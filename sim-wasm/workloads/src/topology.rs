@@ -26,7 +26,7 @@ pub const TOPOLOGIES: [&str; 7] = ["grid", "line", "total", "tree", "tree2", "tr
 impl Topology {
     /// By its name in [`TOPOLOGIES`].
     #[must_use]
-    pub fn named(name: &str) -> Option<Self> {
+    pub fn from_name(name: &str) -> Option<Self> {
         Some(match name {
             "grid" => Self::Grid,
             "line" => Self::Line,
@@ -50,19 +50,19 @@ impl Topology {
             Self::Line => {
                 node.checked_sub(1).into_iter().chain((node + 1 < nodes).then_some(node + 1)).collect()
             }
-            Self::Grid => in_grid(node, nodes),
-            Self::Tree2 => in_tree(2, node, nodes),
-            Self::Tree3 => in_tree(3, node, nodes),
-            Self::Tree4 => in_tree(4, node, nodes),
+            Self::Grid => grid_neighbours(node, nodes),
+            Self::Tree2 => tree_neighbours(2, node, nodes),
+            Self::Tree3 => tree_neighbours(3, node, nodes),
+            Self::Tree4 => tree_neighbours(4, node, nodes),
             Self::Total => (0..nodes).filter(|other| *other != node).collect(),
         }
     }
 
     /// The body of a `topology` message: each node's name with its neighbours' names.
     #[must_use]
-    pub fn value(self, nodes: &[String]) -> Value {
-        let names = |places: &Vec<usize>| {
-            Value::List(places.iter().map(|place| Value::text(nodes[*place].as_str())).collect())
+    pub fn to_value(self, nodes: &[String]) -> Value {
+        let names = |indices: &Vec<usize>| {
+            Value::List(indices.iter().map(|index| Value::text(nodes[*index].as_str())).collect())
         };
         let neighbours = self.neighbours(nodes.len());
         Value::Map(nodes.iter().cloned().zip(neighbours.iter().map(names)).collect())
@@ -70,7 +70,7 @@ impl Topology {
 }
 
 /// Below, above, right, left.
-fn in_grid(node: usize, nodes: usize) -> Vec<usize> {
+fn grid_neighbours(node: usize, nodes: usize) -> Vec<usize> {
     let side = (1..).find(|side| side * side >= nodes).unwrap_or(1);
     let below = Some(node + side).filter(|other| *other < nodes);
     let above = node.checked_sub(side);
@@ -80,7 +80,7 @@ fn in_grid(node: usize, nodes: usize) -> Vec<usize> {
 }
 
 /// The parent, then the children: the rows of a full tree, numbered through.
-fn in_tree(children: usize, node: usize, nodes: usize) -> Vec<usize> {
+fn tree_neighbours(children: usize, node: usize, nodes: usize) -> Vec<usize> {
     let parent = node.checked_sub(1).map(|before| before / children);
     let first = node * children + 1;
     parent.into_iter().chain((first..first + children).filter(|child| *child < nodes)).collect()
@@ -95,7 +95,7 @@ mod tests {
     }
 
     #[test]
-    fn shapes_have_maelstroms_numbers_of_edges() {
+    fn topologies_have_as_many_edges_as_in_maelstrom() {
         // 5 nodes: a row of 3 and one of 2. 25: 5 rows of 4 edges and 5 columns of 4.
         assert_eq!((edges(Topology::Grid, 5), edges(Topology::Grid, 25)), (5, 40));
         for tree in [Topology::Line, Topology::Tree2, Topology::Tree3, Topology::Tree4] {
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn five_nodes_in_a_grid_are_maelstroms_picture() {
+    fn a_grid_of_five_nodes_matches_maelstroms_diagram() {
         // n1--n2--n3
         //  |   |
         // n4--n5
@@ -123,8 +123,8 @@ mod tests {
     }
 
     #[test]
-    fn whoever_is_my_neighbour_has_me_for_one() {
-        for topology in TOPOLOGIES.map(|name| Topology::named(name).unwrap()) {
+    fn the_neighbour_relation_is_symmetric() {
+        for topology in TOPOLOGIES.map(|name| Topology::from_name(name).unwrap()) {
             for nodes in 0..30 {
                 let neighbours = topology.neighbours(nodes);
                 for (node, others) in neighbours.iter().enumerate() {
@@ -136,10 +136,10 @@ mod tests {
     }
 
     #[test]
-    fn the_message_names_everybody() {
+    fn the_topology_message_lists_every_node() {
         let names = ["n1", "n2", "n3"].map(str::to_owned);
         assert_eq!(
-            Topology::Line.value(&names).to_json(),
+            Topology::Line.to_value(&names).to_json(),
             r#"{"n1": ["n2"], "n2": ["n1", "n3"], "n3": ["n2"]}"#
         );
     }

@@ -14,12 +14,12 @@ pub struct ClientInfo<'a> {
     /// The client's place among the clients, from 0.
     pub index: usize,
     /// How many clients there are.
-    pub clients: usize,
+    pub client_count: usize,
     /// What the client is called.
     pub name: &'a str,
     /// The nodes' names; the client's own node is the one at `client` modulo their number.
     pub nodes: &'a [String],
-    /// How often the client has been replaced by a fresh one, see [`Workload::is_replaced`].
+    /// How often the client has been replaced by a fresh one, see [`Workload::should_replace_client`].
     pub session: u32,
     /// Simulated time.
     pub now: Time,
@@ -31,14 +31,14 @@ pub struct PlannedRequest {
     /// Its body, `type` first, without `msg_id`.
     pub body: Value,
     /// How long the client waits before it sends it.
-    pub after: Time,
+    pub delay: Time,
 }
 
 impl PlannedRequest {
     /// A request that is sent at once.
     #[must_use]
-    pub const fn now(body: Value) -> Self {
-        Self { body, after: Time::ZERO }
+    pub const fn immediate(body: Value) -> Self {
+        Self { body, delay: Time::ZERO }
     }
 }
 
@@ -49,21 +49,21 @@ pub trait Workload: Send + std::fmt::Debug {
     fn rpcs(&self) -> &'static [Rpc];
 
     /// The request that each client sends to its node before the load begins.
-    fn set_up(&self, _client: &ClientInfo<'_>) -> Option<Value> {
+    fn setup_request(&self, _client: &ClientInfo<'_>) -> Option<Value> {
         None
     }
 
     /// Whether the client crashes before it asks again, and a fresh one takes its place.
-    fn is_replaced(&mut self, _client: &ClientInfo<'_>, _draws: &mut Draws<'_>) -> bool {
+    fn should_replace_client(&mut self, _client: &ClientInfo<'_>, _draws: &mut Draws<'_>) -> bool {
         false
     }
 
     /// The client's next request.
-    fn next(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value;
+    fn next_request(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value;
 
     /// Takes note of how a request ended. What it gives is asked by the same client next, before it is
     /// free for another operation; it must come to an end.
-    fn learn(
+    fn on_outcome(
         &mut self,
         _client: &ClientInfo<'_>,
         _request: &Value,
@@ -74,13 +74,13 @@ pub trait Workload: Send + std::fmt::Debug {
     }
 
     /// Whether it has requests for the end, when the cluster is well again.
-    fn has_finals(&self) -> bool {
+    fn has_final_requests(&self) -> bool {
         false
     }
 
     /// The client's request number `nth`, from 0, for the end. What it learns there is not followed
-    /// up by [`Workload::learn`].
-    fn next_final(
+    /// up by [`Workload::on_outcome`].
+    fn final_request(
         &mut self,
         _client: &ClientInfo<'_>,
         _nth: u32,
@@ -90,12 +90,12 @@ pub trait Workload: Send + std::fmt::Debug {
     }
 
     /// How long final requests may go on; each client finishes the one that it is at.
-    fn finals_within(&self) -> Time {
+    fn finals_time_limit(&self) -> Time {
         Time::from_ms(10_000)
     }
 
     /// Whether a request of this type that failed in any way certainly did no harm: it changes nothing.
-    fn is_idempotent(&self, _request: &str) -> bool {
+    fn is_read_only(&self, _request_type: &str) -> bool {
         false
     }
 
@@ -105,12 +105,12 @@ pub trait Workload: Send + std::fmt::Debug {
     }
 
     /// The highest number that it has given to a value, a record or a request, where these must differ in a run.
-    fn numbered(&self) -> u64 {
+    fn last_unique_number(&self) -> u64 {
         0
     }
 
     /// Numbers what it gives from there on, as another one of its kind has used those before.
-    fn number_after(&mut self, _last: u64) {}
+    fn continue_numbers_after(&mut self, _last: u64) {}
 
     /// A second one that goes on as this one would.
     fn fork(&self) -> Box<dyn Workload>;
@@ -123,9 +123,9 @@ impl Clone for Box<dyn Workload> {
 }
 
 /// A body, `type` first.
-pub(crate) fn body<const N: usize>(request: &str, fields: [(&str, Value); N]) -> Value {
+pub(crate) fn body<const N: usize>(message_type: &str, fields: [(&str, Value); N]) -> Value {
     let fields = fields.into_iter().map(|(key, value)| (key.to_owned(), value));
-    Value::Map(std::iter::once(("type".to_owned(), Value::text(request))).chain(fields).collect())
+    Value::Map(std::iter::once(("type".to_owned(), Value::text(message_type))).chain(fields).collect())
 }
 
 /// The `type` of a body, empty when it has none.

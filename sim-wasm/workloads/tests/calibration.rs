@@ -5,25 +5,25 @@
 mod support;
 
 use engine::{Latency, Process};
-use support::cluster::{LoadedCluster, Run};
-use support::flood::{Flood, Forwarding};
-use support::receiver::{CLIENT, Receiver};
+use support::cluster::{LoadRun, LoadedCluster};
+use support::flood::{Forwarding, TutorialNode};
+use support::receiver::{CLIENT_LATENCY, MaelstromReceiver};
 use support::set_full::{entries, quantiles, stabilities};
 use trace::{Time, Value};
-use workloads::{Kind, Pace, Plan, Rate, Turns};
+use workloads::{ClientSelection, LoadPlan, OperationPurpose, Pace, Rate};
 
-type Program = fn() -> Box<dyn Process>;
+type NodeConstructor = fn() -> Box<dyn Process>;
 
 /// Clients are chosen as Jepsen 0.2.3 did it then.
-fn plan() -> Plan {
-    let mut plan = Plan::maelstrom(Rate::per_second(100), Time::from_ms(20_000));
-    if let Pace::Open { turns, .. } = &mut plan.pace {
-        *turns = Turns::Random;
+fn plan() -> LoadPlan {
+    let mut plan = LoadPlan::maelstrom(Rate::per_second(100), Time::from_ms(20_000));
+    if let Pace::Open { selection, .. } = &mut plan.pace {
+        *selection = ClientSelection::Random;
     }
     plan
 }
 
-fn cluster(nodes: usize, topology: &str, program: Program) -> LoadedCluster {
+fn cluster(nodes: usize, topology: &str, program: NodeConstructor) -> LoadedCluster {
     LoadedCluster::with_options(
         nodes,
         Box::new(program),
@@ -37,78 +37,78 @@ fn cluster(nodes: usize, topology: &str, program: Program) -> LoadedCluster {
 
 /// A cluster, the messages between nodes that a broadcast costs there, and what was published, where
 /// anything was, for each operation, of which half are broadcasts.
-struct Cost {
+struct BroadcastCost {
     nodes: usize,
     topology: &'static str,
     forwarding: Forwarding,
-    a_broadcast: usize,
+    messages_per_broadcast: usize,
     published: Option<f64>,
 }
 
 /// With E edges and n nodes, a node that tells all its neighbours puts a broadcast on each edge from both
 /// ends: 2E messages. If it leaves out who told it, every node but the first saves one: 2E - (n - 1).
-const COSTS: [Cost; 7] = [
+const COSTS: [BroadcastCost; 7] = [
     // 2 * 5.
-    Cost {
+    BroadcastCost {
         nodes: 5,
         topology: "grid",
         forwarding: Forwarding::ToAll,
-        a_broadcast: 10,
+        messages_per_broadcast: 10,
         published: Some(5.012_556_6),
     },
     // 10 - 4.
-    Cost {
+    BroadcastCost {
         nodes: 5,
         topology: "grid",
-        forwarding: Forwarding::IsSkipped,
-        a_broadcast: 6,
+        forwarding: Forwarding::SkipSender,
+        messages_per_broadcast: 6,
         published: Some(2.941_82),
     },
     // 2 * 40 - 24.
-    Cost {
+    BroadcastCost {
         nodes: 25,
         topology: "grid",
-        forwarding: Forwarding::IsSkipped,
-        a_broadcast: 56,
+        forwarding: Forwarding::SkipSender,
+        messages_per_broadcast: 56,
         published: Some(27.806_324),
     },
     // 2 * 24 - 24.
-    Cost {
+    BroadcastCost {
         nodes: 25,
         topology: "line",
-        forwarding: Forwarding::IsSkipped,
-        a_broadcast: 24,
+        forwarding: Forwarding::SkipSender,
+        messages_per_broadcast: 24,
         published: Some(12.005_973),
     },
-    Cost {
+    BroadcastCost {
         nodes: 25,
         topology: "tree4",
-        forwarding: Forwarding::IsSkipped,
-        a_broadcast: 24,
+        forwarding: Forwarding::SkipSender,
+        messages_per_broadcast: 24,
         published: Some(11.994_184),
     },
-    Cost {
+    BroadcastCost {
         nodes: 25,
         topology: "tree2",
-        forwarding: Forwarding::IsSkipped,
-        a_broadcast: 24,
+        forwarding: Forwarding::SkipSender,
+        messages_per_broadcast: 24,
         published: None,
     },
     // 2 * 300 - 24.
-    Cost {
+    BroadcastCost {
         nodes: 25,
         topology: "total",
-        forwarding: Forwarding::IsSkipped,
-        a_broadcast: 576,
+        forwarding: Forwarding::SkipSender,
+        messages_per_broadcast: 576,
         published: Some(290.563_8),
     },
 ];
 
-impl Cost {
-    fn run(&self, seed: u64) -> Run {
-        let program: Program = match self.forwarding {
-            Forwarding::ToAll => || Box::new(Flood::new(Forwarding::ToAll)),
-            Forwarding::IsSkipped => || Box::new(Flood::new(Forwarding::IsSkipped)),
+impl BroadcastCost {
+    fn run(&self, seed: u64) -> LoadRun {
+        let program: NodeConstructor = match self.forwarding {
+            Forwarding::ToAll => || Box::new(TutorialNode::new(Forwarding::ToAll)),
+            Forwarding::SkipSender => || Box::new(TutorialNode::new(Forwarding::SkipSender)),
         };
         let mut cluster = cluster(self.nodes, self.topology, program);
         cluster.latency = Latency::Constant(Time::from_ms(1));
@@ -120,17 +120,17 @@ impl Cost {
     }
 }
 
-fn broadcasts(run: &Run) -> usize {
-    run.load().operations().iter().filter(|operation| operation.f() == "broadcast").count()
+fn broadcasts(run: &LoadRun) -> usize {
+    run.load().operations().iter().filter(|operation| operation.request_type() == "broadcast").count()
 }
 
 #[test]
-fn a_broadcast_costs_exactly_what_the_edges_say() {
+fn messages_per_broadcast_follow_from_the_number_of_edges() {
     for cost in &COSTS {
         let run = cost.run(1);
         assert_eq!(
             run.server_messages(),
-            cost.a_broadcast * broadcasts(&run),
+            cost.messages_per_broadcast * broadcasts(&run),
             "{} {}",
             cost.nodes,
             cost.topology
@@ -140,7 +140,7 @@ fn a_broadcast_costs_exactly_what_the_edges_say() {
 
 /// What part of the operations are broadcasts, over 20 seeds: the workload draws that, whatever the
 /// topology.
-fn shares(nodes: usize) -> (f64, f64) {
+fn broadcast_share_range(nodes: usize) -> (f64, f64) {
     let shares = (0..SEEDS).map(|seed| {
         let run = cluster(nodes, "tree2", || Box::new(flood())).run(seed);
         broadcasts(&run) as f64 / run.load().operations().len() as f64
@@ -149,14 +149,14 @@ fn shares(nodes: usize) -> (f64, f64) {
 }
 
 #[test]
-fn messages_an_operation_are_about_half_of_that_and_the_published_ones() {
+fn messages_per_operation_match_the_published_values() {
     for nodes in [5, 25] {
-        let (low, high) = shares(nodes);
+        let (low, high) = broadcast_share_range(nodes);
         // Of about 2,025 operations 25 are final reads; half of the others read.
         assert!(low < 0.5 && high > 0.5 - 0.5 * nodes as f64 / 2_025.0, "{low} to {high}");
         for cost in COSTS.iter().filter(|cost| cost.nodes == nodes) {
             let Some(published) = cost.published else { continue };
-            let [low, high] = [low, high].map(|share| share * cost.a_broadcast as f64);
+            let [low, high] = [low, high].map(|share| share * cost.messages_per_broadcast as f64);
             let topology = cost.topology;
             println!("{nodes:2} {topology:5}: published {published:7.3}, here {low:7.3} to {high:7.3}");
             assert!((low..=high).contains(&published), "{published} is not in {low} to {high}");
@@ -165,10 +165,10 @@ fn messages_an_operation_are_about_half_of_that_and_the_published_ones() {
 }
 
 #[test]
-fn a_node_that_tells_its_teller_too_is_found_out() {
-    let redundant = Cost { a_broadcast: 6, ..COSTS[0] };
+fn forwarding_back_to_the_sender_changes_the_message_count() {
+    let redundant = BroadcastCost { messages_per_broadcast: 6, ..COSTS[0] };
     let run = redundant.run(1);
-    assert_ne!(run.server_messages(), redundant.a_broadcast * broadcasts(&run));
+    assert_ne!(run.server_messages(), redundant.messages_per_broadcast * broadcasts(&run));
 }
 
 // ---- stable latencies ----------------------------------------------------------------------------
@@ -177,13 +177,13 @@ const QUANTILES: [&str; 4] = ["0.5", "0.95", "0.99", "1"];
 const SEEDS: u64 = 20;
 
 /// The quantiles of each seed's stable latencies, in milliseconds.
-fn measured(
+fn measure(
     topology: &str,
-    program: Program,
+    program: NodeConstructor,
     (latency, client): (Latency, Latency),
     seeds: u64,
 ) -> Vec<[u64; 4]> {
-    let of_seed = |seed| {
+    let measure_seed = |seed| {
         let mut cluster = cluster(25, topology, program);
         (cluster.latency, cluster.client_latency) = (latency, client);
         let mut engine = cluster.engine(seed);
@@ -191,88 +191,98 @@ fn measured(
         engine.run();
         let load = engine.director.load.expect("a run begins its load");
         let outcomes = stabilities(&entries(load.operations()));
-        assert_eq!(load.operations().iter().filter(|operation| operation.kind == Kind::Final).count(), 25);
+        assert_eq!(
+            load.operations().iter().filter(|operation| operation.purpose == OperationPurpose::Final).count(),
+            25
+        );
         quantiles(&outcomes)
     };
-    (0..seeds).map(of_seed).collect()
+    (0..seeds).map(measure_seed).collect()
 }
 
 /// Those of the published quantiles that no seed reached from both sides: by how many milliseconds they
 /// lie below the least or above the most.
-fn outside(row: &str, published: [u64; 4], measured: &[[u64; 4]]) -> Vec<(&'static str, i64)> {
-    let mut outside = Vec::new();
-    for (at, quantile) in QUANTILES.into_iter().enumerate() {
-        let of_seeds = || measured.iter().map(|quantiles| quantiles[at]);
-        let (low, high) = (of_seeds().min().unwrap(), of_seeds().max().unwrap());
-        let published = published[at];
+fn outliers(row: &str, published: [u64; 4], measured: &[[u64; 4]]) -> Vec<(&'static str, i64)> {
+    let mut outliers = Vec::new();
+    for (index, quantile) in QUANTILES.into_iter().enumerate() {
+        let samples = || measured.iter().map(|quantiles| quantiles[index]);
+        let (low, high) = (samples().min().unwrap(), samples().max().unwrap());
+        let published = published[index];
         println!("{row:22} {quantile:4}: published {published:3}, here {low:3} to {high:3}");
         let below = published.cast_signed() - low.cast_signed();
         let above = published.cast_signed() - high.cast_signed();
-        outside.extend((below < 0).then_some((quantile, below)));
-        outside.extend((above > 0).then_some((quantile, above)));
+        outliers.extend((below < 0).then_some((quantile, below)));
+        outliers.extend((above > 0).then_some((quantile, above)));
     }
-    outside
+    outliers
 }
 
 /// Behind Maelstrom's receiver, which has the latency; the network has none.
-fn behind_its_receiver(topology: &str, program: Program) -> Vec<[u64; 4]> {
-    measured(topology, program, (Latency::Constant(Time::ZERO), CLIENT), SEEDS)
+fn measure_with_receiver(topology: &str, program: NodeConstructor) -> Vec<[u64; 4]> {
+    measure(topology, program, (Latency::Constant(Time::ZERO), CLIENT_LATENCY), SEEDS)
 }
 
-fn flood() -> Flood {
-    Flood::new(Forwarding::IsSkipped)
+fn flood() -> TutorialNode {
+    TutorialNode::new(Forwarding::SkipSender)
 }
 
-const TEN: Latency = Latency::Constant(Time::from_ms(10));
-const HUNDRED: Latency = Latency::Constant(Time::from_ms(100));
-const ABOUT_HUNDRED: Latency = Latency::Exponential(Time::from_ms(100));
+const CONSTANT_10_MS: Latency = Latency::Constant(Time::from_ms(10));
+const CONSTANT_100_MS: Latency = Latency::Constant(Time::from_ms(100));
+const EXPONENTIAL_100_MS: Latency = Latency::Exponential(Time::from_ms(100));
 
 // A value drawn as twenty others were lies outside their range in 2 of 21 cases: of 24, two or three do.
 // Those that do are named.
 
 #[test]
-fn grid_at_100_ms() {
-    let measured = behind_its_receiver("grid", || Box::new(Receiver::new(flood(), HUNDRED)));
-    assert_eq!(outside("grid 100 ms", [452, 656, 748, 791], &measured), [("0.95", -1)]);
+fn latencies_match_for_a_grid_at_100_ms() {
+    let measured =
+        measure_with_receiver("grid", || Box::new(MaelstromReceiver::new(flood(), CONSTANT_100_MS)));
+    assert_eq!(outliers("grid 100 ms", [452, 656, 748, 791], &measured), [("0.95", -1)]);
 }
 
 #[test]
-fn grid_at_100_ms_exponential() {
-    let measured = behind_its_receiver("grid", || Box::new(Receiver::new(flood(), ABOUT_HUNDRED)));
-    assert_eq!(outside("grid 100 ms exponential", [229, 431, 520, 630], &measured), []);
+fn latencies_match_for_a_grid_at_100_ms_exponential() {
+    let measured =
+        measure_with_receiver("grid", || Box::new(MaelstromReceiver::new(flood(), EXPONENTIAL_100_MS)));
+    assert_eq!(outliers("grid 100 ms exponential", [229, 431, 520, 630], &measured), []);
 }
 
 #[test]
-fn total_at_100_ms() {
-    let measured = behind_its_receiver("total", || Box::new(Receiver::new(flood(), HUNDRED)));
-    assert_eq!(outside("total 100 ms", [77, 95, 96, 97], &measured), []);
+fn latencies_match_for_a_complete_graph_at_100_ms() {
+    let measured =
+        measure_with_receiver("total", || Box::new(MaelstromReceiver::new(flood(), CONSTANT_100_MS)));
+    assert_eq!(outliers("total 100 ms", [77, 95, 96, 97], &measured), []);
 }
 
 #[test]
-fn tree4_at_100_ms() {
-    let measured = behind_its_receiver("tree4", || Box::new(Receiver::new(flood(), HUNDRED)));
-    assert_eq!(outside("tree4 100 ms", [386, 489, 498, 505], &measured), [("1", 2)]);
+fn latencies_match_for_tree4_at_100_ms() {
+    let measured =
+        measure_with_receiver("tree4", || Box::new(MaelstromReceiver::new(flood(), CONSTANT_100_MS)));
+    assert_eq!(outliers("tree4 100 ms", [386, 489, 498, 505], &measured), [("1", 2)]);
 }
 
 #[test]
-fn line_at_10_ms() {
-    let measured = behind_its_receiver("line", || Box::new(Receiver::new(flood(), TEN)));
-    assert_eq!(outside("line 10 ms", [86, 170, 193, 224], &measured), []);
+fn latencies_match_for_a_line_at_10_ms() {
+    let measured =
+        measure_with_receiver("line", || Box::new(MaelstromReceiver::new(flood(), CONSTANT_10_MS)));
+    assert_eq!(outliers("line 10 ms", [86, 170, 193, 224], &measured), []);
 }
 
 #[test]
-fn grid_at_10_ms() {
-    let measured = behind_its_receiver("grid", || Box::new(Receiver::new(flood(), TEN)));
-    assert_eq!(outside("grid 10 ms", [11, 42, 56, 72], &measured), []);
+fn latencies_match_for_a_grid_at_10_ms() {
+    let measured =
+        measure_with_receiver("grid", || Box::new(MaelstromReceiver::new(flood(), CONSTANT_10_MS)));
+    assert_eq!(outliers("grid 10 ms", [11, 42, 56, 72], &measured), []);
 }
 
 /// Where everything arrives when it is due, a value reaches all others after 100 ms, and 48 reads a
 /// second begin at those, one in 20.8 ms: the last to miss it begins 20.8 ms * ln 2 = 14.4 ms before
 /// that in the median, at 85.6 ms. That 77 was measured is the receiver's doing.
 #[test]
-fn a_network_that_delivers_when_due_shows_other_latencies() {
-    let measured = measured("total", || Box::new(flood()), (HUNDRED, Latency::Constant(Time::ZERO)), 5);
+fn latencies_differ_without_maelstroms_receiver() {
+    let measured =
+        measure("total", || Box::new(flood()), (CONSTANT_100_MS, Latency::Constant(Time::ZERO)), 5);
     let medians: Vec<u64> = measured.iter().map(|quantiles| quantiles[0]).collect();
     assert!(medians.iter().all(|median| (83..=88).contains(median)), "{medians:?}");
-    assert!(!outside("total 100 ms, when due", [77, 95, 96, 97], &measured).is_empty());
+    assert!(!outliers("total 100 ms, when due", [77, 95, 96, 97], &measured).is_empty());
 }

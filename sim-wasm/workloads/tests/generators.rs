@@ -4,7 +4,7 @@ use engine::{Chooser, Draw, DrawKind, Random};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use trace::{OpOutcome, Payload, Time, Value};
-use workloads::{ClientInfo, Draws, PlannedRequest, Workload, named};
+use workloads::{ClientInfo, Draws, PlannedRequest, Workload, build_workload};
 
 /// A workload whose clients ask in turn, without a cluster.
 struct RequestGenerator {
@@ -19,9 +19,9 @@ impl RequestGenerator {
     fn new(name: &str, options: &[(&str, Value)], nodes: usize, clients: usize) -> Self {
         let options: Vec<(String, Value)> =
             options.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect();
-        let nodes = (0..nodes).map(|at| format!("n{at}")).collect();
+        let nodes = (0..nodes).map(|index| format!("n{index}")).collect();
         Self {
-            workload: named(name, &options).unwrap(),
+            workload: build_workload(name, &options).unwrap(),
             random: Random { seed: 17 },
             drawn: 0,
             nodes,
@@ -29,7 +29,7 @@ impl RequestGenerator {
         }
     }
 
-    fn with<T>(
+    fn with_client<T>(
         &mut self,
         client: usize,
         session: u32,
@@ -38,7 +38,7 @@ impl RequestGenerator {
         let Self { workload, random, drawn, nodes, clients } = self;
         let name = format!("c{client}");
         let now = Time::from_ms(*drawn);
-        let info = ClientInfo { index: client, clients: *clients, name: &name, nodes, session, now };
+        let info = ClientInfo { index: client, client_count: *clients, name: &name, nodes, session, now };
         let mut choose = |options| {
             *drawn += 1;
             random.choose(Draw { kind: DrawKind::Workload, subject: 1, sequence: *drawn }, options)
@@ -47,27 +47,27 @@ impl RequestGenerator {
     }
 
     fn next(&mut self, client: usize) -> Value {
-        self.with(client, 0, |workload, info, draws| workload.next(info, draws))
+        self.with_client(client, 0, |workload, info, draws| workload.next_request(info, draws))
     }
 
     /// So many requests of the clients in turn.
-    fn many(&mut self, count: usize) -> Vec<Value> {
-        (0..count).map(|at| self.next(at % self.clients)).collect()
+    fn take(&mut self, count: usize) -> Vec<Value> {
+        (0..count).map(|index| self.next(index % self.clients)).collect()
     }
 
-    fn learn(&mut self, client: usize, request: &Value, reply: &str) -> Option<PlannedRequest> {
-        let reply = Arc::new(Payload::Body(Value::from_json(reply).unwrap()));
-        self.with(client, 0, |workload, info, draws| {
-            workload.learn(info, request, &OpOutcome::Ok(reply), draws)
+    fn respond(&mut self, client: usize, request: &Value, response: &str) -> Option<PlannedRequest> {
+        let response = Arc::new(Payload::Body(Value::from_json(response).unwrap()));
+        self.with_client(client, 0, |workload, info, draws| {
+            workload.on_outcome(info, request, &OpOutcome::Ok(response), draws)
         })
     }
 }
 
-fn f(request: &Value) -> &str {
+fn request_type(request: &Value) -> &str {
     request.get("type").and_then(Value::as_text).unwrap()
 }
 
-fn ints(requests: &[Value], key: &str) -> BTreeMap<i64, usize> {
+fn histogram(requests: &[Value], key: &str) -> BTreeMap<i64, usize> {
     let mut counts = BTreeMap::new();
     for int in requests.iter().filter_map(|request| request.get(key)).filter_map(Value::as_int) {
         *counts.entry(int).or_insert(0) += 1;
@@ -76,21 +76,21 @@ fn ints(requests: &[Value], key: &str) -> BTreeMap<i64, usize> {
 }
 
 /// Whether `count` of `of` draws is what a chance of `chance` in `odds` gives, to six standard deviations.
-fn assert_share(count: usize, of: usize, (chance, odds): (f64, f64), what: &str) {
-    let share = chance / odds;
-    let (expected, deviation) = (of as f64 * share, (of as f64 * share * (1.0 - share)).sqrt());
-    assert!((count as f64 - expected).abs() <= 6.0 * deviation + 1.0, "{what}: {count}, not {expected}");
+fn assert_share(count: usize, total: usize, (numerator, denominator): (f64, f64), label: &str) {
+    let share = numerator / denominator;
+    let (expected, deviation) = (total as f64 * share, (total as f64 * share * (1.0 - share)).sqrt());
+    assert!((count as f64 - expected).abs() <= 6.0 * deviation + 1.0, "{label}: {count}, not {expected}");
 }
 
 fn count(requests: &[Value], kind: &str) -> usize {
-    requests.iter().filter(|request| f(request) == kind).count()
+    requests.iter().filter(|request| request_type(request) == kind).count()
 }
 
-const MANY: usize = 20_000;
+const SAMPLES: usize = 20_000;
 
 #[test]
 fn echo_has_128_texts() {
-    let requests = RequestGenerator::new("echo", &[], 1, 1).many(MANY);
+    let requests = RequestGenerator::new("echo", &[], 1, 1).take(SAMPLES);
     let texts: BTreeSet<&str> =
         requests.iter().map(|request| request.get("echo").and_then(Value::as_text).unwrap()).collect();
     assert_eq!(texts.len(), 128);
@@ -98,63 +98,63 @@ fn echo_has_128_texts() {
 }
 
 #[test]
-fn sets_count_upwards_in_half_of_their_operations() {
-    for (name, adds, key) in [("broadcast", "broadcast", "message"), ("g-set", "add", "element")] {
-        let requests = RequestGenerator::new(name, &[], 5, 5).many(MANY);
-        let added = count(&requests, adds);
-        assert_share(added, MANY, (1.0, 2.0), name);
-        assert_eq!(ints(&requests, key), (0..added as i64).map(|element| (element, 1)).collect());
-        assert_eq!(count(&requests, "read"), MANY - added);
+fn half_of_the_set_operations_add_consecutive_numbers() {
+    for (name, add_type, key) in [("broadcast", "broadcast", "message"), ("g-set", "add", "element")] {
+        let requests = RequestGenerator::new(name, &[], 5, 5).take(SAMPLES);
+        let added = count(&requests, add_type);
+        assert_share(added, SAMPLES, (1.0, 2.0), name);
+        assert_eq!(histogram(&requests, key), (0..added as i64).map(|element| (element, 1)).collect());
+        assert_eq!(count(&requests, "read"), SAMPLES - added);
     }
 }
 
 #[test]
-fn a_pn_counter_takes_minus_5_to_4_in_half_of_its_operations() {
-    let requests = RequestGenerator::new("pn-counter", &[], 3, 3).many(MANY);
-    assert_share(count(&requests, "add"), MANY, (1.0, 2.0), "adds");
-    let deltas = ints(&requests, "delta");
+fn half_of_the_pn_counter_operations_add_minus_5_to_4() {
+    let requests = RequestGenerator::new("pn-counter", &[], 3, 3).take(SAMPLES);
+    assert_share(count(&requests, "add"), SAMPLES, (1.0, 2.0), "adds");
+    let deltas = histogram(&requests, "delta");
     assert_eq!(deltas.keys().copied().collect::<Vec<_>>(), (-5..=4).collect::<Vec<_>>());
     for (delta, count) in deltas {
-        assert_share(count, MANY, (1.0, 20.0), &delta.to_string());
+        assert_share(count, SAMPLES, (1.0, 20.0), &delta.to_string());
     }
 }
 
 #[test]
-fn a_g_counter_leaves_out_what_takes_away() {
+fn a_g_counter_has_no_decrements() {
     // Of ten parts five read, each delta has half a one; the five half ones below zero are left out: five
     // of seven and a half read.
-    let requests = RequestGenerator::new("g-counter", &[], 3, 3).many(MANY);
-    assert_share(count(&requests, "read"), MANY, (2.0, 3.0), "reads");
-    let deltas = ints(&requests, "delta");
+    let requests = RequestGenerator::new("g-counter", &[], 3, 3).take(SAMPLES);
+    assert_share(count(&requests, "read"), SAMPLES, (2.0, 3.0), "reads");
+    let deltas = histogram(&requests, "delta");
     assert_eq!(deltas.keys().copied().collect::<Vec<_>>(), [0, 1, 2, 3, 4]);
     for (delta, count) in deltas {
-        assert_share(count, MANY, (1.0, 15.0), &delta.to_string());
+        assert_share(count, SAMPLES, (1.0, 15.0), &delta.to_string());
     }
 }
 
 #[test]
-fn lin_kv_writes_once_and_compares_twice_with_values_of_five() {
+fn lin_kv_sends_one_write_per_two_cas_over_five_values() {
     // Two nodes: the first two of four clients read, the others change.
     let mut generator = RequestGenerator::new("lin-kv", &[], 2, 4);
-    let requests = generator.many(MANY);
-    for (at, request) in requests.iter().enumerate() {
-        assert_eq!(f(request) == "read", at % 4 < 2);
+    let requests = generator.take(SAMPLES);
+    for (index, request) in requests.iter().enumerate() {
+        assert_eq!(request_type(request) == "read", index % 4 < 2);
     }
-    assert_share(count(&requests, "write"), MANY / 2, (1.0, 3.0), "writes");
+    assert_share(count(&requests, "write"), SAMPLES / 2, (1.0, 3.0), "writes");
     for key in ["value", "from", "to"] {
-        let values = ints(&requests, key);
+        let values = histogram(&requests, key);
         assert_eq!(values.keys().copied().collect::<Vec<_>>(), [0, 1, 2, 3, 4], "{key}");
-        let all = values.values().sum();
-        values.values().for_each(|count| assert_share(*count, all, (1.0, 5.0), key));
+        let total = values.values().sum();
+        values.values().for_each(|count| assert_share(*count, total, (1.0, 5.0), key));
     }
 }
 
 #[test]
-fn groups_work_on_a_key_each_until_twenty_clients_have_touched_it() {
+fn a_group_changes_its_key_after_twenty_clients_have_used_it() {
     let mut generator = RequestGenerator::new("lin-kv", &[], 2, 8);
     let key = |generator: &mut RequestGenerator, client, session| {
         generator
-            .with(client, session, |workload, info, draws| workload.next(info, draws))
+            .with_client(client, session, |workload, info, draws| workload.next_request(info, draws))
             .get("key")
             .unwrap()
             .as_int()
@@ -173,15 +173,15 @@ fn groups_work_on_a_key_each_until_twenty_clients_have_touched_it() {
 }
 
 #[test]
-fn clients_that_make_no_whole_group_do_both() {
-    let requests = RequestGenerator::new("lin-kv", &[], 5, 3).many(MANY);
-    assert_share(count(&requests, "read"), MANY, (1.0, 2.0), "reads");
+fn clients_of_an_incomplete_group_both_read_and_write() {
+    let requests = RequestGenerator::new("lin-kv", &[], 5, 3).take(SAMPLES);
+    assert_share(count(&requests, "read"), SAMPLES, (1.0, 2.0), "reads");
 }
 
 #[test]
-fn transactions_have_elles_lengths_and_never_write_the_same_twice() {
-    for (name, writes) in [("txn-list-append", "append"), ("txn-rw-register", "w")] {
-        let requests = RequestGenerator::new(name, &[], 2, 4).many(MANY);
+fn transactions_have_elles_lengths_and_unique_writes() {
+    for (name, write_function) in [("txn-list-append", "append"), ("txn-rw-register", "w")] {
+        let requests = RequestGenerator::new(name, &[], 2, 4).take(SAMPLES);
         let mut lengths = BTreeMap::new();
         let mut written = BTreeSet::new();
         let mut operation_count = 0;
@@ -194,7 +194,7 @@ fn transactions_have_elles_lengths_and_never_write_the_same_twice() {
                     (operation[0].as_text().unwrap(), operation[1].as_int().unwrap(), &operation[2]);
                 operation_count += 1;
                 match value.as_int() {
-                    Some(value) if kind == writes => {
+                    Some(value) if kind == write_function => {
                         assert!((1..=16).contains(&value) && written.insert((key, value)));
                     }
                     _ => assert!(kind == "r" && *value == Value::Null),
@@ -202,7 +202,7 @@ fn transactions_have_elles_lengths_and_never_write_the_same_twice() {
             }
         }
         assert_eq!(lengths.keys().copied().collect::<Vec<_>>(), [1, 2, 3, 4]);
-        lengths.values().for_each(|count| assert_share(*count, MANY, (1.0, 4.0), name));
+        lengths.values().for_each(|count| assert_share(*count, SAMPLES, (1.0, 4.0), name));
         // A write that its key has no room for is drawn anew, which half the time makes it a read.
         let share = written.len() as f64 / f64::from(operation_count);
         assert!((0.45..0.5).contains(&share), "{share}");
@@ -211,39 +211,42 @@ fn transactions_have_elles_lengths_and_never_write_the_same_twice() {
 
 #[test]
 fn kafka_assigns_once_in_64_and_sends_as_often_as_it_polls() {
-    let requests = RequestGenerator::new("kafka", &[], 2, 4).many(MANY);
-    assert_share(count(&requests, "list_committed_offsets"), MANY, (1.0, 64.0), "assigns");
+    let requests = RequestGenerator::new("kafka", &[], 2, 4).take(SAMPLES);
+    assert_share(count(&requests, "list_committed_offsets"), SAMPLES, (1.0, 64.0), "assigns");
     let share = count(&requests, "send") as f64 / count(&requests, "poll") as f64;
     assert!((0.85..1.05).contains(&share), "{share}");
-    assert!(requests.iter().filter(|request| f(request) == "send").all(|request| {
+    assert!(requests.iter().filter(|request| request_type(request) == "send").all(|request| {
         request.get("key").and_then(Value::as_text).is_some_and(|key| key.parse::<u64>().is_ok())
     }));
 }
 
 #[test]
-fn kafka_polls_on_from_where_it_came_to_and_commits_what_it_saw() {
+fn kafka_polls_from_its_last_offset_and_commits_polled_offsets() {
     let mut generator = RequestGenerator::new("kafka", &[], 1, 1);
-    let of_kind = |generator: &mut RequestGenerator, kind: &str| loop {
+    let next_of_type = |generator: &mut RequestGenerator, kind: &str| loop {
         let request = generator.next(0);
-        if f(&request) == kind {
+        if request_type(&request) == kind {
             return request;
         }
     };
-    assert_eq!(of_kind(&mut generator, "poll").get("offsets"), Some(&Value::Map(Vec::new())));
+    assert_eq!(next_of_type(&mut generator, "poll").get("offsets"), Some(&Value::Map(Vec::new())));
     let assign = Value::from_json(r#"{"type": "list_committed_offsets", "keys": ["3", "7"]}"#).unwrap();
-    generator.learn(0, &assign, r#"{"type": "list_committed_offsets_ok", "offsets": {"7": 12}}"#);
-    let poll = of_kind(&mut generator, "poll");
+    generator.respond(0, &assign, r#"{"type": "list_committed_offsets_ok", "offsets": {"7": 12}}"#);
+    let poll = next_of_type(&mut generator, "poll");
     assert_eq!(poll.get("offsets").unwrap().to_json(), r#"{"3": 0, "7": 12}"#);
     let commit =
-        generator.learn(0, &poll, r#"{"type": "poll_ok", "msgs": {"3": [[0, 9], [4, 8]], "7": []}}"#);
+        generator.respond(0, &poll, r#"{"type": "poll_ok", "msgs": {"3": [[0, 9], [4, 8]], "7": []}}"#);
     assert_eq!(commit.unwrap().body.to_json(), r#"{"type": "commit_offsets", "offsets": {"3": 4}}"#);
-    assert_eq!(of_kind(&mut generator, "poll").get("offsets").unwrap().to_json(), r#"{"3": 5, "7": 12}"#);
+    assert_eq!(
+        next_of_type(&mut generator, "poll").get("offsets").unwrap().to_json(),
+        r#"{"3": 5, "7": 12}"#
+    );
 }
 
 #[test]
-fn the_favourites_of_a_cache_are_zipfs_and_a_scan_is_read_once() {
+fn cache_keys_follow_zipf_and_scanned_keys_are_read_once() {
     let keys = |options: &[(&str, Value)]| {
-        let requests = RequestGenerator::new("cache", options, 1, 1).many(MANY);
+        let requests = RequestGenerator::new("cache", options, 1, 1).take(SAMPLES);
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         for request in requests {
             *counts.entry(request.get("key").and_then(Value::as_text).unwrap().to_owned()).or_insert(0) += 1;
@@ -253,18 +256,18 @@ fn the_favourites_of_a_cache_are_zipfs_and_a_scan_is_read_once() {
     let counts = keys(&[("keys", Value::Int(3)), ("zipf_percent", Value::Int(100))]);
     // 1 + 1/2 + 1/3 = 11/6.
     for (key, share) in [("k0", 6.0), ("k1", 3.0), ("k2", 2.0)] {
-        assert_share(counts[key], MANY, (share, 11.0), key);
+        assert_share(counts[key], SAMPLES, (share, 11.0), key);
     }
     let counts = keys(&[("keys", Value::Int(40)), ("scan_keys", Value::Int(4))]);
     let scanned: Vec<&usize> =
         counts.iter().filter(|(key, _)| key.starts_with('s')).map(|(_, count)| count).collect();
-    assert_eq!(scanned.len(), MANY / 5 * 4);
+    assert_eq!(scanned.len(), SAMPLES / 5 * 4);
     assert!(scanned.iter().all(|count| **count == 1));
 }
 
 #[test]
-fn a_post_said_again_has_its_key_and_text_and_an_id_of_its_own() {
-    let requests = RequestGenerator::new("proxy", &[("repeat_percent", Value::Int(30))], 1, 1).many(MANY);
+fn a_repeated_post_keeps_its_key_and_text_but_has_a_new_request_id() {
+    let requests = RequestGenerator::new("proxy", &[("repeat_percent", Value::Int(30))], 1, 1).take(SAMPLES);
     let text = |request: &Value, key: &str| request.get(key).and_then(Value::as_text).unwrap().to_owned();
     let header = |request: &Value, key: &str| {
         request
@@ -274,27 +277,27 @@ fn a_post_said_again_has_its_key_and_text_and_an_id_of_its_own() {
             .map(str::to_owned)
     };
     let posts: Vec<&Value> = requests.iter().filter(|request| text(request, "method") == "POST").collect();
-    assert_share(posts.len(), MANY, (1.0, 5.0), "posts");
+    assert_share(posts.len(), SAMPLES, (1.0, 5.0), "posts");
     let mut by_key = BTreeMap::new();
     for post in &posts {
         let content = (header(post, "user"), text(post, "text"));
-        let known = by_key.entry(header(post, "idempotency-key").unwrap()).or_insert_with(|| content.clone());
-        assert_eq!(*known, content);
+        let first = by_key.entry(header(post, "idempotency-key").unwrap()).or_insert_with(|| content.clone());
+        assert_eq!(*first, content);
     }
     assert_share(posts.len() - by_key.len(), posts.len(), (3.0, 10.0), "repeated");
     let ids: BTreeSet<_> = requests.iter().map(|request| header(request, "request-id").unwrap()).collect();
-    assert_eq!(ids.len(), MANY);
+    assert_eq!(ids.len(), SAMPLES);
     assert!(requests.iter().all(|request| header(request, "idempotency-key").is_none() == (text(request, "method") == "GET")));
 }
 
 #[test]
-fn a_record_names_its_number_and_fills_its_line() {
-    let requests = RequestGenerator::new("file", &[], 1, 1).many(2_000);
+fn a_record_contains_its_number_and_is_padded() {
+    let requests = RequestGenerator::new("file", &[], 1, 1).take(2_000);
     let mut paths = BTreeSet::new();
     let mut records = 0;
     for request in &requests {
         let path = request.get("path").and_then(Value::as_text).unwrap();
-        match f(request) {
+        match request_type(request) {
             "create" => assert!(paths.insert(path)),
             kind => assert!(paths.contains(path), "{kind} before its file was made"),
         }
@@ -307,78 +310,80 @@ fn a_record_names_its_number_and_fills_its_line() {
 }
 
 #[test]
-fn a_lock_is_given_back_with_its_token_after_it_was_held() {
+fn a_lock_is_released_with_its_token_after_the_hold_time() {
     let mut generator = RequestGenerator::new("lock", &[("oversleeps_one_in", Value::Int(5))], 1, 1);
     let acquire = generator.next(0);
     assert_eq!(
         acquire.to_json(),
         r#"{"type": "acquire", "lock": "lock-0", "owner": "c0-0", "lease_ms": 2000}"#
     );
-    let held: Vec<PlannedRequest> = (0..1_000)
-        .map(|_| generator.learn(0, &acquire, r#"{"type": "acquire_ok", "token": 33}"#).unwrap())
+    let releases: Vec<PlannedRequest> = (0..1_000)
+        .map(|_| generator.respond(0, &acquire, r#"{"type": "acquire_ok", "token": 33}"#).unwrap())
         .collect();
-    assert!(held.iter().all(|planned| planned.body.to_json()
+    assert!(releases.iter().all(|planned| planned.body.to_json()
         == r#"{"type": "release", "lock": "lock-0", "owner": "c0-0", "token": 33}"#));
-    let overslept = held.iter().filter(|planned| planned.after == Time::from_ms(4_000)).count();
+    let overslept = releases.iter().filter(|planned| planned.delay == Time::from_ms(4_000)).count();
     assert_share(overslept, 1_000, (1.0, 5.0), "overslept");
     assert!(
-        held.iter()
-            .all(|planned| planned.after <= Time::from_ms(100) || planned.after == Time::from_ms(4_000))
+        releases
+            .iter()
+            .all(|planned| planned.delay <= Time::from_ms(100) || planned.delay == Time::from_ms(4_000))
     );
 }
 
 #[test]
-fn what_is_lent_by_a_queue_is_worked_on_and_acknowledged() {
+fn a_leased_value_is_acknowledged_after_the_work_time() {
     let options = [("enqueue_percent", Value::Int(0)), ("slow_one_in", Value::Int(4))];
     let mut generator = RequestGenerator::new("queue", &options, 1, 1);
     let dequeue = generator.next(0);
     assert_eq!(dequeue.to_json(), r#"{"type": "dequeue", "wait_ms": 100}"#);
-    assert_eq!(generator.learn(0, &dequeue, r#"{"type": "dequeue_ok", "value": 5}"#), None);
-    let lent = r#"{"type": "dequeue_ok", "value": 5, "receipt": "r9"}"#;
-    let acks: Vec<PlannedRequest> = (0..1_000).map(|_| generator.learn(0, &dequeue, lent).unwrap()).collect();
+    assert_eq!(generator.respond(0, &dequeue, r#"{"type": "dequeue_ok", "value": 5}"#), None);
+    let leased = r#"{"type": "dequeue_ok", "value": 5, "receipt": "r9"}"#;
+    let acks: Vec<PlannedRequest> =
+        (0..1_000).map(|_| generator.respond(0, &dequeue, leased).unwrap()).collect();
     assert!(acks.iter().all(|planned| planned.body.to_json() == r#"{"type": "ack", "receipt": "r9"}"#));
-    let slow = acks.iter().filter(|planned| planned.after == Time::from_ms(3_000)).count();
+    let slow = acks.iter().filter(|planned| planned.delay == Time::from_ms(3_000)).count();
     assert_share(slow, 1_000, (1.0, 4.0), "slow");
     assert!(
         acks.iter()
-            .all(|planned| planned.after <= Time::from_ms(40) || planned.after == Time::from_ms(3_000))
+            .all(|planned| planned.delay <= Time::from_ms(40) || planned.delay == Time::from_ms(3_000))
     );
 }
 
 #[test]
-fn a_queue_is_emptied_in_the_end() {
+fn final_requests_drain_the_queue() {
     let mut generator = RequestGenerator::new("queue", &[], 1, 1);
     let next_final = |generator: &mut RequestGenerator, nth| {
-        generator.with(0, 0, |workload, info, draws| workload.next_final(info, nth, draws))
+        generator.with_client(0, 0, |workload, info, draws| workload.final_request(info, nth, draws))
     };
     let dequeue = next_final(&mut generator, 0).unwrap().body;
     assert_eq!(dequeue.to_json(), r#"{"type": "dequeue", "wait_ms": 0}"#);
-    generator.learn(0, &dequeue, r#"{"type": "dequeue_ok", "value": 5}"#);
+    generator.respond(0, &dequeue, r#"{"type": "dequeue_ok", "value": 5}"#);
     assert!(next_final(&mut generator, 1).is_some());
-    generator.learn(0, &dequeue, r#"{"type": "dequeue_ok", "value": null}"#);
+    generator.respond(0, &dequeue, r#"{"type": "dequeue_ok", "value": null}"#);
     assert_eq!(next_final(&mut generator, 2), None);
 }
 
 #[test]
-fn a_job_is_asked_after_until_it_is_over() {
+fn a_job_is_polled_until_it_finishes() {
     let mut generator = RequestGenerator::new("job", &[("polls_max", Value::Int(3))], 1, 1);
     let submit = generator.next(0);
-    let planned = generator.learn(0, &submit, r#"{"type": "submit_ok"}"#).unwrap();
+    let planned = generator.respond(0, &submit, r#"{"type": "submit_ok"}"#).unwrap();
     assert_eq!(planned.body.to_json(), r#"{"type": "status", "job": "job-0"}"#);
-    assert_eq!(planned.after, Time::from_ms(100));
+    assert_eq!(planned.delay, Time::from_ms(100));
     let running = r#"{"type": "status_ok", "state": "running"}"#;
-    assert!(generator.learn(0, &planned.body, running).is_some());
-    assert_eq!(generator.learn(0, &planned.body, r#"{"type": "status_ok", "state": "done"}"#), None);
-    assert!(generator.learn(0, &planned.body, running).is_some());
+    assert!(generator.respond(0, &planned.body, running).is_some());
+    assert_eq!(generator.respond(0, &planned.body, r#"{"type": "status_ok", "state": "done"}"#), None);
+    assert!(generator.respond(0, &planned.body, running).is_some());
     // Given up after three questions.
-    assert_eq!(generator.learn(0, &planned.body, running), None);
+    assert_eq!(generator.respond(0, &planned.body, running), None);
 }
 
 #[test]
-fn a_reader_of_a_stream_goes_on_where_it_came_to() {
+fn each_stream_reader_continues_from_its_own_cursor() {
     let mut generator = RequestGenerator::new("stream", &[("publish_percent", Value::Int(0))], 1, 2);
     let fetch = generator.next(0);
-    generator.learn(0, &fetch, r#"{"type": "fetch_ok", "events": [[0, "k0", 5, 1]], "next": 1}"#);
+    generator.respond(0, &fetch, r#"{"type": "fetch_ok", "events": [[0, "k0", 5, 1]], "next": 1}"#);
     assert_eq!(generator.next(0).get("from"), Some(&Value::Int(1)));
     assert_eq!(generator.next(1).get("from"), Some(&Value::Int(0)));
 }
@@ -387,10 +392,10 @@ fn a_reader_of_a_stream_goes_on_where_it_came_to() {
 fn one_event_in_ten_is_late() {
     let mut generator = RequestGenerator::new("stream", &[("publish_percent", Value::Int(100))], 1, 1);
     let mut late = 0;
-    for _ in 0..MANY {
+    for _ in 0..SAMPLES {
         let now = Time::from_ms(generator.drawn).as_ms() as i64;
         late += usize::from(generator.next(0).get("at_ms").unwrap().as_int().unwrap() < now);
     }
     // One in ten, less those few whose lateness is below a millisecond, and those at the very start.
-    assert!((late as f64 / MANY as f64 - 0.1).abs() < 0.015, "{late}");
+    assert!((late as f64 / SAMPLES as f64 - 0.1).abs() < 0.015, "{late}");
 }

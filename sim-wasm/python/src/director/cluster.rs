@@ -236,7 +236,7 @@ impl DirectorHost<'_> {
                 .into_iter()
                 .try_for_each(|(node, others)| self.one_neighbourhood(arguments, node, others));
         }
-        let shape = wanted.as_str().and_then(Topology::named).ok_or_else(|| {
+        let shape = wanted.as_str().and_then(Topology::from_name).ok_or_else(|| {
             let shapes = TOPOLOGIES.join(", ");
             arguments.wants("neighbours", format!("one of {shapes}, or a dict such as {{\"n1\": [\"n2\"]}}"))
         })?;

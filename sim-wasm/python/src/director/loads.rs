@@ -11,7 +11,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use trace::{EventId, OpId, OpOutcome, Payload, ProcessId, ProcessKind, Time, Value};
 use workloads::{
-    Arrivals, Busy, FinishMode, Kind, Load, LoadPhase, Operation, Pace, Plan, Rate, Retries, Turns, named,
+    Arrivals, BusyPolicy, ClientOperation, ClientSelection, FinishMode, Load, LoadPhase, LoadPlan,
+    OperationPurpose, Pace, Rate, RetryPolicy, build_workload,
 };
 
 /// The loads of a run, in order of beginning.
@@ -40,9 +41,9 @@ impl Loads {
         let same = self.held.iter().filter(|held| held.name == name);
         let last = same.map(|held| match held.load.phase() {
             LoadPhase::SettingUp | LoadPhase::Running => {
-                (held.load.numbered() / NUMBERS_MAX + 1).saturating_mul(NUMBERS_MAX)
+                (held.load.last_unique_number() / NUMBERS_MAX + 1).saturating_mul(NUMBERS_MAX)
             }
-            _ => held.load.numbered(),
+            _ => held.load.last_unique_number(),
         });
         last.max().unwrap_or_default()
     }
@@ -63,8 +64,8 @@ impl DirectorHost<'_> {
     pub(super) fn begin_load(&mut self, arguments: &Arguments<'_>) -> Done {
         let name = arguments.owner.and_then(|name| name.as_str()).unwrap_or_default();
         let options = arguments.options(from_python)?;
-        let mut workload = named(name, &options).map_err(|why| arguments.value_error(why))?;
-        workload.number_after(self.state.loads.numbered(name));
+        let mut workload = build_workload(name, &options).map_err(|why| arguments.value_error(why))?;
+        workload.continue_numbers_after(self.state.loads.numbered(name));
         let plan = plan(arguments)?;
         let nodes = self.several(arguments, "nodes")?;
         if nodes.is_empty() {
@@ -82,9 +83,9 @@ impl DirectorHost<'_> {
             let joined = self.world.join(&client, ProcessKind::Client, None);
             clients.push(joined.ok_or_else(|| arguments.value_error(self.why_not_joined(&client)))?);
         }
-        let ends_itself = plan.finish_mode != FinishMode::ByHand;
+        let ends_itself = plan.finish_mode != FinishMode::Manual;
         let index = u16::try_from(number).expect("there are fewer than 65,536");
-        let load = Load::begin(self.world, index, workload, plan, clients, nodes);
+        let load = Load::start(self.world, index, workload, plan, clients, nodes);
         self.state.loads.held.push(Held { name: name.to_owned(), load, ends_itself, waiting: Vec::new() });
         Ok(HostResponse::Value(MontyObject::int(number as i64)))
     }
@@ -99,7 +100,7 @@ impl DirectorHost<'_> {
     /// A time came that the scenario did not wait for itself.
     pub(super) fn load_wakes(&mut self, token: u64) {
         let mut loads = self.state.loads.held.iter_mut();
-        if loads.any(|held| held.load.on_time(token, self.world)) {
+        if loads.any(|held| held.load.on_timer(token, self.world)) {
             self.settle_loads();
         }
     }
@@ -191,7 +192,7 @@ impl DirectorHost<'_> {
         let held = held
             .ok_or_else(|| arguments.wants("of", "a workload, a list of operations, or a list of facts"))?;
         let operations = held.load.operations();
-        let last = operations.iter().filter(|operation| operation.kind == Kind::Final);
+        let last = operations.iter().filter(|operation| operation.purpose == OperationPurpose::Final);
         Ok((
             operations.iter().filter_map(|operation| operation.op).collect(),
             last.filter_map(|operation| operation.invoke_event).collect(),
@@ -208,7 +209,7 @@ impl DirectorHost<'_> {
         let count = |number: u64| MontyObject::int(number as i64);
         Ok(HostResponse::Value(dict([
             ("arrived", count(counts.arrived)),
-            ("begun", count(counts.begun)),
+            ("begun", count(counts.started)),
             ("skipped", count(counts.skipped)),
             ("expired", count(counts.expired)),
             ("requests", count(counts.requests)),
@@ -216,7 +217,7 @@ impl DirectorHost<'_> {
         ])))
     }
 
-    fn operation_to_python(&self, operation: &Operation) -> MontyObject {
+    fn operation_to_python(&self, operation: &ClientOperation) -> MontyObject {
         let (response, code) = match &operation.outcome {
             Some(OpOutcome::Ok(payload)) => (Some(payload), None),
             Some(OpOutcome::Refused { code, body }) => (Some(body), Some(*code)),
@@ -227,11 +228,11 @@ impl DirectorHost<'_> {
             Payload::Body(body) => Some(to_python(body)),
             Payload::Text(_) => None,
         });
-        let kind = match operation.kind {
-            Kind::SetUp => "set-up",
-            Kind::Load => "load",
-            Kind::FollowUp => "follow-up",
-            Kind::Final => "final",
+        let kind = match operation.purpose {
+            OperationPurpose::Setup => "set-up",
+            OperationPurpose::Load => "load",
+            OperationPurpose::FollowUp => "follow-up",
+            OperationPurpose::Final => "final",
         };
         let events = [operation.invoke_event, operation.return_event].into_iter().flatten().map(number);
         let maybe = |object: Option<MontyObject>| object.unwrap_or_else(MontyObject::none);
@@ -239,18 +240,18 @@ impl DirectorHost<'_> {
             ("client", self.name_of(operation.client)),
             ("session", MontyObject::int(i64::from(operation.session))),
             ("node", self.name_of(operation.node)),
-            ("type", MontyObject::string(operation.f())),
+            ("type", MontyObject::string(operation.request_type())),
             ("kind", MontyObject::string(kind)),
-            ("final", MontyObject::bool(operation.kind == Kind::Final)),
+            ("final", MontyObject::bool(operation.purpose == OperationPurpose::Final)),
             ("request", to_python(&operation.request)),
             ("answer", maybe(response)),
             ("ok", MontyObject::bool(operation.is_ok())),
             ("code", maybe(code.map(MontyObject::int))),
             ("malformed", maybe(operation.malformed.as_deref().map(MontyObject::string))),
-            ("due", in_ms(operation.due)),
-            ("invoked", in_ms(operation.invoked)),
-            ("ended", maybe(operation.ended.map(in_ms))),
-            ("requests", MontyObject::int(i64::from(operation.requests))),
+            ("due", in_ms(operation.arrived_at)),
+            ("invoked", in_ms(operation.invoked_at)),
+            ("ended", maybe(operation.completed_at.map(in_ms))),
+            ("requests", MontyObject::int(i64::from(operation.attempts))),
             ("events", MontyObject::list(events)),
         ])
     }
@@ -258,23 +259,23 @@ impl DirectorHost<'_> {
 
 // ---- the plan ----------------------------------------------------------------------------------
 
-fn plan(arguments: &Arguments<'_>) -> Result<Plan, PyError> {
+fn plan(arguments: &Arguments<'_>) -> Result<LoadPlan, PyError> {
     let until = arguments.ms("until")?.unwrap_or(UNTIL);
     let finish_mode = match arguments.flag("maelstrom", false)? {
-        true => Plan::maelstrom(Rate::per_second(1), until).finish_mode,
-        false => FinishMode::ByHand,
+        true => LoadPlan::maelstrom(Rate::per_second(1), until).finish_mode,
+        false => FinishMode::Manual,
     };
-    Ok(Plan {
+    Ok(LoadPlan {
         pace: pace(arguments)?,
         time_limit: until,
-        most: arguments.count("ops_max", 1, 1_000_000)?.map(u64::from),
+        operations_max: arguments.count("ops_max", 1, 1_000_000)?.map(u64::from),
         timeout: arguments.ms("timeout")?,
         deadline: arguments.ms("deadline")?,
-        retries: Retries {
-            most: arguments.count("retries", 0, 1_000)?.unwrap_or_default(),
-            pause: arguments.ms("pause")?.unwrap_or_default(),
-            doubles: arguments.flag("doubles", false)?,
-            elsewhere: arguments.flag("elsewhere", false)?,
+        retries: RetryPolicy {
+            retries_max: arguments.count("retries", 0, 1_000)?.unwrap_or_default(),
+            backoff: arguments.ms("pause")?.unwrap_or_default(),
+            is_exponential: arguments.flag("doubles", false)?,
+            switches_node: arguments.flag("elsewhere", false)?,
         },
         finish_mode,
     })
@@ -295,7 +296,7 @@ fn pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
             return Err(arguments.value_error(format!("`{name}` goes with a `rate`")));
         }
         let think = arguments.latency("think")?.unwrap_or(Latency::Constant(Time::ZERO));
-        return Ok(Pace::Closed { think });
+        return Ok(Pace::Closed { think_time: think });
     };
     if arguments.get("think").is_some() {
         return Err(
@@ -310,16 +311,25 @@ fn pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
     let patterns = [
         ("staggered", Some(Arrivals::Staggered)),
         ("poisson", Some(Arrivals::Poisson)),
-        ("every", Some(Arrivals::Every)),
+        ("every", Some(Arrivals::Periodic)),
         ("bursts", Some(Arrivals::Bursts { size })),
         ("ramp", ramp),
     ];
     let arrivals = arguments.word("arrivals", &patterns)?.unwrap_or(Some(Arrivals::Staggered));
     let arrivals = arrivals.ok_or_else(|| arguments.value_error("a ramp needs `to_rate` and `over`"))?;
-    let busy =
-        [("wait", Busy::Wait), ("queue", Busy::Queue), ("skip", Busy::Skip), ("overlap", Busy::Overlap)];
+    let busy = [
+        ("wait", BusyPolicy::Wait),
+        ("queue", BusyPolicy::Queue),
+        ("skip", BusyPolicy::Skip),
+        ("overlap", BusyPolicy::Overlap),
+    ];
     let busy = arguments.word("busy", &busy)?;
-    Ok(Pace::Open { rate: mean, arrivals, busy: busy.unwrap_or(Busy::Wait), turns: Turns::Rotating })
+    Ok(Pace::Open {
+        rate: mean,
+        arrivals,
+        busy: busy.unwrap_or(BusyPolicy::Wait),
+        selection: ClientSelection::RoundRobin,
+    })
 }
 
 /// The page's table of workloads: what each asks, and what may be set.

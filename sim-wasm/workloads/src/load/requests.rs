@@ -1,8 +1,11 @@
 //! How a client's operation goes: asked, answered or not, perhaps asked again, ended.
 
-use super::{Client, Doing, DrawPurpose, Kind, Load, Request, Task, client_info, drawing};
-use crate::errors::{MALFORMED_REPLY, TIMEOUT, is_definite, may_pass};
-use crate::operation::Operation;
+use super::{
+    ClientSlot, DrawPurpose, InFlightRequest, Load, LoadTimer, OperationPurpose, SlotState, client_info,
+    drawing,
+};
+use crate::errors::{MALFORMED_RESPONSE, TIMEOUT, is_definite, is_retryable};
+use crate::operation::ClientOperation;
 use crate::workload::{body, type_of};
 use engine::World;
 use std::sync::Arc;
@@ -14,17 +17,17 @@ const NO_MESSAGE: i64 = -1;
 impl Load {
     /// Takes a message that reached a client. `false` when the client is none of this load's.
     pub fn on_message(&mut self, client: ProcessId, payload: &Arc<Payload>, world: &mut World) -> bool {
-        if !self.clients().any(|own| own == client) {
+        if !self.clients().any(|process| process == client) {
             return false;
         }
-        let reply = match &**payload {
-            Payload::Body(reply) => reply,
+        let response = match &**payload {
+            Payload::Body(response) => response,
             Payload::Text(_) => &Value::Null,
         };
-        match self.find_request(client, reply) {
+        match self.find_request(client, response) {
             Some((client, request)) => {
-                self.agenda.remove(request.patience);
-                self.on_response(client, request, reply, payload, world);
+                self.timers.remove(request.timer);
+                self.on_response(client, request, response, payload, world);
             }
             None => self.counts.stale += 1,
         }
@@ -32,64 +35,79 @@ impl Load {
     }
 
     /// The request of a process that a reply answers.
-    fn find_request(&self, process: ProcessId, reply: &Value) -> Option<(usize, Request)> {
-        let mut own = self.clients.iter().enumerate().filter(|(_, client)| client.process == process);
-        own.find_map(|(place, client)| match client.doing {
-            Doing::Waiting(request) if is_response_to(request.msg_id, reply) => Some((place, request)),
+    fn find_request(&self, process: ProcessId, response: &Value) -> Option<(usize, InFlightRequest)> {
+        let mut slots = self.clients.iter().enumerate().filter(|(_, client)| client.process == process);
+        slots.find_map(|(slot, client)| match client.state {
+            SlotState::Waiting(request) if is_response_to(request.msg_id, response) => Some((slot, request)),
             _ => None,
         })
     }
 
     /// A client begins a request that arrived at `due`.
-    pub(super) fn invoke(&mut self, client: usize, kind: Kind, request: Value, due: Time, world: &mut World) {
-        let Client { process, session, place, .. } = &self.clients[client];
-        let operation = Operation {
-            kind,
+    pub(super) fn invoke(
+        &mut self,
+        client: usize,
+        purpose: OperationPurpose,
+        request: Value,
+        arrived_at: Time,
+        world: &mut World,
+    ) {
+        let ClientSlot { process, session, client_index, .. } = &self.clients[client];
+        let operation = ClientOperation {
+            purpose,
             op: None,
             client: *process,
             session: *session,
-            node: self.nodes[place % self.nodes.len()],
+            node: self.nodes[client_index % self.nodes.len()],
             request,
-            due,
-            invoked: world.now(),
+            arrived_at,
+            invoked_at: world.now(),
             invoke_event: None,
-            requests: 0,
-            ended: None,
+            attempts: 0,
+            completed_at: None,
             return_event: None,
             outcome: None,
             malformed: None,
         };
-        let list = if kind == Kind::SetUp { &mut self.set_up } else { &mut self.operations };
+        let list = if purpose == OperationPurpose::Setup {
+            &mut self.setup_operations
+        } else {
+            &mut self.operations
+        };
         let index = list.len();
         list.push(operation);
-        let patience = (Time::ZERO, 0);
-        let request = Request { kind, index, msg_id: NO_MESSAGE, patience, is_unsure: false };
-        self.clients[client].doing = Doing::Waiting(request);
+        let timer = (Time::ZERO, 0);
+        let request =
+            InFlightRequest { kind: purpose, index, msg_id: NO_MESSAGE, timer, is_indefinite: false };
+        self.clients[client].state = SlotState::Waiting(request);
         self.send_attempt(client, world);
     }
 
     /// Sends a client's request, for the first time or again.
     pub(super) fn send_attempt(&mut self, client: usize, world: &mut World) {
-        let Client { doing: Doing::Waiting(mut request), place, .. } = self.clients[client] else { return };
+        let ClientSlot { state: SlotState::Waiting(mut request), client_index, .. } = self.clients[client]
+        else {
+            return;
+        };
         // Requests of one client that overlap share its numbers.
-        let numbers = &mut self.clients[place].messages;
-        *numbers += 1;
-        request.msg_id = *numbers;
-        let ends = self.deadline_of(request);
-        let patience = world.now() + self.plan.timeout.unwrap_or_else(|| self.workload.timeout());
-        let until = ends.map_or(patience, |ends| patience.min(ends));
-        request.patience = self.agenda.add(world, until, Task::Timeout(client));
-        self.clients[client].doing = Doing::Waiting(request);
+        let last_msg_id = &mut self.clients[client_index].last_msg_id;
+        *last_msg_id += 1;
+        request.msg_id = *last_msg_id;
+        let deadline = self.deadline_of(request);
+        let timeout_at = world.now() + self.plan.timeout.unwrap_or_else(|| self.workload.timeout());
+        let until = deadline.map_or(timeout_at, |deadline| timeout_at.min(deadline));
+        request.timer = self.timers.add(world, until, LoadTimer::Timeout(client));
+        self.clients[client].state = SlotState::Waiting(request);
         self.counts.requests += 1;
 
         let node = self.node_for(client, request);
-        let left = ends.map(|ends| ends.since(world.now()));
+        let remaining = deadline.map(|deadline| deadline.since(world.now()));
         let operation = self.operation_mut(request);
-        operation.requests += 1;
+        operation.attempts += 1;
         operation.node = node;
-        let (process, is_first) = (operation.client, operation.requests == 1);
-        let payload = Arc::new(Payload::Body(with_envelope(&operation.request, request.msg_id, left)));
-        if is_first && request.kind != Kind::SetUp {
+        let (process, is_first) = (operation.client, operation.attempts == 1);
+        let payload = Arc::new(Payload::Body(with_envelope(&operation.request, request.msg_id, remaining)));
+        if is_first && request.kind != OperationPurpose::Setup {
             let (op, event) = world.invoke(process, node, Arc::clone(&payload));
             operation.op = Some(op);
             operation.invoke_event = Some(event);
@@ -98,133 +116,143 @@ impl Load {
     }
 
     /// Whose turn it is to be asked.
-    fn node_for(&self, client: usize, request: Request) -> ProcessId {
-        let attempts = self.operation(request).requests as usize;
-        let moved = if self.plan.retries.elsewhere { attempts } else { 0 };
-        self.nodes[(self.clients[client].place + moved) % self.nodes.len()]
+    fn node_for(&self, client: usize, request: InFlightRequest) -> ProcessId {
+        let attempts = self.operation(request).attempts as usize;
+        let offset = if self.plan.retries.switches_node { attempts } else { 0 };
+        self.nodes[(self.clients[client].client_index + offset) % self.nodes.len()]
     }
 
-    fn operation(&self, request: Request) -> &Operation {
-        let list = if request.kind == Kind::SetUp { &self.set_up } else { &self.operations };
+    fn operation(&self, request: InFlightRequest) -> &ClientOperation {
+        let list =
+            if request.kind == OperationPurpose::Setup { &self.setup_operations } else { &self.operations };
         &list[request.index]
     }
 
-    fn operation_mut(&mut self, request: Request) -> &mut Operation {
-        let list = if request.kind == Kind::SetUp { &mut self.set_up } else { &mut self.operations };
+    fn operation_mut(&mut self, request: InFlightRequest) -> &mut ClientOperation {
+        let list = if request.kind == OperationPurpose::Setup {
+            &mut self.setup_operations
+        } else {
+            &mut self.operations
+        };
         &mut list[request.index]
     }
 
     /// When an operation of the load is of no use any more.
-    fn deadline_of(&self, request: Request) -> Option<Time> {
-        let deadline = self.plan.deadline.filter(|_| request.kind == Kind::Load)?;
-        Some(self.operation(request).due + deadline)
+    fn deadline_of(&self, request: InFlightRequest) -> Option<Time> {
+        let deadline = self.plan.deadline.filter(|_| request.kind == OperationPurpose::Load)?;
+        Some(self.operation(request).arrived_at + deadline)
     }
 
-    pub(super) fn timed_out(&mut self, client: usize, world: &mut World) {
-        let Doing::Waiting(request) = self.clients[client].doing else { return };
-        let silence =
+    pub(super) fn on_timeout(&mut self, client: usize, world: &mut World) {
+        let SlotState::Waiting(request) = self.clients[client].state else { return };
+        let error =
             body("error", [("code", Value::Int(TIMEOUT)), ("text", Value::text("no answer in time"))]);
-        self.failed(client, request, TIMEOUT, Arc::new(Payload::Body(silence)), world);
+        self.on_failure(client, request, TIMEOUT, Arc::new(Payload::Body(error)), world);
     }
 
     fn on_response(
         &mut self,
         client: usize,
-        request: Request,
-        reply: &Value,
+        request: InFlightRequest,
+        response: &Value,
         payload: &Arc<Payload>,
         world: &mut World,
     ) {
         let request_type = type_of(&self.operation(request).request).to_owned();
         let rpc = self.workload.rpcs().iter().find(|rpc| rpc.name == request_type);
-        let code = reply.get("code").and_then(Value::as_int);
-        let violation = match (type_of(reply), code) {
-            ("error", Some(code)) => return self.failed(client, request, code, Arc::clone(payload), world),
+        let code = response.get("code").and_then(Value::as_int);
+        let violation = match (type_of(response), code) {
+            ("error", Some(code)) => {
+                return self.on_failure(client, request, code, Arc::clone(payload), world);
+            }
             ("error", None) => Some("an error needs a \"code\"".to_owned()),
-            _ => rpc.and_then(|rpc| rpc.refuses(reply)),
+            _ => rpc.and_then(|rpc| rpc.validation_error(response)),
         };
         match violation {
-            None => self.end(client, request, OpOutcome::Ok(Arc::clone(payload)), world),
+            None => self.complete(client, request, OpOutcome::Ok(Arc::clone(payload)), world),
             Some(violation) => {
                 let node = self.operation(request).node;
                 let node = world.directory().name(node);
-                let message = format!("{node} responded to \"{request_type}\" with {reply}, but {violation}");
+                let message =
+                    format!("{node} responded to \"{request_type}\" with {response}, but {violation}");
                 self.operation_mut(request).malformed = Some(message);
-                self.end(client, request, OpOutcome::Unknown { code: MALFORMED_REPLY }, world);
+                self.complete(client, request, OpOutcome::Unknown { code: MALFORMED_RESPONSE }, world);
             }
         }
     }
 
     /// A request failed: it is asked again, or the operation ends.
-    fn failed(
+    fn on_failure(
         &mut self,
         client: usize,
-        mut request: Request,
+        mut request: InFlightRequest,
         code: i64,
-        reply: Arc<Payload>,
+        response: Arc<Payload>,
         world: &mut World,
     ) {
         request.msg_id = NO_MESSAGE;
-        request.is_unsure |= !is_definite(code);
-        let requests = self.operation(request).requests;
-        let retry_at = world.now() + self.plan.retries.pause_after(requests);
-        let in_time = self.deadline_of(request).is_none_or(|deadline| retry_at < deadline);
-        if may_pass(code) && requests <= self.plan.retries.most && in_time {
-            request.patience = self.agenda.add(world, retry_at, Task::Retry(client));
-            self.clients[client].doing = Doing::Waiting(request);
+        request.is_indefinite |= !is_definite(code);
+        let attempts = self.operation(request).attempts;
+        let retry_at = world.now() + self.plan.retries.backoff_after(attempts);
+        let is_before_deadline = self.deadline_of(request).is_none_or(|deadline| retry_at < deadline);
+        if is_retryable(code) && attempts <= self.plan.retries.retries_max && is_before_deadline {
+            request.timer = self.timers.add(world, retry_at, LoadTimer::Retry(client));
+            self.clients[client].state = SlotState::Waiting(request);
             return;
         }
-        let is_harmless = self.workload.is_idempotent(type_of(&self.operation(request).request));
-        let outcome = if is_harmless || !request.is_unsure {
-            OpOutcome::Refused { code, body: reply }
+        let is_read_only = self.workload.is_read_only(type_of(&self.operation(request).request));
+        let outcome = if is_read_only || !request.is_indefinite {
+            OpOutcome::Refused { code, body: response }
         } else {
             OpOutcome::Unknown { code }
         };
-        self.end(client, request, outcome, world);
+        self.complete(client, request, outcome, world);
     }
 
     /// An operation has ended.
-    fn end(&mut self, client: usize, request: Request, outcome: OpOutcome, world: &mut World) {
+    fn complete(&mut self, client: usize, request: InFlightRequest, outcome: OpOutcome, world: &mut World) {
         let now = world.now();
         let operation = self.operation_mut(request);
-        operation.ended = Some(now);
+        operation.completed_at = Some(now);
         operation.return_event = operation.op.map(|op| world.complete(op, outcome.clone()));
         operation.outcome = Some(outcome.clone());
-        self.clients[client].doing = Doing::Nothing;
-        if request.kind == Kind::SetUp {
-            return self.open_when_set_up(world);
+        self.clients[client].state = SlotState::Idle;
+        if request.kind == OperationPurpose::Setup {
+            return self.run_if_setup_done(world);
         }
         self.clients[client].session += u32::from(matches!(outcome, OpOutcome::Unknown { .. }));
-        let Self { number, workload, clients, real, node_names, operations, .. } = self;
+        let Self { number, workload, clients, client_count, node_names, operations, .. } = self;
         let request_body = &operations[request.index].request;
-        let follows = drawing(*number, world, DrawPurpose::Learn, request.index, |draws| {
-            workload.learn(
-                &client_info((clients, *real), node_names, client, now),
+        let follow_up = drawing(*number, world, DrawPurpose::FollowUp, request.index, |draws| {
+            workload.on_outcome(
+                &client_info((clients, *client_count), node_names, client, now),
                 request_body,
                 &outcome,
                 draws,
             )
         });
-        match (request.kind, follows) {
-            (Kind::Final, _) => {
-                self.next_final(client, world);
-                self.end_when_free();
+        match (request.kind, follow_up) {
+            (OperationPurpose::Final, _) => {
+                self.send_next_final(client, world);
+                self.finish_if_idle();
             }
-            (_, Some(follow_up)) => self.invoke_planned(client, Kind::FollowUp, follow_up, world),
-            (_, None) => self.freed(client, request.index, world),
+            (_, Some(follow_up)) => self.invoke_planned(client, OperationPurpose::FollowUp, follow_up, world),
+            (_, None) => self.on_client_idle(client, request.index, world),
         }
     }
 }
 
-fn is_response_to(msg_id: i64, reply: &Value) -> bool {
-    reply.get("in_reply_to").and_then(Value::as_int) == Some(msg_id)
+fn is_response_to(msg_id: i64, response: &Value) -> bool {
+    response.get("in_reply_to").and_then(Value::as_int) == Some(msg_id)
 }
 
 /// A request as it is sent: with its `msg_id`, and what is left of its deadline.
-fn with_envelope(request: &Value, msg_id: i64, left: Option<Time>) -> Value {
+fn with_envelope(request: &Value, msg_id: i64, remaining: Option<Time>) -> Value {
     let Value::Map(pairs) = request else { return request.clone() };
     let mut pairs = pairs.clone();
     pairs.insert(pairs.len().min(1), ("msg_id".to_owned(), Value::Int(msg_id)));
-    pairs.extend(left.map(|left| ("left_ms".to_owned(), Value::Int(left.as_ms().cast_signed()))));
+    pairs.extend(
+        remaining.map(|remaining| ("left_ms".to_owned(), Value::Int(remaining.as_ms().cast_signed()))),
+    );
     Value::Map(pairs)
 }

@@ -1,14 +1,14 @@
 //! `broadcast`: values that are to reach every node, over a topology that is told first.
 
 use crate::draws::Draws;
-use crate::named::Info;
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::topology::{TOPOLOGIES, Topology};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int};
 use trace::Value;
 use trace::{Setting, SettingType};
 
-pub const INFO: Info = Info {
+pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "broadcast",
     description: "Every client first sends the topology to its node. Then half of the operations broadcast the \
            numbers 0, 1, 2, ..., and half read the values of a node. At the end every client reads once more.",
@@ -19,9 +19,9 @@ pub const INFO: Info = Info {
     }],
     rpcs: RPCS,
     build: |settings| {
-        let topology = Topology::named(settings.choice("topology"));
+        let topology = Topology::from_name(settings.choice("topology"));
         let topology = topology.expect("only names of topologies are let through");
-        Box::new(Broadcast { topology, next_value: 0 })
+        Box::new(BroadcastWorkload { topology, next_value: 0 })
     },
 };
 
@@ -34,38 +34,38 @@ const RPCS: &[Rpc] = &[
             FieldType::Map,
             "for each node's name, a list of its neighbours' names",
         )],
-        reply: &[],
+        response: &[],
     },
     Rpc {
         name: "broadcast",
         description: "Asks the node to spread a value to all nodes.",
         request: &[field("message", FieldType::Any, "the value, a number that no other broadcast uses")],
-        reply: &[],
+        response: &[],
     },
     Rpc {
         name: "read",
         description: "Requests all values that the node has.",
         request: &[],
-        reply: &[field("messages", FieldType::List, "the values, in any order")],
+        response: &[field("messages", FieldType::List, "the values, in any order")],
     },
 ];
 
 #[derive(Debug, Clone)]
-struct Broadcast {
+struct BroadcastWorkload {
     topology: Topology,
     next_value: u64,
 }
 
-impl Workload for Broadcast {
+impl Workload for BroadcastWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }
 
-    fn set_up(&self, client: &ClientInfo<'_>) -> Option<Value> {
-        Some(body("topology", [("topology", self.topology.value(client.nodes))]))
+    fn setup_request(&self, client: &ClientInfo<'_>) -> Option<Value> {
+        Some(body("topology", [("topology", self.topology.to_value(client.nodes))]))
     }
 
-    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         if draws.happens(1, 2) {
             return body("read", []);
         }
@@ -73,28 +73,28 @@ impl Workload for Broadcast {
         body("broadcast", [("message", int(self.next_value - 1))])
     }
 
-    fn has_finals(&self) -> bool {
+    fn has_final_requests(&self) -> bool {
         true
     }
 
-    fn next_final(
+    fn final_request(
         &mut self,
         _client: &ClientInfo<'_>,
         nth: u32,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
-        (nth == 0).then(|| PlannedRequest::now(body("read", [])))
+        (nth == 0).then(|| PlannedRequest::immediate(body("read", [])))
     }
 
-    fn is_idempotent(&self, request: &str) -> bool {
+    fn is_read_only(&self, request: &str) -> bool {
         request == "read"
     }
 
-    fn numbered(&self) -> u64 {
+    fn last_unique_number(&self) -> u64 {
         self.next_value
     }
 
-    fn number_after(&mut self, last: u64) {
+    fn continue_numbers_after(&mut self, last: u64) {
         self.next_value = last;
     }
 

@@ -1,27 +1,27 @@
 //! `g-counter` and `pn-counter`: a number to which every node adds; only upwards, or both ways.
 
 use crate::draws::Draws;
-use crate::named::Info;
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body};
 use trace::Value;
 
-pub const G_COUNTER: Info = Info {
+pub const G_COUNTER: WorkloadInfo = WorkloadInfo {
     name: "g-counter",
     description: "Clients add a number from 0 to 4 to a counter, and read it twice as often. Maelstrom has the same \
            ratio. At the end every client reads once more.",
     settings: &[],
     rpcs: RPCS,
-    build: |_| Box::new(Counter { goes_down: false }),
+    build: |_| Box::new(CounterWorkload { has_decrements: false }),
 };
 
-pub const PN_COUNTER: Info = Info {
+pub const PN_COUNTER: WorkloadInfo = WorkloadInfo {
     name: "pn-counter",
     description: "Half of the operations add a number from -5 to 4 to a counter, and half read it. At the end every \
            client reads once more.",
     settings: &[],
     rpcs: RPCS,
-    build: |_| Box::new(Counter { goes_down: true }),
+    build: |_| Box::new(CounterWorkload { has_decrements: true }),
 };
 
 const RPCS: &[Rpc] = &[
@@ -33,51 +33,51 @@ const RPCS: &[Rpc] = &[
             FieldType::Int,
             "the number to add; only pn-counter uses negative numbers",
         )],
-        reply: &[],
+        response: &[],
     },
     Rpc {
         name: "read",
         description: "Requests the value of the counter.",
         request: &[],
-        reply: &[field("value", FieldType::Int, "the sum of all additions that the node knows")],
+        response: &[field("value", FieldType::Int, "the sum of all additions that the node knows")],
     },
 ];
 
 #[derive(Debug, Clone)]
-struct Counter {
-    goes_down: bool,
+struct CounterWorkload {
+    has_decrements: bool,
 }
 
-impl Workload for Counter {
+impl Workload for CounterWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }
 
-    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         // Of four equal parts two are reads, one adds and one takes away; what is left out goes to
         // those that are left.
-        let reads = if self.goes_down { draws.happens(1, 2) } else { draws.happens(2, 3) };
-        if reads {
+        let is_read = if self.has_decrements { draws.happens(1, 2) } else { draws.happens(2, 3) };
+        if is_read {
             return body("read", []);
         }
-        let least = if self.goes_down { -5 } else { 0 };
-        body("add", [("delta", Value::Int(draws.between(least, 4)))])
+        let delta_min = if self.has_decrements { -5 } else { 0 };
+        body("add", [("delta", Value::Int(draws.between(delta_min, 4)))])
     }
 
-    fn has_finals(&self) -> bool {
+    fn has_final_requests(&self) -> bool {
         true
     }
 
-    fn next_final(
+    fn final_request(
         &mut self,
         _client: &ClientInfo<'_>,
         nth: u32,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
-        (nth == 0).then(|| PlannedRequest::now(body("read", [])))
+        (nth == 0).then(|| PlannedRequest::immediate(body("read", [])))
     }
 
-    fn is_idempotent(&self, request: &str) -> bool {
+    fn is_read_only(&self, request: &str) -> bool {
         request == "read"
     }
 

@@ -1,18 +1,18 @@
 //! `g-set`: a set that only grows.
 
 use crate::draws::Draws;
-use crate::named::Info;
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int};
 use trace::Value;
 
-pub const INFO: Info = Info {
+pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "g-set",
     description: "Half of the operations add the numbers 0, 1, 2, ... to a set, and half read it. At the end every \
            client reads once more.",
     settings: &[],
     rpcs: RPCS,
-    build: |_| Box::new(GSet { added: 0 }),
+    build: |_| Box::new(GSetWorkload { next_element: 0 }),
 };
 
 const RPCS: &[Rpc] = &[
@@ -20,57 +20,57 @@ const RPCS: &[Rpc] = &[
         name: "add",
         description: "Adds an element.",
         request: &[field("element", FieldType::Any, "the element, a number that no other add uses")],
-        reply: &[],
+        response: &[],
     },
     Rpc {
         name: "read",
         description: "Requests all elements.",
         request: &[],
-        reply: &[field("value", FieldType::List, "the elements, in any order")],
+        response: &[field("value", FieldType::List, "the elements, in any order")],
     },
 ];
 
 #[derive(Debug, Clone)]
-struct GSet {
-    added: u64,
+struct GSetWorkload {
+    next_element: u64,
 }
 
-impl Workload for GSet {
+impl Workload for GSetWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }
 
-    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         if draws.happens(1, 2) {
             return body("read", []);
         }
-        self.added += 1;
-        body("add", [("element", int(self.added - 1))])
+        self.next_element += 1;
+        body("add", [("element", int(self.next_element - 1))])
     }
 
-    fn has_finals(&self) -> bool {
+    fn has_final_requests(&self) -> bool {
         true
     }
 
-    fn next_final(
+    fn final_request(
         &mut self,
         _client: &ClientInfo<'_>,
         nth: u32,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
-        (nth == 0).then(|| PlannedRequest::now(body("read", [])))
+        (nth == 0).then(|| PlannedRequest::immediate(body("read", [])))
     }
 
-    fn is_idempotent(&self, request: &str) -> bool {
+    fn is_read_only(&self, request: &str) -> bool {
         request == "read"
     }
 
-    fn numbered(&self) -> u64 {
-        self.added
+    fn last_unique_number(&self) -> u64 {
+        self.next_element
     }
 
-    fn number_after(&mut self, last: u64) {
-        self.added = last;
+    fn continue_numbers_after(&mut self, last: u64) {
+        self.next_element = last;
     }
 
     fn fork(&self) -> Box<dyn Workload> {

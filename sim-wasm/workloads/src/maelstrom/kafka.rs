@@ -4,15 +4,15 @@
 //! can be judged: the commit follows up the poll. Its `assign` is here the request that it makes.
 
 use crate::draws::Draws;
-use crate::named::Info;
-use crate::pool::{KeyPool, Touch};
+use crate::pool::{KeyPool, PoolAccess};
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
 use std::collections::BTreeMap;
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
 
-pub const INFO: Info = Info {
+pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "kafka",
     description: "Half of the operations send numbers to keys, and half poll the keys that are assigned to the \
            client. After a poll that returned messages, the client commits their offsets. One of 64 \
@@ -42,7 +42,7 @@ pub const INFO: Info = Info {
     ],
     rpcs: RPCS,
     build: |settings| {
-        Box::new(Kafka {
+        Box::new(KafkaWorkload {
             pool: KeyPool::new(settings.count("key_count"), settings.count("max_writes_per_key")),
             assign_every: settings.count("assign_every"),
             crash_every: Time::from_ms(settings.count("crash_every_ms")),
@@ -64,26 +64,26 @@ const RPCS: &[Rpc] = &[
             field("key", FieldType::Text, "the key"),
             field("msg", FieldType::Any, "the message, a number that no other message of this key uses"),
         ],
-        reply: &[field("offset", FieldType::Int, "the position in the log")],
+        response: &[field("offset", FieldType::Int, "the position in the log")],
     },
     Rpc {
         name: "poll",
         description: "Requests messages of some keys, starting at the given offsets. The node decides how many it \
                returns.",
         request: &[field("offsets", FieldType::Map, "for each key, the first offset to return")],
-        reply: &[field("msgs", FieldType::Map, "for each key, a list of [offset, message], in order")],
+        response: &[field("msgs", FieldType::Map, "for each key, a list of [offset, message], in order")],
     },
     Rpc {
         name: "commit_offsets",
         description: "Commits offsets: the messages up to them are processed.",
         request: &[field("offsets", FieldType::Map, "for each key, the last processed offset")],
-        reply: &[],
+        response: &[],
     },
     Rpc {
         name: "list_committed_offsets",
         description: "Requests the committed offsets. The client continues from there.",
         request: &[field("keys", FieldType::List, "the keys")],
-        reply: &[field(
+        response: &[field(
             "offsets",
             FieldType::Map,
             "for each key, its last committed offset; keys without one are left out",
@@ -98,7 +98,7 @@ const FINAL_GAP: Time = Time::from_ms(200);
 type Offsets = BTreeMap<String, i64>;
 
 #[derive(Debug, Clone)]
-struct Kafka {
+struct KafkaWorkload {
     pool: KeyPool,
     assign_every: u64,
     crash_every: Time,
@@ -115,51 +115,51 @@ struct Kafka {
     targets: BTreeMap<usize, Offsets>,
 }
 
-impl Kafka {
-    fn assign(&self, key: u64, draws: &mut Draws<'_>) -> Value {
+impl KafkaWorkload {
+    fn assign_request(&self, key: u64, draws: &mut Draws<'_>) -> Value {
         let mut keys = vec![key.to_string()];
         // A third of the time it looks for what was sent and nobody has polled.
         if draws.happens(1, 3) {
-            keys.extend(self.sent.keys().filter(|unseen| **unseen != key.to_string()).cloned());
+            keys.extend(self.sent.keys().filter(|unpolled| **unpolled != key.to_string()).cloned());
         }
         let keys = keys.into_iter().map(Value::Text).collect();
         body("list_committed_offsets", [("keys", Value::List(keys))])
     }
 
-    fn assigned(&mut self, client: usize, request: &Value, reply: &Value) {
+    fn on_assigned(&mut self, client: usize, request: &Value, response: &Value) {
         let Some(Value::List(keys)) = request.get("keys") else { return };
-        let known = self.offsets.entry(client).or_default();
-        let committed = reply.get("offsets");
-        let from = |key: &str| {
+        let current = self.offsets.entry(client).or_default();
+        let committed = response.get("offsets");
+        let start_offset = |key: &str| {
             let committed = committed.and_then(|offsets| offsets.get(key)).and_then(Value::as_int);
-            known.get(key).copied().or(committed).unwrap_or(0)
+            current.get(key).copied().or(committed).unwrap_or(0)
         };
         let assigned: Offsets =
-            keys.iter().filter_map(Value::as_text).map(|key| (key.to_owned(), from(key))).collect();
-        *known = assigned;
+            keys.iter().filter_map(Value::as_text).map(|key| (key.to_owned(), start_offset(key))).collect();
+        *current = assigned;
     }
 
-    fn sent(&mut self, request: &Value, reply: &Value) {
+    fn on_sent(&mut self, request: &Value, response: &Value) {
         let key = request.get("key").and_then(Value::as_text);
-        let offset = reply.get("offset").and_then(Value::as_int);
+        let offset = response.get("offset").and_then(Value::as_int);
         if let (Some(key), Some(offset)) = (key, offset) {
-            raise(&mut self.sent, key, offset);
-            raise(&mut self.seen, key, offset);
-            self.forget_what_is_polled(key);
+            raise_offset(&mut self.sent, key, offset);
+            raise_offset(&mut self.seen, key, offset);
+            self.prune_if_fully_polled(key);
         }
     }
 
     /// Takes note of polled messages; gives what is to be committed.
-    fn polled(&mut self, client: usize, reply: &Value) -> Offsets {
+    fn on_polled(&mut self, client: usize, response: &Value) -> Offsets {
         let mut highest = Offsets::new();
-        let Some(Value::Map(messages)) = reply.get("msgs") else { return highest };
+        let Some(Value::Map(messages)) = response.get("msgs") else { return highest };
         for (key, pairs) in messages {
             let Some(last) = last_offset(pairs) else { continue };
             highest.insert(key.clone(), last);
-            raise(self.offsets.entry(client).or_default(), key, last + 1);
-            raise(&mut self.polled, key, last);
-            raise(&mut self.seen, key, last);
-            self.forget_what_is_polled(key);
+            raise_offset(self.offsets.entry(client).or_default(), key, last + 1);
+            raise_offset(&mut self.polled, key, last);
+            raise_offset(&mut self.seen, key, last);
+            self.prune_if_fully_polled(key);
             let targets = self.targets.entry(client).or_default();
             if targets.get(key).is_some_and(|target| *target <= last) {
                 targets.remove(key);
@@ -168,7 +168,7 @@ impl Kafka {
         highest
     }
 
-    fn forget_what_is_polled(&mut self, key: &str) {
+    fn prune_if_fully_polled(&mut self, key: &str) {
         let reached = |offsets: &Offsets| offsets.get(key).copied().unwrap_or(-1);
         if reached(&self.polled) >= reached(&self.sent) {
             self.sent.remove(key);
@@ -177,9 +177,9 @@ impl Kafka {
     }
 }
 
-fn raise(offsets: &mut Offsets, key: &str, offset: i64) {
-    let known = offsets.entry(key.to_owned()).or_insert(offset);
-    *known = offset.max(*known);
+fn raise_offset(offsets: &mut Offsets, key: &str, offset: i64) {
+    let current = offsets.entry(key.to_owned()).or_insert(offset);
+    *current = offset.max(*current);
 }
 
 /// The highest offset among `[offset, message]` pairs.
@@ -192,76 +192,80 @@ fn last_offset(pairs: &Value) -> Option<i64> {
     pairs.iter().filter_map(offset).max()
 }
 
-fn value_of(offsets: &Offsets) -> Value {
+fn offsets_value(offsets: &Offsets) -> Value {
     Value::Map(offsets.iter().map(|(key, offset)| (key.clone(), Value::Int(*offset))).collect())
 }
 
-impl Workload for Kafka {
+impl Workload for KafkaWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }
 
-    fn is_replaced(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> bool {
+    fn should_replace_client(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> bool {
         if self.crash_every == Time::ZERO {
             return false;
         }
-        let gap = 2 * self.crash_every.0 / client.clients as u64;
+        let gap = 2 * self.crash_every.0 / client.client_count as u64;
         let at = *self.crashes_at.get_or_insert_with(|| client.now + Time(draws.below(gap)));
-        let is_time = at <= client.now;
-        if is_time {
+        let is_due = at <= client.now;
+        if is_due {
             self.crashes_at = Some(at + Time(draws.below(gap)));
             self.offsets.remove(&client.index);
         }
-        is_time
+        is_due
     }
 
-    fn next(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         if draws.happens(1, self.assign_every) {
-            let (Touch::Read(key) | Touch::Write(key, _)) = self.pool.clone().touch(draws);
-            return self.assign(key, draws);
+            let (PoolAccess::Read(key) | PoolAccess::Write(key, _)) = self.pool.clone().next_access(draws);
+            return self.assign_request(key, draws);
         }
-        match self.pool.touch(draws) {
-            Touch::Read(_) => {
-                let offsets = self.offsets.get(&client.index).map_or(Value::Map(Vec::new()), value_of);
+        match self.pool.next_access(draws) {
+            PoolAccess::Read(_) => {
+                let offsets = self.offsets.get(&client.index).map_or(Value::Map(Vec::new()), offsets_value);
                 body("poll", [("offsets", offsets)])
             }
-            Touch::Write(key, number) => {
+            PoolAccess::Write(key, number) => {
                 body("send", [("key", Value::Text(key.to_string())), ("msg", int(number))])
             }
         }
     }
 
-    fn learn(
+    fn on_outcome(
         &mut self,
         client: &ClientInfo<'_>,
         request: &Value,
         outcome: &OpOutcome,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
-        let Some(reply) = success_body(outcome) else {
+        let Some(response) = success_body(outcome) else {
             if matches!(outcome, OpOutcome::Unknown { .. }) {
                 self.offsets.remove(&client.index);
             }
             return None;
         };
         match type_of(request) {
-            "list_committed_offsets" => self.assigned(client.index, request, reply),
-            "send" => self.sent(request, reply),
+            "list_committed_offsets" => self.on_assigned(client.index, request, response),
+            "send" => self.on_sent(request, response),
             "poll" => {
-                let done = self.polled(client.index, reply);
-                return (!done.is_empty())
-                    .then(|| PlannedRequest::now(body("commit_offsets", [("offsets", value_of(&done))])));
+                let to_commit = self.on_polled(client.index, response);
+                return (!to_commit.is_empty()).then(|| {
+                    PlannedRequest::immediate(body(
+                        "commit_offsets",
+                        [("offsets", offsets_value(&to_commit))],
+                    ))
+                });
             }
             _ => {}
         }
         None
     }
 
-    fn has_finals(&self) -> bool {
+    fn has_final_requests(&self) -> bool {
         true
     }
 
-    fn next_final(
+    fn final_request(
         &mut self,
         client: &ClientInfo<'_>,
         nth: u32,
@@ -278,20 +282,20 @@ impl Workload for Kafka {
         let from_start = || seen.keys().map(|key| (key.clone(), 0)).collect();
         let offsets = offsets.entry(client.index).or_insert_with(from_start);
         let is_behind = targets.get(&client.index).is_some_and(|targets| !targets.is_empty());
-        let after = if nth == 0 { Time::ZERO } else { Time(draws.below(2 * FINAL_GAP.0)) };
-        is_behind.then(|| PlannedRequest { body: body("poll", [("offsets", value_of(offsets))]), after })
+        let delay = if nth == 0 { Time::ZERO } else { Time(draws.below(2 * FINAL_GAP.0)) };
+        is_behind.then(|| PlannedRequest { body: body("poll", [("offsets", offsets_value(offsets))]), delay })
     }
 
-    fn is_idempotent(&self, request: &str) -> bool {
+    fn is_read_only(&self, request: &str) -> bool {
         request == "list_committed_offsets"
     }
 
-    fn numbered(&self) -> u64 {
-        self.pool.numbered()
+    fn last_unique_number(&self) -> u64 {
+        self.pool.last_unique_number()
     }
 
-    fn number_after(&mut self, last: u64) {
-        self.pool.number_after(last);
+    fn continue_numbers_after(&mut self, last: u64) {
+        self.pool.continue_numbers_after(last);
     }
 
     fn fork(&self) -> Box<dyn Workload> {

@@ -1,14 +1,14 @@
 //! `lin-kv`: registers that behave as one, each worked on by a group of clients.
 
 use crate::draws::Draws;
-use crate::named::Info;
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{ClientInfo, Workload, body, int};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::settings::count;
 use trace::{Time, Value};
 
-pub const INFO: Info = Info {
+pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "lin-kv",
     description: "Clients work in groups, with two clients per node in each group, and each group uses one key. The \
            first half of a group reads. The other half sends one write for every two compare-and-set \
@@ -31,7 +31,7 @@ pub const INFO: Info = Info {
     ],
     rpcs: RPCS,
     build: |settings| {
-        Box::new(LinKv {
+        Box::new(LinKvWorkload {
             values: settings.count("values"),
             clients_per_key: settings.count("clients_per_key") as usize,
             timeout: Time::from_ms((settings.count("latency_ms") * 10).max(1_000)),
@@ -46,7 +46,7 @@ const RPCS: &[Rpc] = &[
         name: "read",
         description: "Requests the value of a key. Error 20 (key does not exist) if there is none.",
         request: &[field("key", FieldType::Any, "the key, a number")],
-        reply: &[field("value", FieldType::Any, "the value")],
+        response: &[field("value", FieldType::Any, "the value")],
     },
     Rpc {
         name: "write",
@@ -55,7 +55,7 @@ const RPCS: &[Rpc] = &[
             field("key", FieldType::Any, "the key, a number"),
             field("value", FieldType::Any, "the new value"),
         ],
-        reply: &[],
+        response: &[],
     },
     Rpc {
         name: "cas",
@@ -66,63 +66,63 @@ const RPCS: &[Rpc] = &[
             field("from", FieldType::Any, "the expected current value"),
             field("to", FieldType::Any, "the new value"),
         ],
-        reply: &[],
+        response: &[],
     },
 ];
 
 #[derive(Debug, Clone)]
-struct LinKv {
+struct LinKvWorkload {
     values: u64,
     clients_per_key: usize,
     timeout: Time,
     /// What each group works on.
-    groups: BTreeMap<usize, Group>,
+    groups: BTreeMap<usize, ClientGroup>,
     next_key: u64,
 }
 
 #[derive(Debug, Clone)]
-struct Group {
+struct ClientGroup {
     key: u64,
     /// Clients that touched the key, each with its session.
-    touched: BTreeSet<(usize, u32)>,
+    sessions: BTreeSet<(usize, u32)>,
 }
 
 /// What a client does in its group.
-enum Role {
-    Reads,
-    Writes,
+enum GroupRole {
+    Reader,
+    Writer,
     Both,
 }
 
-impl LinKv {
+impl LinKvWorkload {
     /// Which group a client is in, and what it does there.
-    fn place(client: &ClientInfo<'_>) -> (usize, Role) {
+    fn group_and_role(client: &ClientInfo<'_>) -> (usize, GroupRole) {
         let nodes = client.nodes.len();
-        let (group, seat) = (client.index / (2 * nodes), client.index % (2 * nodes));
-        let role = match seat {
-            _ if (group + 1) * 2 * nodes > client.clients => Role::Both,
-            seat if seat < nodes => Role::Reads,
-            _ => Role::Writes,
+        let (group, position) = (client.index / (2 * nodes), client.index % (2 * nodes));
+        let role = match position {
+            _ if (group + 1) * 2 * nodes > client.client_count => GroupRole::Both,
+            position if position < nodes => GroupRole::Reader,
+            _ => GroupRole::Writer,
         };
         (group, role)
     }
 
-    fn key(&mut self, group: usize, client: &ClientInfo<'_>) -> u64 {
-        let who = (client.index, client.session);
+    fn key_for(&mut self, group: usize, client: &ClientInfo<'_>) -> u64 {
+        let session = (client.index, client.session);
         let Self { groups, next_key, clients_per_key, .. } = self;
-        let mut fresh = || {
+        let mut new_group = || {
             *next_key += 1;
-            Group { key: *next_key - 1, touched: BTreeSet::new() }
+            ClientGroup { key: *next_key - 1, sessions: BTreeSet::new() }
         };
-        let group = groups.entry(group).or_insert_with(&mut fresh);
-        if group.touched.len() >= *clients_per_key && !group.touched.contains(&who) {
-            *group = fresh();
+        let group = groups.entry(group).or_insert_with(&mut new_group);
+        if group.sessions.len() >= *clients_per_key && !group.sessions.contains(&session) {
+            *group = new_group();
         }
-        group.touched.insert(who);
+        group.sessions.insert(session);
         group.key
     }
 
-    fn change(&self, key: Value, draws: &mut Draws<'_>) -> Value {
+    fn update_request(&self, key: Value, draws: &mut Draws<'_>) -> Value {
         if draws.happens(1, 3) {
             return body("write", [("key", key), ("value", int(draws.below(self.values)))]);
         }
@@ -131,23 +131,23 @@ impl LinKv {
     }
 }
 
-impl Workload for LinKv {
+impl Workload for LinKvWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }
 
-    fn next(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
-        let (group, role) = Self::place(client);
-        let key = int(self.key(group, client));
-        let reads = match role {
-            Role::Reads => true,
-            Role::Writes => false,
-            Role::Both => draws.happens(1, 2),
+    fn next_request(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+        let (group, role) = Self::group_and_role(client);
+        let key = int(self.key_for(group, client));
+        let is_read = match role {
+            GroupRole::Reader => true,
+            GroupRole::Writer => false,
+            GroupRole::Both => draws.happens(1, 2),
         };
-        if reads { body("read", [("key", key)]) } else { self.change(key, draws) }
+        if is_read { body("read", [("key", key)]) } else { self.update_request(key, draws) }
     }
 
-    fn is_idempotent(&self, request: &str) -> bool {
+    fn is_read_only(&self, request: &str) -> bool {
         request == "read"
     }
 

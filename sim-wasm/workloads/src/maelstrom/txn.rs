@@ -1,14 +1,14 @@
 //! `txn-list-append` and `txn-rw-register`: transactions over many keys, as Elle draws them.
 
 use crate::draws::Draws;
-use crate::named::Info;
-use crate::pool::{KeyPool, Touch};
+use crate::pool::{KeyPool, PoolAccess};
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{ClientInfo, Workload, body, int};
 use trace::Value;
 use trace::{Setting, settings::count};
 
-pub const LIST_APPEND: Info = Info {
+pub const LIST_APPEND: WorkloadInfo = WorkloadInfo {
     name: "txn-list-append",
     description: "Transactions of 1 to 4 operations. Each operation reads the list of a key or appends a number to \
            it.",
@@ -19,12 +19,12 @@ pub const LIST_APPEND: Info = Info {
                [\"append\", key, number]. In the response, the null of each read is replaced with the list \
                of the key, if it has one.",
         request: &[field("txn", FieldType::List, "the operations, in order")],
-        reply: &[field("txn", FieldType::List, "the operations with their results")],
+        response: &[field("txn", FieldType::List, "the operations with their results")],
     }],
-    build: |settings| Txn::build("append", &LIST_APPEND, settings),
+    build: |settings| TxnWorkload::build("append", &LIST_APPEND, settings),
 };
 
-pub const RW_REGISTER: Info = Info {
+pub const RW_REGISTER: WorkloadInfo = WorkloadInfo {
     name: "txn-rw-register",
     description: "Transactions of 1 to 4 operations. Each operation reads a key or writes a number that the key \
            never had before.",
@@ -35,9 +35,9 @@ pub const RW_REGISTER: Info = Info {
                key, number]. In the response, the null of each read is replaced with the value of the key, \
                if it has one.",
         request: &[field("txn", FieldType::List, "the operations, in order")],
-        reply: &[field("txn", FieldType::List, "the operations with their results")],
+        response: &[field("txn", FieldType::List, "the operations with their results")],
     }],
-    build: |settings| Txn::build("w", &RW_REGISTER, settings),
+    build: |settings| TxnWorkload::build("w", &RW_REGISTER, settings),
 };
 
 const SETTINGS: &[Setting] = &[
@@ -53,55 +53,55 @@ const SETTINGS: &[Setting] = &[
 ];
 
 #[derive(Debug, Clone)]
-struct Txn {
-    writes_with: &'static str,
+struct TxnWorkload {
+    write_function: &'static str,
     rpcs: &'static [Rpc],
     pool: KeyPool,
-    shortest: u64,
-    longest: u64,
+    length_min: u64,
+    length_max: u64,
 }
 
-impl Txn {
+impl TxnWorkload {
     fn build(
-        writes_with: &'static str,
-        info: &'static Info,
+        write_function: &'static str,
+        info: &'static WorkloadInfo,
         settings: &trace::Settings,
     ) -> Box<dyn Workload> {
-        let shortest = settings.count("min_txn_length");
+        let length_min = settings.count("min_txn_length");
         Box::new(Self {
-            writes_with,
+            write_function,
             rpcs: info.rpcs,
             pool: KeyPool::new(settings.count("key_count"), settings.count("max_writes_per_key")),
-            shortest,
-            longest: settings.count("max_txn_length").max(shortest),
+            length_min,
+            length_max: settings.count("max_txn_length").max(length_min),
         })
     }
 
     fn micro_operation(&mut self, draws: &mut Draws<'_>) -> Value {
-        Value::List(match self.pool.touch(draws) {
-            Touch::Read(key) => vec![Value::text("r"), int(key), Value::Null],
-            Touch::Write(key, number) => vec![Value::text(self.writes_with), int(key), int(number)],
+        Value::List(match self.pool.next_access(draws) {
+            PoolAccess::Read(key) => vec![Value::text("r"), int(key), Value::Null],
+            PoolAccess::Write(key, number) => vec![Value::text(self.write_function), int(key), int(number)],
         })
     }
 }
 
-impl Workload for Txn {
+impl Workload for TxnWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         self.rpcs
     }
 
-    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
-        let length = self.shortest + draws.below(self.longest - self.shortest + 1);
+    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+        let length = self.length_min + draws.below(self.length_max - self.length_min + 1);
         let operations = (0..length).map(|_| self.micro_operation(draws)).collect();
         body("txn", [("txn", Value::List(operations))])
     }
 
-    fn numbered(&self) -> u64 {
-        self.pool.numbered()
+    fn last_unique_number(&self) -> u64 {
+        self.pool.last_unique_number()
     }
 
-    fn number_after(&mut self, last: u64) {
-        self.pool.number_after(last);
+    fn continue_numbers_after(&mut self, last: u64) {
+        self.pool.continue_numbers_after(last);
     }
 
     fn fork(&self) -> Box<dyn Workload> {

@@ -1,35 +1,35 @@
 //! `unique-ids`: ids that nobody else ever gets.
 
 use crate::draws::Draws;
-use crate::named::Info;
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{ClientInfo, Workload, body};
 use trace::Value;
 
-pub const INFO: Info = Info {
+pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "unique-ids",
     description: "Clients request IDs. Each ID must be unique in the whole cluster.",
     settings: &[],
     rpcs: RPCS,
-    build: |_| Box::new(UniqueIds),
+    build: |_| Box::new(UniqueIdsWorkload),
 };
 
 const RPCS: &[Rpc] = &[Rpc {
     name: "generate",
     description: "Requests a new ID.",
     request: &[],
-    reply: &[field("id", FieldType::Any, "the ID, of any type")],
+    response: &[field("id", FieldType::Any, "the ID, of any type")],
 }];
 
 #[derive(Debug, Clone)]
-struct UniqueIds;
+struct UniqueIdsWorkload;
 
-impl Workload for UniqueIds {
+impl Workload for UniqueIdsWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }
 
-    fn next(&mut self, _client: &ClientInfo<'_>, _draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, _draws: &mut Draws<'_>) -> Value {
         body("generate", [])
     }
 

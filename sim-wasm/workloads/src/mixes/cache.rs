@@ -2,20 +2,20 @@
 //! nobody reads twice.
 
 use crate::draws::Draws;
-use crate::keys::{Keys, Shift};
-use crate::named::Info;
+use crate::keys::{HotKeyShift, KeyDistribution};
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::workload::{ClientInfo, Workload, body, int};
 use trace::Value;
 use trace::settings::count;
 
-pub const INFO: Info = Info {
+pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "cache",
     description: "Clients get keys and put the numbers 1, 2, 3, ... as values. Some keys are much more popular than \
            others (Zipf's law). The popular keys can change over time, and a scan can get many keys that are \
            used only once.",
     settings: &[
-        count("keys", 500, (1, Keys::COUNT_MAX), "number of keys"),
+        count("keys", 500, (1, KeyDistribution::COUNT_MAX), "number of keys"),
         count(
             "zipf_percent",
             90,
@@ -29,23 +29,23 @@ pub const INFO: Info = Info {
             (0, 1_000_000_000),
             "number of operations after which the popular keys change; 0 means never",
         ),
-        count("shift_by", 100, (0, Keys::COUNT_MAX), "by how many keys the popular ones shift"),
+        count("shift_by", 100, (0, KeyDistribution::COUNT_MAX), "by how many keys the popular ones shift"),
         count("scan_keys", 0, (0, 1_000), "number of scanned keys per other key; 0 means no scan"),
     ],
     rpcs: RPCS,
     build: |settings| {
-        let mut keys = Keys::zipf(settings.count("keys"), settings.count("zipf_percent"));
+        let mut keys = KeyDistribution::zipf(settings.count("keys"), settings.count("zipf_percent"));
         let every = settings.count("shift_every");
         if every > 0 {
-            keys = keys.shifting(Shift { every, by: settings.count("shift_by") });
+            keys = keys.with_shift(HotKeyShift { every, by: settings.count("shift_by") });
         }
-        Box::new(Cache {
+        Box::new(CacheWorkload {
             keys,
             put_one_in: settings.count("put_one_in"),
             scan_keys: settings.count("scan_keys"),
             request_count: 0,
-            scanned: 0,
-            put: 0,
+            scan_count: 0,
+            put_count: 0,
         })
     },
 };
@@ -59,7 +59,7 @@ const RPCS: &[Rpc] = &[
             FieldType::Text,
             "the key: k0 is the most popular one at first; s0, s1, ... belong to a scan",
         )],
-        reply: &[
+        response: &[
             field("value", FieldType::Any, "the value, or null if there is none"),
             optional("version", FieldType::Int, "the version, if the node keeps versions"),
         ],
@@ -71,49 +71,49 @@ const RPCS: &[Rpc] = &[
             field("key", FieldType::Text, "the key"),
             field("value", FieldType::Any, "the value, a number that no other put uses"),
         ],
-        reply: &[optional("version", FieldType::Int, "the version, if the node keeps versions")],
+        response: &[optional("version", FieldType::Int, "the version, if the node keeps versions")],
     },
 ];
 
 #[derive(Debug, Clone)]
-struct Cache {
-    keys: Keys,
+struct CacheWorkload {
+    keys: KeyDistribution,
     put_one_in: u64,
     scan_keys: u64,
     request_count: u64,
-    scanned: u64,
-    put: u64,
+    scan_count: u64,
+    put_count: u64,
 }
 
-impl Workload for Cache {
+impl Workload for CacheWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }
 
-    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         self.request_count += 1;
         if !self.request_count.is_multiple_of(self.scan_keys + 1) {
-            self.scanned += 1;
-            return body("get", [("key", Value::Text(format!("s{}", self.scanned - 1)))]);
+            self.scan_count += 1;
+            return body("get", [("key", Value::Text(format!("s{}", self.scan_count - 1)))]);
         }
-        let key = Value::Text(format!("k{}", self.keys.draw(draws)));
+        let key = Value::Text(format!("k{}", self.keys.sample(draws)));
         if self.put_one_in == 0 || !draws.happens(1, self.put_one_in) {
             return body("get", [("key", key)]);
         }
-        self.put += 1;
-        body("put", [("key", key), ("value", int(self.put))])
+        self.put_count += 1;
+        body("put", [("key", key), ("value", int(self.put_count))])
     }
 
-    fn is_idempotent(&self, request: &str) -> bool {
+    fn is_read_only(&self, request: &str) -> bool {
         request == "get"
     }
 
-    fn numbered(&self) -> u64 {
-        self.put.max(self.scanned)
+    fn last_unique_number(&self) -> u64 {
+        self.put_count.max(self.scan_count)
     }
 
-    fn number_after(&mut self, last: u64) {
-        (self.put, self.scanned) = (last, last);
+    fn continue_numbers_after(&mut self, last: u64) {
+        (self.put_count, self.scan_count) = (last, last);
     }
 
     fn fork(&self) -> Box<dyn Workload> {

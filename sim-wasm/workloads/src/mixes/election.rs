@@ -1,24 +1,24 @@
 //! `election`: everybody asks who leads.
 
 use crate::draws::Draws;
-use crate::named::Info;
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body};
 use trace::Value;
 
-pub const INFO: Info = Info {
+pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "election",
     description: "Clients ask their nodes which node is the leader. At the end every client asks once more.",
     settings: &[],
     rpcs: RPCS,
-    build: |_| Box::new(Election),
+    build: |_| Box::new(ElectionWorkload),
 };
 
 const RPCS: &[Rpc] = &[Rpc {
     name: "leader",
     description: "Requests the leader that the node knows.",
     request: &[],
-    reply: &[
+    response: &[
         field("leader", FieldType::Any, "the leader's name, or null if the node knows no leader"),
         field(
             "term",
@@ -29,31 +29,31 @@ const RPCS: &[Rpc] = &[Rpc {
 }];
 
 #[derive(Debug, Clone)]
-struct Election;
+struct ElectionWorkload;
 
-impl Workload for Election {
+impl Workload for ElectionWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }
 
-    fn next(&mut self, _client: &ClientInfo<'_>, _draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, _draws: &mut Draws<'_>) -> Value {
         body("leader", [])
     }
 
-    fn has_finals(&self) -> bool {
+    fn has_final_requests(&self) -> bool {
         true
     }
 
-    fn next_final(
+    fn final_request(
         &mut self,
         _client: &ClientInfo<'_>,
         nth: u32,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
-        (nth == 0).then(|| PlannedRequest::now(body("leader", [])))
+        (nth == 0).then(|| PlannedRequest::immediate(body("leader", [])))
     }
 
-    fn is_idempotent(&self, _request: &str) -> bool {
+    fn is_read_only(&self, _request: &str) -> bool {
         true
     }
 

@@ -1,13 +1,13 @@
 //! `file`: files that are made, appended to and read.
 
 use crate::draws::Draws;
-use crate::named::Info;
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int};
 use trace::Value;
 use trace::settings::count;
 
-pub const INFO: Info = Info {
+pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "file",
     description: "Clients create files in some folders, append records to them and read them. Each record contains \
            its own number, so that lost, duplicated and torn records can be detected. At the end the clients \
@@ -25,14 +25,14 @@ pub const INFO: Info = Info {
     ],
     rpcs: RPCS,
     build: |settings| {
-        Box::new(File {
+        Box::new(FileWorkload {
             folders: settings.count("folders"),
             create_percent: settings.count("create_percent"),
             append_percent: settings.count("append_percent"),
             record_bytes: settings.count("record_bytes") as usize,
             paths: Vec::new(),
-            files: 0,
-            records: 0,
+            file_count: 0,
+            record_count: 0,
         })
     },
 };
@@ -42,7 +42,7 @@ const RPCS: &[Rpc] = &[
         name: "create",
         description: "Creates an empty file. Error 21 (key already exists) if the file exists.",
         request: &[field("path", FieldType::Text, "/folder-0/file-0 and so on")],
-        reply: &[],
+        response: &[],
     },
     Rpc {
         name: "append",
@@ -52,7 +52,7 @@ const RPCS: &[Rpc] = &[
             field("path", FieldType::Text, "the file"),
             field("data", FieldType::Text, "the record: its number in <>, padded with dots, and a newline"),
         ],
-        reply: &[optional("offset", FieldType::Int, "the position in bytes from the beginning")],
+        response: &[optional("offset", FieldType::Int, "the position in bytes from the beginning")],
     },
     Rpc {
         name: "read",
@@ -62,33 +62,33 @@ const RPCS: &[Rpc] = &[
             field("path", FieldType::Text, "the file"),
             field("offset", FieldType::Int, "the first position, in bytes from the beginning"),
         ],
-        reply: &[field("data", FieldType::Text, "the text up to the end of the file")],
+        response: &[field("data", FieldType::Text, "the text up to the end of the file")],
     },
 ];
 
 #[derive(Debug, Clone)]
-struct File {
+struct FileWorkload {
     folders: u64,
     create_percent: u64,
     append_percent: u64,
     record_bytes: usize,
     /// Files that somebody asked to be made.
     paths: Vec<String>,
-    files: u64,
-    records: u64,
+    file_count: u64,
+    record_count: u64,
 }
 
-impl File {
+impl FileWorkload {
     fn create(&mut self, draws: &mut Draws<'_>) -> Value {
-        let path = format!("/folder-{}/file-{}", draws.below(self.folders), self.files);
-        self.files += 1;
+        let path = format!("/folder-{}/file-{}", draws.below(self.folders), self.file_count);
+        self.file_count += 1;
         self.paths.push(path.clone());
         body("create", [("path", Value::Text(path))])
     }
 
     fn append(&mut self, path: Value) -> Value {
-        let number = format!("<{}>", self.records);
-        self.records += 1;
+        let number = format!("<{}>", self.record_count);
+        self.record_count += 1;
         let data = format!("{number:.<width$}\n", width = self.record_bytes - 1);
         body("append", [("path", path), ("data", Value::Text(data))])
     }
@@ -98,12 +98,12 @@ fn read(path: Value) -> Value {
     body("read", [("path", path), ("offset", int(0_u64))])
 }
 
-impl Workload for File {
+impl Workload for FileWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }
 
-    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         if self.paths.is_empty() || draws.happens(self.create_percent, 100) {
             return self.create(draws);
         }
@@ -111,30 +111,30 @@ impl Workload for File {
         if draws.happens(self.append_percent, 100) { self.append(path) } else { read(path) }
     }
 
-    fn has_finals(&self) -> bool {
+    fn has_final_requests(&self) -> bool {
         true
     }
 
-    fn next_final(
+    fn final_request(
         &mut self,
         client: &ClientInfo<'_>,
         nth: u32,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
-        let path = self.paths.get(nth as usize * client.clients + client.index)?;
-        Some(PlannedRequest::now(read(Value::text(path.as_str()))))
+        let path = self.paths.get(nth as usize * client.client_count + client.index)?;
+        Some(PlannedRequest::immediate(read(Value::text(path.as_str()))))
     }
 
-    fn is_idempotent(&self, request: &str) -> bool {
+    fn is_read_only(&self, request: &str) -> bool {
         request == "read"
     }
 
-    fn numbered(&self) -> u64 {
-        self.records.max(self.files)
+    fn last_unique_number(&self) -> u64 {
+        self.record_count.max(self.file_count)
     }
 
-    fn number_after(&mut self, last: u64) {
-        (self.records, self.files) = (last, last);
+    fn continue_numbers_after(&mut self, last: u64) {
+        (self.record_count, self.file_count) = (last, last);
     }
 
     fn fork(&self) -> Box<dyn Workload> {

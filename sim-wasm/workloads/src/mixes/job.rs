@@ -1,7 +1,7 @@
 //! `job`: work that is handed in and asked after until it is done.
 
 use crate::draws::Draws;
-use crate::named::Info;
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
 use engine::Latency;
@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
 
-pub const INFO: Info = Info {
+pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "job",
     description: "Clients submit jobs of random length, and ask for the state of each job until it is done or \
            failed, or until they stop waiting. Most jobs are short, and a few are long.",
@@ -28,11 +28,11 @@ pub const INFO: Info = Info {
     ],
     rpcs: RPCS,
     build: |settings| {
-        Box::new(Job {
+        Box::new(JobWorkload {
             work: Latency::Exponential(Time::from_ms(settings.count("work_ms"))),
             long_one_in: settings.count("long_one_in"),
-            long: Time::from_ms(settings.count("long_ms")),
-            poll: Time::from_ms(settings.count("poll_ms")),
+            long_work: Time::from_ms(settings.count("long_ms")),
+            poll_interval: Time::from_ms(settings.count("poll_ms")),
             polls_max: settings.count("polls_max"),
             tenants: settings.count("tenants"),
             submitted: 0,
@@ -50,13 +50,13 @@ const RPCS: &[Rpc] = &[
             field("tenant", FieldType::Text, "the tenant: tenant-0 and so on"),
             field("work_ms", FieldType::Int, "the amount of work, in milliseconds of one worker"),
         ],
-        reply: &[],
+        response: &[],
     },
     Rpc {
         name: "status",
         description: "Requests the state of a job. Error 20 (key does not exist) if there is no such job.",
         request: &[field("job", FieldType::Text, "its name")],
-        reply: &[
+        response: &[
             field("state", FieldType::Text, "waiting, running, done or failed; the last two are final"),
             optional("result", FieldType::Any, "the result, once the job is done"),
         ],
@@ -64,11 +64,11 @@ const RPCS: &[Rpc] = &[
 ];
 
 #[derive(Debug, Clone)]
-struct Job {
+struct JobWorkload {
     work: Latency,
     long_one_in: u64,
-    long: Time,
-    poll: Time,
+    long_work: Time,
+    poll_interval: Time,
     polls_max: u64,
     tenants: u64,
     submitted: u64,
@@ -76,22 +76,22 @@ struct Job {
     polls: BTreeMap<usize, u64>,
 }
 
-impl Workload for Job {
+impl Workload for JobWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }
 
-    fn next(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         self.polls.insert(client.index, 0);
         let is_long = self.long_one_in > 0 && draws.happens(1, self.long_one_in);
-        let work = if is_long { self.long } else { draws.time(self.work) };
+        let work = if is_long { self.long_work } else { draws.time(self.work) };
         let job = Value::Text(format!("job-{}", self.submitted));
         self.submitted += 1;
         let tenant = Value::Text(format!("tenant-{}", draws.below(self.tenants)));
         body("submit", [("job", job), ("tenant", tenant), ("work_ms", int(work.as_ms()))])
     }
 
-    fn learn(
+    fn on_outcome(
         &mut self,
         client: &ClientInfo<'_>,
         request: &Value,
@@ -99,28 +99,28 @@ impl Workload for Job {
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
         let polls = self.polls.entry(client.index).or_insert(0);
-        let state = success_body(outcome).and_then(|reply| reply.get("state")).and_then(Value::as_text);
+        let state = success_body(outcome).and_then(|response| response.get("state")).and_then(Value::as_text);
         let is_final = matches!(state, Some("done" | "failed"));
-        let is_lost = type_of(request) == "submit" && matches!(outcome, OpOutcome::Refused { .. });
-        if is_final || is_lost || *polls >= self.polls_max {
+        let is_rejected = type_of(request) == "submit" && matches!(outcome, OpOutcome::Refused { .. });
+        if is_final || is_rejected || *polls >= self.polls_max {
             return None;
         }
         *polls += 1;
         Some(PlannedRequest {
             body: body("status", [("job", request.get("job")?.clone())]),
-            after: self.poll,
+            delay: self.poll_interval,
         })
     }
 
-    fn is_idempotent(&self, request: &str) -> bool {
+    fn is_read_only(&self, request: &str) -> bool {
         request == "status"
     }
 
-    fn numbered(&self) -> u64 {
+    fn last_unique_number(&self) -> u64 {
         self.submitted
     }
 
-    fn number_after(&mut self, last: u64) {
+    fn continue_numbers_after(&mut self, last: u64) {
         self.submitted = last;
     }
 

@@ -1,13 +1,13 @@
 //! `lock`: locks that are held for a while, on a lease.
 
 use crate::draws::Draws;
-use crate::named::Info;
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
 
-pub const INFO: Info = Info {
+pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "lock",
     description: "Clients acquire a lock, hold it for a while and release it. Some clients sleep longer than their \
            lease and release the lock too late.",
@@ -29,10 +29,10 @@ pub const INFO: Info = Info {
     ],
     rpcs: RPCS,
     build: |settings| {
-        Box::new(Lock {
+        Box::new(LockWorkload {
             locks: settings.count("locks"),
             lease_ms: settings.count("lease_ms"),
-            hold: Time::from_ms(settings.count("hold_ms")),
+            mean_hold_time: Time::from_ms(settings.count("hold_ms")),
             oversleeps_one_in: settings.count("oversleeps_one_in"),
         })
     },
@@ -51,7 +51,7 @@ const RPCS: &[Rpc] = &[
                 "length of the lease in milliseconds; afterwards the lock is free again",
             ),
         ],
-        reply: &[field(
+        response: &[field(
             "token",
             FieldType::Int,
             "the fencing token, higher than all earlier tokens of this lock",
@@ -66,24 +66,24 @@ const RPCS: &[Rpc] = &[
             field("owner", FieldType::Text, "the owner"),
             field("token", FieldType::Int, "the token from the response to acquire"),
         ],
-        reply: &[],
+        response: &[],
     },
 ];
 
 #[derive(Debug, Clone)]
-struct Lock {
+struct LockWorkload {
     locks: u64,
     lease_ms: u64,
-    hold: Time,
+    mean_hold_time: Time,
     oversleeps_one_in: u64,
 }
 
-impl Workload for Lock {
+impl Workload for LockWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }
 
-    fn next(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         let lock = format!("lock-{}", draws.below(self.locks));
         let owner = format!("{}-{}", client.name, client.session);
         let fields =
@@ -91,7 +91,7 @@ impl Workload for Lock {
         body("acquire", fields)
     }
 
-    fn learn(
+    fn on_outcome(
         &mut self,
         _client: &ClientInfo<'_>,
         request: &Value,
@@ -104,11 +104,11 @@ impl Workload for Lock {
         let token = success_body(outcome)?.get("token")?.clone();
         let (lock, owner) = (request.get("lock")?.clone(), request.get("owner")?.clone());
         let oversleeps = self.oversleeps_one_in > 0 && draws.happens(1, self.oversleeps_one_in);
-        let held = draws.below(self.hold.0 * 2 + 1);
-        let after = if oversleeps { Time::from_ms(self.lease_ms * 2) } else { Time(held) };
+        let hold_time_us = draws.below(self.mean_hold_time.0 * 2 + 1);
+        let delay = if oversleeps { Time::from_ms(self.lease_ms * 2) } else { Time(hold_time_us) };
         Some(PlannedRequest {
             body: body("release", [("lock", lock), ("owner", owner), ("token", token)]),
-            after,
+            delay,
         })
     }
 

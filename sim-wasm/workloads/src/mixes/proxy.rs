@@ -1,20 +1,20 @@
 //! `proxy`: requests in the manner of HTTP, for proxies, gateways and balancers.
 
 use crate::draws::Draws;
-use crate::keys::Keys;
-use crate::named::Info;
+use crate::keys::KeyDistribution;
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field};
 use crate::workload::{ClientInfo, Workload, body};
 use trace::Value;
 use trace::settings::count;
 
-pub const INFO: Info = Info {
+pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "proxy",
     description: "Users get pages and post orders. Some pages are much more popular than others (Zipf's law). Every \
            request has its own ID. Every post has an idempotency key, and some posts repeat an earlier key, \
            as a retry does.",
     settings: &[
-        count("paths", 50, (1, Keys::COUNT_MAX), "number of pages"),
+        count("paths", 50, (1, KeyDistribution::COUNT_MAX), "number of pages"),
         count(
             "zipf_percent",
             100,
@@ -27,13 +27,13 @@ pub const INFO: Info = Info {
     ],
     rpcs: RPCS,
     build: |settings| {
-        Box::new(Proxy {
-            pages: Keys::zipf(settings.count("paths"), settings.count("zipf_percent")),
+        Box::new(ProxyWorkload {
+            pages: KeyDistribution::zipf(settings.count("paths"), settings.count("zipf_percent")),
             users: settings.count("users"),
             post_percent: settings.count("post_percent"),
             repeat_percent: settings.count("repeat_percent"),
             request_count: 0,
-            last_posts: Vec::new(),
+            recent_posts: Vec::new(),
         })
     },
 };
@@ -52,7 +52,7 @@ const RPCS: &[Rpc] = &[Rpc {
         ),
         field("text", FieldType::Text, "the body of a POST; empty for a GET"),
     ],
-    reply: &[
+    response: &[
         field("status", FieldType::Int, "the HTTP status, such as 200"),
         field("headers", FieldType::Map, "the headers of the response"),
         field("text", FieldType::Text, "the page, or the result of the order"),
@@ -60,39 +60,39 @@ const RPCS: &[Rpc] = &[Rpc {
 }];
 
 /// How many earlier posts may be said again.
-const REMEMBERED_MAX: usize = 32;
+const RECENT_POSTS_MAX: usize = 32;
 
 #[derive(Debug, Clone)]
-struct Proxy {
-    pages: Keys,
+struct ProxyWorkload {
+    pages: KeyDistribution,
     users: u64,
     post_percent: u64,
     repeat_percent: u64,
     request_count: u64,
-    last_posts: Vec<Post>,
+    recent_posts: Vec<OrderPost>,
 }
 
 #[derive(Debug, Clone)]
-struct Post {
+struct OrderPost {
     user: String,
     key: String,
     text: String,
 }
 
-impl Proxy {
-    fn post(&mut self, draws: &mut Draws<'_>) -> Post {
-        if !self.last_posts.is_empty() && draws.happens(self.repeat_percent, 100) {
-            return draws.pick(&self.last_posts).clone();
+impl ProxyWorkload {
+    fn post(&mut self, draws: &mut Draws<'_>) -> OrderPost {
+        if !self.recent_posts.is_empty() && draws.happens(self.repeat_percent, 100) {
+            return draws.pick(&self.recent_posts).clone();
         }
-        let post = Post {
+        let post = OrderPost {
             user: self.user(draws),
             key: format!("order-{}", self.request_count),
             text: format!("{} of item {}", draws.between(1, 5), draws.below(100)),
         };
-        if self.last_posts.len() == REMEMBERED_MAX {
-            self.last_posts.remove(0);
+        if self.recent_posts.len() == RECENT_POSTS_MAX {
+            self.recent_posts.remove(0);
         }
-        self.last_posts.push(post.clone());
+        self.recent_posts.push(post.clone());
         post
     }
 
@@ -101,29 +101,29 @@ impl Proxy {
     }
 }
 
-impl Workload for Proxy {
+impl Workload for ProxyWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }
 
-    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         self.request_count += 1;
         let id = ("request-id", Value::Text(format!("r{}", self.request_count)));
         if draws.happens(self.post_percent, 100) {
-            let Post { user, key, text } = self.post(draws);
+            let OrderPost { user, key, text } = self.post(draws);
             let headers =
                 Value::map([id, ("user", Value::Text(user)), ("idempotency-key", Value::Text(key))]);
             return request("POST", "/orders".to_owned(), headers, text);
         }
         let headers = Value::map([id, ("user", Value::Text(self.user(draws)))]);
-        request("GET", format!("/pages/{}", self.pages.draw(draws)), headers, String::new())
+        request("GET", format!("/pages/{}", self.pages.sample(draws)), headers, String::new())
     }
 
-    fn numbered(&self) -> u64 {
+    fn last_unique_number(&self) -> u64 {
         self.request_count
     }
 
-    fn number_after(&mut self, last: u64) {
+    fn continue_numbers_after(&mut self, last: u64) {
         self.request_count = last;
     }
 

@@ -1,14 +1,14 @@
 //! `queue`: values put in, taken out, and acknowledged when they are done with.
 
 use crate::draws::Draws;
-use crate::named::Info;
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body, type_of};
 use std::collections::BTreeSet;
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
 
-pub const INFO: Info = Info {
+pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "queue",
     description: "Clients put the numbers 0, 1, 2, ... into a queue and take them out. If a value comes with a \
            receipt, the client works on it and then acknowledges it. Some values take longer. At the end \
@@ -27,13 +27,13 @@ pub const INFO: Info = Info {
     ],
     rpcs: RPCS,
     build: |settings| {
-        Box::new(Queue {
+        Box::new(QueueWorkload {
             enqueue_percent: settings.count("enqueue_percent"),
             wait_ms: settings.count("wait_ms"),
-            work: Time::from_ms(settings.count("work_ms")),
+            mean_work: Time::from_ms(settings.count("work_ms")),
             slow_one_in: settings.count("slow_one_in"),
-            slow: Time::from_ms(settings.count("slow_ms")),
-            put: 0,
+            slow_work: Time::from_ms(settings.count("slow_ms")),
+            next_value: 0,
             found_empty: BTreeSet::new(),
             failed: BTreeSet::new(),
         })
@@ -45,7 +45,7 @@ const RPCS: &[Rpc] = &[
         name: "enqueue",
         description: "Puts a value into the queue.",
         request: &[field("value", FieldType::Any, "the value, a number that no other value uses")],
-        reply: &[],
+        response: &[],
     },
     Rpc {
         name: "dequeue",
@@ -55,7 +55,7 @@ const RPCS: &[Rpc] = &[
             FieldType::Int,
             "how long to wait if the queue is empty, in milliseconds",
         )],
-        reply: &[
+        response: &[
             field("value", FieldType::Any, "the value, or null if there was none in time"),
             optional("receipt", FieldType::Any, "the receipt for ack, if the value is only leased"),
         ],
@@ -65,55 +65,55 @@ const RPCS: &[Rpc] = &[
         description: "Acknowledges a value, so that no other client receives it. Error 20 (key does not exist) if \
                the receipt is no longer valid.",
         request: &[field("receipt", FieldType::Any, "the receipt that came with the value")],
-        reply: &[],
+        response: &[],
     },
 ];
 
 /// The pause before a final request when the last one failed.
-const AFTER_FAILURE: Time = Time::from_ms(100);
+const RETRY_DELAY: Time = Time::from_ms(100);
 
 #[derive(Debug, Clone)]
-struct Queue {
+struct QueueWorkload {
     enqueue_percent: u64,
     wait_ms: u64,
-    work: Time,
+    mean_work: Time,
     slow_one_in: u64,
-    slow: Time,
-    put: u64,
+    slow_work: Time,
+    next_value: u64,
     /// Clients whose last request found nothing.
     found_empty: BTreeSet<usize>,
     /// Clients whose last request failed.
     failed: BTreeSet<usize>,
 }
 
-impl Queue {
-    fn work(&self, draws: &mut Draws<'_>) -> Time {
+impl QueueWorkload {
+    fn sample_work(&self, draws: &mut Draws<'_>) -> Time {
         let is_slow = self.slow_one_in > 0 && draws.happens(1, self.slow_one_in);
-        if is_slow { self.slow } else { Time(draws.below(self.work.0 * 2 + 1)) }
+        if is_slow { self.slow_work } else { Time(draws.below(self.mean_work.0 * 2 + 1)) }
     }
 }
 
-impl Workload for Queue {
+impl Workload for QueueWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }
 
-    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         if !draws.happens(self.enqueue_percent, 100) {
             return body("dequeue", [("wait_ms", int(self.wait_ms))]);
         }
-        self.put += 1;
-        body("enqueue", [("value", int(self.put - 1))])
+        self.next_value += 1;
+        body("enqueue", [("value", int(self.next_value - 1))])
     }
 
-    fn learn(
+    fn on_outcome(
         &mut self,
         client: &ClientInfo<'_>,
         request: &Value,
         outcome: &OpOutcome,
         draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
-        let Some(reply) = success_body(outcome) else {
+        let Some(response) = success_body(outcome) else {
             self.failed.insert(client.index);
             return None;
         };
@@ -121,19 +121,22 @@ impl Workload for Queue {
         if type_of(request) != "dequeue" {
             return None;
         }
-        if reply.get("value") == Some(&Value::Null) {
+        if response.get("value") == Some(&Value::Null) {
             self.found_empty.insert(client.index);
             return None;
         }
-        let receipt = reply.get("receipt").filter(|receipt| **receipt != Value::Null)?;
-        Some(PlannedRequest { body: body("ack", [("receipt", receipt.clone())]), after: self.work(draws) })
+        let receipt = response.get("receipt").filter(|receipt| **receipt != Value::Null)?;
+        Some(PlannedRequest {
+            body: body("ack", [("receipt", receipt.clone())]),
+            delay: self.sample_work(draws),
+        })
     }
 
-    fn has_finals(&self) -> bool {
+    fn has_final_requests(&self) -> bool {
         true
     }
 
-    fn next_final(
+    fn final_request(
         &mut self,
         client: &ClientInfo<'_>,
         nth: u32,
@@ -142,18 +145,18 @@ impl Workload for Queue {
         if nth == 0 {
             self.found_empty.remove(&client.index);
         }
-        let goes_on = !self.found_empty.contains(&client.index);
+        let has_more = !self.found_empty.contains(&client.index);
         let body = || body("dequeue", [("wait_ms", int(0_u64))]);
-        let after = if self.failed.contains(&client.index) { AFTER_FAILURE } else { Time::ZERO };
-        goes_on.then(|| PlannedRequest { body: body(), after })
+        let delay = if self.failed.contains(&client.index) { RETRY_DELAY } else { Time::ZERO };
+        has_more.then(|| PlannedRequest { body: body(), delay })
     }
 
-    fn numbered(&self) -> u64 {
-        self.put
+    fn last_unique_number(&self) -> u64 {
+        self.next_value
     }
 
-    fn number_after(&mut self, last: u64) {
-        self.put = last;
+    fn continue_numbers_after(&mut self, last: u64) {
+        self.next_value = last;
     }
 
     fn fork(&self) -> Box<dyn Workload> {

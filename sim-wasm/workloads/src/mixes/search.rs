@@ -1,20 +1,20 @@
 //! `search`: documents of skewed words that are put in, changed and taken out, and questions about them.
 
 use crate::draws::Draws;
-use crate::keys::Keys;
-use crate::named::Info;
+use crate::keys::KeyDistribution;
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::workload::{ClientInfo, Workload, body, int};
 use trace::Value;
 use trace::settings::count;
 
-pub const INFO: Info = Info {
+pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "search",
     description: "Clients add, replace and delete documents, and search for documents that contain certain words. A \
            few words, such as w0, occur in nearly all documents, and most words are rare (Zipf's law).",
     settings: &[
         count("documents", 200, (1, 100_000), "number of document IDs"),
-        count("words", 1_000, (1, Keys::COUNT_MAX), "number of different words"),
+        count("words", 1_000, (1, KeyDistribution::COUNT_MAX), "number of different words"),
         count("zipf_percent", 100, (0, 300), "the exponent of Zipf's law times 100"),
         count("text_words", 12, (1, 500), "mean number of words in a document; at most twice as many"),
         count("query_percent", 50, (0, 100), "percentage of operations that are searches"),
@@ -23,9 +23,9 @@ pub const INFO: Info = Info {
     ],
     rpcs: RPCS,
     build: |settings| {
-        Box::new(Search {
+        Box::new(SearchWorkload {
             documents: settings.count("documents"),
-            words: Keys::zipf(settings.count("words"), settings.count("zipf_percent")),
+            words: KeyDistribution::zipf(settings.count("words"), settings.count("zipf_percent")),
             text_words: settings.count("text_words"),
             query_percent: settings.count("query_percent"),
             delete_percent: settings.count("delete_percent"),
@@ -42,13 +42,13 @@ const RPCS: &[Rpc] = &[
             field("id", FieldType::Text, "d0 and so on"),
             field("text", FieldType::Text, "words with single spaces between them"),
         ],
-        reply: &[optional("version", FieldType::Int, "the version, if the node keeps versions")],
+        response: &[optional("version", FieldType::Int, "the version, if the node keeps versions")],
     },
     Rpc {
         name: "delete",
         description: "Deletes a document. This succeeds even if there is no such document.",
         request: &[field("id", FieldType::Text, "its name")],
-        reply: &[optional("version", FieldType::Int, "the deleted version, if the node keeps versions")],
+        response: &[optional("version", FieldType::Int, "the deleted version, if the node keeps versions")],
     },
     Rpc {
         name: "query",
@@ -57,7 +57,7 @@ const RPCS: &[Rpc] = &[
             field("words", FieldType::List, "one to three different words"),
             field("size", FieldType::Int, "largest number of hits"),
         ],
-        reply: &[
+        response: &[
             field("hits", FieldType::List, "the IDs of the documents, the best one first"),
             optional("total", FieldType::Int, "number of documents that contain the words"),
         ],
@@ -65,18 +65,18 @@ const RPCS: &[Rpc] = &[
 ];
 
 #[derive(Debug, Clone)]
-struct Search {
+struct SearchWorkload {
     documents: u64,
-    words: Keys,
+    words: KeyDistribution,
     text_words: u64,
     query_percent: u64,
     delete_percent: u64,
     size: u64,
 }
 
-impl Search {
+impl SearchWorkload {
     fn word(&mut self, draws: &mut Draws<'_>) -> String {
-        format!("w{}", self.words.draw(draws))
+        format!("w{}", self.words.sample(draws))
     }
 
     fn query(&mut self, draws: &mut Draws<'_>) -> Value {
@@ -89,12 +89,12 @@ impl Search {
     }
 }
 
-impl Workload for Search {
+impl Workload for SearchWorkload {
     fn rpcs(&self) -> &'static [Rpc] {
         RPCS
     }
 
-    fn next(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         if draws.happens(self.query_percent, 100) {
             return self.query(draws);
         }
@@ -107,7 +107,7 @@ impl Workload for Search {
         body("index", [("id", id), ("text", Value::Text(words.join(" ")))])
     }
 
-    fn is_idempotent(&self, request: &str) -> bool {
+    fn is_read_only(&self, request: &str) -> bool {
         request == "query"
     }
 

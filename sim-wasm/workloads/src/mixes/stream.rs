@@ -1,8 +1,8 @@
 //! `stream`: events that are published, some of them late, and followed by readers with a cursor each.
 
 use crate::draws::Draws;
-use crate::keys::Keys;
-use crate::named::Info;
+use crate::keys::KeyDistribution;
+use crate::registry::WorkloadInfo;
 use crate::rpc::{FieldType, Rpc, field, optional};
 use crate::workload::{ClientInfo, PlannedRequest, Workload, body, int, success_body};
 use engine::Latency;
@@ -10,13 +10,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use trace::settings::count;
 use trace::{OpOutcome, Time, Value};
 
-pub const INFO: Info = Info {
+pub const INFO: WorkloadInfo = WorkloadInfo {
     name: "stream",
     description: "Clients publish the numbers 0, 1, 2, ... as events, each with a key and the time at which it \
            happened, and read the stream from where they stopped last. Some keys are much more popular than \
            others, and some events arrive late. At the end every client reads the stream to its end.",
     settings: &[
-        count("keys", 20, (1, Keys::COUNT_MAX), "number of keys"),
+        count("keys", 20, (1, KeyDistribution::COUNT_MAX), "number of keys"),
         count(
             "zipf_percent",
             100,
@@ -36,11 +36,11 @@ pub const INFO: Info = Info {
     rpcs: RPCS,
     build: |settings| {
         Box::new(StreamWorkload {
-            keys: Keys::zipf(settings.count("keys"), settings.count("zipf_percent")),
+            keys: KeyDistribution::zipf(settings.count("keys"), settings.count("zipf_percent")),
             publish_percent: settings.count("publish_percent"),
             late_one_in: settings.count("late_one_in"),
-            late: Latency::Exponential(Time::from_ms(settings.count("late_ms"))),
-            most: settings.count("most"),
+            lateness: Latency::Exponential(Time::from_ms(settings.count("late_ms"))),
+            fetch_size: settings.count("most"),
             published: 0,
             cursors: BTreeMap::new(),
             at_end: BTreeSet::new(),
@@ -58,7 +58,7 @@ const RPCS: &[Rpc] = &[
             field("event", FieldType::Any, "the event, a number that no other event uses"),
             field("at_ms", FieldType::Int, "when it happened, in milliseconds of simulated time"),
         ],
-        reply: &[optional("offset", FieldType::Int, "the position in the stream")],
+        response: &[optional("offset", FieldType::Int, "the position in the stream")],
     },
     Rpc {
         name: "fetch",
@@ -67,7 +67,7 @@ const RPCS: &[Rpc] = &[
             field("from", FieldType::Int, "the first offset to return; 0 at the start"),
             field("most", FieldType::Int, "largest number of events"),
         ],
-        reply: &[
+        response: &[
             field(
                 "events",
                 FieldType::List,
@@ -79,15 +79,15 @@ const RPCS: &[Rpc] = &[
 ];
 
 /// The pause before a final request when the last one failed.
-const AFTER_FAILURE: Time = Time::from_ms(100);
+const RETRY_DELAY: Time = Time::from_ms(100);
 
 #[derive(Debug, Clone)]
 struct StreamWorkload {
-    keys: Keys,
+    keys: KeyDistribution,
     publish_percent: u64,
     late_one_in: u64,
-    late: Latency,
-    most: u64,
+    lateness: Latency,
+    fetch_size: u64,
     published: u64,
     /// By client, from where it goes on.
     cursors: BTreeMap<usize, i64>,
@@ -99,17 +99,17 @@ struct StreamWorkload {
 
 impl StreamWorkload {
     fn publish(&mut self, now: Time, draws: &mut Draws<'_>) -> Value {
-        let key = Value::Text(format!("k{}", self.keys.draw(draws)));
+        let key = Value::Text(format!("k{}", self.keys.sample(draws)));
         let is_late = self.late_one_in > 0 && draws.happens(1, self.late_one_in);
-        let late = if is_late { draws.time(self.late) } else { Time::ZERO };
+        let lateness = if is_late { draws.time(self.lateness) } else { Time::ZERO };
         self.published += 1;
         let event = int(self.published - 1);
-        body("publish", [("key", key), ("event", event), ("at_ms", int(now.since(late).as_ms()))])
+        body("publish", [("key", key), ("event", event), ("at_ms", int(now.since(lateness).as_ms()))])
     }
 
     fn fetch(&self, client: usize) -> Value {
         let from = self.cursors.get(&client).copied().unwrap_or(0);
-        body("fetch", [("from", Value::Int(from)), ("most", int(self.most))])
+        body("fetch", [("from", Value::Int(from)), ("most", int(self.fetch_size))])
     }
 }
 
@@ -118,7 +118,7 @@ impl Workload for StreamWorkload {
         RPCS
     }
 
-    fn next(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
+    fn next_request(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
         if draws.happens(self.publish_percent, 100) {
             self.publish(client.now, draws)
         } else {
@@ -126,33 +126,33 @@ impl Workload for StreamWorkload {
         }
     }
 
-    fn learn(
+    fn on_outcome(
         &mut self,
         client: &ClientInfo<'_>,
         _request: &Value,
         outcome: &OpOutcome,
         _draws: &mut Draws<'_>,
     ) -> Option<PlannedRequest> {
-        let Some(reply) = success_body(outcome) else {
+        let Some(response) = success_body(outcome) else {
             self.failed.insert(client.index);
             return None;
         };
         self.failed.remove(&client.index);
-        if let Some(next) = reply.get("next").and_then(Value::as_int) {
+        if let Some(next) = response.get("next").and_then(Value::as_int) {
             self.cursors.insert(client.index, next);
         }
-        let is_empty = matches!(reply.get("events"), Some(Value::List(events)) if events.is_empty());
+        let is_empty = matches!(response.get("events"), Some(Value::List(events)) if events.is_empty());
         if is_empty {
             self.at_end.insert(client.index);
         }
         None
     }
 
-    fn has_finals(&self) -> bool {
+    fn has_final_requests(&self) -> bool {
         true
     }
 
-    fn next_final(
+    fn final_request(
         &mut self,
         client: &ClientInfo<'_>,
         nth: u32,
@@ -161,20 +161,20 @@ impl Workload for StreamWorkload {
         if nth == 0 {
             self.at_end.remove(&client.index);
         }
-        let after = if self.failed.contains(&client.index) { AFTER_FAILURE } else { Time::ZERO };
-        let goes_on = !self.at_end.contains(&client.index);
-        goes_on.then(|| PlannedRequest { body: self.fetch(client.index), after })
+        let delay = if self.failed.contains(&client.index) { RETRY_DELAY } else { Time::ZERO };
+        let has_more = !self.at_end.contains(&client.index);
+        has_more.then(|| PlannedRequest { body: self.fetch(client.index), delay })
     }
 
-    fn is_idempotent(&self, request: &str) -> bool {
+    fn is_read_only(&self, request: &str) -> bool {
         request == "fetch"
     }
 
-    fn numbered(&self) -> u64 {
+    fn last_unique_number(&self) -> u64 {
         self.published
     }
 
-    fn number_after(&mut self, last: u64) {
+    fn continue_numbers_after(&mut self, last: u64) {
         self.published = last;
     }
 

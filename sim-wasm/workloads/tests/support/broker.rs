@@ -9,12 +9,12 @@ use trace::{Payload, Value};
 const POLLED_MAX: usize = 5;
 
 #[derive(Debug, Clone, Default)]
-pub struct Broker {
+pub struct InMemoryBroker {
     logs: BTreeMap<String, Vec<Value>>,
     committed: BTreeMap<String, Value>,
 }
 
-impl Broker {
+impl InMemoryBroker {
     fn execute(&mut self, request: &Value) -> (&'static str, Value) {
         match request.get("type").and_then(Value::as_text) {
             Some("send") => ("offset", self.send(request)),
@@ -38,8 +38,9 @@ impl Broker {
         let polled = |(key, from): (String, Value)| {
             let log = self.logs.get(&key)?;
             let from = from.as_int().unwrap() as usize;
-            let message =
-                |(at, message): (usize, &Value)| Value::List(vec![Value::Int(at as i64), message.clone()]);
+            let message = |(offset, message): (usize, &Value)| {
+                Value::List(vec![Value::Int(offset as i64), message.clone()])
+            };
             let messages = log.iter().enumerate().skip(from).take(POLLED_MAX).map(message).collect();
             Some((key, Value::List(messages)))
         };
@@ -63,18 +64,18 @@ fn pairs(map: Option<&Value>) -> Vec<(String, Value)> {
     }
 }
 
-impl Process for Broker {
+impl Process for InMemoryBroker {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         let Input::Message(delivery) = input else { return };
         let Payload::Body(request) = &**delivery.payload else { return };
         let (key, value) = self.execute(request);
         let name = request.get("type").and_then(Value::as_text).unwrap();
-        let mut reply = vec![("type".to_owned(), Value::Text(format!("{name}_ok")))];
+        let mut response = vec![("type".to_owned(), Value::Text(format!("{name}_ok")))];
         if !key.is_empty() {
-            reply.push((key.to_owned(), value));
+            response.push((key.to_owned(), value));
         }
-        reply.push(("in_reply_to".to_owned(), request.get("msg_id").unwrap().clone()));
-        let payload = Arc::new(Payload::Body(Value::Map(reply)));
+        response.push(("in_reply_to".to_owned(), request.get("msg_id").unwrap().clone()));
+        let payload = Arc::new(Payload::Body(Value::Map(response)));
         context.effects.push(Effect::Send { to: delivery.from, payload });
     }
 

@@ -1,47 +1,52 @@
 //! A director that makes a cluster, loads it once, and does nothing else.
 
-use super::stub::{Habit, Stub};
+use super::stub::{StubBehaviour, StubNode};
 use engine::{
     Director, DirectorInput, Engine, Latency, Limits, Process, Random, RunRecord, StopReason, World,
 };
 use trace::{EventKind, ProcessId, ProcessKind, Time, Trace, Value};
-use workloads::{Load, Plan, Workload, named};
+use workloads::{Load, LoadPlan, Workload, build_workload};
 
 /// Makes a node's program.
-pub type Program = Box<dyn Fn() -> Box<dyn Process> + Send>;
+pub type NodeFactory = Box<dyn Fn() -> Box<dyn Process> + Send>;
 
 /// A cluster and its load.
 pub struct LoadedCluster {
     pub nodes: usize,
     pub clients: usize,
-    pub program: Program,
+    pub program: NodeFactory,
     /// Between nodes.
     pub latency: Latency,
     /// To and from clients.
     pub client_latency: Latency,
     pub workload: Box<dyn Workload>,
-    pub plan: Plan,
+    pub plan: LoadPlan,
     pub load: Option<Load>,
 }
 
 impl LoadedCluster {
     /// `nodes` nodes with a client each, without latency.
-    pub fn new(nodes: usize, program: Program, workload: &str, plan: Plan) -> Self {
+    pub fn new(nodes: usize, program: NodeFactory, workload: &str, plan: LoadPlan) -> Self {
         Self::with_options(nodes, program, workload, &[], plan)
     }
 
     /// The same with stubs for nodes.
-    pub fn of_stubs(nodes: usize, habit: Habit, workload: &'static str, plan: Plan) -> Self {
-        let stub = Stub::new(workload, habit);
+    pub fn with_stubs(
+        nodes: usize,
+        behaviour: StubBehaviour,
+        workload: &'static str,
+        plan: LoadPlan,
+    ) -> Self {
+        let stub = StubNode::new(workload, behaviour);
         Self::new(nodes, Box::new(move || Box::new(stub.clone())), workload, plan)
     }
 
     pub fn with_options(
         nodes: usize,
-        program: Program,
+        program: NodeFactory,
         workload: &str,
         options: &[(&str, Value)],
-        plan: Plan,
+        plan: LoadPlan,
     ) -> Self {
         let options: Vec<(String, Value)> =
             options.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect();
@@ -51,18 +56,18 @@ impl LoadedCluster {
             program,
             latency: Latency::Constant(Time::ZERO),
             client_latency: Latency::Constant(Time::ZERO),
-            workload: named(workload, &options).unwrap(),
+            workload: build_workload(workload, &options).unwrap(),
             plan,
             load: None,
         }
     }
 
     /// Runs it to its end.
-    pub fn run(self, seed: u64) -> Run {
+    pub fn run(self, seed: u64) -> LoadRun {
         let mut engine = self.engine(seed);
-        let ended = engine.run();
+        let stop_reason = engine.run();
         let trace = RunRecord::from(engine.world.recorder().clone()).trace;
-        Run { ended, engine, trace }
+        LoadRun { stop_reason, engine, trace }
     }
 
     /// A run that has not begun.
@@ -71,15 +76,16 @@ impl LoadedCluster {
         Engine::new(World::new(Box::new(Random { seed }), limits), self)
     }
 
-    fn begin(&mut self, world: &mut World) -> Load {
+    fn start(&mut self, world: &mut World) -> Load {
         world.set_latency(self.latency);
         world.set_client_latency(self.client_latency);
         let mut join = |name: String, kind, program| world.join(&name, kind, program).unwrap();
         let nodes: Vec<ProcessId> = (0..self.nodes)
-            .map(|at| join(format!("n{at}"), ProcessKind::Node, Some((self.program)())))
+            .map(|index| join(format!("n{index}"), ProcessKind::Node, Some((self.program)())))
             .collect();
-        let clients = (0..self.clients).map(|at| join(format!("c{at}"), ProcessKind::Client, None)).collect();
-        Load::begin(world, 1, self.workload.fork(), self.plan, clients, nodes)
+        let clients =
+            (0..self.clients).map(|index| join(format!("c{index}"), ProcessKind::Client, None)).collect();
+        Load::start(world, 1, self.workload.fork(), self.plan, clients, nodes)
     }
 }
 
@@ -88,11 +94,11 @@ impl Director for LoadedCluster {
         match (input, &mut self.load) {
             // Clients ask when the nodes have started.
             (DirectorInput::Start, _) => {
-                let load = self.begin(world);
+                let load = self.start(world);
                 self.load = Some(load);
             }
             (DirectorInput::Time { token }, Some(load)) => {
-                assert!(load.on_time(token, world), "nobody's cue")
+                assert!(load.on_timer(token, world), "nobody's cue")
             }
             (DirectorInput::Message { client, payload, .. }, Some(load)) => {
                 assert!(load.on_message(client, payload, world), "nobody's client");
@@ -105,13 +111,13 @@ impl Director for LoadedCluster {
 }
 
 /// A run that ended.
-pub struct Run {
-    pub ended: StopReason,
+pub struct LoadRun {
+    pub stop_reason: StopReason,
     pub engine: Engine<LoadedCluster>,
     trace: Trace,
 }
 
-impl Run {
+impl LoadRun {
     pub fn load(&self) -> &Load {
         self.engine.director.load.as_ref().expect("every run begins its load")
     }
@@ -123,7 +129,7 @@ impl Run {
     /// Messages between nodes.
     pub fn server_messages(&self) -> usize {
         let is_node = |process: ProcessId| self.trace().processes[process.index()].kind == ProcessKind::Node;
-        let between = |kind: &EventKind| matches!(kind, EventKind::Send { from, to, .. } if is_node(*from) && is_node(*to));
-        self.trace().events.iter().filter(|event| between(&event.kind)).count()
+        let is_between_nodes = |kind: &EventKind| matches!(kind, EventKind::Send { from, to, .. } if is_node(*from) && is_node(*to));
+        self.trace().events.iter().filter(|event| is_between_nodes(&event.kind)).count()
     }
 }

@@ -11,11 +11,11 @@ pub enum Forwarding {
     /// Tells it back.
     ToAll,
     /// Leaves it out.
-    IsSkipped,
+    SkipSender,
 }
 
 #[derive(Debug, Clone)]
-pub struct Flood {
+pub struct TutorialNode {
     forwarding: Forwarding,
     neighbours: Vec<ProcessId>,
     messages: Vec<Value>,
@@ -23,14 +23,15 @@ pub struct Flood {
     known: Vec<bool>,
 }
 
-impl Flood {
+impl TutorialNode {
     pub const fn new(forwarding: Forwarding) -> Self {
         Self { forwarding, neighbours: Vec::new(), messages: Vec::new(), known: Vec::new() }
     }
 
     fn topology(&mut self, topology: &Value, context: &Context<'_>) {
-        let mine = topology.get(context.directory.name(context.me)).expect("the topology names every node");
-        let Value::List(names) = mine else { panic!("neighbours are a list") };
+        let own_neighbours =
+            topology.get(context.directory.name(context.me)).expect("the topology names every node");
+        let Value::List(names) = own_neighbours else { panic!("neighbours are a list") };
         let id = |name: &Value| context.directory.id(name.as_text().unwrap()).unwrap();
         self.neighbours = names.iter().map(id).collect();
     }
@@ -54,22 +55,22 @@ impl Flood {
     }
 }
 
-impl Process for Flood {
+impl Process for TutorialNode {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         let Input::Message(delivery) = input else { return };
         let Payload::Body(body) = &**delivery.payload else { return };
         let request = body.get("type").and_then(Value::as_text).unwrap();
-        let mut reply = vec![("type".to_owned(), Value::Text(format!("{request}_ok")))];
+        let mut response = vec![("type".to_owned(), Value::Text(format!("{request}_ok")))];
         match request {
             "topology" => self.topology(body.get("topology").unwrap(), context),
             "broadcast" => self.broadcast(delivery.from, body.get("message").unwrap(), context),
-            "read" => reply.push(("messages".to_owned(), Value::List(self.messages.clone()))),
+            "read" => response.push(("messages".to_owned(), Value::List(self.messages.clone()))),
             _ => panic!("{request} is no request of this workload"),
         }
         // Neighbours ask without an id, and expect no answer.
         let Some(id) = body.get("msg_id") else { return };
-        reply.push(("in_reply_to".to_owned(), id.clone()));
-        let payload = Arc::new(Payload::Body(Value::Map(reply)));
+        response.push(("in_reply_to".to_owned(), id.clone()));
+        let payload = Arc::new(Payload::Body(Value::Map(response)));
         context.effects.push(Effect::Send { to: delivery.from, payload });
     }
 

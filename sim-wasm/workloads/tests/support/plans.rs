@@ -1,10 +1,10 @@
 //! Short words for plans and clusters.
 
-use super::cluster::{LoadedCluster, Run};
-use super::stub::Habit;
+use super::cluster::{LoadRun, LoadedCluster};
+use super::stub::StubBehaviour;
 use engine::StopReason;
 use trace::Time;
-use workloads::{Arrivals, Busy, Pace, Plan, Rate, Turns};
+use workloads::{Arrivals, BusyPolicy, ClientSelection, LoadPlan, Pace, Rate};
 
 pub const SECOND: Time = ms(1_000);
 
@@ -13,33 +13,34 @@ pub const fn ms(ms: u64) -> Time {
 }
 
 /// An open loop of so many operations a second.
-pub fn open(rate: u64, arrivals: Arrivals, busy: Busy, time_limit: Time) -> Plan {
-    let pace = Pace::Open { rate: Rate::per_second(rate), arrivals, busy, turns: Turns::Rotating };
-    Plan { pace, ..staggered(rate, time_limit) }
+pub fn open(rate: u64, arrivals: Arrivals, busy: BusyPolicy, time_limit: Time) -> LoadPlan {
+    let pace =
+        Pace::Open { rate: Rate::per_second(rate), arrivals, busy, selection: ClientSelection::RoundRobin };
+    LoadPlan { pace, ..staggered(rate, time_limit) }
 }
 
 /// The same, evenly.
-pub fn every(rate: u64, time_limit: Time) -> Plan {
-    open(rate, Arrivals::Every, Busy::Wait, time_limit)
+pub fn periodic(rate: u64, time_limit: Time) -> LoadPlan {
+    open(rate, Arrivals::Periodic, BusyPolicy::Wait, time_limit)
 }
 
 /// The same, as Maelstrom does it.
-pub fn staggered(rate: u64, time_limit: Time) -> Plan {
-    Plan::maelstrom(Rate::per_second(rate), time_limit)
+pub fn staggered(rate: u64, time_limit: Time) -> LoadPlan {
+    LoadPlan::maelstrom(Rate::per_second(rate), time_limit)
 }
 
 /// A closed loop that ends as Maelstrom's runs end.
-pub fn closed(time_limit: Time) -> Plan {
-    Plan { finish_mode: staggered(1, time_limit).finish_mode, ..Plan::closed(time_limit) }
+pub fn closed(time_limit: Time) -> LoadPlan {
+    LoadPlan { finish_mode: staggered(1, time_limit).finish_mode, ..LoadPlan::closed(time_limit) }
 }
 
 /// Stubs with a client each.
-pub fn echo(nodes: usize, habit: Habit, plan: Plan) -> LoadedCluster {
-    LoadedCluster::of_stubs(nodes, habit, "echo", plan)
+pub fn echo(nodes: usize, behaviour: StubBehaviour, plan: LoadPlan) -> LoadedCluster {
+    LoadedCluster::with_stubs(nodes, behaviour, "echo", plan)
 }
 
 /// That the run ended by itself, and every operation with it.
-pub fn assert_ends(run: &Run) {
-    assert_eq!(run.ended, StopReason::Done);
+pub fn assert_completed(run: &LoadRun) {
+    assert_eq!(run.stop_reason, StopReason::Done);
     assert!(run.load().operations().iter().all(|operation| operation.outcome.is_some()));
 }

@@ -3,18 +3,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{EventId, Time, Value};
-use workloads::Operation;
+use workloads::ClientOperation;
 
 /// A read or an add, as Jepsen's history has it: `None` for an end that never came or that says nothing.
 #[derive(Debug, Clone)]
-pub struct Entry {
+pub struct SetHistoryEntry {
     pub invoked: (EventId, Time),
     pub completed: Option<(EventId, Time)>,
-    pub what: What,
+    pub action: SetAction,
 }
 
 #[derive(Debug, Clone)]
-pub enum What {
+pub enum SetAction {
     Add(i64),
     Read(BTreeSet<i64>),
 }
@@ -31,27 +31,27 @@ pub enum Stability {
 }
 
 /// The entries of a broadcast workload's operations.
-pub fn entries(operations: &[Operation]) -> Vec<Entry> {
-    let entry = |operation: &Operation| {
-        let what = match operation.f() {
-            "broadcast" => What::Add(operation.request.get("message")?.as_int()?),
-            _ => What::Read(operation.reply().map(elements).unwrap_or_default()),
+pub fn entries(operations: &[ClientOperation]) -> Vec<SetHistoryEntry> {
+    let entry = |operation: &ClientOperation| {
+        let action = match operation.request_type() {
+            "broadcast" => SetAction::Add(operation.request.get("message")?.as_int()?),
+            _ => SetAction::Read(operation.response().map(elements).unwrap_or_default()),
         };
-        let completed = operation.return_event.zip(operation.ended).filter(|_| operation.is_ok());
-        Some(Entry { invoked: (operation.invoke_event?, operation.invoked), completed, what })
+        let completed = operation.return_event.zip(operation.completed_at).filter(|_| operation.is_ok());
+        Some(SetHistoryEntry { invoked: (operation.invoke_event?, operation.invoked_at), completed, action })
     };
     operations.iter().filter_map(entry).collect()
 }
 
-fn elements(reply: &Value) -> BTreeSet<i64> {
-    match reply.get("messages") {
+fn elements(response: &Value) -> BTreeSet<i64> {
+    match response.get("messages") {
         Some(Value::List(messages)) => messages.iter().filter_map(Value::as_int).collect(),
         _ => BTreeSet::new(),
     }
 }
 
 #[derive(Debug, Clone, Copy, Default)]
-struct Element {
+struct ElementVisibility {
     /// When it was first known: its add answered, or a read that has it.
     known: Option<(EventId, Time)>,
     /// The invocation, of the highest index, of a read that had it, and of one that had not.
@@ -60,37 +60,39 @@ struct Element {
 }
 
 /// What became of each element.
-pub fn stabilities(entries: &[Entry]) -> BTreeMap<i64, Stability> {
-    let mut events: Vec<(EventId, bool, &Entry)> = Vec::new();
+pub fn stabilities(entries: &[SetHistoryEntry]) -> BTreeMap<i64, Stability> {
+    let mut events: Vec<(EventId, bool, &SetHistoryEntry)> = Vec::new();
     for entry in entries {
         events.push((entry.invoked.0, false, entry));
         events.extend(entry.completed.map(|(event, _)| (event, true, entry)));
     }
     events.sort_by_key(|(event, ..)| *event);
-    let mut elements: BTreeMap<i64, Element> = BTreeMap::new();
-    for (_, is_end, entry) in events {
-        match (&entry.what, is_end) {
-            (What::Add(element), false) => {
-                elements.insert(*element, Element::default());
+    let mut elements: BTreeMap<i64, ElementVisibility> = BTreeMap::new();
+    for (_, is_completion, entry) in events {
+        match (&entry.action, is_completion) {
+            (SetAction::Add(element), false) => {
+                elements.insert(*element, ElementVisibility::default());
             }
-            (What::Add(element), true) => {
+            (SetAction::Add(element), true) => {
                 let element = elements.get_mut(element).expect("an end comes after its beginning");
                 element.known = element.known.or(entry.completed);
             }
-            (What::Read(_), false) => {}
-            (What::Read(seen), true) => {
-                elements.iter_mut().for_each(|(element, state)| state.read(entry, seen.contains(element)));
+            (SetAction::Read(_), false) => {}
+            (SetAction::Read(seen), true) => {
+                elements
+                    .iter_mut()
+                    .for_each(|(element, state)| state.record_read(entry, seen.contains(element)));
             }
         }
     }
     elements.into_iter().map(|(element, state)| (element, state.stability())).collect()
 }
 
-impl Element {
-    fn read(&mut self, entry: &Entry, has_it: bool) {
-        let side = if has_it { &mut self.present } else { &mut self.absent };
-        *side = (*side).max(Some(entry.invoked));
-        if has_it {
+impl ElementVisibility {
+    fn record_read(&mut self, entry: &SetHistoryEntry, is_present: bool) {
+        let latest = if is_present { &mut self.present } else { &mut self.absent };
+        *latest = (*latest).max(Some(entry.invoked));
+        if is_present {
             self.known = self.known.or(entry.completed);
         }
     }
@@ -123,21 +125,21 @@ mod tests {
     use super::*;
 
     /// Events are numbered by their times, which are milliseconds.
-    fn entry(invoked: u32, completed: Option<u32>, what: What) -> Entry {
+    fn entry(invoked: u32, completed: Option<u32>, action: SetAction) -> SetHistoryEntry {
         let at = |ms: u32| (EventId(ms), Time::from_ms(u64::from(ms)));
-        Entry { invoked: at(invoked), completed: completed.map(at), what }
+        SetHistoryEntry { invoked: at(invoked), completed: completed.map(at), action }
     }
 
-    fn read(invoked: u32, completed: u32, seen: &[i64]) -> Entry {
-        entry(invoked, Some(completed), What::Read(seen.iter().copied().collect()))
+    fn read(invoked: u32, completed: u32, seen: &[i64]) -> SetHistoryEntry {
+        entry(invoked, Some(completed), SetAction::Read(seen.iter().copied().collect()))
     }
 
-    fn add(invoked: u32, completed: Option<u32>, element: i64) -> Entry {
-        entry(invoked, completed, What::Add(element))
+    fn add(invoked: u32, completed: Option<u32>, element: i64) -> SetHistoryEntry {
+        entry(invoked, completed, SetAction::Add(element))
     }
 
     #[test]
-    fn a_hand_made_history_has_the_fates_that_jepsen_gives_it() {
+    fn an_example_history_is_classified_as_in_jepsen() {
         let history = [
             add(10, Some(20), 0),
             add(11, Some(21), 1),
@@ -164,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn the_reads_own_beginning_decides_not_its_end() {
+    fn the_invocation_time_of_a_read_counts_not_its_completion() {
         // The read that misses begins first and ends last.
         let history = [add(1, Some(2), 0), read(3, 20, &[]), read(10, 11, &[0])];
         assert_eq!(stabilities(&history)[&0], Stability::Stable(1));

@@ -5,11 +5,11 @@ use engine::{Context, Effect, Input, Process};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{Payload, ProcessId, Time, Value};
-use workloads::{Field, FieldType, Rpc, WORKLOADS};
+use workloads::{FieldType, Rpc, RpcField, WORKLOADS};
 
 /// What it does with a request.
 #[derive(Debug, Clone)]
-pub enum Habit {
+pub enum StubBehaviour {
     /// Answers at once.
     Responds,
     /// Answers so much later.
@@ -27,31 +27,31 @@ pub enum Habit {
 }
 
 #[derive(Debug, Clone)]
-pub struct Stub {
+pub struct StubNode {
     rpcs: &'static [Rpc],
-    habit: Habit,
+    behaviour: StubBehaviour,
     request_count: u64,
-    late: BTreeMap<u64, (ProcessId, Value)>,
+    delayed: BTreeMap<u64, (ProcessId, Value)>,
 }
 
-impl Stub {
-    pub fn new(workload: &str, habit: Habit) -> Self {
+impl StubNode {
+    pub fn new(workload: &str, behaviour: StubBehaviour) -> Self {
         let info = WORKLOADS.iter().find(|info| info.name == workload).expect("a workload of the table");
-        Self { rpcs: info.rpcs, habit, request_count: 0, late: BTreeMap::new() }
+        Self { rpcs: info.rpcs, behaviour, request_count: 0, delayed: BTreeMap::new() }
     }
 
-    fn as_promised(&self, request: &Value) -> Value {
+    fn valid_response(&self, request: &Value) -> Value {
         let name = request.get("type").and_then(Value::as_text).expect("a request has a type");
         let rpc = self.rpcs.iter().find(|rpc| rpc.name == name).expect("a request of the table");
-        let fields = rpc.reply.iter().map(|field| (field.name.to_owned(), something(field, request)));
+        let fields = rpc.response.iter().map(|field| (field.name.to_owned(), placeholder(field, request)));
         let head = [("type".to_owned(), Value::Text(format!("{name}_ok")))];
         Value::map(head.into_iter().chain(fields))
     }
 }
 
 /// The request's own field of that name, or else as little as fits.
-fn something(field: &Field, request: &Value) -> Value {
-    let least = match field.field_type {
+fn placeholder(field: &RpcField, request: &Value) -> Value {
+    let empty = match field.field_type {
         FieldType::Any => Value::Null,
         FieldType::Int => Value::Int(0),
         FieldType::Bool => Value::Bool(false),
@@ -59,11 +59,11 @@ fn something(field: &Field, request: &Value) -> Value {
         FieldType::List => Value::List(Vec::new()),
         FieldType::Map => Value::Map(Vec::new()),
     };
-    request.get(field.name).cloned().unwrap_or(least)
+    request.get(field.name).cloned().unwrap_or(empty)
 }
 
-fn reply(to: ProcessId, request: &Value, reply: Value, context: &mut Context<'_>) {
-    let Value::Map(mut pairs) = reply else { panic!("a reply is a map") };
+fn respond(to: ProcessId, request: &Value, respond: Value, context: &mut Context<'_>) {
+    let Value::Map(mut pairs) = respond else { panic!("a reply is a map") };
     pairs.push(("in_reply_to".to_owned(), request.get("msg_id").expect("a request has an id").clone()));
     context.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(Value::Map(pairs))) });
 }
@@ -72,41 +72,41 @@ fn error(code: i64) -> Value {
     Value::map([("type", Value::text("error")), ("code", Value::Int(code))])
 }
 
-impl Process for Stub {
+impl Process for StubNode {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         let delivery = match input {
             Input::Message(delivery) => delivery,
             Input::Timer { token } => {
-                let (from, request) = self.late.remove(&token).expect("a timer for a request");
-                return reply(from, &request, self.as_promised(&request), context);
+                let (from, request) = self.delayed.remove(&token).expect("a timer for a request");
+                return respond(from, &request, self.valid_response(&request), context);
             }
             _ => return,
         };
         let Payload::Body(request) = &**delivery.payload else { return };
         let from = delivery.from;
         self.request_count += 1;
-        let is_set_up = request.get("type").and_then(Value::as_text) == Some("topology");
-        match self.habit {
-            Habit::RespondsWith(text) if !is_set_up => {
-                reply(from, request, Value::from_json(text).unwrap(), context);
+        let is_setup = request.get("type").and_then(Value::as_text) == Some("topology");
+        match self.behaviour {
+            StubBehaviour::RespondsWith(text) if !is_setup => {
+                respond(from, request, Value::from_json(text).unwrap(), context);
             }
-            Habit::IsSilent => {}
-            Habit::IsSilentThenFails(first, _) if self.request_count <= first => {}
-            Habit::Fails(code) | Habit::IsSilentThenFails(_, code) => {
-                reply(from, request, error(code), context);
+            StubBehaviour::IsSilent => {}
+            StubBehaviour::IsSilentThenFails(first, _) if self.request_count <= first => {}
+            StubBehaviour::Fails(code) | StubBehaviour::IsSilentThenFails(_, code) => {
+                respond(from, request, error(code), context);
             }
-            Habit::RespondsAfter(after) => self.respond_after(from, request, after, context),
-            Habit::DelaysFirst(first, after) if self.request_count <= first => {
+            StubBehaviour::RespondsAfter(after) => self.respond_after(from, request, after, context),
+            StubBehaviour::DelaysFirst(first, after) if self.request_count <= first => {
                 self.respond_after(from, request, after, context);
             }
-            Habit::Responds | Habit::DelaysFirst(..) | Habit::RespondsWith(_) => {
-                reply(from, request, self.as_promised(request), context);
+            StubBehaviour::Responds | StubBehaviour::DelaysFirst(..) | StubBehaviour::RespondsWith(_) => {
+                respond(from, request, self.valid_response(request), context);
             }
         }
     }
 
     fn on_crash(&mut self) {
-        self.late.clear();
+        self.delayed.clear();
     }
 
     fn fork(&self) -> Option<Box<dyn Process>> {
@@ -114,9 +114,9 @@ impl Process for Stub {
     }
 }
 
-impl Stub {
+impl StubNode {
     fn respond_after(&mut self, from: ProcessId, request: &Value, after: Time, context: &mut Context<'_>) {
-        self.late.insert(self.request_count, (from, request.clone()));
+        self.delayed.insert(self.request_count, (from, request.clone()));
         context.effects.push(Effect::SetTimer { token: self.request_count, after });
     }
 }

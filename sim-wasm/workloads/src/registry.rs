@@ -11,7 +11,7 @@ use trace::{Setting, Settings};
 
 /// What there is to know about a workload.
 #[derive(Debug, Clone, Copy)]
-pub struct Info {
+pub struct WorkloadInfo {
     /// Its name.
     pub name: &'static str,
     /// What its clients do.
@@ -25,7 +25,7 @@ pub struct Info {
 }
 
 /// All workloads: Maelstrom's ten, then the mixes.
-pub const WORKLOADS: &[Info] = &[
+pub const WORKLOADS: &[WorkloadInfo] = &[
     echo::INFO,
     unique_ids::INFO,
     broadcast::INFO,
@@ -51,10 +51,10 @@ pub const WORKLOADS: &[Info] = &[
 ///
 /// # Errors
 /// When there is none of that name, or an option is wrong: a sentence that names what was probably meant.
-pub fn named(name: &str, options: &[(String, Value)]) -> Result<Box<dyn Workload>, String> {
+pub fn build_workload(name: &str, options: &[(String, Value)]) -> Result<Box<dyn Workload>, String> {
     let Some(info) = WORKLOADS.iter().find(|info| info.name == name) else {
-        let near = nearest(name, WORKLOADS.iter().map(|info| info.name));
-        return Err(format!("there is no workload \"{name}\". Did you mean \"{near}\"?"));
+        let suggestion = nearest(name, WORKLOADS.iter().map(|info| info.name));
+        return Err(format!("there is no workload \"{name}\". Did you mean \"{suggestion}\"?"));
     };
     let settings = Settings::read(&format!("workload \"{name}\""), info.settings, options)?;
     Ok((info.build)(&settings))

@@ -49,9 +49,9 @@ mod tests {
     use super::inverse_power;
 
     #[test]
-    fn powers_are_the_real_ones() {
+    fn powers_match_reference_values() {
         // 2^32 / x^(h / 100), by a calculator.
-        for (x, hundredths, real) in [
+        for (x, hundredths, expected) in [
             (1, 90, 4294967296.000),
             (2, 100, 2147483648.000),
             (3, 100, 1431655765.333),
@@ -60,14 +60,17 @@ mod tests {
             (5000, 200, 171.799),
             (100000, 50, 13581879.131),
         ] {
-            let ours = inverse_power(x, hundredths) as f64;
-            let real: f64 = real;
-            assert!((real - ours).abs() <= real * 1e-7 + 1.0, "{x}^{hundredths}: {real} and {ours}");
+            let actual = inverse_power(x, hundredths) as f64;
+            let expected: f64 = expected;
+            assert!(
+                (expected - actual).abs() <= expected * 1e-7 + 1.0,
+                "{x}^{hundredths}: {expected} and {actual}"
+            );
         }
     }
 
     #[test]
-    fn a_power_of_nothing_is_one() {
+    fn a_base_of_one_or_an_exponent_of_zero_gives_one() {
         assert_eq!((inverse_power(1, 100), inverse_power(77, 0)), (1 << 32, 1 << 32));
     }
 }

@@ -1,0 +1,296 @@
+//! How a load goes from set-up to its end: when operations begin and who takes them.
+
+use super::{
+    ClientSlot, DrawPurpose, FINALS_MAX, IN_FLIGHT_MAX, Load, LoadPhase, LoadTimer, OperationPurpose,
+    SlotState, THINK_TIME_MIN, WAITING_MAX, client_info, drawing,
+};
+use crate::pace::{BusyPolicy, ClientSelection, Pace};
+use crate::plan::FinishMode;
+use crate::workload::PlannedRequest;
+use engine::World;
+use trace::{Phase, Time};
+
+impl Load {
+    pub(super) fn fire_timer(&mut self, timer: LoadTimer, world: &mut World) {
+        match timer {
+            LoadTimer::Arrival => self.on_arrival(world),
+            LoadTimer::ThinkTimeOver(client) => self.on_think_time_over(client, world),
+            LoadTimer::Invoke(client, purpose, request) => {
+                self.invoke(client, purpose, request.body, world.now(), world)
+            }
+            LoadTimer::Timeout(client) => self.on_timeout(client, world),
+            LoadTimer::Retry(client) => self.send_attempt(client, world),
+            LoadTimer::TimeLimit => self.start_draining(world),
+            LoadTimer::RecoveryOver => {
+                world.set_phase(Phase::Recover);
+                self.start_finals(world);
+            }
+        }
+    }
+
+    // ---- set-up --------------------------------------------------------------------------------
+
+    pub(super) fn start_setup(&mut self, world: &mut World) {
+        for client in 0..self.clients.len() {
+            if let Some(body) = self.workload.setup_request(&self.client_info(client, world.now())) {
+                self.invoke(client, OperationPurpose::Setup, body, world.now(), world);
+            }
+        }
+        self.run_if_setup_done(world);
+    }
+
+    pub(super) fn run_if_setup_done(&mut self, world: &mut World) {
+        if self.phase != LoadPhase::SettingUp || !self.clients.iter().all(ClientSlot::is_idle) {
+            return;
+        }
+        self.phase = LoadPhase::Running;
+        self.started_at = world.now();
+        self.timers.add(world, self.started_at + self.plan.time_limit, LoadTimer::TimeLimit);
+        match self.gaps.clone() {
+            Some(gaps) => {
+                let first = self.draw(world, DrawPurpose::Arrival, 0, |draws| gaps.first_ns(draws));
+                self.schedule_arrival(first, world);
+            }
+            None => (0..self.clients.len())
+                .for_each(|client| self.start_think_time(client, client, Time::ZERO, world)),
+        }
+    }
+
+    // ---- an open loop --------------------------------------------------------------------------
+
+    /// Plans an arrival so many nanoseconds after the last.
+    fn schedule_arrival(&mut self, gap_ns: Option<u64>, world: &mut World) {
+        let Some(gap) = gap_ns else { return };
+        self.last_arrival_ns = self.last_arrival_ns.saturating_add(gap);
+        let at = self.started_at + Time(self.last_arrival_ns / 1_000);
+        if at < self.started_at + self.plan.time_limit {
+            self.timers.add(world, at, LoadTimer::Arrival);
+        }
+    }
+
+    fn schedule_next_arrival(&mut self, world: &mut World) {
+        let (number, arrived) = (self.number, self.counts.arrived as usize);
+        let elapsed = Time(self.last_arrival_ns / 1_000);
+        let Some(gaps) = &mut self.gaps else { return };
+        let gap = drawing(number, world, DrawPurpose::Arrival, arrived, |draws| gaps.next_ns(elapsed, draws));
+        self.schedule_arrival(gap, world);
+    }
+
+    fn on_arrival(&mut self, world: &mut World) {
+        let Pace::Open { busy, .. } = self.plan.pace else { return };
+        if self.phase != LoadPhase::Running {
+            return;
+        }
+        self.counts.arrived += 1;
+        let now = world.now();
+        match (self.select_idle_client(world), busy) {
+            (Some(client), _) => self.start_operation(client, now, world),
+            (None, BusyPolicy::Wait) => {
+                self.waiting.push_back(now);
+                return;
+            }
+            (None, BusyPolicy::Queue) if self.waiting.len() < WAITING_MAX => self.waiting.push_back(now),
+            (None, BusyPolicy::Overlap) if self.clients.len() < IN_FLIGHT_MAX => {
+                let client = self.add_slot();
+                self.start_operation(client, now, world);
+            }
+            (None, BusyPolicy::Queue | BusyPolicy::Skip | BusyPolicy::Overlap) => self.counts.skipped += 1,
+        }
+        self.schedule_next_arrival(world);
+    }
+
+    /// Lets the client whose turn it is ask beside what it waits for.
+    fn add_slot(&mut self) -> usize {
+        let client_index = self.next_client % self.client_count;
+        self.next_client = (self.next_client + 1) % self.clients.len();
+        let ClientSlot { process, name, .. } = &self.clients[client_index];
+        self.clients.push(ClientSlot::new(*process, name.clone(), client_index));
+        self.clients.len() - 1
+    }
+
+    /// Which client takes the next operation.
+    fn select_idle_client(&mut self, world: &mut World) -> Option<usize> {
+        let Pace::Open { selection, .. } = self.plan.pace else { return None };
+        let count = self.clients.len();
+        match selection {
+            ClientSelection::RoundRobin => {
+                let candidates = (self.next_client..self.next_client + count).map(|at| at % count);
+                let client = candidates.into_iter().find(|client| self.clients[*client].is_idle())?;
+                self.next_client = (self.next_client + 1) % count;
+                Some(client)
+            }
+            ClientSelection::Random => {
+                let candidates: Vec<usize> =
+                    (0..count).filter(|client| self.clients[*client].is_idle()).collect();
+                let index = self.counts.started as usize;
+                (!candidates.is_empty())
+                    .then(|| self.draw(world, DrawPurpose::Client, index, |draws| *draws.pick(&candidates)))
+            }
+        }
+    }
+
+    /// Gives a client that became free what waits.
+    fn serve_waiting(&mut self, world: &mut World) {
+        while let Some(arrived_at) = self.waiting.pop_front() {
+            if self.plan.deadline.is_some_and(|deadline| arrived_at + deadline <= world.now()) {
+                self.counts.expired += 1;
+                continue;
+            }
+            let Some(client) = self.select_idle_client(world) else {
+                self.waiting.push_front(arrived_at);
+                return;
+            };
+            self.start_operation(client, arrived_at, world);
+            break;
+        }
+        if matches!(self.plan.pace, Pace::Open { busy: BusyPolicy::Wait, .. }) && self.waiting.is_empty() {
+            self.resume_arrivals(world);
+        }
+    }
+
+    /// While an operation waited, no other was planned: the next gap counts from now.
+    fn resume_arrivals(&mut self, world: &mut World) {
+        self.last_arrival_ns = world.now().since(self.started_at).0.saturating_mul(1_000);
+        self.schedule_next_arrival(world);
+    }
+
+    // ---- a closed loop -------------------------------------------------------------------------
+
+    fn start_think_time(&mut self, client: usize, index: usize, at_least: Time, world: &mut World) {
+        let Pace::Closed { think_time } = self.plan.pace else { return };
+        let delay =
+            self.draw(world, DrawPurpose::ThinkTime, index, |draws| draws.time(think_time)).max(at_least);
+        let timer = self.timers.add(world, world.now() + delay, LoadTimer::ThinkTimeOver(client));
+        self.clients[client].state = SlotState::Thinking(timer);
+    }
+
+    fn on_think_time_over(&mut self, client: usize, world: &mut World) {
+        self.clients[client].state = SlotState::Idle;
+        self.counts.arrived += 1;
+        self.start_operation(client, world.now(), world);
+    }
+
+    // ---- both ----------------------------------------------------------------------------------
+
+    /// A client begins an operation that arrived at `due`.
+    fn start_operation(&mut self, client: usize, arrived_at: Time, world: &mut World) {
+        let (number, index, now) = (self.number, self.counts.started as usize, world.now());
+        let Self { workload, clients, client_count, node_names, .. } = self;
+        let body = drawing(number, world, DrawPurpose::Request, index, |draws| {
+            if workload
+                .should_replace_client(&client_info((clients, *client_count), node_names, client, now), draws)
+            {
+                clients[client].session += 1;
+            }
+            workload.next_request(&client_info((clients, *client_count), node_names, client, now), draws)
+        });
+        self.invoke(client, OperationPurpose::Load, body, arrived_at, world);
+        self.counts.started += 1;
+        if self.plan.operations_max.is_some_and(|limit| self.counts.started >= limit) {
+            self.start_draining(world);
+        }
+    }
+
+    /// A client is free again; `index` is the operation that it ended.
+    pub(super) fn on_client_idle(&mut self, client: usize, index: usize, world: &mut World) {
+        match (self.phase, self.plan.pace) {
+            (LoadPhase::Running, Pace::Closed { .. }) => {
+                let was_instant = self.operations[index].invoked_at == world.now();
+                let at_least = if was_instant { THINK_TIME_MIN } else { Time::ZERO };
+                self.start_think_time(client, index + self.clients.len(), at_least, world);
+            }
+            (LoadPhase::Running, Pace::Open { .. }) if !self.waiting.is_empty() => self.serve_waiting(world),
+            (LoadPhase::Draining, _) => self.advance_if_drained(world),
+            _ => {}
+        }
+    }
+
+    /// No operation begins from now on.
+    pub(super) fn start_draining(&mut self, world: &mut World) {
+        if self.phase == LoadPhase::Running {
+            self.phase = LoadPhase::Draining;
+            self.counts.expired += self.waiting.len() as u64;
+            self.waiting.clear();
+            self.cancel_think_times();
+            self.advance_if_drained(world);
+        }
+    }
+
+    fn cancel_think_times(&mut self) {
+        for client in &mut self.clients {
+            if let SlotState::Thinking(timer) = client.state {
+                self.timers.remove(timer);
+                client.state = SlotState::Idle;
+            }
+        }
+    }
+
+    fn advance_if_drained(&mut self, world: &mut World) {
+        if self.phase != LoadPhase::Draining || !self.clients.iter().all(ClientSlot::is_idle) {
+            return;
+        }
+        self.phase = LoadPhase::Drained;
+        if let FinishMode::Maelstrom { recovery } = self.plan.finish_mode {
+            if self.workload.has_final_requests() {
+                world.heal();
+                world.set_phase(Phase::Heal);
+                self.timers.add(world, world.now() + recovery, LoadTimer::RecoveryOver);
+            } else {
+                self.phase = LoadPhase::Done;
+            }
+        }
+    }
+
+    // ---- the end -------------------------------------------------------------------------------
+
+    pub(super) fn start_finals(&mut self, world: &mut World) {
+        self.phase = LoadPhase::Finishing;
+        self.finals_deadline = world.now() + self.workload.finals_time_limit();
+        for client in 0..self.client_count {
+            self.send_next_final(client, world);
+        }
+        self.finish_if_idle();
+    }
+
+    pub(super) fn send_next_final(&mut self, client: usize, world: &mut World) {
+        let (number, now) = (self.number, world.now());
+        let Self { workload, clients, client_count, node_names, .. } = self;
+        let nth = clients[client].final_count;
+        let index = nth as usize * *client_count + client;
+        let next = drawing(number, world, DrawPurpose::Final, index, |draws| {
+            workload.final_request(
+                &client_info((clients, *client_count), node_names, client, now),
+                nth,
+                draws,
+            )
+        });
+        let is_in_time =
+            |request: &PlannedRequest| now + request.delay < self.finals_deadline && nth < FINALS_MAX;
+        let next = next.filter(|request| nth == 0 || is_in_time(request));
+        if let Some(request) = next {
+            self.clients[client].final_count += 1;
+            self.invoke_planned(client, OperationPurpose::Final, request, world);
+        }
+    }
+
+    pub(super) fn invoke_planned(
+        &mut self,
+        client: usize,
+        purpose: OperationPurpose,
+        request: PlannedRequest,
+        world: &mut World,
+    ) {
+        if request.delay == Time::ZERO {
+            self.invoke(client, purpose, request.body, world.now(), world);
+        } else {
+            self.clients[client].state = SlotState::Delaying;
+            self.timers.add(world, world.now() + request.delay, LoadTimer::Invoke(client, purpose, request));
+        }
+    }
+
+    pub(super) fn finish_if_idle(&mut self) {
+        if self.phase == LoadPhase::Finishing && self.clients.iter().all(ClientSlot::is_idle) {
+            self.phase = LoadPhase::Done;
+        }
+    }
+}
