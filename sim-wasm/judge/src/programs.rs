@@ -1,7 +1,7 @@
 //! Who plays: the submission its nodes, modules and programs of `lib` whatever a scenario or the learner names.
 
 use engine::Process;
-use modules::{Role, module, modules};
+use modules::{ModuleRole, module, modules};
 use python::{ProgramProvider, ProvidedNodes, ProvidedProgram, Rules, ScriptNodes};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -62,7 +62,7 @@ impl ProgramProvider for TaskPrograms {
                 .map_or_else(|why| ProvidedProgram::Refused(Box::new(why)), ProvidedProgram::Plays);
         }
         if let Some(program) = self.module_for(name, program) {
-            return played("program", Role::Node, program, &[]);
+            return played("program", ModuleRole::Node, program, &[]);
         }
         let Some(submission) = &self.submission else {
             return refused("learners submit a fault schedule in this task, so name a module for each node: `cluster(program=...)`".to_owned());
@@ -74,7 +74,7 @@ impl ProgramProvider for TaskPrograms {
     }
 
     fn service(&mut self, name: &str, options: &[(String, Value)]) -> ProvidedProgram {
-        played("service", Role::Service, name, options)
+        played("service", ModuleRole::Service, name, options)
     }
 
     fn fork(&self) -> Option<Box<dyn ProgramProvider>> {
@@ -83,8 +83,8 @@ impl ProgramProvider for TaskPrograms {
 }
 
 /// A module by its name and role.
-fn played(what: &str, role: Role, name: &str, options: &[(String, Value)]) -> ProvidedProgram {
-    match module(role, name).map(|module| module.process(options)) {
+fn played(what: &str, role: ModuleRole, name: &str, options: &[(String, Value)]) -> ProvidedProgram {
+    match module(role, name).map(|module| module.create_process(options)) {
         Some(Ok(process)) => ProvidedProgram::Plays(process),
         Some(Err(why)) => refused(why),
         None => {

@@ -1,9 +1,9 @@
 //! Writes `docs/modules.md`, the reference of all modules, from their table. A test fails when the page is out of date.
 
-use crate::{FAMILIES, Module, Role};
+use crate::{FAMILIES, Module, ModuleRole};
 use std::fmt::Write as _;
 
-const HEAD: &str = "\
+const INTRODUCTION: &str = "\
 # Modules
 
 Modules are prebuilt programs, written in Rust. There are two kinds:
@@ -21,7 +21,7 @@ second node.
 /// The page.
 #[must_use]
 pub fn reference() -> String {
-    let mut text = HEAD.to_owned();
+    let mut text = INTRODUCTION.to_owned();
     for (family, modules) in FAMILIES {
         // Writing to a String cannot fail.
         let _ = write!(text, "\n## {family}\n");
@@ -32,8 +32,8 @@ pub fn reference() -> String {
 
 fn describe(module: &Module, text: &mut String) {
     let role = match module.role {
-        Role::Node => "Node.",
-        Role::Service => "Service.",
+        ModuleRole::Node => "Node.",
+        ModuleRole::Service => "Service.",
     };
     let _ = write!(text, "\n### `{}`\n\n{role} {}\n", module.name, module.description);
     if !module.settings.is_empty() {
@@ -56,14 +56,14 @@ mod tests {
     use std::path::Path;
 
     #[test]
-    fn the_page_is_what_the_table_tells() {
+    fn the_reference_page_is_up_to_date() {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/modules.md");
         if std::env::var_os("BLESS").is_some() {
             std::fs::write(&path, reference()).expect("docs/ can be written to");
         }
-        let found = std::fs::read_to_string(&path).unwrap_or_default();
+        let actual = std::fs::read_to_string(&path).unwrap_or_default();
         assert!(
-            found == reference(),
+            actual == reference(),
             "docs/modules.md is out of date. Run BLESS=1 cargo test -p netsplit-modules to update it"
         );
     }

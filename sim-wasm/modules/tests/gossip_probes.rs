@@ -2,12 +2,12 @@
 
 mod support;
 
-use support::cluster::{Act, Played, Sent, play};
+use support::cluster::{ClusterAction, ClusterRun, NodeMessage, run_cluster};
 use trace::Value;
 
 /// Looks every so many ms from one moment to another.
-fn looks(from_ms: u64, until_ms: u64, every_ms: usize) -> Vec<(u64, Act)> {
-    (from_ms..=until_ms).step_by(every_ms).map(|at_ms| (at_ms, Act::RecordViews)).collect()
+fn periodic_views(from_ms: u64, until_ms: u64, every_ms: usize) -> Vec<(u64, ClusterAction)> {
+    (from_ms..=until_ms).step_by(every_ms).map(|at_ms| (at_ms, ClusterAction::RecordViews)).collect()
 }
 
 /// Whom a node suspects, in a look.
@@ -19,37 +19,37 @@ fn suspects(views: &[Option<Value>], node: usize) -> Option<Vec<&str>> {
 }
 
 #[test]
-fn swim_2002_4_3_a_dead_node_is_suspected_by_all_within_two_passes_over_the_others() {
+fn swim_2002_4_3_all_nodes_suspect_a_crashed_node_within_two_passes() {
     for seed in 0..20 {
         // 2 x 7 turns of a second, from the last probe that was answered to the end of the one that was not.
-        let mut acts = vec![(3_000, Act::Kill(4)), (17_010, Act::RecordViews)];
-        acts.extend([(17_010, Act::Restart(4)), (31_020, Act::RecordViews)]);
-        let played = play(&["probe-node"; 8], seed, 20, &acts, 0);
+        let mut actions = vec![(3_000, ClusterAction::Kill(4)), (17_010, ClusterAction::RecordViews)];
+        actions.extend([(17_010, ClusterAction::Restart(4)), (31_020, ClusterAction::RecordViews)]);
+        let run = run_cluster(&["probe-node"; 8], seed, 20, &actions, 0);
         for node in (0..8).filter(|node| *node != 4) {
-            assert_eq!(suspects(&played.looks[0], node), Some(vec!["n5"]), "seed {seed}, node {node}");
-            assert_eq!(suspects(&played.looks[1], node), Some(vec![]), "seed {seed}, node {node}");
+            assert_eq!(suspects(&run.views[0], node), Some(vec!["n5"]), "seed {seed}, node {node}");
+            assert_eq!(suspects(&run.views[1], node), Some(vec![]), "seed {seed}, node {node}");
         }
     }
 }
 
 #[test]
-fn swim_2002_3_1_a_cut_link_between_two_makes_nobody_suspect_anybody() {
+fn swim_2002_3_1_a_single_cut_link_causes_no_suspicion() {
     for seed in 0..5 {
-        let mut acts = vec![(0, Act::Cut(2, 5)), (0, Act::Cut(5, 2))];
-        acts.extend(looks(1_000, 30_000, 500));
-        let played = play(&["probe-node"; 8], seed, 20, &acts, 0);
-        assert!(played.sent.iter().any(|sent| sent.kind() == "ping" && sent.arrived == 0));
+        let mut actions = vec![(0, ClusterAction::Cut(2, 5)), (0, ClusterAction::Cut(5, 2))];
+        actions.extend(periodic_views(1_000, 30_000, 500));
+        let run = run_cluster(&["probe-node"; 8], seed, 20, &actions, 0);
+        assert!(run.sent.iter().any(|sent| sent.kind() == "ping" && sent.deliveries == 0));
         let all_clear = |views: &Vec<_>| (0..8).all(|node| suspects(views, node) == Some(vec![]));
-        assert!(played.looks.iter().all(all_clear), "seed {seed}");
+        assert!(run.views.iter().all(all_clear), "seed {seed}");
     }
 }
 
 #[test]
-fn swim_2002_4_3_each_of_the_others_is_asked_once_before_anybody_comes_again() {
-    let played = play(&["probe-node"; 6], 1, 20, &[], 52_000);
+fn swim_2002_4_3_each_peer_is_probed_once_per_pass() {
+    let run = run_cluster(&["probe-node"; 6], 1, 20, &[], 52_000);
     for node in 0..6 {
         let targets: Vec<usize> =
-            played.of_type("ping").iter().filter(|ping| ping.from == node).map(|ping| ping.to).collect();
+            run.of_type("ping").iter().filter(|ping| ping.from == node).map(|ping| ping.to).collect();
         for pass in targets.as_chunks::<5>().0 {
             let mut pass = pass.to_vec();
             pass.sort_unstable();
@@ -57,16 +57,16 @@ fn swim_2002_4_3_each_of_the_others_is_asked_once_before_anybody_comes_again() {
         }
     }
     // One ping a node and second, and its answer, however many there are: 6 nodes, 51 or 52 turns.
-    assert!((2 * 6 * 51..=2 * 6 * 52).contains(&played.sent.len()), "{}", played.sent.len());
+    assert!((2 * 6 * 51..=2 * 6 * 52).contains(&run.sent.len()), "{}", run.sent.len());
 }
 
 #[test]
-fn a_helper_says_nothing_of_a_silence() {
-    let acts = [(500, Act::Kill(0))];
-    let played = play(&["probe-node"; 5], 1, 20, &acts, 20_000);
+fn a_failed_indirect_probe_gets_no_response() {
+    let actions = [(500, ClusterAction::Kill(0))];
+    let run = run_cluster(&["probe-node"; 5], 1, 20, &actions, 20_000);
     let about_n1 = |kind: &str| {
-        let is_n1 = |sent: &&&Sent| sent.body.get("target") == Some(&Value::text("n1"));
-        played.of_type(kind).iter().filter(is_n1).count()
+        let is_n1 = |sent: &&&NodeMessage| sent.body.get("target") == Some(&Value::text("n1"));
+        run.of_type(kind).iter().filter(is_n1).count()
     };
     assert!(about_n1("ping_req") >= 30 && about_n1("ping_req_ok") == 0);
 }
@@ -74,65 +74,65 @@ fn a_helper_says_nothing_of_a_silence() {
 // ---- members -------------------------------------------------------------------------------------
 
 /// What a node believes of another, in a look.
-fn belief(views: &[Option<Value>], node: usize, of: &str) -> (String, i64) {
+fn status(views: &[Option<Value>], node: usize, member: &str) -> (String, i64) {
     let view = views[node].as_ref().unwrap_or_else(|| panic!("node {node} shows nothing"));
-    match view.get("members").and_then(|members| members.get(of)) {
-        Some(Value::List(claim)) => (claim[0].as_text().unwrap().to_owned(), claim[1].as_int().unwrap()),
-        other => panic!("node {node} shows {other:?} of {of}"),
+    match view.get("members").and_then(|members| members.get(member)) {
+        Some(Value::List(fields)) => (fields[0].as_text().unwrap().to_owned(), fields[1].as_int().unwrap()),
+        other => panic!("node {node} shows {other:?} of {member}"),
     }
 }
 
-fn beliefs(played: &Played, snapshot: usize, of: &str, but: &[usize]) -> Vec<(String, i64)> {
-    let nodes = played.looks[snapshot].len();
+fn statuses(run: &ClusterRun, snapshot: usize, member: &str, except: &[usize]) -> Vec<(String, i64)> {
+    let nodes = run.views[snapshot].len();
     (0..nodes)
-        .filter(|node| !but.contains(node))
-        .map(|node| belief(&played.looks[snapshot], node, of))
+        .filter(|node| !except.contains(node))
+        .map(|node| status(&run.views[snapshot], node, member))
         .collect()
 }
 
-fn all_are(state: &str, beliefs: &[(String, i64)]) -> bool {
-    beliefs.iter().all(|(believed, _)| believed == state)
+fn all_are(state: &str, statuses: &[(String, i64)]) -> bool {
+    statuses.iter().all(|(actual, _)| actual == state)
 }
 
 #[test]
-fn swim_2002_4_2_who_does_not_answer_an_accusation_is_dead_to_all_and_returns_in_a_new_life() {
+fn swim_2002_4_2_a_crashed_node_is_declared_dead_and_rejoins_with_a_higher_incarnation() {
     for seed in 0..5 {
         // 30 periods of 500 ms, and 12.
-        let acts = [
-            (1_000, Act::Kill(3)),
-            (16_000, Act::RecordViews),
-            (16_000, Act::Restart(3)),
-            (22_000, Act::RecordViews),
+        let actions = [
+            (1_000, ClusterAction::Kill(3)),
+            (16_000, ClusterAction::RecordViews),
+            (16_000, ClusterAction::Restart(3)),
+            (22_000, ClusterAction::RecordViews),
         ];
-        let played = play(&["member-list"; 6], seed, 20, &acts, 0);
-        let dead = beliefs(&played, 0, "n4", &[3]);
+        let run = run_cluster(&["member-list"; 6], seed, 20, &actions, 0);
+        let dead = statuses(&run, 0, "n4", &[3]);
         assert!(all_are("dead", &dead), "seed {seed}: {dead:?}");
-        let back = beliefs(&played, 1, "n4", &[]);
+        let rejoined = statuses(&run, 1, "n4", &[]);
         assert!(
-            back.iter().all(|belief| *belief == ("alive".to_owned(), 1_000_000)),
-            "seed {seed}: {back:?}"
+            rejoined.iter().all(|status| *status == ("alive".to_owned(), 1_000_000)),
+            "seed {seed}: {rejoined:?}"
         );
     }
 }
 
 #[test]
-fn swim_2002_4_2_an_accused_node_refutes_in_a_greater_life_and_nobody_else_raises_it() {
+fn swim_2002_4_2_only_the_suspect_raises_its_incarnation_to_refute() {
     for seed in 0..5 {
-        let mut acts = vec![(1_000, Act::Pause(3)), (4_000, Act::Resume(3))];
-        acts.extend(looks(1_000, 12_000, 500));
-        let played = play(&["member-list"; 16], seed, 20, &acts, 0);
+        let mut actions = vec![(1_000, ClusterAction::Pause(3)), (4_000, ClusterAction::Resume(3))];
+        actions.extend(periodic_views(1_000, 12_000, 500));
+        let run = run_cluster(&["member-list"; 16], seed, 20, &actions, 0);
         let of_n4: Vec<_> =
-            (0..played.looks.len()).flat_map(|snapshot| beliefs(&played, snapshot, "n4", &[3])).collect();
+            (0..run.views.len()).flat_map(|snapshot| statuses(&run, snapshot, "n4", &[3])).collect();
         assert!(
             of_n4.iter().any(|(state, incarnation)| state == "suspect" && *incarnation == 0),
             "seed {seed}"
         );
         assert!(of_n4.iter().all(|(state, _)| state != "dead"), "seed {seed}");
-        let last = beliefs(&played, played.looks.len() - 1, "n4", &[]);
-        assert!(last.iter().all(|belief| *belief == last[0]) && last[0].1 > 0, "seed {seed}: {last:?}");
+        let last = statuses(&run, run.views.len() - 1, "n4", &[]);
+        assert!(last.iter().all(|status| *status == last[0]) && last[0].1 > 0, "seed {seed}: {last:?}");
         assert!(all_are("alive", &last), "seed {seed}: {last:?}");
         // A claim of a greater life was made by n4 first.
-        let refutations = played
+        let refutations = run
             .sent
             .iter()
             .filter(|sent| updates(&sent.body).contains(&("n4".to_owned(), "alive".to_owned(), 1)));
@@ -144,61 +144,65 @@ fn swim_2002_4_2_an_accused_node_refutes_in_a_greater_life_and_nobody_else_raise
 fn updates(body: &Value) -> Vec<(String, String, i64)> {
     let Some(Value::List(updates)) = body.get("updates") else { return Vec::new() };
     let text = |update: &Value, field: &str| update.get(field).and_then(Value::as_text).unwrap().to_owned();
-    let read = |update: &Value| {
+    let parse = |update: &Value| {
         (text(update, "name"), text(update, "state"), update.get("life").and_then(Value::as_int).unwrap())
     };
-    updates.iter().map(read).collect()
+    updates.iter().map(parse).collect()
 }
 
 #[test]
-fn swim_2002_4_1_news_rides_on_pings_and_answers_and_dies_down() {
-    let acts = [(1_000, Act::Pause(3)), (1_000, Act::Kill(7)), (4_000, Act::Resume(3))];
-    let played = play(&["member-list"; 16], 1, 20, &acts, 36_000);
-    for sent in &played.sent {
+fn swim_2002_4_1_updates_are_piggybacked_on_pings_and_eventually_stop() {
+    let actions = [
+        (1_000, ClusterAction::Pause(3)),
+        (1_000, ClusterAction::Kill(7)),
+        (4_000, ClusterAction::Resume(3)),
+    ];
+    let run = run_cluster(&["member-list"; 16], 1, 20, &actions, 36_000);
+    for sent in &run.sent {
         let count = updates(&sent.body).len();
         assert!(count <= 6 && (count == 0 || matches!(sent.kind(), "ping" | "ping_ok")), "{sent:?}");
     }
-    assert!(played.sent.iter().any(|sent| !updates(&sent.body).is_empty()));
+    assert!(run.sent.iter().any(|sent| !updates(&sent.body).is_empty()));
     // n8 is buried at 12 s at the latest; 40 periods later nobody tells of it any more.
-    let late: Vec<_> =
-        played.since(32_000).into_iter().filter(|sent| !updates(&sent.body).is_empty()).collect();
+    let late: Vec<_> = run.since(32_000).into_iter().filter(|sent| !updates(&sent.body).is_empty()).collect();
     assert!(late.is_empty(), "{late:?}");
 }
 
 #[test]
-fn swim_2002_4_1_where_there_is_much_news_a_message_carries_six_updates() {
-    let acts: Vec<_> = (0..10).map(|node| (1_000, Act::Kill(node))).collect();
-    let played = play(&["member-list"; 16], 1, 20, &acts, 20_000);
-    assert_eq!(played.sent.iter().map(|sent| updates(&sent.body).len()).max(), Some(6));
+fn swim_2002_4_1_a_message_carries_at_most_six_updates() {
+    let actions: Vec<_> = (0..10).map(|node| (1_000, ClusterAction::Kill(node))).collect();
+    let run = run_cluster(&["member-list"; 16], 1, 20, &actions, 20_000);
+    assert_eq!(run.sent.iter().map(|sent| updates(&sent.body).len()).max(), Some(6));
     // Those told least come first, so that each of ten deaths is told all the same.
-    let of = |name: String| move |update: &(String, String, i64)| update.0 == name && update.1 == "dead";
+    let is_death_of =
+        |name: String| move |update: &(String, String, i64)| update.0 == name && update.1 == "dead";
     let is_announced =
-        |name: &String| played.sent.iter().any(|sent| updates(&sent.body).iter().any(of(name.clone())));
+        |name: &String| run.sent.iter().any(|sent| updates(&sent.body).iter().any(is_death_of(name.clone())));
     assert!((1..=10).map(|number| format!("n{number}")).all(|name| is_announced(&name)));
 }
 
 #[test]
-fn demers_1987_1_4_a_rumour_is_told_so_often_by_each_and_no_more() {
-    let acts = [(1_000, Act::Kill(5))];
-    let played = play(&["member-list"; 6], 1, 20, &acts, 40_000);
+fn demers_1987_1_4_each_node_transmits_an_update_18_times() {
+    let actions = [(1_000, ClusterAction::Kill(5))];
+    let run = run_cluster(&["member-list"; 6], 1, 20, &actions, 40_000);
     let dead = ("n6".to_owned(), "dead".to_owned(), 0);
     for node in 0..5 {
         let transmissions =
-            played.sent.iter().filter(|sent| sent.from == node && updates(&sent.body).contains(&dead));
+            run.sent.iter().filter(|sent| sent.from == node && updates(&sent.body).contains(&dead));
         assert_eq!(transmissions.count(), 18, "node {node}");
     }
 }
 
 #[test]
-fn a_life_is_on_the_disk_before_anything_is_said_in_it() {
-    let acts = [
-        (3_000, Act::Kill(0)),
-        (3_100, Act::Restart(0)),
-        (3_200, Act::Kill(0)),
-        (3_300, Act::Restart(0)),
-        (9_000, Act::RecordViews),
+fn the_incarnation_is_durable_before_the_node_uses_it() {
+    let actions = [
+        (3_000, ClusterAction::Kill(0)),
+        (3_100, ClusterAction::Restart(0)),
+        (3_200, ClusterAction::Kill(0)),
+        (3_300, ClusterAction::Restart(0)),
+        (9_000, ClusterAction::RecordViews),
     ];
-    let played = play(&["member-list"; 4], 1, 20, &acts, 0);
-    let of_n1 = beliefs(&played, 0, "n1", &[]);
-    assert!(of_n1.iter().all(|belief| *belief == ("alive".to_owned(), 2_000_000)), "{of_n1:?}");
+    let run = run_cluster(&["member-list"; 4], 1, 20, &actions, 0);
+    let of_n1 = statuses(&run, 0, "n1", &[]);
+    assert!(of_n1.iter().all(|status| *status == ("alive".to_owned(), 2_000_000)), "{of_n1:?}");
 }

@@ -3,11 +3,11 @@
 
 mod support;
 
-use support::cluster::{Act, Played, broadcast, play, reads, request, request_all};
+use support::cluster::{ClusterAction, ClusterRun, broadcast, read_all, request, request_all, run_cluster};
 
 /// A request that tells everybody these links, by places.
 fn topology(nodes: usize, links: &[(usize, usize)]) -> String {
-    let beside = |node: usize| {
+    let neighbours = |node: usize| {
         let others = links.iter().filter_map(move |(a, b)| match node {
             _ if node == *a => Some(*b),
             _ if node == *b => Some(*a),
@@ -16,20 +16,20 @@ fn topology(nodes: usize, links: &[(usize, usize)]) -> String {
         others.map(|other| format!(r#""n{}""#, other + 1)).collect::<Vec<_>>().join(", ")
     };
     let pairs: Vec<String> =
-        (0..nodes).map(|node| format!(r#""n{}": [{}]"#, node + 1, beside(node))).collect();
+        (0..nodes).map(|node| format!(r#""n{}": [{}]"#, node + 1, neighbours(node))).collect();
     format!(r#"{{"type": "topology", "topology": {{{}}}}}"#, pairs.join(", "))
 }
 
 /// Values at these nodes, one a second from 1 s on: 0, 1, 2, ...
-fn values(at: &[usize]) -> Vec<(u64, Act)> {
-    (0..).zip(at).map(|(value, node)| (1_000 * (value as u64 + 1), broadcast(*node, value))).collect()
+fn broadcasts(origins: &[usize]) -> Vec<(u64, ClusterAction)> {
+    (0..).zip(origins).map(|(value, node)| (1_000 * (value as u64 + 1), broadcast(*node, value))).collect()
 }
 
 /// How many messages of a type were sent in each of so many seconds from 1 s on.
-fn per_second(played: &Played, kind: &str, seconds: u64) -> Vec<usize> {
+fn per_second(run: &ClusterRun, kind: &str, seconds: u64) -> Vec<usize> {
     let is_in = |at_ms: u64, second: u64| at_ms / 1_000 == second;
     (1..=seconds)
-        .map(|second| played.of_type(kind).iter().filter(|sent| is_in(sent.at_ms, second)).count())
+        .map(|second| run.of_type(kind).iter().filter(|sent| is_in(sent.at_ms, second)).count())
         .collect()
 }
 
@@ -40,51 +40,51 @@ const SQUARE: [(usize, usize); 4] = [(0, 1), (0, 2), (1, 3), (2, 3)];
 
 /// A ring of twenty, with 25 chords.
 fn ring() -> Vec<(usize, usize)> {
-    let around = (0..20).map(|node| (node, (node + 1) % 20));
+    let circle = (0..20).map(|node| (node, (node + 1) % 20));
     let chords = (0..20).map(|node| (node, (node + 7) % 20)).chain((0..5).map(|node| (node, node + 10)));
-    around.chain(chords).collect()
+    circle.chain(chords).collect()
 }
 
 #[test]
-fn leitao_2007_tree_construction_the_first_value_floods_and_leaves_a_tree() {
+fn leitao_2007_the_first_flood_builds_a_tree() {
     let links = ring();
     for seed in 0..5 {
-        let mut acts = request_all(20, &topology(20, &links));
-        acts.extend(values(&[3, 11, 3, 19]));
-        acts.extend(reads(20, 5_000));
-        let played = play(&["eager-lazy"; 20], seed, 10, &acts, 100);
-        assert!(played.all_have(20, &[0, 1, 2, 3]), "{:?}", played.listed(20));
+        let mut actions = request_all(20, &topology(20, &links));
+        actions.extend(broadcasts(&[3, 11, 3, 19]));
+        actions.extend(read_all(20, 5_000));
+        let run = run_cluster(&["eager-lazy"; 20], seed, 10, &actions, 100);
+        assert!(run.all_have(20, &[0, 1, 2, 3]), "{:?}", run.values_read(20));
         // Each of 45 links carries the first value from both ends, but for those over which 19 nodes first had it.
-        assert_eq!(per_second(&played, "gossip", 4), [2 * 45 - 19, 19, 19, 19]);
+        assert_eq!(per_second(&run, "gossip", 4), [2 * 45 - 19, 19, 19, 19]);
         // Then it is two announcements for each of the 26 links outside the tree.
-        assert_eq!(per_second(&played, "have", 4), [0, 52, 52, 52]);
-        assert!(played.of_type("graft").is_empty());
+        assert_eq!(per_second(&run, "have", 4), [0, 52, 52, 52]);
+        assert!(run.of_type("graft").is_empty());
     }
 }
 
 #[test]
-fn a_copy_that_the_network_made_prunes_nothing() {
+fn a_network_duplicate_does_not_prune_a_link() {
     let links = ring();
-    let mut acts = request_all(20, &topology(20, &links));
-    acts.push((0, Act::Double(1, 1)));
-    acts.extend(values(&[0, 5, 10]));
-    acts.extend(reads(20, 4_000));
-    let played = play(&["eager-lazy"; 20], 1, 10, &acts, 100);
-    assert!(played.all_have(20, &[0, 1, 2]));
-    assert_eq!(per_second(&played, "gossip", 3)[1..], [19, 19]);
-    assert_eq!(per_second(&played, "prune", 3)[1..], [0, 0]);
+    let mut actions = request_all(20, &topology(20, &links));
+    actions.push((0, ClusterAction::SetDuplication(1, 1)));
+    actions.extend(broadcasts(&[0, 5, 10]));
+    actions.extend(read_all(20, 4_000));
+    let run = run_cluster(&["eager-lazy"; 20], 1, 10, &actions, 100);
+    assert!(run.all_have(20, &[0, 1, 2]));
+    assert_eq!(per_second(&run, "gossip", 3)[1..], [19, 19]);
+    assert_eq!(per_second(&run, "prune", 3)[1..], [0, 0]);
 }
 
 #[test]
-fn leitao_2007_tree_repair_whoever_waits_in_vain_grafts_and_the_next_value_comes_at_once() {
+fn leitao_2007_a_graft_repairs_the_tree_for_the_next_value() {
     for crashed in [1, 2] {
-        let mut acts = request_all(4, &topology(4, &SQUARE));
-        acts.extend(values(&[0, 0, 0]));
-        acts.push((1_500, Act::Kill(crashed)));
-        let played = play(&["eager-lazy"; 4], 1, 10, &acts, 900);
+        let mut actions = request_all(4, &topology(4, &SQUARE));
+        actions.extend(broadcasts(&[0, 0, 0]));
+        actions.push((1_500, ClusterAction::Kill(crashed)));
+        let run = run_cluster(&["eager-lazy"; 4], 1, 10, &actions, 900);
         // Announced to n4 at 2,020 ms, if the dead one was its way; asked for 200 ms later, and there 20 ms after that.
-        let grafts: Vec<_> = played.of_type("graft").iter().map(|sent| (sent.at_ms, sent.from)).collect();
-        let to_n4: Vec<_> = played.of_type("gossip").into_iter().filter(|sent| sent.to == 3).collect();
+        let grafts: Vec<_> = run.of_type("graft").iter().map(|sent| (sent.at_ms, sent.from)).collect();
+        let to_n4: Vec<_> = run.of_type("gossip").into_iter().filter(|sent| sent.to == 3).collect();
         let last_ms = to_n4.last().map(|sent| sent.at_ms);
         assert!(grafts.is_empty() || grafts == [(2_220, 3)], "{grafts:?}");
         assert_eq!(last_ms, Some(3_010), "without n{} the tree is mended: {to_n4:?}", crashed + 1);
@@ -92,12 +92,12 @@ fn leitao_2007_tree_repair_whoever_waits_in_vain_grafts_and_the_next_value_comes
 }
 
 #[test]
-fn one_of_two_ways_was_the_tree_s_and_its_end_is_mended_by_a_graft() {
+fn only_a_crash_on_the_tree_path_causes_a_graft() {
     let grafts = |crashed: usize| {
-        let mut acts = request_all(4, &topology(4, &SQUARE));
-        acts.extend(values(&[0, 0]));
-        acts.push((1_500, Act::Kill(crashed)));
-        play(&["eager-lazy"; 4], 1, 10, &acts, 900).of_type("graft").len()
+        let mut actions = request_all(4, &topology(4, &SQUARE));
+        actions.extend(broadcasts(&[0, 0]));
+        actions.push((1_500, ClusterAction::Kill(crashed)));
+        run_cluster(&["eager-lazy"; 4], 1, 10, &actions, 900).of_type("graft").len()
     };
     assert_eq!(grafts(1) + grafts(2), 1);
 }
@@ -106,40 +106,44 @@ fn one_of_two_ways_was_the_tree_s_and_its_end_is_mended_by_a_graft() {
 const FAN: [(usize, usize); 5] = [(0, 1), (0, 2), (0, 3), (1, 3), (2, 3)];
 
 #[test]
-fn all_who_announced_a_value_are_asked_in_turn_until_it_comes() {
-    let mut acts = request_all(4, &topology(4, &FAN));
-    acts.extend(values(&[0, 0]));
+fn a_missing_value_is_requested_from_each_announcer_in_turn() {
+    let mut actions = request_all(4, &topology(4, &FAN));
+    actions.extend(broadcasts(&[0, 0]));
     // The first value made n1 its way; the second is announced by n2 and n3, whom n4's questions do not reach.
-    acts.extend([(1_500, Act::Cut(0, 3)), (1_500, Act::Cut(3, 1)), (1_500, Act::Cut(3, 2))]);
-    let played = play(&["eager-lazy"; 4], 1, 10, &acts, 900);
-    let grafts: Vec<_> = played.of_type("graft").iter().map(|sent| sent.at_ms).collect();
+    actions.extend([
+        (1_500, ClusterAction::Cut(0, 3)),
+        (1_500, ClusterAction::Cut(3, 1)),
+        (1_500, ClusterAction::Cut(3, 2)),
+    ]);
+    let run = run_cluster(&["eager-lazy"; 4], 1, 10, &actions, 900);
+    let grafts: Vec<_> = run.of_type("graft").iter().map(|sent| sent.at_ms).collect();
     assert_eq!(grafts, [2_020 + 200, 2_020 + 300]);
 }
 
 #[test]
-fn a_node_that_comes_back_gets_what_is_new_and_not_what_is_old() {
-    let mut acts = request_all(4, &topology(4, &SQUARE));
-    acts.extend(values(&[0, 0, 0]));
-    acts.extend([(1_500, Act::Kill(3)), (2_500, Act::Restart(3))]);
-    acts.push((2_600, request(3, &topology(4, &SQUARE))));
-    acts.extend(reads(4, 4_000));
-    let played = play(&["eager-lazy"; 4], 1, 10, &acts, 100);
-    let counts: Vec<_> = played.listed(4).iter().map(Vec::len).collect();
+fn a_restarted_node_gets_only_new_values() {
+    let mut actions = request_all(4, &topology(4, &SQUARE));
+    actions.extend(broadcasts(&[0, 0, 0]));
+    actions.extend([(1_500, ClusterAction::Kill(3)), (2_500, ClusterAction::Restart(3))]);
+    actions.push((2_600, request(3, &topology(4, &SQUARE))));
+    actions.extend(read_all(4, 4_000));
+    let run = run_cluster(&["eager-lazy"; 4], 1, 10, &actions, 100);
+    let counts: Vec<_> = run.values_read(4).iter().map(Vec::len).collect();
     assert_eq!(counts, [3, 3, 3, 1]);
 }
 
 #[test]
-fn an_id_of_a_second_life_is_none_of_the_first() {
-    let mut acts = request_all(4, &topology(4, &SQUARE));
-    acts.extend(values(&[0, 0]));
-    acts.extend([
-        (1_500, Act::Kill(0)),
-        (1_600, Act::Restart(0)),
+fn ids_are_not_reused_after_a_restart() {
+    let mut actions = request_all(4, &topology(4, &SQUARE));
+    actions.extend(broadcasts(&[0, 0]));
+    actions.extend([
+        (1_500, ClusterAction::Kill(0)),
+        (1_600, ClusterAction::Restart(0)),
         (1_700, request(0, &topology(4, &SQUARE))),
     ]);
-    acts.extend(reads(4, 4_000));
-    let played = play(&["eager-lazy"; 4], 1, 10, &acts, 100);
-    let counts: Vec<_> = played.listed(4).iter().map(Vec::len).collect();
+    actions.extend(read_all(4, 4_000));
+    let run = run_cluster(&["eager-lazy"; 4], 1, 10, &actions, 100);
+    let counts: Vec<_> = run.values_read(4).iter().map(Vec::len).collect();
     assert_eq!(counts, [1, 2, 2, 2]);
 }
 
@@ -149,66 +153,69 @@ fn an_id_of_a_second_life_is_none_of_the_first() {
 const TREE: [&str; 25] = ["detour-tree"; 25];
 
 #[test]
-fn a_detour_tree_costs_what_a_stubborn_tree_does_when_all_is_well() {
-    let mut acts = values(&[24, 0]);
-    acts.extend(reads(25, 3_000));
-    let played = play(&TREE, 1, 50, &acts, 100);
-    assert!(played.all_have(25, &[0, 1]));
-    assert_eq!(per_second(&played, "gossip", 2), [24, 24]);
-    assert_eq!(played.sent.len(), 4 * 24, "{:?}", played.sent);
+fn without_faults_a_detour_tree_costs_as_much_as_a_stubborn_tree() {
+    let mut actions = broadcasts(&[24, 0]);
+    actions.extend(read_all(25, 3_000));
+    let run = run_cluster(&TREE, 1, 50, &actions, 100);
+    assert!(run.all_have(25, &[0, 1]));
+    assert_eq!(per_second(&run, "gossip", 2), [24, 24]);
+    assert_eq!(run.sent.len(), 4 * 24, "{:?}", run.sent);
 }
 
 #[test]
-fn leitao_2007_tree_repair_the_work_of_a_dead_node_is_done_by_whoever_finds_out() {
-    let mut acts = values(&[9, 9]);
-    acts.push((500, Act::Kill(0)));
+fn leitao_2007_the_node_that_detects_a_crash_bypasses_the_crashed_node() {
+    let mut actions = broadcasts(&[9, 9]);
+    actions.push((500, ClusterAction::Kill(0)));
     let live: Vec<usize> = (1..25).collect();
-    acts.extend(live.iter().map(|node| (2_900, request(*node, r#"{"type": "read"}"#))));
-    let played = play(&TREE, 1, 50, &acts, 100);
-    assert!(live.iter().all(|node| played.responses.iter().any(|(from, response)| from == node
+    actions.extend(live.iter().map(|node| (2_900, request(*node, r#"{"type": "read"}"#))));
+    let run = run_cluster(&TREE, 1, 50, &actions, 100);
+    assert!(live.iter().all(|node| run.responses.iter().any(|(from, response)| from == node
         && support::json("[0, 1]") == *response.get("messages").unwrap_or(&trace::Value::Null))));
     // The first value waits 150 ms for the root, the second does not; either goes to each of 23 others once, and the
     // first to the root in vain.
-    assert_eq!(per_second(&played, "gossip", 2), [24, 23]);
-    let to_n11 = played.of_type("gossip").into_iter().filter(|sent| sent.to == 10);
+    assert_eq!(per_second(&run, "gossip", 2), [24, 23]);
+    let to_n11 = run.of_type("gossip").into_iter().filter(|sent| sent.to == 10);
     assert_eq!(to_n11.map(|sent| sent.at_ms).collect::<Vec<_>>(), [1_150, 2_000]);
 }
 
 #[test]
-fn two_dead_nodes_in_a_row_are_gone_around_one_after_the_other() {
+fn two_adjacent_crashed_nodes_are_bypassed_in_turn() {
     // The children of n10 are n14 to n17.
-    let mut acts = values(&[10, 10]);
-    acts.extend([(500, Act::Kill(0)), (500, Act::Kill(9))]);
-    let played = play(&TREE, 1, 50, &acts, 900);
-    let to_n14 = played.of_type("gossip").into_iter().filter(|sent| sent.to == 13);
+    let mut actions = broadcasts(&[10, 10]);
+    actions.extend([(500, ClusterAction::Kill(0)), (500, ClusterAction::Kill(9))]);
+    let run = run_cluster(&TREE, 1, 50, &actions, 900);
+    let to_n14 = run.of_type("gossip").into_iter().filter(|sent| sent.to == 13);
     assert_eq!(to_n14.map(|sent| (sent.at_ms, sent.from)).collect::<Vec<_>>(), [(1_300, 10), (2_000, 10)]);
 }
 
 #[test]
-fn chandra_1996_a_suspicion_that_was_wrong_is_taken_back_and_what_was_missed_is_brought() {
-    for back in [[Act::Pause(0), Act::Resume(0)], [Act::Kill(0), Act::Restart(0)]] {
-        let [away, back] = back;
-        let mut acts = values(&[9, 9, 9, 9]);
-        acts.extend([(1_500, away), (3_500, back)]);
-        acts.extend(reads(25, 5_000));
-        let played = play(&TREE, 1, 50, &acts, 100);
-        assert!(played.all_have(25, &[0, 1, 2, 3]), "{:?}", played.listed(25));
+fn chandra_1996_a_recovered_node_is_cleared_and_gets_the_missed_values() {
+    for outage in [
+        [ClusterAction::Pause(0), ClusterAction::Resume(0)],
+        [ClusterAction::Kill(0), ClusterAction::Restart(0)],
+    ] {
+        let [fault, recovery] = outage;
+        let mut actions = broadcasts(&[9, 9, 9, 9]);
+        actions.extend([(1_500, fault), (3_500, recovery)]);
+        actions.extend(read_all(25, 5_000));
+        let run = run_cluster(&TREE, 1, 50, &actions, 100);
+        assert!(run.all_have(25, &[0, 1, 2, 3]), "{:?}", run.values_read(25));
         // Each of those next to it held it dead, and holds it dead no more.
-        let holders: std::collections::BTreeSet<_> =
-            played.of_type("missed").iter().map(|sent| (sent.from, sent.to)).collect();
-        assert_eq!(holders.into_iter().collect::<Vec<_>>(), [(9, 0), (10, 0), (11, 0), (12, 0)]);
-        let last = played.since(4_700);
+        let repairs: std::collections::BTreeSet<_> =
+            run.of_type("missed").iter().map(|sent| (sent.from, sent.to)).collect();
+        assert_eq!(repairs.into_iter().collect::<Vec<_>>(), [(9, 0), (10, 0), (11, 0), (12, 0)]);
+        let last = run.since(4_700);
         assert!(last.is_empty(), "all is silent again: {last:?}");
     }
 }
 
 #[test]
-fn a_warning_is_a_reason_to_ask_and_no_proof() {
+fn a_reported_bypass_causes_a_probe_but_no_suspicion() {
     // Somebody says that the root was gone around; it is there, and answers n10's probe.
     let warning = r#"{"type": "gossip", "message": 7, "around": ["n1", "n99", 3]}"#;
-    let mut acts = vec![(100, request(9, warning)), (1_000, broadcast(9, 8))];
-    acts.extend((1..25).map(|node| (2_000, request(node, r#"{"type": "read"}"#))));
-    let played = play(&TREE, 1, 50, &acts, 100);
-    assert_eq!([played.of_type("probe").len(), played.of_type("missed").len()], [1, 0]);
-    assert_eq!(per_second(&played, "gossip", 1), [24]);
+    let mut actions = vec![(100, request(9, warning)), (1_000, broadcast(9, 8))];
+    actions.extend((1..25).map(|node| (2_000, request(node, r#"{"type": "read"}"#))));
+    let run = run_cluster(&TREE, 1, 50, &actions, 100);
+    assert_eq!([run.of_type("probe").len(), run.of_type("missed").len()], [1, 0]);
+    assert_eq!(per_second(&run, "gossip", 1), [24]);
 }

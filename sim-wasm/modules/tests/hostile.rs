@@ -2,11 +2,11 @@
 
 mod support;
 
-use support::{Line, SERVICES, code, json, replies, request};
+use support::{SERVICES, ScriptStep, error_code, json, request, run_service};
 use trace::Value;
 
 /// Bodies that no service takes, with words that the answer must have.
-const FOR_ALL: &[(&str, &str)] = &[
+const INVALID_FOR_ALL: &[(&str, &str)] = &[
     ("null", "a request is a map"),
     ("true", "a request is a map"),
     ("7", "a request is a map"),
@@ -28,7 +28,7 @@ const FOR_ALL: &[(&str, &str)] = &[
 ];
 
 /// Bodies that no store takes, with words that the answer must have.
-const FOR_STORES: &[(&str, &str)] = &[
+const INVALID_FOR_STORES: &[(&str, &str)] = &[
     (r#"{"type": "read"}"#, "a read needs a \"key\""),
     (r#"{"type": "read", "keys": ["x"]}"#, "a read needs a \"key\""),
     (r#"{"type": "write", "value": 1}"#, "a write needs a \"key\""),
@@ -47,50 +47,50 @@ const FOR_STORES: &[(&str, &str)] = &[
     ),
 ];
 
-fn check_refused(name: &str, table: &[(&str, &str)]) {
-    let lines: Vec<Line> = table.iter().map(|(body, _)| request(0, body)).collect();
-    let got = replies(name, 1, &lines);
-    assert_eq!(got.len(), table.len(), "{name}: each gets one reply");
-    for ((body, words), reply) in table.iter().zip(&got) {
-        assert_eq!(code(reply), Some(12), "{name}: {body} got {reply}");
-        let text = reply.get("text").and_then(Value::as_text).unwrap_or_default();
-        assert!(text.contains(words), "{name}: {body} got {text:?}");
-        assert_eq!(reply.get("in_reply_to"), json(body).get("msg_id"), "{name}: {body}");
+fn assert_rejected(name: &str, table: &[(&str, &str)]) {
+    let steps: Vec<ScriptStep> = table.iter().map(|(body, _)| request(0, body)).collect();
+    let actual = run_service(name, 1, &steps);
+    assert_eq!(actual.len(), table.len(), "{name}: each gets one reply");
+    for ((body, fragment), response) in table.iter().zip(&actual) {
+        assert_eq!(error_code(response), Some(12), "{name}: {body} got {response}");
+        let text = response.get("text").and_then(Value::as_text).unwrap_or_default();
+        assert!(text.contains(fragment), "{name}: {body} got {text:?}");
+        assert_eq!(response.get("in_reply_to"), json(body).get("msg_id"), "{name}: {body}");
     }
 }
 
 #[test]
-fn what_is_no_request_is_malformed_for_every_service() {
+fn every_service_rejects_malformed_requests() {
     for name in SERVICES {
-        check_refused(name, FOR_ALL);
+        assert_rejected(name, INVALID_FOR_ALL);
     }
     for name in &SERVICES[..3] {
-        check_refused(name, FOR_STORES);
+        assert_rejected(name, INVALID_FOR_STORES);
     }
-    assert!(FOR_ALL.len() + FOR_STORES.len() >= 20);
+    assert!(INVALID_FOR_ALL.len() + INVALID_FOR_STORES.len() >= 20);
 }
 
 #[test]
-fn a_refused_request_changes_nothing() {
+fn a_rejected_request_changes_nothing() {
     for name in &SERVICES[..3] {
-        let mut lines = vec![request(0, r#"{"type": "write", "key": "x", "value": 5}"#)];
-        lines.extend(FOR_STORES.iter().map(|(body, _)| request(0, body)));
+        let mut steps = vec![request(0, r#"{"type": "write", "key": "x", "value": 5}"#)];
+        steps.extend(INVALID_FOR_STORES.iter().map(|(body, _)| request(0, body)));
         let read = request(0, r#"{"type": "read", "key": "x"}"#);
         // Often enough for both replicas of lww-kv to have met.
-        lines.extend(std::iter::repeat_n(read, 30));
-        let got = replies(name, 1, &lines);
-        assert_eq!(got.last(), Some(&json(r#"{"type": "read_ok", "value": 5}"#)), "{name}");
+        steps.extend(std::iter::repeat_n(read, 30));
+        let actual = run_service(name, 1, &steps);
+        assert_eq!(actual.last(), Some(&json(r#"{"type": "read_ok", "value": 5}"#)), "{name}");
     }
 }
 
 #[test]
-fn a_long_value_is_quoted_in_part() {
+fn errors_shorten_long_values() {
     let long = "ü".repeat(5_000);
     let write = request(0, &format!(r#"{{"type": "write", "key": "{long}", "value": "{long}"}}"#));
     let cas = request(0, &format!(r#"{{"type": "cas", "key": "{long}", "from": 1, "to": 2}}"#));
-    let got = replies("lin-kv", 0, &[write, cas]);
-    let text = got[1].get("text").and_then(Value::as_text).unwrap();
-    assert!(code(&got[1]) == Some(22) && text.chars().count() < 200 && text.contains('…'), "{text}");
+    let actual = run_service("lin-kv", 0, &[write, cas]);
+    let text = actual[1].get("text").and_then(Value::as_text).unwrap();
+    assert!(error_code(&actual[1]) == Some(22) && text.chars().count() < 200 && text.contains('…'), "{text}");
 }
 
 /// Numbers from a seed, for bodies.
@@ -141,21 +141,21 @@ impl Dice {
 }
 
 #[test]
-fn whatever_is_asked_one_reply_comes_and_it_is_well_formed() {
+fn every_random_request_gets_one_well_formed_response() {
     let kinds = ["read_ok", "write_ok", "cas_ok", "ts_ok", "error"];
     let codes = [None, Some(10), Some(12), Some(20), Some(22)];
-    let mut met = [0_u32; 5];
+    let mut counts = [0_u32; 5];
     for (seed, name) in (1..).zip(SERVICES) {
-        let mut dice = Dice(seed);
-        let lines: Vec<Line> = (0..2_000).map(|n| Line::Request(n % 3, dice.request())).collect();
-        let got = replies(name, seed, &lines);
-        assert_eq!(got.len(), lines.len(), "{name}");
-        for (line, reply) in lines.iter().zip(&got) {
-            let kind = reply.get("type").and_then(Value::as_text).unwrap_or_default();
-            assert!(kinds.contains(&kind), "{name}: {line:?} got {reply}");
-            assert_eq!(kind == "error", code(reply).is_some(), "{name}: {line:?} got {reply}");
-            met[codes.iter().position(|known| *known == code(reply)).expect("a known code")] += 1;
+        let mut rng = Dice(seed);
+        let steps: Vec<ScriptStep> = (0..2_000).map(|n| ScriptStep::Request(n % 3, rng.request())).collect();
+        let actual = run_service(name, seed, &steps);
+        assert_eq!(actual.len(), steps.len(), "{name}");
+        for (step, response) in steps.iter().zip(&actual) {
+            let kind = response.get("type").and_then(Value::as_text).unwrap_or_default();
+            assert!(kinds.contains(&kind), "{name}: {step:?} got {response}");
+            assert_eq!(kind == "error", error_code(response).is_some(), "{name}: {step:?} got {response}");
+            counts[codes.iter().position(|known| *known == error_code(response)).expect("a known code")] += 1;
         }
     }
-    assert!(met.iter().all(|times| *times > 100), "every kind of reply is met: {met:?}");
+    assert!(counts.iter().all(|count| *count > 100), "every kind of reply is met: {counts:?}");
 }

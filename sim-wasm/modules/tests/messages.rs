@@ -2,78 +2,85 @@
 
 mod support;
 
-use support::cluster::{Act, Played, play, play_beside, request};
-use support::{code, json};
+use support::cluster::{ClusterAction, ClusterRun, request, run_cluster, run_with_services};
+use support::{error_code, json};
 use trace::Value;
 
 /// The answers of a cluster whose links take 10 ms.
-fn responses(programs: &[&str], acts: &[(u64, Act)]) -> Vec<Value> {
-    responses_of(&play(programs, 1, 10, acts, 3_000))
+fn responses(programs: &[&str], actions: &[(u64, ClusterAction)]) -> Vec<Value> {
+    responses_of(&run_cluster(programs, 1, 10, actions, 3_000))
 }
 
-fn responses_of(played: &Played) -> Vec<Value> {
-    played.responses.iter().map(|(_, response)| response.clone()).collect()
+fn responses_of(run: &ClusterRun) -> Vec<Value> {
+    run.responses.iter().map(|(_, response)| response.clone()).collect()
 }
 
 fn codes(responses: &[Value]) -> Vec<Option<i64>> {
-    responses.iter().map(code).collect()
+    responses.iter().map(error_code).collect()
 }
 
 /// What the first node shows under a name, look by look.
-fn shown(played: &Played, name: &str) -> Vec<Value> {
+fn view_field(run: &ClusterRun, name: &str) -> Vec<Value> {
     let first = |views: &Vec<Option<Value>>| views[0].as_ref().and_then(|view| view.get(name)).cloned();
-    played.looks.iter().map(|views| first(views).expect("it shows this")).collect()
+    run.views.iter().map(|views| first(views).expect("it shows this")).collect()
 }
 
 #[test]
-fn what_nobody_knows_is_refused_with_10_and_an_error_is_not_answered() {
+fn unknown_types_get_error_10_and_errors_get_no_response() {
     for program in ["bootstrap-node", "reserving-shop", "rpc-relay", "scatter-gather", "sweep-relay"] {
-        let acts =
+        let actions =
             [(0, request(0, r#"{"type": "eat"}"#)), (1, request(0, r#"{"type": "error", "code": 10}"#))];
-        assert_eq!(codes(&responses(&[program], &acts)), [Some(10)], "{program}");
+        assert_eq!(codes(&responses(&[program], &actions)), [Some(10)], "{program}");
     }
 }
 
 // ---- bootstrap-node ---------------------------------------------------------------------------------
 
-fn init(members: usize) -> Act {
+fn init(members: usize) -> ClusterAction {
     let names = (1..=members).map(|n| Value::text(format!("n{n}"))).collect();
     let init =
         [("type", Value::text("init")), ("node_id", Value::text("n1")), ("node_ids", Value::List(names))];
-    Act::Request(0, Value::map(init))
+    ClusterAction::Request(0, Value::map(init))
 }
 
-fn who() -> Act {
+fn who_request() -> ClusterAction {
     request(0, r#"{"type": "who"}"#)
 }
 
 #[test]
 fn a_majority_is_the_smallest_number_that_is_more_than_half() {
     for (members, majority) in [(1, 1), (2, 2), (3, 2), (4, 3), (25, 13)] {
-        let responses = responses(&["bootstrap-node"], &[(0, init(members)), (1, who())]);
+        let responses = responses(&["bootstrap-node"], &[(0, init(members)), (1, who_request())]);
         assert_eq!(responses[1].get("majority"), Some(&Value::Int(majority)), "of {members}");
         assert!(matches!(responses[1].get("peers"), Some(Value::List(peers)) if peers.len() == members - 1));
     }
 }
 
 #[test]
-fn who_is_refused_with_11_before_the_first_init_of_each_life() {
-    let acts = [(0, who()), (1, init(3)), (2, who()), (3, Act::Kill(0)), (4, Act::Restart(0)), (5, who())];
-    assert_eq!(codes(&responses(&["bootstrap-node"], &acts)), [Some(11), None, None, Some(11)]);
+fn who_returns_error_11_until_the_first_init_of_each_incarnation() {
+    let actions = [
+        (0, who_request()),
+        (1, init(3)),
+        (2, who_request()),
+        (3, ClusterAction::Kill(0)),
+        (4, ClusterAction::Restart(0)),
+        (5, who_request()),
+    ];
+    assert_eq!(codes(&responses(&["bootstrap-node"], &actions)), [Some(11), None, None, Some(11)]);
 }
 
 #[test]
-fn each_init_is_answered_and_the_newest_counts() {
-    let responses = responses(&["bootstrap-node"], &[(0, init(3)), (1, init(5)), (2, who())]);
+fn every_init_gets_a_response_and_the_latest_applies() {
+    let responses = responses(&["bootstrap-node"], &[(0, init(3)), (1, init(5)), (2, who_request())]);
     assert_eq!(responses[..2], [json(r#"{"type": "init_ok"}"#), json(r#"{"type": "init_ok"}"#)]);
     assert_eq!(responses[2].get("majority"), Some(&Value::Int(3)));
 }
 
 #[test]
 fn an_init_that_leaves_out_the_node_itself_changes_nothing() {
-    let strange = request(0, r#"{"type": "init", "node_id": "n1", "node_ids": ["n2", "n3"]}"#);
-    let acts = [(0, init(4)), (1, strange), (2, who())];
-    let responses = responses(&["bootstrap-node"], &acts);
+    let invalid = request(0, r#"{"type": "init", "node_id": "n1", "node_ids": ["n2", "n3"]}"#);
+    let actions = [(0, init(4)), (1, invalid), (2, who_request())];
+    let responses = responses(&["bootstrap-node"], &actions);
     assert_eq!(codes(&responses), [None, Some(12), None]);
     assert_eq!(responses[2].get("majority"), Some(&Value::Int(3)));
 }
@@ -82,9 +89,11 @@ fn an_init_that_leaves_out_the_node_itself_changes_nothing() {
 
 /// What a node that reads lines answers to these, one after the other.
 fn responses_to_lines(lines: &[&str]) -> Vec<Value> {
-    let acts: Vec<_> =
-        (0..).zip(lines).map(|(at_ms, line)| (at_ms, Act::Line(0, (*line).to_owned()))).collect();
-    responses(&["strict-boxes"], &acts)
+    let actions: Vec<_> = (0..)
+        .zip(lines)
+        .map(|(at_ms, line)| (at_ms, ClusterAction::RawLine(0, (*line).to_owned())))
+        .collect();
+    responses(&["strict-boxes"], &actions)
 }
 
 fn line(body: &str) -> String {
@@ -92,7 +101,7 @@ fn line(body: &str) -> String {
 }
 
 #[test]
-fn nothing_is_said_where_nobody_waits() {
+fn lines_that_expect_no_response_are_ignored() {
     let noise = [
         "Good morning!".to_owned(),
         "null".to_owned(),
@@ -113,7 +122,7 @@ fn nothing_is_said_where_nobody_waits() {
 }
 
 #[test]
-fn what_is_refused_has_changed_nothing_not_even_half() {
+fn a_rejected_request_has_no_partial_effect() {
     let bodies = [
         r#"{"type": "move", "msg_id": 1, "from": "a", "to": "b", "n": 3}"#,
         r#"{"type": "move", "msg_id": 2, "from": "a", "n": 3}"#,
@@ -132,13 +141,13 @@ fn what_is_refused_has_changed_nothing_not_even_half() {
 }
 
 #[test]
-fn what_is_for_somebody_else_is_refused() {
+fn a_request_for_another_node_is_rejected() {
     let other = line(r#"{"type": "read", "msg_id": 1}"#).replace("n1", "n2");
     assert_eq!(codes(&responses_to_lines(&[&other])), [Some(12)]);
 }
 
 #[test]
-fn to_move_a_box_into_itself_moves_nothing() {
+fn a_move_within_one_box_changes_nothing() {
     let add = line(r#"{"type": "add", "msg_id": 1, "box": "a", "delta": 5}"#);
     let moved = line(r#"{"type": "move", "msg_id": 2, "from": "a", "to": "a", "n": 3}"#);
     let responses = responses_to_lines(&[&add, &moved, &line(r#"{"type": "read", "msg_id": 3}"#)]);
@@ -148,41 +157,44 @@ fn to_move_a_box_into_itself_moves_nothing() {
 // ---- reserving-shop ---------------------------------------------------------------------------------
 
 /// A shop with one radio, and an auditor that takes so long, and refuses one verdict in so many.
-fn radio_shop(after_ms: i64, refuses_one_in: i64, takes_at_ms: &[u64]) -> Played {
+fn run_shop(after_ms: i64, refuses_one_in: i64, takes_at_ms: &[u64]) -> ClusterRun {
     let options = [("after_ms", after_ms), ("refuses_one_in", refuses_one_in)]
         .map(|(name, n)| (name.to_owned(), Value::Int(n)));
-    let mut acts =
-        vec![(0, request(0, r#"{"type": "fill", "stock": {"radio": 1}}"#)), (5_000, Act::RecordViews)];
-    acts.extend(takes_at_ms.iter().map(|at_ms| (*at_ms, request(0, r#"{"type": "take", "item": "radio"}"#))));
-    play_beside(&[("auditor", "auditor", &options)], &["reserving-shop"], 1, 10, &acts, 0)
+    let mut actions = vec![
+        (0, request(0, r#"{"type": "fill", "stock": {"radio": 1}}"#)),
+        (5_000, ClusterAction::RecordViews),
+    ];
+    actions
+        .extend(takes_at_ms.iter().map(|at_ms| (*at_ms, request(0, r#"{"type": "take", "item": "radio"}"#))));
+    run_with_services(&[("auditor", "auditor", &options)], &["reserving-shop"], 1, 10, &actions, 0)
 }
 
 #[test]
-fn of_two_who_want_the_last_piece_one_is_granted_it() {
-    let played = radio_shop(40, 0, &[1, 20]);
-    assert_eq!(codes(&responses_of(&played)), [None, Some(22), None]);
-    assert_eq!(shown(&played, "stock"), [json(r#"{"radio": 0}"#)]);
+fn only_one_of_two_buyers_gets_the_last_item() {
+    let run = run_shop(40, 0, &[1, 20]);
+    assert_eq!(codes(&responses_of(&run)), [None, Some(22), None]);
+    assert_eq!(view_field(&run, "stock"), [json(r#"{"radio": 0}"#)]);
 }
 
 #[test]
-fn a_refused_claim_goes_back_to_the_shelf() {
-    let played = radio_shop(40, 1, &[1, 200]);
-    assert_eq!(codes(&responses_of(&played)), [None, Some(14), Some(14)]);
-    assert_eq!(shown(&played, "stock"), [json(r#"{"radio": 1}"#)]);
+fn a_refused_reservation_returns_to_the_stock() {
+    let run = run_shop(40, 1, &[1, 200]);
+    assert_eq!(codes(&responses_of(&run)), [None, Some(14), Some(14)]);
+    assert_eq!(view_field(&run, "stock"), [json(r#"{"radio": 1}"#)]);
 }
 
 #[test]
-fn a_verdict_that_comes_after_500_ms_sells_nothing() {
+fn an_approval_after_500_ms_is_ignored() {
     // Twice 10 ms on the way: 499 ms are in time, 501 are not.
-    assert_eq!(codes(&responses_of(&radio_shop(479, 0, &[1]))), [None, None]);
-    let played = radio_shop(481, 0, &[1, 700]);
-    assert_eq!(codes(&responses_of(&played)), [None, Some(11), Some(11)]);
-    assert_eq!(shown(&played, "stock"), [json(r#"{"radio": 1}"#)]);
+    assert_eq!(codes(&responses_of(&run_shop(479, 0, &[1]))), [None, None]);
+    let run = run_shop(481, 0, &[1, 700]);
+    assert_eq!(codes(&responses_of(&run)), [None, Some(11), Some(11)]);
+    assert_eq!(view_field(&run, "stock"), [json(r#"{"radio": 1}"#)]);
 }
 
 // ---- rpc-relay --------------------------------------------------------------------------------------
 
-fn relay(to: &str, article: i64, after_ms: i64, timeout_ms: i64) -> Act {
+fn relay(to: &str, article: i64, after_ms: i64, timeout_ms: i64) -> ClusterAction {
     let price = format!(r#"{{"type": "price", "article": {article}, "after": {after_ms}}}"#);
     let body = format!(r#"{{"type": "relay", "to": "{to}", "ask": {price}, "timeout": {timeout_ms}}}"#);
     request(0, &body)
@@ -196,91 +208,97 @@ fn prices(responses: &[Value]) -> Vec<Option<i64>> {
 }
 
 #[test]
-fn an_answer_that_overtakes_another_goes_to_its_own_question() {
-    let acts = [(0, relay("n2", 1, 60, 500)), (5, relay("n2", 2, 0, 500))];
-    assert_eq!(prices(&responses(&["rpc-relay"; 2], &acts)), [Some(202), Some(201)]);
+fn reordered_responses_match_their_own_requests() {
+    let actions = [(0, relay("n2", 1, 60, 500)), (5, relay("n2", 2, 0, 500))];
+    assert_eq!(prices(&responses(&["rpc-relay"; 2], &actions)), [Some(202), Some(201)]);
 }
 
 #[test]
-fn a_refusal_is_an_answer_and_silence_is_code_0() {
-    let acts = [(0, Act::Kill(2)), (0, relay("n2", 100, 0, 500)), (0, relay("n3", 1, 0, 500))];
-    let responses = responses(&["rpc-relay"; 3], &acts);
-    assert_eq!(responses[0].get("answer").and_then(code), Some(20));
+fn errors_are_relayed_and_a_timeout_gives_error_0() {
+    let actions = [(0, ClusterAction::Kill(2)), (0, relay("n2", 100, 0, 500)), (0, relay("n3", 1, 0, 500))];
+    let responses = responses(&["rpc-relay"; 3], &actions);
+    assert_eq!(responses[0].get("answer").and_then(error_code), Some(20));
     assert_eq!(codes(&responses[1..]), [Some(0)]);
 }
 
 #[test]
-fn an_answer_that_comes_late_or_twice_is_told_to_nobody() {
+fn late_and_duplicate_responses_are_ignored() {
     // Twice 10 ms on the way and 100 ms at n2: the first call is over by then.
-    let acts = [
-        (0, Act::Double(1, 1)),
+    let actions = [
+        (0, ClusterAction::SetDuplication(1, 1)),
         (0, relay("n2", 1, 100, 110)),
         (0, relay("n2", 2, 100, 500)),
-        (900, Act::RecordViews),
+        (900, ClusterAction::RecordViews),
     ];
-    let played = play(&["rpc-relay"; 2], 1, 10, &acts, 100);
-    let responses = responses_of(&played);
+    let run = run_cluster(&["rpc-relay"; 2], 1, 10, &actions, 100);
+    let responses = responses_of(&run);
     assert_eq!((codes(&responses), prices(&responses)), (vec![Some(0), None], vec![None, Some(202)]));
-    assert_eq!(shown(&played, "open"), [Value::Int(0)]);
+    assert_eq!(view_field(&run, "open"), [Value::Int(0)]);
 }
 
 #[test]
-fn an_answer_to_a_former_life_settles_nothing() {
+fn a_response_to_an_earlier_incarnation_is_ignored() {
     // Both are the first question of their life; the first answer comes at 120 ms, the second at 180.
-    let acts = [
+    let actions = [
         (0, relay("n2", 1, 100, 500)),
-        (50, Act::Kill(0)),
-        (50, Act::Restart(0)),
+        (50, ClusterAction::Kill(0)),
+        (50, ClusterAction::Restart(0)),
         (60, relay("n2", 2, 100, 500)),
     ];
-    assert_eq!(prices(&responses(&["rpc-relay"; 2], &acts)), [Some(202)]);
+    assert_eq!(prices(&responses(&["rpc-relay"; 2], &actions)), [Some(202)]);
 }
 
 // ---- scatter-gather ---------------------------------------------------------------------------------
 
-fn compare(need: usize) -> Act {
+fn compare(need: usize) -> ClusterAction {
     let body =
         r#"{"type": "compare", "shops": ["n4", "n2", "n3"], "article": 7, "need": NEED, "deadline": 200}"#;
     request(0, &body.replace("NEED", &need.to_string()))
 }
 
-fn compared(response: &Value) -> Vec<Option<i64>> {
+fn slot_prices(response: &Value) -> Vec<Option<i64>> {
     let Some(Value::List(slots)) = response.get("answers") else { panic!("{response} has no slots") };
     slots.iter().map(|slot| slot.get("price")?.as_int()).collect()
 }
 
 #[test]
-fn each_answer_is_in_the_slot_of_its_own_node() {
+fn each_response_is_in_the_slot_of_its_sender() {
     let responses = responses(&["scatter-gather"; 4], &[(0, compare(3))]);
-    assert_eq!(compared(&responses[0]), [Some(4_007), Some(2_007), Some(3_007)]);
+    assert_eq!(slot_prices(&responses[0]), [Some(4_007), Some(2_007), Some(3_007)]);
 }
 
 #[test]
-fn a_round_ends_with_its_last_needed_answer_or_at_its_deadline() {
+fn a_round_ends_at_its_quorum_or_its_deadline() {
     // Twice 10 ms on the way; with n3 dead there are two answers and no third.
     for (need, open) in [(2, [2, 0, 0]), (3, [3, 1, 0])] {
-        let looks = [1, 21, 201].map(|at_ms| (at_ms, Act::RecordViews));
-        let acts: Vec<_> = [(0, Act::Kill(2)), (0, compare(need))].into_iter().chain(looks).collect();
-        let played = play(&["scatter-gather"; 4], 1, 10, &acts, 500);
+        let snapshots = [1, 21, 201].map(|at_ms| (at_ms, ClusterAction::RecordViews));
+        let actions: Vec<_> =
+            [(0, ClusterAction::Kill(2)), (0, compare(need))].into_iter().chain(snapshots).collect();
+        let run = run_cluster(&["scatter-gather"; 4], 1, 10, &actions, 500);
         let expected = [3, open[1], open[2]].map(Value::Int);
-        assert_eq!(shown(&played, "open"), expected, "{need} are needed");
-        assert_eq!(compared(&responses_of(&played)[0]), [Some(4_007), Some(2_007), None]);
+        assert_eq!(view_field(&run, "open"), expected, "{need} are needed");
+        assert_eq!(slot_prices(&responses_of(&run)[0]), [Some(4_007), Some(2_007), None]);
     }
 }
 
 #[test]
-fn a_copy_of_an_answer_counts_for_no_second_node() {
-    let acts = [(0, Act::Kill(2)), (0, Act::Double(1, 1)), (0, compare(3)), (199, Act::RecordViews)];
-    let played = play(&["scatter-gather"; 4], 1, 10, &acts, 500);
+fn a_duplicate_response_does_not_count_twice() {
+    let actions = [
+        (0, ClusterAction::Kill(2)),
+        (0, ClusterAction::SetDuplication(1, 1)),
+        (0, compare(3)),
+        (199, ClusterAction::RecordViews),
+    ];
+    let run = run_cluster(&["scatter-gather"; 4], 1, 10, &actions, 500);
     // Each of two shops answers twice or more, and the round still waits for n3.
-    assert!(played.of_type("price_ok").iter().map(|sent| sent.arrived).sum::<usize>() >= 4);
-    assert_eq!(shown(&played, "open"), [Value::Int(1)]);
-    assert_eq!(played.responses.len(), 1);
+    assert!(run.of_type("price_ok").iter().map(|sent| sent.deliveries).sum::<usize>() >= 4);
+    assert_eq!(view_field(&run, "open"), [Value::Int(1)]);
+    assert_eq!(run.responses.len(), 1);
 }
 
 // ---- sweep-relay ------------------------------------------------------------------------------------
 
-fn pass_on(to: &str, article: i64) -> Act {
+fn sweep_request(to: &str, article: i64) -> ClusterAction {
     request(
         0,
         &format!(r#"{{"type": "relay", "to": "{to}", "ask": {{"type": "price", "article": {article}}}}}"#),
@@ -288,42 +306,43 @@ fn pass_on(to: &str, article: i64) -> Act {
 }
 
 #[test]
-fn a_call_is_given_up_by_the_first_sweep_that_finds_it_2000_ms_old() {
-    let looks = [2_499, 2_501, 2_999, 3_001].map(|at_ms| (at_ms, Act::RecordViews));
+fn a_call_expires_in_the_first_sweep_after_2000_ms() {
+    let snapshots = [2_499, 2_501, 2_999, 3_001].map(|at_ms| (at_ms, ClusterAction::RecordViews));
     // At 2,500 ms the calls are 2,400 and 1,999 ms old.
-    let acts = [(0, Act::Kill(1)), (100, pass_on("n2", 1)), (501, pass_on("n2", 2))];
-    let acts: Vec<_> = acts.into_iter().chain(looks).collect();
-    let played = play(&["sweep-relay"; 2], 1, 10, &acts, 0);
-    assert_eq!(shown(&played, "open"), [2, 1, 1, 0].map(Value::Int));
-    assert_eq!(codes(&responses_of(&played)), [Some(0), Some(0)]);
+    let actions = [(0, ClusterAction::Kill(1)), (100, sweep_request("n2", 1)), (501, sweep_request("n2", 2))];
+    let actions: Vec<_> = actions.into_iter().chain(snapshots).collect();
+    let run = run_cluster(&["sweep-relay"; 2], 1, 10, &actions, 0);
+    assert_eq!(view_field(&run, "open"), [2, 1, 1, 0].map(Value::Int));
+    assert_eq!(codes(&responses_of(&run)), [Some(0), Some(0)]);
 }
 
 #[test]
-fn the_oldest_call_is_given_up_first() {
+fn the_oldest_call_expires_first() {
     let numbered = |n: i64| {
         let body = r#"{"type": "price", "article": 1}"#;
         json(&format!(r#"{{"type": "relay", "msg_id": {n}, "to": "n2", "ask": {body}}}"#))
     };
     // All are given up by one sweep, at 2,500 ms.
-    let acts: Vec<_> = (1..=9_i64).map(|n| (n.unsigned_abs() * 10, Act::Request(0, numbered(n)))).collect();
-    let acts: Vec<_> = [(0, Act::Kill(1))].into_iter().chain(acts).collect();
-    let responses = responses(&["sweep-relay"; 2], &acts);
+    let actions: Vec<_> =
+        (1..=9_i64).map(|n| (n.unsigned_abs() * 10, ClusterAction::Request(0, numbered(n)))).collect();
+    let actions: Vec<_> = [(0, ClusterAction::Kill(1))].into_iter().chain(actions).collect();
+    let responses = responses(&["sweep-relay"; 2], &actions);
     let expired_ids: Vec<_> =
         responses.iter().filter_map(|response| response.get("in_reply_to")?.as_int()).collect();
     assert_eq!(expired_ids, (1..=9).collect::<Vec<_>>());
 }
 
 #[test]
-fn an_answer_takes_its_own_call_out_and_its_copy_none() {
-    let acts = [
-        (0, Act::Double(1, 1)),
-        (0, pass_on("n2", 7)),
-        (0, pass_on("n3", 7)),
-        (19, Act::Cut(2, 0)),
-        (50, Act::RecordViews),
+fn a_response_ends_only_its_own_call_even_if_duplicated() {
+    let actions = [
+        (0, ClusterAction::SetDuplication(1, 1)),
+        (0, sweep_request("n2", 7)),
+        (0, sweep_request("n3", 7)),
+        (19, ClusterAction::Cut(2, 0)),
+        (50, ClusterAction::RecordViews),
     ];
-    let played = play(&["sweep-relay"; 3], 1, 10, &acts, 3_000);
-    let responses = responses_of(&played);
+    let run = run_cluster(&["sweep-relay"; 3], 1, 10, &actions, 3_000);
+    let responses = responses_of(&run);
     assert_eq!((prices(&responses), codes(&responses)), (vec![Some(20_007), None], vec![None, Some(0)]));
-    assert_eq!(shown(&played, "open"), [Value::Int(1)]);
+    assert_eq!(view_field(&run, "open"), [Value::Int(1)]);
 }

@@ -2,19 +2,19 @@
 
 mod support;
 
-use modules::{Role, module, modules};
-use support::{Line, SERVICES, code, json, replies, replies_of, request};
+use modules::{ModuleRole, module, modules};
+use support::{SERVICES, ScriptStep, error_code, json, request, run_process, run_service};
 use trace::Value;
 
 const STORES: [&str; 3] = ["lin-kv", "seq-kv", "lww-kv"];
 
 /// One client's dialogue: each request with the whole reply that it must get.
-fn check(name: &str, dialogue: &[(&str, Value)]) {
-    let lines: Vec<Line> = dialogue.iter().map(|(body, _)| request(0, body)).collect();
-    let got = replies(name, 0, &lines);
-    assert_eq!(got.len(), dialogue.len(), "{name}");
-    for ((body, wanted), got) in dialogue.iter().zip(&got) {
-        assert_eq!(got.to_json(), wanted.to_json(), "{name}: {body}");
+fn assert_responses(name: &str, cases: &[(&str, Value)]) {
+    let steps: Vec<ScriptStep> = cases.iter().map(|(body, _)| request(0, body)).collect();
+    let actual = run_service(name, 0, &steps);
+    assert_eq!(actual.len(), cases.len(), "{name}");
+    for ((body, expected), actual) in cases.iter().zip(&actual) {
+        assert_eq!(actual.to_json(), expected.to_json(), "{name}: {body}");
     }
 }
 
@@ -29,10 +29,10 @@ fn error(msg_id: i64, code: i64, text: &str) -> Value {
 }
 
 #[test]
-fn each_service_is_there_by_name_and_says_what_it_is() {
-    assert!(SERVICES.iter().all(|name| module(Role::Service, name).is_some()));
-    assert!(module(Role::Service, "lin-kw").is_none() && module(Role::Node, "lin-kv").is_none());
-    for service in modules(Role::Service) {
+fn every_service_can_be_found_by_name_and_has_a_description() {
+    assert!(SERVICES.iter().all(|name| module(ModuleRole::Service, name).is_some()));
+    assert!(module(ModuleRole::Service, "lin-kw").is_none() && module(ModuleRole::Node, "lin-kv").is_none());
+    for service in modules(ModuleRole::Service) {
         assert!(
             service.description.ends_with('.') && service.description.len() > 40,
             "{}: {}",
@@ -43,9 +43,9 @@ fn each_service_is_there_by_name_and_says_what_it_is() {
 }
 
 #[test]
-fn lin_kv_reads_writes_and_compares() {
+fn lin_kv_supports_read_write_and_cas() {
     let no_key = r#"key "x" does not exist; write it first"#;
-    let dialogue = [
+    let cases = [
         (r#"{"type": "read", "msg_id": 1, "key": "x"}"#, error(1, 20, no_key)),
         (
             r#"{"type": "cas", "msg_id": 2, "key": "x", "from": 1, "to": 2}"#,
@@ -76,76 +76,80 @@ fn lin_kv_reads_writes_and_compares() {
             error(8, 10, r#"there is no request of type "delete" here, only read, write and cas"#),
         ),
     ];
-    check("lin-kv", &dialogue);
+    assert_responses("lin-kv", &cases);
 }
 
 #[test]
-fn a_cas_may_create_its_key_and_lww_kv_does_not_know_how() {
+fn a_cas_can_create_its_key_except_in_lww_kv() {
     let create =
         r#"{"type": "cas", "msg_id": 1, "key": "x", "from": 0, "to": 7, "create_if_not_exists": true}"#;
-    let made = json(r#"{"type": "cas_ok", "in_reply_to": 1}"#);
+    let created = json(r#"{"type": "cas_ok", "in_reply_to": 1}"#);
     let read = r#"{"type": "read", "key": "x"}"#;
     for name in ["lin-kv", "seq-kv"] {
         // The creator has seen the state that it made.
-        check(name, &[(create, made.clone()), (read, json(r#"{"type": "read_ok", "value": 7}"#))]);
+        assert_responses(
+            name,
+            &[(create, created.clone()), (read, json(r#"{"type": "read_ok", "value": 7}"#))],
+        );
         // A key that exists is compared all the same.
-        let repeated = replies(name, 0, &[request(0, create), request(0, create)]);
-        assert_eq!(code(&repeated[1]), Some(22), "{name}: {}", repeated[1]);
+        let repeated = run_service(name, 0, &[request(0, create), request(0, create)]);
+        assert_eq!(error_code(&repeated[1]), Some(22), "{name}: {}", repeated[1]);
     }
-    let refused = "key \"x\" does not exist on the replica that was asked; create_if_not_exists is not known \
+    let rejection = "key \"x\" does not exist on the replica that was asked; create_if_not_exists is not known \
                    here, so write it first";
-    check("lww-kv", &[(create, error(1, 20, refused))]);
+    assert_responses("lww-kv", &[(create, error(1, 20, rejection))]);
     let unset = r#"{"type": "cas", "key": "x", "from": 0, "to": 7, "create_if_not_exists": false}"#;
     for name in STORES {
-        assert_eq!(code(&replies(name, 0, &[request(0, unset)])[0]), Some(20), "{name}");
+        assert_eq!(error_code(&run_service(name, 0, &[request(0, unset)])[0]), Some(20), "{name}");
     }
 }
 
 #[test]
-fn lin_tso_counts_from_zero_for_everybody() {
-    let lines: Vec<Line> = (0..40).map(|n| request(n % 3, r#"{"type": "ts"}"#)).collect();
-    let wanted: Vec<Value> = (0..40).map(|ts| json(&format!(r#"{{"type": "ts_ok", "ts": {ts}}}"#))).collect();
-    assert_eq!(replies("lin-tso", 5, &lines), wanted);
-    let refused = error(9, 10, r#"there is no request of type "read" here, only ts"#);
-    check("lin-tso", &[(r#"{"type": "read", "msg_id": 9, "key": 1}"#, refused)]);
+fn lin_tso_counts_from_zero_across_all_clients() {
+    let steps: Vec<ScriptStep> = (0..40).map(|n| request(n % 3, r#"{"type": "ts"}"#)).collect();
+    let expected: Vec<Value> =
+        (0..40).map(|ts| json(&format!(r#"{{"type": "ts_ok", "ts": {ts}}}"#))).collect();
+    assert_eq!(run_service("lin-tso", 5, &steps), expected);
+    let rejection = error(9, 10, r#"there is no request of type "read" here, only ts"#);
+    assert_responses("lin-tso", &[(r#"{"type": "read", "msg_id": 9, "key": 1}"#, rejection)]);
 }
 
 #[test]
-fn keys_are_any_json_and_never_mixed_up() {
+fn different_json_values_are_different_keys() {
     let keys = ["1", "1.0", "\"1\"", "null", "true", "[1]", "[1, 2]", r#"{"a": 1}"#, r#"{"a": 1, "b": 2}"#];
     let write =
         |(n, key): (usize, &&str)| request(0, &format!(r#"{{"type": "write", "key": {key}, "value": {n}}}"#));
     let read = |key: &&str| request(0, &format!(r#"{{"type": "read", "key": {key}}}"#));
-    let mut lines: Vec<Line> = keys.iter().enumerate().map(write).collect();
-    lines.extend(keys.iter().map(read));
-    lines.push(read(&r#"{"b": 2, "a": 1}"#));
-    let got = replies("lin-kv", 0, &lines);
-    let read: Vec<i64> = got[keys.len()..].iter().map(support::number_read).collect();
+    let mut steps: Vec<ScriptStep> = keys.iter().enumerate().map(write).collect();
+    steps.extend(keys.iter().map(read));
+    steps.push(read(&r#"{"b": 2, "a": 1}"#));
+    let actual = run_service("lin-kv", 0, &steps);
+    let read: Vec<i64> = actual[keys.len()..].iter().map(support::number_read).collect();
     assert_eq!(read, [0, 1, 2, 3, 4, 5, 6, 7, 8, 8]);
 }
 
 #[test]
-fn a_killed_service_has_forgotten_everything() {
+fn a_service_loses_its_state_in_a_crash() {
     for name in STORES {
         let write = request(0, r#"{"type": "write", "key": "x", "value": 1}"#);
         let read = request(0, r#"{"type": "read", "key": "x"}"#);
         for seed in 0..20 {
-            let got = replies(name, seed, &[write.clone(), Line::Restart, read.clone()]);
-            assert_eq!(code(&got[1]), Some(20), "{name}, seed {seed}: {}", got[1]);
+            let actual = run_service(name, seed, &[write.clone(), ScriptStep::Restart, read.clone()]);
+            assert_eq!(error_code(&actual[1]), Some(20), "{name}, seed {seed}: {}", actual[1]);
         }
     }
     let ts = request(0, r#"{"type": "ts"}"#);
-    let got = replies("lin-tso", 0, &[ts.clone(), ts.clone(), Line::Restart, ts]);
-    assert_eq!(got[2], json(r#"{"type": "ts_ok", "ts": 0}"#));
+    let actual = run_service("lin-tso", 0, &[ts.clone(), ts.clone(), ScriptStep::Restart, ts]);
+    assert_eq!(actual[2], json(r#"{"type": "ts_ok", "ts": 0}"#));
 }
 
 /// Hands what it gets to a program, or to a copy of it made earlier.
-struct Forking {
+struct ForkingProcess {
     program: Box<dyn engine::Process>,
     copy: Option<Box<dyn engine::Process>>,
 }
 
-impl engine::Process for Forking {
+impl engine::Process for ForkingProcess {
     fn handle(&mut self, input: engine::Input<'_>, context: &mut engine::Context<'_>) {
         if let engine::Input::Message(delivery) = input
             && let trace::Payload::Body(body) = &**delivery.payload
@@ -171,8 +175,8 @@ impl engine::Process for Forking {
 }
 
 #[test]
-fn a_copy_goes_on_from_where_it_was_made() {
-    let lines = [
+fn a_fork_continues_from_the_state_at_which_it_was_made() {
+    let steps = [
         r#"{"type": "write", "key": "x", "value": 1}"#,
         r#"{"type": "fork"}"#,
         r#"{"type": "write", "key": "x", "value": 2}"#,
@@ -180,10 +184,10 @@ fn a_copy_goes_on_from_where_it_was_made() {
         r#"{"type": "swap"}"#,
         r#"{"type": "read", "key": "x"}"#,
     ];
-    let program = Box::new(Forking {
-        program: module(Role::Service, "lin-kv").unwrap().process(&[]).unwrap(),
+    let program = Box::new(ForkingProcess {
+        program: module(ModuleRole::Service, "lin-kv").unwrap().create_process(&[]).unwrap(),
         copy: None,
     });
-    let got = replies_of(program, 0, &lines.map(|body| request(0, body)));
-    assert_eq!([support::number_read(&got[3]), support::number_read(&got[5])], [2, 1]);
+    let actual = run_process(program, 0, &steps.map(|body| request(0, body)));
+    assert_eq!([support::number_read(&actual[3]), support::number_read(&actual[5])], [2, 1]);
 }

@@ -6,16 +6,16 @@ mod support;
 use engine::{Context, Effect, Input, Process};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
-use support::{Line, code, json, replies, replies_of, request};
+use support::{ScriptStep, error_code, json, request, run_process, run_service};
 use trace::{Payload, ProcessId, Value};
 
-type State = BTreeMap<String, Value>;
+type KvSnapshot = BTreeMap<String, Value>;
 
 /// What one request is answered with by a plain map, and the map afterwards.
-fn run(state: &State, body: &Value) -> (Value, State) {
+fn apply(state: &KvSnapshot, body: &Value) -> (Value, KvSnapshot) {
     let field = |name: &str| body.get(name).cloned().expect("requests of this test are whole");
     let (key, mut after) = (field("key").to_json(), state.clone());
-    let reply = match (body.get("type").and_then(Value::as_text).unwrap(), state.get(&key)) {
+    let response = match (body.get("type").and_then(Value::as_text).unwrap(), state.get(&key)) {
         ("read", Some(value)) => {
             return (Value::map([("type", Value::text("read_ok")), ("value", value.clone())]), after);
         }
@@ -30,17 +30,17 @@ fn run(state: &State, body: &Value) -> (Value, State) {
         ("cas", Some(_)) => r#"{"type": "error", "code": 22}"#,
         _ => r#"{"type": "error", "code": 20}"#,
     };
-    (json(reply), after)
+    (json(response), after)
 }
 
-trait Dumb: Default + Send + 'static {
+trait KvModel: Default + Send + 'static {
     fn respond(&mut self, from: ProcessId, body: &Value, context: &mut Context<'_>) -> Value;
 }
 
 #[derive(Default)]
-struct KvModelProcess<D>(D);
+struct KvModelProcess<M>(M);
 
-impl<D: Dumb> Process for KvModelProcess<D> {
+impl<M: KvModel> Process for KvModelProcess<M> {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         let Input::Message(delivery) = input else { return };
         let Payload::Body(body) = &**delivery.payload else { return };
@@ -49,7 +49,7 @@ impl<D: Dumb> Process for KvModelProcess<D> {
     }
 
     fn on_crash(&mut self) {
-        self.0 = D::default();
+        self.0 = M::default();
     }
 
     fn fork(&self) -> Option<Box<dyn Process>> {
@@ -59,67 +59,67 @@ impl<D: Dumb> Process for KvModelProcess<D> {
 
 /// seq-kv: a list of whole states, the last 32 of which can be seen.
 #[derive(Default)]
-struct Sequential {
-    states: VecDeque<State>,
+struct SeqKvModel {
+    states: VecDeque<KvSnapshot>,
     dropped: u64,
     seen: BTreeMap<ProcessId, u64>,
 }
 
-impl Dumb for Sequential {
+impl KvModel for SeqKvModel {
     fn respond(&mut self, from: ProcessId, body: &Value, context: &mut Context<'_>) -> Value {
         if self.states.is_empty() {
-            self.states.push_back(State::new());
+            self.states.push_back(KvSnapshot::new());
         }
         let newest = self.dropped + self.states.len() as u64 - 1;
-        let least = self.seen.get(&from).copied().unwrap_or(0).max(self.dropped);
-        let chosen = least + context.choose(newest - least + 1);
+        let oldest_allowed = self.seen.get(&from).copied().unwrap_or(0).max(self.dropped);
+        let chosen = oldest_allowed + context.choose(newest - oldest_allowed + 1);
         let state = &self.states[(chosen - self.dropped) as usize];
-        let (reply, after) = run(state, body);
+        let (response, after) = apply(state, body);
         if after == *state {
             self.seen.insert(from, chosen);
-            return reply;
+            return response;
         }
-        let (reply, after) = run(self.states.back().unwrap(), body);
+        let (response, after) = apply(self.states.back().unwrap(), body);
         self.states.push_back(after);
         if self.states.len() > 32 {
             self.states.pop_front();
             self.dropped += 1;
         }
         self.seen.insert(from, newest + 1);
-        reply
+        response
     }
 }
 
 /// lww-kv: two clocks and maps; every value with the stamp that it was written at.
 #[derive(Default)]
-struct Eventual([(u64, State, BTreeMap<String, u64>); 2]);
+struct LwwKvModel([(u64, KvSnapshot, BTreeMap<String, u64>); 2]);
 
-impl Dumb for Eventual {
+impl KvModel for LwwKvModel {
     fn respond(&mut self, _from: ProcessId, body: &Value, context: &mut Context<'_>) -> Value {
         let [source, into, serving] = [(); 3].map(|()| context.choose(2) as usize);
-        let (theirs, mut mine) = (self.0[source].clone(), self.0[into].clone());
-        mine.0 = theirs.0.max(mine.0);
-        for (key, stamp) in theirs.2 {
-            if mine.2.get(&key).is_none_or(|mine| *mine <= stamp) {
-                mine.1.insert(key.clone(), theirs.1[&key].clone());
-                mine.2.insert(key, stamp);
+        let (remote, mut local) = (self.0[source].clone(), self.0[into].clone());
+        local.0 = remote.0.max(local.0);
+        for (key, timestamp) in remote.2 {
+            if local.2.get(&key).is_none_or(|local| *local <= timestamp) {
+                local.1.insert(key.clone(), remote.1[&key].clone());
+                local.2.insert(key, timestamp);
             }
         }
-        self.0[into] = mine;
-        let (clock, state, stamps) = &mut self.0[serving];
-        let (reply, after) = run(state, body);
-        let kind = reply.get("type").and_then(Value::as_text);
+        self.0[into] = local;
+        let (clock, state, timestamps) = &mut self.0[serving];
+        let (response, after) = apply(state, body);
+        let kind = response.get("type").and_then(Value::as_text);
         if kind == Some("write_ok") || kind == Some("cas_ok") {
-            stamps.insert(body.get("key").unwrap().to_json(), *clock);
+            timestamps.insert(body.get("key").unwrap().to_json(), *clock);
             *clock += 1;
             *state = after;
         }
-        reply
+        response
     }
 }
 
 /// Requests by four clients over three keys, from a seed.
-fn mixture(seed: u64) -> Vec<Line> {
+fn random_requests(seed: u64) -> Vec<ScriptStep> {
     let mut state = seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1;
     let mut roll = move |sides: u64| {
         // Xorshift (Marsaglia 2003).
@@ -140,29 +140,32 @@ fn mixture(seed: u64) -> Vec<Line> {
 }
 
 /// What matters of replies: all but the sentences.
-fn in_short(replies: &[Value]) -> Vec<(Option<Value>, Option<Value>, Option<i64>)> {
-    let short = |reply: &Value| (reply.get("type").cloned(), reply.get("value").cloned(), code(reply));
-    replies.iter().map(short).collect()
+fn without_error_texts(responses: &[Value]) -> Vec<(Option<Value>, Option<Value>, Option<i64>)> {
+    let summarize = |response: &Value| {
+        (response.get("type").cloned(), response.get("value").cloned(), error_code(response))
+    };
+    responses.iter().map(summarize).collect()
 }
 
-fn check_equal<D: Dumb>(name: &str) {
+fn assert_matches_model<M: KvModel>(name: &str) {
     for seed in 0..200 {
-        let lines = mixture(seed);
-        let got = in_short(&replies(name, seed, &lines));
-        let wanted = in_short(&replies_of(Box::new(KvModelProcess::<D>::default()), seed, &lines));
-        let parting = got.iter().zip(&wanted).position(|(got, wanted)| got != wanted);
-        assert_eq!((parting, got.len()), (None, wanted.len()), "{name}, seed {seed}");
-        let others = in_short(&replies("lin-kv", seed, &lines));
-        assert_ne!(others, wanted, "{name}, seed {seed}: a linearizable store would be seen");
+        let steps = random_requests(seed);
+        let actual = without_error_texts(&run_service(name, seed, &steps));
+        let expected =
+            without_error_texts(&run_process(Box::new(KvModelProcess::<M>::default()), seed, &steps));
+        let first_difference = actual.iter().zip(&expected).position(|(actual, expected)| actual != expected);
+        assert_eq!((first_difference, actual.len()), (None, expected.len()), "{name}, seed {seed}");
+        let linearizable = without_error_texts(&run_service("lin-kv", seed, &steps));
+        assert_ne!(linearizable, expected, "{name}, seed {seed}: a linearizable store would be seen");
     }
 }
 
 #[test]
-fn seq_kv_answers_as_a_list_of_whole_states_would() {
-    check_equal::<Sequential>("seq-kv");
+fn seq_kv_matches_its_reference_model() {
+    assert_matches_model::<SeqKvModel>("seq-kv");
 }
 
 #[test]
-fn lww_kv_answers_as_two_plain_maps_with_clocks_would() {
-    check_equal::<Eventual>("lww-kv");
+fn lww_kv_matches_its_reference_model() {
+    assert_matches_model::<LwwKvModel>("lww-kv");
 }

@@ -3,25 +3,25 @@
 
 mod support;
 
-use modules::{Role, module};
-use support::{Line, code, json, replies_of, request};
+use modules::{ModuleRole, module};
+use support::{ScriptStep, error_code, json, request, run_process};
 use trace::Value;
 
 /// The last reply of a node to these lines.
-fn last(lines: &[Line]) -> Value {
-    let node = module(Role::Node, "version-store").unwrap().process(&[]).unwrap();
-    replies_of(node, 1, lines).pop().unwrap()
+fn last_response(steps: &[ScriptStep]) -> Value {
+    let node = module(ModuleRole::Node, "version-store").unwrap().create_process(&[]).unwrap();
+    run_process(node, 1, steps).pop().unwrap()
 }
 
-fn swap(versions: &[&str]) -> Line {
+fn swap(versions: &[&str]) -> ScriptStep {
     request(0, &format!(r#"{{"type": "swap", "table": {{"tea": [{}]}}}}"#, versions.join(", ")))
 }
 
 /// What is shown for tea after these lines: the values, and what has been seen.
-fn tea(mut lines: Vec<Line>) -> (Value, Value) {
-    lines.push(request(0, r#"{"type": "get", "key": "tea"}"#));
-    let got = last(&lines);
-    (got.get("values").unwrap().clone(), got.get("seen").unwrap().clone())
+fn get_tea(mut steps: Vec<ScriptStep>) -> (Value, Value) {
+    steps.push(request(0, r#"{"type": "get", "key": "tea"}"#));
+    let actual = last_response(&steps);
+    (actual.get("values").unwrap().clone(), actual.get("seen").unwrap().clone())
 }
 
 /// The table of the explanation: 4 and 5 come after 3, and 6 after all.
@@ -31,64 +31,67 @@ const FIVE: &str = r#"{"value": 5, "node": "n1", "number": 1, "seen": {"n2": 1},
 const SIX: &str = r#"{"value": 6, "node": "n1", "number": 2, "seen": {"n1": 1, "n2": 1, "n3": 1}, "ms": 1}"#;
 
 #[test]
-fn parker_1983_of_two_versions_in_conflict_both_stay_and_the_greater_stamp_says_nothing() {
-    let (values, seen) = tea(vec![swap(&[THREE]), swap(&[FOUR]), swap(&[FIVE, THREE])]);
+fn parker_1983_concurrent_versions_are_both_kept_regardless_of_clock_time() {
+    let (values, seen) = get_tea(vec![swap(&[THREE]), swap(&[FOUR]), swap(&[FIVE, THREE])]);
     assert_eq!(values, json("[4, 5]"));
     assert_eq!(seen, json(r#"{"n1": 1, "n2": 1, "n3": 1}"#));
 }
 
 #[test]
-fn what_comes_after_all_stays_alone_in_whatever_order_and_however_often_versions_come() {
+fn a_version_that_supersedes_all_others_wins_in_any_delivery_order() {
     let all = [THREE, FOUR, FIVE, SIX];
     for first in 0..4 {
-        let order: Vec<&str> = (0..4).map(|place| all[(first + place) % 4]).collect();
+        let order: Vec<&str> = (0..4).map(|index| all[(first + index) % 4]).collect();
         for order in [order.clone(), order.into_iter().rev().collect()] {
-            let lines = order.iter().chain(&order).map(|version| swap(&[version])).collect();
-            assert_eq!(tea(lines).0, json("[6]"), "{order:?}");
+            let steps = order.iter().chain(&order).map(|version| swap(&[version])).collect();
+            assert_eq!(get_tea(steps).0, json("[6]"), "{order:?}");
         }
     }
 }
 
 #[test]
-fn preguica_2010_two_puts_at_one_node_by_clients_who_had_seen_the_same_both_stay() {
+fn preguica_2010_concurrent_puts_at_the_same_node_are_both_kept() {
     let put =
         |value| request(0, &format!(r#"{{"type": "put", "key": "tea", "value": {value}, "seen": {{}}}}"#));
-    let (values, seen) = tea(vec![put(1), put(2)]);
+    let (values, seen) = get_tea(vec![put(1), put(2)]);
     assert_eq!((values, seen.clone()), (json("[1, 2]"), json(r#"{"service": 2}"#)));
     let third = format!(r#"{{"type": "put", "key": "tea", "value": 3, "seen": {}}}"#, seen.to_json());
-    assert_eq!(tea(vec![put(1), put(2), request(0, &third)]).0, json("[3]"));
+    assert_eq!(get_tea(vec![put(1), put(2), request(0, &third)]).0, json("[3]"));
 }
 
 #[test]
-fn a_confirmed_put_outlives_a_crash_and_the_next_one_has_another_number() {
+fn an_acknowledged_put_survives_a_crash_and_its_number_is_not_reused() {
     let put =
         |value| request(0, &format!(r#"{{"type": "put", "key": "tea", "value": {value}, "seen": {{}}}}"#));
-    let (values, seen) = tea(vec![put(1), put(2), Line::Restart, put(3)]);
+    let (values, seen) = get_tea(vec![put(1), put(2), ScriptStep::Restart, put(3)]);
     assert_eq!((values, seen), (json("[1, 2, 3]"), json(r#"{"service": 3}"#)));
 }
 
 #[test]
-fn what_is_no_version_changes_nothing() {
+fn malformed_versions_are_ignored() {
     let invalid = [
         r#"{"type": "swap", "table": {"tea": [7, {"value": 1}, {"value": 1, "node": "n1", "number": "1"}]}}"#,
         r#"{"type": "swap", "table": {"tea": {}}}"#,
         r#"{"type": "swap", "table": []}"#,
     ];
-    let (values, seen) = tea(invalid.map(|line| request(0, line)).to_vec());
+    let (values, seen) = get_tea(invalid.map(|body| request(0, body)).to_vec());
     assert_eq!((values, seen), (json("[]"), json("{}")));
-    assert_eq!(code(&last(&[request(0, r#"{"type": "put", "key": 3, "value": 4}"#)])), Some(12));
+    assert_eq!(
+        error_code(&last_response(&[request(0, r#"{"type": "put", "key": 3, "value": 4}"#)])),
+        Some(12)
+    );
 }
 
 // ---- the audit -----------------------------------------------------------------------------------
 
 fn audit(changes: &str, last_read: &str) -> Value {
     let history = format!(r#"{{"changes": [{changes}], "last": {last_read}}}"#);
-    let reply = last(&[request(0, &format!(r#"{{"type": "audit", "history": {history}}}"#))]);
-    reply.get("lost").unwrap().clone()
+    let response = last_response(&[request(0, &format!(r#"{{"type": "audit", "history": {history}}}"#))]);
+    response.get("lost").unwrap().clone()
 }
 
 #[test]
-fn what_was_read_by_whoever_put_what_is_read_is_not_lost() {
+fn puts_in_the_causal_past_of_a_final_read_are_not_lost() {
     let changes = r#"{"value": 3, "read": [], "ok": true}, {"value": 4, "read": [3], "ok": true},
         {"value": 5, "read": [3], "ok": true}, {"value": 6, "read": [5], "ok": false}"#;
     assert_eq!(audit(changes, r#"{"tea": [6]}"#), json("[4]"));
@@ -99,7 +102,7 @@ fn what_was_read_by_whoever_put_what_is_read_is_not_lost() {
 }
 
 #[test]
-fn changes_that_had_read_each_other_end_the_audit_too() {
+fn the_audit_terminates_on_a_cyclic_history() {
     let changes = r#"{"value": 1, "read": [2], "ok": true}, {"value": 2, "read": [1], "ok": true}"#;
     assert_eq!(audit(changes, r#"{"tea": [1]}"#), json("[]"));
 }

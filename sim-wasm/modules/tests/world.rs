@@ -2,24 +2,24 @@
 
 mod support;
 
-use modules::{Role, module};
-use support::{Line, json, replies_of, request};
+use modules::{ModuleRole, module};
+use support::{ScriptStep, json, request, run_process};
 use trace::Value;
 
-fn dialogue(name: &str, options: &[(&str, &str)], lines: &[&str]) -> Vec<Value> {
+fn run_with_options(name: &str, options: &[(&str, &str)], bodies: &[&str]) -> Vec<Value> {
     let options: Vec<_> = options.iter().map(|(key, value)| ((*key).to_owned(), json(value))).collect();
-    let process = module(Role::Service, name).unwrap().process(&options).unwrap();
-    let lines: Vec<Line> = lines.iter().map(|line| request(0, line)).collect();
-    replies_of(process, 1, &lines)
+    let process = module(ModuleRole::Service, name).unwrap().create_process(&options).unwrap();
+    let steps: Vec<ScriptStep> = bodies.iter().map(|body| request(0, body)).collect();
+    run_process(process, 1, &steps)
 }
 
-fn codes(replies: &[Value]) -> Vec<Option<i64>> {
-    replies.iter().map(|reply| reply.get("code").and_then(Value::as_int)).collect()
+fn codes(responses: &[Value]) -> Vec<Option<i64>> {
+    responses.iter().map(|response| response.get("code").and_then(Value::as_int)).collect()
 }
 
 #[test]
-fn a_put_is_done_only_at_the_version_that_it_names() {
-    let got = dialogue(
+fn a_put_succeeds_only_with_the_current_version() {
+    let actual = run_with_options(
         "store",
         &[("cells", r#"{"a": ["Ada", 3]}"#)],
         &[
@@ -34,43 +34,48 @@ fn a_put_is_done_only_at_the_version_that_it_names() {
             r#"{"type": "get", "key": "a"}"#,
         ],
     );
-    let codes = codes(&got);
-    assert_eq!(codes[..8], [None, None, Some(22), None, Some(20), Some(20), Some(12), Some(10)], "{got:?}");
+    let codes = codes(&actual);
     assert_eq!(
-        got[0],
+        codes[..8],
+        [None, None, Some(22), None, Some(20), Some(20), Some(12), Some(10)],
+        "{actual:?}"
+    );
+    assert_eq!(
+        actual[0],
         json(r#"{"type": "get_ok", "in_reply_to": 1, "key": "a", "value": "Ada", "version": 3}"#)
     );
-    assert_eq!(got[8], json(r#"{"type": "get_ok", "key": "a", "value": "Bo", "version": 4}"#));
+    assert_eq!(actual[8], json(r#"{"type": "get_ok", "key": "a", "value": "Bo", "version": 4}"#));
 }
 
 #[test]
-fn a_busy_store_refuses_and_does_nothing_until_it_is_busy_no_more() {
+fn a_busy_store_rejects_requests_without_effect() {
     let put = r#"{"type": "put", "key": "a", "value": 1, "version": 0}"#;
     let on = r#"{"type": "busy", "busy": true}"#;
     let off = r#"{"type": "busy", "busy": false}"#;
-    let got = dialogue("store", &[], &[on, put, r#"{"type": "get", "key": "a"}"#, off, put]);
-    assert_eq!(codes(&got), [None, Some(11), Some(11), None, None], "{got:?}");
+    let actual = run_with_options("store", &[], &[on, put, r#"{"type": "get", "key": "a"}"#, off, put]);
+    assert_eq!(codes(&actual), [None, Some(11), Some(11), None, None], "{actual:?}");
 }
 
 #[test]
-fn of_four_verdicts_in_a_row_one_is_a_no_until_all_are_approved() {
+fn the_auditor_refuses_one_in_four_until_approve_all() {
     let audit = r#"{"type": "audit", "item": "lamp", "buyer": "c1", "msg_id": 4}"#;
-    let got = dialogue("auditor", &[("after_ms", "0")], &[audit; 40]);
-    let noes = |replies: &[Value]| {
-        replies.iter().filter(|one| one.get("approved") == Some(&Value::Bool(false))).count()
+    let actual = run_with_options("auditor", &[("after_ms", "0")], &[audit; 40]);
+    let refusal_count = |responses: &[Value]| {
+        responses.iter().filter(|response| response.get("approved") == Some(&Value::Bool(false))).count()
     };
-    assert!(got.chunks(4).all(|four| noes(four) == 1), "{got:?}");
-    let mut lines = vec![r#"{"type": "approve_all"}"#];
-    lines.extend([audit; 20]);
-    assert_eq!(noes(&dialogue("auditor", &[("after_ms", "0")], &lines)), 0);
-    let invalid = dialogue("auditor", &[], &[r#"{"type": "audit", "item": 3}"#, r#"{"type": "sell"}"#]);
+    assert!(actual.chunks(4).all(|block| refusal_count(block) == 1), "{actual:?}");
+    let mut bodies = vec![r#"{"type": "approve_all"}"#];
+    bodies.extend([audit; 20]);
+    assert_eq!(refusal_count(&run_with_options("auditor", &[("after_ms", "0")], &bodies)), 0);
+    let invalid =
+        run_with_options("auditor", &[], &[r#"{"type": "audit", "item": 3}"#, r#"{"type": "sell"}"#]);
     assert_eq!(codes(&invalid), [Some(12), Some(10)]);
 }
 
 #[test]
-fn options_of_a_module_are_read_with_suspicion() {
-    let auditor = module(Role::Service, "auditor").unwrap();
-    let error = auditor.process(&[("after".to_owned(), Value::Int(3))]).err().unwrap();
+fn an_unknown_option_is_rejected_with_a_suggestion() {
+    let auditor = module(ModuleRole::Service, "auditor").unwrap();
+    let error = auditor.create_process(&[("after".to_owned(), Value::Int(3))]).err().unwrap();
     assert!(
         error.starts_with("module \"auditor\" has no option \"after\"; did you mean \"after_ms\"?"),
         "{error}"

@@ -19,9 +19,9 @@ impl ProgramProvider for Nodes {
     }
 
     fn service(&mut self, name: &str, _: &[(String, Value)]) -> ProvidedProgram {
-        let service = modules::module(modules::Role::Service, name)
+        let service = modules::module(modules::ModuleRole::Service, name)
             .expect("the scenario asks for services that there are");
-        ProvidedProgram::Plays(service.process(&[]).expect("it needs no options"))
+        ProvidedProgram::Plays(service.create_process(&[]).expect("it needs no options"))
     }
 
     fn fork(&self) -> Option<Box<dyn ProgramProvider>> {

@@ -13,10 +13,10 @@
 //!
 //! Between nodes: `gossip {messages}`, answered with `gossip_ok {messages}`.
 
-use super::links::{Links, Plan};
-use super::values::Values;
-use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
-use crate::{Module, Role};
+use super::overlay::{Overlay, OverlayKind};
+use super::values::BroadcastValues;
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::ProcessId;
 
@@ -25,55 +25,59 @@ pub const MODULE: Module = Module {
     name: "batch-cast",
     description: "The tree of `tree-cast` with batching. It collects new values for each neighbour and sends them every \
            100 ms, at most 100 in one message. It sends values again until they are acknowledged.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(BatchCast::new())),
+    factory: |_| Box::new(ProtocolProcess(BatchCast::new())),
 };
 
 /// From one flush of all outboxes to the next.
-const FLUSH_MS: u64 = 100;
+const FLUSH_INTERVAL_MS: u64 = 100;
 /// After so long without a confirmation a value is due again.
 const RESEND_MS: u64 = 300;
 /// Values in a message at the most.
-const BATCH_MAX: usize = 100;
+const BATCH_VALUES_MAX: usize = 100;
 /// The only timer.
-const FLUSH: u64 = 0;
+const FLUSH_TIMER: u64 = 0;
 
 /// What waits for a neighbour's confirmation: the places of values, and when each was sent last, if it was.
 type Outbox = BTreeMap<usize, Option<u64>>;
 
 #[derive(Debug, Clone)]
 struct BatchCast {
-    links: Links,
-    values: Values,
+    overlay: Overlay,
+    values: BroadcastValues,
     outboxes: BTreeMap<ProcessId, Outbox>,
 }
 
 impl BatchCast {
     fn new() -> Self {
-        Self { links: Links::new(Plan::Tree), values: Values::default(), outboxes: BTreeMap::new() }
+        Self {
+            overlay: Overlay::new(OverlayKind::Tree),
+            values: BroadcastValues::default(),
+            outboxes: BTreeMap::new(),
+        }
     }
 
-    fn gossip(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_gossip(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let batch = message.list("messages");
         context.reply(message, "gossip_ok", [("messages", list(batch.iter().cloned()))]);
         for value in batch {
-            let new_index = self.values.keep(value);
-            self.pass_on(new_index, message.from, context);
+            let new_index = self.values.insert(value);
+            self.forward(new_index, message.from, context);
         }
     }
 
-    fn pass_on(&mut self, new_index: Option<usize>, sender: ProcessId, context: &NodeContext<'_, '_>) {
-        let Some(place) = new_index else { return };
-        for neighbour in self.links.all_but(sender, context) {
-            self.outboxes.entry(neighbour).or_default().insert(place, None);
+    fn forward(&mut self, new_index: Option<usize>, sender: ProcessId, context: &NodeContext<'_, '_>) {
+        let Some(index) = new_index else { return };
+        for neighbour in self.overlay.neighbours_except(sender, context) {
+            self.outboxes.entry(neighbour).or_default().insert(index, None);
         }
     }
 
-    fn confirmed(&mut self, message: &Message<'_>) {
+    fn on_ack(&mut self, message: &Message<'_>) {
         let Some(outbox) = self.outboxes.get_mut(&message.from) else { return };
-        for place in message.list("messages").iter().filter_map(|value| self.values.place(value)) {
-            outbox.remove(&place);
+        for index in message.list("messages").iter().filter_map(|value| self.values.index_of(value)) {
+            outbox.remove(&index);
         }
     }
 
@@ -81,12 +85,12 @@ impl BatchCast {
         let now_ms = context.now_ms();
         for (neighbour, outbox) in &mut self.outboxes {
             let due: Vec<usize> =
-                outbox.iter().filter(|(_, sent)| is_due(**sent, now_ms)).map(|(place, _)| *place).collect();
-            for batch in due.chunks(BATCH_MAX) {
-                let values = batch.iter().map(|place| self.values.at(*place).clone());
+                outbox.iter().filter(|(_, sent)| is_due(**sent, now_ms)).map(|(index, _)| *index).collect();
+            for batch in due.chunks(BATCH_VALUES_MAX) {
+                let values = batch.iter().map(|index| self.values.get(*index).clone());
                 context.send(*neighbour, "gossip", [("messages", list(values))]);
             }
-            outbox.extend(due.into_iter().map(|place| (place, Some(now_ms))));
+            outbox.extend(due.into_iter().map(|index| (index, Some(now_ms))));
         }
     }
 }
@@ -96,39 +100,39 @@ fn is_due(sent_ms: Option<u64>, now_ms: u64) -> bool {
     sent_ms.is_none_or(|sent_ms| now_ms - sent_ms >= RESEND_MS)
 }
 
-impl Program for BatchCast {
-    fn fresh(&self) -> Self {
+impl Protocol for BatchCast {
+    fn restarted(&self) -> Self {
         Self::new()
     }
 
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
-        context.after(FLUSH, FLUSH_MS);
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
+        context.set_timer(FLUSH_TIMER, FLUSH_INTERVAL_MS);
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            "gossip" => self.gossip(message, context),
-            "gossip_ok" => self.confirmed(message),
+            "gossip" => self.on_gossip(message, context),
+            "gossip_ok" => self.on_ack(message),
             kind => {
                 if kind == "topology" {
-                    self.links.topology(message, context);
-                    let neighbours = self.links.all(context);
+                    self.overlay.on_topology(message, context);
+                    let neighbours = self.overlay.neighbours(context);
                     self.outboxes.retain(|neighbour, _| neighbours.contains(neighbour));
                 }
-                let new_index = self.values.serve(message, context);
-                self.pass_on(new_index, message.from, context);
+                let new_index = self.values.handle_client_request(message, context);
+                self.forward(new_index, message.from, context);
             }
         }
     }
 
-    fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
+    fn on_timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
         self.flush(context);
-        context.after(FLUSH, FLUSH_MS);
+        context.set_timer(FLUSH_TIMER, FLUSH_INTERVAL_MS);
     }
 
     fn variables(&self) -> Fields {
-        let values = |outbox: &Outbox| list(outbox.keys().map(|place| self.values.at(*place).clone()));
+        let values = |outbox: &Outbox| list(outbox.keys().map(|index| self.values.get(*index).clone()));
         let outboxes = self.outboxes.values().map(values);
-        vec![("messages", self.values.all()), ("outboxes", list(outboxes))]
+        vec![("messages", self.values.to_list()), ("outboxes", list(outboxes))]
     }
 }

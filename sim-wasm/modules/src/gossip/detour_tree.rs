@@ -34,10 +34,10 @@
 //! Leitão, Pereira and Rodrigues, Epidemic Broadcast Trees (2007), on fault tolerance and tree repair; there lazy links
 //! do what the known shape of the tree does here, see `eager-lazy`.
 
-use super::links::{Links, Plan, beside};
-use super::values::Values;
-use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
-use crate::{Module, Role};
+use super::overlay::{Overlay, OverlayKind, tree_neighbours};
+use super::values::BroadcastValues;
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
+use crate::{Module, ModuleRole};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{ProcessId, Value};
 
@@ -47,38 +47,38 @@ pub const MODULE: Module = Module {
     description: "The tree of `tree-cast` with failure handling. If a neighbour does not acknowledge a value within 150 \
            ms, it treats the neighbour as crashed and sends to the nodes behind it instead. It checks every second \
            whether the neighbour is back.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(DetourTree::default())),
+    factory: |_| Box::new(ProtocolProcess(DetourTree::default())),
 };
 
 /// A confirmation is back after 100 ms in the task.
-const CONFIRM_MS: u64 = 150;
+const ACK_TIMEOUT_MS: u64 = 150;
 /// From one probe of a dead node to the next.
-const PROBE_MS: u64 = 1_000;
+const PROBE_INTERVAL_MS: u64 = 1_000;
 
 /// What a node waits for an answer to.
 #[derive(Debug, Clone)]
 enum DetourRequest {
     /// Whether this node has a value, by its place, after those were gone around.
-    Gossip { to: ProcessId, place: usize, around: Vec<ProcessId> },
+    Gossip { to: ProcessId, index: usize, bypassed: Vec<ProcessId> },
     /// Whether it is there; `is_first` if it has not been silent to the one before.
     Probe { to: ProcessId, is_first: bool },
 }
 
 #[derive(Debug, Clone, Default)]
 struct DetourTree {
-    values: Values,
+    values: BroadcastValues,
     /// The places of those that came as news, and were passed on. Others were only brought as missed.
-    passed_on: BTreeSet<usize>,
+    forwarded: BTreeSet<usize>,
     /// Who is sent nothing but probes.
     suspected: BTreeSet<ProcessId>,
     /// Who is being asked whether it is there.
-    watched: BTreeSet<ProcessId>,
+    being_probed: BTreeSet<ProcessId>,
     /// Questions without an answer, by number. Each has a timer of this name; the timer of a dead node's next probe has
     /// the number of that node, which is smaller than that of any question.
-    open: BTreeMap<u64, DetourRequest>,
-    last_number: u64,
+    pending: BTreeMap<u64, DetourRequest>,
+    last_msg_id: u64,
 }
 
 impl DetourTree {
@@ -92,54 +92,55 @@ impl DetourTree {
         request: DetourRequest,
         context: &mut NodeContext<'_, '_>,
     ) {
-        self.last_number += 1;
+        self.last_msg_id += 1;
         let (DetourRequest::Gossip { to, .. } | DetourRequest::Probe { to, .. }) = request;
-        fields.push(("msg_id", Value::Int(self.last_number.cast_signed())));
+        fields.push(("msg_id", Value::Int(self.last_msg_id.cast_signed())));
         context.send(to, kind, fields);
-        context.after(self.last_number, CONFIRM_MS);
-        self.open.insert(self.last_number, request);
+        context.set_timer(self.last_msg_id, ACK_TIMEOUT_MS);
+        self.pending.insert(self.last_msg_id, request);
     }
 
     fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let Some(number) = message.in_reply_to().map(i64::cast_unsigned) else { return };
-        let Some(DetourRequest::Gossip { to, .. } | DetourRequest::Probe { to, .. }) = self.open.get(&number)
+        let Some(msg_id) = message.in_reply_to().map(i64::cast_unsigned) else { return };
+        let Some(DetourRequest::Gossip { to, .. } | DetourRequest::Probe { to, .. }) =
+            self.pending.get(&msg_id)
         else {
             return;
         };
         if *to != message.from {
             return;
         }
-        context.cancel(number);
-        if let Some(DetourRequest::Probe { to, .. }) = self.open.remove(&number) {
-            self.is_there(to, message.list("messages"), context);
+        context.cancel_timer(msg_id);
+        if let Some(DetourRequest::Probe { to, .. }) = self.pending.remove(&msg_id) {
+            self.on_probe_response(to, message.list("messages"), context);
         }
     }
 
     // ---- values ---------------------------------------------------------------------------------
 
-    fn gossip(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_gossip(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(value) = message.get("message") else { return };
         context.reply(message, "gossip_ok", [("message", value.clone())]);
         let names = message.list("around").iter().filter_map(Value::as_text);
-        let around: Vec<ProcessId> = names.filter_map(|name| context.who(name)).collect();
-        self.learn(value, message.from, &around, context);
-        around.into_iter().for_each(|node| self.watch(node, context));
+        let bypassed: Vec<ProcessId> = names.filter_map(|name| context.lookup(name)).collect();
+        self.store_and_forward(value, message.from, &bypassed, context);
+        bypassed.into_iter().for_each(|node| self.start_probing(node, context));
     }
 
     /// Keeps a value and passes it on, the first time that it comes as news.
-    fn learn(
+    fn store_and_forward(
         &mut self,
         value: &Value,
         sender: ProcessId,
-        around: &[ProcessId],
+        bypassed: &[ProcessId],
         context: &mut NodeContext<'_, '_>,
     ) {
-        let place = self.values.keep(value).or_else(|| self.values.place(value));
-        let place = place.expect("a value that is not new is known");
-        if self.passed_on.insert(place) {
-            let onward = Links::new(Plan::Tree).all_but(sender, context);
-            for node in onward.into_iter().filter(|node| !around.contains(node)) {
-                self.send_value(node, place, Vec::new(), context);
+        let index = self.values.insert(value).or_else(|| self.values.index_of(value));
+        let index = index.expect("a value that is not new is known");
+        if self.forwarded.insert(index) {
+            let targets = Overlay::new(OverlayKind::Tree).neighbours_except(sender, context);
+            for node in targets.into_iter().filter(|node| !bypassed.contains(node)) {
+                self.send_value(node, index, Vec::new(), context);
             }
         }
     }
@@ -148,31 +149,31 @@ impl DetourTree {
     fn send_value(
         &mut self,
         to: ProcessId,
-        place: usize,
-        around: Vec<ProcessId>,
+        index: usize,
+        bypassed: Vec<ProcessId>,
         context: &mut NodeContext<'_, '_>,
     ) {
         if self.suspected.contains(&to) {
-            return self.go_around(to, place, around, context);
+            return self.bypass(to, index, bypassed, context);
         }
-        let names = list(around.iter().map(|node| Value::text(context.name(*node))));
-        let fields = vec![("message", self.values.at(place).clone()), ("around", names)];
-        self.send_request("gossip", fields, DetourRequest::Gossip { to, place, around }, context);
+        let names = list(bypassed.iter().map(|node| Value::text(context.name(*node))));
+        let fields = vec![("message", self.values.get(index).clone()), ("around", names)];
+        self.send_request("gossip", fields, DetourRequest::Gossip { to, index, bypassed }, context);
     }
 
     /// Tells the neighbours of a dead node in its place, but for the one on this side. With each dead node in a row
     /// `around` grows, and nobody in it is told: this ends.
-    fn go_around(
+    fn bypass(
         &mut self,
         suspect: ProcessId,
-        place: usize,
-        mut around: Vec<ProcessId>,
+        index: usize,
+        mut bypassed: Vec<ProcessId>,
         context: &mut NodeContext<'_, '_>,
     ) {
-        around.push(suspect);
-        for node in beside(suspect, context) {
-            if !around.contains(&node) {
-                self.send_value(node, place, around.clone(), context);
+        bypassed.push(suspect);
+        for node in tree_neighbours(suspect, context) {
+            if !bypassed.contains(&node) {
+                self.send_value(node, index, bypassed.clone(), context);
             }
         }
     }
@@ -180,8 +181,8 @@ impl DetourTree {
     // ---- who is there ---------------------------------------------------------------------------
 
     /// Asks a node whether it is there, unless it is being asked already.
-    fn watch(&mut self, node: ProcessId, context: &mut NodeContext<'_, '_>) {
-        if node != context.me() && self.watched.insert(node) {
+    fn start_probing(&mut self, node: ProcessId, context: &mut NodeContext<'_, '_>) {
+        if node != context.me() && self.being_probed.insert(node) {
             self.send_request(
                 "probe",
                 Vec::new(),
@@ -192,63 +193,68 @@ impl DetourTree {
     }
 
     /// A node was silent to a probe. At the first time its neighbours are asked, too: they are this one's to tell now.
-    fn is_silent(&mut self, node: ProcessId, is_first: bool, context: &mut NodeContext<'_, '_>) {
-        context.after(node.0.into(), PROBE_MS - CONFIRM_MS);
+    fn on_probe_timeout(&mut self, node: ProcessId, is_first: bool, context: &mut NodeContext<'_, '_>) {
+        context.set_timer(node.0.into(), PROBE_INTERVAL_MS - ACK_TIMEOUT_MS);
         if is_first {
             self.suspected.insert(node);
-            beside(node, context).into_iter().for_each(|other| self.watch(other, context));
+            tree_neighbours(node, context).into_iter().for_each(|other| self.start_probing(other, context));
         }
     }
 
     /// A node has answered a probe. If it was held dead, it is brought what it has missed, and told by itself from now on.
-    fn is_there(&mut self, node: ProcessId, has: &[Value], context: &mut NodeContext<'_, '_>) {
-        self.watched.remove(&node);
+    fn on_probe_response(
+        &mut self,
+        node: ProcessId,
+        its_values: &[Value],
+        context: &mut NodeContext<'_, '_>,
+    ) {
+        self.being_probed.remove(&node);
         if self.suspected.remove(&node) {
-            context.send(node, "missed", [("messages", self.values.without(has))]);
+            context.send(node, "missed", [("messages", self.values.without(its_values))]);
         }
     }
 }
 
-impl Program for DetourTree {
-    fn fresh(&self) -> Self {
+impl Protocol for DetourTree {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         // So that no answer to a question of an earlier life is taken for one to a question of this.
-        self.last_number = u64::from(context.incarnation()) << 32;
+        self.last_msg_id = u64::from(context.incarnation()) << 32;
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (message.kind, message.get("message")) {
             ("broadcast", Some(value)) => {
                 context.reply(message, "broadcast_ok", []);
-                self.learn(value, message.from, &[], context);
+                self.store_and_forward(value, message.from, &[], context);
             }
-            ("gossip", _) => self.gossip(message, context),
+            ("gossip", _) => self.on_gossip(message, context),
             ("gossip_ok" | "probe_ok", _) => self.on_response(message, context),
-            ("probe", _) => context.reply(message, "probe_ok", [("messages", self.values.all())]),
+            ("probe", _) => context.reply(message, "probe_ok", [("messages", self.values.to_list())]),
             // If one of these still comes as news, somebody counts on its being passed on.
             ("missed", _) => message.list("messages").iter().for_each(|value| {
-                self.values.keep(value);
+                self.values.insert(value);
             }),
             _ => {
-                self.values.serve(message, context);
+                self.values.handle_client_request(message, context);
             }
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        match self.open.remove(&token) {
-            Some(DetourRequest::Gossip { to, place, around }) => {
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        match self.pending.remove(&token) {
+            Some(DetourRequest::Gossip { to, index, bypassed }) => {
                 self.suspected.insert(to);
-                self.go_around(to, place, around, context);
-                self.watch(to, context);
+                self.bypass(to, index, bypassed, context);
+                self.start_probing(to, context);
             }
-            Some(DetourRequest::Probe { to, is_first }) => self.is_silent(to, is_first, context),
+            Some(DetourRequest::Probe { to, is_first }) => self.on_probe_timeout(to, is_first, context),
             None => {
-                if let Ok(number) = u32::try_from(token) {
-                    let probe = DetourRequest::Probe { to: ProcessId(number), is_first: false };
+                if let Ok(node_id) = u32::try_from(token) {
+                    let probe = DetourRequest::Probe { to: ProcessId(node_id), is_first: false };
                     self.send_request("probe", Vec::new(), probe, context);
                 }
             }
@@ -256,10 +262,10 @@ impl Program for DetourTree {
     }
 
     fn variables(&self) -> Fields {
-        let unconfirmed = self.open.values().filter_map(|request| match request {
-            DetourRequest::Gossip { place, .. } => Some(self.values.at(*place).clone()),
+        let unacknowledged = self.pending.values().filter_map(|request| match request {
+            DetourRequest::Gossip { index, .. } => Some(self.values.get(*index).clone()),
             DetourRequest::Probe { .. } => None,
         });
-        vec![("messages", self.values.all()), ("unconfirmed", list(unconfirmed))]
+        vec![("messages", self.values.to_list()), ("unconfirmed", list(unacknowledged))]
     }
 }

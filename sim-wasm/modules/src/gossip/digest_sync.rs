@@ -30,9 +30,9 @@
 //! | client | `broadcast {message}` | `broadcast_ok`: a text; and `load {messages}`, `load_ok`: many |
 //! | client | `read {}` | `read_ok {messages}` |
 
-use super::values::Values;
-use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
-use crate::{Module, Role};
+use super::values::BroadcastValues;
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
+use crate::{Module, ModuleRole};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Digest, Value};
 
@@ -41,20 +41,20 @@ pub const MODULE: Module = Module {
     name: "digest-sync",
     description: "Anti-entropy with digests. Every 500 ms it compares 64 digests with one random node. Where digests \
            differ, the two nodes compare IDs, and then send each other only the missing texts.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(DigestSync::default())),
+    factory: |_| Box::new(ProtocolProcess(DigestSync::default())),
 };
 
 const BUCKETS: usize = 64;
 /// From one exchange that it begins to the next.
-const EXCHANGE_MS: u64 = 500;
+const EXCHANGE_INTERVAL_MS: u64 = 500;
 /// Longer than any trip there and back: what was asked for and has not come by then is not coming.
-const PATIENCE_MS: u64 = 400;
+const REQUEST_TIMEOUT_MS: u64 = 400;
 /// Texts in a message at the most.
-const BATCH_MAX: usize = 100;
+const BATCH_TEXTS_MAX: usize = 100;
 /// The only timer.
-const EXCHANGE: u64 = 0;
+const EXCHANGE_TIMER: u64 = 0;
 
 /// Stands for a text: the first 48 bits of its hash.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -70,11 +70,11 @@ impl TextId {
         (self.0 >> 32) as usize % BUCKETS
     }
 
-    const fn number(self) -> u64 {
+    const fn checksum(self) -> u64 {
         self.0 & 0xffff_ffff
     }
 
-    fn value(self) -> Value {
+    fn to_value(self) -> Value {
         Value::Int(self.0.cast_signed())
     }
 }
@@ -82,8 +82,8 @@ impl TextId {
 #[derive(Debug, Clone)]
 struct DigestSync {
     /// What it knows, and where each text stands in it.
-    values: Values,
-    places: BTreeMap<TextId, usize>,
+    values: BroadcastValues,
+    indices: BTreeMap<TextId, usize>,
     digests: [u64; BUCKETS],
     /// When somebody was last asked for a text that has not come yet.
     requested_ms: BTreeMap<TextId, u64>,
@@ -92,8 +92,8 @@ struct DigestSync {
 impl Default for DigestSync {
     fn default() -> Self {
         Self {
-            values: Values::default(),
-            places: BTreeMap::new(),
+            values: BroadcastValues::default(),
+            indices: BTreeMap::new(),
             digests: [0; BUCKETS],
             requested_ms: BTreeMap::new(),
         }
@@ -101,20 +101,20 @@ impl Default for DigestSync {
 }
 
 impl DigestSync {
-    fn keep(&mut self, value: &Value) {
-        let place = value.as_text().and_then(|_| self.values.keep(value));
-        self.enter(place);
+    fn insert(&mut self, value: &Value) {
+        let index = value.as_text().and_then(|_| self.values.insert(value));
+        self.add_to_digests(index);
     }
 
     /// Enters a new text into the digests. One that is known must not come here: a second XOR takes it out again.
-    fn enter(&mut self, place: Option<usize>) {
-        let Some((place, text)) = place.and_then(|place| Some((place, self.values.at(place).as_text()?)))
+    fn add_to_digests(&mut self, index: Option<usize>) {
+        let Some((index, text)) = index.and_then(|index| Some((index, self.values.get(index).as_text()?)))
         else {
             return;
         };
         let id = TextId::of(text);
-        self.places.insert(id, place);
-        self.digests[id.bucket()] ^= id.number();
+        self.indices.insert(id, index);
+        self.digests[id.bucket()] ^= id.checksum();
         self.requested_ms.remove(&id);
     }
 
@@ -124,16 +124,16 @@ impl DigestSync {
 
     /// The ids here that belong to one of these buckets.
     fn ids_in(&self, buckets: &[Value]) -> Vec<TextId> {
-        let is_wanted: Vec<bool> =
+        let is_selected: Vec<bool> =
             (0..BUCKETS).map(|bucket| buckets.contains(&Value::Int(bucket as i64))).collect();
-        self.places.keys().copied().filter(|id| is_wanted[id.bucket()]).collect()
+        self.indices.keys().copied().filter(|id| is_selected[id.bucket()]).collect()
     }
 
     /// Names what is here in the buckets that differ. Where none does there is nothing to say.
-    fn compare(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let theirs = message.list("digest");
+    fn on_digest(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let remote = message.list("digest");
         let differs = |bucket: &usize| {
-            theirs
+            remote
                 .get(*bucket)
                 .is_some_and(|number| number.as_int() != Some(self.digests[*bucket].cast_signed()))
         };
@@ -146,38 +146,38 @@ impl DigestSync {
     }
 
     /// Asks for what is lacking here, and offers what is lacking there.
-    fn fetch(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let theirs = read_ids(message.list("ids"));
+    fn on_ids(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let remote = parse_ids(message.list("ids"));
         let mut offer = self.ids_in(message.list("buckets"));
-        offer.retain(|id| !theirs.contains(id));
-        let want = self.lacking(theirs.into_iter(), context.now_ms());
+        offer.retain(|id| !remote.contains(id));
+        let want = self.mark_requested(remote.into_iter(), context.now_ms());
         if !want.is_empty() || !offer.is_empty() {
             context.reply(message, "trade", [("want", ids(want)), ("offer", ids(offer))]);
         }
     }
 
     /// Those that are neither here nor on their way, which from now on they are.
-    fn lacking(&mut self, named: impl Iterator<Item = TextId>, now_ms: u64) -> Vec<TextId> {
-        let is_coming = |requested_ms: &u64| now_ms - requested_ms < PATIENCE_MS;
-        let mut found = Vec::new();
-        for id in named {
-            if !self.places.contains_key(&id) && !self.requested_ms.get(&id).is_some_and(is_coming) {
+    fn mark_requested(&mut self, candidates: impl Iterator<Item = TextId>, now_ms: u64) -> Vec<TextId> {
+        let is_pending = |requested_ms: &u64| now_ms - requested_ms < REQUEST_TIMEOUT_MS;
+        let mut missing = Vec::new();
+        for id in candidates {
+            if !self.indices.contains_key(&id) && !self.requested_ms.get(&id).is_some_and(is_pending) {
                 self.requested_ms.insert(id, now_ms);
-                found.push(id);
+                missing.push(id);
             }
         }
-        found
+        missing
     }
 
     /// Sends what is wanted, and asks for what is offered.
-    fn trade(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let wanted = read_ids(message.list("want"));
-        let places: Vec<usize> = wanted.iter().filter_map(|id| self.places.get(id)).copied().collect();
-        for batch in places.chunks(BATCH_MAX) {
-            let texts = batch.iter().map(|place| self.values.at(*place).clone());
+    fn on_trade(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let requested = parse_ids(message.list("want"));
+        let indices: Vec<usize> = requested.iter().filter_map(|id| self.indices.get(id)).copied().collect();
+        for batch in indices.chunks(BATCH_TEXTS_MAX) {
+            let texts = batch.iter().map(|index| self.values.get(*index).clone());
             context.send(message.from, "values", [("values", list(texts))]);
         }
-        let want = self.lacking(read_ids(message.list("offer")).into_iter(), context.now_ms());
+        let want = self.mark_requested(parse_ids(message.list("offer")).into_iter(), context.now_ms());
         if !want.is_empty() {
             context.send(message.from, "trade", [("want", ids(want)), ("offer", list([]))]);
         }
@@ -186,53 +186,53 @@ impl DigestSync {
 
 /// A list of ids.
 fn ids(ids: impl IntoIterator<Item = TextId>) -> Value {
-    list(ids.into_iter().map(TextId::value))
+    list(ids.into_iter().map(TextId::to_value))
 }
 
 /// The ids in a list, each once.
-fn read_ids(values: &[Value]) -> BTreeSet<TextId> {
+fn parse_ids(values: &[Value]) -> BTreeSet<TextId> {
     values.iter().filter_map(Value::as_int).map(|id| TextId(id.cast_unsigned())).collect()
 }
 
-impl Program for DigestSync {
-    fn fresh(&self) -> Self {
+impl Protocol for DigestSync {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
-        context.within(EXCHANGE, EXCHANGE_MS);
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
+        context.set_random_timer(EXCHANGE_TIMER, EXCHANGE_INTERVAL_MS);
     }
 
-    fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
-        context.after(EXCHANGE, EXCHANGE_MS);
+    fn on_timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
+        context.set_timer(EXCHANGE_TIMER, EXCHANGE_INTERVAL_MS);
         let peers = context.peers();
         for peer in context.sample(peers, 1) {
             context.send(peer, "digest", [("digest", self.digest())]);
         }
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            "digest" => self.compare(message, context),
-            "ids" => self.fetch(message, context),
-            "trade" => self.trade(message, context),
-            "values" => message.list("values").iter().for_each(|text| self.keep(text)),
+            "digest" => self.on_digest(message, context),
+            "ids" => self.on_ids(message, context),
+            "trade" => self.on_trade(message, context),
+            "values" => message.list("values").iter().for_each(|text| self.insert(text)),
             "load" => {
-                message.list("messages").iter().for_each(|text| self.keep(text));
+                message.list("messages").iter().for_each(|text| self.insert(text));
                 context.reply(message, "load_ok", []);
             }
             "broadcast" if message.text("message").is_none() => {
-                context.refuse(message, 12, "a broadcast has a message, which is a text");
+                context.reply_error(message, 12, "a broadcast has a message, which is a text");
             }
             _ => {
-                let new_index = self.values.serve(message, context);
-                self.enter(new_index);
+                let new_index = self.values.handle_client_request(message, context);
+                self.add_to_digests(new_index);
             }
         }
     }
 
     fn variables(&self) -> Fields {
-        let count = i64::try_from(self.places.len()).unwrap_or(i64::MAX);
+        let count = i64::try_from(self.indices.len()).unwrap_or(i64::MAX);
         vec![("text_count", Value::Int(count)), ("digests", self.digest())]
     }
 }

@@ -33,10 +33,10 @@
 //! Leitão, Pereira and Rodrigues, Epidemic Broadcast Trees (2007): Plumtree, its sections on gossip and tree construction
 //! and on fault tolerance and tree repair, without that on optimization, in which a shorter link takes another's place.
 
-use super::links::{Links, Plan};
-use super::values::Values;
-use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
-use crate::{Module, Role};
+use super::overlay::{Overlay, OverlayKind};
+use super::values::BroadcastValues;
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
+use crate::{Module, ModuleRole};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use trace::{ProcessId, Value};
 
@@ -46,42 +46,42 @@ pub const MODULE: Module = Module {
     description: "Plumtree. It sends values along a spanning tree, which it learns from the first flood, and only IDs over all \
            other links. If a node learns of an ID but misses the value for 200 ms, it requests the value and adds \
            that link to the tree.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(EagerLazy::over(Links::new(Plan::Topology)))),
+    factory: |_| Box::new(ProtocolProcess(EagerLazy::new(Overlay::new(OverlayKind::Topology)))),
 };
 
 /// A value that is on its way over the tree is seldom behind its announcement by more than this.
-const PATIENCE_MS: u64 = 200;
+const ANNOUNCEMENT_TIMEOUT_MS: u64 = 200;
 /// A graft and its value take less; then it is the turn of the next who announced it.
-const GRAFT_MS: u64 = 100;
+const GRAFT_TIMEOUT_MS: u64 = 100;
 
 /// A value that is here.
 #[derive(Debug, Clone)]
-struct Held {
+struct ReceivedValue {
     /// Its place among the values.
-    place: usize,
+    index: usize,
     /// Who brought it first; a client, perhaps.
     sender: ProcessId,
 }
 
 /// A value of which this node has been told that there is one.
 #[derive(Debug, Clone)]
-struct Announced {
+struct MissingValue {
     /// The name of the timer that looks for it.
     token: u64,
     /// Who has announced it and was not asked for it yet, in the order in which they did.
-    by: VecDeque<ProcessId>,
+    announcers: VecDeque<ProcessId>,
 }
 
 #[derive(Debug, Clone)]
 struct EagerLazy {
-    links: Links,
+    overlay: Overlay,
     /// The neighbours that get announcements. All others get values.
     lazy: BTreeSet<ProcessId>,
-    values: Values,
-    held: BTreeMap<String, Held>,
-    announced: BTreeMap<String, Announced>,
+    values: BroadcastValues,
+    received: BTreeMap<String, ReceivedValue>,
+    missing: BTreeMap<String, MissingValue>,
     /// The id that each timer looks for.
     timers: BTreeMap<u64, String>,
     /// How many ids this life has given.
@@ -91,13 +91,13 @@ struct EagerLazy {
 
 impl EagerLazy {
     /// One that knows nothing yet.
-    fn over(links: Links) -> Self {
+    fn new(overlay: Overlay) -> Self {
         Self {
-            links,
+            overlay,
             lazy: BTreeSet::new(),
-            values: Values::default(),
-            held: BTreeMap::new(),
-            announced: BTreeMap::new(),
+            values: BroadcastValues::default(),
+            received: BTreeMap::new(),
+            missing: BTreeMap::new(),
             timers: BTreeMap::new(),
             id_count: 0,
             last_token: 0,
@@ -113,16 +113,16 @@ impl EagerLazy {
     }
 
     /// A neighbour sends a value: the first copy makes its link one of the tree, a second one takes its link out.
-    fn gossip(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_gossip(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (Some(id), Some(value)) = (message.text("id"), message.get("message")) else { return };
-        let known_from = self.held.get(id).map(|held| held.sender);
-        match known_from {
+        let first_sender = self.received.get(id).map(|received| received.sender);
+        match first_sender {
             None => {
                 self.lazy.remove(&message.from);
                 // Somebody may have broadcast the same value under another id.
-                let place = self.values.keep(value).or_else(|| self.values.place(value));
-                let place = place.expect("a value that is not new is known");
-                self.learn(id.to_owned(), Held { place, sender: message.from }, context);
+                let index = self.values.insert(value).or_else(|| self.values.index_of(value));
+                let index = index.expect("a value that is not new is known");
+                self.store_and_forward(id.to_owned(), ReceivedValue { index, sender: message.from }, context);
             }
             Some(sender) if sender == message.from => {}
             Some(_) => {
@@ -133,97 +133,99 @@ impl EagerLazy {
     }
 
     /// Passes a new value on: the eager links get it, the lazy ones its id.
-    fn learn(&mut self, id: String, held: Held, context: &mut NodeContext<'_, '_>) {
-        if let Some(announced) = self.announced.remove(&id) {
-            self.timers.remove(&announced.token);
-            context.cancel(announced.token);
+    fn store_and_forward(&mut self, id: String, received: ReceivedValue, context: &mut NodeContext<'_, '_>) {
+        if let Some(missing) = self.missing.remove(&id) {
+            self.timers.remove(&missing.token);
+            context.cancel_timer(missing.token);
         }
-        for neighbour in self.links.all_but(held.sender, context) {
+        for neighbour in self.overlay.neighbours_except(received.sender, context) {
             if self.lazy.contains(&neighbour) {
                 context.send(neighbour, "have", [("id", Value::text(&id))]);
             } else {
-                self.bring(&id, held.place, neighbour, context);
+                self.send_value(&id, received.index, neighbour, context);
             }
         }
-        self.held.insert(id, held);
+        self.received.insert(id, received);
     }
 
-    fn bring(&self, id: &str, place: usize, to: ProcessId, context: &mut NodeContext<'_, '_>) {
-        let value = self.values.at(place).clone();
+    fn send_value(&self, id: &str, index: usize, to: ProcessId, context: &mut NodeContext<'_, '_>) {
+        let value = self.values.get(index).clone();
         context.send(to, "gossip", [("id", Value::text(id)), ("message", value)]);
     }
 
     // ---- tree repair ----------------------------------------------------------------------------
 
     /// A neighbour has a value, which most likely is on its way here: it is not asked for at once.
-    fn have(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let Some(id) = message.text("id").filter(|id| !self.held.contains_key(*id)) else { return };
-        if !self.announced.contains_key(id) {
+    fn on_have(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(id) = message.text("id").filter(|id| !self.received.contains_key(*id)) else { return };
+        if !self.missing.contains_key(id) {
             self.last_token += 1;
             self.timers.insert(self.last_token, id.to_owned());
-            context.after(self.last_token, PATIENCE_MS);
+            context.set_timer(self.last_token, ANNOUNCEMENT_TIMEOUT_MS);
         }
-        let begun = || Announced { token: self.last_token, by: VecDeque::new() };
-        let announced = self.announced.entry(id.to_owned()).or_insert_with(begun);
-        if !announced.by.contains(&message.from) {
-            announced.by.push_back(message.from);
+        let new_entry = || MissingValue { token: self.last_token, announcers: VecDeque::new() };
+        let missing = self.missing.entry(id.to_owned()).or_insert_with(new_entry);
+        if !missing.announcers.contains(&message.from) {
+            missing.announcers.push_back(message.from);
         }
     }
 
     /// A value is still missing: the next who announced it is asked. When all were, the next announcement begins anew.
-    fn fetch(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+    fn request_missing(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         let Some(id) = self.timers.get(&token) else { return };
-        let next_announcer = self.announced.get_mut(id).and_then(|announced| announced.by.pop_front());
+        let next_announcer = self.missing.get_mut(id).and_then(|missing| missing.announcers.pop_front());
         let Some(neighbour) = next_announcer else {
-            self.announced.remove(id);
+            self.missing.remove(id);
             self.timers.remove(&token);
             return;
         };
         self.lazy.remove(&neighbour);
         context.send(neighbour, "graft", [("id", Value::text(id))]);
-        context.after(token, GRAFT_MS);
+        context.set_timer(token, GRAFT_TIMEOUT_MS);
     }
 
     /// A neighbour has waited in vain: its place in the tree is here now.
-    fn graft(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_graft(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         self.lazy.remove(&message.from);
         // A former life of this node may have announced it.
-        let Some((id, held)) = message.text("id").and_then(|id| self.held.get_key_value(id)) else { return };
-        self.bring(id, held.place, message.from, context);
+        let Some((id, received)) = message.text("id").and_then(|id| self.received.get_key_value(id)) else {
+            return;
+        };
+        self.send_value(id, received.index, message.from, context);
     }
 }
 
-impl Program for EagerLazy {
-    fn fresh(&self) -> Self {
-        Self::over(self.links.fresh())
+impl Protocol for EagerLazy {
+    fn restarted(&self) -> Self {
+        Self::new(self.overlay.restarted())
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            "gossip" => self.gossip(message, context),
+            "gossip" => self.on_gossip(message, context),
             "prune" => {
                 self.lazy.insert(message.from);
             }
-            "have" => self.have(message, context),
-            "graft" => self.graft(message, context),
+            "have" => self.on_have(message, context),
+            "graft" => self.on_graft(message, context),
             kind => {
                 if kind == "topology" {
-                    self.links.topology(message, context);
+                    self.overlay.on_topology(message, context);
                 }
-                if let Some(place) = self.values.serve(message, context) {
+                if let Some(index) = self.values.handle_client_request(message, context) {
                     let id = self.new_id(context);
-                    self.learn(id, Held { place, sender: message.from }, context);
+                    self.store_and_forward(id, ReceivedValue { index, sender: message.from }, context);
                 }
             }
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        self.fetch(token, context);
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        self.request_missing(token, context);
     }
 
     fn variables(&self) -> Fields {
-        let missing = self.announced.keys().map(Value::text);
-        vec![("messages", self.values.all()), ("announced", list(missing))]
+        let missing = self.missing.keys().map(Value::text);
+        vec![("messages", self.values.to_list()), ("announced", list(missing))]
     }
 }

@@ -11,55 +11,55 @@
 //!
 //! Between nodes: `gossip {message}`, which wants no answer.
 
-use super::links::{Links, Plan};
-use super::values::Values;
-use crate::kit::{Fields, Message, NodeContext, Program, Runs};
-use crate::{Module, Role};
+use super::overlay::{Overlay, OverlayKind};
+use super::values::BroadcastValues;
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
+use crate::{Module, ModuleRole};
 
 /// The module.
 pub const MODULE: Module = Module {
     name: "flood",
     description: "Flooding. It sends every new value once to each neighbour except the one that it came from. There are no \
            acknowledgements.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(Flood::over(Links::new(Plan::Topology)))),
+    factory: |_| Box::new(ProtocolProcess(FloodNode::new(Overlay::new(OverlayKind::Topology)))),
 };
 
 /// A flood over some links.
 #[derive(Debug, Clone)]
-pub(super) struct Flood {
-    links: Links,
-    values: Values,
+pub(super) struct FloodNode {
+    overlay: Overlay,
+    values: BroadcastValues,
 }
 
-impl Flood {
+impl FloodNode {
     /// One that knows nothing yet.
-    pub fn over(links: Links) -> Self {
-        Self { links, values: Values::default() }
+    pub fn new(overlay: Overlay) -> Self {
+        Self { overlay, values: BroadcastValues::default() }
     }
 }
 
-impl Program for Flood {
-    fn fresh(&self) -> Self {
-        Self::over(self.links.fresh())
+impl Protocol for FloodNode {
+    fn restarted(&self) -> Self {
+        Self::new(self.overlay.restarted())
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if message.kind == "topology" {
-            self.links.topology(message, context);
+            self.overlay.on_topology(message, context);
         }
         let new_index = match (message.kind, message.get("message")) {
-            ("gossip", Some(value)) => self.values.keep(value),
-            _ => self.values.serve(message, context),
+            ("gossip", Some(value)) => self.values.insert(value),
+            _ => self.values.handle_client_request(message, context),
         };
-        let Some(place) = new_index else { return };
-        for neighbour in self.links.all_but(message.from, context) {
-            context.send(neighbour, "gossip", [("message", self.values.at(place).clone())]);
+        let Some(index) = new_index else { return };
+        for neighbour in self.overlay.neighbours_except(message.from, context) {
+            context.send(neighbour, "gossip", [("message", self.values.get(index).clone())]);
         }
     }
 
     fn variables(&self) -> Fields {
-        vec![("messages", self.values.all())]
+        vec![("messages", self.values.to_list())]
     }
 }

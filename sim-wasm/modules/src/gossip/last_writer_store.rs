@@ -20,9 +20,9 @@
 //! Johnson and Thomas, "The Maintenance of Duplicate Databases" (RFC 677, 1975); the clock that is set forward by what it
 //! hears is Lamport's (1978).
 
-use super::changes::{Pending, begin_rounds, next_round, written_down};
-use crate::kit::{Fields, Message, NodeContext, Program, Runs};
-use crate::{Module, Role};
+use super::change_log::{PendingChanges, read_change_log, run_round, start_rounds};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -32,25 +32,25 @@ pub const MODULE: Module = Module {
     description: "Last-writer-wins store. Each value has a timestamp and the name of its node. Every 200 ms it exchanges \
            its table with a random peer, and the value with the greater timestamp wins. One of two concurrent puts \
            is lost.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(LastWriterStore::default())),
+    factory: |_| Box::new(ProtocolProcess(LastWriterStore::default())),
 };
 
 /// The greater one wins: the milliseconds decide, and if they tie, the name, as text.
-pub(super) type Stamp = (i64, String);
+pub(super) type LwwTimestamp = (i64, String);
 
 /// That the entry of a key became the one with this stamp.
-pub(super) type KeyUpdate = (String, Stamp);
+pub(super) type KeyUpdate = (String, LwwTimestamp);
 
 /// The store of one node.
 #[derive(Debug, Clone, Default)]
 pub(super) struct LastWriterStore {
     /// Null is the value of a removed key.
-    table: BTreeMap<String, (Stamp, Value)>,
+    table: BTreeMap<String, (LwwTimestamp, Value)>,
     /// The greatest milliseconds of all stamps that this node has seen or given.
     newest_ms: i64,
-    pending: Pending,
+    pending: PendingChanges,
 }
 
 impl LastWriterStore {
@@ -59,11 +59,11 @@ impl LastWriterStore {
         let Value::Map(entries) = entries else { return Vec::new() };
         let mut updates = Vec::new();
         for (key, entry) in entries {
-            let Some((stamp, value)) = read_entry(entry) else { continue };
-            self.newest_ms = self.newest_ms.max(stamp.0);
-            if self.table.get(key).is_none_or(|(held, _)| *held < stamp) {
-                updates.push((key.clone(), stamp.clone()));
-                self.table.insert(key.clone(), (stamp, value));
+            let Some((timestamp, value)) = parse_entry(entry) else { continue };
+            self.newest_ms = self.newest_ms.max(timestamp.0);
+            if self.table.get(key).is_none_or(|(current, _)| *current < timestamp) {
+                updates.push((key.clone(), timestamp.clone()));
+                self.table.insert(key.clone(), (timestamp, value));
             }
         }
         updates
@@ -71,27 +71,27 @@ impl LastWriterStore {
 
     /// Takes up what this node had written down.
     pub fn recover(&mut self, context: &mut NodeContext<'_, '_>) -> Vec<KeyUpdate> {
-        written_down(context).iter().flat_map(|change| self.merge(change)).collect()
+        read_change_log(context).iter().flat_map(|change| self.merge(change)).collect()
     }
 
     /// A sync has ended: the change that it made durable meets what is here, and is confirmed.
-    pub fn settle(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) -> Vec<KeyUpdate> {
-        let Some(change) = self.pending.settle(token, ok) else { return Vec::new() };
-        let updates = self.merge(&change.what);
-        change.confirm(context);
+    pub fn commit(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) -> Vec<KeyUpdate> {
+        let Some(change) = self.pending.on_synced(token, ok) else { return Vec::new() };
+        let updates = self.merge(&change.delta);
+        change.acknowledge(context);
         updates
     }
 
     /// The stamp of a key's entry; that of nothing is smaller than any other.
-    pub fn stamp(&self, key: &str) -> Stamp {
-        self.table.get(key).map_or((0, String::new()), |(stamp, _)| stamp.clone())
+    pub fn timestamp(&self, key: &str) -> LwwTimestamp {
+        self.table.get(key).map_or((0, String::new()), |(timestamp, _)| timestamp.clone())
     }
 
     fn table(&self) -> Value {
-        let entry = |((ms, node), value): &(Stamp, Value)| {
+        let entry = |((ms, node), value): &(LwwTimestamp, Value)| {
             Value::List(vec![Value::Int(*ms), Value::text(node), value.clone()])
         };
-        Value::map(self.table.iter().map(|(key, held)| (key.clone(), entry(held))))
+        Value::map(self.table.iter().map(|(key, current)| (key.clone(), entry(current))))
     }
 
     /// All that is here, for a peer.
@@ -100,8 +100,8 @@ impl LastWriterStore {
     }
 
     /// Stamps a change and writes it down. It meets what is here once it is durable: until then a newer entry may come.
-    fn change(&mut self, message: &Message<'_>, value: Value, context: &mut NodeContext<'_, '_>) {
-        let Some(key) = message.text("key") else { return context.refuse(message, 12, "a key is text") };
+    fn write(&mut self, message: &Message<'_>, value: Value, context: &mut NodeContext<'_, '_>) {
+        let Some(key) = message.text("key") else { return context.reply_error(message, 12, "a key is text") };
         let clock_ms = i64::try_from(context.clock_ms()).unwrap_or(i64::MAX);
         self.newest_ms = clock_ms.max(self.newest_ms.saturating_add(1));
         let entry = vec![Value::Int(self.newest_ms), Value::text(context.name(context.me())), value];
@@ -110,32 +110,36 @@ impl LastWriterStore {
 
     /// Answers a get.
     pub fn get(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let held = message.text("key").and_then(|key| self.table.get(key));
-        context.reply(message, "get_ok", [("value", held.map_or(Value::Null, |(_, value)| value.clone()))]);
+        let current = message.text("key").and_then(|key| self.table.get(key));
+        context.reply(
+            message,
+            "get_ok",
+            [("value", current.map_or(Value::Null, |(_, value)| value.clone()))],
+        );
     }
 }
 
 /// `[ms, node, value]`; `None` for what is no entry.
-fn read_entry(entry: &Value) -> Option<(Stamp, Value)> {
+fn parse_entry(entry: &Value) -> Option<(LwwTimestamp, Value)> {
     let Value::List(parts) = entry else { return None };
     let [Value::Int(ms), Value::Text(node), value] = parts.as_slice() else { return None };
     Some(((*ms, node.clone()), value.clone()))
 }
 
-impl Program for LastWriterStore {
-    fn fresh(&self) -> Self {
+impl Protocol for LastWriterStore {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         self.recover(context);
-        begin_rounds(context);
+        start_rounds(context);
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (message.kind, message.get("table")) {
-            ("put", _) => self.change(message, message.get("value").cloned().unwrap_or(Value::Null), context),
-            ("remove", _) => self.change(message, Value::Null, context),
+            ("put", _) => self.write(message, message.get("value").cloned().unwrap_or(Value::Null), context),
+            ("remove", _) => self.write(message, Value::Null, context),
             ("get", _) => self.get(message, context),
             ("exchange", Some(table)) => {
                 context.reply(message, "exchange_ok", self.state());
@@ -148,12 +152,12 @@ impl Program for LastWriterStore {
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        next_round(token, "exchange", || self.state(), context);
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        run_round(token, "exchange", || self.state(), context);
     }
 
-    fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
-        self.settle(token, ok, context);
+    fn on_synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
+        self.commit(token, ok, context);
     }
 
     fn variables(&self) -> Fields {

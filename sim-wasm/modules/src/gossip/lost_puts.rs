@@ -31,31 +31,31 @@ pub(super) fn handle_request(message: &Message<'_>, context: &mut NodeContext<'_
             let plan = Value::from_json(PLAN).expect("it is JSON");
             context.reply(message, "plan_ok", [("plan", plan)]);
         }
-        ("audit", Some(history)) => context.reply(message, "audit_ok", [("lost", lost(history))]),
-        ("audit", None) => context.refuse(message, 12, "an audit is made of a history"),
+        ("audit", Some(history)) => context.reply(message, "audit_ok", [("lost", lost_values(history))]),
+        ("audit", None) => context.reply_error(message, 12, "an audit is made of a history"),
         _ => {}
     }
 }
 
 /// The confirmed values that nothing which is read in the end comes after.
-fn lost(history: &Value) -> Value {
+fn lost_values(history: &Value) -> Value {
     let changes = items(history.get("changes"));
     let value_of = |change: &Value| change.get("value").and_then(Value::as_int);
-    let read: BTreeMap<i64, &Value> =
+    let reads_by_value: BTreeMap<i64, &Value> =
         changes.iter().filter_map(|change| Some((value_of(change)?, change.get("read")?))).collect();
-    let mut to_do: Vec<i64> = match history.get("last") {
+    let mut stack: Vec<i64> = match history.get("last") {
         Some(Value::Map(last)) => last.iter().flat_map(|(_, values)| numbers(Some(values))).collect(),
         _ => Vec::new(),
     };
-    let mut known = BTreeSet::new();
+    let mut visited = BTreeSet::new();
     // Each value is followed once: this ends.
-    while let Some(value) = to_do.pop() {
-        if known.insert(value) {
-            to_do.extend(numbers(read.get(&value).copied()));
+    while let Some(value) = stack.pop() {
+        if visited.insert(value) {
+            stack.extend(numbers(reads_by_value.get(&value).copied()));
         }
     }
-    let confirmed = changes.iter().filter(|change| change.get("ok") == Some(&Value::Bool(true)));
-    list(confirmed.filter_map(value_of).filter(|value| !known.contains(value)).map(Value::Int))
+    let acknowledged = changes.iter().filter(|change| change.get("ok") == Some(&Value::Bool(true)));
+    list(acknowledged.filter_map(value_of).filter(|value| !visited.contains(value)).map(Value::Int))
 }
 
 fn items(value: Option<&Value>) -> &[Value] {

@@ -31,11 +31,11 @@
 //! | `notes` | `notes_ok {notes}`: `{heard: [[at, key, ms, node]], gets: the same, sent: {exchange, exchange_ok}}` |
 //! | `report {notes, at}` | `report_ok {p50, p99, messages, stale}`, from `{node: notes}`; null where there is nothing to measure |
 
-use super::last_writer_store::{KeyUpdate, LastWriterStore, Stamp};
+use super::fixed_point::{FRACTION_BITS, MILLION, ln, ln_ln, parse_ppm};
+use super::last_writer_store::{KeyUpdate, LastWriterStore, LwwTimestamp};
 use super::measured_report;
-use super::shares::{FRACTION_BITS, WHOLE, ln, ln_ln, share};
-use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
+use crate::{Module, ModuleRole};
 use trace::Value;
 
 /// The module.
@@ -44,119 +44,120 @@ pub const MODULE: Module = Module {
     description: "The `last-writer-store`, with the longest pause between exchanges that still spreads a put to all nodes \
            within 2 s. It records when each value arrives, and reports the time to reach all nodes, the messages \
            per put and the share of stale gets.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(MeasuredStore::default())),
+    factory: |_| Box::new(ProtocolProcess(MeasuredStore::default())),
 };
 
 /// In this time 99 of 100 puts are to reach all.
-pub(super) const REACH_MS: u64 = 2_000;
+pub(super) const CONVERGENCE_TARGET_MS: u64 = 2_000;
 /// The token of the timer of rounds. Syncs have tokens of their own.
-const ROUND: u64 = 0;
+const ROUND_TIMER: u64 = 0;
 
 #[derive(Debug, Clone, Default)]
 struct MeasuredStore {
     store: LastWriterStore,
     period_ms: u64,
     /// When an entry became which one.
-    heard: Vec<Value>,
+    updates: Vec<Value>,
     /// When a get was answered with which one.
     gets: Vec<Value>,
     /// How many of its own questions and answers it has sent.
-    exchanges: i64,
+    requests_sent: i64,
     responses_sent: i64,
 }
 
 /// How long a round of n nodes is, where a share of all messages is lost.
-fn period_ms(n: u64, loss: u64) -> u64 {
+fn period_ms(n: u64, loss_ppm: u64) -> u64 {
     let rounds = (ln(n.max(3)) << FRACTION_BITS) / ln(3) + ln_ln(n);
-    let (whole, arrives) = (u128::from(WHOLE), u128::from(WHOLE.saturating_sub(loss)));
-    let works = ((arrives * arrives) << FRACTION_BITS) / (whole * whole);
-    let period = u128::from(REACH_MS) * works / (2 * rounds);
+    let (million, delivery_ppm) = (u128::from(MILLION), u128::from(MILLION.saturating_sub(loss_ppm)));
+    let success_rate = ((delivery_ppm * delivery_ppm) << FRACTION_BITS) / (million * million);
+    let period = u128::from(CONVERGENCE_TARGET_MS) * success_rate / (2 * rounds);
     u64::try_from(period).map_or(1, |period| period.max(1))
 }
 
 impl MeasuredStore {
-    fn begin(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let Some(loss) = message.get("loss").and_then(share) else {
-            return context.refuse(message, 12, "a begin has a loss from 0 to 1");
+    fn on_begin(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(loss_ppm) = message.get("loss").and_then(parse_ppm) else {
+            return context.reply_error(message, 12, "a begin has a loss from 0 to 1");
         };
-        self.period_ms = period_ms(context.nodes().len() as u64, loss);
+        self.period_ms = period_ms(context.nodes().len() as u64, loss_ppm);
         let period = Value::Int(self.period_ms.cast_signed());
         context.reply(message, "begin_ok", [("period", period)]);
-        context.within(ROUND, self.period_ms);
+        context.set_random_timer(ROUND_TIMER, self.period_ms);
     }
 
     /// Notes what has come.
-    fn hear(&mut self, updates: Vec<KeyUpdate>, context: &NodeContext<'_, '_>) {
-        self.heard.extend(updates.into_iter().map(|(key, stamp)| note(&key, &stamp, context)));
+    fn record_updates(&mut self, updates: Vec<KeyUpdate>, context: &NodeContext<'_, '_>) {
+        self.updates
+            .extend(updates.into_iter().map(|(key, timestamp)| observation(&key, &timestamp, context)));
     }
 
     fn get(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if let Some(key) = message.text("key") {
-            self.gets.push(note(key, &self.store.stamp(key), context));
+            self.gets.push(observation(key, &self.store.timestamp(key), context));
         }
         self.store.get(message, context);
     }
 
-    fn notes(&self) -> Value {
+    fn measurements(&self) -> Value {
         let sent =
-            [("exchange", Value::Int(self.exchanges)), ("exchange_ok", Value::Int(self.responses_sent))];
+            [("exchange", Value::Int(self.requests_sent)), ("exchange_ok", Value::Int(self.responses_sent))];
         Value::map([
-            ("heard", list(self.heard.iter().cloned())),
+            ("heard", list(self.updates.iter().cloned())),
             ("gets", list(self.gets.iter().cloned())),
             ("sent", Value::map(sent)),
         ])
     }
 }
 
-fn note(key: &str, stamp: &Stamp, context: &NodeContext<'_, '_>) -> Value {
+fn observation(key: &str, timestamp: &LwwTimestamp, context: &NodeContext<'_, '_>) -> Value {
     let at = context.clock_ms().cast_signed();
-    list([Value::Int(at), Value::text(key), Value::Int(stamp.0), Value::text(&stamp.1)])
+    list([Value::Int(at), Value::text(key), Value::Int(timestamp.0), Value::text(&timestamp.1)])
 }
 
-impl Program for MeasuredStore {
-    fn fresh(&self) -> Self {
+impl Protocol for MeasuredStore {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         let updates = self.store.recover(context);
-        self.hear(updates, context);
+        self.record_updates(updates, context);
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (message.kind, message.get("table")) {
-            ("begin", _) => self.begin(message, context),
+            ("begin", _) => self.on_begin(message, context),
             ("get", _) => self.get(message, context),
             ("exchange", Some(table)) => {
                 self.responses_sent += 1;
                 context.reply(message, "exchange_ok", self.store.state());
                 let updates = self.store.merge(table);
-                self.hear(updates, context);
+                self.record_updates(updates, context);
             }
             ("exchange_ok", Some(table)) => {
                 let updates = self.store.merge(table);
-                self.hear(updates, context);
+                self.record_updates(updates, context);
             }
-            ("notes", _) => context.reply(message, "notes_ok", [("notes", self.notes())]),
+            ("notes", _) => context.reply(message, "notes_ok", [("notes", self.measurements())]),
             ("report", _) => measured_report::handle_request(message, context),
-            _ => self.store.message(message, context),
+            _ => self.store.on_message(message, context),
         }
     }
 
-    fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
-        context.after(ROUND, self.period_ms);
+    fn on_timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
+        context.set_timer(ROUND_TIMER, self.period_ms);
         let peers = context.peers();
         for peer in context.sample(peers, 1) {
-            self.exchanges += 1;
+            self.requests_sent += 1;
             context.send(peer, "exchange", self.store.state());
         }
     }
 
-    fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
-        let updates = self.store.settle(token, ok, context);
-        self.hear(updates, context);
+    fn on_synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
+        let updates = self.store.commit(token, ok, context);
+        self.record_updates(updates, context);
     }
 
     fn variables(&self) -> Fields {

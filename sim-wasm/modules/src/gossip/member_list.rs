@@ -24,9 +24,9 @@
 //!
 //! Its view is `{"members": {name: [state, life]}}`. An update is `{name, state, life}`, in a list `updates`.
 
-use super::probing::{Beliefs, Probing};
-use crate::kit::{Fields, Message, NodeContext, Runs, list};
-use crate::{Module, Role};
+use super::probing::{Membership, Prober};
+use crate::kit::{Fields, Message, NodeContext, ProtocolProcess, list};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
@@ -36,37 +36,37 @@ pub const MODULE: Module = Module {
     description: "SWIM. It pings one node every 500 ms, and its pings and responses carry news about which nodes are \
            alive, suspected or dead. A suspected node is declared dead after 15 rounds. A node can refute a \
            suspicion, or rejoin after a restart, with a higher incarnation number.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(Probing::with(MemberList::default()))),
+    factory: |_| Box::new(ProtocolProcess(Prober::new(MemberList::default()))),
 };
 
-const TURN_MS: u64 = 500;
+const PERIOD_MS: u64 = 500;
 /// So long a suspect has to answer the accusation.
-const SUSPICION_MS: u64 = 15 * TURN_MS;
+const SUSPICION_TIMEOUT_MS: u64 = 15 * PERIOD_MS;
 /// Updates on a message at the most.
-const UPDATES_MAX: usize = 6;
+const UPDATES_PER_MESSAGE_MAX: usize = 6;
 /// So often a node tells one piece of news.
 const TRANSMISSIONS_MAX: u32 = 18;
 /// A start raises the life by so much.
 const INCARNATIONS_PER_START: i64 = 1_000_000;
 /// Has a line for each start.
-const STARTS: &str = "starts";
+const STARTS_FILE: &str = "starts";
 
 /// Within a life the greater wins.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum State {
+enum MemberState {
     Alive,
     Suspect,
     Dead,
 }
 
-impl State {
+impl MemberState {
     const ALL: [(&'static str, Self); 3] =
         [("alive", Self::Alive), ("suspect", Self::Suspect), ("dead", Self::Dead)];
 
-    fn read(word: &str) -> Option<Self> {
-        Self::ALL.iter().find(|(name, _)| *name == word).map(|(_, state)| *state)
+    fn parse(text: &str) -> Option<Self> {
+        Self::ALL.iter().find(|(name, _)| *name == text).map(|(_, state)| *state)
     }
 
     fn name(self) -> Value {
@@ -76,19 +76,19 @@ impl State {
 
 /// What is said of a node. The order of the fields is the order of claims.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Claim {
+struct MemberStatus {
     incarnation: i64,
-    state: State,
+    state: MemberState,
 }
 
-impl Claim {
+impl MemberStatus {
     /// What everybody takes for true of everybody at first.
-    const FIRST: Self = Self { incarnation: 0, state: State::Alive };
+    const INITIAL: Self = Self { incarnation: 0, state: MemberState::Alive };
 
-    fn read(update: &Value) -> Option<Self> {
+    fn parse(update: &Value) -> Option<Self> {
         Some(Self {
             incarnation: update.get("life")?.as_int()?,
-            state: State::read(update.get("state")?.as_text()?)?,
+            state: MemberState::parse(update.get("state")?.as_text()?)?,
         })
     }
 }
@@ -96,37 +96,38 @@ impl Claim {
 #[derive(Debug, Clone, Default)]
 struct MemberList {
     /// Of whom there was news: the claim, and since when it is believed.
-    known: BTreeMap<ProcessId, (Claim, u64)>,
+    statuses: BTreeMap<ProcessId, (MemberStatus, u64)>,
     /// Whose news is still told, and how often it was.
-    rumours: BTreeMap<ProcessId, u32>,
+    transmissions: BTreeMap<ProcessId, u32>,
 }
 
 impl MemberList {
-    fn claim(&self, node: ProcessId) -> Claim {
-        self.known.get(&node).map_or(Claim::FIRST, |(claim, _)| *claim)
+    fn status(&self, node: ProcessId) -> MemberStatus {
+        self.statuses.get(&node).map_or(MemberStatus::INITIAL, |(status, _)| *status)
     }
 
     /// Takes this for true from now on, and begins to tell it.
-    fn believe(&mut self, node: ProcessId, claim: Claim, context: &NodeContext<'_, '_>) {
-        self.known.insert(node, (claim, context.now_ms()));
-        self.rumours.insert(node, 0);
+    fn set_status(&mut self, node: ProcessId, status: MemberStatus, context: &NodeContext<'_, '_>) {
+        self.statuses.insert(node, (status, context.now_ms()));
+        self.transmissions.insert(node, 0);
     }
 
     /// Believes what is greater than what it knows. If that is about itself, it answers.
-    fn learn(&mut self, update: &Value, context: &NodeContext<'_, '_>) {
-        let node = update.get("name").and_then(Value::as_text).and_then(|name| context.who(name));
-        let (Some(node), Some(claim)) = (node, Claim::read(update)) else { return };
-        if claim <= self.claim(node) {
+    fn apply_update(&mut self, update: &Value, context: &NodeContext<'_, '_>) {
+        let node = update.get("name").and_then(Value::as_text).and_then(|name| context.lookup(name));
+        let (Some(node), Some(status)) = (node, MemberStatus::parse(update)) else { return };
+        if status <= self.status(node) {
             // To tell again what is old would keep it going for ever.
             return;
         }
         let is_about_me = node == context.me();
-        let refutation = Claim { incarnation: claim.incarnation.saturating_add(1), state: State::Alive };
-        self.believe(node, if is_about_me { refutation } else { claim }, context);
+        let refutation =
+            MemberStatus { incarnation: status.incarnation.saturating_add(1), state: MemberState::Alive };
+        self.set_status(node, if is_about_me { refutation } else { status }, context);
     }
 
-    fn update(&self, node: ProcessId, context: &NodeContext<'_, '_>) -> Value {
-        let Claim { incarnation, state } = self.claim(node);
+    fn encode_update(&self, node: ProcessId, context: &NodeContext<'_, '_>) -> Value {
+        let MemberStatus { incarnation, state } = self.status(node);
         Value::map([
             ("name", Value::text(context.name(node))),
             ("state", state.name()),
@@ -135,23 +136,25 @@ impl MemberList {
     }
 }
 
-impl Beliefs for MemberList {
-    const TURN_MS: u64 = TURN_MS;
+impl Membership for MemberList {
+    const PERIOD_MS: u64 = PERIOD_MS;
 
-    fn fresh(&self) -> Self {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
     /// Counts its starts before it takes part.
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) -> bool {
-        let starts = context.read_lines(STARTS).map(|lines| lines.len());
-        match starts.and_then(|starts| context.append_line(STARTS, "started").map(|()| starts)) {
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) -> bool {
+        let starts = context.read_lines(STARTS_FILE).map(|lines| lines.len());
+        match starts.and_then(|starts| context.append_line(STARTS_FILE, "started").map(|()| starts)) {
             Ok(starts) => {
                 let starts = i64::try_from(starts).expect("a disk is too small for so many lines");
-                let claim =
-                    Claim { incarnation: starts.saturating_mul(INCARNATIONS_PER_START), state: State::Alive };
-                self.known.insert(context.me(), (claim, context.now_ms()));
-                context.sync(STARTS, 0);
+                let status = MemberStatus {
+                    incarnation: starts.saturating_mul(INCARNATIONS_PER_START),
+                    state: MemberState::Alive,
+                };
+                self.statuses.insert(context.me(), (status, context.now_ms()));
+                context.sync(STARTS_FILE, 0);
             }
             Err(error) => context.log(format!("it cannot begin a life that it may forget: {error:?}")),
         }
@@ -159,80 +162,80 @@ impl Beliefs for MemberList {
     }
 
     /// What a failed sync covered is lost, so the start has to be counted again.
-    fn synced(&mut self, ok: bool, context: &mut NodeContext<'_, '_>) -> bool {
+    fn on_synced(&mut self, ok: bool, context: &mut NodeContext<'_, '_>) -> bool {
         if !ok {
-            return self.start(context);
+            return self.on_start(context);
         }
-        if self.claim(context.me()) > Claim::FIRST {
-            self.rumours.insert(context.me(), 0);
+        if self.status(context.me()) > MemberStatus::INITIAL {
+            self.transmissions.insert(context.me(), 0);
         }
         true
     }
 
     /// Whoever has been suspect for long enough is dead.
-    fn turn(&mut self, context: &NodeContext<'_, '_>) {
+    fn on_period(&mut self, context: &NodeContext<'_, '_>) {
         let now_ms = context.now_ms();
-        let is_over = |(claim, since_ms): &(Claim, u64)| {
-            claim.state == State::Suspect && now_ms - since_ms >= SUSPICION_MS
+        let has_expired = |(status, since_ms): &(MemberStatus, u64)| {
+            status.state == MemberState::Suspect && now_ms - since_ms >= SUSPICION_TIMEOUT_MS
         };
-        let over: Vec<_> =
-            self.known.iter().filter(|(_, known)| is_over(known)).map(|(node, _)| *node).collect();
-        for node in over {
-            self.believe(node, Claim { state: State::Dead, ..self.claim(node) }, context);
+        let expired: Vec<_> =
+            self.statuses.iter().filter(|(_, entry)| has_expired(entry)).map(|(node, _)| *node).collect();
+        for node in expired {
+            self.set_status(node, MemberStatus { state: MemberState::Dead, ..self.status(node) }, context);
         }
     }
 
     fn should_probe(&self, node: ProcessId) -> bool {
-        self.claim(node).state != State::Dead
+        self.status(node).state != MemberState::Dead
     }
 
-    fn may_help(&self, node: ProcessId) -> bool {
-        self.claim(node).state == State::Alive
+    fn can_relay_probe(&self, node: ProcessId) -> bool {
+        self.status(node).state == MemberState::Alive
     }
 
     fn take_updates(&mut self, context: &NodeContext<'_, '_>) -> Fields {
         let mut selected: Vec<(u32, ProcessId)> =
-            self.rumours.iter().map(|(node, times)| (*times, *node)).collect();
+            self.transmissions.iter().map(|(node, count)| (*count, *node)).collect();
         selected.sort_unstable();
-        selected.truncate(UPDATES_MAX);
-        for (times, node) in &selected {
-            if times + 1 >= TRANSMISSIONS_MAX {
-                self.rumours.remove(node);
+        selected.truncate(UPDATES_PER_MESSAGE_MAX);
+        for (count, node) in &selected {
+            if count + 1 >= TRANSMISSIONS_MAX {
+                self.transmissions.remove(node);
             } else {
-                self.rumours.insert(*node, times + 1);
+                self.transmissions.insert(*node, count + 1);
             }
         }
-        vec![("updates", list(selected.into_iter().map(|(_, node)| self.update(node, context))))]
+        vec![("updates", list(selected.into_iter().map(|(_, node)| self.encode_update(node, context))))]
     }
 
-    fn hear(&mut self, message: &Message<'_>, context: &NodeContext<'_, '_>) {
+    fn apply_updates(&mut self, message: &Message<'_>, context: &NodeContext<'_, '_>) {
         for update in message.list("updates") {
-            self.learn(update, context);
+            self.apply_update(update, context);
         }
     }
 
     /// Word is no news: only its own refutation clears a suspect, or others would not believe it.
-    fn word_of(&mut self, _node: ProcessId) {}
+    fn on_probe_success(&mut self, _node: ProcessId) {}
 
     /// Suspects who is taken for alive, in the life in which it is known: the accused has the last word.
-    fn silence_of(&mut self, node: ProcessId, context: &NodeContext<'_, '_>) {
-        let claim = self.claim(node);
-        if claim.state == State::Alive {
-            self.believe(node, Claim { state: State::Suspect, ..claim }, context);
+    fn on_probe_failure(&mut self, node: ProcessId, context: &NodeContext<'_, '_>) {
+        let status = self.status(node);
+        if status.state == MemberState::Alive {
+            self.set_status(node, MemberStatus { state: MemberState::Suspect, ..status }, context);
         }
     }
 
     fn view(&self, context: &NodeContext<'_, '_>) -> Value {
         let member = |node: ProcessId| {
-            let Claim { incarnation, state } = self.claim(node);
+            let MemberStatus { incarnation, state } = self.status(node);
             (context.name(node), list([state.name(), Value::Int(incarnation)]))
         };
         Value::map([("members", Value::map(context.nodes().into_iter().map(member)))])
     }
 
     fn variables(&self) -> Fields {
-        let count = |state| self.known.values().filter(|(claim, _)| claim.state == state).count();
+        let count = |state| self.statuses.values().filter(|(status, _)| status.state == state).count();
         let count = |state| Value::Int(i64::try_from(count(state)).unwrap_or(i64::MAX));
-        vec![("suspect_count", count(State::Suspect)), ("dead_count", count(State::Dead))]
+        vec![("suspect_count", count(MemberState::Suspect)), ("dead_count", count(MemberState::Dead))]
     }
 }

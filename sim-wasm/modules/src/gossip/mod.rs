@@ -2,22 +2,22 @@
 //! are what several of them share; `measured_report` and `lost_puts` are the parts of a store that look back.
 
 mod batch_cast;
-mod changes;
+mod change_log;
 mod detour_tree;
 mod digest_sync;
 mod eager_lazy;
+mod fixed_point;
 mod flood;
 mod last_writer_store;
-mod links;
 mod lost_puts;
 mod measured_report;
 mod measured_store;
 mod member_list;
+mod overlay;
 mod probe_node;
 mod probing;
 mod push_pull;
 mod random_cast;
-mod shares;
 mod stubborn_flood;
 mod stubborn_tree;
 mod tree_cast;

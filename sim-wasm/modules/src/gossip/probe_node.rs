@@ -9,9 +9,9 @@
 //!
 //! Its view is `{"suspects": [names]}`.
 
-use super::probing::{Beliefs, Probing};
-use crate::kit::{Fields, NodeContext, Runs, list};
-use crate::{Module, Role};
+use super::probing::{Membership, Prober};
+use crate::kit::{Fields, NodeContext, ProtocolProcess, list};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeSet;
 use trace::{ProcessId, Value};
 
@@ -21,26 +21,26 @@ pub const MODULE: Module = Module {
     description: "Failure detector. Every second it pings one node from a shuffled list. If the node does not respond \
            within 200 ms, it asks three other nodes to ping it. If they get no response either, it suspects the \
            node until the node responds again.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(Probing::with(Suspects::default()))),
+    factory: |_| Box::new(ProtocolProcess(Prober::new(Suspects::default()))),
 };
 
 #[derive(Debug, Clone, Default)]
 struct Suspects(BTreeSet<ProcessId>);
 
-impl Beliefs for Suspects {
-    const TURN_MS: u64 = 1_000;
+impl Membership for Suspects {
+    const PERIOD_MS: u64 = 1_000;
 
-    fn fresh(&self) -> Self {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
-    fn word_of(&mut self, node: ProcessId) {
+    fn on_probe_success(&mut self, node: ProcessId) {
         self.0.remove(&node);
     }
 
-    fn silence_of(&mut self, node: ProcessId, _context: &NodeContext<'_, '_>) {
+    fn on_probe_failure(&mut self, node: ProcessId, _context: &NodeContext<'_, '_>) {
         self.0.insert(node);
     }
 

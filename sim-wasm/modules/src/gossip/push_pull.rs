@@ -19,71 +19,71 @@
 //!
 //! The first round begins at a random moment, so that nodes which start together do not tick together for ever.
 
-use super::values::Values;
-use crate::kit::{Fields, Message, NodeContext, Program, Runs};
-use crate::{Module, Role};
+use super::values::BroadcastValues;
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
+use crate::{Module, ModuleRole};
 
 /// The module.
 pub const MODULE: Module = Module {
     name: "push-pull",
     description: "Push-pull gossip. Every 200 ms it sends all its values to one random node. That node keeps the new ones \
            and responds with the values that the sender lacks.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(PushPull::default())),
+    factory: |_| Box::new(ProtocolProcess(PushPull::default())),
 };
 
 /// From one round to the next.
 const ROUND_MS: u64 = 200;
 /// The only timer.
-const ROUND: u64 = 0;
+const ROUND_TIMER: u64 = 0;
 
 #[derive(Debug, Clone, Default)]
 struct PushPull {
-    values: Values,
+    values: BroadcastValues,
 }
 
 impl PushPull {
-    fn keep_all(&mut self, message: &Message<'_>) {
+    fn insert_all(&mut self, message: &Message<'_>) {
         for value in message.list("messages") {
-            self.values.keep(value);
+            self.values.insert(value);
         }
     }
 }
 
-impl Program for PushPull {
-    fn fresh(&self) -> Self {
+impl Protocol for PushPull {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
-        context.within(ROUND, ROUND_MS);
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
+        context.set_random_timer(ROUND_TIMER, ROUND_MS);
     }
 
-    fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
-        context.after(ROUND, ROUND_MS);
+    fn on_timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
+        context.set_timer(ROUND_TIMER, ROUND_MS);
         let peers = context.peers();
         // Whoever is drawn may be dead. The next one will not be.
         for peer in context.sample(peers, 1) {
-            context.send(peer, "offer", [("messages", self.values.all())]);
+            context.send(peer, "offer", [("messages", self.values.to_list())]);
         }
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             "offer" => {
-                let rest = self.values.without(message.list("messages"));
-                context.reply(message, "rest", [("messages", rest)]);
-                self.keep_all(message);
+                let missing = self.values.without(message.list("messages"));
+                context.reply(message, "rest", [("messages", missing)]);
+                self.insert_all(message);
             }
-            "rest" => self.keep_all(message),
+            "rest" => self.insert_all(message),
             _ => {
-                self.values.serve(message, context);
+                self.values.handle_client_request(message, context);
             }
         }
     }
 
     fn variables(&self) -> Fields {
-        vec![("messages", self.values.all())]
+        vec![("messages", self.values.to_list())]
     }
 }

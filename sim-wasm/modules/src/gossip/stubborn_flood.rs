@@ -14,10 +14,10 @@
 //!
 //! Between nodes: `gossip {message}`, answered with `gossip_ok {message}`.
 
-use super::links::{Links, Plan};
-use super::values::Values;
-use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
-use crate::{Module, Role};
+use super::overlay::{Overlay, OverlayKind};
+use super::values::BroadcastValues;
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeSet;
 use trace::{ProcessId, Value};
 
@@ -26,9 +26,9 @@ pub const MODULE: Module = Module {
     name: "stubborn-flood",
     description: "Flooding with retries. It sends every new value to each neighbour except the one that it came from, and \
            again every 500 ms until that neighbour has acknowledged it.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(StubbornFlood::over(Links::new(Plan::Topology)))),
+    factory: |_| Box::new(ProtocolProcess(StubbornFlood::new(Overlay::new(OverlayKind::Topology)))),
 };
 
 /// More than any trip there and back in the tasks: up to 200 ms, and 50 more where lines are narrow.
@@ -37,98 +37,99 @@ const RESEND_MS: u64 = 500;
 /// A flood over some links that confirms and sends again.
 #[derive(Debug, Clone)]
 pub(super) struct StubbornFlood {
-    links: Links,
-    values: Values,
+    overlay: Overlay,
+    values: BroadcastValues,
     /// Which value was sent to whom and not confirmed yet. Each has a timer of its own, so that none is sent again
     /// before its confirmation can be back.
-    open: BTreeSet<Errand>,
+    unacknowledged: BTreeSet<PendingGossip>,
 }
 
 /// A value, by its place, on its way to a neighbour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Errand {
+struct PendingGossip {
     to: ProcessId,
-    place: u32,
+    index: u32,
 }
 
-impl Errand {
-    fn new(to: ProcessId, place: usize) -> Self {
-        Self { to, place: u32::try_from(place).expect("a run ends long before so many values") }
+impl PendingGossip {
+    fn new(to: ProcessId, index: usize) -> Self {
+        Self { to, index: u32::try_from(index).expect("a run ends long before so many values") }
     }
 
     /// The name of its timer: the place in the upper half, the neighbour in the lower.
     const fn token(self) -> u64 {
-        (self.place as u64) << 32 | self.to.0 as u64
+        (self.index as u64) << 32 | self.to.0 as u64
     }
 
     /// The errand whose timer has this name.
-    const fn of(token: u64) -> Self {
-        Self { to: ProcessId(token as u32), place: (token >> 32) as u32 }
+    const fn from_token(token: u64) -> Self {
+        Self { to: ProcessId(token as u32), index: (token >> 32) as u32 }
     }
 }
 
 impl StubbornFlood {
     /// One that knows nothing yet.
-    pub fn over(links: Links) -> Self {
-        Self { links, values: Values::default(), open: BTreeSet::new() }
+    pub fn new(overlay: Overlay) -> Self {
+        Self { overlay, values: BroadcastValues::default(), unacknowledged: BTreeSet::new() }
     }
 
-    fn topology(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        self.links.topology(message, context);
-        let neighbours = self.links.all(context);
+    fn on_topology(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        self.overlay.on_topology(message, context);
+        let neighbours = self.overlay.neighbours(context);
         // Whoever is no neighbour any more may never confirm.
-        let (stay, go) =
-            self.open.iter().partition::<BTreeSet<_>, _>(|errand| neighbours.contains(&errand.to));
-        self.open = stay;
-        go.into_iter().for_each(|errand| context.cancel(errand.token()));
+        let (retained, dropped) =
+            self.unacknowledged.iter().partition::<BTreeSet<_>, _>(|gossip| neighbours.contains(&gossip.to));
+        self.unacknowledged = retained;
+        dropped.into_iter().for_each(|gossip| context.cancel_timer(gossip.token()));
     }
 
-    fn bring(&mut self, errand: Errand, context: &mut NodeContext<'_, '_>) {
-        self.open.insert(errand);
-        context.send(errand.to, "gossip", [("message", self.values.at(errand.place as usize).clone())]);
-        context.after(errand.token(), RESEND_MS);
+    fn send_value(&mut self, gossip: PendingGossip, context: &mut NodeContext<'_, '_>) {
+        self.unacknowledged.insert(gossip);
+        context.send(gossip.to, "gossip", [("message", self.values.get(gossip.index as usize).clone())]);
+        context.set_timer(gossip.token(), RESEND_MS);
     }
 
     /// That neighbour has that value. What others have, and what else it has, this does not say.
-    fn confirmed(&mut self, from: ProcessId, value: &Value, context: &mut NodeContext<'_, '_>) {
-        let Some(place) = self.values.place(value) else { return };
-        let errand = Errand::new(from, place);
-        if self.open.remove(&errand) {
-            context.cancel(errand.token());
+    fn on_ack(&mut self, from: ProcessId, value: &Value, context: &mut NodeContext<'_, '_>) {
+        let Some(index) = self.values.index_of(value) else { return };
+        let gossip = PendingGossip::new(from, index);
+        if self.unacknowledged.remove(&gossip) {
+            context.cancel_timer(gossip.token());
         }
     }
 }
 
-impl Program for StubbornFlood {
-    fn fresh(&self) -> Self {
-        Self::over(self.links.fresh())
+impl Protocol for StubbornFlood {
+    fn restarted(&self) -> Self {
+        Self::new(self.overlay.restarted())
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if message.kind == "topology" {
-            self.topology(message, context);
+            self.on_topology(message, context);
         }
         let new_index = match (message.kind, message.get("message")) {
             ("gossip", Some(value)) => {
                 // A known one too: the last confirmation may be lost.
                 context.reply(message, "gossip_ok", [("message", value.clone())]);
-                self.values.keep(value)
+                self.values.insert(value)
             }
-            ("gossip_ok", Some(value)) => return self.confirmed(message.from, value, context),
-            _ => self.values.serve(message, context),
+            ("gossip_ok", Some(value)) => return self.on_ack(message.from, value, context),
+            _ => self.values.handle_client_request(message, context),
         };
-        let Some(place) = new_index else { return };
-        for neighbour in self.links.all_but(message.from, context) {
-            self.bring(Errand::new(neighbour, place), context);
+        let Some(index) = new_index else { return };
+        for neighbour in self.overlay.neighbours_except(message.from, context) {
+            self.send_value(PendingGossip::new(neighbour, index), context);
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        self.bring(Errand::of(token), context);
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        self.send_value(PendingGossip::from_token(token), context);
     }
 
     fn variables(&self) -> Fields {
-        let open = self.open.iter().map(|errand| self.values.at(errand.place as usize).clone());
-        vec![("messages", self.values.all()), ("unconfirmed", list(open))]
+        let unacknowledged =
+            self.unacknowledged.iter().map(|gossip| self.values.get(gossip.index as usize).clone());
+        vec![("messages", self.values.to_list()), ("unconfirmed", list(unacknowledged))]
     }
 }

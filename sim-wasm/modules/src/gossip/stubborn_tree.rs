@@ -11,17 +11,17 @@
 //!
 //! Between nodes: `gossip {message}`, answered with `gossip_ok {message}`.
 
-use super::links::{Links, Plan};
+use super::overlay::{Overlay, OverlayKind};
 use super::stubborn_flood::StubbornFlood;
-use crate::kit::Runs;
-use crate::{Module, Role};
+use crate::kit::ProtocolProcess;
+use crate::{Module, ModuleRole};
 
 /// The module.
 pub const MODULE: Module = Module {
     name: "stubborn-tree",
     description: "The tree of `tree-cast` with retries. It sends every new value again every 500 ms until each neighbour \
            has acknowledged it.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(StubbornFlood::over(Links::new(Plan::Tree)))),
+    factory: |_| Box::new(ProtocolProcess(StubbornFlood::new(Overlay::new(OverlayKind::Tree)))),
 };

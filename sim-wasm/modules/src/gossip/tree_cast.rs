@@ -4,7 +4,7 @@
 //! ways).
 //!
 //! The grid that a client tells is not kept to: any node can send to any other, so only the names count. Each node
-//! sorts them, finds its place, and knows its parent and its four children: see [`super::links`]. No two of 25 nodes
+//! sorts them, finds its place, and knows its parent and its four children: see [`super::overlay`]. No two of 25 nodes
 //! are more than five links apart.
 //!
 //! The price: there is no second way. One lost message, or one dead node, and all behind it miss the value for good;
@@ -13,17 +13,17 @@
 //!
 //! Between nodes: `gossip {message}`, which wants no answer.
 
-use super::flood::Flood;
-use super::links::{Links, Plan};
-use crate::kit::Runs;
-use crate::{Module, Role};
+use super::flood::FloodNode;
+use super::overlay::{Overlay, OverlayKind};
+use crate::kit::ProtocolProcess;
+use crate::{Module, ModuleRole};
 
 /// The module.
 pub const MODULE: Module = Module {
     name: "tree-cast",
     description: "Broadcast over a tree in which each node has up to four children. Every node computes the tree from the \
            sorted names of all nodes. A broadcast takes n - 1 messages. There are no acknowledgements.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(Flood::over(Links::new(Plan::Tree)))),
+    factory: |_| Box::new(ProtocolProcess(FloodNode::new(Overlay::new(OverlayKind::Tree)))),
 };

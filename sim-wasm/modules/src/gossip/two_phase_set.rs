@@ -18,9 +18,9 @@
 //!
 //! Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free Replicated Data Types" (2011): the 2P-Set.
 
-use super::changes::{Pending, begin_rounds, next_round, written_down};
-use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
-use crate::{Module, Role};
+use super::change_log::{PendingChanges, read_change_log, run_round, start_rounds};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeSet;
 use trace::Value;
 
@@ -29,16 +29,16 @@ pub const MODULE: Module = Module {
     name: "two-phase-set",
     description: "Two-phase set (2P-set). It keeps all elements that were ever added and all that were ever removed, and \
            merges both sets with those of a random peer every 200 ms. A removed element can never be added again.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(TwoPhaseSet::default())),
+    factory: |_| Box::new(ProtocolProcess(TwoPhaseSet::default())),
 };
 
 #[derive(Debug, Clone, Default)]
 struct TwoPhaseSet {
     added: BTreeSet<i64>,
     removed: BTreeSet<i64>,
-    pending: Pending,
+    pending: PendingChanges,
 }
 
 impl TwoPhaseSet {
@@ -48,13 +48,13 @@ impl TwoPhaseSet {
     }
 
     fn state(&self) -> Fields {
-        vec![("added", listed(&self.added)), ("removed", listed(&self.removed))]
+        vec![("added", to_list(&self.added)), ("removed", to_list(&self.removed))]
     }
 
     /// Writes a change down; it counts, and is confirmed, once it is durable.
-    fn change(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn write(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(element) = message.int("element") else {
-            return context.refuse(message, 12, "an element is a whole number");
+            return context.reply_error(message, 12, "an element is a whole number");
         };
         let (one, none) = (list([Value::Int(element)]), list([]));
         let (added, removed) = if message.kind == "add" { (one, none) } else { (none, one) };
@@ -72,27 +72,27 @@ fn numbers(value: Option<&Value>) -> impl Iterator<Item = i64> {
     items.iter().filter_map(Value::as_int)
 }
 
-fn listed<'a>(numbers: impl IntoIterator<Item = &'a i64>) -> Value {
+fn to_list<'a>(numbers: impl IntoIterator<Item = &'a i64>) -> Value {
     list(numbers.into_iter().copied().map(Value::Int))
 }
 
-impl Program for TwoPhaseSet {
-    fn fresh(&self) -> Self {
+impl Protocol for TwoPhaseSet {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
-        for change in written_down(context) {
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
+        for change in read_change_log(context) {
             self.merge(&change);
         }
-        begin_rounds(context);
+        start_rounds(context);
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            "add" | "remove" => self.change(message, context),
+            "add" | "remove" => self.write(message, context),
             "read" => {
-                context.reply(message, "read_ok", [("value", listed(self.added.difference(&self.removed)))])
+                context.reply(message, "read_ok", [("value", to_list(self.added.difference(&self.removed)))])
             }
             "exchange" => {
                 context.reply(message, "exchange_ok", self.state());
@@ -103,15 +103,15 @@ impl Program for TwoPhaseSet {
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        next_round(token, "exchange", || self.state(), context);
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        run_round(token, "exchange", || self.state(), context);
     }
 
-    fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
+    fn on_synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
         // What others have seen must not go away in a crash: only now may it be seen.
-        if let Some(change) = self.pending.settle(token, ok) {
-            self.merge(&change.what);
-            change.confirm(context);
+        if let Some(change) = self.pending.on_synced(token, ok) {
+            self.merge(&change.delta);
+            change.acknowledge(context);
         }
     }
 

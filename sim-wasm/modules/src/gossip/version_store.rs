@@ -29,10 +29,10 @@
 //! | `swap {table}` | a peer's versions, `{key: [{value, node, number, seen, ms}]}`, once in every round of 200 ms; `swap_ok {table}` is this node's, as it was before |
 //! | `plan {}`, `audit {history}` | what a store without such versions loses: see [`super::lost_puts`] |
 
-use super::changes::{Pending, begin_rounds, next_round, written_down};
+use super::change_log::{PendingChanges, read_change_log, run_round, start_rounds};
 use super::lost_puts;
-use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -42,9 +42,9 @@ pub const MODULE: Module = Module {
     description: "Multi-value store. For each key it keeps all versions that no other version replaces. Clients send a \
            version vector with each put. Every 200 ms it exchanges its table with a random peer. It also answers \
            the requests `plan` and `audit` about lost writes of `last-writer-store`.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(VersionStore::default())),
+    factory: |_| Box::new(ProtocolProcess(VersionStore::default())),
 };
 
 /// For each node the greatest number of its puts that somebody has seen.
@@ -52,7 +52,7 @@ type VersionVector = BTreeMap<String, i64>;
 
 /// One put.
 #[derive(Debug, Clone, PartialEq)]
-struct Version {
+struct DottedVersion {
     value: Value,
     node: String,
     /// Which of the node's puts it is, from 1.
@@ -62,9 +62,9 @@ struct Version {
     ms: i64,
 }
 
-impl Version {
+impl DottedVersion {
     /// Reads one; `None` for what is no version.
-    fn read(value: &Value) -> Option<Self> {
+    fn parse(value: &Value) -> Option<Self> {
         Some(Self {
             value: value.get("value")?.clone(),
             node: value.get("node")?.as_text()?.to_owned(),
@@ -74,7 +74,7 @@ impl Version {
         })
     }
 
-    fn shown(&self) -> Value {
+    fn to_value(&self) -> Value {
         Value::map([
             ("value", self.value.clone()),
             ("node", Value::text(&self.node)),
@@ -85,7 +85,7 @@ impl Version {
     }
 
     /// Whether whoever put this one had read the other, or something that came after it.
-    fn covers(&self, other: &Self) -> bool {
+    fn supersedes(&self, other: &Self) -> bool {
         self.seen.get(&other.node).is_some_and(|number| *number >= other.number)
     }
 }
@@ -100,22 +100,22 @@ fn encode_vector(seen: &VersionVector) -> Value {
 }
 
 /// All that no other one covers, each once.
-fn keep(all: &[Version]) -> Vec<Version> {
-    let mut kept: Vec<Version> = Vec::new();
+fn latest_versions(all: &[DottedVersion]) -> Vec<DottedVersion> {
+    let mut latest: Vec<DottedVersion> = Vec::new();
     for version in all {
-        if !kept.contains(version) && !all.iter().any(|other| other.covers(version)) {
-            kept.push(version.clone());
+        if !latest.contains(version) && !all.iter().any(|other| other.supersedes(version)) {
+            latest.push(version.clone());
         }
     }
-    kept
+    latest
 }
 
 #[derive(Debug, Clone, Default)]
 struct VersionStore {
-    table: BTreeMap<String, Vec<Version>>,
+    table: BTreeMap<String, Vec<DottedVersion>>,
     /// The number of the last put that this node took.
-    number: i64,
-    pending: Pending,
+    last_number: i64,
+    pending: PendingChanges,
 }
 
 impl VersionStore {
@@ -123,31 +123,31 @@ impl VersionStore {
         let Value::Map(entries) = table else { return };
         for (key, versions) in entries {
             let Value::List(versions) = versions else { continue };
-            let held = self.table.entry(key.clone()).or_default();
-            held.extend(versions.iter().filter_map(Version::read));
-            *held = keep(held);
+            let current = self.table.entry(key.clone()).or_default();
+            current.extend(versions.iter().filter_map(DottedVersion::parse));
+            *current = latest_versions(current);
         }
     }
 
     fn state(&self) -> Fields {
-        let shown = |versions: &Vec<Version>| list(versions.iter().map(Version::shown));
-        vec![("table", Value::map(self.table.iter().map(|(key, versions)| (key.clone(), shown(versions)))))]
+        let encode = |versions: &Vec<DottedVersion>| list(versions.iter().map(DottedVersion::to_value));
+        vec![("table", Value::map(self.table.iter().map(|(key, versions)| (key.clone(), encode(versions)))))]
     }
 
     /// Writes a put down; it counts, and is confirmed, once it is durable.
     fn put(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (Some(key), Some(value)) = (message.text("key"), message.get("value")) else {
-            return context.refuse(message, 12, "a put has a key, which is text, and a value");
+            return context.reply_error(message, 12, "a put has a key, which is text, and a value");
         };
-        self.number += 1;
-        let version = Version {
+        self.last_number += 1;
+        let version = DottedVersion {
             value: value.clone(),
             node: context.name(context.me()).to_owned(),
-            number: self.number,
+            number: self.last_number,
             seen: message.get("seen").map(parse_vector).unwrap_or_default(),
             ms: context.clock_ms().cast_signed(),
         };
-        self.pending.write(Value::map([(key, list([version.shown()]))]), message, context);
+        self.pending.write(Value::map([(key, list([version.to_value()]))]), message, context);
     }
 
     /// Tells all values that are kept, and what whoever has read them has seen.
@@ -155,8 +155,8 @@ impl VersionStore {
         let versions = message.text("key").and_then(|key| self.table.get(key)).map_or(&[][..], Vec::as_slice);
         let mut seen = VersionVector::new();
         for version in versions {
-            let own = (&version.node, &version.number);
-            for (node, number) in version.seen.iter().chain([own]) {
+            let dot = (&version.node, &version.number);
+            for (node, number) in version.seen.iter().chain([dot]) {
                 let greatest = seen.entry(node.clone()).or_insert(*number);
                 *greatest = (*greatest).max(*number);
             }
@@ -166,21 +166,21 @@ impl VersionStore {
     }
 }
 
-impl Program for VersionStore {
-    fn fresh(&self) -> Self {
+impl Protocol for VersionStore {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
-        for change in written_down(context) {
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
+        for change in read_change_log(context) {
             // Each line is a put of this node.
-            self.number += 1;
+            self.last_number += 1;
             self.merge(&change);
         }
-        begin_rounds(context);
+        start_rounds(context);
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (message.kind, message.get("table")) {
             ("put", _) => self.put(message, context),
             ("get", _) => self.get(message, context),
@@ -193,14 +193,14 @@ impl Program for VersionStore {
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        next_round(token, "swap", || self.state(), context);
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        run_round(token, "swap", || self.state(), context);
     }
 
-    fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
-        if let Some(change) = self.pending.settle(token, ok) {
-            self.merge(&change.what);
-            change.confirm(context);
+    fn on_synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
+        if let Some(change) = self.pending.on_synced(token, ok) {
+            self.merge(&change.delta);
+            change.acknowledge(context);
         }
     }
 

@@ -16,29 +16,29 @@ const IDS_PER_INCARNATION: i64 = 1 << 32;
 
 /// Open calls, each with whom it went to and what it was asked for.
 #[derive(Debug, Clone)]
-pub struct Calls<T> {
-    open: BTreeMap<i64, (ProcessId, T)>,
+pub struct RpcTable<T> {
+    pending: BTreeMap<i64, (ProcessId, T)>,
     sent_count: i64,
 }
 
-impl<T> Default for Calls<T> {
+impl<T> Default for RpcTable<T> {
     fn default() -> Self {
-        Self { open: BTreeMap::new(), sent_count: 0 }
+        Self { pending: BTreeMap::new(), sent_count: 0 }
     }
 }
 
-impl<T> Calls<T> {
+impl<T> RpcTable<T> {
     /// Asks: sends a copy of this body with a number of its own, which is returned.
     pub fn send(
         &mut self,
         to: ProcessId,
         request: &Value,
-        purpose: T,
+        state: T,
         context: &mut NodeContext<'_, '_>,
     ) -> i64 {
         self.sent_count += 1;
         let msg_id = i64::from(context.incarnation()) * IDS_PER_INCARNATION + self.sent_count;
-        self.open.insert(msg_id, (to, purpose));
+        self.pending.insert(msg_id, (to, state));
         let pairs = match request {
             Value::Map(pairs) => pairs.clone(),
             _ => Vec::new(),
@@ -54,54 +54,54 @@ impl<T> Calls<T> {
         timeout_ms: u64,
         to: ProcessId,
         request: &Value,
-        purpose: T,
+        state: T,
         context: &mut NodeContext<'_, '_>,
     ) {
-        let msg_id = self.send(to, request, purpose, context);
-        context.after(msg_id.unsigned_abs(), timeout_ms);
+        let msg_id = self.send(to, request, state, context);
+        context.set_timer(msg_id.unsigned_abs(), timeout_ms);
     }
 
     /// Ends the call that this answers, and says what it was for; `None` when nobody waits for it.
-    pub fn settle(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<T> {
+    pub fn complete(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<T> {
         let msg_id = message.in_reply_to()?;
-        self.open.get(&msg_id).filter(|(to, _)| *to == message.from)?;
-        context.cancel(msg_id.unsigned_abs());
-        self.give_up(msg_id)
+        self.pending.get(&msg_id).filter(|(to, _)| *to == message.from)?;
+        context.cancel_timer(msg_id.unsigned_abs());
+        self.abandon(msg_id)
     }
 
     /// Ends the call whose timer has come, and says what it was for; `None` when it is another timer.
     pub fn expire(&mut self, token: u64) -> Option<T> {
-        self.give_up(i64::try_from(token).ok()?)
+        self.abandon(i64::try_from(token).ok()?)
     }
 
     /// Ends the call of this number without an answer, and says what it was for.
-    pub fn give_up(&mut self, msg_id: i64) -> Option<T> {
-        self.open.remove(&msg_id).map(|(_, purpose)| purpose)
+    pub fn abandon(&mut self, msg_id: i64) -> Option<T> {
+        self.pending.remove(&msg_id).map(|(_, state)| state)
     }
 
     /// Ends all calls that were asked for such a thing, without an answer.
-    pub fn give_up_all(&mut self, is_over: impl Fn(&T) -> bool, context: &mut NodeContext<'_, '_>) {
-        self.open.retain(|msg_id, (_, purpose)| {
-            let ends = is_over(purpose);
-            if ends {
-                context.cancel(msg_id.unsigned_abs());
+    pub fn abandon_if(&mut self, should_abandon: impl Fn(&T) -> bool, context: &mut NodeContext<'_, '_>) {
+        self.pending.retain(|msg_id, (_, state)| {
+            let is_abandoned = should_abandon(state);
+            if is_abandoned {
+                context.cancel_timer(msg_id.unsigned_abs());
             }
-            !ends
+            !is_abandoned
         });
     }
 
     /// The call that was asked first of those that are open.
     pub fn oldest(&self) -> Option<(i64, &T)> {
-        self.open.first_key_value().map(|(msg_id, (_, purpose))| (*msg_id, purpose))
+        self.pending.first_key_value().map(|(msg_id, (_, state))| (*msg_id, state))
     }
 
     /// What the open calls were asked for, the oldest first.
-    pub fn purposes(&self) -> impl Iterator<Item = &T> {
-        self.open.values().map(|(_, purpose)| purpose)
+    pub fn states(&self) -> impl Iterator<Item = &T> {
+        self.pending.values().map(|(_, state)| state)
     }
 
     /// How many are open.
     pub fn count(&self) -> Value {
-        Value::Int(i64::try_from(self.open.len()).unwrap_or(i64::MAX))
+        Value::Int(i64::try_from(self.pending.len()).unwrap_or(i64::MAX))
     }
 }

@@ -25,7 +25,7 @@ impl<'b> NodeContext<'_, 'b> {
     }
 
     /// Who has this name.
-    pub fn who(&self, name: &str) -> Option<ProcessId> {
+    pub fn lookup(&self, name: &str) -> Option<ProcessId> {
         self.context.directory.id(name)
     }
 
@@ -67,8 +67,8 @@ impl<'b> NodeContext<'_, 'b> {
     }
 
     /// From 0 to so many ms, each as likely as the others.
-    pub fn draw_ms(&mut self, most: u64) -> u64 {
-        self.context.choose(most.saturating_add(1))
+    pub fn draw_ms(&mut self, max_ms: u64) -> u64 {
+        self.context.choose(max_ms.saturating_add(1))
     }
 
     /// So many different ones of these, drawn evenly; all of them when there are not so many.
@@ -82,24 +82,24 @@ impl<'b> NodeContext<'_, 'b> {
     }
 
     /// Wakes the program after so many ms; a token in use is set anew.
-    pub fn after(&mut self, token: u64, ms: u64) {
+    pub fn set_timer(&mut self, token: u64, ms: u64) {
         self.context.effects.push(Effect::SetTimer { token, after: Time::from_ms(ms) });
     }
 
     /// Wakes the program at a moment drawn from the next so many ms: whoever begins its rounds with this does not keep
     /// step with others that were started together.
-    pub fn within(&mut self, token: u64, ms: u64) {
-        let after = self.context.choose(ms);
-        self.after(token, after);
+    pub fn set_random_timer(&mut self, token: u64, ms: u64) {
+        let delay_ms = self.context.choose(ms);
+        self.set_timer(token, delay_ms);
     }
 
     /// Does not wake it after all.
-    pub fn cancel(&mut self, token: u64) {
+    pub fn cancel_timer(&mut self, token: u64) {
         self.context.effects.push(Effect::CancelTimer { token });
     }
 
     /// Occupies a core for so many ms; a timer of this token comes when it is done.
-    pub fn work(&mut self, token: u64, ms: u64) {
+    pub fn start_work(&mut self, token: u64, ms: u64) {
         self.context.effects.push(Effect::Work { token, cost: Time::from_ms(ms) });
     }
 
@@ -133,7 +133,7 @@ impl<'b> NodeContext<'_, 'b> {
 
     /// Refuses a request with one of Maelstrom's codes and a sentence. An error is not refused, for two that do not
     /// understand each other would never stop.
-    pub fn refuse(&mut self, message: &Message<'_>, code: i64, text: impl Into<String>) {
+    pub fn reply_error(&mut self, message: &Message<'_>, code: i64, text: impl Into<String>) {
         if message.kind == "error" {
             return;
         }
@@ -174,17 +174,17 @@ impl<'b> NodeContext<'_, 'b> {
     ///
     /// # Errors
     /// When the file cannot be read.
-    pub fn cut_torn_line(&mut self, file: &str) -> Result<(), DiskError> {
+    pub fn truncate_torn_line(&mut self, file: &str) -> Result<(), DiskError> {
         let bytes = match self.context.disk.read(file, self.context.effects) {
             Ok(bytes) => bytes,
             Err(DiskError::Missing(_)) => return Ok(()),
             Err(other) => return Err(other),
         };
-        let whole = bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |last| last + 1);
-        if whole == bytes.len() {
+        let complete_length = bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |last| last + 1);
+        if complete_length == bytes.len() {
             return Ok(());
         }
-        self.context.disk.truncate(file, whole, self.context.effects)
+        self.context.disk.truncate(file, complete_length, self.context.effects)
     }
 
     /// Makes what a file holds now survive a crash; answered by `synced` with this token.

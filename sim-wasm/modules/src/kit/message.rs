@@ -15,7 +15,7 @@ pub struct Message<'a> {
 
 impl<'a> Message<'a> {
     /// Reads one; `None` for a body without a type, which no module has a use for.
-    pub(super) fn read(from: ProcessId, body: &'a Value) -> Option<Self> {
+    pub(super) fn parse(from: ProcessId, body: &'a Value) -> Option<Self> {
         Some(Self { from, kind: body.get("type")?.as_text()?, body })
     }
 

@@ -7,14 +7,14 @@ use trace::{ProcessId, Value};
 #[derive(Debug, Clone)]
 pub struct ReplyTo {
     /// Who.
-    pub who: ProcessId,
+    pub sender: ProcessId,
     msg_id: Option<Value>,
 }
 
 impl ReplyTo {
     /// Whoever sent this.
-    pub fn of(message: &Message<'_>) -> Self {
-        Self { who: message.from, msg_id: message.get("msg_id").cloned() }
+    pub fn new(message: &Message<'_>) -> Self {
+        Self { sender: message.from, msg_id: message.get("msg_id").cloned() }
     }
 
     /// Answers, with `in_reply_to` when there was a number. Nobody is owed a second answer.
@@ -25,20 +25,20 @@ impl ReplyTo {
         context: &mut NodeContext<'_, '_>,
     ) {
         let in_reply_to = self.msg_id.map(|id| ("in_reply_to", id));
-        context.send(self.who, kind, in_reply_to.into_iter().chain(fields));
+        context.send(self.sender, kind, in_reply_to.into_iter().chain(fields));
     }
 
     /// Refuses, with one of Maelstrom's codes and a sentence.
-    pub fn refuse(self, code: i64, text: impl Into<String>, context: &mut NodeContext<'_, '_>) {
+    pub fn reply_error(self, code: i64, text: impl Into<String>, context: &mut NodeContext<'_, '_>) {
         self.reply("error", [("code", Value::Int(code)), ("text", Value::Text(text.into()))], context);
     }
 
     /// Answers with what somebody else has said; only the numbers of the envelope are those of this question.
-    pub fn pass_on(self, response: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    pub fn forward(self, response: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Value::Map(pairs) = response.body else { return };
         let is_payload = |(field, _): &&(String, Value)| field != "msg_id" && field != "in_reply_to";
         let payload = pairs.iter().filter(is_payload).cloned();
         let in_reply_to = self.msg_id.map(|id| ("in_reply_to".to_owned(), id));
-        context.send_body(self.who, Value::map(payload.chain(in_reply_to)));
+        context.send_body(self.sender, Value::map(payload.chain(in_reply_to)));
     }
 }

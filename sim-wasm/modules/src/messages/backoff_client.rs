@@ -13,8 +13,8 @@
 //!
 //! `price {}` is answered with `price_ok {}` when the service `queue-server` has answered a `work {}`, or with its `error`.
 
-use crate::kit::{Calls, Fields, Message, NodeContext, Program, ReplyTo, Runs};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -24,87 +24,87 @@ pub const MODULE: Module = Module {
     description: "Exponential backoff with full jitter. `price {}` → `price_ok {}`, after the service `queue-server` has \
            responded. After each failed attempt it waits for a random time between 0 and a limit. The limit starts \
            at 100 ms and doubles up to 2,000 ms.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(BackoffClient::default())),
+    factory: |_| Box::new(ProtocolProcess(BackoffClient::default())),
 };
 
-const TRY_MS: u64 = 100;
-const LIMIT_MS_FIRST: u64 = 100;
-const LIMIT_MS_MAX: u64 = 2_000;
+const ATTEMPT_TIMEOUT_MS: u64 = 100;
+const BACKOFF_MS_INITIAL: u64 = 100;
+const BACKOFF_MS_MAX: u64 = 2_000;
 
 /// How long a wait may be after so many tries in vain, 1 or more.
-fn limit_ms(tries: u32) -> u64 {
+fn backoff_limit_ms(failures: u32) -> u64 {
     // After five doublings the limit is above its maximum, and it stays there.
-    LIMIT_MS_MAX.min(LIMIT_MS_FIRST << (tries - 1).min(5))
+    BACKOFF_MS_MAX.min(BACKOFF_MS_INITIAL << (failures - 1).min(5))
 }
 
 #[derive(Debug, Clone, Default)]
 struct BackoffClient {
-    begun: u64,
+    last_id: u64,
     /// By number, which is also that of the timer of its wait.
     requests: BTreeMap<u64, BackoffRequest>,
-    tries: Calls<u64>,
+    attempts: RpcTable<u64>,
 }
 
 #[derive(Debug, Clone)]
 struct BackoffRequest {
     reply_to: ReplyTo,
     /// How many tries it has had in vain.
-    in_vain: u32,
+    failures: u32,
 }
 
 impl BackoffClient {
-    fn send_attempt(&mut self, number: u64, context: &mut NodeContext<'_, '_>) {
-        let Some(server) = context.who("queue-server") else { return };
+    fn send_attempt(&mut self, id: u64, context: &mut NodeContext<'_, '_>) {
+        let Some(server) = context.lookup("queue-server") else { return };
         let work = Value::map([("type", Value::text("work"))]);
-        self.tries.send_with_timeout(TRY_MS, server, &work, number, context);
+        self.attempts.send_with_timeout(ATTEMPT_TIMEOUT_MS, server, &work, id, context);
     }
 
-    fn wait(&mut self, number: u64, context: &mut NodeContext<'_, '_>) {
-        let Some(request) = self.requests.get_mut(&number) else { return };
-        request.in_vain = request.in_vain.saturating_add(1);
-        let wait_ms = context.draw_ms(limit_ms(request.in_vain));
-        context.after(number, wait_ms);
+    fn back_off(&mut self, id: u64, context: &mut NodeContext<'_, '_>) {
+        let Some(request) = self.requests.get_mut(&id) else { return };
+        request.failures = request.failures.saturating_add(1);
+        let wait_ms = context.draw_ms(backoff_limit_ms(request.failures));
+        context.set_timer(id, wait_ms);
     }
 
     fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let Some(number) = self.tries.settle(message, context) else { return };
-        let Some(request) = self.requests.remove(&number) else { return };
+        let Some(id) = self.attempts.complete(message, context) else { return };
+        let Some(request) = self.requests.remove(&id) else { return };
         match message.kind {
             "work_ok" => request.reply_to.reply("price_ok", [], context),
-            _ => request.reply_to.pass_on(message, context),
+            _ => request.reply_to.forward(message, context),
         }
     }
 }
 
-impl Program for BackoffClient {
-    fn fresh(&self) -> Self {
+impl Protocol for BackoffClient {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => self.on_response(message, context),
             "price" => {
-                self.begun += 1;
+                self.last_id += 1;
                 self.requests
-                    .insert(self.begun, BackoffRequest { reply_to: ReplyTo::of(message), in_vain: 0 });
-                self.send_attempt(self.begun, context);
+                    .insert(self.last_id, BackoffRequest { reply_to: ReplyTo::new(message), failures: 0 });
+                self.send_attempt(self.last_id, context);
             }
-            other => context.refuse(message, 10, format!("it asks for prices, and knows no {other}")),
+            other => context.reply_error(message, 10, format!("it asks for prices, and knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        match self.tries.expire(token) {
-            Some(number) => self.wait(number, context),
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        match self.attempts.expire(token) {
+            Some(id) => self.back_off(id, context),
             None => self.send_attempt(token, context),
         }
     }
 
     fn variables(&self) -> Fields {
-        let in_vain = self.requests.values().map(|request| Value::Int(i64::from(request.in_vain)));
-        vec![("tries_in_vain", Value::List(in_vain.collect()))]
+        let failures = self.requests.values().map(|request| Value::Int(i64::from(request.failures)));
+        vec![("tries_in_vain", Value::List(failures.collect()))]
     }
 }

@@ -16,8 +16,8 @@
 //!
 //! `init` and its error codes are Maelstrom's. A majority is the smallest number that is more than half.
 
-use crate::kit::{Fields, Message, NodeContext, Program, Runs, list};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
+use crate::{Module, ModuleRole};
 use trace::Value;
 
 /// The module.
@@ -26,26 +26,26 @@ pub const MODULE: Module = Module {
     description: "Learns its own name and the names of all nodes from `init {node_id, node_ids}`. `who {}` → `who_ok \
            {node_id, peers, majority}`. Before the first `init` after a start, it responds with error 11 \
            (temporarily unavailable).",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(BootstrapNode { config: None })),
+    factory: |_| Box::new(ProtocolProcess(BootstrapNode { config: None })),
 };
 
 #[derive(Debug, Clone)]
 struct BootstrapNode {
-    config: Option<Init>,
+    config: Option<ClusterConfig>,
 }
 
 /// What an `init` has said.
 #[derive(Debug, Clone)]
-struct Init {
+struct ClusterConfig {
     node_id: String,
     node_ids: Vec<String>,
 }
 
-impl Init {
+impl ClusterConfig {
     /// Reads one; `None` for one that leaves out who is meant, or who is a member.
-    fn read(message: &Message<'_>) -> Option<Self> {
+    fn parse(message: &Message<'_>) -> Option<Self> {
         let names = message.list("node_ids").iter().map(|name| name.as_text().map(str::to_owned));
         let init =
             Self { node_id: message.text("node_id")?.to_owned(), node_ids: names.collect::<Option<_>>()? };
@@ -62,24 +62,26 @@ impl Init {
     }
 }
 
-impl Program for BootstrapNode {
-    fn fresh(&self) -> Self {
+impl Protocol for BootstrapNode {
+    fn restarted(&self) -> Self {
         Self { config: None }
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match (message.kind, &self.config) {
             _ if message.in_reply_to().is_some() => {}
-            ("init", _) => match Init::read(message) {
+            ("init", _) => match ClusterConfig::parse(message) {
                 Some(init) => {
                     self.config = Some(init);
                     context.reply(message, "init_ok", []);
                 }
-                None => context.refuse(message, 12, "an init has a node_id, and it is one of its node_ids"),
+                None => {
+                    context.reply_error(message, 12, "an init has a node_id, and it is one of its node_ids")
+                }
             },
             ("who", Some(init)) => context.reply(message, "who_ok", init.fields()),
-            ("who", None) => context.refuse(message, 11, "no init has come yet"),
-            (other, _) => context.refuse(message, 10, format!("this node knows no {other}")),
+            ("who", None) => context.reply_error(message, 11, "no init has come yet"),
+            (other, _) => context.reply_error(message, 10, format!("this node knows no {other}")),
         }
     }
 

@@ -6,8 +6,8 @@
 //! answers Maelstrom's `echo`, and `init` for whoever sends one. An `echo_ok` is somebody else's answer: to
 //! echo it as well would keep two such nodes busy with each other for good.
 
-use crate::kit::{Message, NodeContext, Program, Runs};
-use crate::{Module, Role};
+use crate::kit::{Message, NodeContext, Protocol, ProtocolProcess};
+use crate::{Module, ModuleRole};
 use trace::Value;
 
 /// The module.
@@ -15,40 +15,40 @@ pub const MODULE: Module = Module {
     name: "echo",
     description: "Responds to each `echo {echo}` with `echo_ok {echo}`, which has the same value. Every 250 ms it also \
            sends an `echo` to all other nodes.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(Echo { greetings: 0 })),
+    factory: |_| Box::new(ProtocolProcess(EchoNode { greetings: 0 })),
 };
 
 /// How often it greets, and the timer for it.
-const GREETS_EVERY_MS: u64 = 250;
-const GREET: u64 = 1;
+const GREETING_INTERVAL_MS: u64 = 250;
+const GREETING_TIMER: u64 = 1;
 
 #[derive(Debug, Clone)]
-struct Echo {
+struct EchoNode {
     greetings: i64,
 }
 
-impl Program for Echo {
-    fn fresh(&self) -> Self {
+impl Protocol for EchoNode {
+    fn restarted(&self) -> Self {
         Self { greetings: 0 }
     }
 
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
-        context.after(GREET, GREETS_EVERY_MS);
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
+        context.set_timer(GREETING_TIMER, GREETING_INTERVAL_MS);
     }
 
-    fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
+    fn on_timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
         let me = context.name(context.me());
         for peer in context.peers() {
             self.greetings += 1;
             let text = Value::Text(format!("{me} greets {}", context.name(peer)));
             context.send(peer, "echo", [("msg_id", Value::Int(self.greetings)), ("echo", text)]);
         }
-        context.after(GREET, GREETS_EVERY_MS);
+        context.set_timer(GREETING_TIMER, GREETING_INTERVAL_MS);
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             "echo" => {
                 let value = message.get("echo").cloned().unwrap_or(Value::Null);

@@ -18,8 +18,8 @@
 //! It asks the service or actor `auditor` with `audit {item, buyer}`, which answers `audit_ok {approved}`. Its view is
 //! `{"stock": {item: pieces}}`.
 
-use crate::kit::{Calls, Fields, Message, NodeContext, Program, ReplyTo, Runs};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -29,35 +29,35 @@ pub const MODULE: Module = Module {
     description: "A shop that reserves an item before it asks the `auditor`. `fill {stock}` sets the stock. `take {item}` \
            → `take_ok {item}`, if the auditor approves. Otherwise it puts the item back and returns error 14 \
            (refused), or error 11 (temporarily unavailable) if the auditor does not respond within 500 ms.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(ReservingShop::empty())),
+    factory: |_| Box::new(ProtocolProcess(ReservingShop::empty())),
 };
 
 /// So long the auditor may take.
-const VERDICT_MS_MAX: u64 = 500;
+const AUDIT_TIMEOUT_MS: u64 = 500;
 
 /// Errors: nobody has said no, the answer is no, there is none.
 const UNAVAILABLE: i64 = 11;
 const REFUSED: i64 = 14;
-const NONE_LEFT: i64 = 22;
+const OUT_OF_STOCK: i64 = 22;
 
 #[derive(Debug, Clone)]
 struct ReservingShop {
     stock: BTreeMap<String, i64>,
-    claims: Calls<Claim>,
+    reservations: RpcTable<Reservation>,
 }
 
 /// A piece that lies on no shelf, until it is known whose it is.
 #[derive(Debug, Clone)]
-struct Claim {
+struct Reservation {
     item: String,
     buyer: ReplyTo,
 }
 
 impl ReservingShop {
     fn empty() -> Self {
-        Self { stock: BTreeMap::new(), claims: Calls::default() }
+        Self { stock: BTreeMap::new(), reservations: RpcTable::default() }
     }
 
     fn fill(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
@@ -67,7 +67,7 @@ impl ReservingShop {
             _ => None,
         };
         let Some(stock) = stock else {
-            context.refuse(message, 12, r#"a stock has a number for each item: {"lamp": 5}"#);
+            context.reply_error(message, 12, r#"a stock has a number for each item: {"lamp": 5}"#);
             return;
         };
         self.stock.extend(stock);
@@ -76,72 +76,78 @@ impl ReservingShop {
 
     fn take(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(item) = message.text("item") else {
-            context.refuse(message, 12, r#"a take has an item: {"item": "lamp"}"#);
+            context.reply_error(message, 12, r#"a take has an item: {"item": "lamp"}"#);
             return;
         };
-        let Some(left) = self.stock.get_mut(item).filter(|left| **left > 0) else {
-            context.refuse(message, NONE_LEFT, format!("no {item} left"));
+        let Some(available) = self.stock.get_mut(item).filter(|available| **available > 0) else {
+            context.reply_error(message, OUT_OF_STOCK, format!("no {item} left"));
             return;
         };
-        let Some(auditor) = context.who("auditor") else {
-            context.refuse(message, UNAVAILABLE, "there is no auditor");
+        let Some(auditor) = context.lookup("auditor") else {
+            context.reply_error(message, UNAVAILABLE, "there is no auditor");
             return;
         };
-        *left -= 1;
+        *available -= 1;
         let audit = Value::map([
             ("type", Value::text("audit")),
             ("item", Value::text(item)),
             ("buyer", Value::text(context.name(message.from))),
         ]);
-        let claim = Claim { item: item.to_owned(), buyer: ReplyTo::of(message) };
-        self.claims.send_with_timeout(VERDICT_MS_MAX, auditor, &audit, claim, context);
+        let reservation = Reservation { item: item.to_owned(), buyer: ReplyTo::new(message) };
+        self.reservations.send_with_timeout(AUDIT_TIMEOUT_MS, auditor, &audit, reservation, context);
     }
 
-    fn verdict(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let Some(claim) = self.claims.settle(message, context) else { return };
+    fn on_audit_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(reservation) = self.reservations.complete(message, context) else { return };
         if message.get("approved") == Some(&Value::Bool(true)) {
-            claim.buyer.reply("take_ok", [("item", Value::Text(claim.item))], context);
+            reservation.buyer.reply("take_ok", [("item", Value::Text(reservation.item))], context);
         } else {
-            self.give_back(claim, REFUSED, "the auditor refused", context);
+            self.release(reservation, REFUSED, "the auditor refused", context);
         }
     }
 
-    fn give_back(&mut self, claim: Claim, code: i64, text: &str, context: &mut NodeContext<'_, '_>) {
-        *self.stock.entry(claim.item).or_default() += 1;
-        claim.buyer.refuse(code, text, context);
+    fn release(
+        &mut self,
+        reservation: Reservation,
+        code: i64,
+        text: &str,
+        context: &mut NodeContext<'_, '_>,
+    ) {
+        *self.stock.entry(reservation.item).or_default() += 1;
+        reservation.buyer.reply_error(code, text, context);
     }
 
-    fn shelf(&self) -> Value {
-        Value::map(self.stock.iter().map(|(item, left)| (item.clone(), Value::Int(*left))))
+    fn stock_value(&self) -> Value {
+        Value::map(self.stock.iter().map(|(item, available)| (item.clone(), Value::Int(*available))))
     }
 }
 
-impl Program for ReservingShop {
-    fn fresh(&self) -> Self {
+impl Protocol for ReservingShop {
+    fn restarted(&self) -> Self {
         Self::empty()
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            _ if message.in_reply_to().is_some() => self.verdict(message, context),
+            _ if message.in_reply_to().is_some() => self.on_audit_response(message, context),
             "take" => self.take(message, context),
             "fill" => self.fill(message, context),
             "ping" => context.reply(message, "pong", []),
-            other => context.refuse(message, 10, format!("a shop knows no {other}")),
+            other => context.reply_error(message, 10, format!("a shop knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        if let Some(claim) = self.claims.expire(token) {
-            self.give_back(claim, UNAVAILABLE, "the auditor did not answer", context);
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        if let Some(reservation) = self.reservations.expire(token) {
+            self.release(reservation, UNAVAILABLE, "the auditor did not answer", context);
         }
     }
 
     fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
-        Some(Value::map([("stock", self.shelf())]))
+        Some(Value::map([("stock", self.stock_value())]))
     }
 
     fn variables(&self) -> Fields {
-        vec![("stock", self.shelf()), ("claims", self.claims.count())]
+        vec![("stock", self.stock_value()), ("claims", self.reservations.count())]
     }
 }

@@ -19,8 +19,8 @@
 //!
 //! Its view is `{"open": how many attempts may still be answered}`. A crash forgets its errands.
 
-use crate::kit::{Calls, Fields, Message, NodeContext, Program, ReplyTo, Runs};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
@@ -30,113 +30,117 @@ pub const MODULE: Module = Module {
     description: "Sends requests to the service `store` and retries them. `errand {ask, deadline}` sends `ask` every 200 \
            ms until the outcome is known, and returns the response of the store. If the outcome is still unknown \
            after `deadline` ms, it returns error 0 (timeout).",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(Retrier::default())),
+    factory: |_| Box::new(ProtocolProcess(Retrier::default())),
 };
 
-const ATTEMPT_MS: u64 = 200;
+const RETRY_INTERVAL_MS: u64 = 200;
 /// The codes of an outcome that nobody knows, of a store that has done nothing for now, and of a request that is none.
-const UNKNOWN: i64 = 0;
+const OUTCOME_UNKNOWN: i64 = 0;
 const BUSY: i64 = 11;
 const MALFORMED: i64 = 12;
 
 #[derive(Debug, Clone, Default)]
 struct Retrier {
-    begun: u64,
+    last_id: u64,
     /// By number, which is also that of the timer for the next attempt.
-    errands: BTreeMap<u64, Errand>,
+    requests: BTreeMap<u64, RetriedRequest>,
     /// The attempts that may still be answered, each with its errand.
-    attempts: Calls<u64>,
+    attempts: RpcTable<u64>,
 }
 
 #[derive(Debug, Clone)]
-struct Errand {
+struct RetriedRequest {
     reply_to: ReplyTo,
     store: ProcessId,
     body: Value,
-    end_ms: u64,
+    deadline_ms: u64,
 }
 
-impl Errand {
-    fn read(message: &Message<'_>, context: &NodeContext<'_, '_>) -> Option<Self> {
+impl RetriedRequest {
+    fn parse(message: &Message<'_>, context: &NodeContext<'_, '_>) -> Option<Self> {
         let body = message.get("ask").filter(|body| matches!(body, Value::Map(_)))?;
-        let deadline_ms = u64::try_from(message.int("deadline")?).ok()?;
+        let timeout_ms = u64::try_from(message.int("deadline")?).ok()?;
         Some(Self {
-            reply_to: ReplyTo::of(message),
-            store: context.who("store")?,
+            reply_to: ReplyTo::new(message),
+            store: context.lookup("store")?,
             body: body.clone(),
-            end_ms: context.now_ms().saturating_add(deadline_ms),
+            deadline_ms: context.now_ms().saturating_add(timeout_ms),
         })
     }
 }
 
 impl Retrier {
-    fn begin(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let Some(errand) = Errand::read(message, context) else {
-            context.refuse(message, MALFORMED, "an errand asks something of a store, with a deadline in ms");
+    fn start_request(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(request) = RetriedRequest::parse(message, context) else {
+            context.reply_error(
+                message,
+                MALFORMED,
+                "an errand asks something of a store, with a deadline in ms",
+            );
             return;
         };
-        self.begun += 1;
-        self.errands.insert(self.begun, errand);
-        self.attempt(self.begun, context);
+        self.last_id += 1;
+        self.requests.insert(self.last_id, request);
+        self.attempt(self.last_id, context);
     }
 
     /// The next attempt, or the end.
-    fn attempt(&mut self, number: u64, context: &mut NodeContext<'_, '_>) {
-        let Some(errand) = self.errands.get(&number) else { return };
-        let rest_ms = errand.end_ms.saturating_sub(context.now_ms());
-        if rest_ms == 0 {
-            self.give_up(number, context);
+    fn attempt(&mut self, id: u64, context: &mut NodeContext<'_, '_>) {
+        let Some(request) = self.requests.get(&id) else { return };
+        let remaining_ms = request.deadline_ms.saturating_sub(context.now_ms());
+        if remaining_ms == 0 {
+            self.give_up(id, context);
             return;
         }
-        self.attempts.send_with_timeout(rest_ms, errand.store, &errand.body, number, context);
-        context.after(number, ATTEMPT_MS.min(rest_ms));
+        self.attempts.send_with_timeout(remaining_ms, request.store, &request.body, id, context);
+        context.set_timer(id, RETRY_INTERVAL_MS.min(remaining_ms));
     }
 
     fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let Some(number) = self.attempts.settle(message, context) else { return };
-        let is_no = message.kind == "error";
-        if is_no && message.int("code") == Some(BUSY) {
+        let Some(id) = self.attempts.complete(message, context) else { return };
+        let is_error = message.kind == "error";
+        if is_error && message.int("code") == Some(BUSY) {
             return;
         }
-        if is_no && self.attempts.purposes().any(|about| *about == number) {
-            self.give_up(number, context);
-        } else if let Some(reply_to) = self.end(number, context) {
-            reply_to.pass_on(message, context);
+        if is_error && self.attempts.states().any(|request_id| *request_id == id) {
+            self.give_up(id, context);
+        } else if let Some(reply_to) = self.finish(id, context) {
+            reply_to.forward(message, context);
         }
     }
 
-    fn give_up(&mut self, number: u64, context: &mut NodeContext<'_, '_>) {
-        if let Some(reply_to) = self.end(number, context) {
-            reply_to.refuse(UNKNOWN, "nobody knows whether this was done", context);
+    fn give_up(&mut self, id: u64, context: &mut NodeContext<'_, '_>) {
+        if let Some(reply_to) = self.finish(id, context) {
+            reply_to.reply_error(OUTCOME_UNKNOWN, "nobody knows whether this was done", context);
         }
     }
 
-    fn end(&mut self, number: u64, context: &mut NodeContext<'_, '_>) -> Option<ReplyTo> {
-        let errand = self.errands.remove(&number)?;
-        self.attempts.give_up_all(|about| *about == number, context);
-        context.cancel(number);
-        Some(errand.reply_to)
+    fn finish(&mut self, id: u64, context: &mut NodeContext<'_, '_>) -> Option<ReplyTo> {
+        let request = self.requests.remove(&id)?;
+        self.attempts.abandon_if(|request_id| *request_id == id, context);
+        context.cancel_timer(id);
+        Some(request.reply_to)
     }
 }
 
-impl Program for Retrier {
-    fn fresh(&self) -> Self {
+impl Protocol for Retrier {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => self.on_response(message, context),
-            "errand" => self.begin(message, context),
-            other => context.refuse(message, 10, format!("it runs errands, and knows no {other}")),
+            "errand" => self.start_request(message, context),
+            other => context.reply_error(message, 10, format!("it runs errands, and knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         match self.attempts.expire(token) {
-            Some(number) => self.give_up(number, context),
+            Some(id) => self.give_up(id, context),
             None => self.attempt(token, context),
         }
     }

@@ -16,8 +16,8 @@
 //! the answer is passed up. A layer makes three tries at most, with no pause between. It waits 100 ms for each when it is
 //! the lowest; the others wait for three tries of the layer below and 50 ms more. Silence is told as error 0.
 
-use crate::kit::{Calls, Fields, Message, NodeContext, Program, ReplyTo, Runs};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
+use crate::{Module, ModuleRole};
 use trace::{ProcessId, Value};
 
 /// The module.
@@ -26,117 +26,122 @@ pub const MODULE: Module = Module {
     description: "One layer of a chain of services. It forwards `work {id}` to the next node, and the last node forwards \
            it to the service `server`. It makes at most three attempts per request. Each retry costs one token of a \
            retry budget, and ten requests earn one token.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(Layer::new())),
+    factory: |_| Box::new(ProtocolProcess(RetryLayer::new())),
 };
 
-const TRIES_MAX: u32 = 3;
+const ATTEMPTS_MAX: u32 = 3;
 /// How long the lowest layer waits for an answer, and how much longer than all tries of the one below the others do.
-const LOWEST_MS: u64 = 100;
-const SPARE_MS: u64 = 50;
+const LAST_LAYER_TIMEOUT_MS: u64 = 100;
+const TIMEOUT_MARGIN_MS: u64 = 50;
 
 /// What can be spent on retries, in tenths of a token, so that ten tenths are one.
 #[derive(Debug, Clone, Copy)]
-struct Purse(i64);
+struct RetryBudget(i64);
 
-impl Purse {
+impl RetryBudget {
     const TOKEN: i64 = 10;
     const MAX: i64 = 10 * Self::TOKEN;
 
-    fn earn(&mut self) {
+    fn deposit(&mut self) {
         self.0 = Self::MAX.min(self.0 + 1);
     }
 
     /// Pays for a retry; says whether there was a token to pay with.
-    const fn spend(&mut self) -> bool {
-        let can_pay = self.0 >= Self::TOKEN;
-        if can_pay {
+    const fn try_withdraw(&mut self) -> bool {
+        let has_token = self.0 >= Self::TOKEN;
+        if has_token {
             self.0 -= Self::TOKEN;
         }
-        can_pay
+        has_token
     }
 }
 
 #[derive(Debug, Clone)]
-struct Layer {
-    purse: Purse,
-    tries: Calls<Request>,
+struct RetryLayer {
+    budget: RetryBudget,
+    attempts: RpcTable<ForwardedRequest>,
 }
 
 #[derive(Debug, Clone)]
-struct Request {
+struct ForwardedRequest {
     reply_to: ReplyTo,
     id: Value,
-    tries: u32,
+    attempts: u32,
 }
 
-impl Layer {
+impl RetryLayer {
     fn new() -> Self {
-        Self { purse: Purse(Purse::MAX), tries: Calls::default() }
+        Self { budget: RetryBudget(RetryBudget::MAX), attempts: RpcTable::default() }
     }
 
     /// One more try, which somebody has paid for.
-    fn send_attempt(&mut self, request: Request, context: &mut NodeContext<'_, '_>) {
-        let Some((below, wait_ms)) = below(context) else {
-            request.reply_to.refuse(0, "there is nobody below", context);
+    fn send_attempt(&mut self, request: ForwardedRequest, context: &mut NodeContext<'_, '_>) {
+        let Some((downstream, timeout_ms)) = downstream(context) else {
+            request.reply_to.reply_error(0, "there is nobody below", context);
             return;
         };
         let work = Value::map([("type", Value::text("work")), ("id", request.id.clone())]);
-        let request = Request { tries: request.tries + 1, ..request };
-        self.tries.send_with_timeout(wait_ms, below, &work, request, context);
+        let request = ForwardedRequest { attempts: request.attempts + 1, ..request };
+        self.attempts.send_with_timeout(timeout_ms, downstream, &work, request, context);
     }
 
-    fn may_retry(&mut self, request: &Request) -> bool {
-        request.tries < TRIES_MAX && self.purse.spend()
+    fn try_reserve_retry(&mut self, request: &ForwardedRequest) -> bool {
+        request.attempts < ATTEMPTS_MAX && self.budget.try_withdraw()
     }
 
     fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let Some(request) = self.tries.settle(message, context) else { return };
-        if message.kind == "error" && self.may_retry(&request) {
+        let Some(request) = self.attempts.complete(message, context) else { return };
+        if message.kind == "error" && self.try_reserve_retry(&request) {
             self.send_attempt(request, context);
         } else {
-            request.reply_to.pass_on(message, context);
+            request.reply_to.forward(message, context);
         }
     }
 }
 
 /// Who is asked, and how long it takes at most.
-fn below(context: &NodeContext<'_, '_>) -> Option<(ProcessId, u64)> {
-    let mut after = context.nodes().into_iter().skip_while(|node| *node != context.me()).skip(1);
-    let Some(next) = after.next() else { return Some((context.who("server")?, LOWEST_MS)) };
-    let layers_below = 1 + after.count();
-    let longer = |ms: u64, _| ms.saturating_mul(u64::from(TRIES_MAX)).saturating_add(SPARE_MS);
-    Some((next, (0..layers_below).fold(LOWEST_MS, longer)))
+fn downstream(context: &NodeContext<'_, '_>) -> Option<(ProcessId, u64)> {
+    let mut later_nodes = context.nodes().into_iter().skip_while(|node| *node != context.me()).skip(1);
+    let Some(next) = later_nodes.next() else {
+        return Some((context.lookup("server")?, LAST_LAYER_TIMEOUT_MS));
+    };
+    let layers_below = 1 + later_nodes.count();
+    let add_layer = |ms: u64, _| ms.saturating_mul(u64::from(ATTEMPTS_MAX)).saturating_add(TIMEOUT_MARGIN_MS);
+    Some((next, (0..layers_below).fold(LAST_LAYER_TIMEOUT_MS, add_layer)))
 }
 
-impl Program for Layer {
-    fn fresh(&self) -> Self {
+impl Protocol for RetryLayer {
+    fn restarted(&self) -> Self {
         Self::new()
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => self.on_response(message, context),
             "work" => {
-                self.purse.earn();
+                self.budget.deposit();
                 let id = message.get("id").cloned().unwrap_or(Value::Null);
-                self.send_attempt(Request { reply_to: ReplyTo::of(message), id, tries: 0 }, context);
+                self.send_attempt(
+                    ForwardedRequest { reply_to: ReplyTo::new(message), id, attempts: 0 },
+                    context,
+                );
             }
-            other => context.refuse(message, 10, format!("it passes on work, and knows no {other}")),
+            other => context.reply_error(message, 10, format!("it passes on work, and knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        let Some(request) = self.tries.expire(token) else { return };
-        if self.may_retry(&request) {
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        let Some(request) = self.attempts.expire(token) else { return };
+        if self.try_reserve_retry(&request) {
             self.send_attempt(request, context);
         } else {
-            request.reply_to.refuse(0, "there was no answer in time", context);
+            request.reply_to.reply_error(0, "there was no answer in time", context);
         }
     }
 
     fn variables(&self) -> Fields {
-        vec![("purse_tenths", Value::Int(self.purse.0)), ("under_way", self.tries.count())]
+        vec![("purse_tenths", Value::Int(self.budget.0)), ("under_way", self.attempts.count())]
     }
 }

@@ -15,8 +15,8 @@
 //! Its view is `{"open": calls}`.
 
 use super::relaying;
-use crate::kit::{Calls, Fields, Message, NodeContext, Program, ReplyTo, Runs};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -25,89 +25,93 @@ pub const MODULE: Module = Module {
     name: "rpc-relay",
     description: "Forwards requests. `relay {to, ask, timeout}` sends `ask` to the node `to` → `relay_ok {answer}`, or \
            error 0 (timeout) after `timeout` ms. It responds to `price {article, after}` after `after` ms.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(RpcRelay::idle())),
+    factory: |_| Box::new(ProtocolProcess(RpcRelay::new())),
 };
 
 /// There are so many articles, and the price of one at n3 is so much more than at n2.
-const ARTICLES: i64 = 100;
+const ARTICLE_COUNT: i64 = 100;
 
 /// There is no such article.
 const NOT_FOUND: i64 = 20;
 
 /// Timers of prices that are looked up have this bit, those of calls have not.
-const LOOKS_UP: u64 = 1 << 63;
+const LOOKUP_TIMER_BIT: u64 = 1 << 63;
 
 #[derive(Debug, Clone)]
 struct RpcRelay {
-    calls: Calls<ReplyTo>,
+    calls: RpcTable<ReplyTo>,
     /// Who waits for the price of which article, by timer.
-    looked_up: BTreeMap<u64, (ReplyTo, i64)>,
-    lookups: u64,
+    pending_lookups: BTreeMap<u64, (ReplyTo, i64)>,
+    lookup_count: u64,
 }
 
 impl RpcRelay {
-    fn idle() -> Self {
-        Self { calls: Calls::default(), looked_up: BTreeMap::new(), lookups: 0 }
+    fn new() -> Self {
+        Self { calls: RpcTable::default(), pending_lookups: BTreeMap::new(), lookup_count: 0 }
     }
 
     fn relay(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(timeout_ms) = message.int("timeout").and_then(|ms| u64::try_from(ms).ok()) else {
-            context.refuse(message, 12, r#"a relay has a timeout in ms: {"timeout": 500}"#);
+            context.reply_error(message, 12, r#"a relay has a timeout in ms: {"timeout": 500}"#);
             return;
         };
-        if let Some((to, request)) = relaying::wish(message, context) {
-            self.calls.send_with_timeout(timeout_ms, to, request, ReplyTo::of(message), context);
+        if let Some((to, request)) = relaying::parse_request(message, context) {
+            self.calls.send_with_timeout(timeout_ms, to, request, ReplyTo::new(message), context);
         }
     }
 
     fn price(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let after_ms = message.int("after").and_then(|ms| u64::try_from(ms).ok());
         let (Some(article), Some(after_ms)) = (message.int("article"), after_ms) else {
-            context.refuse(message, 12, r#"a price is looked up for some ms: {"article": 7, "after": 0}"#);
+            context.reply_error(
+                message,
+                12,
+                r#"a price is looked up for some ms: {"article": 7, "after": 0}"#,
+            );
             return;
         };
-        self.lookups += 1;
-        let token = LOOKS_UP | self.lookups;
-        self.looked_up.insert(token, (ReplyTo::of(message), article));
-        context.after(token, after_ms);
+        self.lookup_count += 1;
+        let token = LOOKUP_TIMER_BIT | self.lookup_count;
+        self.pending_lookups.insert(token, (ReplyTo::new(message), article));
+        context.set_timer(token, after_ms);
     }
 
-    fn found(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        let Some((reply_to, article)) = self.looked_up.remove(&token) else { return };
-        if article < ARTICLES {
-            let price = relaying::price(article, ARTICLES, context);
+    fn finish_lookup(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        let Some((reply_to, article)) = self.pending_lookups.remove(&token) else { return };
+        if article < ARTICLE_COUNT {
+            let price = relaying::price(article, ARTICLE_COUNT, context);
             reply_to.reply("price_ok", [("price", price)], context);
         } else {
-            reply_to.refuse(NOT_FOUND, format!("no article {article}"), context);
+            reply_to.reply_error(NOT_FOUND, format!("no article {article}"), context);
         }
     }
 }
 
-impl Program for RpcRelay {
-    fn fresh(&self) -> Self {
-        Self::idle()
+impl Protocol for RpcRelay {
+    fn restarted(&self) -> Self {
+        Self::new()
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => {
-                if let Some(customer) = self.calls.settle(message, context) {
-                    relaying::reply(customer, message, context);
+                if let Some(client) = self.calls.complete(message, context) {
+                    relaying::reply(client, message, context);
                 }
             }
             "relay" => self.relay(message, context),
             "price" => self.price(message, context),
-            other => context.refuse(message, 10, format!("a relay knows no {other}")),
+            other => context.reply_error(message, 10, format!("a relay knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        if token & LOOKS_UP != 0 {
-            self.found(token, context);
-        } else if let Some(customer) = self.calls.expire(token) {
-            relaying::reply_timeout(customer, context);
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        if token & LOOKUP_TIMER_BIT != 0 {
+            self.finish_lookup(token, context);
+        } else if let Some(client) = self.calls.expire(token) {
+            relaying::reply_timeout(client, context);
         }
     }
 

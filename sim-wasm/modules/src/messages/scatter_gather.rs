@@ -15,8 +15,8 @@
 //! Its view is `{"open": questions}`.
 
 use super::relaying;
-use crate::kit::{Calls, Fields, Message, NodeContext, Program, ReplyTo, Runs, list};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable, list};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
@@ -26,121 +26,121 @@ pub const MODULE: Module = Module {
     description: "Sends a request to several nodes at once. `compare {shops, article, need, deadline}` → `compare_ok \
            {answers}`, as soon as `need` different shops have responded, or after `deadline` ms. It also responds \
            to `price {article}`.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(ScatterGather::idle())),
+    factory: |_| Box::new(ProtocolProcess(ScatterGather::new())),
 };
 
 /// The price of an article at n3 is so much more than at n2.
-const APART: i64 = 1_000;
+const PRICE_STEP: i64 = 1_000;
 
 #[derive(Debug, Clone)]
 struct ScatterGather {
     /// Each question's round, and its slot there.
-    calls: Calls<(u64, usize)>,
+    calls: RpcTable<(u64, usize)>,
     /// Rounds that are not over, by number, which is also that of the timer of their deadline.
-    rounds: BTreeMap<u64, Round>,
-    begun: u64,
+    rounds: BTreeMap<u64, GatherRound>,
+    last_id: u64,
 }
 
 #[derive(Debug, Clone)]
-struct Round {
-    customer: ReplyTo,
-    need: usize,
+struct GatherRound {
+    client: ReplyTo,
+    quorum: usize,
     msg_ids: Vec<i64>,
     slots: Vec<Option<Value>>,
 }
 
-impl Round {
-    fn has_enough(&self) -> bool {
-        self.slots.iter().flatten().count() >= self.need
+impl GatherRound {
+    fn has_quorum(&self) -> bool {
+        self.slots.iter().flatten().count() >= self.quorum
     }
 }
 
 /// What a customer wants.
-struct Wish {
+struct CompareRequest {
     shops: Vec<ProcessId>,
     request: Value,
-    need: usize,
+    quorum: usize,
     deadline_ms: u64,
 }
 
-impl Wish {
-    fn read(message: &Message<'_>, context: &NodeContext<'_, '_>) -> Option<Self> {
-        let shops = message.list("shops").iter().map(|shop| context.who(shop.as_text()?));
+impl CompareRequest {
+    fn parse(message: &Message<'_>, context: &NodeContext<'_, '_>) -> Option<Self> {
+        let shops = message.list("shops").iter().map(|shop| context.lookup(shop.as_text()?));
         let article = Value::Int(message.int("article")?);
         Some(Self {
             shops: shops.collect::<Option<_>>()?,
             request: Value::map([("type", Value::text("price")), ("article", article)]),
-            need: usize::try_from(message.int("need")?).ok()?,
+            quorum: usize::try_from(message.int("need")?).ok()?,
             deadline_ms: u64::try_from(message.int("deadline")?).ok()?,
         })
     }
 }
 
 impl ScatterGather {
-    fn idle() -> Self {
-        Self { calls: Calls::default(), rounds: BTreeMap::new(), begun: 0 }
+    fn new() -> Self {
+        Self { calls: RpcTable::default(), rounds: BTreeMap::new(), last_id: 0 }
     }
 
     fn compare(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let Some(wish) = Wish::read(message, context) else {
-            context.refuse(
+        let Some(comparison) = CompareRequest::parse(message, context) else {
+            context.reply_error(
                 message,
                 12,
                 "a comparison has shops that exist, an article, a need and a deadline in ms",
             );
             return;
         };
-        self.begun += 1;
-        let number = self.begun;
+        self.last_id += 1;
+        let round_id = self.last_id;
         let send = |(slot, shop): (usize, &ProcessId)| {
-            self.calls.send(*shop, &wish.request, (number, slot), context)
+            self.calls.send(*shop, &comparison.request, (round_id, slot), context)
         };
-        let msg_ids = wish.shops.iter().enumerate().map(send).collect();
-        let slots = vec![None; wish.shops.len()];
-        let round = Round { customer: ReplyTo::of(message), need: wish.need, msg_ids, slots };
-        self.rounds.insert(number, round);
-        context.after(number, wish.deadline_ms);
+        let msg_ids = comparison.shops.iter().enumerate().map(send).collect();
+        let slots = vec![None; comparison.shops.len()];
+        let round = GatherRound { client: ReplyTo::new(message), quorum: comparison.quorum, msg_ids, slots };
+        self.rounds.insert(round_id, round);
+        context.set_timer(round_id, comparison.deadline_ms);
     }
 
     fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let Some((number, slot)) = self.calls.settle(message, context) else { return };
-        let Some(round) = self.rounds.get_mut(&number) else { return };
+        let Some((round_id, slot)) = self.calls.complete(message, context) else { return };
+        let Some(round) = self.rounds.get_mut(&round_id) else { return };
         round.slots[slot] = Some(message.body.clone());
-        if round.has_enough() {
-            self.end(number, context);
+        if round.has_quorum() {
+            self.finish(round_id, context);
         }
     }
 
     /// A round is over: its customer is told, and its questions are forgotten.
-    fn end(&mut self, number: u64, context: &mut NodeContext<'_, '_>) {
-        let Some(round) = self.rounds.remove(&number) else { return };
-        context.cancel(number);
+    fn finish(&mut self, round_id: u64, context: &mut NodeContext<'_, '_>) {
+        let Some(round) = self.rounds.remove(&round_id) else { return };
+        context.cancel_timer(round_id);
         for msg_id in round.msg_ids {
-            self.calls.give_up(msg_id);
+            self.calls.abandon(msg_id);
         }
         let responses = list(round.slots.into_iter().map(|slot| slot.unwrap_or(Value::Null)));
-        round.customer.reply("compare_ok", [("answers", responses)], context);
+        round.client.reply("compare_ok", [("answers", responses)], context);
     }
 }
 
-impl Program for ScatterGather {
-    fn fresh(&self) -> Self {
-        Self::idle()
+impl Protocol for ScatterGather {
+    fn restarted(&self) -> Self {
+        Self::new()
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => self.on_response(message, context),
             "compare" => self.compare(message, context),
-            "price" => relaying::reply_price(message, APART, context),
-            other => context.refuse(message, 10, format!("it compares prices, and knows no {other}")),
+            "price" => relaying::reply_price(message, PRICE_STEP, context),
+            other => context.reply_error(message, 10, format!("it compares prices, and knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        self.end(token, context);
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        self.finish(token, context);
     }
 
     fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {

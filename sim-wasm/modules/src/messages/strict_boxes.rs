@@ -18,8 +18,8 @@
 //! Every 100 ms it sends each peer an `add` of its own, so that answers come to it, too. A number beyond 64 bits cannot
 //! be read here, and a sum that would grow so large is refused with 12.
 
-use crate::kit::{Fields, Message, NodeContext, Program, Runs};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::Value;
 
@@ -29,14 +29,14 @@ pub const MODULE: Module = Module {
     description: "Validates raw lines. It carries out `add`, `move` and `read` requests for its boxes, and returns error \
            10 (not supported) or 12 (malformed) for other requests. It ignores lines that nobody expects a response \
            to. Every 100 ms it sends an `add` to all other nodes.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(StrictBoxes::default())),
+    factory: |_| Box::new(ProtocolProcess(StrictBoxes::default())),
 };
 
 /// How often it sends its peers something, and the timer for it.
-const RESTOCKS_EVERY_MS: u64 = 100;
-const RESTOCK: u64 = 1;
+const RESTOCK_INTERVAL_MS: u64 = 100;
+const RESTOCK_TIMER: u64 = 1;
 
 /// Codes of Maelstrom.
 const NOT_SUPPORTED: i64 = 10;
@@ -49,15 +49,15 @@ struct StrictBoxes {
 }
 
 /// A request that is in order.
-enum Request<'a> {
+enum BoxRequest<'a> {
     Add { to: &'a str, delta: i64 },
     Move { from: &'a str, to: &'a str, n: i64 },
     Read,
 }
 
-impl<'a> Request<'a> {
+impl<'a> BoxRequest<'a> {
     /// Reads a request, or says with which code it is refused and why.
-    fn read(body: &'a Value) -> Result<Self, (i64, &'static str)> {
+    fn parse(body: &'a Value) -> Result<Self, (i64, &'static str)> {
         let malformed = (MALFORMED, "a field is missing, or of another type");
         let text = |field| body.get(field).and_then(Value::as_text).ok_or(malformed);
         let int = |field| body.get(field).and_then(Value::as_int).ok_or(malformed);
@@ -71,16 +71,16 @@ impl<'a> Request<'a> {
 }
 
 /// A line that somebody waits about.
-struct Letter {
+struct RequestEnvelope {
     src: String,
     dest: Value,
     msg_id: i64,
     body: Value,
 }
 
-impl Letter {
+impl RequestEnvelope {
     /// Reads a line; `None` where nobody can be answered, or nobody waits.
-    fn read(line: &str) -> Option<Self> {
+    fn parse(line: &str) -> Option<Self> {
         let envelope = Value::from_json(line).ok()?;
         let body = envelope.get("body")?;
         if body.get("in_reply_to").is_some() {
@@ -97,30 +97,33 @@ impl Letter {
 
 impl StrictBoxes {
     /// Does a request, wholly or not at all: the sums are worked out before anything is changed.
-    fn apply(&mut self, request: &Request<'_>) -> Result<Fields, (i64, &'static str)> {
+    fn apply(&mut self, request: &BoxRequest<'_>) -> Result<Fields, (i64, &'static str)> {
         let (kind, changes) = match *request {
-            Request::Add { to, delta } => ("add_ok", vec![(to, i128::from(delta))]),
-            Request::Move { from, to, n } => ("move_ok", vec![(from, -i128::from(n)), (to, i128::from(n))]),
-            Request::Read => {
-                let boxes = self.boxes.iter().map(|(name, held)| (name.clone(), Value::Int(*held)));
+            BoxRequest::Add { to, delta } => ("add_ok", vec![(to, i128::from(delta))]),
+            BoxRequest::Move { from, to, n } => {
+                ("move_ok", vec![(from, -i128::from(n)), (to, i128::from(n))])
+            }
+            BoxRequest::Read => {
+                let boxes = self.boxes.iter().map(|(name, amount)| (name.clone(), Value::Int(*amount)));
                 return Ok(vec![("type", Value::text("read_ok")), ("boxes", Value::map(boxes))]);
             }
         };
         let mut sums = BTreeMap::new();
         for (name, change) in changes {
-            let held =
+            let amount =
                 sums.entry(name).or_insert_with(|| self.boxes.get(name).copied().map_or(0, i128::from));
-            *held += change;
+            *amount += change;
         }
-        let fits = |(name, held): (&str, i128)| i64::try_from(held).map(|held| (name.to_owned(), held));
-        let sums: Result<Vec<_>, _> = sums.into_iter().map(fits).collect();
+        let narrow =
+            |(name, amount): (&str, i128)| i64::try_from(amount).map(|amount| (name.to_owned(), amount));
+        let sums: Result<Vec<_>, _> = sums.into_iter().map(narrow).collect();
         self.boxes.extend(sums.map_err(|_| (MALFORMED, "no box can hold so much"))?);
         Ok(vec![("type", Value::text(kind))])
     }
 }
 
-impl Program for StrictBoxes {
-    fn fresh(&self) -> Self {
+impl Protocol for StrictBoxes {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
@@ -128,43 +131,43 @@ impl Program for StrictBoxes {
         true
     }
 
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
-        context.after(RESTOCK, RESTOCKS_EVERY_MS);
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
+        context.set_timer(RESTOCK_TIMER, RESTOCK_INTERVAL_MS);
     }
 
-    fn line(&mut self, line: &str, context: &mut NodeContext<'_, '_>) {
-        let Some(letter) = Letter::read(line) else { return };
-        let is_for_me = letter.dest.as_text() == Some(context.name(context.me()));
-        let done = if is_for_me {
-            Request::read(&letter.body).and_then(|request| self.apply(&request))
+    fn on_line(&mut self, line: &str, context: &mut NodeContext<'_, '_>) {
+        let Some(envelope) = RequestEnvelope::parse(line) else { return };
+        let is_for_me = envelope.dest.as_text() == Some(context.name(context.me()));
+        let result = if is_for_me {
+            BoxRequest::parse(&envelope.body).and_then(|request| self.apply(&request))
         } else {
             Err((MALFORMED, "this is for somebody else"))
         };
-        let fields = done.unwrap_or_else(|(code, why)| {
-            vec![("type", Value::text("error")), ("code", Value::Int(code)), ("text", Value::text(why))]
+        let fields = result.unwrap_or_else(|(code, text)| {
+            vec![("type", Value::text("error")), ("code", Value::Int(code)), ("text", Value::text(text))]
         });
         // The wire may have damaged the name: then there is nobody to tell.
-        if let Some(sender) = context.who(&letter.src) {
-            let in_reply_to = ("in_reply_to", Value::Int(letter.msg_id));
+        if let Some(sender) = context.lookup(&envelope.src) {
+            let in_reply_to = ("in_reply_to", Value::Int(envelope.msg_id));
             context.send_body(sender, Value::map(fields.into_iter().chain([in_reply_to])));
         }
     }
 
-    /// All that arrives comes to [`Program::line`].
-    fn message(&mut self, _message: &Message<'_>, _context: &mut NodeContext<'_, '_>) {}
+    /// All that arrives comes to [`Protocol::on_line`].
+    fn on_message(&mut self, _message: &Message<'_>, _context: &mut NodeContext<'_, '_>) {}
 
-    fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
+    fn on_timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
         let to = Value::Text(format!("from {}", context.name(context.me())));
         for peer in context.peers() {
             self.sent += 1;
             let add = [("msg_id", Value::Int(self.sent)), ("box", to.clone()), ("delta", Value::Int(1))];
             context.send(peer, "add", add);
         }
-        context.after(RESTOCK, RESTOCKS_EVERY_MS);
+        context.set_timer(RESTOCK_TIMER, RESTOCK_INTERVAL_MS);
     }
 
     fn variables(&self) -> Fields {
-        let boxes = self.boxes.iter().map(|(name, held)| (name.clone(), Value::Int(*held)));
+        let boxes = self.boxes.iter().map(|(name, amount)| (name.clone(), Value::Int(*amount)));
         vec![("boxes", Value::map(boxes))]
     }
 }

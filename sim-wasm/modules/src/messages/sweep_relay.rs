@@ -16,8 +16,8 @@
 //! Its view is `{"open": calls}`.
 
 use super::relaying;
-use crate::kit::{Calls, Fields, Message, NodeContext, Program, ReplyTo, Runs};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
+use crate::{Module, ModuleRole};
 use trace::Value;
 
 /// The module.
@@ -26,77 +26,77 @@ pub const MODULE: Module = Module {
     description: "Forwards requests. `relay {to, ask}` sends `ask` to the node `to` → `relay_ok {answer}`. Every 500 ms it \
            ends the calls that are older than 2,000 ms, with error 0 (timeout). It also responds to `price \
            {article}`.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(SweepRelay { calls: Calls::default() })),
+    factory: |_| Box::new(ProtocolProcess(SweepRelay { calls: RpcTable::default() })),
 };
 
 /// A call that has been open for so long is given up.
 const AGE_MS_MAX: u64 = 2_000;
 
 /// How often it looks, and the timer for it.
-const SWEEPS_EVERY_MS: u64 = 500;
-const SWEEP: u64 = 1;
+const SWEEP_INTERVAL_MS: u64 = 500;
+const SWEEP_TIMER: u64 = 1;
 
 /// The price of an article at n3 is so much more than at n2.
-const APART: i64 = 10_000;
+const PRICE_STEP: i64 = 10_000;
 
 #[derive(Debug, Clone)]
 struct SweepRelay {
-    calls: Calls<Open>,
+    calls: RpcTable<RelayedCall>,
 }
 
 #[derive(Debug, Clone)]
-struct Open {
+struct RelayedCall {
     sent_ms: u64,
-    customer: ReplyTo,
+    client: ReplyTo,
 }
 
 impl SweepRelay {
     fn relay(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        if let Some((to, request)) = relaying::wish(message, context) {
-            let open = Open { sent_ms: context.now_ms(), customer: ReplyTo::of(message) };
-            self.calls.send(to, request, open, context);
+        if let Some((to, request)) = relaying::parse_request(message, context) {
+            let call = RelayedCall { sent_ms: context.now_ms(), client: ReplyTo::new(message) };
+            self.calls.send(to, request, call, context);
         }
     }
 
     /// Behind the first call that is young enough all are younger still.
-    fn give_up_oldest(&mut self, now_ms: u64) -> Option<ReplyTo> {
-        let (msg_id, open) = self.calls.oldest()?;
-        if now_ms - open.sent_ms < AGE_MS_MAX {
+    fn expire_oldest(&mut self, now_ms: u64) -> Option<ReplyTo> {
+        let (msg_id, call) = self.calls.oldest()?;
+        if now_ms - call.sent_ms < AGE_MS_MAX {
             return None;
         }
-        self.calls.give_up(msg_id).map(|open| open.customer)
+        self.calls.abandon(msg_id).map(|call| call.client)
     }
 }
 
-impl Program for SweepRelay {
-    fn fresh(&self) -> Self {
-        Self { calls: Calls::default() }
+impl Protocol for SweepRelay {
+    fn restarted(&self) -> Self {
+        Self { calls: RpcTable::default() }
     }
 
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
-        context.after(SWEEP, SWEEPS_EVERY_MS);
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
+        context.set_timer(SWEEP_TIMER, SWEEP_INTERVAL_MS);
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             _ if message.in_reply_to().is_some() => {
-                if let Some(open) = self.calls.settle(message, context) {
-                    relaying::reply(open.customer, message, context);
+                if let Some(call) = self.calls.complete(message, context) {
+                    relaying::reply(call.client, message, context);
                 }
             }
             "relay" => self.relay(message, context),
-            "price" => relaying::reply_price(message, APART, context),
-            other => context.refuse(message, 10, format!("a relay knows no {other}")),
+            "price" => relaying::reply_price(message, PRICE_STEP, context),
+            other => context.reply_error(message, 10, format!("a relay knows no {other}")),
         }
     }
 
-    fn timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
-        while let Some(customer) = self.give_up_oldest(context.now_ms()) {
-            relaying::reply_timeout(customer, context);
+    fn on_timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {
+        while let Some(client) = self.expire_oldest(context.now_ms()) {
+            relaying::reply_timeout(client, context);
         }
-        context.after(SWEEP, SWEEPS_EVERY_MS);
+        context.set_timer(SWEEP_TIMER, SWEEP_INTERVAL_MS);
     }
 
     fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {

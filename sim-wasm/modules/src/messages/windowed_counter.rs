@@ -23,8 +23,8 @@
 //!
 //! Its view is the most that it keeps of one client: `{"answers_for_one_client", "other_values_for_one_client"}`.
 
-use crate::kit::{Fields, Message, NodeContext, Program, ReplyTo, Runs, list};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, list};
+use crate::{Module, ModuleRole};
 use engine::DiskError;
 use std::collections::BTreeMap;
 use trace::Value;
@@ -35,18 +35,18 @@ pub const MODULE: Module = Module {
     description: "Counts every request exactly once, even if it arrives several times: `add {client, life, seq, \
            done_below, delta}` → `add_ok {total}`, `read {}` → `read_ok {total, runs}`. For each client it keeps \
            only the responses from number `done_below` on.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(Counter::default())),
+    factory: |_| Box::new(ProtocolProcess(WindowedCounter::default())),
 };
 
 const JOURNAL_FILE: &str = "journal";
 /// The life and the mark, which are kept of each client beside its answers.
-const OTHERS: i64 = 2;
+const OTHER_VALUES_PER_CLIENT: i64 = 2;
 
 /// A client's request.
 #[derive(Debug, Clone)]
-struct Add {
+struct AddRequest {
     client: String,
     incarnation: i64,
     seq: i64,
@@ -54,9 +54,9 @@ struct Add {
     delta: i64,
 }
 
-impl Add {
+impl AddRequest {
     /// Reads one from a message, or from a line of the journal.
-    fn read(body: &Value) -> Option<Self> {
+    fn parse(body: &Value) -> Option<Self> {
         let number = |field| body.get(field).and_then(Value::as_int);
         Some(Self {
             client: body.get("client")?.as_text()?.to_owned(),
@@ -80,7 +80,7 @@ impl Add {
 
 /// What is remembered of a client.
 #[derive(Debug, Clone, Default)]
-struct Window {
+struct DedupWindow {
     incarnation: i64,
     done_below: i64,
     /// The total that was told for each number from the mark on.
@@ -88,19 +88,19 @@ struct Window {
 }
 
 /// What a copy is to a window that has heard what the copy says.
-enum Copy {
+enum DedupStatus {
     /// Its request is over: nobody waits.
-    Over,
+    Obsolete,
     /// Its request was run, with this answer.
-    Run(i64),
+    Duplicate(i64),
     /// It is the first.
     New,
 }
 
-impl Window {
-    fn hear(&mut self, add: &Add) -> Copy {
+impl DedupWindow {
+    fn advance(&mut self, add: &AddRequest) -> DedupStatus {
         if add.incarnation < self.incarnation {
-            return Copy::Over;
+            return DedupStatus::Obsolete;
         }
         if add.incarnation > self.incarnation {
             *self = Self { incarnation: add.incarnation, ..Self::default() };
@@ -110,102 +110,110 @@ impl Window {
             self.responses.retain(|seq, _| *seq >= add.done_below);
         }
         match self.responses.get(&add.seq) {
-            _ if add.seq < self.done_below => Copy::Over,
-            Some(total) => Copy::Run(*total),
-            None => Copy::New,
+            _ if add.seq < self.done_below => DedupStatus::Obsolete,
+            Some(total) => DedupStatus::Duplicate(*total),
+            None => DedupStatus::New,
         }
     }
 }
 
 #[derive(Debug, Clone, Default)]
-struct Counter {
+struct WindowedCounter {
     /// Whether its disk can be trusted.
-    is_up: bool,
+    is_disk_healthy: bool,
     total: i64,
-    runs: Vec<Value>,
-    windows: BTreeMap<String, Window>,
+    executions: Vec<Value>,
+    windows: BTreeMap<String, DedupWindow>,
     /// Who waits for which sync, to be told which total.
     waiting: BTreeMap<u64, (ReplyTo, i64)>,
-    syncs: u64,
+    last_sync_token: u64,
 }
 
-impl Counter {
+impl WindowedCounter {
     /// Does what was written down: what the disk has after a crash is safe.
     fn recover(&mut self, context: &mut NodeContext<'_, '_>) -> Result<(), DiskError> {
-        context.cut_torn_line(JOURNAL_FILE)?;
+        context.truncate_torn_line(JOURNAL_FILE)?;
         for line in context.read_lines(JOURNAL_FILE)? {
             // Noise that a crash has left is no request.
-            let Some(add) = Value::from_json(&line).ok().as_ref().and_then(Add::read) else { continue };
-            if let Copy::New = self.windows.entry(add.client.clone()).or_default().hear(&add) {
-                self.run(&add);
+            let Some(add) = Value::from_json(&line).ok().as_ref().and_then(AddRequest::parse) else {
+                continue;
+            };
+            if let DedupStatus::New = self.windows.entry(add.client.clone()).or_default().advance(&add) {
+                self.execute(&add);
             }
         }
         Ok(())
     }
 
-    fn run(&mut self, add: &Add) -> i64 {
+    fn execute(&mut self, add: &AddRequest) -> i64 {
         self.total = self.total.saturating_add(add.delta);
-        self.runs.push(list([Value::text(&*add.client), Value::Int(add.incarnation), Value::Int(add.seq)]));
+        self.executions.push(list([
+            Value::text(&*add.client),
+            Value::Int(add.incarnation),
+            Value::Int(add.seq),
+        ]));
         let window = self.windows.entry(add.client.clone()).or_default();
         window.responses.insert(add.seq, self.total);
         self.total
     }
 
-    fn add(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let Some(add) = Add::read(message.body) else {
-            context.refuse(message, 12, "an add has a client, a life, a seq, a done_below and a delta");
+    fn on_add(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(add) = AddRequest::parse(message.body) else {
+            context.reply_error(message, 12, "an add has a client, a life, a seq, a done_below and a delta");
             return;
         };
-        let total = match self.windows.entry(add.client.clone()).or_default().hear(&add) {
-            Copy::Over => return,
-            Copy::Run(total) => total,
+        let total = match self.windows.entry(add.client.clone()).or_default().advance(&add) {
+            DedupStatus::Obsolete => return,
+            DedupStatus::Duplicate(total) => total,
             // Where there is no room for the line, nothing is done; who asks again may have more luck.
-            Copy::New if context.append_line(JOURNAL_FILE, &add.to_line()).is_err() => return,
-            Copy::New => self.run(&add),
+            DedupStatus::New if context.append_line(JOURNAL_FILE, &add.to_line()).is_err() => return,
+            DedupStatus::New => self.execute(&add),
         };
         // The line of an earlier copy may not be safe yet either.
-        self.syncs += 1;
-        self.waiting.insert(self.syncs, (ReplyTo::of(message), total));
-        context.sync(JOURNAL_FILE, self.syncs);
+        self.last_sync_token += 1;
+        self.waiting.insert(self.last_sync_token, (ReplyTo::new(message), total));
+        context.sync(JOURNAL_FILE, self.last_sync_token);
     }
 
-    fn read(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        let fields = [("total", Value::Int(self.total)), ("runs", Value::List(self.runs.clone()))];
+    fn on_read(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let fields = [("total", Value::Int(self.total)), ("runs", Value::List(self.executions.clone()))];
         context.reply(message, "read_ok", fields);
     }
 
     fn responses_max(&self) -> Value {
-        let most = self.windows.values().map(|window| window.responses.len()).max().unwrap_or_default();
-        Value::Int(i64::try_from(most).unwrap_or(i64::MAX))
+        let max = self.windows.values().map(|window| window.responses.len()).max().unwrap_or_default();
+        Value::Int(i64::try_from(max).unwrap_or(i64::MAX))
     }
 }
 
-impl Program for Counter {
-    fn fresh(&self) -> Self {
+impl Protocol for WindowedCounter {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
-        self.is_up = self.recover(context).is_ok();
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
+        self.is_disk_healthy = self.recover(context).is_ok();
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            _ if message.in_reply_to().is_some() || !self.is_up => {}
-            "add" => self.add(message, context),
-            "read" => self.read(message, context),
-            other => context.refuse(message, 10, format!("it adds up, and knows no {other}")),
+            _ if message.in_reply_to().is_some() || !self.is_disk_healthy => {}
+            "add" => self.on_add(message, context),
+            "read" => self.on_read(message, context),
+            other => context.reply_error(message, 10, format!("it adds up, and knows no {other}")),
         }
     }
 
-    fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
-        self.is_up &= ok;
-        let Some((reply_to, total)) = self.waiting.remove(&token).filter(|_| self.is_up) else { return };
+    fn on_synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
+        self.is_disk_healthy &= ok;
+        let Some((reply_to, total)) = self.waiting.remove(&token).filter(|_| self.is_disk_healthy) else {
+            return;
+        };
         reply_to.reply("add_ok", [("total", Value::Int(total))], context);
     }
 
     fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
-        let others = if self.windows.is_empty() { 0 } else { OTHERS };
+        let others = if self.windows.is_empty() { 0 } else { OTHER_VALUES_PER_CLIENT };
         Some(Value::map([
             ("answers_for_one_client", self.responses_max()),
             ("other_values_for_one_client", Value::Int(others)),

@@ -4,11 +4,11 @@ use trace::Value;
 
 /// A key, as the one text that equal values share.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Key(String);
+pub(super) struct StoreKey(String);
 
-impl Key {
+impl StoreKey {
     /// The key that a value is.
-    pub fn of(value: &Value) -> Self {
+    pub fn new(value: &Value) -> Self {
         Self(sorted(value).to_json())
     }
 }
@@ -30,12 +30,12 @@ fn sorted(value: &Value) -> Value {
 mod tests {
     use super::*;
 
-    fn key(json: &str) -> Key {
-        Key::of(&Value::from_json(json).unwrap())
+    fn key(json: &str) -> StoreKey {
+        StoreKey::new(&Value::from_json(json).unwrap())
     }
 
     #[test]
-    fn equal_values_are_one_key_and_others_are_not() {
+    fn two_values_are_the_same_key_only_if_they_are_equal() {
         assert_eq!(key(r#"[{"a": 1, "b": {"c": 2, "d": 3}}]"#), key(r#"[{"b": {"d": 3, "c": 2}, "a": 1}]"#));
         let others = ["1", "1.0", "\"1\"", "true", "null", "[1]", "[1, 2]", "[2, 1]", "{}", r#"{"a": 1}"#];
         for (index, one) in others.iter().enumerate() {

@@ -1,28 +1,28 @@
 //! `lin-kv`, a linearizable key-value store: one map, and one request at a time.
 
-use crate::services::exchange::{Refusal, Request, Serve, ServiceResponse};
-use crate::services::key::Key;
-use crate::services::store::{KvCommand, Store};
+use crate::services::key::StoreKey;
+use crate::services::rpc::{RpcService, ServiceError, ServiceRequest, ServiceResponse};
+use crate::services::store::{KvCommand, KvRules};
 use engine::Context;
 use std::collections::BTreeMap;
 use trace::Value;
 
-const STORE: Store = Store { creates: true, place: "" };
+const RULES: KvRules = KvRules { can_create: true, location: "" };
 
 /// The store's state.
 #[derive(Debug, Clone, Default)]
 pub(super) struct LinKv {
-    values: BTreeMap<Key, Value>,
+    values: BTreeMap<StoreKey, Value>,
 }
 
-impl Serve for LinKv {
+impl RpcService for LinKv {
     fn serve(
         &mut self,
-        request: &Request<'_>,
+        request: &ServiceRequest<'_>,
         _context: &mut Context<'_>,
-    ) -> Result<ServiceResponse, Refusal> {
-        let command = KvCommand::read(request)?;
-        let (response, written) = STORE.run(&command, self.values.get(&command.key))?;
+    ) -> Result<ServiceResponse, ServiceError> {
+        let command = KvCommand::parse(request)?;
+        let (response, written) = RULES.apply(&command, self.values.get(&command.key))?;
         if let Some(value) = written {
             self.values.insert(command.key, value.clone());
         }

@@ -1,6 +1,6 @@
 //! `lin-tso`, a linearizable timestamp oracle: each `ts` gets the next whole number.
 
-use crate::services::exchange::{Refusal, Request, Serve, ServiceResponse};
+use crate::services::rpc::{RpcService, ServiceError, ServiceRequest, ServiceResponse};
 use engine::Context;
 use trace::Value;
 
@@ -10,12 +10,12 @@ pub(super) struct LinTso {
     next: i64,
 }
 
-impl Serve for LinTso {
+impl RpcService for LinTso {
     fn serve(
         &mut self,
-        request: &Request<'_>,
+        request: &ServiceRequest<'_>,
         _context: &mut Context<'_>,
-    ) -> Result<ServiceResponse, Refusal> {
+    ) -> Result<ServiceResponse, ServiceError> {
         if request.kind != "ts" {
             return Err(request.not_supported("ts"));
         }

@@ -5,9 +5,9 @@
 //! a third draw. Stamps are Lamport's (1978): a replica's clock goes on with each of its writes, and never
 //! stands behind a clock that was merged into it.
 
-use crate::services::exchange::{Refusal, Request, Serve, ServiceResponse};
-use crate::services::key::Key;
-use crate::services::store::{KvCommand, Store};
+use crate::services::key::StoreKey;
+use crate::services::rpc::{RpcService, ServiceError, ServiceRequest, ServiceResponse};
+use crate::services::store::{KvCommand, KvRules};
 use engine::Context;
 use std::collections::BTreeMap;
 use trace::Value;
@@ -15,33 +15,33 @@ use trace::Value;
 /// How many replicas there are. Maelstrom's page says five, its code makes two.
 const REPLICAS: usize = 2;
 
-const STORE: Store = Store { creates: false, place: " on the replica that was asked" };
+const RULES: KvRules = KvRules { can_create: false, location: " on the replica that was asked" };
 
 /// The store's state.
 #[derive(Debug, Clone, Default)]
 pub(super) struct LwwKv {
-    replicas: [Replica; REPLICAS],
+    replicas: [LwwReplica; REPLICAS],
 }
 
 #[derive(Debug, Clone, Default)]
-struct Replica {
+struct LwwReplica {
     clock: u64,
-    values: BTreeMap<Key, Stamped>,
+    values: BTreeMap<StoreKey, TimestampedValue>,
 }
 
 #[derive(Debug, Clone, PartialEq)]
-struct Stamped {
-    stamp: u64,
+struct TimestampedValue {
+    timestamp: u64,
     value: Value,
 }
 
-impl Serve for LwwKv {
+impl RpcService for LwwKv {
     fn serve(
         &mut self,
-        request: &Request<'_>,
+        request: &ServiceRequest<'_>,
         context: &mut Context<'_>,
-    ) -> Result<ServiceResponse, Refusal> {
-        let command = KvCommand::read(request)?;
+    ) -> Result<ServiceResponse, ServiceError> {
+        let command = KvCommand::parse(request)?;
         let [from, into, serving] = [(); 3].map(|()| context.choose(REPLICAS as u64) as usize);
         // One replica merged into itself is as it was.
         if let Ok([from, into]) = self.replicas.get_disjoint_mut([from, into]) {
@@ -51,23 +51,24 @@ impl Serve for LwwKv {
     }
 }
 
-impl Replica {
+impl LwwReplica {
     /// Takes over what another has written later, or at the same stamp.
     fn merge(&mut self, other: &Self) {
         self.clock = self.clock.max(other.clock);
-        for (key, theirs) in &other.values {
-            let is_outdated = |mine: &Stamped| mine.stamp <= theirs.stamp && mine != theirs;
+        for (key, remote) in &other.values {
+            let is_outdated =
+                |local: &TimestampedValue| local.timestamp <= remote.timestamp && local != remote;
             if self.values.get(key).is_none_or(is_outdated) {
-                self.values.insert(key.clone(), theirs.clone());
+                self.values.insert(key.clone(), remote.clone());
             }
         }
     }
 
-    fn serve(&mut self, command: KvCommand<'_>) -> Result<ServiceResponse, Refusal> {
-        let current = self.values.get(&command.key).map(|stamped| &stamped.value);
-        let (response, written) = STORE.run(&command, current)?;
+    fn serve(&mut self, command: KvCommand<'_>) -> Result<ServiceResponse, ServiceError> {
+        let current = self.values.get(&command.key).map(|entry| &entry.value);
+        let (response, written) = RULES.apply(&command, current)?;
         if let Some(value) = written {
-            self.values.insert(command.key, Stamped { stamp: self.clock, value: value.clone() });
+            self.values.insert(command.key, TimestampedValue { timestamp: self.clock, value: value.clone() });
             self.clock += 1;
         }
         Ok(response)

@@ -5,19 +5,19 @@
 //! Where Maelstrom is silent a request gets an answer here: error 10 for a type that a service does not
 //! know, error 12 for a body that is no request.
 
-mod exchange;
 mod key;
 mod lin_kv;
 mod lin_tso;
 mod lww_kv;
+mod rpc;
 mod seq_kv;
 mod store;
 
-use crate::{Module, Role};
-use exchange::Served;
+use crate::{Module, ModuleRole};
 use lin_kv::LinKv;
 use lin_tso::LinTso;
 use lww_kv::LwwKv;
+use rpc::ServiceProcess;
 use seq_kv::SeqKv;
 
 /// Every one of them.
@@ -25,31 +25,31 @@ pub const MODULES: &[Module] = &[
     Module {
         name: "lin-kv",
         description: "A linearizable key-value store: every request sees the latest write.",
-        role: Role::Service,
+        role: ModuleRole::Service,
         settings: &[],
-        make: |_| Box::new(Served::<LinKv>::default()),
+        factory: |_| Box::new(ServiceProcess::<LinKv>::default()),
     },
     Module {
         name: "seq-kv",
         description: "A sequentially consistent key-value store: all clients see the same writes in the same order, \
                but some clients see them later.",
-        role: Role::Service,
+        role: ModuleRole::Service,
         settings: &[],
-        make: |_| Box::new(Served::<SeqKv>::default()),
+        factory: |_| Box::new(ServiceProcess::<SeqKv>::default()),
     },
     Module {
         name: "lww-kv",
         description: "An eventually consistent key-value store with two replicas. The last write to a key wins, so \
                one of two concurrent writes is lost.",
-        role: Role::Service,
+        role: ModuleRole::Service,
         settings: &[],
-        make: |_| Box::new(Served::<LwwKv>::default()),
+        factory: |_| Box::new(ServiceProcess::<LwwKv>::default()),
     },
     Module {
         name: "lin-tso",
         description: "A linearizable timestamp oracle: each request returns the next whole number, starting at 0.",
-        role: Role::Service,
+        role: ModuleRole::Service,
         settings: &[],
-        make: |_| Box::new(Served::<LinTso>::default()),
+        factory: |_| Box::new(ServiceProcess::<LinTso>::default()),
     },
 ];

@@ -1,96 +1,98 @@
 //! Read, write and cas, as all three key-value stores understand them: what each does to the one key
 //! that it names. Which value of the key it meets is what the stores differ in.
 
-use crate::services::exchange::{Code, Refusal, Request, ServiceResponse, shown};
-use crate::services::key::Key;
+use crate::services::key::StoreKey;
+use crate::services::rpc::{ServiceError, ServiceErrorCode, ServiceRequest, ServiceResponse, quote};
 use trace::Value;
 
 /// What a store says of itself.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Store {
+pub(super) struct KvRules {
     /// Whether a cas may create its key.
-    pub creates: bool,
+    pub can_create: bool,
     /// Where the value that a request met stands, for errors; begins with a space, or is empty.
-    pub place: &'static str,
+    pub location: &'static str,
 }
 
 /// A request to a store, read and found whole.
 #[derive(Debug, Clone)]
 pub(super) struct KvCommand<'a> {
     /// The key.
-    pub key: Key,
-    name: &'a Value,
-    operation: Operation<'a>,
+    pub key: StoreKey,
+    raw_key: &'a Value,
+    operation: KvOperation<'a>,
 }
 
 #[derive(Debug, Clone, Copy)]
-enum Operation<'a> {
+enum KvOperation<'a> {
     Read,
     Write { value: &'a Value },
-    Cas { from: &'a Value, to: &'a Value, creates: bool },
+    Cas { from: &'a Value, to: &'a Value, create_if_missing: bool },
 }
 
 impl<'a> KvCommand<'a> {
     /// Reads a request.
-    pub fn read(request: &Request<'a>) -> Result<Self, Refusal> {
+    pub fn parse(request: &ServiceRequest<'a>) -> Result<Self, ServiceError> {
         if !["read", "write", "cas"].contains(&request.kind) {
             return Err(request.not_supported("read, write and cas"));
         }
-        let name = request.field("key")?;
+        let raw_key = request.field("key")?;
         let operation = match request.kind {
-            "read" => Operation::Read,
-            "write" => Operation::Write { value: request.field("value")? },
-            _ => Operation::Cas {
+            "read" => KvOperation::Read,
+            "write" => KvOperation::Write { value: request.field("value")? },
+            _ => KvOperation::Cas {
                 from: request.field("from")?,
                 to: request.field("to")?,
-                creates: request.flag("create_if_not_exists")?,
+                create_if_missing: request.flag("create_if_not_exists")?,
             },
         };
-        Ok(Self { key: Key::of(name), name, operation })
+        Ok(Self { key: StoreKey::new(raw_key), raw_key, operation })
     }
 }
 
-impl Store {
+impl KvRules {
     /// What a request gets whose key holds `current`, and what the key holds from then on if the request
     /// writes.
-    pub fn run<'a>(
+    pub fn apply<'a>(
         self,
         command: &KvCommand<'a>,
         current: Option<&Value>,
-    ) -> Result<(ServiceResponse, Option<&'a Value>), Refusal> {
+    ) -> Result<(ServiceResponse, Option<&'a Value>), ServiceError> {
         match (command.operation, current) {
-            (Operation::Read, Some(value)) => Ok((done("read_ok", Some(value)), None)),
-            (Operation::Write { value }, _) => Ok((done("write_ok", None), Some(value))),
-            (Operation::Cas { to, creates: true, .. }, None) if self.creates => {
-                Ok((done("cas_ok", None), Some(to)))
+            (KvOperation::Read, Some(value)) => Ok((success("read_ok", Some(value)), None)),
+            (KvOperation::Write { value }, _) => Ok((success("write_ok", None), Some(value))),
+            (KvOperation::Cas { to, create_if_missing: true, .. }, None) if self.can_create => {
+                Ok((success("cas_ok", None), Some(to)))
             }
-            (Operation::Cas { from, to, .. }, Some(value)) if from == value => {
-                Ok((done("cas_ok", None), Some(to)))
+            (KvOperation::Cas { from, to, .. }, Some(value)) if from == value => {
+                Ok((success("cas_ok", None), Some(to)))
             }
-            (Operation::Cas { from, .. }, Some(value)) => Err(self.mismatch_error(command, from, value)),
-            (Operation::Read | Operation::Cas { .. }, None) => Err(self.no_key(command)),
+            (KvOperation::Cas { from, .. }, Some(value)) => Err(self.mismatch_error(command, from, value)),
+            (KvOperation::Read | KvOperation::Cas { .. }, None) => Err(self.missing_key_error(command)),
         }
     }
 
-    fn mismatch_error(self, command: &KvCommand<'_>, from: &Value, value: &Value) -> Refusal {
-        let (key, value, from) = (shown(command.name), shown(value), shown(from));
-        let text = format!("key {key} holds {value}{}, and not {from}: nothing was changed", self.place);
-        Refusal { code: Code::PreconditionFailed, text }
+    fn mismatch_error(self, command: &KvCommand<'_>, from: &Value, value: &Value) -> ServiceError {
+        let (key, value, from) = (quote(command.raw_key), quote(value), quote(from));
+        let text = format!("key {key} holds {value}{}, and not {from}: nothing was changed", self.location);
+        ServiceError { code: ServiceErrorCode::PreconditionFailed, text }
     }
 
-    fn no_key(self, command: &KvCommand<'_>) -> Refusal {
+    fn missing_key_error(self, command: &KvCommand<'_>) -> ServiceError {
         let advice = match command.operation {
-            Operation::Cas { creates: true, .. } => {
+            KvOperation::Cas { create_if_missing: true, .. } => {
                 "; create_if_not_exists is not known here, so write it first"
             }
-            Operation::Cas { .. } if self.creates => "; write it first, or ask with create_if_not_exists",
-            Operation::Cas { .. } | Operation::Read | Operation::Write { .. } => "; write it first",
+            KvOperation::Cas { .. } if self.can_create => {
+                "; write it first, or ask with create_if_not_exists"
+            }
+            KvOperation::Cas { .. } | KvOperation::Read | KvOperation::Write { .. } => "; write it first",
         };
-        let text = format!("key {} does not exist{}{advice}", shown(command.name), self.place);
-        Refusal { code: Code::KeyDoesNotExist, text }
+        let text = format!("key {} does not exist{}{advice}", quote(command.raw_key), self.location);
+        ServiceError { code: ServiceErrorCode::KeyDoesNotExist, text }
     }
 }
 
-fn done(kind: &'static str, value: Option<&Value>) -> ServiceResponse {
+fn success(kind: &'static str, value: Option<&Value>) -> ServiceResponse {
     ServiceResponse { kind, field: value.map(|value| ("value", value.clone())) }
 }

@@ -6,25 +6,25 @@ use engine::{
     Director, DirectorInput, Engine, Latency, Limits, LinkScope, Links, Probability, Random, StopReason,
     World,
 };
-use modules::{Role, module};
+use modules::{ModuleRole, module};
 use std::sync::Arc;
 use trace::{EventKind, MessageId, Payload, ProcessId, ProcessKind, Time, Trace, Value};
 
 /// Something that happens.
 #[derive(Debug, Clone)]
-pub enum Act {
+pub enum ClusterAction {
     /// A client asks a node, by its place in the cluster.
     Request(usize, Value),
     /// A client sends a node a line as it stands, which need not be JSON.
-    Line(usize, String),
+    RawLine(usize, String),
     /// Of so many messages between nodes so many are lost from now on.
-    Lose(u32, u32),
+    SetLoss(u32, u32),
     /// Of so many messages between nodes so many come twice from now on.
-    Double(u32, u32),
+    SetDuplication(u32, u32),
     /// From the first node to the second nothing comes through from now on.
     Cut(usize, usize),
     /// The network is well again.
-    Mend,
+    Heal,
     Kill(usize),
     Restart(usize),
     Pause(usize),
@@ -34,44 +34,44 @@ pub enum Act {
 }
 
 /// A client's request to a node.
-pub fn request(node: usize, body: &str) -> Act {
-    Act::Request(node, json(body))
+pub fn request(node: usize, body: &str) -> ClusterAction {
+    ClusterAction::Request(node, json(body))
 }
 
 /// A client broadcasts a number at a node.
-pub fn broadcast(node: usize, value: i64) -> Act {
+pub fn broadcast(node: usize, value: i64) -> ClusterAction {
     request(node, &format!(r#"{{"type": "broadcast", "message": {value}}}"#))
 }
 
 /// A client's read of each of so many nodes, at a moment.
-pub fn reads(nodes: usize, at_ms: u64) -> Vec<(u64, Act)> {
+pub fn read_all(nodes: usize, at_ms: u64) -> Vec<(u64, ClusterAction)> {
     (0..nodes).map(|node| (at_ms, request(node, r#"{"type": "read"}"#))).collect()
 }
 
 /// The same request of each of so many nodes, at the beginning.
-pub fn request_all(nodes: usize, body: &str) -> Vec<(u64, Act)> {
+pub fn request_all(nodes: usize, body: &str) -> Vec<(u64, ClusterAction)> {
     (0..nodes).map(|node| (0, request(node, body))).collect()
 }
 
 /// A message between nodes, as it was sent.
 #[derive(Debug, Clone)]
-pub struct Sent {
+pub struct NodeMessage {
     pub at_ms: u64,
     pub from: usize,
     pub to: usize,
     pub body: Value,
     /// How many copies of it arrived.
-    pub arrived: usize,
+    pub deliveries: usize,
     message: MessageId,
 }
 
-impl Sent {
+impl NodeMessage {
     pub fn kind(&self) -> &str {
         self.body.get("type").and_then(Value::as_text).unwrap_or_default()
     }
 
     /// How many values this field of it holds.
-    pub fn size(&self, field: &str) -> usize {
+    pub fn list_len(&self, field: &str) -> usize {
         match self.body.get(field) {
             Some(Value::List(values)) => values.len(),
             _ => 0,
@@ -81,22 +81,22 @@ impl Sent {
 
 /// What came of it.
 #[derive(Debug, Default)]
-pub struct Played {
+pub struct ClusterRun {
     /// Each answer to a client: from which node, and what.
     pub responses: Vec<(usize, Value)>,
     /// What each node showed, look by look.
-    pub looks: Vec<Vec<Option<Value>>>,
+    pub views: Vec<Vec<Option<Value>>>,
     /// The messages between nodes.
-    pub sent: Vec<Sent>,
+    pub sent: Vec<NodeMessage>,
 }
 
-impl Played {
+impl ClusterRun {
     /// What each node listed when it was last read, in its order.
-    pub fn listed(&self, nodes: usize) -> Vec<Vec<Value>> {
-        (0..nodes).map(|node| self.last_list(node)).collect()
+    pub fn values_read(&self, nodes: usize) -> Vec<Vec<Value>> {
+        (0..nodes).map(|node| self.last_read(node)).collect()
     }
 
-    fn last_list(&self, node: usize) -> Vec<Value> {
+    fn last_read(&self, node: usize) -> Vec<Value> {
         let list = |(from, response): &(usize, Value)| match response.get("messages") {
             Some(Value::List(values)) if *from == node => Some(values.clone()),
             _ => None,
@@ -106,16 +106,16 @@ impl Played {
 
     /// Whether the last read of each node listed these, each once, in whatever order.
     pub fn all_have(&self, nodes: usize, values: &[i64]) -> bool {
-        self.listed(nodes).iter().all(|listed| sorted(listed) == values)
+        self.values_read(nodes).iter().all(|values_read| sorted(values_read) == values)
     }
 
     /// The messages of a type.
-    pub fn of_type(&self, kind: &str) -> Vec<&Sent> {
+    pub fn of_type(&self, kind: &str) -> Vec<&NodeMessage> {
         self.sent.iter().filter(|sent| sent.kind() == kind).collect()
     }
 
     /// The messages that were sent at this moment or later.
-    pub fn since(&self, ms: u64) -> Vec<&Sent> {
+    pub fn since(&self, ms: u64) -> Vec<&NodeMessage> {
         self.sent.iter().filter(|sent| sent.at_ms >= ms).collect()
     }
 }
@@ -129,103 +129,115 @@ fn sorted(values: &[Value]) -> Vec<i64> {
 
 /// Runs n1, n2, ..., each played by the module so named, with links that take `link_ms`, through these acts, and lets
 /// `rest_ms` pass after the last.
-pub fn play(programs: &[&str], seed: u64, link_ms: u64, acts: &[(u64, Act)], rest_ms: u64) -> Played {
-    play_beside(&[], programs, seed, link_ms, acts, rest_ms)
+pub fn run_cluster(
+    programs: &[&str],
+    seed: u64,
+    latency_ms: u64,
+    actions: &[(u64, ClusterAction)],
+    settle_ms: u64,
+) -> ClusterRun {
+    run_with_services(&[], programs, seed, latency_ms, actions, settle_ms)
 }
 
 /// A service: its name, who plays it, and with which options.
-pub type Service<'a> = (&'a str, &'a str, &'a [(String, Value)]);
+pub type ServiceSpec<'a> = (&'a str, &'a str, &'a [(String, Value)]);
 
 /// The same with services beside the nodes. Their places are those after the last node's.
-pub fn play_beside(
-    services: &[Service<'_>],
+pub fn run_with_services(
+    services: &[ServiceSpec<'_>],
     programs: &[&str],
     seed: u64,
-    link_ms: u64,
-    acts: &[(u64, Act)],
-    rest_ms: u64,
-) -> Played {
+    latency_ms: u64,
+    actions: &[(u64, ClusterAction)],
+    settle_ms: u64,
+) -> ClusterRun {
     let mut world = World::new(Box::new(Random { seed }), Limits::default());
-    world.set_latency(Latency::Constant(Time::from_ms(link_ms)));
-    let nodes = programs.iter().enumerate().map(|(place, program)| {
-        let made = module(Role::Node, program).unwrap_or_else(|| panic!("there is no {program}"));
-        let process = made.process(&[]).unwrap();
-        world.join(&format!("n{}", place + 1), ProcessKind::Node, Some(process)).unwrap()
+    world.set_latency(Latency::Constant(Time::from_ms(latency_ms)));
+    let nodes = programs.iter().enumerate().map(|(index, program)| {
+        let node_module =
+            module(ModuleRole::Node, program).unwrap_or_else(|| panic!("there is no {program}"));
+        let process = node_module.create_process(&[]).unwrap();
+        world.join(&format!("n{}", index + 1), ProcessKind::Node, Some(process)).unwrap()
     });
     let mut nodes: Vec<ProcessId> = nodes.collect();
     for (name, program, options) in services {
-        let process = module(Role::Service, program).unwrap().process(options).unwrap();
+        let process = module(ModuleRole::Service, program).unwrap().create_process(options).unwrap();
         nodes.push(world.join(name, ProcessKind::Service, Some(process)).unwrap());
     }
     let client = world.join("c1", ProcessKind::Client, None).unwrap();
-    let mut acts = acts.to_vec();
-    acts.sort_by_key(|(at_ms, _)| *at_ms);
-    let director = ClusterDirector { nodes: nodes.clone(), client, acts, rest_ms, played: Played::default() };
+    let mut actions = actions.to_vec();
+    actions.sort_by_key(|(at_ms, _)| *at_ms);
+    let director =
+        ClusterDirector { nodes: nodes.clone(), client, actions, settle_ms, run: ClusterRun::default() };
     let mut engine = Engine::new(world, director);
     assert_eq!(engine.run(), StopReason::Done);
     let Engine { world, director, .. } = engine;
-    let mut played = director.played;
-    let record = world.into_record();
-    assert!(record.diagnostics.is_empty(), "{:?}", record.diagnostics);
-    played.sent = between(&nodes, &record.trace);
-    played
+    let mut run = director.run;
+    let recorder = world.into_record();
+    assert!(recorder.diagnostics.is_empty(), "{:?}", recorder.diagnostics);
+    run.sent = messages_between(&nodes, &recorder.trace);
+    run
 }
 
 /// The messages from node to node.
-fn between(nodes: &[ProcessId], trace: &Trace) -> Vec<Sent> {
-    let place = |process: &ProcessId| nodes.iter().position(|node| node == process);
-    let mut found: Vec<Sent> = Vec::new();
+fn messages_between(nodes: &[ProcessId], trace: &Trace) -> Vec<NodeMessage> {
+    let index_of = |process: &ProcessId| nodes.iter().position(|node| node == process);
+    let mut messages: Vec<NodeMessage> = Vec::new();
     for event in &trace.events {
         match &event.kind {
             EventKind::Send { message, from, to, payload } => {
-                let (Some(from), Some(to), Payload::Body(body)) = (place(from), place(to), &**payload) else {
+                let (Some(from), Some(to), Payload::Body(body)) = (index_of(from), index_of(to), &**payload)
+                else {
                     continue;
                 };
                 let (at_ms, body) = (event.at.as_ms(), body.clone());
-                found.push(Sent { at_ms, from, to, body, arrived: 0, message: *message });
+                messages.push(NodeMessage { at_ms, from, to, body, deliveries: 0, message: *message });
             }
             EventKind::Deliver { message, .. } => {
-                found.iter_mut().filter(|sent| sent.message == *message).for_each(|sent| sent.arrived += 1);
+                messages
+                    .iter_mut()
+                    .filter(|sent| sent.message == *message)
+                    .for_each(|sent| sent.deliveries += 1);
             }
             _ => {}
         }
     }
-    found
+    messages
 }
 
 struct ClusterDirector {
     nodes: Vec<ProcessId>,
     client: ProcessId,
-    acts: Vec<(u64, Act)>,
-    rest_ms: u64,
-    played: Played,
+    actions: Vec<(u64, ClusterAction)>,
+    settle_ms: u64,
+    run: ClusterRun,
 }
 
 impl ClusterDirector {
-    fn act(&mut self, act: Act, world: &mut World) {
-        let node = |place: usize| self.nodes[place];
+    fn action(&mut self, action: ClusterAction, world: &mut World) {
+        let node = |index: usize| self.nodes[index];
         let chance =
-            |(chance, of)| Some((Probability { numerator: chance, denominator: of }, LinkScope::Nodes));
-        match act {
-            Act::Request(place, body) => {
-                world.send(self.client, node(place), Arc::new(Payload::Body(body)));
+            |(numerator, denominator)| Some((Probability { numerator, denominator }, LinkScope::Nodes));
+        match action {
+            ClusterAction::Request(index, body) => {
+                world.send(self.client, node(index), Arc::new(Payload::Body(body)));
             }
-            Act::Line(place, line) => {
-                world.send(self.client, node(place), Arc::new(Payload::Text(line)));
+            ClusterAction::RawLine(index, line) => {
+                world.send(self.client, node(index), Arc::new(Payload::Text(line)));
             }
-            Act::Lose(share, of) => world.set_loss(chance((share, of))),
-            Act::Double(share, of) => world.set_duplication(chance((share, of))),
-            Act::Cut(from, to) => {
+            ClusterAction::SetLoss(numerator, of) => world.set_loss(chance((numerator, of))),
+            ClusterAction::SetDuplication(numerator, of) => world.set_duplication(chance((numerator, of))),
+            ClusterAction::Cut(from, to) => {
                 world.cut(Links::from([(node(from), node(to))]));
             }
-            Act::Mend => world.heal_network(),
-            Act::Kill(place) => world.kill(node(place)),
-            Act::Restart(place) => world.restart(node(place)),
-            Act::Pause(place) => world.pause(node(place)),
-            Act::Resume(place) => world.resume(node(place)),
-            Act::RecordViews => {
+            ClusterAction::Heal => world.heal_network(),
+            ClusterAction::Kill(index) => world.kill(node(index)),
+            ClusterAction::Restart(index) => world.restart(node(index)),
+            ClusterAction::Pause(index) => world.pause(node(index)),
+            ClusterAction::Resume(index) => world.resume(node(index)),
+            ClusterAction::RecordViews => {
                 let views = self.nodes.iter().map(|node| world.view(*node)).collect();
-                self.played.looks.push(views);
+                self.run.views.push(views);
             }
         }
     }
@@ -235,20 +247,20 @@ impl Director for ClusterDirector {
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
         match input {
             DirectorInput::Start => {
-                for (token, (at_ms, _)) in (0..).zip(&self.acts) {
+                for (token, (at_ms, _)) in (0..).zip(&self.actions) {
                     world.schedule_wakeup(Time::from_ms(*at_ms), token);
                 }
-                let last_ms = self.acts.last().map_or(0, |(at_ms, _)| *at_ms);
-                world.schedule_wakeup(Time::from_ms(last_ms + self.rest_ms), self.acts.len() as u64);
+                let last_ms = self.actions.last().map_or(0, |(at_ms, _)| *at_ms);
+                world.schedule_wakeup(Time::from_ms(last_ms + self.settle_ms), self.actions.len() as u64);
             }
-            DirectorInput::Time { token } => match self.acts.get(token as usize) {
-                Some((_, act)) => self.act(act.clone(), world),
+            DirectorInput::Time { token } => match self.actions.get(token as usize) {
+                Some((_, action)) => self.action(action.clone(), world),
                 None => return false,
             },
             DirectorInput::Message { from, payload, .. } => {
                 let Payload::Body(body) = &**payload else { panic!("a module sends bodies") };
-                let place = self.nodes.iter().position(|node| *node == from).expect("only nodes answer");
-                self.played.responses.push((place, body.clone()));
+                let index = self.nodes.iter().position(|node| *node == from).expect("only nodes answer");
+                self.run.responses.push((index, body.clone()));
             }
             DirectorInput::Stream { .. } => {}
         }

@@ -6,13 +6,13 @@
 pub mod cluster;
 
 use engine::{Director, DirectorInput, Engine, Limits, Process, Random, World};
-use modules::{Role, module};
+use modules::{ModuleRole, module};
 use std::sync::Arc;
 use trace::{Payload, ProcessId, ProcessKind, Value};
 
 /// What happens next.
 #[derive(Debug, Clone)]
-pub enum Line {
+pub enum ScriptStep {
     /// Client number so much asks; the next line waits for the reply.
     Request(usize, Value),
     /// The service is killed and starts again.
@@ -25,58 +25,60 @@ pub fn json(text: &str) -> Value {
 }
 
 /// A line in which a client asks this.
-pub fn request(client: usize, body: &str) -> Line {
-    Line::Request(client, json(body))
+pub fn request(client: usize, body: &str) -> ScriptStep {
+    ScriptStep::Request(client, json(body))
 }
 
 /// The services of Maelstrom; the first three are stores.
 pub const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
 
 /// The replies of a service to these lines, in order.
-pub fn replies(name: &str, seed: u64, lines: &[Line]) -> Vec<Value> {
-    let service = module(Role::Service, name).unwrap_or_else(|| panic!("there is no service {name}"));
-    let program = service.process(&[]).unwrap();
-    replies_of(program, seed, lines)
+pub fn run_service(name: &str, seed: u64, steps: &[ScriptStep]) -> Vec<Value> {
+    let service = module(ModuleRole::Service, name).unwrap_or_else(|| panic!("there is no service {name}"));
+    let program = service.create_process(&[]).unwrap();
+    run_process(program, seed, steps)
 }
 
 /// The replies of a program to these lines, in order.
-pub fn replies_of(program: Box<dyn Process>, seed: u64, lines: &[Line]) -> Vec<Value> {
+pub fn run_process(program: Box<dyn Process>, seed: u64, steps: &[ScriptStep]) -> Vec<Value> {
     let mut world = World::new(Box::new(Random { seed }), Limits::default());
     let server = world.join("service", ProcessKind::Service, Some(program)).unwrap();
-    let clients = (0..=CLIENT_MAX).map(|n| world.join(&format!("c{n}"), ProcessKind::Client, None).unwrap());
+    let clients =
+        (0..=CLIENT_INDEX_MAX).map(|n| world.join(&format!("c{n}"), ProcessKind::Client, None).unwrap());
     let clients = clients.collect();
-    let director = Dialogue { server, clients, lines: lines.to_vec(), next: 0, replies: Vec::new() };
+    let director =
+        SequentialClient { server, clients, steps: steps.to_vec(), next: 0, responses: Vec::new() };
     let mut engine = Engine::new(world, director);
     engine.run();
-    engine.director.replies
+    engine.director.responses
 }
 
 /// The highest number of a client.
-const CLIENT_MAX: usize = 3;
+const CLIENT_INDEX_MAX: usize = 3;
 
-struct Dialogue {
+struct SequentialClient {
     server: ProcessId,
     clients: Vec<ProcessId>,
-    lines: Vec<Line>,
+    steps: Vec<ScriptStep>,
     next: usize,
-    replies: Vec<Value>,
+    responses: Vec<Value>,
 }
 
-impl Director for Dialogue {
+impl Director for SequentialClient {
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
         if let DirectorInput::Message { payload, .. } = input {
             let Payload::Body(body) = &**payload else { panic!("a service sends bodies, not {payload:?}") };
-            self.replies.push(body.clone());
+            self.responses.push(body.clone());
         }
-        while let Some(line) = self.lines.get(self.next) {
+        while let Some(step) = self.steps.get(self.next) {
             self.next += 1;
-            match line {
-                Line::Request(client, body) => {
+            match step {
+                ScriptStep::Request(client, body) => {
                     let payload = Arc::new(Payload::Body(body.clone()));
                     world.send(self.clients[*client], self.server, payload);
                     return true;
                 }
-                Line::Restart => {
+                ScriptStep::Restart => {
                     world.kill(self.server);
                     world.restart(self.server);
                 }
@@ -87,16 +89,16 @@ impl Director for Dialogue {
 }
 
 /// The code of an error, `None` of an answer.
-pub fn code(reply: &Value) -> Option<i64> {
-    reply.get("code").and_then(Value::as_int)
+pub fn error_code(response: &Value) -> Option<i64> {
+    response.get("code").and_then(Value::as_int)
 }
 
 /// The number that was read; 0 for a key that does not exist yet.
-pub fn number_read(reply: &Value) -> i64 {
-    match reply.get("value") {
-        Some(value) => value.as_int().unwrap_or_else(|| panic!("no number was read: {reply}")),
+pub fn number_read(response: &Value) -> i64 {
+    match response.get("value") {
+        Some(value) => value.as_int().unwrap_or_else(|| panic!("no number was read: {response}")),
         None => {
-            assert_eq!(code(reply), Some(20), "{reply}");
+            assert_eq!(error_code(response), Some(20), "{response}");
             0
         }
     }

@@ -1,7 +1,7 @@
 //! `ledger`: charges every customer exactly once while messages are lost, come twice and overtake each other, and while
 //! whoever keeps the books dies in the middle of writing them. Nobody can make a message arrive exactly once; what can be
 //! done is to ask until there is an answer, and to see to it that asking twice does nothing twice. That takes two sides,
-//! and every node runs both: the last node of the cluster keeps the [`ledger`](keeper), all others are [`fronts`](front).
+//! and every node runs both: the last node of the cluster keeps the [`ledger`](keeper), all others are [`frontends`](front).
 //!
 //! - A front makes one key for each purchase, and puts it into every attempt (Birrell and Nelson, Implementing Remote
 //!   Procedure Calls, 1984, on simple calls: a call identifier, and a callee that knows it again). It waits 200 ms for an
@@ -21,17 +21,17 @@
 //! | `charge {key, amount}`, at the ledger | `charge_ok {receipt}`, or an `error`: 22 for a key of another amount |
 //! | `statement {}`, at the ledger | `statement_ok {charges}`: a list of `{key, amount, receipt}` |
 //!
-//! Six twins have a [`Flaw`] each: a thing that was left out, or done in the wrong order, by somebody who tried the program
+//! Six twins have a [`LedgerBug`] each: a thing that was left out, or done in the wrong order, by somebody who tried the program
 //! out in calm weather. There they do what the sound one does, message by message.
 
-mod front;
-mod keeper;
+mod backend;
+mod frontend;
 
-use crate::kit::{Fields, Message, NodeContext, Program, Runs};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
+use crate::{Module, ModuleRole};
+use backend::KeyedBackend;
 use engine::Process;
-use front::Front;
-use keeper::Keeper;
+use frontend::KeyedFrontend;
 use trace::Settings;
 
 /// The sound one.
@@ -41,44 +41,44 @@ pub const MODULE: Module = Module {
            front end: `buy {amount}` → `buy_ok {receipt}`. At the ledger: `charge {key, amount}` → `charge_ok \
            {receipt}`, `statement {}` → `statement_ok {charges}`. Nobody is charged twice, and a charge with a \
            receipt is never lost.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| node(None),
+    factory: |_| node(None),
 };
 
-/// Its twin with [`Flaw::NewKeyPerTry`].
+/// Its twin with [`LedgerBug::NewKeyPerTry`].
 pub const NEW_KEY_PER_TRY: Module =
-    buggy_variant("ledger-new-key-per-try", |_| node(Some(Flaw::NewKeyPerTry)));
+    buggy_variant("ledger-new-key-per-try", |_| node(Some(LedgerBug::NewKeyPerTry)));
 
-/// Its twin with [`Flaw::RepliesBySender`].
+/// Its twin with [`LedgerBug::RepliesBySender`].
 pub const REPLIES_BY_SENDER: Module =
-    buggy_variant("ledger-replies-by-sender", |_| node(Some(Flaw::RepliesBySender)));
+    buggy_variant("ledger-replies-by-sender", |_| node(Some(LedgerBug::RepliesBySender)));
 
-/// Its twin with [`Flaw::GivesUp`].
-pub const GIVES_UP: Module = buggy_variant("ledger-gives-up", |_| node(Some(Flaw::GivesUp)));
+/// Its twin with [`LedgerBug::GivesUp`].
+pub const GIVES_UP: Module = buggy_variant("ledger-gives-up", |_| node(Some(LedgerBug::GivesUp)));
 
-/// Its twin with [`Flaw::FourKeys`].
-pub const FOUR_KEYS: Module = buggy_variant("ledger-four-keys", |_| node(Some(Flaw::FourKeys)));
+/// Its twin with [`LedgerBug::FourKeys`].
+pub const FOUR_KEYS: Module = buggy_variant("ledger-four-keys", |_| node(Some(LedgerBug::FourKeys)));
 
-/// Its twin with [`Flaw::ForgetsKeys`].
-pub const FORGETS_KEYS: Module = buggy_variant("ledger-forgets-keys", |_| node(Some(Flaw::ForgetsKeys)));
+/// Its twin with [`LedgerBug::ForgetsKeys`].
+pub const FORGETS_KEYS: Module = buggy_variant("ledger-forgets-keys", |_| node(Some(LedgerBug::ForgetsKeys)));
 
-/// Its twin with [`Flaw::AcksBeforeSync`].
+/// Its twin with [`LedgerBug::AcksBeforeSync`].
 pub const ACKS_BEFORE_SYNC: Module =
-    buggy_variant("ledger-acks-before-sync", |_| node(Some(Flaw::AcksBeforeSync)));
+    buggy_variant("ledger-acks-before-sync", |_| node(Some(LedgerBug::AcksBeforeSync)));
 
-const fn buggy_variant(name: &'static str, make: fn(&Settings) -> Box<dyn Process>) -> Module {
+const fn buggy_variant(name: &'static str, factory: fn(&Settings) -> Box<dyn Process>) -> Module {
     let description = "A `ledger` with one bug, which its name describes. The bug has no effect as long as there are no faults.";
-    Module { name, description, make, ..MODULE }
+    Module { name, description, factory, ..MODULE }
 }
 
-fn node(flaw: Option<Flaw>) -> Box<dyn Process> {
-    Box::new(Runs(Ledger::with(flaw)))
+fn node(bug: Option<LedgerBug>) -> Box<dyn Process> {
+    Box::new(ProtocolProcess(LedgerNode::new(bug)))
 }
 
 /// What is wrong with a ledger, and why somebody thought it right.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Flaw {
+enum LedgerBug {
     /// A front makes a key for each attempt: each message is something new, is it not?
     NewKeyPerTry,
     /// A front takes what comes from the ledger for the answer to the purchase that has waited longest: answers come in
@@ -96,54 +96,54 @@ enum Flaw {
 
 /// A node of the cluster.
 #[derive(Debug, Clone)]
-struct Ledger {
-    flaw: Option<Flaw>,
-    front: Front,
-    keeper: Keeper,
+struct LedgerNode {
+    bug: Option<LedgerBug>,
+    frontend: KeyedFrontend,
+    backend: KeyedBackend,
 }
 
-impl Ledger {
-    fn with(flaw: Option<Flaw>) -> Self {
-        Self { flaw, front: Front::with(flaw), keeper: Keeper::with(flaw) }
+impl LedgerNode {
+    fn new(bug: Option<LedgerBug>) -> Self {
+        Self { bug, frontend: KeyedFrontend::new(bug), backend: KeyedBackend::new(bug) }
     }
 }
 
 /// Timers of the keeper have this bit, those of the front have not.
-const KEEPERS: u64 = 1 << 63;
+const BACKEND_TOKEN_BIT: u64 = 1 << 63;
 
-impl Program for Ledger {
-    fn fresh(&self) -> Self {
-        Self::with(self.flaw)
+impl Protocol for LedgerNode {
+    fn restarted(&self) -> Self {
+        Self::new(self.bug)
     }
 
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
-        self.front.start(context);
-        self.keeper.start(context);
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
+        self.frontend.start(context);
+        self.backend.start(context);
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
-            _ if message.in_reply_to().is_some() => self.front.on_response(message, context),
-            "buy" => self.front.buy(message, context),
-            "charge" => self.keeper.charge(message, context),
-            "statement" => Keeper::statement(message, context),
-            other => context.refuse(message, 10, format!("a ledger knows no {other}")),
+            _ if message.in_reply_to().is_some() => self.frontend.on_response(message, context),
+            "buy" => self.frontend.buy(message, context),
+            "charge" => self.backend.charge(message, context),
+            "statement" => KeyedBackend::statement(message, context),
+            other => context.reply_error(message, 10, format!("a ledger knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        if token & KEEPERS == 0 {
-            self.front.attempt(token, context);
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        if token & BACKEND_TOKEN_BIT == 0 {
+            self.frontend.attempt(token, context);
         } else {
-            self.keeper.approved(token, context);
+            self.backend.on_bank_decision(token, context);
         }
     }
 
-    fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
-        self.keeper.synced(token, ok, context);
+    fn on_synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
+        self.backend.on_synced(token, ok, context);
     }
 
     fn variables(&self) -> Fields {
-        self.front.variables().into_iter().chain(self.keeper.variables()).collect()
+        self.frontend.variables().into_iter().chain(self.backend.variables()).collect()
     }
 }

@@ -21,13 +21,13 @@
 //! | `charge {customer, seq, amount}`, at the ledger | the same |
 //! | `statement {}`, at the ledger | `statement_ok {charges}`: a list of `{customer, seq, amount, receipt}` |
 
-mod front;
-mod keeper;
+mod backend;
+mod frontend;
 
-use crate::kit::{Fields, Message, NodeContext, Program, Runs};
-use crate::{Module, Role};
-use front::Front;
-use keeper::Keeper;
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
+use crate::{Module, ModuleRole};
+use backend::NumberedBackend;
+use frontend::NumberedFrontend;
 use trace::Value;
 
 /// The module.
@@ -37,79 +37,81 @@ pub const MODULE: Module = Module {
            keeps the ledger, and all other nodes are front ends. `buy {customer, seq, amount}` at a front end, or \
            `charge` with the same fields at the ledger → `buy_ok {receipt}`. `statement {}` → `statement_ok \
            {charges}`.",
-    role: Role::Node,
+    role: ModuleRole::Node,
     settings: &[],
-    make: |_| Box::new(Runs(Node::default())),
+    factory: |_| Box::new(ProtocolProcess(NumberedLedgerNode::default())),
 };
 
 /// The code of an outcome that nobody knows.
-const UNKNOWN: i64 = 0;
+const OUTCOME_UNKNOWN: i64 = 0;
 
 /// What a purchase is called: by its customer, and the customer's number for it.
-type Name = (String, i64);
+type PurchaseId = (String, i64);
 
 /// What a customer wants.
 #[derive(Debug, Clone)]
 struct Purchase {
-    name: Name,
+    id: PurchaseId,
     amount: i64,
 }
 
 impl Purchase {
     /// Reads one from a message, or from a line of the journal.
-    fn read(body: &Value) -> Option<Self> {
+    fn parse(body: &Value) -> Option<Self> {
         let number = |field| body.get(field).and_then(Value::as_int);
         let customer = body.get("customer")?.as_text()?.to_owned();
-        Some(Self { name: (customer, number("seq")?), amount: number("amount")? })
+        Some(Self { id: (customer, number("seq")?), amount: number("amount")? })
     }
 
     fn fields(&self) -> Fields {
         vec![
-            ("customer", Value::text(&*self.name.0)),
-            ("seq", Value::Int(self.name.1)),
+            ("customer", Value::text(&*self.id.0)),
+            ("seq", Value::Int(self.id.1)),
             ("amount", Value::Int(self.amount)),
         ]
     }
 }
 
 #[derive(Debug, Clone, Default)]
-struct Node {
-    front: Front,
-    keeper: Keeper,
+struct NumberedLedgerNode {
+    frontend: NumberedFrontend,
+    backend: NumberedBackend,
 }
 
-impl Program for Node {
-    fn fresh(&self) -> Self {
+impl Protocol for NumberedLedgerNode {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
-    fn start(&mut self, context: &mut NodeContext<'_, '_>) {
-        self.keeper.start(context);
+    fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
+        self.backend.start(context);
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
-        match (message.kind, Purchase::read(message.body)) {
-            _ if message.in_reply_to().is_some() => self.front.on_response(message, context),
-            ("buy", Some(purchase)) => self.front.buy(purchase, message, context),
-            ("charge", Some(purchase)) => self.keeper.charge(purchase, message, context),
-            ("statement", _) => self.keeper.statement(message, context),
-            ("buy" | "charge", None) => context.refuse(message, 12, "it has a customer, a seq and an amount"),
-            (other, _) => context.refuse(message, 10, format!("a ledger knows no {other}")),
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        match (message.kind, Purchase::parse(message.body)) {
+            _ if message.in_reply_to().is_some() => self.frontend.on_response(message, context),
+            ("buy", Some(purchase)) => self.frontend.buy(purchase, message, context),
+            ("charge", Some(purchase)) => self.backend.charge(purchase, message, context),
+            ("statement", _) => self.backend.statement(message, context),
+            ("buy" | "charge", None) => {
+                context.reply_error(message, 12, "it has a customer, a seq and an amount")
+            }
+            (other, _) => context.reply_error(message, 10, format!("a ledger knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         // Fronts have no timers but those of their calls.
-        if !self.front.silent(token, context) {
-            self.keeper.approved(token, context);
+        if !self.frontend.on_timeout(token, context) {
+            self.backend.on_bank_decision(token, context);
         }
     }
 
-    fn synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
-        self.keeper.synced(token, ok, context);
+    fn on_synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
+        self.backend.on_synced(token, ok, context);
     }
 
     fn variables(&self) -> Fields {
-        self.front.variables().into_iter().chain(self.keeper.variables()).collect()
+        self.frontend.variables().into_iter().chain(self.backend.variables()).collect()
     }
 }

@@ -13,8 +13,8 @@
 //! Errors are definite, and say that this request did nothing: 10 for a type it does not know, 11 busy, 12 malformed,
 //! 20 no such key, 22 another version. What it holds survives its crashes.
 
-use crate::kit::{Fields, Message, NodeContext, Program, Runs};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Value};
 
@@ -26,46 +26,46 @@ pub const MODULE: Module = Module {
            supported), 11 (busy), 12 (malformed), 20 (no such key), 22 (different version). `fill {cells}` adds \
            entries of the form `{key: [value, version]}`. `busy {busy}` turns error 11 for all gets and puts on or \
            off. The entries survive a crash.",
-    role: Role::Service,
+    role: ModuleRole::Service,
     settings: &[Setting {
         name: "cells",
         value_type: SettingType::Any,
         description: "the first entries, as `{key: [value, version]}`",
     }],
-    make: |settings| {
-        let mut store = Store::default();
+    factory: |settings| {
+        let mut store = VersionedStore::default();
         store.fill(settings.value("cells"));
-        Box::new(Runs(store))
+        Box::new(ProtocolProcess(store))
     },
 };
 
 #[derive(Debug, Clone, Default)]
-struct Store {
-    cells: BTreeMap<String, Cell>,
+struct VersionedStore {
+    cells: BTreeMap<String, VersionedValue>,
     is_busy: bool,
 }
 
 #[derive(Debug, Clone)]
-struct Cell {
+struct VersionedValue {
     value: Value,
     version: i64,
 }
 
-type Refusal = (i64, String);
+type StoreError = (i64, String);
 
-impl Store {
+impl VersionedStore {
     fn fill(&mut self, cells: &Value) {
         let Value::Map(pairs) = cells else { return };
         for (key, cell) in pairs {
             if let Value::List(parts) = cell
                 && let [value, Value::Int(version)] = parts.as_slice()
             {
-                self.cells.insert(key.clone(), Cell { value: value.clone(), version: *version });
+                self.cells.insert(key.clone(), VersionedValue { value: value.clone(), version: *version });
             }
         }
     }
 
-    fn get(&self, key: &str) -> Result<Fields, Refusal> {
+    fn get(&self, key: &str) -> Result<Fields, StoreError> {
         let cell = self.cells.get(key).ok_or_else(|| (20, format!("no {key}")))?;
         Ok(vec![
             ("key", Value::text(key)),
@@ -74,20 +74,20 @@ impl Store {
         ])
     }
 
-    fn put(&mut self, key: &str, value: &Value, expected: i64) -> Result<Fields, Refusal> {
-        let held = self.cells.get(key).map_or(0, |cell| cell.version);
-        if held == 0 && expected > 0 {
+    fn put(&mut self, key: &str, value: &Value, expected: i64) -> Result<Fields, StoreError> {
+        let current = self.cells.get(key).map_or(0, |cell| cell.version);
+        if current == 0 && expected > 0 {
             return Err((20, format!("no {key}")));
         }
-        if held != expected {
-            return Err((22, format!("{key} has version {held}, not {expected}")));
+        if current != expected {
+            return Err((22, format!("{key} has version {current}, not {expected}")));
         }
         let version = expected.saturating_add(1);
-        self.cells.insert(key.to_owned(), Cell { value: value.clone(), version });
+        self.cells.insert(key.to_owned(), VersionedValue { value: value.clone(), version });
         Ok(vec![("key", Value::text(key)), ("version", Value::Int(version))])
     }
 
-    fn serve(&mut self, message: &Message<'_>) -> Result<(&'static str, Fields), Refusal> {
+    fn serve(&mut self, message: &Message<'_>) -> Result<(&'static str, Fields), StoreError> {
         if self.is_busy {
             return Err((11, "busy: try again later".to_owned()));
         }
@@ -106,12 +106,12 @@ impl Store {
     }
 }
 
-impl Program for Store {
-    fn fresh(&self) -> Self {
+impl Protocol for VersionedStore {
+    fn restarted(&self) -> Self {
         self.clone()
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             "fill" => {
                 self.fill(message.get("cells").unwrap_or(&Value::Null));
@@ -124,13 +124,13 @@ impl Program for Store {
             _ if message.in_reply_to().is_some() => {}
             _ => match self.serve(message) {
                 Ok((kind, fields)) => context.reply(message, kind, fields),
-                Err((code, text)) => context.refuse(message, code, text),
+                Err((code, text)) => context.reply_error(message, code, text),
             },
         }
     }
 
     fn variables(&self) -> Fields {
-        let cell = |(key, cell): (&String, &Cell)| {
+        let cell = |(key, cell): (&String, &VersionedValue)| {
             (key.clone(), Value::List(vec![cell.value.clone(), Value::Int(cell.version)]))
         };
         vec![("cells", Value::map(self.cells.iter().map(cell))), ("busy", Value::Bool(self.is_busy))]

@@ -7,8 +7,8 @@
 //! of its own, 1, 2, 3, ...; it is answered with `drive_ok {sent, answered, errors, p50, p99}` when the last has been
 //! answered or given up. Latencies are in whole ms; what was not answered within `timeout` counts as `timeout`.
 
-use crate::kit::{Message, NodeContext, Program, Runs};
-use crate::{Module, Role};
+use crate::kit::{Message, NodeContext, Protocol, ProtocolProcess};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
@@ -19,81 +19,81 @@ pub const MODULE: Module = Module {
            timeout}` sends `body` with an `id` to `dest`, `rate` times per second. At the end it returns `drive_ok \
            {sent, answered, errors, p50, p99}`. The latencies are in ms, and a request without a response counts as \
            `timeout`.",
-    role: Role::Service,
+    role: ModuleRole::Service,
     settings: &[],
-    make: |_| Box::new(Runs(LoadDriver::default())),
+    factory: |_| Box::new(ProtocolProcess(LoadDriver::default())),
 };
 
 /// Requests of an order at the most.
 const REQUESTS_MAX: i64 = 1_000_000;
 
 /// The timer of the next request, and of the end; no request's number reaches them.
-const NEXT: u64 = u64::MAX;
-const END: u64 = u64::MAX - 1;
+const NEXT_REQUEST_TIMER: u64 = u64::MAX;
+const END_TIMER: u64 = u64::MAX - 1;
 
 #[derive(Debug, Clone, Default)]
 struct LoadDriver {
-    order: Option<Order>,
+    job: Option<LoadJob>,
 }
 
 #[derive(Debug, Clone)]
-struct Order {
+struct LoadJob {
     /// Who asked for it, and under which number.
     from: ProcessId,
     msg_id: Option<Value>,
     dest: ProcessId,
     body: Vec<(String, Value)>,
-    began_ms: u64,
+    started_ms: u64,
     rate: i64,
     count: i64,
-    timeout: u64,
+    timeout_ms: u64,
     sent: i64,
     responses: i64,
     errors: i64,
     /// When each open request was sent.
-    open: BTreeMap<i64, u64>,
-    latencies: Vec<u64>,
+    pending: BTreeMap<i64, u64>,
+    latencies_ms: Vec<u64>,
 }
 
-impl Order {
-    fn read(message: &Message<'_>, context: &NodeContext<'_, '_>) -> Option<Self> {
+impl LoadJob {
+    fn parse(message: &Message<'_>, context: &NodeContext<'_, '_>) -> Option<Self> {
         let (rate, ms) = (message.int("rate")?, message.int("ms")?);
         let Value::Map(body) = message.get("body")? else { return None };
         let count = rate.checked_mul(ms)? / 1_000;
-        let timeout = u64::try_from(message.int("timeout")?).ok()?;
-        let fits = (1..=10_000).contains(&rate) && (1..=REQUESTS_MAX).contains(&count);
-        fits.then_some(Self {
+        let timeout_ms = u64::try_from(message.int("timeout")?).ok()?;
+        let is_in_range = (1..=10_000).contains(&rate) && (1..=REQUESTS_MAX).contains(&count);
+        is_in_range.then_some(Self {
             from: message.from,
             msg_id: message.get("msg_id").cloned(),
-            dest: context.who(message.text("dest")?)?,
+            dest: context.lookup(message.text("dest")?)?,
             body: body.clone(),
-            began_ms: context.now_ms(),
+            started_ms: context.now_ms(),
             rate,
             count,
-            timeout,
+            timeout_ms,
             sent: 0,
             responses: 0,
             errors: 0,
-            open: BTreeMap::new(),
-            latencies: Vec::new(),
+            pending: BTreeMap::new(),
+            latencies_ms: Vec::new(),
         })
     }
 
     /// Sends what is due: the n-th request n / rate after the beginning, so that no lateness adds up.
     fn send_due(&mut self, context: &mut NodeContext<'_, '_>) {
-        let passed = i64::try_from(context.now_ms() - self.began_ms).unwrap_or(i64::MAX);
-        while self.sent < self.count && self.due_ms(self.sent) <= passed {
+        let elapsed_ms = i64::try_from(context.now_ms() - self.started_ms).unwrap_or(i64::MAX);
+        while self.sent < self.count && self.due_ms(self.sent) <= elapsed_ms {
             self.sent += 1;
-            self.open.insert(self.sent, context.now_ms());
-            let ours =
+            self.pending.insert(self.sent, context.now_ms());
+            let ids =
                 [("id".to_owned(), Value::Int(self.sent)), ("msg_id".to_owned(), Value::Int(self.sent))];
-            context.send_body(self.dest, Value::map(self.body.iter().cloned().chain(ours)));
+            context.send_body(self.dest, Value::map(self.body.iter().cloned().chain(ids)));
         }
         if self.sent < self.count {
-            let wait = self.due_ms(self.sent) - passed;
-            context.after(NEXT, u64::try_from(wait).expect("what is due was sent"));
+            let delay_ms = self.due_ms(self.sent) - elapsed_ms;
+            context.set_timer(NEXT_REQUEST_TIMER, u64::try_from(delay_ms).expect("what is due was sent"));
         } else {
-            context.after(END, self.timeout);
+            context.set_timer(END_TIMER, self.timeout_ms);
         }
     }
 
@@ -102,23 +102,24 @@ impl Order {
     }
 
     fn on_response(&mut self, number: i64, is_error: bool, now_ms: u64) {
-        let Some(sent_ms) = self.open.remove(&number) else { return };
-        let took = now_ms - sent_ms;
-        if took > self.timeout {
-            self.latencies.push(self.timeout);
+        let Some(sent_ms) = self.pending.remove(&number) else { return };
+        let latency_ms = now_ms - sent_ms;
+        if latency_ms > self.timeout_ms {
+            self.latencies_ms.push(self.timeout_ms);
             return;
         }
-        self.latencies.push(took);
+        self.latencies_ms.push(latency_ms);
         self.responses += 1;
         self.errors += i64::from(is_error);
     }
 
     fn report(mut self, context: &mut NodeContext<'_, '_>) {
-        self.latencies.extend(self.open.values().map(|_| self.timeout));
-        self.latencies.sort_unstable();
-        let at = |percent: usize| {
-            let place = (self.latencies.len() * percent / 100).min(self.latencies.len().saturating_sub(1));
-            let ms = self.latencies.get(place).copied().unwrap_or_default();
+        self.latencies_ms.extend(self.pending.values().map(|_| self.timeout_ms));
+        self.latencies_ms.sort_unstable();
+        let percentile = |percent: usize| {
+            let index =
+                (self.latencies_ms.len() * percent / 100).min(self.latencies_ms.len().saturating_sub(1));
+            let ms = self.latencies_ms.get(index).copied().unwrap_or_default();
             Value::Int(i64::try_from(ms).unwrap_or(i64::MAX))
         };
         let in_reply_to = self.msg_id.clone().map(|id| ("in_reply_to", id));
@@ -126,53 +127,53 @@ impl Order {
             ("sent", Value::Int(self.sent)),
             ("answered", Value::Int(self.responses)),
             ("errors", Value::Int(self.errors)),
-            ("p50", at(50)),
-            ("p99", at(99)),
+            ("p50", percentile(50)),
+            ("p99", percentile(99)),
         ];
         context.send(self.from, "drive_ok", in_reply_to.into_iter().chain(fields));
     }
 }
 
-impl Program for LoadDriver {
-    fn fresh(&self) -> Self {
+impl Protocol for LoadDriver {
+    fn restarted(&self) -> Self {
         Self::default()
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if let Some(number) = message.in_reply_to() {
             let now_ms = context.now_ms();
-            if let Some(order) = &mut self.order {
-                order.on_response(number, message.kind == "error", now_ms);
+            if let Some(job) = &mut self.job {
+                job.on_response(number, message.kind == "error", now_ms);
             }
             return;
         }
-        match (message.kind, &self.order) {
-            ("drive", None) => match Order::read(message, context) {
-                Some(mut order) => {
-                    order.send_due(context);
-                    self.order = Some(order);
+        match (message.kind, &self.job) {
+            ("drive", None) => match LoadJob::parse(message, context) {
+                Some(mut job) => {
+                    job.send_due(context);
+                    self.job = Some(job);
                 }
-                None => context.refuse(
+                None => context.reply_error(
                     message,
                     12,
                     r#"a drive has a dest, a rate a second, ms, a body and a timeout in ms, with 1 to 1,000,000 requests in all"#,
                 ),
             },
-            ("drive", Some(_)) => context.refuse(message, 11, "it drives already"),
-            (other, _) => context.refuse(message, 10, format!("it drives, and knows no {other}")),
+            ("drive", Some(_)) => context.reply_error(message, 11, "it drives already"),
+            (other, _) => context.reply_error(message, 10, format!("it drives, and knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         match token {
-            NEXT => {
-                if let Some(order) = &mut self.order {
-                    order.send_due(context);
+            NEXT_REQUEST_TIMER => {
+                if let Some(job) = &mut self.job {
+                    job.send_due(context);
                 }
             }
-            END => {
-                if let Some(order) = self.order.take() {
-                    order.report(context);
+            END_TIMER => {
+                if let Some(job) = self.job.take() {
+                    job.report(context);
                 }
             }
             _ => {}

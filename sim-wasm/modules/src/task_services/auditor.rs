@@ -6,8 +6,8 @@
 //! in a row exactly one is a no, at a place that is drawn anew each time, so that a run cannot be lucky.
 //! `approve_all {}` ends the noes, and is answered with `approve_all_ok`.
 
-use crate::kit::{Fields, Message, NodeContext, Program, Runs};
-use crate::{Module, Role};
+use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
+use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Settings, Value, count};
 
@@ -16,7 +16,7 @@ pub const MODULE: Module = Module {
     name: "auditor",
     description: "Approves or refuses purchases after a delay: `audit {item, buyer}` → `audit_ok {item, buyer, approved}`. \
            After `approve_all {}` it approves everything.",
-    role: Role::Service,
+    role: ModuleRole::Service,
     settings: &[
         count("after_ms", 40, (0, 60_000), "time until it responds, in ms"),
         count(
@@ -26,80 +26,86 @@ pub const MODULE: Module = Module {
             "it refuses one of this many purchases; 0 means that it refuses none",
         ),
     ],
-    make: |settings| Box::new(Runs(Auditor::of(settings))),
+    factory: |settings| Box::new(ProtocolProcess(Auditor::new(settings))),
 };
 
 #[derive(Debug, Clone)]
 struct Auditor {
-    after_ms: u64,
+    delay_ms: u64,
     refuses_one_in: usize,
     /// Verdicts left in this block, and which of them, counted from the end, is the no.
-    left: usize,
-    no_at: usize,
+    remaining_in_block: usize,
+    refusal_position: usize,
     /// Whom it owes which verdict, by timer.
-    owed: BTreeMap<u64, Owed>,
-    timers: u64,
+    pending: BTreeMap<u64, DelayedResponse>,
+    last_token: u64,
 }
 
 #[derive(Debug, Clone)]
-struct Owed {
+struct DelayedResponse {
     to: ProcessId,
     fields: Fields,
 }
 
 impl Auditor {
-    fn of(settings: &Settings) -> Self {
+    fn new(settings: &Settings) -> Self {
         let one_in = usize::try_from(settings.count("refuses_one_in")).expect("it is at most 1,000");
         Self {
-            after_ms: settings.count("after_ms"),
+            delay_ms: settings.count("after_ms"),
             refuses_one_in: one_in,
-            left: 0,
-            no_at: 0,
-            owed: BTreeMap::new(),
-            timers: 0,
+            remaining_in_block: 0,
+            refusal_position: 0,
+            pending: BTreeMap::new(),
+            last_token: 0,
         }
     }
 
-    fn approves(&mut self, context: &mut NodeContext<'_, '_>) -> bool {
+    fn decide(&mut self, context: &mut NodeContext<'_, '_>) -> bool {
         if self.refuses_one_in == 0 {
             return true;
         }
-        if self.left == 0 {
-            self.left = self.refuses_one_in;
-            self.no_at = context.draw(self.refuses_one_in) + 1;
+        if self.remaining_in_block == 0 {
+            self.remaining_in_block = self.refuses_one_in;
+            self.refusal_position = context.draw(self.refuses_one_in) + 1;
         }
-        self.left -= 1;
-        self.left + 1 != self.no_at
+        self.remaining_in_block -= 1;
+        self.remaining_in_block + 1 != self.refusal_position
     }
 
     fn audit(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (Some(item), Some(buyer)) = (message.text("item"), message.text("buyer")) else {
-            context.refuse(
+            context.reply_error(
                 message,
                 12,
                 r#"an audit names an item and a buyer: {"item": "lamp", "buyer": "c1"}"#,
             );
             return;
         };
-        let approved = self.approves(context);
+        let approved = self.decide(context);
         let fields =
             [("item", Value::text(item)), ("buyer", Value::text(buyer)), ("approved", Value::Bool(approved))];
         let in_reply_to = message.get("msg_id").map(|id| ("in_reply_to", id.clone()));
-        self.timers += 1;
-        self.owed.insert(
-            self.timers,
-            Owed { to: message.from, fields: in_reply_to.into_iter().chain(fields).collect() },
+        self.last_token += 1;
+        self.pending.insert(
+            self.last_token,
+            DelayedResponse { to: message.from, fields: in_reply_to.into_iter().chain(fields).collect() },
         );
-        context.after(self.timers, self.after_ms);
+        context.set_timer(self.last_token, self.delay_ms);
     }
 }
 
-impl Program for Auditor {
-    fn fresh(&self) -> Self {
-        Self { left: 0, no_at: 0, owed: BTreeMap::new(), timers: 0, ..self.clone() }
+impl Protocol for Auditor {
+    fn restarted(&self) -> Self {
+        Self {
+            remaining_in_block: 0,
+            refusal_position: 0,
+            pending: BTreeMap::new(),
+            last_token: 0,
+            ..self.clone()
+        }
     }
 
-    fn message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+    fn on_message(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         match message.kind {
             "audit" => self.audit(message, context),
             "approve_all" => {
@@ -107,12 +113,12 @@ impl Program for Auditor {
                 context.reply(message, "approve_all_ok", []);
             }
             _ if message.in_reply_to().is_some() => {}
-            other => context.refuse(message, 10, format!("it audits, and knows no {other}")),
+            other => context.reply_error(message, 10, format!("it audits, and knows no {other}")),
         }
     }
 
-    fn timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        if let Some(Owed { to, fields }) = self.owed.remove(&token) {
+    fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
+        if let Some(DelayedResponse { to, fields }) = self.pending.remove(&token) {
             context.send(to, "audit_ok", fields);
         }
     }

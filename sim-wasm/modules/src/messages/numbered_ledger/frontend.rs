@@ -1,0 +1,97 @@
+//! A front: asks the ledger until it answers, for 10 s at most, and for each purchase only once at a time, however many
+//! messages want it.
+
+use super::{OUTCOME_UNKNOWN, Purchase, PurchaseId};
+use crate::kit::{Fields, Message, NodeContext, ReplyTo, RpcTable};
+use std::collections::BTreeMap;
+use trace::Value;
+
+const RETRY_DURATION_MS: u64 = 10_000;
+/// How long it waits for the first answer, and at most: an outage lasts, so it asks less and less often. A wait is longer
+/// by a part that is drawn, up to as much again, so that fronts do not keep step.
+const TIMEOUT_MS_INITIAL: u64 = 150;
+const TIMEOUT_MS_MAX: u64 = 1_000;
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct NumberedFrontend {
+    pending: BTreeMap<PurchaseId, RetriedPurchase>,
+    calls: RpcTable<PurchaseId>,
+}
+
+#[derive(Debug, Clone)]
+struct RetriedPurchase {
+    purchase: Purchase,
+    waiters: Vec<ReplyTo>,
+    deadline_ms: u64,
+    timeout_ms: u64,
+}
+
+impl NumberedFrontend {
+    pub(super) fn buy(
+        &mut self,
+        purchase: Purchase,
+        message: &Message<'_>,
+        context: &mut NodeContext<'_, '_>,
+    ) {
+        let (id, reply_to) = (purchase.id.clone(), ReplyTo::new(message));
+        if let Some(request) = self.pending.get_mut(&id) {
+            request.waiters.push(reply_to);
+            return;
+        }
+        let deadline_ms = context.now_ms() + RETRY_DURATION_MS;
+        let request = RetriedPurchase {
+            purchase,
+            waiters: vec![reply_to],
+            deadline_ms,
+            timeout_ms: TIMEOUT_MS_INITIAL,
+        };
+        self.pending.insert(id.clone(), request);
+        self.attempt(&id, context);
+    }
+
+    /// Asks the ledger, or says that nobody knows when it has asked for long enough.
+    fn attempt(&mut self, id: &PurchaseId, context: &mut NodeContext<'_, '_>) {
+        let Some(request) = self.pending.get_mut(id) else { return };
+        let remaining_ms = request.deadline_ms.saturating_sub(context.now_ms());
+        let backend = context.nodes().last().copied().filter(|_| remaining_ms > 0);
+        let Some(backend) = backend else {
+            for reply_to in self.finish(id) {
+                reply_to.reply_error(OUTCOME_UNKNOWN, "nobody knows whether this was charged", context);
+            }
+            return;
+        };
+        let charge = [("type", Value::text("charge"))].into_iter().chain(request.purchase.fields());
+        let timeout_ms = request.timeout_ms + context.draw_ms(request.timeout_ms);
+        request.timeout_ms = TIMEOUT_MS_MAX.min(2 * request.timeout_ms);
+        self.calls.send_with_timeout(
+            timeout_ms.min(remaining_ms),
+            backend,
+            &Value::map(charge),
+            id.clone(),
+            context,
+        );
+    }
+
+    /// A timer has come; tells whether it was one of its calls'.
+    pub(super) fn on_timeout(&mut self, token: u64, context: &mut NodeContext<'_, '_>) -> bool {
+        let Some(id) = self.calls.expire(token) else { return false };
+        self.attempt(&id, context);
+        true
+    }
+
+    pub(super) fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
+        let Some(id) = self.calls.complete(message, context) else { return };
+        for reply_to in self.finish(&id) {
+            reply_to.forward(message, context);
+        }
+    }
+
+    fn finish(&mut self, id: &PurchaseId) -> Vec<ReplyTo> {
+        self.pending.remove(id).map(|request| request.waiters).unwrap_or_default()
+    }
+
+    pub(super) fn variables(&self) -> Fields {
+        let amounts = self.pending.values().map(|request| Value::Int(request.purchase.amount));
+        vec![("asking", Value::List(amounts.collect()))]
+    }
+}
