@@ -3,7 +3,7 @@
 
 use crate::stopwatch::{CpuClock, Stopwatch};
 use judge::RecordedRun;
-use python::Exhausted;
+use python::ExceededLimit;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, RwLock};
@@ -69,12 +69,12 @@ pub fn replay(
 
 fn guarded<T>(judge: impl Fn() -> Result<T, Vec<Diagnostic>>) -> Result<T, Vec<Diagnostic>> {
     let judge = || catch_unwind(AssertUnwindSafe(&judge)).unwrap_or_else(|panic| Err(vec![our_bug(&panic)]));
-    fairly(|patience| python::with_patience(patience, judge))
+    fairly(|patience| python::with_time_factor(patience, judge))
 }
 
 /// Judges again where a limit stopped a run that might not have reached it by itself: with more time if the run had to wait
 /// for a core, and alone if others used memory beside it.
-fn fairly<T>(judge: impl Fn(u32) -> (T, Option<Exhausted>)) -> T {
+fn fairly<T>(judge: impl Fn(u32) -> (T, Option<ExceededLimit>)) -> T {
     let mut patience = 1;
     loop {
         let (clock, watch) = (CpuClock::start(), Stopwatch::start());
@@ -84,8 +84,8 @@ fn fairly<T>(judge: impl Fn(u32) -> (T, Option<Exhausted>)) -> T {
         };
         match exhausted {
             None => return judged,
-            Some(Exhausted::Memory) => return alone(|| judge(patience).0).unwrap_or(judged),
-            Some(Exhausted::Time) => match more_patience(patience, clock.elapsed(), watch.elapsed()) {
+            Some(ExceededLimit::Memory) => return alone(|| judge(patience).0).unwrap_or(judged),
+            Some(ExceededLimit::Time) => match more_patience(patience, clock.elapsed(), watch.elapsed()) {
                 Some(more) => patience = more,
                 None => return judged,
             },
@@ -104,9 +104,9 @@ fn more_patience(patience: u32, computed: Duration, took: Duration) -> Option<u3
 /// Judges while no other run does, with the memory that a run has on the page. `None` if there are no others.
 fn alone<T>(judge: impl FnOnce() -> T) -> Option<T> {
     let _nobody = SIDE_BY_SIDE.write();
-    let runs = python::judge_at_once(1);
+    let runs = python::set_parallel_runs(1);
     let judged = (runs > 1).then(judge);
-    python::judge_at_once(runs);
+    python::set_parallel_runs(runs);
     judged
 }
 
@@ -138,7 +138,7 @@ pub fn in_parallel<J: Sync, R: Send>(jobs: &[J], work: impl Fn(&J) -> R + Sync) 
         }
     };
     let threads = cores().min(jobs.len());
-    python::judge_at_once(threads);
+    python::set_parallel_runs(threads);
     std::thread::scope(|scope| {
         for _ in 0..threads {
             let thread = std::thread::Builder::new().stack_size(STACK_BYTES);
@@ -168,7 +168,7 @@ mod tests {
         assert_eq!(more_patience(PATIENCE_MAX, ms(1), ms(3_000)), None);
         let judged = fairly(|patience| {
             std::thread::sleep(ms(50));
-            (patience, (patience == 1).then_some(Exhausted::Time))
+            (patience, (patience == 1).then_some(ExceededLimit::Time))
         });
         assert!(judged > 1);
     }
@@ -183,7 +183,7 @@ mod tests {
                 let others = running.fetch_add(1, Ordering::SeqCst);
                 std::thread::sleep(Duration::from_millis(50));
                 running.fetch_sub(1, Ordering::SeqCst);
-                (others, (*is_large && is_first).then_some(Exhausted::Memory))
+                (others, (*is_large && is_first).then_some(ExceededLimit::Memory))
             })
         });
         assert_eq!(beside[0], 0);

@@ -144,7 +144,7 @@ fn stale<'a>(
 
 /// The name of a mutant: its function and its change.
 fn place(mutant: &Mutant) -> String {
-    let one_line: Vec<&str> = mutant.what.split_whitespace().collect();
+    let one_line: Vec<&str> = mutant.description.split_whitespace().collect();
     format!("{}: {}", mutant.function, one_line.join(" "))
 }
 
@@ -194,7 +194,7 @@ mod tests {
     use super::*;
 
     fn mutant(function: &str, what: &str) -> Mutant {
-        Mutant { line: 1, function: function.to_owned(), what: what.to_owned(), source: String::new() }
+        Mutant { line: 1, function: function.to_owned(), description: what.to_owned(), source: String::new() }
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! What a task demands, before anything runs.
 
-use python::{Declared, Scenarios};
+use python::{ScenarioDeclaration, Scenarios};
 use trace::Diagnostic;
 use trace::protocol::{ScenarioInfo, TaskSpec};
 
@@ -10,11 +10,11 @@ use trace::protocol::{ScenarioInfo, TaskSpec};
 /// What keeps the file from being loaded.
 pub fn list(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> {
     let scenarios = Scenarios::parse(&spec.scenarios, &spec.library).map_err(|error| vec![error])?;
-    let declared = scenarios.declared().map_err(|error| vec![error])?;
+    let declared = scenarios.declarations().map_err(|error| vec![error])?;
     Ok(declared.iter().map(info).collect())
 }
 
-fn info(declared: &Declared) -> ScenarioInfo {
+fn info(declared: &ScenarioDeclaration) -> ScenarioInfo {
     ScenarioInfo {
         name: declared.name.clone(),
         title: declared.title.clone(),

@@ -2,7 +2,7 @@
 
 use engine::Process;
 use modules::{ModuleRole, module, modules};
-use python::{ProgramProvider, ProvidedNodes, ProvidedProgram, Rules, ScriptNodes};
+use python::{LibraryNodes, NodeRules, ProgramProvider, ProvidedProgram, ScriptNodes};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::protocol::{NodePrograms, TaskSpec};
@@ -20,7 +20,7 @@ pub struct TaskPrograms {
     /// The files of `lib` that came with the task: (name, text).
     library: Arc<[(String, String)]>,
     /// Those that have played a node.
-    provided: BTreeMap<String, Arc<ProvidedNodes>>,
+    provided: BTreeMap<String, Arc<LibraryNodes>>,
 }
 
 impl TaskPrograms {
@@ -35,14 +35,14 @@ impl TaskPrograms {
     }
 
     /// A node that runs `lib/<file>.py`.
-    fn provided(&mut self, file: &str, rules: &Rules) -> Result<Box<dyn Process>, Diagnostic> {
+    fn provided(&mut self, file: &str, rules: &NodeRules) -> Result<Box<dyn Process>, Diagnostic> {
         if let Some(nodes) = self.provided.get(file) {
             return nodes.node(rules);
         }
         let Some((_, text)) = self.library.iter().find(|(name, _)| name == file) else {
             return Err(complaint(format!("there is no program tracks/lib/{file}.py")));
         };
-        let nodes = Arc::new(ProvidedNodes::new(file, text)?);
+        let nodes = Arc::new(LibraryNodes::new(file, text)?);
         self.provided.insert(file.to_owned(), Arc::clone(&nodes));
         nodes.node(rules)
     }
@@ -54,7 +54,7 @@ impl TaskPrograms {
 }
 
 impl ProgramProvider for TaskPrograms {
-    fn node(&mut self, name: &str, rules: &Rules, program: Option<&str>) -> ProvidedProgram {
+    fn node(&mut self, name: &str, rules: &NodeRules, program: Option<&str>) -> ProvidedProgram {
         let file = program.and_then(|program| program.strip_prefix("lib/")?.strip_suffix(".py"));
         if let Some(file) = file {
             return self

@@ -4,7 +4,7 @@ use crate::inspector::Variables;
 use crate::programs::TaskPrograms;
 use crate::verdict::verdicts;
 use engine::{Chooser, Engine, Limits, Random, StopReason, World};
-use python::{Program, Scenarios, Script, ScriptDirector, ScriptNodes};
+use python::{NodeProgram, PythonScript, Scenarios, ScriptDirector, ScriptNodes};
 use trace::protocol::{Submission, TaskSpec};
 use trace::{Diagnostic, Digest, Origin, ScenarioReport, Severity};
 
@@ -40,11 +40,11 @@ pub(crate) fn prepare(
     let scenarios = Scenarios::parse(&spec.scenarios, &spec.library).map_err(complain)?;
     let (scenarios, nodes) = match spec.submission {
         Submission::Node => {
-            let program = Program::new(&spec.given, &spec.replaced, program).map_err(complain)?;
+            let program = NodeProgram::new(&spec.given, &spec.replaced, program).map_err(complain)?;
             (scenarios, Some(ScriptNodes::new(program)))
         }
         Submission::FaultSchedule => {
-            (scenarios.with_fault_schedule(Script::fault_schedule(program).map_err(complain)?), None)
+            (scenarios.with_fault_schedule(PythonScript::fault_schedule(program).map_err(complain)?), None)
         }
     };
     let programs = Box::new(TaskPrograms::new(nodes, spec));
@@ -62,7 +62,7 @@ pub(crate) fn report(
     if let Some((why, advice)) = why_cut_short(ended, &director) {
         world.diagnose(cut_short(&why, advice));
     }
-    let declared = director.declared().iter().find(|declared| declared.name == scenario);
+    let declared = director.declarations().iter().find(|declared| declared.name == scenario);
     let checks = verdicts(declared, &director, ended);
     let figures = director.figures().to_vec();
     let title = declared.map(|declared| declared.title.clone()).unwrap_or_default();
@@ -91,13 +91,13 @@ fn why_cut_short(ended: &StopReason, director: &ScriptDirector) -> Option<(Strin
         _ if director.is_waiting_for_trigger() => TRIGGER_ADVICE,
         _ => FLOOD,
     };
-    let place = director.waited_at().map_or(String::new(), |line| format!(" in {line}"));
+    let place = director.blocked_at().map_or(String::new(), |line| format!(" in {line}"));
     match ended {
-        StopReason::Limit(limit) if !director.is_broken() && !place.is_empty() => {
+        StopReason::Limit(limit) if !director.has_failed() && !place.is_empty() => {
             Some((format!("{limit}, while the scenario was waiting{place}"), advice))
         }
-        StopReason::Limit(limit) if !director.is_broken() => Some((limit.clone(), advice)),
-        StopReason::Idle if !director.is_done() && !director.is_broken() => Some((
+        StopReason::Limit(limit) if !director.has_failed() => Some((limit.clone(), advice)),
+        StopReason::Idle if !director.is_done() && !director.has_failed() => Some((
             format!("the simulation ran out of events while the scenario was still waiting{place}"),
             advice,
         )),

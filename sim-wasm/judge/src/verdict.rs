@@ -1,12 +1,12 @@
 //! The outcome of every check that a scenario declares, as the learner sees it.
 
 use engine::StopReason;
-use python::{Declared, ScriptDirector, Verdict};
+use python::{ScenarioDeclaration, ScenarioVerdict, ScriptDirector};
 use trace::{CheckReport, Outcome};
 
 /// The outcomes of a scenario's checks in the order of the scenario, with `activity` last.
 pub fn verdicts(
-    declared: Option<&Declared>,
+    declared: Option<&ScenarioDeclaration>,
     director: &ScriptDirector,
     ended: &StopReason,
 ) -> Vec<CheckReport> {
@@ -22,13 +22,13 @@ pub fn verdicts(
 /// A failed check stays failed, no matter how the run ended. A check that has not failed counts as passed only if the
 /// scenario ran to its end.
 fn outcome(name: &str, director: &ScriptDirector, ended: &StopReason) -> Outcome {
-    match director.verdicts().get(name) {
-        Some(Verdict::Failed { witness, reason }) => {
+    match director.outcomes().get(name) {
+        Some(ScenarioVerdict::Failed { witness, reason }) => {
             Outcome::Fail { witness: witness.clone(), reason: reason.clone() }
         }
-        Some(Verdict::Unknown { why }) => Outcome::Unknown { reason: why.clone() },
-        Some(Verdict::Holds) if director.is_done() => Outcome::Pass,
-        Some(Verdict::Holds) => {
+        Some(ScenarioVerdict::Unknown { reason: why }) => Outcome::Unknown { reason: why.clone() },
+        Some(ScenarioVerdict::Holds) if director.is_done() => Outcome::Pass,
+        Some(ScenarioVerdict::Holds) => {
             Outcome::Unknown { reason: format!("the check had not failed yet, but {}", how(ended)) }
         }
         None if director.is_done() => {

@@ -8,7 +8,7 @@ use engine::{
     ByzantineRules, Context, CrashMode, Director, DirectorInput, Engine, Input, Limits, Process, Random,
     World,
 };
-use python::{Program, Rules, ScriptNodes, ScriptProcess};
+use python::{NodeProgram, NodeRules, ScriptNodes, ScriptProcess};
 use std::sync::{Arc, Mutex};
 use trace::{EventKind, Payload, ProcessKind, Time, Value};
 
@@ -167,7 +167,7 @@ def tell(msg):
     log(now() // 1000)
 "#;
     let delay_seconds = |workers| {
-        let rules = Rules { workers, ..Rules::default() };
+        let rules = NodeRules { workers, ..NodeRules::default() };
         play_under(&rules, program, &[(0, go), (10_000, |_| {})]).log_lines().join(" ")
     };
     assert_eq!(delay_seconds(512), "0");
@@ -289,8 +289,8 @@ impl Process for Shared {
 #[test]
 fn calls_of_cryptography_are_counted_over_all_lives() {
     let program = "crypto.sha256(\"a\")\n@node.on(\"go\")\ndef go(msg):\n    crypto.sha256(\"b\")\n    crypto.random_bytes(4)\n";
-    let nodes = ScriptNodes::new(Program::single(&format!("{IMPORTS}{program}")).unwrap());
-    let node = Arc::new(Mutex::new(nodes.node(&Rules::default()).unwrap()));
+    let nodes = ScriptNodes::new(NodeProgram::single(&format!("{IMPORTS}{program}")).unwrap());
+    let node = Arc::new(Mutex::new(nodes.node(&NodeRules::default()).unwrap()));
     let crash_and_restart = |world: &mut World| {
         world.kill(N1);
         world.restart(N1);
@@ -335,10 +335,10 @@ async def go(msg):
 #[test]
 fn a_node_that_accepts_is_the_same_when_it_is_copied() {
     let program = "@node.accept\nasync def serve(conn):\n    heard = b\"\"\n    while True:\n        piece = await conn.read()\n        if piece == b\"\":\n            break\n        heard += piece\n    log(heard.decode())\n@node.on(\"go\")\nasync def go(msg):\n    conn = await connect(\"n2\")\n    await sleep(100)\n    conn.write(\"hello\")\n    conn.end()\n";
-    let nodes = ScriptNodes::new(Program::single(&format!("{IMPORTS}{program}")).unwrap());
+    let nodes = ScriptNodes::new(NodeProgram::single(&format!("{IMPORTS}{program}")).unwrap());
     let mut world = World::new(Box::new(Random { seed: 1 }), Limits::default());
     for name in ["n1", "n2", "n3"] {
-        world.join(name, ProcessKind::Node, Some(Box::new(nodes.node(&Rules::default()).unwrap())));
+        world.join(name, ProcessKind::Node, Some(Box::new(nodes.node(&NodeRules::default()).unwrap())));
     }
     world.join("c1", ProcessKind::Client, None);
     go(&mut world);

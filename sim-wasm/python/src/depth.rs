@@ -11,17 +11,17 @@ use ruff_python_parser::lexer::lex;
 const CHAIN_MAX: u32 = 400;
 
 /// Where a source first goes too deep, as a byte offset.
-pub fn too_deep(source: &str) -> Option<usize> {
+pub fn find_too_deep(source: &str) -> Option<usize> {
     let mut lexer = lex(source, Mode::Module);
-    let mut chains = vec![Chain::default()];
+    let mut chains = vec![OperatorChain::default()];
     let mut ends_operand = false;
     loop {
         let kind = lexer.next_token();
         if kind == TokenKind::EndOfFile {
             return None;
         }
-        observe(&mut chains, kind, ends_operand);
-        if chains.iter().map(|chain| chain.links).sum::<u32>() > CHAIN_MAX {
+        track_token(&mut chains, kind, ends_operand);
+        if chains.iter().map(|chain| chain.length).sum::<u32>() > CHAIN_MAX {
             return Some(lexer.current_range().start().to_usize());
         }
         ends_operand = may_end_operand(kind);
@@ -30,48 +30,48 @@ pub fn too_deep(source: &str) -> Option<usize> {
 
 /// What stands in a row inside one pair of brackets.
 #[derive(Debug, Default)]
-struct Chain {
+struct OperatorChain {
     /// Since the last comma or the like.
-    links: u32,
+    length: u32,
     /// The longest so far: what the brackets as a whole may be deep.
-    links_most: u32,
+    length_max: u32,
 }
 
-impl Chain {
-    fn link(&mut self, more: u32) {
-        self.links += more;
-        self.links_most = self.links_most.max(self.links);
+impl OperatorChain {
+    fn extend(&mut self, count: u32) {
+        self.length += count;
+        self.length_max = self.length_max.max(self.length);
     }
 }
 
-fn observe(chains: &mut Vec<Chain>, kind: TokenKind, after_operand: bool) {
+fn track_token(chains: &mut Vec<OperatorChain>, kind: TokenKind, after_operand: bool) {
     match kind {
         TokenKind::Lpar | TokenKind::Lsqb | TokenKind::Lbrace => {
-            link(chains, u32::from(after_operand));
-            chains.push(Chain::default());
+            extend_innermost(chains, u32::from(after_operand));
+            chains.push(OperatorChain::default());
         }
         TokenKind::Rpar | TokenKind::Rsqb | TokenKind::Rbrace if chains.len() > 1 => {
             let inner = chains.pop().unwrap_or_default();
-            link(chains, inner.links_most);
+            extend_innermost(chains, inner.length_max);
         }
-        kind if links(kind) => link(chains, 1),
-        kind if separates(kind) => {
+        kind if is_chaining(kind) => extend_innermost(chains, 1),
+        kind if is_separator(kind) => {
             if let Some(chain) = chains.last_mut() {
-                chain.links = 0;
+                chain.length = 0;
             }
         }
         _ => {}
     }
 }
 
-fn link(chains: &mut [Chain], more: u32) {
+fn extend_innermost(chains: &mut [OperatorChain], count: u32) {
     if let Some(chain) = chains.last_mut() {
-        chain.link(more);
+        chain.extend(count);
     }
 }
 
 /// Tokens that put one more level on what stands before them.
-const fn links(kind: TokenKind) -> bool {
+const fn is_chaining(kind: TokenKind) -> bool {
     matches!(
         kind,
         TokenKind::Dot
@@ -92,7 +92,7 @@ const fn links(kind: TokenKind) -> bool {
 }
 
 /// Tokens between which expressions stand side by side.
-const fn separates(kind: TokenKind) -> bool {
+const fn is_separator(kind: TokenKind) -> bool {
     matches!(
         kind,
         TokenKind::Comma
@@ -122,21 +122,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rows_of_operators_attributes_calls_and_subscripts_are_bounded() {
-        for link in ["+1", ".a", "()", "[0]", "|b", "**1"] {
-            assert_eq!(too_deep(&format!("x = a{}\n", link.repeat(390))), None, "{link}");
-            assert!(too_deep(&format!("x = a{}\n", link.repeat(410))).is_some(), "{link}");
+    fn long_chains_of_operators_attributes_calls_and_subscripts_are_rejected() {
+        for suffix in ["+1", ".a", "()", "[0]", "|b", "**1"] {
+            assert_eq!(find_too_deep(&format!("x = a{}\n", suffix.repeat(390))), None, "{suffix}");
+            assert!(find_too_deep(&format!("x = a{}\n", suffix.repeat(410))).is_some(), "{suffix}");
         }
         let nested =
             format!("x = {}1{}\n", "(".repeat(20), "+1+1+1+1+1+1+1+1+1+1+1+1+1+1+1+1+1+1+1+1+1)".repeat(20));
-        assert!(too_deep(&nested).is_some());
+        assert!(find_too_deep(&nested).is_some());
     }
 
     #[test]
-    fn what_is_wide_is_not_deep() {
+    fn wide_but_shallow_expressions_are_accepted() {
         let wide = ["a.b(c + d)"; 5_000];
-        assert_eq!(too_deep(&format!("x = [{}]\n", wide.join(", "))), None);
-        assert_eq!(too_deep(&format!("{}\n", wide.join("\n"))), None);
-        assert_eq!(too_deep(&format!("x = {}\n", wide.join(" and "))), None);
+        assert_eq!(find_too_deep(&format!("x = [{}]\n", wide.join(", "))), None);
+        assert_eq!(find_too_deep(&format!("{}\n", wide.join("\n"))), None);
+        assert_eq!(find_too_deep(&format!("x = {}\n", wide.join(" and "))), None);
     }
 }

@@ -2,9 +2,9 @@
 //! known, what to do about it.
 
 use crate::api;
-use crate::node::{CONNECTION_ERROR, TIME_STANDS_STILL};
-use crate::session::TOO_MANY_CALLS;
-use crate::source::Script;
+use crate::interpreter::TOO_MANY_CALLS;
+use crate::node::{CONNECTION_ERROR, TOO_MANY_WAKEUPS};
+use crate::source::PythonScript;
 use monty_types::{ExcType, MontyException, StackFrame};
 use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 
@@ -13,7 +13,11 @@ const FRAMES_MAX: usize = 12;
 
 /// An exception as a diagnostic. `sources` are those of its interpreter with the names that tracebacks give them; the
 /// last is the author's own.
-pub fn diagnostic(exception: &MontyException, sources: &[(&Script, &str)], severity: Severity) -> Diagnostic {
+pub fn diagnostic(
+    exception: &MontyException,
+    sources: &[(&PythonScript, &str)],
+    severity: Severity,
+) -> Diagnostic {
     let frame = |raw: &StackFrame| {
         let (script, _) = sources.iter().find(|(_, name)| *name == raw.filename)?;
         Some(frame(raw, script))
@@ -36,7 +40,7 @@ pub fn diagnostic(exception: &MontyException, sources: &[(&Script, &str)], sever
     }
 }
 
-fn frame(raw: &StackFrame, script: &Script) -> TracebackFrame {
+fn frame(raw: &StackFrame, script: &PythonScript) -> TracebackFrame {
     let same_line = raw.start.line == raw.end.line;
     TracebackFrame {
         file: script.file.as_deref().map(str::to_owned),
@@ -44,12 +48,12 @@ fn frame(raw: &StackFrame, script: &Script) -> TracebackFrame {
         column: raw.start.column,
         column_end: if same_line { raw.end.column } else { raw.start.column },
         function: raw.frame_name.clone(),
-        code: shortened(script.line(raw.start.line)),
+        code: shorten_line(script.line(raw.start.line)),
     }
 }
 
 /// A line of a source, without its indentation, cut at a length that can be shown.
-pub fn shortened(line: &str) -> String {
+pub fn shorten_line(line: &str) -> String {
     const CODE_CHARS_MAX: usize = 200;
     let line = line.trim();
     match line.char_indices().nth(CODE_CHARS_MAX) {
@@ -60,19 +64,19 @@ pub fn shortened(line: &str) -> String {
 
 fn exception_message(exception: &MontyException) -> String {
     let message = exception.message().unwrap_or_default();
-    named(&exception.exc_type().to_string(), &as_the_author_knows_it(message))
+    format_exception(&exception.exc_type().to_string(), &replace_internal_names(message))
 }
 
 /// An exception's kind and text, under the name by which programs know the kind.
-pub fn named(kind: &str, text: &str) -> String {
+pub fn format_exception(kind: &str, text: &str) -> String {
     let kind = if kind == CONNECTION_ERROR.to_string() { "ConnectionError" } else { kind };
     if text.is_empty() { kind.to_owned() } else { format!("{kind}: {text}") }
 }
 
 /// A message cut at a length that can be read, in which things have the names that programs use.
-pub fn as_the_author_knows_it(message: &str) -> String {
+pub fn replace_internal_names(message: &str) -> String {
     const MESSAGE_CHARS_MAX: usize = 500;
-    const INSIDES: &[(&str, &str)] = &[
+    const PUBLIC_NAMES: &[(&str, &str)] = &[
         ("_SimDisk", "disk"),
         ("_SimNode", "node"),
         ("_SimMailbox", "mailbox"),
@@ -93,12 +97,12 @@ pub fn as_the_author_knows_it(message: &str) -> String {
         ("The monty syntax parser does not yet support", "This playground's Python does not have"),
     ];
     let message: String = message.chars().take(MESSAGE_CHARS_MAX).collect();
-    INSIDES.iter().fold(message, |message, (inside, known_as)| message.replace(inside, known_as))
+    PUBLIC_NAMES.iter().fold(message, |message, (internal, public)| message.replace(internal, public))
 }
 
 /// What is said and advised when the interpreter had to be stopped; `None` when the program ended by
 /// an exception of its own.
-pub fn end(exception: &MontyException) -> Option<(String, String)> {
+pub fn limit_explanation(exception: &MontyException) -> Option<(String, String)> {
     let message = exception.message().unwrap_or_default();
     let (summary, advice) = match exception.exc_type() {
         ExcType::TimeoutError if message.contains("time limit exceeded") => (
@@ -109,7 +113,7 @@ pub fn end(exception: &MontyException) -> Option<(String, String)> {
             "a handler didn't end: it made more than 200,000 calls without waiting",
             "Look for a loop that never ends. To wait, use `await sleep(ms)` in an `async def`.",
         ),
-        ExcType::TimeoutError if message == TIME_STANDS_STILL => (
+        ExcType::TimeoutError if message == TOO_MANY_WAKEUPS => (
             "the node was woken more than 20,000 times at the same simulated time",
             "Look for `sleep(0)` in a loop, or for a function that calls `after(0, ...)` for itself. Wait at least 1 ms.",
         ),
@@ -122,26 +126,26 @@ pub fn end(exception: &MontyException) -> Option<(String, String)> {
 }
 
 /// A complaint about a step that printed more than the rest of the run has room for.
-pub fn print_flood() -> Diagnostic {
-    let most = engine::Limits::default().effects_per_handler_max;
+pub fn too_many_effects() -> Diagnostic {
+    let max = engine::Limits::default().effects_per_handler_max;
     Diagnostic {
         severity: Severity::Error,
         origin: Origin::Program,
         process: None,
         event: None,
-        message: format!("one handler did more than {most} things at once, so the rest was ignored"),
-        advice: Some(FLOOD_ADVICE.to_owned()),
+        message: format!("one handler did more than {max} things at once, so the rest was ignored"),
+        advice: Some(TOO_MANY_EFFECTS_ADVICE.to_owned()),
         frames: Vec::new(),
         count: 1,
     }
 }
 
-const FLOOD_ADVICE: &str = "Look for a loop that sends or logs forever.";
+const TOO_MANY_EFFECTS_ADVICE: &str = "Look for a loop that sends or logs forever.";
 
 /// What to do about an exception; `given` is the given file that raised it, if one did.
 fn advice(exception: &MontyException, origin: Origin, given_file: Option<&str>) -> Option<String> {
     let message = exception.message().unwrap_or_default();
-    let known = match exception.exc_type() {
+    let text = match exception.exc_type() {
         ExcType::NameError => return name_advice(message, origin, given_file),
         ExcType::ModuleNotFoundError => {
             return Some(format!(
@@ -149,7 +153,7 @@ fn advice(exception: &MontyException, origin: Origin, given_file: Option<&str>) 
                 modules().join(", ")
             ));
         }
-        ExcType::NotImplementedError => return missing_feature(message),
+        ExcType::NotImplementedError => return missing_feature_advice(message),
         ExcType::RecursionError => {
             "A function calls itself too many times. Add a case that ends the recursion, or write a loop."
         }
@@ -169,11 +173,11 @@ fn advice(exception: &MontyException, origin: Origin, given_file: Option<&str>) 
             "This stops the whole node, like a crash. To end only this handler, use `return`."
         }
         ExcType::TypeError | ExcType::RuntimeError | ExcType::AttributeError | ExcType::ValueError => {
-            return misuse(message).or_else(|| usage(message, origin));
+            return misuse_advice(message).or_else(|| usage_advice(message, origin));
         }
         _ => return None,
     };
-    Some(known.to_owned())
+    Some(text.to_owned())
 }
 
 fn modules() -> Vec<&'static str> {
@@ -181,8 +185,8 @@ fn modules() -> Vec<&'static str> {
 }
 
 /// What a message says that its author could not know to be about waiting, floods or limits.
-fn misuse(message: &str) -> Option<String> {
-    const INSTEAD: &[(&str, &str)] = &[
+fn misuse_advice(message: &str) -> Option<String> {
+    const ADVICE: &[(&str, &str)] = &[
         (
             "'coroutine' object",
             "Write `await` before the call. Without it you get a coroutine instead of the result.",
@@ -203,7 +207,7 @@ fn misuse(message: &str) -> Option<String> {
             "a view can only read",
             "Do this in a handler, store the result in a variable, and return the variable from the view.",
         ),
-        ("things at once", FLOOD_ADVICE),
+        ("things at once", TOO_MANY_EFFECTS_ADVICE),
         ("a message cannot hold more than", "Send only what the receiver doesn't have yet."),
         ("a message cannot hold that much", "Send only what the receiver doesn't have yet."),
         ("`await` doesn't work at the top level", "Put it into an `async def` with `@node.start` above it."),
@@ -216,16 +220,16 @@ fn misuse(message: &str) -> Option<String> {
             "You called something that is None. Was the name assigned another value, or did you write `f()` where `f` is expected?",
         ),
     ];
-    INSTEAD.iter().find(|(pattern, _)| message.contains(pattern)).map(|(_, advice)| (*advice).to_owned())
+    ADVICE.iter().find(|(pattern, _)| message.contains(pattern)).map(|(_, advice)| (*advice).to_owned())
 }
 
 /// How something is called, of which a message says that it was called wrongly.
-fn usage(message: &str, origin: Origin) -> Option<String> {
+fn usage_advice(message: &str, origin: Origin) -> Option<String> {
     if origin != Origin::Program {
         return None;
     }
     let entry = api::NODE_PAGE.entry(message.split([':', ' ', '(']).next()?)?;
-    Some(format!("Call it like this: `{}`.", entry.code()))
+    Some(format!("Call it like this: `{}`.", entry.usage()))
 }
 
 fn name_advice(message: &str, origin: Origin, given_file: Option<&str>) -> Option<String> {
@@ -234,12 +238,12 @@ fn name_advice(message: &str, origin: Origin, given_file: Option<&str>) -> Optio
         return Some(format!("The given code in {file} uses `{name}`, so your program has to define it."));
     }
     let table = if origin == Origin::Program { api::NODE } else { api::DIRECTOR };
-    if api::inside(table, name).is_some() {
+    if api::internal_name(table, name).is_some() {
         return Some(format!("Import it: `from sim import {name}`."));
     }
     // Of short names too many are near.
-    if let Some(meant) = api::nearest(table, name).filter(|_| name.len() > 4) {
-        return Some(format!("Did you mean `{meant}`? Import it: `from sim import {meant}`."));
+    if let Some(suggestion) = api::nearest(table, name).filter(|_| name.len() > 4) {
+        return Some(format!("Did you mean `{suggestion}`? Import it: `from sim import {suggestion}`."));
     }
     match name {
         "callable" | "globals" | "locals" | "eval" | "exec" | "input" | "exit" | "quit" | "__import__" => {
@@ -250,8 +254,8 @@ fn name_advice(message: &str, origin: Origin, given_file: Option<&str>) -> Optio
 }
 
 /// What to write instead of what the interpreter has not.
-fn missing_feature(message: &str) -> Option<String> {
-    const INSTEAD: &[(&str, &str)] = &[
+fn missing_feature_advice(message: &str) -> Option<String> {
+    const ADVICE: &[(&str, &str)] = &[
         ("'del'", "Write `d.pop(key)` instead of `del d[key]`, and `x = None` instead of `del x`."),
         ("yield", "Return a list instead of yielding one item at a time."),
         ("inherit", "Classes can't inherit here. Use functions, or store the other object in a field."),
@@ -261,7 +265,7 @@ fn missing_feature(message: &str) -> Option<String> {
         ("import *", "Name what you import: `from sim import node, send`."),
         ("decorator", "Call the function yourself instead of decorating with it."),
     ];
-    let found = INSTEAD.iter().find(|(pattern, _)| message.contains(pattern));
+    let found = ADVICE.iter().find(|(pattern, _)| message.contains(pattern));
     found.map(|(_, advice)| (*advice).to_owned()).or_else(|| {
         Some(
             "This playground supports only a part of Python, and not this. Write it in a simpler way."
@@ -273,10 +277,10 @@ fn missing_feature(message: &str) -> Option<String> {
 /// What most often is wrong with a line that does not parse.
 pub fn syntax_advice(source: &str, line: u32) -> Option<String> {
     let text = source.lines().nth(line.saturating_sub(1) as usize)?.trim_end();
-    let opens_block =
+    let block_keywords =
         ["def ", "if ", "for ", "while ", "else", "elif ", "try", "except", "with ", "async def ", "class "];
-    let starts = opens_block.iter().any(|word| text.trim_start().starts_with(word));
-    if starts && !text.ends_with(':') {
+    let opens_block = block_keywords.iter().any(|word| text.trim_start().starts_with(word));
+    if opens_block && !text.ends_with(':') {
         return Some("A line that opens a block ends with a colon.".to_owned());
     }
     let opened = text.matches(['(', '[', '{']).count();

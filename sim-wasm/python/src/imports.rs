@@ -1,8 +1,8 @@
 //! Imports of a source: what `from sim import ...` stands for takes its place, and what cannot be
 //! imported is refused with the name that was meant.
 
-use crate::api::{self, Name};
-use crate::rewrite::{Edit, in_place_of};
+use crate::api::{self, Export};
+use crate::rewrite::{TextEdit, replace_import};
 use crate::source::SourceText;
 use ruff_python_ast::visitor::{Visitor, walk_stmt};
 use ruff_python_ast::{ModModule, Stmt, StmtImport, StmtImportFrom};
@@ -14,12 +14,12 @@ use trace::{Diagnostic, Origin};
 #[derive(Debug)]
 pub struct Imports<'a> {
     source: SourceText<'a>,
-    table: &'static [Name],
-    pub edits: Vec<Edit>,
+    table: &'static [Export],
+    pub edits: Vec<TextEdit>,
     /// What is imported from `sim`: (name, line).
     pub names: Vec<(String, u32)>,
     /// Each name of `sim` with what the source calls it.
-    pub known_as: Vec<(String, String)>,
+    pub local_names: Vec<(String, String)>,
     /// Modules of `lib`.
     pub library: BTreeSet<String>,
     error: Option<Diagnostic>,
@@ -37,9 +37,9 @@ impl<'a> Visitor<'a> for Imports<'_> {
 
 impl<'a> Imports<'a> {
     /// The imports of a source, `table` being what `sim` offers to it.
-    pub fn of(
+    pub fn collect(
         source: SourceText<'a>,
-        table: &'static [Name],
+        table: &'static [Export],
         module: &ModModule,
     ) -> Result<Self, Diagnostic> {
         let mut imports = Self {
@@ -47,7 +47,7 @@ impl<'a> Imports<'a> {
             table,
             edits: Vec::new(),
             names: Vec::new(),
-            known_as: Vec::new(),
+            local_names: Vec::new(),
             library: BTreeSet::new(),
             error: None,
         };
@@ -58,44 +58,44 @@ impl<'a> Imports<'a> {
     fn import_from(&mut self, import: &StmtImportFrom) {
         let module = import.module.as_ref().map(|module| module.id.as_str()).unwrap_or_default();
         if module == "sim" {
-            self.resolve(import);
+            self.resolve_sim(import);
         } else if let Some(name) =
             module.strip_prefix("lib.").filter(|_| self.source.origin == Origin::Scenario)
         {
             self.library.insert(name.to_owned());
-            self.of_library(import, name);
+            self.resolve_library(import, name);
         }
     }
 
     /// `from sim import a, b as c` becomes `a=_sim_a;c=_sim_b`.
-    fn resolve(&mut self, import: &StmtImportFrom) {
-        let mut parts = Vec::new();
+    fn resolve_sim(&mut self, import: &StmtImportFrom) {
+        let mut assignments = Vec::new();
         for alias in &import.names {
-            let wanted = alias.name.id.as_str();
-            let Some(inside) = api::inside(self.table, wanted) else {
-                let at = if wanted == "*" { import.range } else { alias.range };
-                return self.refuse(at, wanted);
+            let imported = alias.name.id.as_str();
+            let Some(internal) = api::internal_name(self.table, imported) else {
+                let range = if imported == "*" { import.range } else { alias.range };
+                return self.report_unknown_name(range, imported);
             };
-            let known_as = alias.asname.as_ref().map_or(wanted, |name| name.id.as_str());
-            parts.push(format!("{known_as}={inside}"));
-            self.known_as.push((wanted.to_owned(), known_as.to_owned()));
-            self.names.push((wanted.to_owned(), self.source.position(alias.range.start().to_usize()).0));
+            let local_name = alias.asname.as_ref().map_or(imported, |name| name.id.as_str());
+            assignments.push(format!("{local_name}={internal}"));
+            self.local_names.push((imported.to_owned(), local_name.to_owned()));
+            self.names.push((imported.to_owned(), self.source.position(alias.range.start().to_usize()).0));
         }
-        self.replace(import.range, parts);
+        self.replace(import.range, assignments);
     }
 
     /// `from lib.x import a, b as c` becomes `a=_lib_x.a;c=_lib_x.b`, which the director's files resolve.
-    fn of_library(&mut self, import: &StmtImportFrom, module: &str) {
+    fn resolve_library(&mut self, import: &StmtImportFrom, module: &str) {
         if import.names.iter().any(|alias| alias.name.id.as_str() == "*") {
             let advice = format!("Import the names that you use: `from lib.{module} import ...`.");
-            return self.complain(import.range, "`import *` doesn't work".to_owned(), Some(advice));
+            return self.report(import.range, "`import *` doesn't work".to_owned(), Some(advice));
         }
-        let parts = import.names.iter().map(|alias| {
-            let known_as = alias.asname.as_ref().unwrap_or(&alias.name);
-            format!("{}={}{module}.{}", known_as.id, crate::director::LIBRARY, alias.name.id)
+        let assignments = import.names.iter().map(|alias| {
+            let local_name = alias.asname.as_ref().unwrap_or(&alias.name);
+            format!("{}={}{module}.{}", local_name.id, crate::director::LIBRARY_PREFIX, alias.name.id)
         });
-        let parts = parts.collect();
-        self.replace(import.range, parts);
+        let assignments = assignments.collect();
+        self.replace(import.range, assignments);
     }
 
     fn import(&mut self, import: &StmtImport) {
@@ -103,29 +103,29 @@ impl<'a> Imports<'a> {
             let message = "`import sim` doesn't work".to_owned();
             let advice =
                 Some("Import the names that you use: `from sim import node, send, reply`.".to_owned());
-            self.complain(import.range, message, advice);
+            self.report(import.range, message, advice);
         }
     }
 
-    fn refuse(&mut self, at: TextRange, wanted: &str) {
-        let offered: Vec<&str> = self.table.iter().map(|offered| offered.name).collect();
-        let advice = match api::nearest(self.table, wanted) {
-            Some(meant) => format!("Did you mean `{meant}`?"),
-            None => format!("Available: {}.", offered.join(", ")),
+    fn report_unknown_name(&mut self, range: TextRange, imported: &str) {
+        let available: Vec<&str> = self.table.iter().map(|available| available.name).collect();
+        let advice = match api::nearest(self.table, imported) {
+            Some(suggestion) => format!("Did you mean `{suggestion}`?"),
+            None => format!("Available: {}.", available.join(", ")),
         };
-        self.complain(at, format!("`sim` has no `{wanted}`"), Some(advice));
+        self.report(range, format!("`sim` has no `{imported}`"), Some(advice));
     }
 
-    fn complain(&mut self, at: TextRange, message: String, advice: Option<String>) {
-        let start = self.source.position(at.start().to_usize());
-        let end = self.source.position(at.end().to_usize());
+    fn report(&mut self, range: TextRange, message: String, advice: Option<String>) {
+        let start = self.source.position(range.start().to_usize());
+        let end = self.source.position(range.end().to_usize());
         let end_column = if end.0 == start.0 { end.1 } else { start.1 + 1 };
         if self.error.is_none() {
-            self.error = Some(self.source.complaint(start.0, (start.1, end_column), message, advice));
+            self.error = Some(self.source.diagnostic(start.0, (start.1, end_column), message, advice));
         }
     }
 
-    fn replace(&mut self, range: TextRange, parts: Vec<String>) {
-        self.edits.push(in_place_of(self.source.text, range, parts));
+    fn replace(&mut self, range: TextRange, assignments: Vec<String>) {
+        self.edits.push(replace_import(self.source.text, range, assignments));
     }
 }

@@ -3,7 +3,7 @@
 //! anything but what it is given.
 //!
 //! Read [`program`] for how the files of a node's program fit together, [`source`] for what is done to a text before it
-//! runs, [`session`] for how an interpreter is
+//! runs, [`interpreter`] for how an interpreter is
 //! suspended and resumed, `node` and `director` for the two kinds of programs.
 //!
 //! Architecture Invariant: no other crate names the interpreter or its parser. Nothing of a run
@@ -12,25 +12,26 @@
 mod api;
 mod depth;
 mod director;
-mod exhausted;
 mod explain;
 mod imports;
+mod interpreter;
 mod mutants;
 mod node;
 mod outline;
 mod program;
+mod resource_limits;
 mod rewrite;
-mod session;
 mod source;
 mod values;
 
 pub use api::reference;
 pub use director::{
-    Declared, ProgramProvider, ProvidedNodes, ProvidedProgram, Scenarios, ScriptDirector, Verdict,
+    LibraryNodes, ProgramProvider, ProvidedProgram, ScenarioDeclaration, ScenarioVerdict, Scenarios,
+    ScriptDirector,
 };
-pub use exhausted::{Exhausted, with_patience};
+pub use interpreter::set_parallel_runs;
 pub use mutants::{Mutant, mutants};
-pub use node::{Rules, ScriptNodes, ScriptProcess};
-pub use program::Program;
-pub use session::judge_at_once;
-pub use source::{Script, function_names};
+pub use node::{NodeRules, ScriptNodes, ScriptProcess};
+pub use program::NodeProgram;
+pub use resource_limits::{ExceededLimit, with_time_factor};
+pub use source::{PythonScript, function_names};

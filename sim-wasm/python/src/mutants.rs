@@ -19,7 +19,7 @@ pub struct Mutant {
     /// The top-level function in which it lies.
     pub function: String,
     /// What was done: `not (left > 0)`, `without await`.
-    pub what: String,
+    pub description: String,
     /// The whole text.
     pub source: String,
 }
@@ -33,10 +33,10 @@ pub fn mutants(source: &str, functions: &[&str]) -> Vec<Mutant> {
         if let Stmt::FunctionDef(function) = stmt
             && functions.contains(&function.name.as_str())
         {
-            let mut slips = Slips { source, edits: Vec::new() };
-            slips.visit_body(&function.body);
+            let mut collector = MutationCollector { source, mutations: Vec::new() };
+            collector.visit_body(&function.body);
             let name = function.name.as_str();
-            found.extend(slips.edits.into_iter().map(|slip| slip.of(source, name)));
+            found.extend(collector.mutations.into_iter().map(|mutation| mutation.apply(source, name)));
         }
     }
     found.retain(|mutant| mutant.source != source && parse(&mutant.source).is_ok());
@@ -44,53 +44,53 @@ pub fn mutants(source: &str, functions: &[&str]) -> Vec<Mutant> {
 }
 
 fn parse(source: &str) -> Result<ModModule, Diagnostic> {
-    SourceText::of(source, Origin::Program).parse()
+    SourceText::new(source, Origin::Program).parse()
 }
 
 /// One thing done to the text.
-struct Slip {
+struct SourceMutation {
     range: TextRange,
-    instead: String,
-    what: String,
+    replacement: String,
+    description: String,
 }
 
-impl Slip {
-    fn of(self, source: &str, function: &str) -> Mutant {
+impl SourceMutation {
+    fn apply(self, source: &str, function: &str) -> Mutant {
         let (start, end) = (self.range.start().to_usize(), self.range.end().to_usize());
         let line = source[..start].matches('\n').count() + 1;
         Mutant {
             line: u32::try_from(line).unwrap_or(u32::MAX),
             function: function.to_owned(),
-            what: self.what,
-            source: format!("{}{}{}", &source[..start], self.instead, &source[end..]),
+            description: self.description,
+            source: format!("{}{}{}", &source[..start], self.replacement, &source[end..]),
         }
     }
 }
 
-struct Slips<'a> {
+struct MutationCollector<'a> {
     source: &'a str,
-    edits: Vec<Slip>,
+    mutations: Vec<SourceMutation>,
 }
 
-impl<'a> Visitor<'a> for Slips<'a> {
+impl<'a> Visitor<'a> for MutationCollector<'a> {
     fn visit_body(&mut self, body: &'a [Stmt]) {
         for pair in body.windows(2) {
-            self.swapped(&pair[0], &pair[1]);
+            self.swap(&pair[0], &pair[1]);
         }
         walk_body(self, body);
     }
 
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
         match stmt {
-            Stmt::If(choice) => self.negated(&choice.test),
-            Stmt::While(around) => {
-                self.negated(&around.test);
-                self.once(around.range(), &around.test);
+            Stmt::If(conditional) => self.negate(&conditional.test),
+            Stmt::While(while_loop) => {
+                self.negate(&while_loop.test);
+                self.run_loop_once(while_loop.range(), &while_loop.test);
             }
             Stmt::Expr(line) if line.value.is_string_literal_expr() => return,
             _ if is_simple(stmt) => {
-                let what = format!("without `{}`", self.text(stmt.range()));
-                self.slip(stmt.range(), "pass".to_owned(), what);
+                let description = format!("without `{}`", self.text(stmt.range()));
+                self.push(stmt.range(), "pass".to_owned(), description);
             }
             _ => {}
         }
@@ -99,14 +99,14 @@ impl<'a> Visitor<'a> for Slips<'a> {
 
     fn visit_expr(&mut self, expr: &'a Expr) {
         match expr {
-            Expr::If(choice) => self.negated(&choice.test),
-            Expr::Await(waiting) => {
-                let operand = self.text(waiting.value.range()).to_owned();
-                self.slip(expr.range(), operand.clone(), format!("`{operand}` without await"));
+            Expr::If(conditional) => self.negate(&conditional.test),
+            Expr::Await(await_expr) => {
+                let operand = self.text(await_expr.value.range()).to_owned();
+                self.push(expr.range(), operand.clone(), format!("`{operand}` without await"));
             }
-            Expr::BoolOp(both) => self.other_word(expr, both.op),
-            Expr::Compare(compare) if compare.ops.len() == 1 => self.boundary(expr, compare.ops[0]),
-            Expr::BinOp(sum) => self.other_sign(expr, sum.op),
+            Expr::BoolOp(boolean) => self.swap_boolean_operator(expr, boolean.op),
+            Expr::Compare(compare) if compare.ops.len() == 1 => self.shift_boundary(expr, compare.ops[0]),
+            Expr::BinOp(binary) => self.swap_arithmetic_operator(expr, binary.op),
             Expr::NumberLiteral(number) => self.off_by_one(expr, &number.value),
             _ => {}
         }
@@ -114,81 +114,86 @@ impl<'a> Visitor<'a> for Slips<'a> {
     }
 }
 
-impl Slips<'_> {
+impl MutationCollector<'_> {
     fn text(&self, range: TextRange) -> &str {
         &self.source[range.start().to_usize()..range.end().to_usize()]
     }
 
-    fn slip(&mut self, range: TextRange, instead: String, what: String) {
-        self.edits.push(Slip { range, instead, what });
+    fn push(&mut self, range: TextRange, replacement: String, description: String) {
+        self.mutations.push(SourceMutation { range, replacement, description });
     }
 
-    fn replace(&mut self, range: TextRange, instead: String) {
-        let what = format!("`{instead}` for `{}`", self.text(range));
-        self.slip(range, instead, what);
+    fn replace(&mut self, range: TextRange, replacement: String) {
+        let description = format!("`{replacement}` for `{}`", self.text(range));
+        self.push(range, replacement, description);
     }
 
-    fn negated(&mut self, test: &Expr) {
+    fn negate(&mut self, test: &Expr) {
         self.replace(test.range(), format!("not ({})", self.text(test.range())));
     }
 
     /// `while` becomes a loop that goes round once at the most.
-    fn once(&mut self, whole: TextRange, test: &Expr) {
-        let head = TextRange::new(whole.start(), test.range().end());
-        let instead = format!("for _once in range(1 if {} else 0)", self.text(test.range()));
-        let what = format!("`while {}` goes round once", self.text(test.range()));
-        self.slip(head, instead, what);
+    fn run_loop_once(&mut self, statement: TextRange, test: &Expr) {
+        let head = TextRange::new(statement.start(), test.range().end());
+        let replacement = format!("for _once in range(1 if {} else 0)", self.text(test.range()));
+        let description = format!("`while {}` goes round once", self.text(test.range()));
+        self.push(head, replacement, description);
     }
 
-    fn swapped(&mut self, first: &Stmt, second: &Stmt) {
+    fn swap(&mut self, first: &Stmt, second: &Stmt) {
         if is_simple(first) && is_simple(second) {
-            let both = TextRange::new(first.range().start(), second.range().end());
+            let range = TextRange::new(first.range().start(), second.range().end());
             let between = TextRange::new(first.range().end(), second.range().start());
-            let (one, other) = (self.text(first.range()), self.text(second.range()));
-            let instead = format!("{other}{}{one}", self.text(between));
-            let what = format!("`{other}` before `{one}`");
-            self.slip(both, instead, what);
+            let (first_text, second_text) = (self.text(first.range()), self.text(second.range()));
+            let replacement = format!("{second_text}{}{first_text}", self.text(between));
+            let description = format!("`{second_text}` before `{first_text}`");
+            self.push(range, replacement, description);
         }
     }
 
     /// Exchanges what stands between the two sides of an expression.
-    fn between(&mut self, expr: &Expr, (left, right): (TextRange, TextRange), (old, new): (&str, &str)) {
+    fn replace_operator(
+        &mut self,
+        expr: &Expr,
+        (left, right): (TextRange, TextRange),
+        (old, new): (&str, &str),
+    ) {
         let middle = TextRange::new(left.end(), right.start());
-        let instead = self.text(middle).replacen(old, new, 1);
-        let what = format!("`{new}` for `{old}` in `{}`", self.text(expr.range()));
-        self.slip(middle, instead, what);
+        let replacement = self.text(middle).replacen(old, new, 1);
+        let description = format!("`{new}` for `{old}` in `{}`", self.text(expr.range()));
+        self.push(middle, replacement, description);
     }
 
-    fn other_word(&mut self, expr: &Expr, op: BoolOp) {
-        let Expr::BoolOp(both) = expr else { return };
-        let words = if op == BoolOp::And { ("and", "or") } else { ("or", "and") };
-        if let [left, right] = both.values.as_slice() {
-            self.between(expr, (left.range(), right.range()), words);
+    fn swap_boolean_operator(&mut self, expr: &Expr, op: BoolOp) {
+        let Expr::BoolOp(boolean) = expr else { return };
+        let operators = if op == BoolOp::And { ("and", "or") } else { ("or", "and") };
+        if let [left, right] = boolean.values.as_slice() {
+            self.replace_operator(expr, (left.range(), right.range()), operators);
         }
     }
 
-    fn boundary(&mut self, expr: &Expr, op: CmpOp) {
+    fn shift_boundary(&mut self, expr: &Expr, op: CmpOp) {
         let Expr::Compare(compare) = expr else { return };
         let [left, right] = &*compare.operands else { return };
-        let signs = match op {
+        let operators = match op {
             CmpOp::Lt => ("<", "<="),
             CmpOp::LtE => ("<=", "<"),
             CmpOp::Gt => (">", ">="),
             CmpOp::GtE => (">=", ">"),
             _ => return,
         };
-        self.between(expr, (left.range(), right.range()), signs);
+        self.replace_operator(expr, (left.range(), right.range()), operators);
     }
 
-    fn other_sign(&mut self, expr: &Expr, op: Operator) {
-        let Expr::BinOp(sum) = expr else { return };
-        let signs = match op {
+    fn swap_arithmetic_operator(&mut self, expr: &Expr, op: Operator) {
+        let Expr::BinOp(binary) = expr else { return };
+        let operators = match op {
             Operator::Add => ("+", "-"),
             Operator::Sub => ("-", "+"),
             Operator::Mult => ("*", "+"),
             _ => return,
         };
-        self.between(expr, (sum.left.range(), sum.right.range()), signs);
+        self.replace_operator(expr, (binary.left.range(), binary.right.range()), operators);
     }
 
     fn off_by_one(&mut self, expr: &Expr, number: &Number) {
@@ -235,12 +240,12 @@ def scaffold():
 ";
 
     fn descriptions() -> Vec<(u32, String)> {
-        mutants(SOURCE, &["call"]).into_iter().map(|mutant| (mutant.line, mutant.what)).collect()
+        mutants(SOURCE, &["call"]).into_iter().map(|mutant| (mutant.line, mutant.description)).collect()
     }
 
     #[test]
-    fn every_kind_of_slip_is_made_where_it_can_be() {
-        let wanted = [
+    fn every_mutation_operator_is_applied_wherever_it_fits() {
+        let expected = [
             (3, "`not (left > 0 and ready())` for `left > 0 and ready()`"),
             (3, "`while left > 0 and ready()` goes round once"),
             (3, "`or` for `and` in `left > 0 and ready()`"),
@@ -258,13 +263,16 @@ def scaffold():
             (8, "without `return None`"),
         ];
         let actual = descriptions();
-        for (line, what) in wanted {
-            assert!(actual.contains(&(line, what.to_owned())), "{what} is not among {actual:#?}");
+        for (line, description) in expected {
+            assert!(
+                actual.contains(&(line, description.to_owned())),
+                "{description} is not among {actual:#?}"
+            );
         }
     }
 
     #[test]
-    fn each_differs_from_the_program_in_one_place_and_can_be_read() {
+    fn mutants_parse_and_change_only_the_chosen_function() {
         let all = mutants(SOURCE, &["call"]);
         for mutant in &all {
             assert!(mutant.function == "call" && mutant.source.ends_with("    return 5\n"), "{mutant:?}");

@@ -11,52 +11,52 @@ pub struct Outline<'a> {
     /// Functions with the range that they take, decorators included.
     pub functions: Vec<(&'a str, TextRange)>,
     /// What makes a node act by itself or answer: `on("read")`, `start`, `every`.
-    pub registers: BTreeSet<String>,
+    pub registrations: BTreeSet<String>,
     /// Every name that is bound here.
-    pub defines: BTreeSet<String>,
+    pub definitions: BTreeSet<String>,
     /// Names that are used and bound nowhere in this source.
-    pub needs: BTreeSet<&'a str>,
+    pub free_names: BTreeSet<&'a str>,
 }
 
 impl<'a> Outline<'a> {
     pub fn of(body: &'a [Stmt]) -> Self {
-        let mut outline = Self { defines: assigned(body), ..Self::default() };
+        let mut outline = Self { definitions: assigned_names(body), ..Self::default() };
         for stmt in body {
-            let mut uses = Uses::default();
+            let mut uses = NameUses::default();
             uses.visit_stmt(stmt);
-            outline.needs.extend(uses.unbound());
+            outline.free_names.extend(uses.unbound());
             match stmt {
-                Stmt::FunctionDef(function) => outline.function(function),
-                Stmt::ClassDef(class) => _ = outline.defines.insert(class.name.id.to_string()),
-                Stmt::Import(import) => import.names.iter().for_each(|alias| outline.import(alias)),
-                Stmt::ImportFrom(import) => import.names.iter().for_each(|alias| outline.import(alias)),
-                Stmt::Expr(alone) => outline.registers.extend(timer(&alone.value)),
+                Stmt::FunctionDef(function) => outline.add_function(function),
+                Stmt::ClassDef(class) => _ = outline.definitions.insert(class.name.id.to_string()),
+                Stmt::Import(import) => import.names.iter().for_each(|alias| outline.add_import(alias)),
+                Stmt::ImportFrom(import) => import.names.iter().for_each(|alias| outline.add_import(alias)),
+                Stmt::Expr(statement) => outline.registrations.extend(timer_name(&statement.value)),
                 _ => {}
             }
         }
-        outline.needs.retain(|name| !outline.defines.contains(*name));
+        outline.free_names.retain(|name| !outline.definitions.contains(*name));
         outline
     }
 
-    fn function(&mut self, function: &'a StmtFunctionDef) {
-        self.functions.push((function.name.as_str(), function.range));
-        self.defines.insert(function.name.id.to_string());
-        for decorator in &function.decorator_list {
-            self.registers.extend(registered(&decorator.expression));
+    fn add_function(&mut self, add_function: &'a StmtFunctionDef) {
+        self.functions.push((add_function.name.as_str(), add_function.range));
+        self.definitions.insert(add_function.name.id.to_string());
+        for decorator in &add_function.decorator_list {
+            self.registrations.extend(registration(&decorator.expression));
         }
     }
 
-    fn import(&mut self, alias: &ruff_python_ast::Alias) {
-        self.defines.insert(alias.asname.as_ref().unwrap_or(&alias.name).id.to_string());
+    fn add_import(&mut self, alias: &ruff_python_ast::Alias) {
+        self.definitions.insert(alias.asname.as_ref().unwrap_or(&alias.name).id.to_string());
     }
 }
 
 /// What `@node.on("read")` or `@node.start` registers.
-fn registered(decorator: &Expr) -> Option<String> {
+fn registration(decorator: &Expr) -> Option<String> {
     match decorator {
         Expr::Attribute(attribute) => Some(attribute.attr.to_string()),
         Expr::Call(call) => {
-            let kind = registered(&call.func)?;
+            let kind = registration(&call.func)?;
             let Some(Expr::StringLiteral(message_type)) = call.arguments.args.first() else {
                 return Some(kind);
             };
@@ -67,7 +67,7 @@ fn registered(decorator: &Expr) -> Option<String> {
 }
 
 /// `every` or `after`, where a statement calls one of them.
-fn timer(statement: &Expr) -> Option<String> {
+fn timer_name(statement: &Expr) -> Option<String> {
     let Expr::Call(call) = statement else { return None };
     let Expr::Name(name) = &*call.func else { return None };
     ["every", "after"].contains(&name.id.as_str()).then(|| name.id.to_string())
@@ -75,13 +75,13 @@ fn timer(statement: &Expr) -> Option<String> {
 
 /// The names that a statement uses and binds, functions inside of it included.
 #[derive(Default)]
-struct Uses<'a> {
+struct NameUses<'a> {
     used: BTreeSet<&'a str>,
     bound: BTreeSet<&'a str>,
     global: BTreeSet<&'a str>,
 }
 
-impl<'a> Uses<'a> {
+impl<'a> NameUses<'a> {
     fn unbound(self) -> impl Iterator<Item = &'a str> {
         let Self { used, bound, global } = self;
         let is_free = move |name: &&str| global.contains(name) || !bound.contains(name);
@@ -93,7 +93,7 @@ impl<'a> Uses<'a> {
     }
 }
 
-impl<'a> Visitor<'a> for Uses<'a> {
+impl<'a> Visitor<'a> for NameUses<'a> {
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
         match stmt {
             Stmt::FunctionDef(function) => {
@@ -139,15 +139,15 @@ impl<'a> Visitor<'a> for Uses<'a> {
 }
 
 /// The variables that statements of a body assign, in it or in its blocks, functions apart.
-pub fn assigned(body: &[Stmt]) -> BTreeSet<String> {
-    let mut names = Names(BTreeSet::new());
+pub fn assigned_names(body: &[Stmt]) -> BTreeSet<String> {
+    let mut names = AssignedNames(BTreeSet::new());
     names.visit_body(body);
     names.0
 }
 
-struct Names(BTreeSet<String>);
+struct AssignedNames(BTreeSet<String>);
 
-impl<'a> Visitor<'a> for Names {
+impl<'a> Visitor<'a> for AssignedNames {
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
         match stmt {
             Stmt::FunctionDef(_) | Stmt::ClassDef(_) => {}
@@ -163,7 +163,7 @@ impl<'a> Visitor<'a> for Names {
     }
 }
 
-impl Names {
+impl AssignedNames {
     fn target(&mut self, target: &Expr) {
         match target {
             Expr::Name(name) => {
@@ -182,12 +182,15 @@ mod tests {
     use ruff_python_parser::parse_module;
 
     #[test]
-    fn a_source_needs_what_it_uses_and_does_not_bind() {
+    fn free_names_are_used_but_not_bound() {
         let source = "from sim import node, send\nseen = []\n\n\n@node.on(\"gossip\")\n@node.start\ndef gossip(msg):\n    global total\n    total = 1\n    seen.append(msg)\n    for peer in peers():\n        send(peer, [part for part in parts])\n\n\nevery(5, gossip)\n";
         let module = parse_module(source).unwrap().into_syntax();
         let outline = Outline::of(&module.body);
-        assert_eq!(outline.needs.iter().copied().collect::<Vec<_>>(), ["every", "parts", "peers", "total"]);
-        assert_eq!(outline.registers.iter().collect::<Vec<_>>(), ["every", "on(\"gossip\")", "start"]);
+        assert_eq!(
+            outline.free_names.iter().copied().collect::<Vec<_>>(),
+            ["every", "parts", "peers", "total"]
+        );
+        assert_eq!(outline.registrations.iter().collect::<Vec<_>>(), ["every", "on(\"gossip\")", "start"]);
         let (_, range) = outline.functions[0];
         assert!(source[range].starts_with("@node.on") && source[range].ends_with("parts])"));
     }

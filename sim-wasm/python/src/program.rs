@@ -7,8 +7,8 @@
 use crate::api::NODE;
 use crate::imports::Imports;
 use crate::outline::Outline;
-use crate::rewrite::{Repairs, awaited, late_bound};
-use crate::source::{Script, SourceText};
+use crate::rewrite::{Workarounds, awaitable_names, late_bind_timers};
+use crate::source::{PythonScript, SourceText};
 use ruff_python_ast::ModModule;
 use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
@@ -17,12 +17,12 @@ use trace::{Diagnostic, Origin};
 
 /// The files of a node's program, ready to run.
 #[derive(Debug, Clone)]
-pub struct Program {
+pub struct NodeProgram {
     /// In the order in which they are loaded; the learner's own is the last.
-    pub(crate) files: Vec<Script>,
+    pub(crate) files: Vec<PythonScript>,
 }
 
-impl Program {
+impl NodeProgram {
     /// A program that needs no other file.
     ///
     /// # Errors
@@ -45,22 +45,25 @@ impl Program {
             text: &file.text,
             origin: Origin::Program,
         });
-        let sources: Vec<SourceText<'_>> = given.chain([SourceText::of(own, Origin::Program)]).collect();
+        let sources: Vec<SourceText<'_>> = given.chain([SourceText::new(own, Origin::Program)]).collect();
         let modules = sources.iter().map(|source| source.parse()).collect::<Result<Vec<_>, _>>()?;
         let outlines: Vec<Outline<'_>> = modules.iter().map(|module| Outline::of(&module.body)).collect();
-        let first = if is_whole(&outlines) { sources.len() - 1 } else { 0 };
-        let files =
-            Files { sources: &sources[first..], modules: &modules[first..], outlines: &outlines[first..] };
+        let first = if is_self_contained(&outlines) { sources.len() - 1 } else { 0 };
+        let files = ParsedFiles {
+            sources: &sources[first..],
+            modules: &modules[first..],
+            outlines: &outlines[first..],
+        };
         Ok(Self { files: files.scripts(replaced)? })
     }
 
     /// The first of `withheld` that this program imports, as a complaint.
-    pub(crate) fn uses_withheld(&self, withheld: &[String]) -> Option<Diagnostic> {
+    pub(crate) fn find_withheld_import(&self, withheld: &[String]) -> Option<Diagnostic> {
         self.files.iter().find_map(|file| {
             let (name, line) = file.imports.iter().find(|(name, _)| withheld.contains(name))?;
             let message = format!("`{name}` isn't available in this task");
             let advice = "In this task you build it yourself. Use what the given code imports.".to_owned();
-            Some(file.source().complaint(*line, (1, 1), message, Some(advice)))
+            Some(file.source().diagnostic(*line, (1, 1), message, Some(advice)))
         })
     }
 
@@ -76,55 +79,63 @@ impl Program {
 }
 
 /// The files of a program while they are read.
-struct Files<'a> {
+struct ParsedFiles<'a> {
     sources: &'a [SourceText<'a>],
     modules: &'a [ModModule],
     outlines: &'a [Outline<'a>],
 }
 
-impl Files<'_> {
-    fn scripts(&self, replaced: &[String]) -> Result<Vec<Script>, Diagnostic> {
-        let read = self.sources.iter().zip(self.modules);
-        let imports = read.map(|(source, module)| Imports::of(*source, NODE, module));
+impl ParsedFiles<'_> {
+    fn scripts(&self, replaced: &[String]) -> Result<Vec<PythonScript>, Diagnostic> {
+        let parsed = self.sources.iter().zip(self.modules);
+        let imports = parsed.map(|(source, module)| Imports::collect(*source, NODE, module));
         let imports = imports.collect::<Result<Vec<_>, _>>()?;
-        let known_as: Vec<_> = imports.iter().flat_map(|imports| imports.known_as.iter().cloned()).collect();
-        let awaited = awaited(self.modules.iter().map(|module| module.body.as_slice()), &known_as);
+        let local_names: Vec<_> =
+            imports.iter().flat_map(|imports| imports.local_names.iter().cloned()).collect();
+        let awaited = awaitable_names(self.modules.iter().map(|module| module.body.as_slice()), &local_names);
         let with_edits = imports.into_iter().enumerate().map(|(index, imports)| {
             let (source, module) = (self.sources[index], &self.modules[index]);
             let mut edits = imports.edits.clone();
-            edits.append(&mut Repairs::of(source, &module.body, &awaited));
+            edits.append(&mut Workarounds::collect(source, &module.body, &awaited));
             if source.file.is_some() {
-                edits.append(&mut late_bound(&module.body));
+                edits.append(&mut late_bind_timers(&module.body));
             }
-            Script::edited(source, module, imports, edits, &self.left_out(index, replaced))
+            PythonScript::with_edits(
+                source,
+                module,
+                imports,
+                edits,
+                &self.overridden_functions(index, replaced),
+            )
         });
         Ok(with_edits.collect())
     }
 
     /// The functions of a file that another file's take the place of.
-    fn left_out(&self, index: usize, replaced: &[String]) -> Vec<TextRange> {
+    fn overridden_functions(&self, index: usize, replaced: &[String]) -> Vec<TextRange> {
         let last = self.outlines.len() - 1;
         let is_replaced = |name: &str| replaced.iter().any(|replaced| replaced == name);
         let defines = |at: usize, name: &str| {
-            self.outlines[at].functions.iter().any(|(known, _)| *known == name)
+            self.outlines[at].functions.iter().any(|(defined, _)| *defined == name)
                 && !(at == last && is_replaced(name))
         };
         let functions = self.outlines[index].functions.iter();
-        let is_out = |name: &str| {
+        let is_overridden = |name: &str| {
             (index == last && last > 0 && is_replaced(name))
                 || (index + 1..=last).any(|later| defines(later, name))
         };
-        functions.filter(|(name, _)| is_out(name)).map(|(_, range)| *range).collect()
+        functions.filter(|(name, _)| is_overridden(name)).map(|(_, range)| *range).collect()
     }
 }
 
 /// Whether the last source does by itself what the others do: it imports `node`, registers something that they register,
 /// and needs nothing that they define.
-fn is_whole(outlines: &[Outline<'_>]) -> bool {
+fn is_self_contained(outlines: &[Outline<'_>]) -> bool {
     let Some((own, given)) = outlines.split_last() else { return true };
-    let registers_alike = given.iter().any(|file| !file.registers.is_disjoint(&own.registers));
-    let needs_them = own.needs.iter().any(|name| given.iter().any(|file| file.defines.contains(*name)));
-    own.defines.contains("node") && registers_alike && !needs_them
+    let shares_registration = given.iter().any(|file| !file.registrations.is_disjoint(&own.registrations));
+    let uses_given_code =
+        own.free_names.iter().any(|name| given.iter().any(|file| file.definitions.contains(*name)));
+    own.definitions.contains("node") && shares_registration && !uses_given_code
 }
 
 #[cfg(test)]
@@ -136,7 +147,7 @@ mod tests {
     fn texts(own: &str, replaced: &[&str]) -> Vec<String> {
         let given = [GivenFile { name: "sum.py".to_owned(), text: GIVEN.to_owned() }];
         let replaced: Vec<String> = replaced.iter().map(|name| (*name).to_owned()).collect();
-        let program = Program::new(&given, &replaced, own).unwrap();
+        let program = NodeProgram::new(&given, &replaced, own).unwrap();
         program.files.iter().map(|file| file.text.to_string()).collect()
     }
 
@@ -162,11 +173,11 @@ mod tests {
     }
 
     #[test]
-    fn a_program_that_holds_the_given_code_itself_is_taken_alone() {
-        let whole = format!("{GIVEN}\n\ndef gossip():\n    global total\n    total += 1\n");
-        assert_eq!(texts(&whole, &[]).len(), 1);
-        let lean = "from sim import node\n\n\n@node.on(\"read\")\ndef read(msg):\n    reply(msg, {\"total\": total})\n";
-        assert_eq!(texts(lean, &[]).len(), 2, "it needs `reply` and `total`");
+    fn a_self_contained_program_runs_without_the_given_code() {
+        let self_contained = format!("{GIVEN}\n\ndef gossip():\n    global total\n    total += 1\n");
+        assert_eq!(texts(&self_contained, &[]).len(), 1);
+        let dependent = "from sim import node\n\n\n@node.on(\"read\")\ndef read(msg):\n    reply(msg, {\"total\": total})\n";
+        assert_eq!(texts(dependent, &[]).len(), 2, "it needs `reply` and `total`");
         assert_eq!(
             texts("from sim import node, send\n\n\ndef gossip():\n    send(\"n1\", {})\n", &[]).len(),
             2

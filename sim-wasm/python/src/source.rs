@@ -3,10 +3,10 @@
 //! the interpreter lacks is made up for (see [`crate::rewrite`]), and its top-level names are noted for
 //! the inspector. How the files of a node's program fit together is decided in [`crate::program`].
 
-use crate::api::{self, Name};
+use crate::api::{self, Export};
 use crate::imports::Imports;
-use crate::outline::assigned;
-use crate::rewrite::{Edit, Repairs, Ticks, apply, awaited, blanked};
+use crate::outline::assigned_names;
+use crate::rewrite::{LoopInstrumenter, TextEdit, Workarounds, apply, awaitable_names, blank_out};
 use ruff_python_ast::visitor::Visitor;
 use ruff_python_ast::{ModModule, Stmt};
 use ruff_python_parser::parse_module;
@@ -28,7 +28,7 @@ pub struct SourceText<'a> {
 }
 
 impl<'a> SourceText<'a> {
-    pub const fn of(text: &'a str, origin: Origin) -> Self {
+    pub const fn new(text: &'a str, origin: Origin) -> Self {
         Self { file: None, text, origin }
     }
 
@@ -36,17 +36,17 @@ impl<'a> SourceText<'a> {
         let source = self.text;
         if source.len() > SOURCE_BYTES_MAX {
             let message = format!("this program is longer than {} kB", SOURCE_BYTES_MAX / 1024);
-            return Err(self.complaint(1, (1, 1), message, None));
+            return Err(self.diagnostic(1, (1, 1), message, None));
         }
         if !monty::source_within_nesting_bound(source, 0) {
             let message = "brackets or blocks are nested too deeply".to_owned();
-            return Err(self.complaint(1, (1, 1), message, Some("Split the expression.".to_owned())));
+            return Err(self.diagnostic(1, (1, 1), message, Some("Split the expression.".to_owned())));
         }
-        if let Some(at) = crate::depth::too_deep(source) {
-            let (line, column) = self.position(at);
+        if let Some(offset) = crate::depth::find_too_deep(source) {
+            let (line, column) = self.position(offset);
             let message = "this expression is too long".to_owned();
             let advice = Some("Split it into several, or write a loop.".to_owned());
-            return Err(self.complaint(line, (column, column + 1), message, advice));
+            return Err(self.diagnostic(line, (column, column + 1), message, advice));
         }
         match parse_module(source) {
             Ok(parsed) => Ok(parsed.into_syntax()),
@@ -56,7 +56,7 @@ impl<'a> SourceText<'a> {
                 let end_column = if end.0 == start.0 { end.1.max(start.1 + 1) } else { start.1 + 1 };
                 let message = format!("SyntaxError: {}", error.error);
                 let advice = crate::explain::syntax_advice(source, start.0);
-                Err(self.complaint(start.0, (start.1, end_column), message, advice))
+                Err(self.diagnostic(start.0, (start.1, end_column), message, advice))
             }
         }
     }
@@ -69,7 +69,7 @@ impl<'a> SourceText<'a> {
         (u32::try_from(line).unwrap_or(u32::MAX), u32::try_from(column).unwrap_or(u32::MAX))
     }
 
-    pub fn complaint(
+    pub fn diagnostic(
         self,
         line: u32,
         columns: (u32, u32),
@@ -83,7 +83,7 @@ impl<'a> SourceText<'a> {
             column: columns.0,
             column_end: columns.1,
             function: None,
-            code: crate::explain::shortened(code),
+            code: crate::explain::shorten_line(code),
         };
         let (severity, origin) = (Severity::Fatal, self.origin);
         Diagnostic {
@@ -101,14 +101,14 @@ impl<'a> SourceText<'a> {
 
 /// A source that parses, ready to run.
 #[derive(Debug, Clone)]
-pub struct Script {
+pub struct PythonScript {
     /// The name of a given file; `None` for the source of whoever is to mend what is wrong.
     pub(crate) file: Option<Arc<str>>,
     /// What the interpreter gets.
     pub(crate) text: Arc<str>,
     /// The same with a call of `_sim_tick(line)` in every round of every loop: slow, and good for one
     /// thing, finding the loop that does not end.
-    pub(crate) ticking: Arc<str>,
+    pub(crate) instrumented_text: Arc<str>,
     /// What its author wrote.
     pub(crate) original: Arc<str>,
     /// Variables assigned at the top level, sorted.
@@ -120,13 +120,13 @@ pub struct Script {
     pub(crate) origin: Origin,
 }
 
-impl Script {
+impl PythonScript {
     /// A scenario file or a library module.
     ///
     /// # Errors
     /// What is wrong with the text.
     pub fn scenarios(source: &str) -> Result<Self, Diagnostic> {
-        Self::read(SourceText::of(source, Origin::Scenario), api::DIRECTOR)
+        Self::parse(SourceText::new(source, Origin::Scenario), api::DIRECTOR)
     }
 
     /// A learner's storm.
@@ -134,38 +134,38 @@ impl Script {
     /// # Errors
     /// What is wrong with the text, in its author's words.
     pub fn fault_schedule(source: &str) -> Result<Self, Diagnostic> {
-        Self::read(SourceText::of(source, Origin::Program), api::FAULT_SCHEDULE)
+        Self::parse(SourceText::new(source, Origin::Program), api::FAULT_SCHEDULE)
     }
 
-    fn read(source: SourceText<'_>, table: &'static [Name]) -> Result<Self, Diagnostic> {
+    fn parse(source: SourceText<'_>, table: &'static [Export]) -> Result<Self, Diagnostic> {
         let module = source.parse()?;
-        let imports = Imports::of(source, table, &module)?;
+        let imports = Imports::collect(source, table, &module)?;
         let mut edits = imports.edits.clone();
         if source.origin == Origin::Program {
-            let awaited = awaited([module.body.as_slice()], &imports.known_as);
-            edits.append(&mut Repairs::of(source, &module.body, &awaited));
+            let awaitables = awaitable_names([module.body.as_slice()], &imports.local_names);
+            edits.append(&mut Workarounds::collect(source, &module.body, &awaitables));
         }
-        Ok(Self::edited(source, &module, imports, edits, &[]))
+        Ok(Self::with_edits(source, &module, imports, edits, &[]))
     }
 
     /// The script that these edits make of a source; the ranges of `left_out` do not run.
-    pub(crate) fn edited(
+    pub(crate) fn with_edits(
         source: SourceText<'_>,
         module: &ModModule,
         imports: Imports<'_>,
-        edits: Vec<Edit>,
-        left_out: &[TextRange],
+        edits: Vec<TextEdit>,
+        omitted: &[TextRange],
     ) -> Self {
         let imported: BTreeSet<&str> = imports.names.iter().map(|(name, _)| name.as_str()).collect();
-        let mut variables: Vec<String> = assigned(&module.body).into_iter().collect();
+        let mut variables: Vec<String> = assigned_names(&module.body).into_iter().collect();
         variables.retain(|name| !imported.contains(name.as_str()));
-        let mut ticks = Ticks::new(source);
-        ticks.visit_body(&module.body);
-        ticks.edits.extend(edits.iter().cloned());
+        let mut instrumenter = LoopInstrumenter::new(source);
+        instrumenter.visit_body(&module.body);
+        instrumenter.edits.extend(edits.iter().cloned());
         Self {
             file: source.file.map(Into::into),
-            text: apply(source.text, blanked(source.text, left_out, edits)).into(),
-            ticking: apply(source.text, blanked(source.text, left_out, ticks.edits)).into(),
+            text: apply(source.text, blank_out(source.text, omitted, edits)).into(),
+            instrumented_text: apply(source.text, blank_out(source.text, omitted, instrumenter.edits)).into(),
             original: source.text.into(),
             variables,
             imports: imports.names,
@@ -190,7 +190,7 @@ impl Script {
 /// # Errors
 /// What is wrong with the text.
 pub fn function_names(source: &str) -> Result<Vec<String>, Diagnostic> {
-    let module = SourceText::of(source, Origin::Program).parse()?;
+    let module = SourceText::new(source, Origin::Program).parse()?;
     let name = |stmt: &Stmt| match stmt {
         Stmt::FunctionDef(function) => Some(function.name.id.to_string()),
         _ => None,

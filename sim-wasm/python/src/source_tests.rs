@@ -1,11 +1,11 @@
 //! What becomes of sources, line by line.
 
 use super::*;
-use crate::program::Program;
+use crate::program::NodeProgram;
 
 /// A program's only file.
-fn program(source: &str) -> Result<Script, Diagnostic> {
-    Program::single(source).map(|mut program| program.files.remove(0))
+fn program(source: &str) -> Result<PythonScript, Diagnostic> {
+    NodeProgram::single(source).map(|mut program| program.files.remove(0))
 }
 
 #[test]
@@ -30,21 +30,21 @@ fn a_syntax_error_points_at_the_learners_line() {
 }
 
 #[test]
-fn deep_nesting_is_refused_and_not_followed() {
+fn deep_nesting_is_rejected_before_parsing() {
     let deep = format!("x = {}1{}", "(".repeat(100_000), ")".repeat(100_000));
     assert!(program(&deep).unwrap_err().message.contains("deeply"));
 }
 
 #[test]
-fn ticks_stand_in_every_loop_without_moving_a_line() {
+fn every_loop_is_instrumented_without_moving_a_line() {
     let script = program("while (a and\n  b):\n    for x in y:\n        x()\n").unwrap();
     assert_eq!(
-        &*script.ticking,
+        &*script.instrumented_text,
         "while (_sim_tick(1) or (a and\n  b)):\n    for x in y:\n        _sim_tick(3);x()\n"
     );
     let script = program("for x in y:\n    try:\n        if x: pass\n    finally: pass\n").unwrap();
     assert_eq!(
-        &*script.ticking,
+        &*script.instrumented_text,
         "for x in y:\n    try:\n        if _sim_tick(1) or (x): pass\n    finally: pass\n"
     );
 }
@@ -56,7 +56,7 @@ fn an_import_over_several_lines_may_be_followed_by_a_statement() {
 }
 
 #[test]
-fn an_exception_gets_one_text_whatever_it_is_given() {
+fn exception_arguments_are_converted_to_one_string() {
     let text = |source| program(source).unwrap().text.to_string();
     assert_eq!(text("raise KeyError(k)"), "raise KeyError(_sim_text(k))");
     assert_eq!(text("e = ValueError(1, x(2),)"), "e = ValueError(_sim_text(1, x(2),))");
@@ -65,7 +65,7 @@ fn an_exception_gets_one_text_whatever_it_is_given() {
 }
 
 #[test]
-fn a_call_that_nobody_awaits_is_marked() {
+fn a_call_without_await_gets_a_warning() {
     let source = "from sim import sleep as nap\nasync def f():\n    nap(5)  # oh\n    await nap(5)\n    x = f()\n    f()\n";
     let text = program(source).unwrap().text.to_string();
     let lines: Vec<&str> = text.lines().collect();

@@ -29,10 +29,14 @@ pub fn to_python(value: &Value) -> MontyObject {
 /// Why it may not, in the learner's words, as an end to "a message cannot hold ...".
 pub fn from_python(object: ObjectRef<'_>) -> Result<Value, String> {
     let Limits { message_values_max, message_bytes_max, .. } = Limits::default();
-    read(
+    convert(
         object,
         0,
-        &mut Room { values: message_values_max, values_max: message_values_max, bytes: message_bytes_max },
+        &mut SizeBudget {
+            values: message_values_max,
+            values_max: message_values_max,
+            bytes: message_bytes_max,
+        },
     )
 }
 
@@ -47,32 +51,36 @@ const VIEW_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// # Errors
 /// As [`from_python`].
 pub fn view_from_python(object: ObjectRef<'_>) -> Result<Value, String> {
-    read(object, 0, &mut Room { values: VIEW_VALUES_MAX, values_max: VIEW_VALUES_MAX, bytes: VIEW_BYTES_MAX })
+    convert(
+        object,
+        0,
+        &mut SizeBudget { values: VIEW_VALUES_MAX, values_max: VIEW_VALUES_MAX, bytes: VIEW_BYTES_MAX },
+    )
 }
 
 /// What may still be read.
-struct Room {
+struct SizeBudget {
     values: usize,
     values_max: usize,
     bytes: usize,
 }
 
-impl Room {
-    fn value(&mut self) -> Result<(), String> {
+impl SizeBudget {
+    fn charge_value(&mut self) -> Result<(), String> {
         self.values =
             self.values.checked_sub(1).ok_or_else(|| format!("more than {} values", self.values_max))?;
         Ok(())
     }
 
     fn text(&mut self, text: &str) -> Result<String, String> {
-        let left = self.bytes.checked_sub(text.len());
-        self.bytes = left.ok_or_else(|| "that much text: it is too long".to_owned())?;
+        let remaining = self.bytes.checked_sub(text.len());
+        self.bytes = remaining.ok_or_else(|| "that much text: it is too long".to_owned())?;
         Ok(text.to_owned())
     }
 }
 
-fn read(object: ObjectRef<'_>, depth: usize, room: &mut Room) -> Result<Value, String> {
-    room.value()?;
+fn convert(object: ObjectRef<'_>, depth: usize, budget: &mut SizeBudget) -> Result<Value, String> {
+    budget.charge_value()?;
     if depth > Value::DEPTH_MAX {
         return Err(format!("values nested deeper than {} levels", Value::DEPTH_MAX));
     }
@@ -80,55 +88,57 @@ fn read(object: ObjectRef<'_>, depth: usize, room: &mut Room) -> Result<Value, S
         "NoneType" => Ok(Value::Null),
         "bool" => Ok(Value::Bool(object.as_bool().unwrap_or_default())),
         "int" => object.as_int().map(Value::Int).ok_or_else(|| "an integer of more than 64 bits".to_owned()),
-        "float" => finite(object),
-        "str" => room.text(object.as_str().unwrap_or_default()).map(Value::Text),
+        "float" => convert_float(object),
+        "str" => budget.text(object.as_str().unwrap_or_default()).map(Value::Text),
         "list" | "tuple" => {
             let items = object.items().unwrap_or_default();
             Ok(Value::List(
-                items.into_iter().map(|item| read(item, depth + 1, room)).collect::<Result<_, _>>()?,
+                items.into_iter().map(|item| convert(item, depth + 1, budget)).collect::<Result<_, _>>()?,
             ))
         }
         "dict" => {
             let pairs = object.pairs().unwrap_or_default();
-            let pairs = pairs.into_iter().map(|(key, value)| pair(key, value, depth, room));
+            let pairs = pairs.into_iter().map(|(key, value)| convert_pair(key, value, depth, budget));
             Ok(Value::Map(pairs.collect::<Result<_, _>>()?))
         }
         "set" | "frozenset" => Err("a set, which JSON can't hold: send a list, sorted(...)".to_owned()),
         "bytes" => Err("bytes, which JSON can't hold: decode them to text first".to_owned()),
         "cycle" => Err("a value that contains itself".to_owned()),
-        _ => Err(format!("{}, which JSON can't hold", words(object))),
+        _ => Err(format!("{}, which JSON can't hold", describe_value(object))),
     }
 }
 
-fn finite(object: ObjectRef<'_>) -> Result<Value, String> {
+fn convert_float(object: ObjectRef<'_>) -> Result<Value, String> {
     match object.as_float() {
         Some(float) if float.is_finite() => Ok(Value::Float(float)),
         _ => Err("a number that is not finite, which JSON can't hold".to_owned()),
     }
 }
 
-fn pair(
+fn convert_pair(
     key: ObjectRef<'_>,
     value: ObjectRef<'_>,
     depth: usize,
-    room: &mut Room,
+    budget: &mut SizeBudget,
 ) -> Result<(String, Value), String> {
     match key.as_str() {
-        Some(key) => Ok((room.text(key)?, read(value, depth + 1, room)?)),
-        None => Err(format!("the key {}, and keys of a message are text: write str(...)", words(key))),
+        Some(key) => Ok((budget.text(key)?, convert(value, depth + 1, budget)?)),
+        None => {
+            Err(format!("the key {}, and keys of a message are text: write str(...)", describe_value(key)))
+        }
     }
 }
 
 /// A value for eyes: what is no JSON is shown as Python shows it, cut at a sensible length.
-pub fn shown(object: ObjectRef<'_>) -> Value {
-    const SHOWN_CHARS_MAX: usize = 4_000;
-    view_from_python(object).unwrap_or_else(|_| Value::Text(text(object, SHOWN_CHARS_MAX)))
+pub fn to_display_value(object: ObjectRef<'_>) -> Value {
+    const DISPLAY_CHARS_MAX: usize = 4_000;
+    view_from_python(object).unwrap_or_else(|_| Value::Text(to_text(object, DISPLAY_CHARS_MAX)))
 }
 
 /// What a complaint calls a value that it did not expect.
-pub fn words(object: ObjectRef<'_>) -> String {
-    const WORDS_CHARS_MAX: usize = 80;
-    let text = text(object, WORDS_CHARS_MAX);
+pub fn describe_value(object: ObjectRef<'_>) -> String {
+    const DESCRIPTION_CHARS_MAX: usize = 80;
+    let text = to_text(object, DESCRIPTION_CHARS_MAX);
     match object.type_name() {
         "str" => format!("{text:?}"),
         "function" | "builtin_function_or_method" => "a function".to_owned(),
@@ -142,33 +152,33 @@ pub fn words(object: ObjectRef<'_>) -> String {
 
 /// A value as Python's `str` shows it, without the addresses of objects, which differ from machine to
 /// machine; cut after so many characters.
-pub fn text(object: ObjectRef<'_>, chars_max: usize) -> String {
-    let mut short = Short { text: String::new(), bytes_max: chars_max.saturating_mul(4) };
+pub fn to_text(object: ObjectRef<'_>, chars_max: usize) -> String {
+    let mut buffer = BoundedString { text: String::new(), bytes_max: chars_max.saturating_mul(4) };
     // Writing fails when the text is long enough: what is there by then is what is shown.
-    let whole = write!(short, "{object}").is_ok();
-    let text = without_addresses(short.text);
+    let is_complete = write!(buffer, "{object}").is_ok();
+    let text = without_addresses(buffer.text);
     match text.char_indices().nth(chars_max) {
-        None if whole => text,
+        None if is_complete => text,
         None => text + "…",
         Some((end, _)) => format!("{}…", &text[..end]),
     }
 }
 
 /// A text that refuses to grow beyond a length.
-struct Short {
+struct BoundedString {
     text: String,
     bytes_max: usize,
 }
 
-impl fmt::Write for Short {
-    fn write_str(&mut self, more: &str) -> fmt::Result {
-        let room = self.bytes_max.saturating_sub(self.text.len());
-        if more.len() <= room {
-            self.text.push_str(more);
+impl fmt::Write for BoundedString {
+    fn write_str(&mut self, chunk: &str) -> fmt::Result {
+        let remaining = self.bytes_max.saturating_sub(self.text.len());
+        if chunk.len() <= remaining {
+            self.text.push_str(chunk);
             return Ok(());
         }
-        let end = (0..=room).rev().find(|at| more.is_char_boundary(*at)).unwrap_or(0);
-        self.text.push_str(&more[..end]);
+        let end = (0..=remaining).rev().find(|at| chunk.is_char_boundary(*at)).unwrap_or(0);
+        self.text.push_str(&chunk[..end]);
         Err(fmt::Error)
     }
 }
@@ -176,16 +186,16 @@ impl fmt::Write for Short {
 /// `Repr("<function 'f' at 0x1c>")`, as the interpreter hands such objects out, becomes `<function 'f'>`.
 fn without_addresses(text: String) -> String {
     ["\"", "'"].into_iter().fold(text, |text, quote| {
-        let (opens, closes) = (format!("Repr({quote}<"), format!(">{quote})"));
-        if text.contains(&opens) { unwrapped(&text, &opens, &closes) } else { text }
+        let (prefix, suffix) = (format!("Repr({quote}<"), format!(">{quote})"));
+        if text.contains(&prefix) { unwrap_reprs(&text, &prefix, &suffix) } else { text }
     })
 }
 
-fn unwrapped(text: &str, opens: &str, closes: &str) -> String {
-    let mut parts = text.split(opens);
+fn unwrap_reprs(text: &str, prefix: &str, suffix: &str) -> String {
+    let mut parts = text.split(prefix);
     let mut plain = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let (name, rest) = part.split_once(closes).unwrap_or((part, ""));
+        let (name, rest) = part.split_once(suffix).unwrap_or((part, ""));
         plain.extend(["<", name.split(" at 0x").next().unwrap_or(name), ">", rest]);
     }
     plain
@@ -201,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn what_reads_out_as_too_much_is_refused() {
+    fn values_that_expand_beyond_the_limits_are_rejected() {
         let large = doubled(16);
         assert_eq!(from_python(large.as_ref()).unwrap_err(), "more than 25000 values");
         assert!(view_from_python(large.as_ref()).is_ok());
@@ -210,19 +220,19 @@ mod tests {
     }
 
     #[test]
-    fn texts_are_cut_while_they_are_written() {
-        assert_eq!(text(doubled(3).as_ref(), 100), "[[[1, 1], [1, 1]], [[1, 1], [1, 1]]]");
-        assert_eq!(text(doubled(16).as_ref(), 5), "[[[[[…");
-        assert_eq!(text(MontyObject::string("äöü").as_ref(), 2), "äö…");
+    fn long_text_is_truncated_while_formatting() {
+        assert_eq!(to_text(doubled(3).as_ref(), 100), "[[[1, 1], [1, 1]], [[1, 1], [1, 1]]]");
+        assert_eq!(to_text(doubled(16).as_ref(), 5), "[[[[[…");
+        assert_eq!(to_text(MontyObject::string("äöü").as_ref(), 2), "äö…");
     }
 
     #[test]
-    fn objects_without_a_value_are_named() {
-        let named = |repr: &str| words(MontyObject::repr(repr).as_ref());
-        assert_eq!(named("<function 'f' at 0x1c>"), "a function");
-        assert_eq!(named("<coroutine object f>"), "a call that was not awaited");
-        assert_eq!(named("<coroutine external_future(66)>"), "a call that was not awaited");
+    fn opaque_objects_are_described_without_addresses() {
+        let describe = |repr: &str| describe_value(MontyObject::repr(repr).as_ref());
+        assert_eq!(describe("<function 'f' at 0x1c>"), "a function");
+        assert_eq!(describe("<coroutine object f>"), "a call that was not awaited");
+        assert_eq!(describe("<coroutine external_future(66)>"), "a call that was not awaited");
         let list = MontyObject::list([MontyObject::repr("<C object at 0x230>"), MontyObject::int(1)]);
-        assert_eq!(text(list.as_ref(), 100), "[<C object>, 1]");
+        assert_eq!(to_text(list.as_ref(), 100), "[<C object>, 1]");
     }
 }

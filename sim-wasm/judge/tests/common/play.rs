@@ -1,7 +1,7 @@
 //! Playing a program in a world that a director written in Rust does everything to that an engine can.
 
 use engine::{Director, DirectorInput, Engine, Limits, Process, Random, World};
-use python::{Program, Rules, ScriptNodes};
+use python::{NodeProgram, NodeRules, ScriptNodes};
 use std::sync::Arc;
 use trace::{Diagnostic, EventKind, Payload, ProcessId, ProcessKind, Time, Value};
 
@@ -55,8 +55,8 @@ impl Played {
     }
 }
 
-pub fn play_under(rules: &Rules, program: &str, acts: &[Act]) -> Played {
-    let nodes = ScriptNodes::new(Program::single(&format!("{IMPORTS}{program}")).expect("it parses"));
+pub fn play_under(rules: &NodeRules, program: &str, acts: &[Act]) -> Played {
+    let nodes = ScriptNodes::new(NodeProgram::single(&format!("{IMPORTS}{program}")).expect("it parses"));
     let node = |_| Some(Box::new(nodes.node(rules).expect("nothing is withheld")) as Box<dyn Process>);
     let play = Play { nodes: (0..3).map(node).collect(), acts: acts.to_vec() };
     let world = World::new(Box::new(Random { seed: 1 }), Limits::default());
@@ -71,7 +71,7 @@ pub fn play_under(rules: &Rules, program: &str, acts: &[Act]) -> Played {
 }
 
 pub fn play(program: &str, acts: &[Act]) -> Played {
-    play_under(&Rules::default(), program, acts)
+    play_under(&NodeRules::default(), program, acts)
 }
 
 pub const N1: ProcessId = ProcessId(0);

@@ -3,7 +3,9 @@
 
 use crate::support::{NODE, spec};
 use engine::{Engine, Limits, Random, Snapshots, StopReason, World};
-use python::{Program, ProgramProvider, ProvidedProgram, Rules, Scenarios, ScriptDirector, ScriptNodes};
+use python::{
+    NodeProgram, NodeRules, ProgramProvider, ProvidedProgram, Scenarios, ScriptDirector, ScriptNodes,
+};
 use std::sync::Arc;
 use trace::{Digest, Trace, Value};
 
@@ -11,7 +13,7 @@ use trace::{Digest, Trace, Value};
 struct Nodes(Arc<ScriptNodes>);
 
 impl ProgramProvider for Nodes {
-    fn node(&mut self, _: &str, rules: &Rules, _: Option<&str>) -> ProvidedProgram {
+    fn node(&mut self, _: &str, rules: &NodeRules, _: Option<&str>) -> ProvidedProgram {
         self.0.node(rules).map_or_else(
             |why| ProvidedProgram::Refused(Box::new(why)),
             |node| ProvidedProgram::Plays(Box::new(node)),
@@ -56,7 +58,7 @@ works(view("n1") is not None, f"{view('n1')}")
 "#;
 
 fn engine(seed: u64) -> Engine<ScriptDirector> {
-    let nodes = ScriptNodes::new(Program::single(NODE).unwrap());
+    let nodes = ScriptNodes::new(NodeProgram::single(NODE).unwrap());
     let scenarios = Scenarios::parse(&spec(SCENARIO).scenarios, &[]).unwrap();
     let director = ScriptDirector::new(scenarios, "play", Box::new(Nodes(Arc::new(nodes))));
     Engine::new(World::new(Box::new(Random { seed }), Limits::default()), director)
@@ -81,7 +83,7 @@ fn a_run_taken_up_from_a_copy_in_its_middle_is_the_run_itself() {
             let mut copy = first.fork().expect("scenario and nodes can be copied");
             copy.run();
             assert_eq!(digest(&copy), digest(&straight), "seed {seed}, from {eighths}/8 on");
-            assert_eq!(copy.director.verdicts(), straight.director.verdicts());
+            assert_eq!(copy.director.outcomes(), straight.director.outcomes());
             // What was copied goes on untouched.
             first.run();
             assert_eq!(digest(&first), digest(&straight), "seed {seed}, copied at {eighths}/8");

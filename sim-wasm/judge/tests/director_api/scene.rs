@@ -1,7 +1,9 @@
 //! What sets a scene: the cluster's options, services, programs, clients, and the reading of the trace.
 
 use crate::support::{NODE, play, spec};
-use python::{Program, ProgramProvider, ProvidedProgram, Rules, Scenarios, ScriptDirector, ScriptNodes};
+use python::{
+    NodeProgram, NodeRules, ProgramProvider, ProvidedProgram, Scenarios, ScriptDirector, ScriptNodes,
+};
 use trace::{Origin, Severity, Value};
 
 #[test]
@@ -96,7 +98,7 @@ works(trace.cause(0) == [0], "nothing led to the first")
 struct Releases(std::sync::Arc<[ScriptNodes; 2]>);
 
 impl ProgramProvider for Releases {
-    fn node(&mut self, _: &str, rules: &Rules, program: Option<&str>) -> ProvidedProgram {
+    fn node(&mut self, _: &str, rules: &NodeRules, program: Option<&str>) -> ProvidedProgram {
         let release = match program {
             None => &self.0[0],
             Some("v2") => &self.0[1],
@@ -159,16 +161,16 @@ except ValueError as wrong:
     works("there is no v3; there is v2" in str(wrong), str(wrong))
 "#;
     let twice = NODE.replace(r#"msg["body"].get("echo")"#, r#"[msg["body"].get("echo")] * 2"#);
-    let nodes = [NODE, &twice].map(|text| ScriptNodes::new(Program::single(text).unwrap()));
+    let nodes = [NODE, &twice].map(|text| ScriptNodes::new(NodeProgram::single(text).unwrap()));
     let spec = spec(body);
     let scenarios = Scenarios::parse(&spec.scenarios, &[]).unwrap();
     let director = ScriptDirector::new(scenarios, "play", Box::new(Releases(nodes.into())));
     let world = engine::World::new(Box::new(engine::Random { seed: 1 }), engine::Limits::default());
     let mut engine = engine::Engine::new(world, director);
     engine.run();
-    let verdict = &engine.director.verdicts()["works"];
+    let verdict = &engine.director.outcomes()["works"];
     assert!(engine.director.is_done(), "{:?}", engine.world.recorder().diagnostics);
-    assert_eq!(*verdict, python::Verdict::Holds);
+    assert_eq!(*verdict, python::ScenarioVerdict::Holds);
 }
 
 #[test]

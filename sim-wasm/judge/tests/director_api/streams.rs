@@ -2,7 +2,7 @@
 
 use crate::support::spec;
 use engine::{Context, Engine, Input, Limits, Notice, Process, Random, ReadResult, Socket, World};
-use python::{ProgramProvider, ProvidedProgram, Rules, Scenarios, ScriptDirector, Verdict};
+use python::{NodeRules, ProgramProvider, ProvidedProgram, ScenarioVerdict, Scenarios, ScriptDirector};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Event, EventKind, StreamEvent, Value};
 
@@ -60,7 +60,7 @@ impl Process for Mirror {
 struct Mirrors;
 
 impl ProgramProvider for Mirrors {
-    fn node(&mut self, _: &str, _: &Rules, _: Option<&str>) -> ProvidedProgram {
+    fn node(&mut self, _: &str, _: &NodeRules, _: Option<&str>) -> ProvidedProgram {
         ProvidedProgram::Plays(Box::new(Mirror::default()))
     }
 
@@ -81,7 +81,7 @@ fn play(body: &str) -> Vec<Event> {
     let mut engine = Engine::new(World::new(Box::new(Random { seed: 1 }), Limits::default()), director);
     let ended = engine.run();
     assert!(engine.director.is_done(), "{ended:?} {:#?}", engine.world.recorder().diagnostics);
-    assert_eq!(engine.director.verdicts()["works"], Verdict::Holds);
+    assert_eq!(engine.director.outcomes()["works"], ScenarioVerdict::Holds);
     engine.world.into_record().trace.events
 }
 

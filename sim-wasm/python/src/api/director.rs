@@ -2,15 +2,15 @@
 //! host reads a call's arguments by the signatures that stand there, and its complaints quote them, with
 //! what stands between backquotes behind the last "For example".
 
+mod checks;
 mod faults;
-mod judging;
-mod machines;
-mod scene;
+mod hardware;
+mod setup;
 
-use super::{Name, Page, name};
+use super::{ApiPage, Export, name};
 
 /// What `scenarios.py` may import.
-pub const DIRECTOR: &[Name] = &[
+pub const DIRECTOR: &[Export] = &[
     name("scenario", "_sim_scenario"),
     name("cluster", "_sim_cluster"),
     name("join", "_sim_join"),
@@ -46,7 +46,7 @@ pub const DIRECTOR: &[Name] = &[
 ];
 
 /// What a learner's storm may import.
-pub const FAULT_SCHEDULE: &[Name] = &[
+pub const FAULT_SCHEDULE: &[Export] = &[
     name("net", "_sim_net_object"),
     name("fault", "_sim_fault_object"),
     name("clock", "_sim_clock_object"),
@@ -62,7 +62,7 @@ pub const FAULT_SCHEDULE: &[Name] = &[
 ];
 
 /// What there is to say of each, in the order of the reference page.
-pub const DIRECTOR_PAGE: Page = Page {
+pub const DIRECTOR_PAGE: ApiPage = ApiPage {
     file: "director.md",
     title: "What a scenario may use",
     description: "A scenario imports what it uses: `from sim import scenario, cluster, net`. Functions that several \
@@ -71,16 +71,16 @@ pub const DIRECTOR_PAGE: Page = Page {
            one in four. `await` marks the functions that you must await. If a call is wrong, the run ends, and \
            the report shows its line and what the function needs.",
     sections: &[
-        scene::SCENARIO,
-        scene::CLIENTS,
-        scene::ACTORS,
+        setup::SCENARIO,
+        setup::CLIENTS,
+        setup::ACTORS,
         faults::NETWORK,
         faults::PROCESSES,
-        machines::CLOCKS,
-        machines::DISKS,
+        hardware::CLOCKS,
+        hardware::DISKS,
         faults::FAULT_SCHEDULES,
-        judging::LOAD,
-        judging::JUDGING,
+        checks::LOAD,
+        checks::CHECKS,
     ],
     example: include_str!("director/example.py"),
 };

@@ -4,10 +4,10 @@ mod bytes;
 mod handlers;
 mod storage;
 
-use super::{Name, Page, name};
+use super::{ApiPage, Export, name};
 
 /// What a node's program may import.
-pub const NODE: &[Name] = &[
+pub const NODE: &[Export] = &[
     name("node", "_sim_node"),
     name("send", "_sim_send"),
     name("reply", "_sim_reply"),
@@ -35,7 +35,7 @@ pub const NODE: &[Name] = &[
 ];
 
 /// What there is to say of each, in the order of the reference page.
-pub const NODE_PAGE: Page = Page {
+pub const NODE_PAGE: ApiPage = ApiPage {
     file: "node.md",
     title: "What a node's program may use",
     description: "Import what you use by name: `from sim import node, send, reply`. In most tasks the given code has done that for \
@@ -55,7 +55,7 @@ pub const NODE_PAGE: Page = Page {
         bytes::SIGNATURES,
         bytes::BYTES,
         bytes::CRYPTO,
-        handlers::SHOWN,
+        handlers::OUTPUT,
         handlers::PYTHON,
     ],
     example: include_str!("node/example.py"),

@@ -1,22 +1,22 @@
 //! The reference pages: the tables of what programs may use, as Markdown. They are kept in `docs/`, and
 //! a test says when a page there is not what its table tells.
 
-use super::{DIRECTOR_PAGE, Entry, NODE_PAGE, Page, Section};
+use super::{ApiEntry, ApiPage, ApiSection, DIRECTOR_PAGE, NODE_PAGE};
 use crate::director::{render_checks, render_workloads};
 use std::fmt::Write as _;
 
 /// Every page, by the name of its file in `docs/`.
 #[must_use]
 pub fn reference() -> Vec<(&'static str, String)> {
-    let director = rendered(&DIRECTOR_PAGE) + &render_workloads();
+    let director = render_page(&DIRECTOR_PAGE) + &render_workloads();
     vec![
-        (NODE_PAGE.file, rendered(&NODE_PAGE)),
+        (NODE_PAGE.file, render_page(&NODE_PAGE)),
         (DIRECTOR_PAGE.file, director),
         ("checks.md", render_checks()),
     ]
 }
 
-fn rendered(page: &Page) -> String {
+fn render_page(page: &ApiPage) -> String {
     let mut text = format!("# {}\n\n{}\n\n```python\n{}```\n", page.title, page.description, page.example);
     for part in page.sections {
         section(part, &mut text);
@@ -24,32 +24,32 @@ fn rendered(page: &Page) -> String {
     text
 }
 
-fn section(section: &Section, text: &mut String) {
+fn section(section: &ApiSection, text: &mut String) {
     // Writing to a String cannot fail.
     let _ = write!(text, "\n## {}\n", section.title);
     if !section.description.is_empty() {
         let _ = write!(text, "\n{}\n", section.description);
     }
     for entry in section.entries {
-        describe(entry, text);
+        render_entry(entry, text);
     }
 }
 
-fn describe(entry: &Entry, text: &mut String) {
-    let _ = write!(text, "\n### `{}`\n\n{}\n", entry.code(), entry.description);
+fn render_entry(entry: &ApiEntry, text: &mut String) {
+    let _ = write!(text, "\n### `{}`\n\n{}\n", entry.usage(), entry.description);
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::api::{NODE, Name};
+    use crate::api::{Export, NODE};
     use std::path::Path;
 
     /// Pages that must be written anew are, when this is set.
     const BLESS: &str = "BLESS";
 
     #[test]
-    fn the_pages_are_what_the_tables_tell() {
+    fn the_reference_pages_are_up_to_date() {
         let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs");
         for (file, page) in reference() {
             let path = docs.join(file);
@@ -65,17 +65,17 @@ mod tests {
     }
 
     #[test]
-    fn every_entry_says_what_it_does_in_a_sentence() {
+    fn every_entry_has_a_full_sentence_and_balanced_brackets() {
         for entry in NODE_PAGE.entries() {
             assert!(entry.description.ends_with('.'), "{}: {}", entry.name, entry.description);
-            let brackets = entry.call.matches('(').count() == entry.call.matches(')').count();
-            assert!(brackets, "{}{}", entry.name, entry.call);
+            let brackets = entry.signature.matches('(').count() == entry.signature.matches(')').count();
+            assert!(brackets, "{}{}", entry.name, entry.signature);
         }
     }
 
     #[test]
-    fn every_name_that_may_be_imported_has_an_entry_and_the_other_way_round() {
-        let belongs = |entry: &Entry, name: &Name| {
+    fn exports_and_entries_match() {
+        let belongs = |entry: &ApiEntry, name: &Export| {
             let first = entry.name.split('.').next().unwrap_or_default();
             // What `connect` and an accept step give is a `conn`.
             first == name.name || (first == "conn" && name.name == "connect")
@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn every_member_of_the_objects_has_an_entry_and_the_other_way_round() {
+    fn prelude_members_and_entries_match() {
         let objects = [
             ("_SimNode", "node"),
             ("_SimDisk", "disk"),

@@ -1,9 +1,9 @@
 //! Who takes part: nodes and what they run, services, actors, clients' names.
 
 use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, Done};
-use crate::node::Rules;
-use crate::session::HostResponse;
+use super::host::{DirectorHost, HostResult};
+use crate::interpreter::HostResponse;
+use crate::node::NodeRules;
 use crate::values::from_python;
 use engine::{Process, World};
 use monty_types::{ExcType, MontyObject, ObjectRef};
@@ -14,7 +14,7 @@ use workloads::{TOPOLOGIES, Topology};
 /// Who plays the nodes and services of a scenario.
 pub trait ProgramProvider: Send {
     /// The program of one more node, `name`: the submission, or another by its name.
-    fn node(&mut self, name: &str, rules: &Rules, program: Option<&str>) -> ProvidedProgram;
+    fn node(&mut self, name: &str, rules: &NodeRules, program: Option<&str>) -> ProvidedProgram;
 
     /// A provided service by what it is, with what is set about it.
     fn service(&mut self, module: &str, options: &[(String, Value)]) -> ProvidedProgram;
@@ -34,16 +34,16 @@ pub enum ProvidedProgram {
 /// Who has which part.
 #[derive(Debug, Default, Clone)]
 pub struct Participants {
-    clients: u32,
-    nodes: u32,
+    client_count: u32,
+    node_count: u32,
     /// The rules of the last cluster.
-    rules: Option<Rules>,
+    rules: Option<NodeRules>,
     cores: u32,
     /// Each node's own rules, and the program that it was given by name: for its replacement.
-    rules_of: BTreeMap<ProcessId, (Rules, Option<String>)>,
+    node_configs: BTreeMap<ProcessId, (NodeRules, Option<String>)>,
     actors: BTreeSet<ProcessId>,
     /// Links in the middle of which somebody has stood: what that one held back may go on later.
-    pub(super) middles: BTreeSet<(ProcessId, ProcessId)>,
+    pub(super) intercepted_links: BTreeSet<(ProcessId, ProcessId)>,
 }
 
 impl Participants {
@@ -56,8 +56,8 @@ impl Participants {
     }
 
     /// The next `c...` that nobody is called.
-    pub(super) fn next_client(&mut self, world: &World) -> String {
-        next_name("c", &mut self.clients, world)
+    pub(super) fn next_client_name(&mut self, world: &World) -> String {
+        next_name("c", &mut self.client_count, world)
     }
 }
 
@@ -72,17 +72,17 @@ fn next_name(prefix: &str, count: &mut u32, world: &World) -> String {
 }
 
 impl DirectorHost<'_> {
-    pub(super) fn cluster(&mut self, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn cluster(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let nodes = match arguments.get("nodes") {
             None => 3,
             Some(nodes) => nodes.as_int().filter(|nodes| (1..=100).contains(nodes)).ok_or_else(|| {
-                arguments.wants("nodes", "a whole number: cluster(nodes=...) makes 1 to 100 nodes")
+                arguments.expected_error("nodes", "a whole number: cluster(nodes=...) makes 1 to 100 nodes")
             })?,
         };
         let (latency, clients) = (arguments.latency("latency")?, arguments.latency("clients")?);
-        self.state.participants.rules = Some(rules(arguments)?);
+        self.state.participants.rules = Some(read_rules(arguments)?);
         self.state.participants.cores = arguments.count("cores", 1, 1_000)?.unwrap_or(1);
-        let (everybodys, programs) = (arguments.maybe_text("program")?, programs(arguments)?);
+        let (default_program, programs) = (arguments.optional_text("program")?, read_programs(arguments)?);
         let mut joined = Vec::new();
         if let Some(latency) = latency {
             self.world.set_latency(latency);
@@ -91,10 +91,10 @@ impl DirectorHost<'_> {
             self.world.set_client_latency(latency);
         }
         for _ in 0..nodes {
-            let name = next_name("n", &mut self.state.participants.nodes, self.world);
+            let name = next_name("n", &mut self.state.participants.node_count, self.world);
             let program =
                 programs.iter().find(|(node, _)| *node == name).map(|(_, program)| program.as_str());
-            joined.push(self.add_node(arguments, &name, program.or(everybodys))?);
+            joined.push(self.add_node(arguments, &name, program.or(default_program))?);
         }
         if let Some((name, _)) = programs.iter().find(|(name, _)| self.world.directory().id(name).is_none()) {
             return Err(
@@ -105,12 +105,12 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Value(MontyObject::list(joined.into_iter().map(|node| self.name_of(node)))))
     }
 
-    pub(super) fn join(&mut self, arguments: &Arguments<'_>) -> Done {
-        let name = match arguments.maybe_text("name")? {
+    pub(super) fn join(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let name = match arguments.optional_text("name")? {
             Some(name) => name.to_owned(),
-            None => next_name("n", &mut self.state.participants.nodes, self.world),
+            None => next_name("n", &mut self.state.participants.node_count, self.world),
         };
-        let node = self.add_node(arguments, &name, arguments.maybe_text("program")?)?;
+        let node = self.add_node(arguments, &name, arguments.optional_text("program")?)?;
         Ok(HostResponse::Value(self.name_of(node)))
     }
 
@@ -125,24 +125,24 @@ impl DirectorHost<'_> {
         let rules = rules.ok_or_else(|| {
             arguments.value_error("there is no cluster yet to join: begin with cluster(nodes=3)")
         })?;
-        self.add_node_under(arguments, name, &rules, program)
+        self.add_node_with_rules(arguments, name, &rules, program)
     }
 
-    fn add_node_under(
+    fn add_node_with_rules(
         &mut self,
         arguments: &Arguments<'_>,
         name: &str,
-        rules: &Rules,
+        rules: &NodeRules,
         program: Option<&str>,
     ) -> Result<ProcessId, PyError> {
         if name.is_empty() || self.world.directory().id(name).is_some() {
-            return Err(arguments.value_error(self.why_not_joined(name)));
+            return Err(arguments.value_error(self.join_error(name)));
         }
         let provided = self.provider.node(name, rules, program);
-        let process = self.played(arguments, provided)?;
+        let process = self.accept_program(arguments, provided)?;
         let joined = self.world.join(name, ProcessKind::Node, Some(process));
-        let node = joined.ok_or_else(|| arguments.value_error(self.why_not_joined(name)))?;
-        self.state.participants.rules_of.insert(node, (rules.clone(), program.map(str::to_owned)));
+        let node = joined.ok_or_else(|| arguments.value_error(self.join_error(name)))?;
+        self.state.participants.node_configs.insert(node, (rules.clone(), program.map(str::to_owned)));
         if self.state.participants.cores > 1 {
             self.world.set_cores(node, self.state.participants.cores as usize);
         }
@@ -151,32 +151,32 @@ impl DirectorHost<'_> {
 
     /// The program of a part. One that a scenario should not have asked for is told at its line; one that
     /// cannot run ends the scenario.
-    fn played(
+    fn accept_program(
         &mut self,
         arguments: &Arguments<'_>,
         provided: ProvidedProgram,
     ) -> Result<Box<dyn Process>, PyError> {
         match provided {
             ProvidedProgram::Plays(program) => Ok(program),
-            ProvidedProgram::Refused(why) if why.origin == Origin::Scenario => {
-                Err(arguments.value_error(why.message))
+            ProvidedProgram::Refused(diagnostic) if diagnostic.origin == Origin::Scenario => {
+                Err(arguments.value_error(diagnostic.message))
             }
-            ProvidedProgram::Refused(why) => {
-                self.world.diagnose(*why);
-                self.state.broken = true;
+            ProvidedProgram::Refused(diagnostic) => {
+                self.world.diagnose(*diagnostic);
+                self.state.has_failed = true;
                 Err((ExcType::RuntimeError, "the program cannot be run".to_owned()))
             }
         }
     }
 
-    pub(super) fn service(&mut self, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn service(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let module = arguments.text("module")?;
-        let name = arguments.maybe_text("name")?.unwrap_or(module);
+        let name = arguments.optional_text("name")?.unwrap_or(module);
         let options = arguments.options(from_python)?;
         let provided = self.provider.service(module, &options);
-        let program = self.played(arguments, provided)?;
+        let program = self.accept_program(arguments, provided)?;
         let joined = self.world.join(name, ProcessKind::Service, Some(program));
-        joined.ok_or_else(|| arguments.value_error(self.why_not_joined(name)))?;
+        joined.ok_or_else(|| arguments.value_error(self.join_error(name)))?;
         Ok(HostResponse::Value(MontyObject::string(name)))
     }
 
@@ -189,40 +189,40 @@ impl DirectorHost<'_> {
         node: ProcessId,
         program: &str,
     ) -> Result<(), PyError> {
-        let Some((rules, named)) = self.state.participants.rules_of.get_mut(&node) else {
+        let Some((rules, program_name)) = self.state.participants.node_configs.get_mut(&node) else {
             return Err(arguments.value_error("only nodes can be given another program"));
         };
         let rules = rules.clone();
-        *named = Some(program.to_owned());
+        *program_name = Some(program.to_owned());
         let name = self.world.directory().name(node).to_owned();
         let provided = self.provider.node(&name, &rules, Some(program));
-        let program = self.played(arguments, provided)?;
+        let program = self.accept_program(arguments, provided)?;
         self.world.install(node, program);
         Ok(())
     }
 
-    pub(super) fn leave(&mut self, arguments: &Arguments<'_>) -> Done {
-        let node = self.target(arguments)?;
+    pub(super) fn leave(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let node = self.fault_target(arguments)?;
         self.world.leave(node);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn replace(&mut self, arguments: &Arguments<'_>) -> Done {
-        let node = self.target(arguments)?;
+    pub(super) fn replace(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let node = self.fault_target(arguments)?;
         let old = arguments.text("name")?;
-        let new = arguments.maybe_text("as_")?.unwrap_or(old).to_owned();
-        let Some((rules, program)) = self.state.participants.rules_of.get(&node).cloned() else {
+        let new = arguments.optional_text("as_")?.unwrap_or(old).to_owned();
+        let Some((rules, program)) = self.state.participants.node_configs.get(&node).cloned() else {
             return Err(arguments.value_error(format!("{old} is no node: only nodes are replaced")));
         };
         if new != old && self.world.directory().id(&new).is_some() {
-            return Err(arguments.value_error(self.why_not_joined(&new)));
+            return Err(arguments.value_error(self.join_error(&new)));
         }
         self.world.leave(node);
-        let joined = self.add_node_under(arguments, &new, &rules, program.as_deref())?;
+        let joined = self.add_node_with_rules(arguments, &new, &rules, program.as_deref())?;
         self.inherit_neighbours(node, joined);
         self.world.watch_replacement(node, joined);
         if new == old {
-            self.load_finds(node, joined);
+            self.redirect_loads(node, joined);
         }
         Ok(HostResponse::Value(MontyObject::string(new)))
     }
@@ -230,15 +230,18 @@ impl DirectorHost<'_> {
     // ---- neighbours ----------------------------------------------------------------------------
 
     fn set_neighbours(&mut self, arguments: &Arguments<'_>, joined: &[ProcessId]) -> Result<(), PyError> {
-        let Some(wanted) = arguments.get("neighbours") else { return Ok(()) };
-        if let Some(pairs) = wanted.pairs() {
+        let Some(value) = arguments.get("neighbours") else { return Ok(()) };
+        if let Some(pairs) = value.pairs() {
             return pairs
                 .into_iter()
-                .try_for_each(|(node, others)| self.one_neighbourhood(arguments, node, others));
+                .try_for_each(|(node, others)| self.set_node_neighbours(arguments, node, others));
         }
-        let shape = wanted.as_str().and_then(Topology::from_name).ok_or_else(|| {
+        let shape = value.as_str().and_then(Topology::from_name).ok_or_else(|| {
             let shapes = TOPOLOGIES.join(", ");
-            arguments.wants("neighbours", format!("one of {shapes}, or a dict such as {{\"n1\": [\"n2\"]}}"))
+            arguments.expected_error(
+                "neighbours",
+                format!("one of {shapes}, or a dict such as {{\"n1\": [\"n2\"]}}"),
+            )
         })?;
         for (node, others) in joined.iter().zip(shape.neighbours(joined.len())) {
             self.world.set_neighbours(*node, others.into_iter().map(|other| joined[other]).collect());
@@ -246,16 +249,17 @@ impl DirectorHost<'_> {
         Ok(())
     }
 
-    fn one_neighbourhood(
+    fn set_node_neighbours(
         &mut self,
         arguments: &Arguments<'_>,
         node: ObjectRef<'_>,
         others: ObjectRef<'_>,
     ) -> Result<(), PyError> {
-        let find = |name| self.who(Some(name)).map_err(|(_, message)| arguments.value_error(message));
+        let find =
+            |name| self.resolve_name(Some(name)).map_err(|(_, message)| arguments.value_error(message));
         let node = find(node)?;
         let others = others.items().filter(|_| others.as_str().is_none()).ok_or_else(|| {
-            arguments.wants("neighbours", "a dict of lists of names, such as {\"n1\": [\"n2\"]}")
+            arguments.expected_error("neighbours", "a dict of lists of names, such as {\"n1\": [\"n2\"]}")
         })?;
         let others = others.into_iter().map(find).collect::<Result<Vec<_>, _>>()?;
         self.world.set_neighbours(node, others);
@@ -277,24 +281,26 @@ impl DirectorHost<'_> {
 const WORKERS_MAX: u32 = 512;
 
 /// What a cluster lays down for its nodes.
-fn rules(arguments: &Arguments<'_>) -> Result<Rules, PyError> {
-    let wanted = "a list of names of the node API, such as [\"rpc\", \"node.peers\"]";
-    let names = arguments.items("without", wanted)?.unwrap_or_default();
+fn read_rules(arguments: &Arguments<'_>) -> Result<NodeRules, PyError> {
+    let expected = "a list of names of the node API, such as [\"rpc\", \"node.peers\"]";
+    let names = arguments.items("without", expected)?.unwrap_or_default();
     let withheld = names.into_iter().map(|name| name.as_str().map(str::to_owned));
-    let withheld = withheld.collect::<Option<_>>().ok_or_else(|| arguments.wants("without", wanted))?;
-    let crashes = arguments.flag("crash_on_error", false)?;
+    let withheld =
+        withheld.collect::<Option<_>>().ok_or_else(|| arguments.expected_error("without", expected))?;
+    let crash_on_error = arguments.flag("crash_on_error", false)?;
     let workers = arguments.count("workers", 1, WORKERS_MAX)?.unwrap_or(64);
-    Ok(Rules { withheld, crashes, workers: workers as usize })
+    Ok(NodeRules { withheld, crash_on_error, workers: workers as usize })
 }
 
 /// The nodes that run another program, each with its name.
-fn programs(arguments: &Arguments<'_>) -> Result<Vec<(String, String)>, PyError> {
-    let Some(wanted) = arguments.get("programs") else { return Ok(Vec::new()) };
-    let error =
-        || arguments.wants("programs", "a dict of nodes and programs, such as {\"n3\": \"reference\"}");
-    let pairs = wanted.pairs().ok_or_else(error)?;
+fn read_programs(arguments: &Arguments<'_>) -> Result<Vec<(String, String)>, PyError> {
+    let Some(value) = arguments.get("programs") else { return Ok(Vec::new()) };
+    let error = || {
+        arguments.expected_error("programs", "a dict of nodes and programs, such as {\"n3\": \"reference\"}")
+    };
+    let pairs = value.pairs().ok_or_else(error)?;
     let pair = |(node, program): (ObjectRef<'_>, ObjectRef<'_>)| {
         Some((node.as_str()?.to_owned(), program.as_str()?.to_owned()))
     };
-    pairs.into_iter().map(|one| pair(one).ok_or_else(error)).collect()
+    pairs.into_iter().map(|item| pair(item).ok_or_else(error)).collect()
 }

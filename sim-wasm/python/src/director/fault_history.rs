@@ -1,41 +1,41 @@
 //! What a scenario is told of the faults of its run: which, when, until when, and whom they were about.
 
-use super::host::{DirectorHost, Done, in_ms, number};
-use super::reading::{dict, list};
+use super::host::{DirectorHost, HostResult, event_to_python, time_to_python};
+use super::queries::{dict, list_response};
 use monty_types::MontyObject;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Event, EventId, EventKind, FaultKind, ProcessId};
 
 impl DirectorHost<'_> {
-    pub(super) fn faults(&self) -> Done {
-        let mut ends = BTreeMap::new();
+    pub(super) fn faults(&self) -> HostResult {
+        let mut end_times = BTreeMap::new();
         for (_, event) in self.events() {
             if let EventKind::FaultEnd { fault } = &event.kind {
-                ends.insert(*fault, event.at);
+                end_times.insert(*fault, event.at);
             }
         }
-        let to_dict = |(number_of, event): (EventId, &Event)| match &event.kind {
+        let to_dict = |(event_id, event): (EventId, &Event)| match &event.kind {
             EventKind::FaultStart { fault, kind } => Some(dict([
-                ("kind", MontyObject::string(word_for(kind))),
+                ("kind", MontyObject::string(kind_name(kind))),
                 ("nodes", MontyObject::list(touched(kind).into_iter().map(|node| self.name_of(node)))),
                 (
                     "chance",
-                    chance_of(kind).map_or_else(MontyObject::none, |(chance, of)| {
+                    probability_of(kind).map_or_else(MontyObject::none, |(chance, of)| {
                         MontyObject::list([MontyObject::int(chance.into()), MontyObject::int(of.into())])
                     }),
                 ),
-                ("at", in_ms(event.at)),
-                ("ended_at", ends.get(fault).map_or_else(MontyObject::none, |at| in_ms(*at))),
-                ("events", MontyObject::list([number(number_of)])),
+                ("at", time_to_python(event.at)),
+                ("ended_at", end_times.get(fault).map_or_else(MontyObject::none, |at| time_to_python(*at))),
+                ("events", MontyObject::list([event_to_python(event_id)])),
             ])),
             _ => None,
         };
-        list(self.events().filter_map(to_dict))
+        list_response(self.events().filter_map(to_dict))
     }
 }
 
 /// What scenarios call a fault.
-const fn word_for(kind: &FaultKind) -> &'static str {
+const fn kind_name(kind: &FaultKind) -> &'static str {
     match kind {
         FaultKind::Loss { .. } => "loss",
         FaultKind::Duplication { .. } => "duplication",
@@ -80,13 +80,13 @@ fn touched(kind: &FaultKind) -> Vec<ProcessId> {
 }
 
 /// So many in so many, for what acts by chance.
-const fn chance_of(kind: &FaultKind) -> Option<(u32, u32)> {
+const fn probability_of(kind: &FaultKind) -> Option<(u32, u32)> {
     match kind {
-        FaultKind::Loss { numerator: chance, denominator: of }
-        | FaultKind::Duplication { numerator: chance, denominator: of }
-        | FaultKind::Corruption { numerator: chance, denominator: of }
-        | FaultKind::Falsification { numerator: chance, denominator: of }
-        | FaultKind::Reordering { numerator: chance, denominator: of, .. } => Some((*chance, *of)),
+        FaultKind::Loss { numerator, denominator }
+        | FaultKind::Duplication { numerator, denominator }
+        | FaultKind::Corruption { numerator, denominator }
+        | FaultKind::Falsification { numerator, denominator }
+        | FaultKind::Reordering { numerator, denominator, .. } => Some((*numerator, *denominator)),
         _ => None,
     }
 }

@@ -2,12 +2,12 @@
 //! their powers; what has happened in the run comes in here and makes waiting calls ready.
 
 use super::arguments::{Arguments, PyError};
-use super::fault_schedule::{HostCaller, marked};
-use super::names::unmarked;
-use super::powers::power;
-use super::state::{ScenarioState, Waits};
-use super::{Declared, ProgramProvider};
-use crate::session::{Host, HostResponse};
+use super::fault_schedule::{HostCaller, tag_call};
+use super::functions::host_function;
+use super::mangling::demangle;
+use super::state::{PendingWait, ScenarioState};
+use super::{ProgramProvider, ScenarioDeclaration};
+use crate::interpreter::{Host, HostResponse};
 use engine::{DirectorInput, ProcessState, World};
 use monty_types::{CallArgs, ExcType, MontyObject, ObjectRef};
 use trace::{Diagnostic, EventId, Phase, ProcessId, ProcessKind, Time};
@@ -32,16 +32,16 @@ impl<'a> DirectorHost<'a> {
     }
 }
 
-pub(super) type Done = Result<HostResponse, PyError>;
+pub(super) type HostResult = Result<HostResponse, PyError>;
 
 impl Host for DirectorHost<'_> {
-    fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> HostResponse {
-        let response = self.dispatch(marked(id, self.caller), name, args);
-        if matches!(response, Ok(HostResponse::Wait))
+    fn call(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> HostResponse {
+        let response = self.dispatch(tag_call(id, self.caller), name, raw_args);
+        if matches!(response, Ok(HostResponse::Pending))
             && self.caller == HostCaller::Scenario
             && name != "_sim_next"
         {
-            self.state.awaits(id);
+            self.state.add_pending(id);
         }
         response.unwrap_or_else(|(kind, message)| HostResponse::Raise(kind, message))
     }
@@ -59,7 +59,7 @@ impl Host for DirectorHost<'_> {
             },
             process: None,
             event: None,
-            message: unmarked(&line),
+            message: demangle(&line),
             advice: None,
             frames: Vec::new(),
             count: 1,
@@ -72,19 +72,19 @@ impl Host for DirectorHost<'_> {
 }
 
 impl DirectorHost<'_> {
-    fn dispatch(&mut self, id: u32, name: &str, args: &CallArgs) -> Done {
+    fn dispatch(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> HostResult {
         if self.caller == HostCaller::FaultSchedule && name != "_sim_storm_over" {
-            let entry = power(name).map_or(name, |power| power.form.name());
-            self.admit_schedule_call(entry, args)?;
+            let entry = host_function(name).map_or(name, |function| function.spec.name());
+            self.admit_schedule_call(entry, raw_args)?;
         }
         match name {
             "_sim_next" => {
-                self.state.is_free(id);
-                Ok(HostResponse::Wait)
+                self.state.add_idle_worker(id);
+                Ok(HostResponse::Pending)
             }
-            "_sim_declare" => self.declare(args),
+            "_sim_declare" => self.declare(raw_args),
             "_sim_done" => {
-                self.state.done = true;
+                self.state.is_done = true;
                 Ok(HostResponse::none())
             }
             "_sim_recover" => Ok(self.recover()),
@@ -92,38 +92,41 @@ impl DirectorHost<'_> {
                 self.finish_fault_schedule();
                 Ok(HostResponse::none())
             }
-            "_sim_join_actor" => self.join_actor(args),
-            "_sim_note_check" => self.note_check(args),
-            "_sim_answer" => self.await_response(id, args),
+            "_sim_join_actor" => self.join_actor(raw_args),
+            "_sim_note_check" => self.record_check(raw_args),
+            "_sim_answer" => self.await_response(id, raw_args),
             "_sim_begin_work" => {
-                self.state.act(MontyObject::int(number_of(args)));
+                self.state.enqueue_job(MontyObject::int(first_integer(raw_args)));
                 Ok(HostResponse::none())
             }
             "_sim_await_work" => {
-                self.state.awaits_work(number_of(args), id);
-                Ok(HostResponse::Wait)
+                self.state.await_task(first_integer(raw_args), id);
+                Ok(HostResponse::Pending)
             }
             "_sim_end_work" => {
-                self.state.work_ends(number_of(args));
+                self.state.finish_task(first_integer(raw_args));
                 Ok(HostResponse::none())
             }
-            _ => match power(name) {
-                Some(power) => (power.act)(self, id, &Arguments::read(&power.form, args)?),
+            _ => match host_function(name) {
+                Some(function) => (function.run)(self, id, &Arguments::bind(&function.spec, raw_args)?),
                 None => Err((ExcType::RuntimeError, format!("the playground has no {name}"))),
             },
         }
     }
 
-    fn declare(&mut self, args: &CallArgs) -> Done {
-        let checks = args.arg(2).and_then(|list| list.items()).unwrap_or_default();
-        let checks =
-            checks.into_iter().map(|name| word(Some(name), "a check's name")).collect::<Result<_, _>>()?;
-        let seeds = args.arg(3).and_then(|seeds| seeds.as_int()).and_then(|seeds| u32::try_from(seeds).ok());
+    fn declare(&mut self, raw_args: &CallArgs) -> HostResult {
+        let checks = raw_args.arg(2).and_then(|list| list.items()).unwrap_or_default();
+        let checks = checks
+            .into_iter()
+            .map(|name| required_text(Some(name), "a check's name"))
+            .collect::<Result<_, _>>()?;
+        let seeds =
+            raw_args.arg(3).and_then(|seeds| seeds.as_int()).and_then(|seeds| u32::try_from(seeds).ok());
         // The name of a function, which the file it is in has marked.
-        let name = unmarked(&word(args.arg(0), "a scenario's name")?);
-        self.state.declared.push(Declared {
+        let name = demangle(&required_text(raw_args.arg(0), "a scenario's name")?);
+        self.state.declarations.push(ScenarioDeclaration {
             name: name.clone(),
-            title: word(args.arg(1), "a scenario's title")?,
+            title: required_text(raw_args.arg(1), "a scenario's title")?,
             checks,
             seeds: seeds.unwrap_or(3).max(1),
         });
@@ -134,56 +137,56 @@ impl DirectorHost<'_> {
 
     /// Notes what has happened; answers become ready.
     pub fn on_input(&mut self, on_input: DirectorInput<'_>) {
-        self.state.is_cued();
+        self.state.reset_call_count();
         match on_input {
             DirectorInput::Start => {}
-            DirectorInput::Time { token } => self.time_has_come(token),
+            DirectorInput::Time { token } => self.on_timer(token),
             DirectorInput::Message { client, from, to, payload, event, .. } => {
                 if !self.deliver_to_load(client, payload) {
-                    self.arrive(client, (from, to), payload, event);
+                    self.on_message(client, (from, to), payload, event);
                 }
             }
             DirectorInput::Stream { socket, notice, .. } => self.on_socket_event(socket, notice),
         }
     }
 
-    fn time_has_come(&mut self, token: u64) {
+    fn on_timer(&mut self, token: u64) {
         match self.state.waits.remove(&token) {
-            Some(Waits::Sleep { call }) => self.state.respond(call, HostResponse::none()),
-            Some(Waits::Deadline { number }) => self.expire(number),
-            Some(Waits::Trigger { call, until }) => {
-                self.state.waits.retain(|token, _| Some(*token) != until);
+            Some(PendingWait::Sleep { call }) => self.state.respond(call, HostResponse::none()),
+            Some(PendingWait::RequestTimeout { number }) => self.time_out_request(number),
+            Some(PendingWait::Trigger { call, timeout_token }) => {
+                self.state.waits.retain(|token, _| Some(*token) != timeout_token);
                 self.state.respond(call, HostResponse::Value(MontyObject::bool(true)));
             }
-            Some(Waits::TriggerTimeout { trigger_token }) => {
-                if let Some(Waits::Trigger { call, .. }) = self.state.waits.remove(&trigger_token) {
+            Some(PendingWait::TriggerTimeout { trigger_token }) => {
+                if let Some(PendingWait::Trigger { call, .. }) = self.state.waits.remove(&trigger_token) {
                     self.state.respond(call, HostResponse::Value(MontyObject::bool(false)));
                 }
             }
-            Some(Waits::SocketTimeout { call }) => self.on_socket_timeout(call),
-            Some(Waits::ScheduleTimeout) => self.finish_fault_schedule(),
-            None => self.load_wakes(token),
+            Some(PendingWait::SocketTimeout { call }) => self.on_socket_timeout(call),
+            Some(PendingWait::ScheduleTimeout) => self.finish_fault_schedule(),
+            None => self.on_load_timer(token),
         }
     }
 
-    pub(super) fn wake_after(&mut self, after: Time, waits: Waits) -> u64 {
-        let token = self.state.token(waits);
+    pub(super) fn wake_after(&mut self, after: Time, wait: PendingWait) -> u64 {
+        let token = self.state.register_wait(wait);
         self.world.schedule_wakeup(after, token);
         token
     }
 
-    pub(super) fn sleep(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
-        let after = arguments.ms("ms")?.unwrap_or_default();
-        self.wake_after(after, Waits::Sleep { call });
-        Ok(HostResponse::Wait)
+    pub(super) fn sleep(&mut self, call: u32, arguments: &Arguments<'_>) -> HostResult {
+        let after = arguments.duration("ms")?.unwrap_or_default();
+        self.wake_after(after, PendingWait::Sleep { call });
+        Ok(HostResponse::Pending)
     }
 
-    pub(super) fn begin_heal(&mut self, arguments: &Arguments<'_>) -> Done {
-        let settle = arguments.ms("settle")?.unwrap_or(Time::from_ms(2_000));
+    pub(super) fn begin_heal(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let settle = arguments.duration("settle")?.unwrap_or(Time::from_ms(2_000));
         self.world.heal();
         self.state.cuts.clear();
         self.world.set_phase(Phase::Heal);
-        Ok(HostResponse::Value(in_ms(settle)))
+        Ok(HostResponse::Value(time_to_python(settle)))
     }
 
     fn recover(&mut self) -> HostResponse {
@@ -194,8 +197,8 @@ impl DirectorHost<'_> {
     // ---- names -------------------------------------------------------------------------------
 
     /// The process that an object names.
-    pub(super) fn who(&self, name: Option<ObjectRef<'_>>) -> Result<ProcessId, PyError> {
-        let name = word(name, "a name")?;
+    pub(super) fn resolve_name(&self, name: Option<ObjectRef<'_>>) -> Result<ProcessId, PyError> {
+        let name = required_text(name, "a name")?;
         let directory = self.world.directory();
         directory.id(&name).ok_or_else(|| {
             if directory.names().contains(&name) {
@@ -207,30 +210,37 @@ impl DirectorHost<'_> {
                 .map(String::as_str)
                 .filter(|name| directory.id(name).is_some())
                 .collect();
-            let there_is =
-                if known.is_empty() { "nobody yet: cluster(nodes=3)".to_owned() } else { shortened(&known) };
-            (ExcType::ValueError, format!("nobody is called {name:?}; there is {there_is}"))
+            let available = if known.is_empty() {
+                "nobody yet: cluster(nodes=3)".to_owned()
+            } else {
+                abbreviate_names(&known)
+            };
+            (ExcType::ValueError, format!("nobody is called {name:?}; there is {available}"))
         })
     }
 
     /// The process that an argument names.
-    pub(super) fn named(&self, arguments: &Arguments<'_>, argument: &str) -> Result<ProcessId, PyError> {
+    pub(super) fn process_argument(
+        &self,
+        arguments: &Arguments<'_>,
+        argument: &str,
+    ) -> Result<ProcessId, PyError> {
         arguments.text(argument)?;
-        self.who(arguments.get(argument)).map_err(|(_, message)| arguments.value_error(message))
+        self.resolve_name(arguments.get(argument)).map_err(|(_, message)| arguments.value_error(message))
     }
 
     /// The process that an argument names, if there is one.
-    pub(super) fn maybe_named(
+    pub(super) fn optional_process_argument(
         &self,
         arguments: &Arguments<'_>,
         argument: &str,
     ) -> Result<Option<ProcessId>, PyError> {
-        arguments.get(argument).map(|_| self.named(arguments, argument)).transpose()
+        arguments.get(argument).map(|_| self.process_argument(arguments, argument)).transpose()
     }
 
     /// The node or service that the argument `name` names: clients are the scenario's own.
-    pub(super) fn target(&self, arguments: &Arguments<'_>) -> Result<ProcessId, PyError> {
-        let process = self.named(arguments, "name")?;
+    pub(super) fn fault_target(&self, arguments: &Arguments<'_>) -> Result<ProcessId, PyError> {
+        let process = self.process_argument(arguments, "name")?;
         match self.world.kind(process) {
             Some(ProcessKind::Client) => Err(arguments.value_error(format!(
                 "{} is a client: this acts on nodes and services",
@@ -240,9 +250,9 @@ impl DirectorHost<'_> {
         }
     }
 
-    /// As [`Self::target`], for what acts on a machine: it must have one.
-    pub(super) fn machine(&self, arguments: &Arguments<'_>) -> Result<ProcessId, PyError> {
-        let process = self.target(arguments)?;
+    /// As [`Self::fault_target`], for what acts on a machine: it must have one.
+    pub(super) fn hardware_target(&self, arguments: &Arguments<'_>) -> Result<ProcessId, PyError> {
+        let process = self.fault_target(arguments)?;
         if self.state.participants.is_actor(process) {
             return Err(arguments.value_error(format!(
                 "{} is an actor of the scenario: it has no machine",
@@ -253,7 +263,7 @@ impl DirectorHost<'_> {
     }
 
     /// The processes that a list of names stands for; all nodes when there is none.
-    pub(super) fn several(
+    pub(super) fn process_list_argument(
         &self,
         arguments: &Arguments<'_>,
         argument: &str,
@@ -261,9 +271,9 @@ impl DirectorHost<'_> {
         match arguments.items(argument, "a list of names")? {
             None => Ok(self.world.directory().nodes.clone()),
             Some(names) => {
-                let found = names
-                    .into_iter()
-                    .map(|name| self.who(Some(name)).map_err(|(_, message)| arguments.value_error(message)));
+                let found = names.into_iter().map(|name| {
+                    self.resolve_name(Some(name)).map_err(|(_, message)| arguments.value_error(message))
+                });
                 found.collect()
             }
         }
@@ -280,14 +290,14 @@ impl DirectorHost<'_> {
 }
 
 /// Names, the first dozen of them.
-fn shortened(names: &[&str]) -> String {
+fn abbreviate_names(names: &[&str]) -> String {
     const NAMES_MAX: usize = 12;
     let listed = names[..names.len().min(NAMES_MAX)].join(", ");
     if names.len() > NAMES_MAX { format!("{listed}, ...") } else { listed }
 }
 
 /// Milliseconds, with the microseconds as a fraction: exact, since both fit a float's 53 bits.
-pub(super) fn in_ms(at: Time) -> MontyObject {
+pub(super) fn time_to_python(at: Time) -> MontyObject {
     if at.0.is_multiple_of(1_000) {
         return MontyObject::int(at.as_ms() as i64);
     }
@@ -295,17 +305,17 @@ pub(super) fn in_ms(at: Time) -> MontyObject {
 }
 
 /// The number that the prelude gives in front.
-fn number_of(args: &CallArgs) -> i64 {
-    args.arg(0).and_then(|number| number.as_int()).unwrap_or_default()
+fn first_integer(raw_args: &CallArgs) -> i64 {
+    raw_args.arg(0).and_then(|number| number.as_int()).unwrap_or_default()
 }
 
-pub(super) fn number(event: EventId) -> MontyObject {
+pub(super) fn event_to_python(event: EventId) -> MontyObject {
     MontyObject::int(i64::from(event.0))
 }
 
-pub(super) fn word(object: Option<ObjectRef<'_>>, what: &str) -> Result<String, PyError> {
+pub(super) fn required_text(object: Option<ObjectRef<'_>>, label: &str) -> Result<String, PyError> {
     object.and_then(|object| object.as_str().map(str::to_owned)).ok_or_else(|| {
-        let got = object.map_or("nothing".to_owned(), crate::values::words);
-        (ExcType::TypeError, format!("{what} is a str, not {got}"))
+        let actual = object.map_or("nothing".to_owned(), crate::values::describe_value);
+        (ExcType::TypeError, format!("{label} is a str, not {actual}"))
     })
 }

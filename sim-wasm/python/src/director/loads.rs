@@ -1,9 +1,9 @@
 //! Workloads of a scenario: beginning them, handing them what is theirs, reading what they noted.
 
 use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, Done, in_ms, number};
-use super::reading::dict;
-use crate::session::HostResponse;
+use super::host::{DirectorHost, HostResult, event_to_python, time_to_python};
+use super::queries::dict;
+use crate::interpreter::HostResponse;
 use crate::values::{from_python, to_python};
 use engine::{Latency, World};
 use monty_types::{MontyObject, ObjectRef};
@@ -17,33 +17,33 @@ use workloads::{
 
 /// The loads of a run, in order of beginning.
 #[derive(Debug, Default, Clone)]
-pub struct Loads {
-    held: Vec<Held>,
+pub struct ScenarioLoads {
+    started: Vec<StartedLoad>,
 }
 
 #[derive(Debug, Clone)]
-struct Held {
+struct StartedLoad {
     /// What kind of workload it is.
     name: String,
     load: Load,
     /// Whether it ends by itself, as Maelstrom's do.
-    ends_itself: bool,
+    finishes_automatically: bool,
     /// Who waits for which stage of it.
-    waiting: Vec<(u32, LoadPhase)>,
+    waiters: Vec<(u32, LoadPhase)>,
 }
 
 /// What a load that is still under way may number, at most.
 const NUMBERS_MAX: u64 = 1_000_000;
 
-impl Loads {
+impl ScenarioLoads {
     /// Behind which number the next workload of a kind has to begin, for no value to come twice.
-    fn numbered(&self, name: &str) -> u64 {
-        let same = self.held.iter().filter(|held| held.name == name);
-        let last = same.map(|held| match held.load.phase() {
+    fn last_reserved_number(&self, name: &str) -> u64 {
+        let same_kind = self.started.iter().filter(|started| started.name == name);
+        let last = same_kind.map(|started| match started.load.phase() {
             LoadPhase::SettingUp | LoadPhase::Running => {
-                (held.load.last_unique_number() / NUMBERS_MAX + 1).saturating_mul(NUMBERS_MAX)
+                (started.load.last_unique_number() / NUMBERS_MAX + 1).saturating_mul(NUMBERS_MAX)
             }
-            _ => held.load.last_unique_number(),
+            _ => started.load.last_unique_number(),
         });
         last.max().unwrap_or_default()
     }
@@ -56,74 +56,79 @@ const LOADS_MAX: usize = 64;
 const CLIENTS_MAX: u32 = 100;
 
 /// How long operations begin, unless it is said: as Maelstrom's.
-const UNTIL: Time = Time::from_ms(10_000);
+const DEFAULT_DURATION: Time = Time::from_ms(10_000);
 
 impl DirectorHost<'_> {
     // ---- beginning -----------------------------------------------------------------------------
 
-    pub(super) fn begin_load(&mut self, arguments: &Arguments<'_>) -> Done {
-        let name = arguments.owner.and_then(|name| name.as_str()).unwrap_or_default();
+    pub(super) fn start_load(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let name = arguments.receiver.and_then(|name| name.as_str()).unwrap_or_default();
         let options = arguments.options(from_python)?;
-        let mut workload = build_workload(name, &options).map_err(|why| arguments.value_error(why))?;
-        workload.continue_numbers_after(self.state.loads.numbered(name));
-        let plan = plan(arguments)?;
-        let nodes = self.several(arguments, "nodes")?;
+        let mut workload = build_workload(name, &options).map_err(|reason| arguments.value_error(reason))?;
+        workload.continue_numbers_after(self.state.loads.last_reserved_number(name));
+        let plan = read_plan(arguments)?;
+        let nodes = self.process_list_argument(arguments, "nodes")?;
         if nodes.is_empty() {
             return Err(arguments.value_error("there is no node to ask: begin with cluster(nodes=3)"));
         }
-        let few = u32::try_from(nodes.len()).unwrap_or(CLIENTS_MAX);
-        let count = arguments.count("clients", 1, CLIENTS_MAX)?.unwrap_or(few);
-        let number = self.state.loads.held.len();
+        let default_count = u32::try_from(nodes.len()).unwrap_or(CLIENTS_MAX);
+        let count = arguments.count("clients", 1, CLIENTS_MAX)?.unwrap_or(default_count);
+        let number = self.state.loads.started.len();
         if number >= LOADS_MAX {
             return Err(arguments.value_error(format!("a run has {LOADS_MAX} workloads at the most")));
         }
         let mut clients = Vec::new();
         for _ in 0..count {
-            let client = self.state.participants.next_client(self.world);
+            let client = self.state.participants.next_client_name(self.world);
             let joined = self.world.join(&client, ProcessKind::Client, None);
-            clients.push(joined.ok_or_else(|| arguments.value_error(self.why_not_joined(&client)))?);
+            clients.push(joined.ok_or_else(|| arguments.value_error(self.join_error(&client)))?);
         }
-        let ends_itself = plan.finish_mode != FinishMode::Manual;
+        let finishes_automatically = plan.finish_mode != FinishMode::Manual;
         let index = u16::try_from(number).expect("there are fewer than 65,536");
         let load = Load::start(self.world, index, workload, plan, clients, nodes);
-        self.state.loads.held.push(Held { name: name.to_owned(), load, ends_itself, waiting: Vec::new() });
+        self.state.loads.started.push(StartedLoad {
+            name: name.to_owned(),
+            load,
+            finishes_automatically,
+            waiters: Vec::new(),
+        });
         Ok(HostResponse::Value(MontyObject::int(number as i64)))
     }
 
     /// A node was replaced by another one of its name: clients find that one.
-    pub(super) fn load_finds(&mut self, old: ProcessId, new: ProcessId) {
-        self.state.loads.held.iter_mut().for_each(|held| held.load.replace_node(old, new));
+    pub(super) fn redirect_loads(&mut self, old: ProcessId, new: ProcessId) {
+        self.state.loads.started.iter_mut().for_each(|started| started.load.replace_node(old, new));
     }
 
     // ---- what is theirs ------------------------------------------------------------------------
 
     /// A time came that the scenario did not wait for itself.
-    pub(super) fn load_wakes(&mut self, token: u64) {
-        let mut loads = self.state.loads.held.iter_mut();
-        if loads.any(|held| held.load.on_timer(token, self.world)) {
-            self.settle_loads();
+    pub(super) fn on_load_timer(&mut self, token: u64) {
+        let mut loads = self.state.loads.started.iter_mut();
+        if loads.any(|started| started.load.on_timer(token, self.world)) {
+            self.wake_load_waiters();
         }
     }
 
     /// A message came to a client; tells whether that client is a load's.
     pub(super) fn deliver_to_load(&mut self, client: ProcessId, payload: &Arc<Payload>) -> bool {
-        let mut loads = self.state.loads.held.iter_mut();
-        let taken = loads.any(|held| held.load.on_message(client, payload, self.world));
-        if taken {
-            self.settle_loads();
+        let mut loads = self.state.loads.started.iter_mut();
+        let is_consumed = loads.any(|started| started.load.on_message(client, payload, self.world));
+        if is_consumed {
+            self.wake_load_waiters();
         }
-        taken
+        is_consumed
     }
 
     /// Answers those who wait for what has come about.
-    fn settle_loads(&mut self) {
+    fn wake_load_waiters(&mut self) {
         let mut ready = Vec::new();
-        for held in &mut self.state.loads.held {
-            let phase = held.load.phase();
-            held.waiting.retain(|(call, wanted)| {
-                let come = phase >= *wanted;
-                ready.extend(come.then_some(*call));
-                !come
+        for started in &mut self.state.loads.started {
+            let phase = started.load.phase();
+            started.waiters.retain(|(call, awaited_phase)| {
+                let is_reached = phase >= *awaited_phase;
+                ready.extend(is_reached.then_some(*call));
+                !is_reached
             });
         }
         ready.into_iter().for_each(|call| self.state.respond(call, HostResponse::none()));
@@ -135,48 +140,50 @@ impl DirectorHost<'_> {
     fn with_load<T>(
         &mut self,
         arguments: &Arguments<'_>,
-        act: impl FnOnce(&mut Held, &mut World) -> T,
+        action: impl FnOnce(&mut StartedLoad, &mut World) -> T,
     ) -> Result<T, PyError> {
-        let number = arguments.owner.and_then(|number| number.as_int());
+        let number = arguments.receiver.and_then(|number| number.as_int());
         let number = number.and_then(|number| usize::try_from(number).ok());
-        let held = number.and_then(|number| self.state.loads.held.get_mut(number));
-        let held = held.ok_or_else(|| arguments.value_error("this is no workload: w = workload.echo()"))?;
-        Ok(act(held, self.world))
+        let started = number.and_then(|number| self.state.loads.started.get_mut(number));
+        let started =
+            started.ok_or_else(|| arguments.value_error("this is no workload: w = workload.echo()"))?;
+        Ok(action(started, self.world))
     }
 
-    pub(super) fn run_load(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
-        self.with_load(arguments, |held, _| {
-            let wanted = if held.ends_itself { LoadPhase::Done } else { LoadPhase::Drained };
-            held.waiting.push((call, wanted));
+    pub(super) fn run_load(&mut self, call: u32, arguments: &Arguments<'_>) -> HostResult {
+        self.with_load(arguments, |started, _| {
+            let awaited_phase =
+                if started.finishes_automatically { LoadPhase::Done } else { LoadPhase::Drained };
+            started.waiters.push((call, awaited_phase));
         })?;
-        self.settle_loads();
-        Ok(HostResponse::Wait)
+        self.wake_load_waiters();
+        Ok(HostResponse::Pending)
     }
 
-    pub(super) fn finish_load(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
-        let may = self.with_load(arguments, |held, world| {
-            let may = held.load.phase() >= LoadPhase::Drained;
-            if may {
-                held.load.finish(world);
-                held.waiting.push((call, LoadPhase::Done));
+    pub(super) fn finish_load(&mut self, call: u32, arguments: &Arguments<'_>) -> HostResult {
+        let is_drained = self.with_load(arguments, |started, world| {
+            let is_drained = started.load.phase() >= LoadPhase::Drained;
+            if is_drained {
+                started.load.finish(world);
+                started.waiters.push((call, LoadPhase::Done));
             }
-            may
+            is_drained
         })?;
-        if !may {
+        if !is_drained {
             return Err(arguments.value_error("operations are under way: await w.run() first"));
         }
-        self.settle_loads();
-        Ok(HostResponse::Wait)
+        self.wake_load_waiters();
+        Ok(HostResponse::Pending)
     }
 
-    pub(super) fn stop_load(&mut self, arguments: &Arguments<'_>) -> Done {
-        self.with_load(arguments, |held, world| held.load.stop(world))?;
-        self.settle_loads();
+    pub(super) fn stop_load(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        self.with_load(arguments, |started, world| started.load.stop(world))?;
+        self.wake_load_waiters();
         Ok(HostResponse::none())
     }
 
-    pub(super) fn load_ops(&mut self, arguments: &Arguments<'_>) -> Done {
-        let operations = self.with_load(arguments, |held, _| held.load.operations().to_vec())?;
+    pub(super) fn load_ops(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let operations = self.with_load(arguments, |started, _| started.load.operations().to_vec())?;
         let objects = operations.iter().map(|operation| self.operation_to_python(operation));
         Ok(HostResponse::Value(MontyObject::list(objects)))
     }
@@ -188,24 +195,27 @@ impl DirectorHost<'_> {
         arguments: &Arguments<'_>,
     ) -> Result<(BTreeSet<OpId>, BTreeSet<EventId>), PyError> {
         let number = number.as_int().and_then(|number| usize::try_from(number).ok());
-        let held = number.and_then(|number| self.state.loads.held.get(number));
-        let held = held
-            .ok_or_else(|| arguments.wants("of", "a workload, a list of operations, or a list of facts"))?;
-        let operations = held.load.operations();
-        let last = operations.iter().filter(|operation| operation.purpose == OperationPurpose::Final);
+        let started = number.and_then(|number| self.state.loads.started.get(number));
+        let started = started.ok_or_else(|| {
+            arguments.expected_error("of", "a workload, a list of operations, or a list of facts")
+        })?;
+        let operations = started.load.operations();
+        let final_operations =
+            operations.iter().filter(|operation| operation.purpose == OperationPurpose::Final);
         Ok((
             operations.iter().filter_map(|operation| operation.op).collect(),
-            last.filter_map(|operation| operation.invoke_event).collect(),
+            final_operations.filter_map(|operation| operation.invoke_event).collect(),
         ))
     }
 
-    pub(super) fn load_clients(&mut self, arguments: &Arguments<'_>) -> Done {
-        let clients: Vec<ProcessId> = self.with_load(arguments, |held, _| held.load.clients().collect())?;
+    pub(super) fn load_clients(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let clients: Vec<ProcessId> =
+            self.with_load(arguments, |started, _| started.load.clients().collect())?;
         Ok(HostResponse::Value(MontyObject::list(clients.into_iter().map(|client| self.name_of(client)))))
     }
 
-    pub(super) fn load_counts(&mut self, arguments: &Arguments<'_>) -> Done {
-        let counts = self.with_load(arguments, |held, _| held.load.counts())?;
+    pub(super) fn load_counts(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let counts = self.with_load(arguments, |started, _| started.load.counts())?;
         let count = |number: u64| MontyObject::int(number as i64);
         Ok(HostResponse::Value(dict([
             ("arrived", count(counts.arrived)),
@@ -234,8 +244,9 @@ impl DirectorHost<'_> {
             OperationPurpose::FollowUp => "follow-up",
             OperationPurpose::Final => "final",
         };
-        let events = [operation.invoke_event, operation.return_event].into_iter().flatten().map(number);
-        let maybe = |object: Option<MontyObject>| object.unwrap_or_else(MontyObject::none);
+        let events =
+            [operation.invoke_event, operation.return_event].into_iter().flatten().map(event_to_python);
+        let or_none = |object: Option<MontyObject>| object.unwrap_or_else(MontyObject::none);
         dict([
             ("client", self.name_of(operation.client)),
             ("session", MontyObject::int(i64::from(operation.session))),
@@ -244,13 +255,13 @@ impl DirectorHost<'_> {
             ("kind", MontyObject::string(kind)),
             ("final", MontyObject::bool(operation.purpose == OperationPurpose::Final)),
             ("request", to_python(&operation.request)),
-            ("answer", maybe(response)),
+            ("answer", or_none(response)),
             ("ok", MontyObject::bool(operation.is_ok())),
-            ("code", maybe(code.map(MontyObject::int))),
-            ("malformed", maybe(operation.malformed.as_deref().map(MontyObject::string))),
-            ("due", in_ms(operation.arrived_at)),
-            ("invoked", in_ms(operation.invoked_at)),
-            ("ended", maybe(operation.completed_at.map(in_ms))),
+            ("code", or_none(code.map(MontyObject::int))),
+            ("malformed", or_none(operation.malformed.as_deref().map(MontyObject::string))),
+            ("due", time_to_python(operation.arrived_at)),
+            ("invoked", time_to_python(operation.invoked_at)),
+            ("ended", or_none(operation.completed_at.map(time_to_python))),
             ("requests", MontyObject::int(i64::from(operation.attempts))),
             ("events", MontyObject::list(events)),
         ])
@@ -259,21 +270,21 @@ impl DirectorHost<'_> {
 
 // ---- the plan ----------------------------------------------------------------------------------
 
-fn plan(arguments: &Arguments<'_>) -> Result<LoadPlan, PyError> {
-    let until = arguments.ms("until")?.unwrap_or(UNTIL);
+fn read_plan(arguments: &Arguments<'_>) -> Result<LoadPlan, PyError> {
+    let until = arguments.duration("until")?.unwrap_or(DEFAULT_DURATION);
     let finish_mode = match arguments.flag("maelstrom", false)? {
         true => LoadPlan::maelstrom(Rate::per_second(1), until).finish_mode,
         false => FinishMode::Manual,
     };
     Ok(LoadPlan {
-        pace: pace(arguments)?,
+        pace: read_pace(arguments)?,
         time_limit: until,
         operations_max: arguments.count("ops_max", 1, 1_000_000)?.map(u64::from),
-        timeout: arguments.ms("timeout")?,
-        deadline: arguments.ms("deadline")?,
+        timeout: arguments.duration("timeout")?,
+        deadline: arguments.duration("deadline")?,
         retries: RetryPolicy {
             retries_max: arguments.count("retries", 0, 1_000)?.unwrap_or_default(),
-            backoff: arguments.ms("pause")?.unwrap_or_default(),
+            backoff: arguments.duration("pause")?.unwrap_or_default(),
             is_exponential: arguments.flag("doubles", false)?,
             switches_node: arguments.flag("elsewhere", false)?,
         },
@@ -284,19 +295,19 @@ fn plan(arguments: &Arguments<'_>) -> Result<LoadPlan, PyError> {
 /// Operations a second at the most.
 const RATE_MAX: u32 = 100_000;
 
-fn pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
+fn read_pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
     let rate = |name: &str| {
         arguments
             .count(name, 0, RATE_MAX)
-            .map(|rate| rate.map(|a_second| Rate::per_second(u64::from(a_second))))
+            .map(|rate| rate.map(|per_second| Rate::per_second(u64::from(per_second))))
     };
     let Some(mean) = rate("rate")? else {
-        let open = ["arrivals", "burst", "to_rate", "over", "busy"];
-        if let Some(name) = open.into_iter().find(|name| arguments.get(name).is_some()) {
+        let open_loop_options = ["arrivals", "burst", "to_rate", "over", "busy"];
+        if let Some(name) = open_loop_options.into_iter().find(|name| arguments.get(name).is_some()) {
             return Err(arguments.value_error(format!("`{name}` goes with a `rate`")));
         }
-        let think = arguments.latency("think")?.unwrap_or(Latency::Constant(Time::ZERO));
-        return Ok(Pace::Closed { think_time: think });
+        let think_time = arguments.latency("think")?.unwrap_or(Latency::Constant(Time::ZERO));
+        return Ok(Pace::Closed { think_time });
     };
     if arguments.get("think").is_some() {
         return Err(
@@ -304,7 +315,7 @@ fn pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
         );
     }
     let size = u64::from(arguments.count("burst", 1, 10_000)?.unwrap_or(1));
-    let ramp = match (rate("to_rate")?, arguments.ms("over")?) {
+    let ramp = match (rate("to_rate")?, arguments.duration("over")?) {
         (Some(to), Some(over)) => Some(Arrivals::Ramp { to, over }),
         _ => None,
     };
@@ -315,7 +326,7 @@ fn pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
         ("bursts", Some(Arrivals::Bursts { size })),
         ("ramp", ramp),
     ];
-    let arrivals = arguments.word("arrivals", &patterns)?.unwrap_or(Some(Arrivals::Staggered));
+    let arrivals = arguments.choice("arrivals", &patterns)?.unwrap_or(Some(Arrivals::Staggered));
     let arrivals = arrivals.ok_or_else(|| arguments.value_error("a ramp needs `to_rate` and `over`"))?;
     let busy = [
         ("wait", BusyPolicy::Wait),
@@ -323,7 +334,7 @@ fn pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
         ("skip", BusyPolicy::Skip),
         ("overlap", BusyPolicy::Overlap),
     ];
-    let busy = arguments.word("busy", &busy)?;
+    let busy = arguments.choice("busy", &busy)?;
     Ok(Pace::Open {
         rate: mean,
         arrivals,
@@ -360,12 +371,12 @@ mod tests {
     use crate::api::DIRECTOR_PAGE;
 
     #[test]
-    fn no_option_of_a_workload_hides_behind_an_argument_that_all_have() {
+    fn no_workload_option_is_shadowed_by_a_common_parameter() {
         let entry = DIRECTOR_PAGE.entry("workload.NAME").expect("it has an entry");
         for workload in workloads::WORKLOADS {
             for setting in workload.settings {
                 assert!(
-                    !entry.call.contains(&format!("{}=", setting.name)),
+                    !entry.signature.contains(&format!("{}=", setting.name)),
                     "{}: {}",
                     workload.name,
                     setting.name

@@ -1,8 +1,8 @@
 //! Messages as scenarios see them, with what became of their copies.
 
-use super::calls::body_of;
-use super::host::{in_ms, number};
-use super::reading::dict;
+use super::clients::body_of;
+use super::host::{event_to_python, time_to_python};
+use super::queries::dict;
 use crate::values::to_python;
 use engine::{Directory, Recorder, World};
 use monty_types::MontyObject;
@@ -12,21 +12,21 @@ use trace::{DropReason, EventId, EventKind, MessageId, Payload, ProcessId, Time,
 
 /// Which messages are wanted.
 #[derive(Debug, Default)]
-pub struct Filter {
+pub struct MessageFilter {
     pub from: Option<ProcessId>,
     pub to: Option<ProcessId>,
     pub kind: Option<String>,
 }
 
 #[derive(Default)]
-struct Copies {
-    made: u32,
+struct MessageCopies {
+    created: u32,
     delivered: Vec<(Time, EventId, Option<Arc<Payload>>)>,
     dropped: Vec<(Time, EventId, DropReason)>,
 }
 
 /// A message as it reached a client or an actor.
-pub fn delivered(
+pub fn received_to_python(
     world: &World,
     from: ProcessId,
     to: ProcessId,
@@ -39,9 +39,9 @@ pub fn delivered(
         ("dest", name(to)),
         ("body", body_of(payload).as_ref().map_or_else(MontyObject::none, to_python)),
         ("text", text_of(payload)),
-        ("at", in_ms(world.now())),
-        ("event", number(event)),
-        ("events", MontyObject::list([number(event)])),
+        ("at", time_to_python(world.now())),
+        ("event", event_to_python(event)),
+        ("events", MontyObject::list([event_to_python(event)])),
     ])
 }
 
@@ -53,14 +53,16 @@ fn text_of(payload: &Payload) -> MontyObject {
 }
 
 /// The messages that pass the filter, in sending order.
-pub fn list(notes: &Recorder, directory: &Directory, filter: &Filter) -> MontyObject {
-    let copies = copies(notes);
-    let name = |id: ProcessId| MontyObject::string(notes.processes[id.index()].name.as_str());
+pub fn list(recorder: &Recorder, directory: &Directory, filter: &MessageFilter) -> MontyObject {
+    let copies = copies_by_message(recorder);
+    let name = |id: ProcessId| MontyObject::string(recorder.processes[id.index()].name.as_str());
     let mut found = Vec::new();
-    for (index, event) in notes.log.iter().enumerate() {
+    for (index, event) in recorder.log.iter().enumerate() {
         let EventKind::Send { message, from, to, payload } = &event.kind else { continue };
-        let other = |wanted: Option<ProcessId>, is: ProcessId| wanted.is_some_and(|wanted| wanted != is);
-        if other(filter.from, *from) || other(filter.to, *to) {
+        let mismatches = |expected: Option<ProcessId>, actual: ProcessId| {
+            expected.is_some_and(|expected| expected != actual)
+        };
+        if mismatches(filter.from, *from) || mismatches(filter.to, *to) {
             continue;
         }
         let body = body_of(payload);
@@ -70,10 +72,10 @@ pub fn list(notes: &Recorder, directory: &Directory, filter: &Filter) -> MontyOb
         }
         let outcomes = &copies[message];
         let sent = EventId(u32::try_from(index).unwrap_or(u32::MAX));
-        let mut events = vec![number(sent)];
-        events.extend(outcomes.delivered.iter().map(|(_, event, _)| number(*event)));
-        events.extend(outcomes.dropped.iter().map(|(_, event, _)| number(*event)));
-        let settled = outcomes.delivered.len() + outcomes.dropped.len();
+        let mut events = vec![event_to_python(sent)];
+        events.extend(outcomes.delivered.iter().map(|(_, event, _)| event_to_python(*event)));
+        events.extend(outcomes.dropped.iter().map(|(_, event, _)| event_to_python(*event)));
+        let finished = outcomes.delivered.len() + outcomes.dropped.len();
         found.push(dict([
             ("id", MontyObject::int(i64::from(message.0))),
             ("src", name(*from)),
@@ -81,31 +83,31 @@ pub fn list(notes: &Recorder, directory: &Directory, filter: &Filter) -> MontyOb
             ("body", body.as_ref().map_or_else(MontyObject::none, to_python)),
             ("text", text_of(payload)),
             ("bytes", MontyObject::int(directory.line(*from, *to, payload).len() as i64)),
-            ("sent_at", in_ms(event.at)),
-            ("event", number(sent)),
-            ("cause", event.cause.map_or_else(MontyObject::none, number)),
-            ("delivered", MontyObject::list(outcomes.delivered.iter().map(arrival))),
-            ("dropped", MontyObject::list(outcomes.dropped.iter().map(loss))),
-            ("in_flight", MontyObject::int(i64::from(outcomes.made) - settled as i64)),
+            ("sent_at", time_to_python(event.at)),
+            ("event", event_to_python(sent)),
+            ("cause", event.cause.map_or_else(MontyObject::none, event_to_python)),
+            ("delivered", MontyObject::list(outcomes.delivered.iter().map(delivery_to_python))),
+            ("dropped", MontyObject::list(outcomes.dropped.iter().map(drop_to_python))),
+            ("in_flight", MontyObject::int(i64::from(outcomes.created) - finished as i64)),
             ("events", MontyObject::list(events)),
         ]));
     }
     MontyObject::list(found)
 }
 
-fn copies(notes: &Recorder) -> BTreeMap<MessageId, Copies> {
-    let mut copies: BTreeMap<MessageId, Copies> = BTreeMap::new();
-    for (index, event) in notes.log.iter().enumerate() {
+fn copies_by_message(recorder: &Recorder) -> BTreeMap<MessageId, MessageCopies> {
+    let mut copies: BTreeMap<MessageId, MessageCopies> = BTreeMap::new();
+    for (index, event) in recorder.log.iter().enumerate() {
         let id = EventId(u32::try_from(index).unwrap_or(u32::MAX));
         match &event.kind {
             EventKind::Send { message, .. } | EventKind::Copy { message, .. } => {
-                copies.entry(*message).or_default().made += 1;
+                copies.entry(*message).or_default().created += 1;
             }
             EventKind::Deliver { message, altered, .. } => {
                 copies.entry(*message).or_default().delivered.push((event.at, id, altered.clone()));
             }
-            EventKind::Drop { message, reason: why, .. } => {
-                copies.entry(*message).or_default().dropped.push((event.at, id, *why));
+            EventKind::Drop { message, reason, .. } => {
+                copies.entry(*message).or_default().dropped.push((event.at, id, *reason));
             }
             _ => {}
         }
@@ -113,17 +115,17 @@ fn copies(notes: &Recorder) -> BTreeMap<MessageId, Copies> {
     copies
 }
 
-fn arrival((at, event, altered): &(Time, EventId, Option<Arc<Payload>>)) -> MontyObject {
+fn delivery_to_python((at, event, altered): &(Time, EventId, Option<Arc<Payload>>)) -> MontyObject {
     let (text, body) = match altered.as_deref() {
         Some(Payload::Text(text)) => (MontyObject::string(text.as_str()), MontyObject::none()),
         Some(Payload::Body(body)) => (MontyObject::none(), to_python(body)),
         None => (MontyObject::none(), MontyObject::none()),
     };
-    dict([("at", in_ms(*at)), ("event", number(*event)), ("text", text), ("body", body)])
+    dict([("at", time_to_python(*at)), ("event", event_to_python(*event)), ("text", text), ("body", body)])
 }
 
-fn loss((at, event, why): &(Time, EventId, DropReason)) -> MontyObject {
-    let why = match why {
+fn drop_to_python((at, event, reason): &(Time, EventId, DropReason)) -> MontyObject {
+    let reason = match reason {
         DropReason::Loss => "loss",
         DropReason::Cut => "cut",
         DropReason::ReceiverDown => "dead",
@@ -131,5 +133,9 @@ fn loss((at, event, why): &(Time, EventId, DropReason)) -> MontyObject {
         DropReason::Overflow => "overflow",
         DropReason::Intercepted => "intercepted",
     };
-    dict([("at", in_ms(*at)), ("event", number(*event)), ("why", MontyObject::string(why))])
+    dict([
+        ("at", time_to_python(*at)),
+        ("event", event_to_python(*event)),
+        ("why", MontyObject::string(reason)),
+    ])
 }

@@ -4,34 +4,34 @@
 //! what comes in and goes out, `script` for how it is suspended and resumed.
 
 mod arguments;
-mod calls;
+mod checks;
+mod clients;
 mod cluster;
 mod fault_history;
 mod fault_schedule;
 mod faults;
 mod files;
+mod functions;
+mod hardware;
 mod host;
-mod judging;
+mod library_nodes;
 mod loads;
-mod machines;
+mod mangling;
 mod messages;
-mod names;
 mod network;
-mod powers;
-mod provided;
-mod reading;
+mod queries;
 mod scenarios;
 mod script;
 mod sockets;
 mod state;
 mod triggers;
-mod watching;
+mod views;
 
+pub use checks::render_checks;
 pub use cluster::{ProgramProvider, ProvidedProgram};
-pub use judging::render_checks;
+pub use library_nodes::LibraryNodes;
 pub use loads::render_workloads;
-pub use names::LIBRARY;
-pub use provided::ProvidedNodes;
-pub use scenarios::{Declared, Scenarios};
+pub use mangling::LIBRARY_PREFIX;
+pub use scenarios::{ScenarioDeclaration, Scenarios};
 pub use script::ScriptDirector;
-pub use state::Verdict;
+pub use state::ScenarioVerdict;

@@ -1,8 +1,8 @@
 //! What a scenario may do to the network.
 
 use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, Done};
-use crate::session::HostResponse;
+use super::host::{DirectorHost, HostResult};
+use crate::interpreter::HostResponse;
 use engine::{
     Bandwidth, Latency, LinkRules, LinkScope, Links, PartitionShape, Probability, World, links_between,
     links_except,
@@ -11,76 +11,88 @@ use monty_types::{MontyObject, ObjectRef};
 use trace::{FaultId, ProcessId, ProcessKind};
 
 /// A fault by chance, as the world takes it.
-type ByChance = fn(&mut World, Option<(Probability, LinkScope)>);
+type RandomFaultSetter = fn(&mut World, Option<(Probability, LinkScope)>);
 
 impl DirectorHost<'_> {
     // ---- chance --------------------------------------------------------------------------------
 
-    pub(super) fn by_chance(&mut self, arguments: &Arguments<'_>, set: ByChance) -> Done {
-        set(self.world, chance_and_scope(arguments)?);
+    pub(super) fn set_random_fault(
+        &mut self,
+        arguments: &Arguments<'_>,
+        set: RandomFaultSetter,
+    ) -> HostResult {
+        set(self.world, read_probability_and_scope(arguments)?);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn corrupt(&mut self, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn corrupt(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let detected = arguments.flag("detected", true)?;
-        self.by_chance(arguments, if detected { World::set_corruption } else { World::set_falsification })
+        self.set_random_fault(
+            arguments,
+            if detected { World::set_corruption } else { World::set_falsification },
+        )
     }
 
-    pub(super) fn reorder(&mut self, arguments: &Arguments<'_>) -> Done {
-        let by = arguments.ms("by_ms")?.unwrap_or_default();
-        self.world.set_reordering(chance_and_scope(arguments)?, by);
+    pub(super) fn reorder(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let delay_max = arguments.duration("by_ms")?.unwrap_or_default();
+        self.world.set_reordering(read_probability_and_scope(arguments)?, delay_max);
         Ok(HostResponse::none())
     }
 
     // ---- links ---------------------------------------------------------------------------------
 
-    pub(super) fn latency(&mut self, arguments: &Arguments<'_>, set: fn(&mut World, Latency)) -> Done {
-        let latency = arguments.latency("latency")?.ok_or_else(|| arguments.wants("latency", "a latency"))?;
+    pub(super) fn set_latency(
+        &mut self,
+        arguments: &Arguments<'_>,
+        set: fn(&mut World, Latency),
+    ) -> HostResult {
+        let latency =
+            arguments.latency("latency")?.ok_or_else(|| arguments.expected_error("latency", "a latency"))?;
         set(self.world, latency);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn link(&mut self, arguments: &Arguments<'_>) -> Done {
-        let (from, to) = (self.named(arguments, "a")?, self.named(arguments, "b")?);
+    pub(super) fn set_link(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let (from, to) = (self.process_argument(arguments, "a")?, self.process_argument(arguments, "b")?);
         let update = LinkRulesUpdate::read(arguments)?;
         self.world.set_link(from, to, |rules| update.apply(rules));
         Ok(HostResponse::none())
     }
 
-    pub(super) fn uplink(&mut self, arguments: &Arguments<'_>) -> Done {
-        let who = self.named(arguments, "name")?;
-        self.world.set_uplink(who, arguments.bandwidth("bytes_per_ms", "per_second")?);
+    pub(super) fn set_uplink(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let process = self.process_argument(arguments, "name")?;
+        self.world.set_uplink(process, arguments.bandwidth("bytes_per_ms", "per_second")?);
         Ok(HostResponse::none())
     }
 
     // ---- cuts ----------------------------------------------------------------------------------
 
-    pub(super) fn partition(&mut self, arguments: &Arguments<'_>) -> Done {
-        let links = self.parted(arguments)?;
+    pub(super) fn partition(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let links = self.partition_links(arguments)?;
         Ok(self.cut(links))
     }
 
-    pub(super) fn flap(&mut self, arguments: &Arguments<'_>) -> Done {
-        let (on, off) = (arguments.some_ms("on")?, arguments.some_ms("off")?);
-        let links = self.parted(arguments)?;
+    pub(super) fn flap(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let (on, off) = (arguments.positive_duration("on")?, arguments.positive_duration("off")?);
+        let links = self.partition_links(arguments)?;
         let fault = self.world.cut_flapping(links, on, off);
-        Ok(self.kept(vec![fault]))
+        Ok(self.register_cut(vec![fault]))
     }
 
     /// The links between groups, or those that a shape cuts.
-    fn parted(&mut self, arguments: &Arguments<'_>) -> Result<Links, PyError> {
+    fn partition_links(&mut self, arguments: &Arguments<'_>) -> Result<Links, PyError> {
         let links = match arguments.rest.as_slice() {
             [] => {
                 return Err(arguments.value_error(format!(
                     "it needs who is to be apart: lists of names, or one of {}",
-                    shapes()
+                    shape_names()
                 )));
             }
             [shape] if shape.as_str().is_some() => {
-                let word = shape.as_str().unwrap_or_default();
-                let found = PartitionShape::ALL.iter().find(|(name, ..)| *name == word);
+                let shape_name = shape.as_str().unwrap_or_default();
+                let found = PartitionShape::ALL.iter().find(|(name, ..)| *name == shape_name);
                 let (_, shape, _) = found.ok_or_else(|| {
-                    arguments.value_error(format!("{word:?} is no shape; there is {}", shapes()))
+                    arguments.value_error(format!("{shape_name:?} is no shape; there is {}", shape_names()))
                 })?;
                 self.world.partition_links(*shape)
             }
@@ -101,73 +113,74 @@ impl DirectorHost<'_> {
         if groups.len() == 1 {
             return Err(arguments.value_error("one group is apart from nobody: name two"));
         }
-        let mut named = Vec::new();
+        let mut resolved = Vec::new();
         for group in groups {
             let names = group.items().filter(|_| group.as_str().is_none());
             let names = names.ok_or_else(|| arguments.value_error("a group is a list of names"))?;
-            let group = names
-                .into_iter()
-                .map(|name| self.who(Some(name)).map_err(|(_, message)| arguments.value_error(message)));
-            named.push(group.collect::<Result<Vec<_>, _>>()?);
+            let group = names.into_iter().map(|name| {
+                self.resolve_name(Some(name)).map_err(|(_, message)| arguments.value_error(message))
+            });
+            resolved.push(group.collect::<Result<Vec<_>, _>>()?);
         }
-        let mut all: Vec<ProcessId> = named.iter().flatten().copied().collect();
+        let mut all: Vec<ProcessId> = resolved.iter().flatten().copied().collect();
         all.sort_unstable();
         match all.windows(2).find(|pair| pair[0] == pair[1]) {
-            Some(twice) => {
-                let name = self.world.directory().name(twice[0]);
+            Some(duplicate) => {
+                let name = self.world.directory().name(duplicate[0]);
                 Err(arguments.value_error(format!("{name} is named twice: a process is in one group")))
             }
-            None => Ok(named),
+            None => Ok(resolved),
         }
     }
 
-    pub(super) fn isolate(&mut self, arguments: &Arguments<'_>) -> Done {
-        let alone = self.named(arguments, "name")?;
-        let everybody =
-            (0..self.world.directory().names().len()).filter_map(|index| u32::try_from(index).ok());
-        let reached = everybody
+    pub(super) fn isolate(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let isolated = self.process_argument(arguments, "name")?;
+        let indices = (0..self.world.directory().names().len()).filter_map(|index| u32::try_from(index).ok());
+        let others = indices
             .map(ProcessId)
-            .filter(|id| *id != alone && self.world.kind(*id) != Some(ProcessKind::Client));
-        let links = reached.flat_map(|other| [(alone, other), (other, alone)]).collect();
+            .filter(|id| *id != isolated && self.world.kind(*id) != Some(ProcessKind::Client));
+        let links = others.flat_map(|other| [(isolated, other), (other, isolated)]).collect();
         Ok(self.cut(links))
     }
 
-    pub(super) fn cut_both_ways(&mut self, arguments: &Arguments<'_>) -> Done {
-        let (a, b) = (self.named(arguments, "a")?, self.named(arguments, "b")?);
+    pub(super) fn cut_both_ways(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let (a, b) = (self.process_argument(arguments, "a")?, self.process_argument(arguments, "b")?);
         Ok(self.cut(Links::from([(a, b), (b, a)])))
     }
 
-    pub(super) fn cut_one_way(&mut self, arguments: &Arguments<'_>) -> Done {
-        let (source, dest) = (self.named(arguments, "source")?, self.named(arguments, "dest")?);
+    pub(super) fn cut_one_way(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let (source, dest) =
+            (self.process_argument(arguments, "source")?, self.process_argument(arguments, "dest")?);
         Ok(self.cut(Links::from([(source, dest)])))
     }
 
-    pub(super) fn leave_only(&mut self, arguments: &Arguments<'_>) -> Done {
-        let wanted = "a list of pairs of names";
-        let mut kept = Links::new();
-        for pair in arguments.items("links", wanted)?.unwrap_or_default() {
+    pub(super) fn cut_all_except(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let expected = "a list of pairs of names";
+        let mut remaining = Links::new();
+        for pair in arguments.items("links", expected)?.unwrap_or_default() {
             let ends = pair.items().filter(|ends| ends.len() == 2 && pair.as_str().is_none());
-            let ends = ends.ok_or_else(|| arguments.wants("links", wanted))?;
-            let find = |name| self.who(Some(name)).map_err(|(_, message)| arguments.value_error(message));
-            kept.insert((find(ends[0])?, find(ends[1])?));
+            let ends = ends.ok_or_else(|| arguments.expected_error("links", expected))?;
+            let find =
+                |name| self.resolve_name(Some(name)).map_err(|(_, message)| arguments.value_error(message));
+            remaining.insert((find(ends[0])?, find(ends[1])?));
         }
-        let links = links_except(&self.world.directory().nodes, &kept);
+        let links = links_except(&self.world.directory().nodes, &remaining);
         Ok(self.cut(links))
     }
 
     fn cut(&mut self, links: Links) -> HostResponse {
         let fault = self.world.cut(links);
-        self.kept(vec![fault])
+        self.register_cut(vec![fault])
     }
 
     /// A cut's number, for its mending.
-    fn kept(&mut self, faults: Vec<FaultId>) -> HostResponse {
+    fn register_cut(&mut self, faults: Vec<FaultId>) -> HostResponse {
         self.state.next_cut += 1;
         self.state.cuts.insert(self.state.next_cut, faults);
         HostResponse::Value(MontyObject::int(self.state.next_cut))
     }
 
-    pub(super) fn mend(&mut self, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn heal_cut(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let cut = arguments.get("cut").and_then(|cut| cut.as_int());
         match cut.and_then(|cut| self.state.cuts.remove(&cut)) {
             Some(faults) => {
@@ -177,14 +190,12 @@ impl DirectorHost<'_> {
             None if cut.is_some_and(|cut| (1..=self.state.next_cut).contains(&cut)) => {
                 Err(arguments.value_error("this cut is mended already"))
             }
-            None => {
-                Err(arguments
-                    .wants("cut", "what net.cut, isolate, partition, only, flap, tap or through gave"))
-            }
+            None => Err(arguments
+                .expected_error("cut", "what net.cut, isolate, partition, only, flap, tap or through gave")),
         }
     }
 
-    pub(super) fn mend_all(&mut self) -> Done {
+    pub(super) fn heal_network(&mut self) -> HostResult {
         self.world.heal_network();
         self.state.cuts.clear();
         Ok(HostResponse::none())
@@ -192,45 +203,50 @@ impl DirectorHost<'_> {
 
     // ---- third parties -------------------------------------------------------------------------
 
-    fn third_party(
+    fn add_third_party(
         &mut self,
         arguments: &Arguments<'_>,
-        place: fn(&mut World, ProcessId, ProcessId, ProcessId) -> FaultId,
+        install: fn(&mut World, ProcessId, ProcessId, ProcessId) -> FaultId,
     ) -> Result<(Vec<(ProcessId, ProcessId)>, HostResponse), PyError> {
-        let (a, b, by) =
-            (self.named(arguments, "a")?, self.named(arguments, "b")?, self.named(arguments, "by")?);
-        if by == a || by == b || a == b {
+        let (a, b, observer) = (
+            self.process_argument(arguments, "a")?,
+            self.process_argument(arguments, "b")?,
+            self.process_argument(arguments, "by")?,
+        );
+        if observer == a || observer == b || a == b {
             return Err(arguments.value_error("three are needed: two ends of a link and somebody else"));
         }
         let links = if arguments.flag("one_way", false)? { vec![(a, b)] } else { vec![(a, b), (b, a)] };
-        let faults = links.iter().map(|(from, to)| place(self.world, *from, *to, by)).collect();
-        Ok((links, self.kept(faults)))
+        let faults = links.iter().map(|(from, to)| install(self.world, *from, *to, observer)).collect();
+        Ok((links, self.register_cut(faults)))
     }
 
-    pub(super) fn tap(&mut self, arguments: &Arguments<'_>) -> Done {
-        self.third_party(arguments, World::tap).map(|(_, cut)| cut)
+    pub(super) fn tap(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        self.add_third_party(arguments, World::tap).map(|(_, cut)| cut)
     }
 
-    pub(super) fn through(&mut self, arguments: &Arguments<'_>) -> Done {
-        let (links, cut) = self.third_party(arguments, World::intercept_link)?;
-        self.state.participants.middles.extend(links);
+    pub(super) fn intercept(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let (links, cut) = self.add_third_party(arguments, World::intercept_link)?;
+        self.state.participants.intercepted_links.extend(links);
         Ok(cut)
     }
 
-    pub(super) fn authenticated(&mut self, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn set_authenticated(&mut self, arguments: &Arguments<'_>) -> HostResult {
         self.world.set_authenticated(arguments.flag("yes", true)?);
         Ok(HostResponse::none())
     }
 }
 
-fn shapes() -> String {
+fn shape_names() -> String {
     PartitionShape::ALL.iter().map(|(name, ..)| format!("{name:?}")).collect::<Vec<_>>().join(", ")
 }
 
 /// `(chance, of, everywhere)`; a chance of 0 ends the fault.
-fn chance_and_scope(arguments: &Arguments<'_>) -> Result<Option<(Probability, LinkScope)>, PyError> {
+fn read_probability_and_scope(
+    arguments: &Arguments<'_>,
+) -> Result<Option<(Probability, LinkScope)>, PyError> {
     let scope = if arguments.flag("everywhere", false)? { LinkScope::All } else { LinkScope::Nodes };
-    Ok(arguments.chance_of()?.map(|chance| (chance, scope)))
+    Ok(arguments.split_probability()?.map(|probability| (probability, scope)))
 }
 
 /// What is to change about a link; `None` stays as it is.
@@ -243,11 +259,11 @@ struct LinkRulesUpdate {
     reliable: Option<bool>,
     send_buffer: Option<u32>,
     receive_buffer: Option<u32>,
-    chunk: Option<(u32, u32)>,
+    segment_sizes: Option<(u32, u32)>,
 }
 
 /// Bytes that a buffer may have at the most.
-const BUFFER_MAX: u32 = 16 * 1024 * 1024;
+const BUFFER_BYTES_MAX: u32 = 16 * 1024 * 1024;
 
 impl LinkRulesUpdate {
     fn read(arguments: &Arguments<'_>) -> Result<Self, PyError> {
@@ -264,14 +280,14 @@ impl LinkRulesUpdate {
         }
         Ok(Self {
             latency: arguments.latency("latency")?,
-            loss: arguments.chance("loss")?,
+            loss: arguments.probability("loss")?,
             bandwidth: arguments.bandwidth("bandwidth", "per_second")?,
             queue_bytes: arguments.count("queue_bytes", 0, u32::MAX)?.map(u64::from),
             ordered: flag("ordered")?,
             reliable: flag("reliable")?,
-            send_buffer: arguments.count("send_buffer", 1, BUFFER_MAX)?,
-            receive_buffer: arguments.count("receive_buffer", 1, BUFFER_MAX)?,
-            chunk: chunk(arguments)?,
+            send_buffer: arguments.count("send_buffer", 1, BUFFER_BYTES_MAX)?,
+            receive_buffer: arguments.count("receive_buffer", 1, BUFFER_BYTES_MAX)?,
+            segment_sizes: read_segment_sizes(arguments)?,
         })
     }
 
@@ -282,27 +298,26 @@ impl LinkRulesUpdate {
         rules.queue_bytes = self.queue_bytes.or(rules.queue_bytes);
         rules.ordered = self.ordered.unwrap_or(rules.ordered);
         rules.reliable = self.reliable.unwrap_or(rules.reliable);
-        if self.send_buffer.is_none() && self.receive_buffer.is_none() && self.chunk.is_none() {
+        if self.send_buffer.is_none() && self.receive_buffer.is_none() && self.segment_sizes.is_none() {
             return;
         }
         let stream = rules.stream.get_or_insert_default();
         stream.send_buffer = self.send_buffer.map_or(stream.send_buffer, |bytes| bytes as usize);
         stream.receive_buffer = self.receive_buffer.map_or(stream.receive_buffer, |bytes| bytes as usize);
-        if let Some((least, most)) = self.chunk {
-            (stream.chunk_min, stream.chunk_max) = (least as usize, most as usize);
+        if let Some((min, max)) = self.segment_sizes {
+            (stream.chunk_min, stream.chunk_max) = (min as usize, max as usize);
         }
     }
 }
 
-fn chunk(arguments: &Arguments<'_>) -> Result<Option<(u32, u32)>, PyError> {
-    let error = || arguments.wants("chunk", "the least and the most bytes of a piece, such as (1, 100)");
+fn read_segment_sizes(arguments: &Arguments<'_>) -> Result<Option<(u32, u32)>, PyError> {
+    let error =
+        || arguments.expected_error("chunk", "the least and the most bytes of a piece, such as (1, 100)");
     let Some(pair) = arguments.get("chunk") else { return Ok(None) };
     let parts: Option<Vec<u32>> =
         pair.items().unwrap_or_default().iter().map(|part| u32::try_from(part.as_int()?).ok()).collect();
     match parts.as_deref() {
-        Some([least, most]) if (1..=*most).contains(least) && *most <= BUFFER_MAX => {
-            Ok(Some((*least, *most)))
-        }
+        Some([min, max]) if (1..=*max).contains(min) && *max <= BUFFER_BYTES_MAX => Ok(Some((*min, *max))),
         _ => Err(error()),
     }
 }

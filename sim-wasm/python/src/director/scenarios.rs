@@ -2,14 +2,14 @@
 
 use super::cluster::{ProgramProvider, ProvidedProgram};
 use super::fault_schedule::HostCaller;
-use super::files::Files;
+use super::files::ScenarioFiles;
+use super::functions::generated_prelude;
 use super::host::DirectorHost;
-use super::powers::objects;
-use super::script::BRAKE;
+use super::script::TIME_LIMIT;
 use super::state::ScenarioState;
-use crate::node::Rules;
-use crate::session::Session;
-use crate::source::Script;
+use crate::interpreter::Interpreter;
+use crate::node::NodeRules;
+use crate::source::PythonScript;
 use engine::World;
 use monty_types::MontyException;
 use trace::{Diagnostic, Severity, Value};
@@ -18,7 +18,7 @@ pub(super) const PRELUDE: &str = include_str!("../prelude/director.py");
 
 /// A scenario as its file declares it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Declared {
+pub struct ScenarioDeclaration {
     /// Its function.
     pub name: String,
     /// The sentence that tells what happens in it.
@@ -32,9 +32,9 @@ pub struct Declared {
 /// A task's `scenarios.py` and the library modules it imports, parsed.
 #[derive(Debug, Clone)]
 pub struct Scenarios {
-    pub(super) files: Files,
+    pub(super) files: ScenarioFiles,
     /// The learner's storm, where the submission is one.
-    pub(super) fault_schedule: Option<Script>,
+    pub(super) fault_schedule: Option<PythonScript>,
 }
 
 impl Scenarios {
@@ -43,12 +43,12 @@ impl Scenarios {
     /// # Errors
     /// What is wrong with them, for the author.
     pub fn parse(source: &str, library: &[(String, String)]) -> Result<Self, Diagnostic> {
-        Ok(Self { files: Files::read(source, library)?, fault_schedule: None })
+        Ok(Self { files: ScenarioFiles::parse(source, library)?, fault_schedule: None })
     }
 
     /// The same, with a learner's storm for `storm.run()` to let loose.
     #[must_use]
-    pub fn with_fault_schedule(self, fault_schedule: Script) -> Self {
+    pub fn with_fault_schedule(self, fault_schedule: PythonScript) -> Self {
         Self { fault_schedule: Some(fault_schedule), ..self }
     }
 
@@ -56,39 +56,39 @@ impl Scenarios {
     ///
     /// # Errors
     /// The exception that its top level raised.
-    pub fn declared(&self) -> Result<Vec<Declared>, Diagnostic> {
+    pub fn declarations(&self) -> Result<Vec<ScenarioDeclaration>, Diagnostic> {
         let mut state = ScenarioState::default();
         let mut world = World::new(Box::new(engine::Random { seed: 0 }), engine::Limits::default());
-        let mut session = Session::new(0, BRAKE);
-        let mut nobody = Nobody;
-        let mut host = DirectorHost::new(&mut state, &mut world, &mut nobody, HostCaller::Scenario);
-        let mut fed = Vec::new();
-        self.load(&mut session, &mut host, &mut fed)
-            .map_err(|exception| self.files.explain(&exception, &fed))?;
-        Ok(state.declared)
+        let mut interpreter = Interpreter::new(0, TIME_LIMIT);
+        let mut provider = NoPrograms;
+        let mut host = DirectorHost::new(&mut state, &mut world, &mut provider, HostCaller::Scenario);
+        let mut script_names = Vec::new();
+        self.load(&mut interpreter, &mut host, &mut script_names)
+            .map_err(|exception| self.files.explain(&exception, &script_names))?;
+        Ok(state.declarations)
     }
 
     /// Feeds everything up to the scenario file; notes what tracebacks call each file.
     pub(super) fn load(
         &self,
-        session: &mut Session,
+        interpreter: &mut Interpreter,
         host: &mut DirectorHost<'_>,
-        fed: &mut Vec<String>,
+        script_names: &mut Vec<String>,
     ) -> Result<(), MontyException> {
-        session.feed(PRELUDE, host)?;
-        session.feed(objects(), host)?;
+        interpreter.feed(PRELUDE, host)?;
+        interpreter.feed(generated_prelude(), host)?;
         self.files.texts().try_for_each(|text| {
-            fed.push(session.next_file());
-            session.feed(text, host)
+            script_names.push(interpreter.next_script_name());
+            interpreter.feed(text, host)
         })
     }
 }
 
 /// For a dry run: nobody plays.
-struct Nobody;
+struct NoPrograms;
 
-impl Nobody {
-    fn refuses() -> ProvidedProgram {
+impl NoPrograms {
+    fn reject() -> ProvidedProgram {
         ProvidedProgram::Refused(Box::new(Diagnostic {
             severity: Severity::Fatal,
             origin: trace::Origin::Scenario,
@@ -102,13 +102,13 @@ impl Nobody {
     }
 }
 
-impl ProgramProvider for Nobody {
-    fn node(&mut self, _: &str, _: &Rules, _: Option<&str>) -> ProvidedProgram {
-        Self::refuses()
+impl ProgramProvider for NoPrograms {
+    fn node(&mut self, _: &str, _: &NodeRules, _: Option<&str>) -> ProvidedProgram {
+        Self::reject()
     }
 
     fn service(&mut self, _: &str, _: &[(String, Value)]) -> ProvidedProgram {
-        Self::refuses()
+        Self::reject()
     }
 
     fn fork(&self) -> Option<Box<dyn ProgramProvider>> {

@@ -1,14 +1,14 @@
 //! A scenario as an engine director: its Python, suspended at every `await`.
 
 use super::cluster::ProgramProvider;
-use super::fault_schedule::{self, HostCaller, blown_out, unmarked};
+use super::fault_schedule::{self, HostCaller, explain_schedule_error, untag_call};
+use super::functions::{methods, object_of};
 use super::host::DirectorHost;
-use super::powers::{methods, object_of};
-use super::scenarios::{Declared, Scenarios};
-use super::state::{ScenarioState, Verdict, Waits};
+use super::scenarios::{ScenarioDeclaration, Scenarios};
+use super::state::{PendingWait, ScenarioState, ScenarioVerdict};
 use crate::explain;
-use crate::session::{Brake, HostResponse, Session, TOO_MANY_CALLS};
-use crate::source::Script;
+use crate::interpreter::{HostResponse, Interpreter, TOO_MANY_CALLS, TimeLimit};
+use crate::source::PythonScript;
 use engine::{Director, DirectorInput, StopReason, World};
 use monty_types::{ExcType, MontyException, MontyObject};
 use std::collections::BTreeMap;
@@ -17,23 +17,23 @@ use trace::{Diagnostic, Figure, Origin, Severity, TracebackFrame};
 
 /// How long the code of a scenario may compute in all. It is trusted, but it reads whole traces, and a program can
 /// make these long. A native runner rather waits out a busy machine.
-pub(super) const BRAKE: Brake = Brake::Source(COMPUTES_MAX);
+pub(super) const TIME_LIMIT: TimeLimit = TimeLimit::PerSource(COMPUTE_TIME_MAX);
 
-const COMPUTES_MAX: Duration = Duration::from_secs(if cfg!(target_arch = "wasm32") { 20 } else { 30 });
+const COMPUTE_TIME_MAX: Duration = Duration::from_secs(if cfg!(target_arch = "wasm32") { 20 } else { 30 });
 
 /// A scenario being played.
 pub struct ScriptDirector {
     scenarios: Scenarios,
     name: String,
-    session: Session,
+    interpreter: Interpreter,
     state: ScenarioState,
     provider: Box<dyn ProgramProvider>,
     /// What tracebacks call the scenario's files.
-    fed: Vec<String>,
+    script_names: Vec<String>,
     /// The learner's storm while it rages, and what tracebacks call it.
-    fault_schedule: Option<(Session, String)>,
+    fault_schedule: Option<(Interpreter, String)>,
     /// Where the scenario waited when its run came to no end of its own.
-    waited_at: Option<String>,
+    blocked_at: Option<String>,
 }
 
 impl ScriptDirector {
@@ -43,19 +43,19 @@ impl ScriptDirector {
         Self {
             scenarios,
             name: name.to_owned(),
-            session: Session::new(0, BRAKE),
+            interpreter: Interpreter::new(0, TIME_LIMIT),
             state: ScenarioState::default(),
             provider,
-            fed: Vec::new(),
+            script_names: Vec::new(),
             fault_schedule: None,
-            waited_at: None,
+            blocked_at: None,
         }
     }
 
     /// What was checked so far: by check, how it stands.
     #[must_use]
-    pub const fn verdicts(&self) -> &BTreeMap<String, Verdict> {
-        &self.state.verdicts
+    pub const fn outcomes(&self) -> &BTreeMap<String, ScenarioVerdict> {
+        &self.state.outcomes
     }
 
     /// What was measured to be seen.
@@ -66,71 +66,71 @@ impl ScriptDirector {
 
     /// What the file declares.
     #[must_use]
-    pub fn declared(&self) -> &[Declared] {
-        &self.state.declared
+    pub fn declarations(&self) -> &[ScenarioDeclaration] {
+        &self.state.declarations
     }
 
     /// Whether the scenario came to its own end.
     #[must_use]
     pub const fn is_done(&self) -> bool {
-        self.state.done
+        self.state.is_done
     }
 
     /// Whether it could not go on: a diagnostic says why.
     #[must_use]
-    pub const fn is_broken(&self) -> bool {
-        self.state.broken
+    pub const fn has_failed(&self) -> bool {
+        self.state.has_failed
     }
 
     /// Whether it waits for a moment of the run, which may never come.
     #[must_use]
     pub fn is_waiting_for_trigger(&self) -> bool {
-        self.state.waits.values().any(|waits| matches!(waits, Waits::Trigger { .. }))
+        self.state.waits.values().any(|wait| matches!(wait, PendingWait::Trigger { .. }))
     }
 
     /// The line at which the scenario still waited when its run was ended, where that tells something.
     #[must_use]
-    pub fn waited_at(&self) -> Option<&str> {
-        self.waited_at.as_deref()
+    pub fn blocked_at(&self) -> Option<&str> {
+        self.blocked_at.as_deref()
     }
 
-    fn begin(&mut self, world: &mut World) -> Result<(), MontyException> {
-        self.session = Session::new(world.choose(u64::MAX), BRAKE);
+    fn start(&mut self, world: &mut World) -> Result<(), MontyException> {
+        self.interpreter = Interpreter::new(world.choose(u64::MAX), TIME_LIMIT);
         let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::Scenario);
-        self.scenarios.load(&mut self.session, &mut host, &mut self.fed)?;
-        if !host.state.declared.iter().any(|declared| declared.name == self.name) {
+        self.scenarios.load(&mut self.interpreter, &mut host, &mut self.script_names)?;
+        if !host.state.declarations.iter().any(|declaration| declaration.name == self.name) {
             let known: Vec<&str> =
-                host.state.declared.iter().map(|declared| declared.name.as_str()).collect();
+                host.state.declarations.iter().map(|declaration| declaration.name.as_str()).collect();
             let message =
                 format!("there is no scenario {:?} in the file; there is {}", self.name, known.join(", "));
             return Err(MontyException::new(ExcType::ValueError, Some(message)));
         }
-        self.session.feed(&format!("await _sim_main(\"{}\")", self.name), &mut host)
+        self.interpreter.feed(&format!("await _sim_main(\"{}\")", self.name), &mut host)
     }
 
-    fn go_on(&mut self, input: DirectorInput<'_>, world: &mut World) -> Result<(), MontyException> {
+    fn resume(&mut self, input: DirectorInput<'_>, world: &mut World) -> Result<(), MontyException> {
         if matches!(input, DirectorInput::Start) {
-            self.begin(world)?;
+            self.start(world)?;
         } else {
             DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::Scenario)
                 .on_input(input);
         }
-        self.pump(world)
+        self.run_until_blocked(world)
     }
 
-    fn pump(&mut self, world: &mut World) -> Result<(), MontyException> {
+    fn run_until_blocked(&mut self, world: &mut World) -> Result<(), MontyException> {
         loop {
-            if std::mem::take(&mut self.state.schedule.begins) {
+            if std::mem::take(&mut self.state.schedule.should_start) {
                 self.start_fault_schedule(world);
             }
-            if self.state.done || self.state.broken {
+            if self.state.is_done || self.state.has_failed {
                 return Ok(());
             }
             let Some((call, response)) = self.state.next_response() else { return Ok(()) };
-            let (caller, call) = unmarked(call);
+            let (caller, call) = untag_call(call);
             let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, caller);
             match caller {
-                HostCaller::Scenario => self.session.resolve(call, response, &mut host)?,
+                HostCaller::Scenario => self.interpreter.resolve(call, response, &mut host)?,
                 HostCaller::FaultSchedule => self.resume_fault_schedule(call, response, world),
             }
         }
@@ -146,8 +146,8 @@ impl ScriptDirector {
             host.finish_fault_schedule();
             return;
         };
-        match fault_schedule::begin(script, seed, &mut host) {
-            Ok(begun) => self.fault_schedule = Some(begun),
+        match fault_schedule::start(script, seed, &mut host) {
+            Ok(started) => self.fault_schedule = Some(started),
             Err((exception, file)) => self.fail_fault_schedule(&exception, &file, world),
         }
     }
@@ -156,11 +156,12 @@ impl ScriptDirector {
     fn resume_fault_schedule(&mut self, call: u32, response: HostResponse, world: &mut World) {
         let mut host =
             DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::FaultSchedule);
-        let Some((session, file)) = self.fault_schedule.as_mut().filter(|_| host.is_fault_schedule_running())
+        let Some((interpreter, file)) =
+            self.fault_schedule.as_mut().filter(|_| host.is_fault_schedule_running())
         else {
             return;
         };
-        if let Err(exception) = session.resolve(call, response, &mut host) {
+        if let Err(exception) = interpreter.resolve(call, response, &mut host) {
             let file = file.clone();
             self.fail_fault_schedule(&exception, &file, world);
         }
@@ -168,29 +169,29 @@ impl ScriptDirector {
 
     fn fail_fault_schedule(&mut self, exception: &MontyException, file: &str, world: &mut World) {
         if let Some(script) = &self.scenarios.fault_schedule {
-            world.diagnose(blown_out(exception, script, file));
+            world.diagnose(explain_schedule_error(exception, script, file));
         }
-        self.state.broken = true;
+        self.state.has_failed = true;
     }
 
     /// The lines at which the scenario waits. It does not go on after this: only an exception has lines.
-    fn waits_at(&mut self, world: &mut World) -> Vec<TracebackFrame> {
+    fn interrupt_for_traceback(&mut self, world: &mut World) -> Vec<TracebackFrame> {
         let Some(call) = self.state.last_pending() else { return Vec::new() };
         let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::Scenario);
         let stop = HostResponse::Raise(ExcType::KeyboardInterrupt, String::new());
-        match self.session.resolve(call, stop, &mut host) {
+        match self.interpreter.resolve(call, stop, &mut host) {
             Ok(()) => Vec::new(),
-            Err(exception) => self.scenarios.files.explain(&exception, &self.fed).frames,
+            Err(exception) => self.scenarios.files.explain(&exception, &self.script_names).frames,
         }
     }
 
     /// The scenario cannot go on.
-    fn breaks(&mut self, why: Diagnostic, world: &mut World) -> bool {
+    fn fail(&mut self, diagnostic: Diagnostic, world: &mut World) -> bool {
         // The end of a done scenario may tear down workers that still wait; a program that cannot be run
         // has been told why.
-        if !self.state.done && !self.state.broken {
-            world.diagnose(why);
-            self.state.broken = true;
+        if !self.state.is_done && !self.state.has_failed {
+            world.diagnose(diagnostic);
+            self.state.has_failed = true;
         }
         false
     }
@@ -199,37 +200,41 @@ impl ScriptDirector {
 impl Director for ScriptDirector {
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
         if matches!(input, DirectorInput::Time { .. })
-            && let Err(why) = self.state.woken(world.now())
+            && let Err(reason) = self.state.count_wakeup(world.now())
         {
-            let frames = self.waits_at(world);
-            return self.breaks(Diagnostic { frames, ..stopped(why) }, world);
+            let frames = self.interrupt_for_traceback(world);
+            return self.fail(Diagnostic { frames, ..endless_loop_error(reason) }, world);
         }
-        if let Err(exception) = self.go_on(input, world) {
-            let why = self.scenarios.files.explain(&exception, &self.fed);
-            return self.breaks(why, world);
+        if let Err(exception) = self.resume(input, world) {
+            let diagnostic = self.scenarios.files.explain(&exception, &self.script_names);
+            return self.fail(diagnostic, world);
         }
-        !self.state.done && !self.state.broken
+        !self.state.is_done && !self.state.has_failed
     }
 
-    fn on_early_stop(&mut self, ended: &StopReason, world: &mut World) {
-        if self.state.done || self.state.broken {
+    fn on_early_stop(&mut self, end_reason: &StopReason, world: &mut World) {
+        if self.state.is_done || self.state.has_failed {
             return;
         }
-        self.state.act(MontyObject::string("unheard"));
-        if let Err(exception) = self.pump(world) {
-            let why = self.scenarios.files.explain(&exception, &self.fed);
-            self.breaks(why, world);
+        self.state.enqueue_job(MontyObject::string("unheard"));
+        if let Err(exception) = self.run_until_blocked(world) {
+            let diagnostic = self.scenarios.files.explain(&exception, &self.script_names);
+            self.fail(diagnostic, world);
             return;
         }
-        let frames = self.waits_at(world);
-        if *ended == StopReason::Aborted && self.state.calls.stand_still() {
+        let frames = self.interrupt_for_traceback(world);
+        if *end_reason == StopReason::Aborted && self.state.requests.is_livelocked() {
             world.clear_fatal_diagnostics();
-            self.breaks(
-                Diagnostic { frames, advice: Some(LET_TIME_PASS.to_owned()), ..stopped(LIVELOCK_MESSAGE) },
+            self.fail(
+                Diagnostic {
+                    frames,
+                    advice: Some(LIVELOCK_ADVICE.to_owned()),
+                    ..endless_loop_error(LIVELOCK_MESSAGE)
+                },
                 world,
             );
-        } else if *ended == StopReason::Idle || world.now() >= world.limits().time_max {
-            self.waited_at = frames.last().map(|frame| format!("line {}: `{}`", frame.line, frame.code));
+        } else if *end_reason == StopReason::Idle || world.now() >= world.limits().time_max {
+            self.blocked_at = frames.last().map(|frame| format!("line {}: `{}`", frame.line, frame.code));
         }
     }
 
@@ -237,44 +242,44 @@ impl Director for ScriptDirector {
         Some(Self {
             scenarios: self.scenarios.clone(),
             name: self.name.clone(),
-            session: self.session.fork()?,
+            interpreter: self.interpreter.fork()?,
             state: self.state.clone(),
             provider: self.provider.fork()?,
-            fed: self.fed.clone(),
+            script_names: self.script_names.clone(),
             fault_schedule: match &self.fault_schedule {
-                Some((session, file)) => Some((session.fork()?, file.clone())),
+                Some((interpreter, file)) => Some((interpreter.fork()?, file.clone())),
                 None => None,
             },
-            waited_at: self.waited_at.clone(),
+            blocked_at: self.blocked_at.clone(),
         })
     }
 }
 
-const TOO_LONG: &str = "Look first how many messages the program sends: the checks read them all. If these are few, \
+const TIME_LIMIT_ADVICE: &str = "Look first how many messages the program sends: the checks read them all. If these are few, \
                         the scenario has a loop that never ends.";
 
-const NO_ASYNCIO: &str = "Import `gather` and `start` from `sim`: `start(...)` begins work in the background, and gives \
+const ASYNCIO_ADVICE: &str = "Import `gather` and `start` from `sim`: `start(...)` begins work in the background, and gives \
                           what is awaited for its end.";
 
-const NO_FRACTION: &str = "`now()` and other times can have a fraction: write `int(now())`.";
+const FRACTION_ADVICE: &str = "`now()` and other times can have a fraction: write `int(now())`.";
 
 /// What ended a scenario, for its author, and for whoever's program made it too long.
-pub(super) fn explain_exception(exception: &MontyException, script: &Script, file: &str) -> Diagnostic {
+pub(super) fn explain_exception(exception: &MontyException, script: &PythonScript, file: &str) -> Diagnostic {
     let mut diagnostic = explain::diagnostic(exception, &[(script, file)], Severity::Fatal);
     let message = exception.message().unwrap_or_default();
-    if let Some(missing) = missing_power(message) {
+    if let Some(missing) = explain_missing_method(message) {
         (diagnostic.message, diagnostic.advice) = missing;
         return diagnostic;
     }
-    let known = [("module 'asyncio'", NO_ASYNCIO), ("interpreted as an integer", NO_FRACTION)];
+    let known = [("module 'asyncio'", ASYNCIO_ADVICE), ("interpreted as an integer", FRACTION_ADVICE)];
     if let Some((_, advice)) = known.iter().find(|(pattern, _)| message.contains(pattern)) {
         diagnostic.advice = Some((*advice).to_owned());
     }
     let summary = match exception.exc_type() {
         ExcType::TimeoutError if message.contains("time limit exceeded") => {
-            let seconds = COMPUTES_MAX.as_secs();
+            let seconds = COMPUTE_TIME_MAX.as_secs();
             diagnostic.message = format!("the scenario does not come to an end: it computed for {seconds} s");
-            diagnostic.advice = Some(TOO_LONG.to_owned());
+            diagnostic.advice = Some(TIME_LIMIT_ADVICE.to_owned());
             return diagnostic;
         }
         ExcType::TimeoutError if message == TOO_MANY_CALLS => {
@@ -290,25 +295,25 @@ pub(super) fn explain_exception(exception: &MontyException, script: &Script, fil
 }
 
 /// What is said and advised about a method that an object does not have.
-fn missing_power(message: &str) -> Option<(String, Option<String>)> {
+fn explain_missing_method(message: &str) -> Option<(String, Option<String>)> {
     let (class, rest) = message.strip_prefix('\'')?.split_once("' object has no attribute '")?;
     let object = object_of(class)?;
-    let wanted = rest.trim_end_matches('\'');
+    let missing = rest.trim_end_matches('\'');
     let known: Vec<String> = methods(object).into_iter().collect();
     let advice = format!(
         "There is {}.",
         known.iter().map(|method| format!("{object}.{method}")).collect::<Vec<_>>().join(", ")
     );
-    Some((format!("{object} has no `{wanted}`"), Some(advice)))
+    Some((format!("{object} has no `{missing}`"), Some(advice)))
 }
 
 const LIVELOCK_MESSAGE: &str = "the scenario sends requests without end, and no simulated time passes";
 
-const LET_TIME_PASS: &str = "Wait between two requests, `await sleep(1)`, or give clients a latency: \
+const LIVELOCK_ADVICE: &str = "Wait between two requests, `await sleep(1)`, or give clients a latency: \
                              `cluster(clients=constant(1))`.";
 
 /// A scenario that waits without end.
-fn stopped(message: &str) -> Diagnostic {
+fn endless_loop_error(message: &str) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,
         origin: Origin::Scenario,

@@ -1,9 +1,9 @@
 //! Connections of a scenario's clients.
 
 use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, Done};
-use super::state::Waits;
-use crate::session::HostResponse;
+use super::host::{DirectorHost, HostResult};
+use super::state::PendingWait;
+use crate::interpreter::HostResponse;
 use engine::{Notice, ReadResult, Socket, StreamError, StreamRules};
 use monty_types::unstable::{MontyNode, node};
 use monty_types::{ExcType, MontyObject, ObjectRef};
@@ -12,111 +12,119 @@ use trace::Time;
 
 /// What clients hold of connections, and what they wait for.
 #[derive(Debug, Default, Clone)]
-pub struct Sockets {
+pub struct ClientSockets {
     /// By the number that the scenario knows.
-    held: BTreeMap<i64, Socket>,
-    next: i64,
-    waiting: BTreeMap<u32, Waiting>,
+    by_handle: BTreeMap<i64, Socket>,
+    last_handle: i64,
+    waiters: BTreeMap<u32, SocketWaiter>,
 }
 
 /// Somebody who waits for a connection.
 #[derive(Debug, Clone)]
-struct Waiting {
+struct SocketWaiter {
     socket: Socket,
-    for_what: ForWhat,
+    condition: SocketCondition,
     /// The token of the end of its patience.
-    until: Option<u64>,
+    timeout_token: Option<u64>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum ForWhat {
+enum SocketCondition {
     Open,
-    Bytes { limit: usize },
-    Room,
+    Readable { limit: usize },
+    Writable,
 }
 
 /// How long an answer to the asking for a connection is waited for, unless it is said.
-const TIMEOUT: Time = Time::from_ms(1_000);
+const DEFAULT_CONNECT_TIMEOUT: Time = Time::from_ms(1_000);
 
 /// Bytes that one read gives at the most.
-const READ_MAX: u32 = 16 * 1024 * 1024;
+const READ_BYTES_MAX: u32 = 16 * 1024 * 1024;
 
 impl DirectorHost<'_> {
     // ---- calls ---------------------------------------------------------------------------------
 
-    pub(super) fn connect(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
-        let (client, node) = (self.owner(arguments)?, self.named(arguments, "node")?);
-        let timeout = arguments.ms("timeout")?.unwrap_or(TIMEOUT);
+    pub(super) fn connect(&mut self, call: u32, arguments: &Arguments<'_>) -> HostResult {
+        let (client, node) = (self.calling_client(arguments)?, self.process_argument(arguments, "node")?);
+        let timeout = arguments.duration("timeout")?.unwrap_or(DEFAULT_CONNECT_TIMEOUT);
         let socket = self.world.with_streams(|streams| streams.connect(client, node, StreamRules::default()));
-        self.wait_for(call, socket, ForWhat::Open, Some(timeout));
-        Ok(HostResponse::Wait)
+        self.wait_for_socket(call, socket, SocketCondition::Open, Some(timeout));
+        Ok(HostResponse::Pending)
     }
 
-    pub(super) fn read_bytes(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn read_bytes(&mut self, call: u32, arguments: &Arguments<'_>) -> HostResult {
         let socket = self.socket(arguments)?;
-        let limit = arguments.count("limit", 1, READ_MAX)?.unwrap_or(64 * 1024) as usize;
-        let timeout = arguments.ms("timeout")?;
-        if let Some(response) = self.read_now(socket, limit) {
-            return self.state.at_once(call, response);
+        let limit = arguments.count("limit", 1, READ_BYTES_MAX)?.unwrap_or(64 * 1024) as usize;
+        let timeout = arguments.duration("timeout")?;
+        if let Some(response) = self.try_read(socket, limit) {
+            return self.state.respond_immediately(call, response);
         }
-        self.refuse_second(arguments, socket, |what| matches!(what, ForWhat::Bytes { .. }))?;
-        self.wait_for(call, socket, ForWhat::Bytes { limit }, timeout);
-        Ok(HostResponse::Wait)
+        self.reject_second_waiter(arguments, socket, |condition| {
+            matches!(condition, SocketCondition::Readable { .. })
+        })?;
+        self.wait_for_socket(call, socket, SocketCondition::Readable { limit }, timeout);
+        Ok(HostResponse::Pending)
     }
 
-    pub(super) fn write_bytes(&mut self, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn write_bytes(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let socket = self.socket(arguments)?;
         let data = arguments
             .get("data")
             .and_then(bytes_of)
-            .ok_or_else(|| arguments.wants("data", "bytes or a str"))?;
-        let taken = self.world.with_streams(|streams| streams.write(socket, &data)).map_err(broken)?;
-        Ok(HostResponse::Value(MontyObject::int(taken as i64)))
+            .ok_or_else(|| arguments.expected_error("data", "bytes or a str"))?;
+        let written =
+            self.world.with_streams(|streams| streams.write(socket, &data)).map_err(connection_error)?;
+        Ok(HostResponse::Value(MontyObject::int(written as i64)))
     }
 
-    pub(super) fn writable(&mut self, call: u32, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn writable(&mut self, call: u32, arguments: &Arguments<'_>) -> HostResult {
         let socket = self.socket(arguments)?;
-        let timeout = arguments.ms("timeout")?;
-        if self.has_room(socket).map_err(broken)? {
-            return self.state.at_once(call, HostResponse::none());
+        let timeout = arguments.duration("timeout")?;
+        if self.poll_writable(socket).map_err(connection_error)? {
+            return self.state.respond_immediately(call, HostResponse::none());
         }
-        self.refuse_second(arguments, socket, |what| what == ForWhat::Room)?;
-        self.wait_for(call, socket, ForWhat::Room, timeout);
-        Ok(HostResponse::Wait)
+        self.reject_second_waiter(arguments, socket, |condition| condition == SocketCondition::Writable)?;
+        self.wait_for_socket(call, socket, SocketCondition::Writable, timeout);
+        Ok(HostResponse::Pending)
     }
 
-    pub(super) fn end_stream(&mut self, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn end_stream(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let socket = self.socket(arguments)?;
-        self.world.with_streams(|streams| streams.shutdown(socket)).map_err(broken)?;
+        self.world.with_streams(|streams| streams.shutdown(socket)).map_err(connection_error)?;
         Ok(HostResponse::none())
     }
 
-    pub(super) fn reset_stream(&mut self, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn reset_stream(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let socket = self.socket(arguments)?;
-        self.world.with_streams(|streams| streams.reset(socket)).map_err(broken)?;
-        self.broke(socket, StreamError::Reset);
+        self.world.with_streams(|streams| streams.reset(socket)).map_err(connection_error)?;
+        self.fail_socket_waiters(socket, StreamError::Reset);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn open_streams(&self, arguments: &Arguments<'_>) -> Done {
-        let who = self.named(arguments, "name")?;
-        Ok(HostResponse::Value(MontyObject::int(self.world.streams().open_count(who) as i64)))
+    pub(super) fn open_streams(&self, arguments: &Arguments<'_>) -> HostResult {
+        let process = self.process_argument(arguments, "name")?;
+        Ok(HostResponse::Value(MontyObject::int(self.world.streams().open_count(process) as i64)))
     }
 
     fn socket(&self, arguments: &Arguments<'_>) -> Result<Socket, PyError> {
-        let held = arguments.owner.and_then(|number| number.as_int());
-        let socket = held.and_then(|number| self.state.sockets.held.get(&number).copied());
+        let handle = arguments.receiver.and_then(|handle| handle.as_int());
+        let socket = handle.and_then(|handle| self.state.sockets.by_handle.get(&handle).copied());
         socket.ok_or_else(|| arguments.value_error("this is no connection: conn = await c.connect(\"n1\")"))
     }
 
-    fn refuse_second(
+    fn reject_second_waiter(
         &self,
         arguments: &Arguments<'_>,
         socket: Socket,
-        like: fn(ForWhat) -> bool,
+        predicate: fn(SocketCondition) -> bool,
     ) -> Result<(), PyError> {
-        let waits = self.state.sockets.waiting.values().any(|one| one.socket == socket && like(one.for_what));
-        if waits {
+        let has_waiter = self
+            .state
+            .sockets
+            .waiters
+            .values()
+            .any(|waiter| waiter.socket == socket && predicate(waiter.condition));
+        if has_waiter {
             Err(arguments.value_error("somebody already waits for this: one at a time"))
         } else {
             Ok(())
@@ -124,7 +132,7 @@ impl DirectorHost<'_> {
     }
 
     /// Whether there is room to write; if not, it will be told when there is.
-    fn has_room(&mut self, socket: Socket) -> Result<bool, StreamError> {
+    fn poll_writable(&mut self, socket: Socket) -> Result<bool, StreamError> {
         self.world.with_streams(|streams| match streams.free_space(socket) {
             // With no room this writes nothing, and asks to be told.
             0 => streams.write(socket, &[0]).map(|_| false),
@@ -134,61 +142,73 @@ impl DirectorHost<'_> {
 
     // ---- waiting -------------------------------------------------------------------------------
 
-    fn wait_for(&mut self, call: u32, socket: Socket, for_what: ForWhat, timeout: Option<Time>) {
-        let until = timeout.map(|timeout| self.wake_after(timeout, Waits::SocketTimeout { call }));
-        self.state.sockets.waiting.insert(call, Waiting { socket, for_what, until });
+    fn wait_for_socket(
+        &mut self,
+        call: u32,
+        socket: Socket,
+        condition: SocketCondition,
+        timeout: Option<Time>,
+    ) {
+        let timeout_token =
+            timeout.map(|timeout| self.wake_after(timeout, PendingWait::SocketTimeout { call }));
+        self.state.sockets.waiters.insert(call, SocketWaiter { socket, condition, timeout_token });
     }
 
     /// A waiting call has its answer.
     fn resume_socket_waiter(&mut self, call: u32, response: HostResponse) {
-        if let Some(until) = self.state.sockets.waiting.remove(&call).and_then(|waiting| waiting.until) {
-            self.state.waits.remove(&until);
+        if let Some(timeout_token) =
+            self.state.sockets.waiters.remove(&call).and_then(|waiter| waiter.timeout_token)
+        {
+            self.state.waits.remove(&timeout_token);
         }
         self.state.respond(call, response);
     }
 
     /// A waiting call's patience has come to its end.
     pub(super) fn on_socket_timeout(&mut self, call: u32) {
-        let Some(waiting) = self.state.sockets.waiting.get(&call).cloned() else { return };
-        let message = match waiting.for_what {
-            ForWhat::Open => {
+        let Some(waiter) = self.state.sockets.waiters.get(&call).cloned() else { return };
+        let message = match waiter.condition {
+            SocketCondition::Open => {
                 // Nobody will take what opens later.
-                let _ = self.world.with_streams(|streams| streams.reset(waiting.socket));
+                let _ = self.world.with_streams(|streams| streams.reset(waiter.socket));
                 "nobody answered who was asked for a connection"
             }
-            ForWhat::Bytes { .. } => "no bytes came in time",
-            ForWhat::Room => "no room came in time",
+            SocketCondition::Readable { .. } => "no bytes came in time",
+            SocketCondition::Writable => "no room came in time",
         };
         self.resume_socket_waiter(call, HostResponse::Raise(ExcType::TimeoutError, message.to_owned()));
     }
 
     /// Something happened to a connection of a client.
-    pub(super) fn on_socket_event(&mut self, socket: Socket, notice: Notice) {
-        match notice {
+    pub(super) fn on_socket_event(&mut self, socket: Socket, event: Notice) {
+        match event {
             Notice::Accepted => {}
             Notice::Opened => {
-                if let Some((call, _)) = self.waiter(socket, |what| what == ForWhat::Open) {
+                if let Some((call, _)) =
+                    self.find_waiter(socket, |condition| condition == SocketCondition::Open)
+                {
                     let sockets = &mut self.state.sockets;
-                    sockets.next += 1;
-                    sockets.held.insert(sockets.next, socket);
-                    let number = MontyObject::int(sockets.next);
-                    self.resume_socket_waiter(call, HostResponse::Value(number));
+                    sockets.last_handle += 1;
+                    sockets.by_handle.insert(sockets.last_handle, socket);
+                    let handle = MontyObject::int(sockets.last_handle);
+                    self.resume_socket_waiter(call, HostResponse::Value(handle));
                 }
             }
-            Notice::Refused => self.broke(socket, StreamError::Refused),
-            Notice::Reset => self.broke(socket, StreamError::Reset),
+            Notice::Refused => self.fail_socket_waiters(socket, StreamError::Refused),
+            Notice::Reset => self.fail_socket_waiters(socket, StreamError::Reset),
             Notice::Readable => {
-                if let Some((call, ForWhat::Bytes { limit })) =
-                    self.waiter(socket, |what| matches!(what, ForWhat::Bytes { .. }))
-                    && let Some(response) = self.read_now(socket, limit)
+                if let Some((call, SocketCondition::Readable { limit })) = self
+                    .find_waiter(socket, |condition| matches!(condition, SocketCondition::Readable { .. }))
+                    && let Some(response) = self.try_read(socket, limit)
                 {
                     self.resume_socket_waiter(call, response);
                 }
             }
             Notice::Writable => {
                 // It tells of what happened: the room may have been taken since.
-                if let Some((call, _)) = self.waiter(socket, |what| what == ForWhat::Room)
-                    && self.has_room(socket).unwrap_or(true)
+                if let Some((call, _)) =
+                    self.find_waiter(socket, |condition| condition == SocketCondition::Writable)
+                    && self.poll_writable(socket).unwrap_or(true)
                 {
                     self.resume_socket_waiter(call, HostResponse::none());
                 }
@@ -196,28 +216,32 @@ impl DirectorHost<'_> {
         }
     }
 
-    fn waiter(&self, socket: Socket, like: impl Fn(ForWhat) -> bool) -> Option<(u32, ForWhat)> {
-        let mut waiting = self.state.sockets.waiting.iter();
-        let found = waiting.find(|(_, one)| one.socket == socket && like(one.for_what));
-        found.map(|(call, one)| (*call, one.for_what))
+    fn find_waiter(
+        &self,
+        socket: Socket,
+        predicate: impl Fn(SocketCondition) -> bool,
+    ) -> Option<(u32, SocketCondition)> {
+        let mut waiters = self.state.sockets.waiters.iter();
+        let found = waiters.find(|(_, waiter)| waiter.socket == socket && predicate(waiter.condition));
+        found.map(|(call, waiter)| (*call, waiter.condition))
     }
 
     /// Whoever waits for this connection waits in vain.
-    fn broke(&mut self, socket: Socket, why: StreamError) {
-        while let Some((call, _)) = self.waiter(socket, |_| true) {
-            let (kind, message) = broken(why);
+    fn fail_socket_waiters(&mut self, socket: Socket, error: StreamError) {
+        while let Some((call, _)) = self.find_waiter(socket, |_| true) {
+            let (kind, message) = connection_error(error);
             self.resume_socket_waiter(call, HostResponse::Raise(kind, message));
         }
     }
 
     /// What can be read at once; `None` when nothing can.
-    fn read_now(&mut self, socket: Socket, limit: usize) -> Option<HostResponse> {
+    fn try_read(&mut self, socket: Socket, limit: usize) -> Option<HostResponse> {
         match self.world.with_streams(|streams| streams.read(socket, limit)) {
             Ok(ReadResult::Bytes(data)) => Some(HostResponse::Value(MontyObject::bytes(data))),
             Ok(ReadResult::End) => Some(HostResponse::Value(MontyObject::bytes(Vec::new()))),
             Ok(ReadResult::WouldBlock) => None,
             Err(error) => {
-                let (kind, message) = broken(error);
+                let (kind, message) = connection_error(error);
                 Some(HostResponse::Raise(kind, message))
             }
         }
@@ -228,7 +252,7 @@ impl DirectorHost<'_> {
 /// here ever is. The prelude gives it its name.
 const CONNECTION_ERROR: ExcType = ExcType::IsADirectoryError;
 
-fn broken(error: StreamError) -> PyError {
+fn connection_error(error: StreamError) -> PyError {
     (CONNECTION_ERROR, error.to_string())
 }
 

@@ -1,8 +1,8 @@
 //! Reading the arguments of a call, with complaints that say what was wanted. The names of arguments
 //! are those of the reference page.
 
-use crate::api::Entry;
-use crate::values::words;
+use crate::api::ApiEntry;
+use crate::values::describe_value;
 use engine::{DiskError, Limits};
 use monty_types::unstable::{MontyNode, node};
 use monty_types::{CallArgs, ExcType, MontyObject, ObjectRef};
@@ -49,25 +49,29 @@ pub fn disk_error(error: DiskError) -> NodePyError {
 }
 
 /// What one step may ask for at most, in the learner's words.
-pub fn flood() -> NodePyError {
-    let most = Limits::default().effects_per_handler_max;
-    (ExcType::RuntimeError, format!("one handler did more than {most} things at once"))
+pub fn too_many_effects() -> NodePyError {
+    let max = Limits::default().effects_per_handler_max;
+    (ExcType::RuntimeError, format!("one handler did more than {max} things at once"))
 }
 
 /// A whole number among the arguments of a call that no entry tells of.
-pub fn whole(args: &CallArgs, at: usize, of: &str) -> Result<i64, NodePyError> {
-    args.arg(at)
+pub fn integer_at(raw_args: &CallArgs, at: usize, of: &str) -> Result<i64, NodePyError> {
+    raw_args
+        .arg(at)
         .and_then(|number| number.as_int())
         .ok_or_else(|| (ExcType::TypeError, format!("{of} takes a whole number here")))
 }
 
 /// A span in milliseconds.
-pub fn span(value: ObjectRef<'_>, name: &str) -> Result<Time, NodePyError> {
+pub fn duration_of(value: ObjectRef<'_>, name: &str) -> Result<Time, NodePyError> {
     match value.as_float() {
         Some(ms) if (0.0..=SPAN_MS_MAX).contains(&ms) => Ok(Time((ms * 1_000.0) as u64)),
         _ => {
-            let got = words(value);
-            Err((ExcType::ValueError, format!("{name} is a number of milliseconds, 0 to a day, not {got}")))
+            let actual = describe_value(value);
+            Err((
+                ExcType::ValueError,
+                format!("{name} is a number of milliseconds, 0 to a day, not {actual}"),
+            ))
         }
     }
 }
@@ -75,8 +79,8 @@ pub fn span(value: ObjectRef<'_>, name: &str) -> Result<Time, NodePyError> {
 /// The arguments of a call, as its entry names them.
 #[derive(Debug, Clone, Copy)]
 pub struct NodeArguments<'a> {
-    pub entry: &'static Entry,
-    args: &'a CallArgs,
+    pub entry: &'static ApiEntry,
+    raw_args: &'a CallArgs,
     /// Arguments in front that the entry does not name.
     hidden: usize,
 }
@@ -86,16 +90,16 @@ impl<'a> NodeArguments<'a> {
     ///
     /// # Errors
     /// When there are some that its entry does not name.
-    pub fn new(entry: &'static Entry, args: &'a CallArgs, hidden: usize) -> Result<Self, NodePyError> {
-        let arguments = Self { entry, args, hidden };
+    pub fn new(entry: &'static ApiEntry, raw_args: &'a CallArgs, hidden: usize) -> Result<Self, NodePyError> {
+        let arguments = Self { entry, raw_args, hidden };
         let Some(names) = entry.arguments() else { return Ok(arguments) };
-        let (most, count) = (names.count(), args.args().len().saturating_sub(hidden));
-        if count > most {
-            let plural = if most == 1 { "" } else { "s" };
-            return Err(arguments.type_error(format!(" takes {most} argument{plural}, not {count}")));
+        let (max, count) = (names.count(), raw_args.args().len().saturating_sub(hidden));
+        if count > max {
+            let plural = if max == 1 { "" } else { "s" };
+            return Err(arguments.type_error(format!(" takes {max} argument{plural}, not {count}")));
         }
-        for key in args.kwargs().filter_map(|(key, _)| key.as_str()) {
-            match arguments.place(key) {
+        for key in raw_args.kwargs().filter_map(|(key, _)| key.as_str()) {
+            match arguments.position(key) {
                 None => return Err(arguments.type_error(format!(" has no argument called {key:?}"))),
                 Some(at) if at < count => {
                     return Err(arguments.type_error(format!(" was given {key:?} twice")));
@@ -108,10 +112,10 @@ impl<'a> NodeArguments<'a> {
 
     /// An argument in front that the entry does not name.
     pub fn hidden(&self) -> Option<ObjectRef<'a>> {
-        self.args.arg(0).filter(|_| self.hidden > 0)
+        self.raw_args.arg(0).filter(|_| self.hidden > 0)
     }
 
-    fn place(&self, name: &str) -> Option<usize> {
+    fn position(&self, name: &str) -> Option<usize> {
         self.entry.arguments()?.position(|known| known == name)
     }
 
@@ -125,77 +129,80 @@ impl<'a> NodeArguments<'a> {
 
     /// An argument, if it was given; `None` too for Python's `None`.
     pub fn get(&self, name: &str) -> Option<ObjectRef<'a>> {
-        let by_place = self.place(name).and_then(|at| self.args.arg(at + self.hidden));
-        by_place.or_else(|| self.args.kwarg(name)).filter(|object| object.type_name() != "NoneType")
+        let by_place = self.position(name).and_then(|at| self.raw_args.arg(at + self.hidden));
+        by_place.or_else(|| self.raw_args.kwarg(name)).filter(|object| object.type_name() != "NoneType")
     }
 
-    fn got(&self, name: &str) -> String {
-        self.get(name).map_or_else(|| "nothing".to_owned(), words)
+    fn actual(&self, name: &str) -> String {
+        self.get(name).map_or_else(|| "nothing".to_owned(), describe_value)
     }
 
     /// A text; `what` says what it is, as in "a file's name".
-    pub fn text(&self, name: &str, what: &str) -> Result<&'a str, NodePyError> {
+    pub fn labelled_text(&self, name: &str, label: &str) -> Result<&'a str, NodePyError> {
         let text = self.get(name).and_then(|arguments| arguments.as_str());
-        text.ok_or_else(|| self.type_error(format!(": {what} is text, not {}", self.got(name))))
+        text.ok_or_else(|| self.type_error(format!(": {label} is text, not {}", self.actual(name))))
     }
 
     /// Bytes, or text for its UTF-8; `default` when it was not given.
-    pub fn data(&self, name: &str, what: &str, default: Option<&'a [u8]>) -> Result<&'a [u8], NodePyError> {
+    pub fn data(&self, name: &str, label: &str, default: Option<&'a [u8]>) -> Result<&'a [u8], NodePyError> {
         let Some(arguments) = self.get(name) else {
-            return default.ok_or_else(|| self.type_error(format!(": {what} is text or bytes, not nothing")));
+            return default
+                .ok_or_else(|| self.type_error(format!(": {label} is text or bytes, not nothing")));
         };
-        data_of(arguments)
-            .ok_or_else(|| self.type_error(format!(": {what} is text or bytes, not {}", words(arguments))))
+        data_of(arguments).ok_or_else(|| {
+            self.type_error(format!(": {label} is text or bytes, not {}", describe_value(arguments)))
+        })
     }
 
     /// Bytes that no text stands for.
-    pub fn bytes(&self, name: &str, what: &str) -> Result<&'a [u8], NodePyError> {
+    pub fn bytes(&self, name: &str, label: &str) -> Result<&'a [u8], NodePyError> {
         let bytes = self.get(name).and_then(bytes_of);
-        bytes.ok_or_else(|| self.type_error(format!(": {what} is bytes, not {}", self.got(name))))
+        bytes.ok_or_else(|| self.type_error(format!(": {label} is bytes, not {}", self.actual(name))))
     }
 
     /// A whole number in a range; `default` when it was not given.
-    pub fn whole(
+    pub fn integer_in(
         &self,
         name: &str,
-        what: &str,
+        label: &str,
         range: RangeInclusive<i64>,
         default: Option<i64>,
     ) -> Result<i64, NodePyError> {
         let Some(arguments) = self.get(name) else {
             return default
-                .ok_or_else(|| self.type_error(format!(": {what} is a whole number, not nothing")));
+                .ok_or_else(|| self.type_error(format!(": {label} is a whole number, not nothing")));
         };
         if arguments.type_name() != "int" {
-            return Err(self.type_error(format!(": {what} is a whole number, not {}", words(arguments))));
+            return Err(
+                self.type_error(format!(": {label} is a whole number, not {}", describe_value(arguments)))
+            );
         }
-        let (least, most) = (*range.start(), *range.end());
+        let (min, max) = (*range.start(), *range.end());
         arguments.as_int().filter(|number| range.contains(number)).ok_or_else(|| {
-            let wanted =
-                if most == i64::MAX { format!("{least} or more") } else { format!("{least} to {most}") };
+            let expected = if max == i64::MAX { format!("{min} or more") } else { format!("{min} to {max}") };
             // Writing a very wide one out would take a while.
             let wide = matches!(node(arguments), MontyNode::BigInt(_));
-            let got = if wide { "one of more than 64 bits".to_owned() } else { words(arguments) };
-            self.value_error(format!(": {what} is {wanted}, not {got}"))
+            let actual = if wide { "one of more than 64 bits".to_owned() } else { describe_value(arguments) };
+            self.value_error(format!(": {label} is {expected}, not {actual}"))
         })
     }
 
     /// A place or a length in bytes; `None` when it was not given.
-    pub fn bytes_count(&self, name: &str, what: &str) -> Result<Option<usize>, NodePyError> {
+    pub fn byte_count(&self, name: &str, label: &str) -> Result<Option<usize>, NodePyError> {
         if self.get(name).is_none() {
             return Ok(None);
         }
         let count = match self.get(name).and_then(|arguments| arguments.as_int()) {
             Some(count) if count > PLACE_MAX => PLACE_MAX,
-            _ => self.whole(name, what, 0..=i64::MAX, None)?,
+            _ => self.integer_in(name, label, 0..=i64::MAX, None)?,
         };
         Ok(usize::try_from(count).ok())
     }
 
     /// A span in milliseconds.
-    pub fn span(&self, name: &str, default: Option<Time>) -> Result<Time, NodePyError> {
+    pub fn duration_or(&self, name: &str, default: Option<Time>) -> Result<Time, NodePyError> {
         match (self.get(name), default) {
-            (Some(arguments), _) => span(arguments, name),
+            (Some(arguments), _) => duration_of(arguments, name),
             (None, Some(default)) => Ok(default),
             (None, None) => Err(self.type_error(format!(": {name} is missing: how many milliseconds?"))),
         }
@@ -203,6 +210,6 @@ impl<'a> NodeArguments<'a> {
 
     /// The arguments by their place, however many.
     pub fn all(&self) -> impl Iterator<Item = ObjectRef<'a>> {
-        self.args.args()
+        self.raw_args.args()
     }
 }

@@ -12,8 +12,8 @@ const ENTRIES_MAX: usize = 100_000;
 #[derive(Debug, Clone)]
 pub struct InputLog {
     pub seed: u64,
-    pub birth: ClockReadings,
-    entries: Vec<Entry>,
+    pub start_clocks: ClockReadings,
+    entries: Vec<LoggedInput>,
 }
 
 /// What the clocks of a process showed.
@@ -26,23 +26,23 @@ pub struct ClockReadings {
 
 /// An input and when it came.
 #[derive(Debug, Clone)]
-pub struct Entry {
-    input: Kept,
+pub struct LoggedInput {
+    input: OwnedInput,
     pub clocks: ClockReadings,
 }
 
 #[derive(Debug, Clone)]
-enum Kept {
-    Message(Letter),
-    Intercepted(Letter, ProcessId),
-    Overheard(Letter, ProcessId),
+enum OwnedInput {
+    Message(OwnedDelivery),
+    Intercepted(OwnedDelivery, ProcessId),
+    Overheard(OwnedDelivery, ProcessId),
     Timer { token: u64 },
     Synced { token: u64, ok: bool },
     Stream { socket: Socket, notice: Notice },
 }
 
 #[derive(Debug, Clone)]
-struct Letter {
+struct OwnedDelivery {
     from: ProcessId,
     message: MessageId,
     payload: Arc<Payload>,
@@ -56,58 +56,58 @@ impl ClockReadings {
 
 impl InputLog {
     /// The journal of a life that begins.
-    pub const fn begin(context: &Context<'_>) -> Self {
-        Self { seed: context.seed, birth: ClockReadings::of(context), entries: Vec::new() }
+    pub const fn new(context: &Context<'_>) -> Self {
+        Self { seed: context.seed, start_clocks: ClockReadings::of(context), entries: Vec::new() }
     }
 
     /// Notes an input.
-    pub fn note(&mut self, input: Input<'_>, context: &Context<'_>) {
-        if let Some(input) = Kept::from(input).filter(|_| self.is_whole()) {
-            self.entries.push(Entry { input, clocks: ClockReadings::of(context) });
+    pub fn record(&mut self, input: Input<'_>, context: &Context<'_>) {
+        if let Some(input) = OwnedInput::from(input).filter(|_| self.is_complete()) {
+            self.entries.push(LoggedInput { input, clocks: ClockReadings::of(context) });
         }
     }
 
     /// Whether every input of the life is there.
-    pub const fn is_whole(&self) -> bool {
+    pub const fn is_complete(&self) -> bool {
         self.entries.len() < ENTRIES_MAX
     }
 
     /// The inputs, in order.
-    pub fn entries(&self) -> &[Entry] {
+    pub fn entries(&self) -> &[LoggedInput] {
         &self.entries
     }
 }
 
-impl Entry {
+impl LoggedInput {
     /// The input.
     pub const fn input(&self) -> Input<'_> {
-        self.input.borrow()
+        self.input.as_input()
     }
 }
 
-impl Kept {
+impl OwnedInput {
     fn from(input: Input<'_>) -> Option<Self> {
-        let letter = |delivery: Delivery<'_>| Letter {
+        let to_owned = |delivery: Delivery<'_>| OwnedDelivery {
             from: delivery.from,
             message: delivery.message,
             payload: Arc::clone(delivery.payload),
         };
         Some(match input {
             Input::Start => return None,
-            Input::Message(delivery) => Self::Message(letter(delivery)),
-            Input::Intercepted { delivery, to } => Self::Intercepted(letter(delivery), to),
-            Input::Tapped { delivery, to } => Self::Overheard(letter(delivery), to),
+            Input::Message(delivery) => Self::Message(to_owned(delivery)),
+            Input::Intercepted { delivery, to } => Self::Intercepted(to_owned(delivery), to),
+            Input::Tapped { delivery, to } => Self::Overheard(to_owned(delivery), to),
             Input::Timer { token } => Self::Timer { token },
             Input::Synced { token, ok } => Self::Synced { token, ok },
             Input::Stream { socket, notice } => Self::Stream { socket, notice },
         })
     }
 
-    const fn borrow(&self) -> Input<'_> {
+    const fn as_input(&self) -> Input<'_> {
         match self {
-            Self::Message(letter) => Input::Message(letter.delivery()),
-            Self::Intercepted(letter, to) => Input::Intercepted { delivery: letter.delivery(), to: *to },
-            Self::Overheard(letter, to) => Input::Tapped { delivery: letter.delivery(), to: *to },
+            Self::Message(owned) => Input::Message(owned.delivery()),
+            Self::Intercepted(owned, to) => Input::Intercepted { delivery: owned.delivery(), to: *to },
+            Self::Overheard(owned, to) => Input::Tapped { delivery: owned.delivery(), to: *to },
             Self::Timer { token } => Input::Timer { token: *token },
             Self::Synced { token, ok } => Input::Synced { token: *token, ok: *ok },
             Self::Stream { socket, notice } => Input::Stream { socket: *socket, notice: *notice },
@@ -115,7 +115,7 @@ impl Kept {
     }
 }
 
-impl Letter {
+impl OwnedDelivery {
     const fn delivery(&self) -> Delivery<'_> {
         Delivery { from: self.from, message: self.message, payload: &self.payload }
     }

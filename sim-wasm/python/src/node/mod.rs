@@ -1,16 +1,16 @@
-//! A node's program: a [`Script`] as an engine process.
+//! A node's program: a [`PythonScript`] as an engine process.
 
 mod arguments;
-mod core;
 mod host;
 mod input_log;
-mod outcomes;
+mod io_log;
 mod process;
 mod replay;
 mod rules;
+mod runtime;
 mod state;
 
 pub use arguments::CONNECTION_ERROR;
-pub use core::TIME_STANDS_STILL;
 pub use process::{ScriptNodes, ScriptProcess};
-pub use rules::Rules;
+pub use rules::NodeRules;
+pub use runtime::TOO_MANY_WAKEUPS;

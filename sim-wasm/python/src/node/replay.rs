@@ -1,24 +1,24 @@
 //! Living a life again, to find the lines of what went wrong in it: the same inputs, the same outcomes,
 //! and nothing of it happens.
 
-use super::Rules;
-use super::core::Core;
+use super::NodeRules;
 use super::input_log::InputLog;
-use super::outcomes::Outcomes;
-use crate::program::Program;
+use super::io_log::IoLog;
+use super::runtime::NodeRuntime;
+use crate::program::NodeProgram;
 use engine::{Context, Disk, DiskRules, Drive, Random, Streams};
 use monty_types::MontyException;
 use trace::Time;
 
 /// What a life that is lived again lets arrive here, uncaught, with the lines it came through.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Watched {
+pub enum ReplayTarget {
     Nothing,
     Job(u64),
     View,
 }
 
-impl Watched {
+impl ReplayTarget {
     const fn job(self) -> Option<u64> {
         match self {
             Self::Job(job) => Some(job),
@@ -28,29 +28,29 @@ impl Watched {
 }
 
 /// A life as it was so far.
-pub struct Past<'a> {
-    pub program: &'a Program,
-    pub rules: &'a Rules,
+pub struct NodeRecording<'a> {
+    pub program: &'a NodeProgram,
+    pub rules: &'a NodeRules,
     pub input_log: &'a InputLog,
     /// What came of what it did, and of the last look at it.
-    pub outcomes: (&'a Outcomes, &'a Outcomes),
+    pub io_logs: (&'a IoLog, &'a IoLog),
 }
 
-impl Past<'_> {
+impl NodeRecording<'_> {
     /// Lives it again, up to its end so far; `None` when not all of it is known. `ticks` says that its
     /// loops count their rounds.
     pub fn replay(
         &self,
-        ticks: bool,
-        watched: Watched,
+        count_iterations: bool,
+        target: ReplayTarget,
         context: &Context<'_>,
-    ) -> Option<(Core, Result<(), MontyException>)> {
-        let (Some(outcomes), Some(looked)) =
-            (self.outcomes.0.for_another_time(), self.outcomes.1.for_another_time())
+    ) -> Option<(NodeRuntime, Result<(), MontyException>)> {
+        let (Some(io_log), Some(inspection_io_log)) =
+            (self.io_logs.0.for_replay(), self.io_logs.1.for_replay())
         else {
             return None;
         };
-        if !self.input_log.is_whole() {
+        if !self.input_log.is_complete() {
             return None;
         }
         let mut disk = Drive::new(Disk::new(DiskRules::default()));
@@ -61,8 +61,8 @@ impl Past<'_> {
             me: context.me,
             incarnation: context.incarnation,
             now: Time::ZERO,
-            clock: self.input_log.birth.clock,
-            uncertainty: self.input_log.birth.uncertainty,
+            clock: self.input_log.start_clocks.clock,
+            uncertainty: self.input_log.start_clocks.uncertainty,
             seed: self.input_log.seed,
             directory: context.directory,
             disk: &mut disk,
@@ -73,26 +73,26 @@ impl Past<'_> {
             chooser: &mut chooser,
             choices: &mut choices,
         };
-        let mut core = Core::new(&replay_context, self.rules, watched.job());
-        (core.state.outcomes, core.state.looked) = (outcomes, looked);
-        let lived = self.live(&mut core, ticks, watched, &mut replay_context);
-        Some((core, lived))
+        let mut runtime = NodeRuntime::new(&replay_context, self.rules, target.job());
+        (runtime.state.io_log, runtime.state.inspection_io_log) = (io_log, inspection_io_log);
+        let result = self.feed_inputs(&mut runtime, count_iterations, target, &mut replay_context);
+        Some((runtime, result))
     }
 
-    fn live(
+    fn feed_inputs(
         &self,
-        core: &mut Core,
-        ticks: bool,
-        watched: Watched,
+        runtime: &mut NodeRuntime,
+        count_iterations: bool,
+        target: ReplayTarget,
         replay_context: &mut Context<'_>,
     ) -> Result<(), MontyException> {
-        core.start(self.program, ticks, replay_context)?;
+        runtime.start(self.program, count_iterations, replay_context)?;
         for entry in self.input_log.entries() {
             (replay_context.now, replay_context.clock) = (entry.clocks.now, entry.clocks.clock);
             replay_context.uncertainty = entry.clocks.uncertainty;
             replay_context.effects.clear();
-            core.handle(entry.input(), replay_context)?;
+            runtime.handle(entry.input(), replay_context)?;
         }
-        if watched == Watched::View { core.inspect("watch", replay_context) } else { Ok(()) }
+        if target == ReplayTarget::View { runtime.inspect("watch", replay_context) } else { Ok(()) }
     }
 }

@@ -1,9 +1,9 @@
 //! Of the reference: what a scenario may do to the network and to processes.
 
-use crate::api::{Section, entry};
+use crate::api::{ApiSection, entry};
 
 /// The network.
-pub const NETWORK: Section = Section {
+pub const NETWORK: ApiSection = ApiSection {
     title: "The network",
     description: "`net.loss(1, 4)` loses one message in four. These faults act between nodes, and with `everywhere=True` \
            on all links. A new value replaces the old one. A message is lost if its link is cut when it should \
@@ -127,7 +127,7 @@ pub const NETWORK: Section = Section {
 };
 
 /// Processes.
-pub const PROCESSES: Section = Section {
+pub const PROCESSES: ApiSection = ApiSection {
     title: "Processes",
     description: "These faults act on nodes and services, never on clients. `heal` restarts crashed processes, continues \
            paused ones, and cancels planned crashes. Nodes that have left don't come back, and lying nodes keep \
@@ -211,7 +211,7 @@ pub const PROCESSES: Section = Section {
 };
 
 /// The submission, where it is a storm.
-pub const FAULT_SCHEDULES: Section = Section {
+pub const FAULT_SCHEDULES: ApiSection = ApiSection {
     title: "A learner's storm",
     description: "In a task with `submission = \"storm\"`, the learner writes the faults: `async def storm()`, with \
            `net`, `fault`, `clock`, `disks`, `moment`, `sleep`, `now`, `gather`, `random` and the latencies. All \

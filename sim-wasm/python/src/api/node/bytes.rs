@@ -1,8 +1,8 @@
 //! What a node does with bytes: signing, packing, compressing, encrypting.
 
-use crate::api::{Section, entry};
+use crate::api::{ApiSection, entry};
 
-pub const SIGNATURES: Section = Section {
+pub const SIGNATURES: ApiSection = ApiSection {
     title: "Signatures",
     description: "Ideal signatures for protocols with Byzantine nodes: no node can forge the signature of another. They are valid \
            within one run. For keys that can be shared or stolen, use `crypto`.",
@@ -20,7 +20,7 @@ pub const SIGNATURES: Section = Section {
     ],
 };
 
-pub const BYTES: Section = Section {
+pub const BYTES: ApiSection = ApiSection {
     title: "Bytes",
     description: "",
     entries: &[
@@ -43,7 +43,7 @@ pub const BYTES: Section = Section {
     ],
 };
 
-pub const CRYPTO: Section = Section {
+pub const CRYPTO: ApiSection = ApiSection {
     title: "Cryptography",
     description: "Real algorithms. Data and messages can be text or bytes. Keys, nonces and other random values are bytes. The result \
            is bytes: use `crypto.hex(...)` to send it in a message. A key of the wrong length raises `ValueError`.",

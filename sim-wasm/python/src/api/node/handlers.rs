@@ -1,8 +1,8 @@
 //! What a node knows, handles, sends and waits for.
 
-use crate::api::{Section, entry};
+use crate::api::{ApiSection, entry};
 
-pub const NODE: Section = Section {
+pub const NODE: ApiSection = ApiSection {
     title: "The node",
     description: "",
     entries: &[
@@ -26,7 +26,7 @@ pub const NODE: Section = Section {
     ],
 };
 
-pub const HANDLERS: Section = Section {
+pub const HANDLERS: ApiSection = ApiSection {
     title: "Handlers",
     description: "A handler is a function, `def` or `async def`, with one of these decorators. Its return value is ignored. \
            64 handlers of a node can wait at the same time (a scenario can change this); further messages queue.",
@@ -74,7 +74,7 @@ pub const HANDLERS: Section = Section {
     ],
 };
 
-pub const MESSAGES: Section = Section {
+pub const MESSAGES: ApiSection = ApiSection {
     title: "Messages",
     description: "A body is a dict that JSON can hold: text as keys, no sets, no bytes. Messages can be lost, delayed, \
            duplicated and reordered.",
@@ -102,7 +102,7 @@ pub const MESSAGES: Section = Section {
     ],
 };
 
-pub const TIME: Section = Section {
+pub const TIME: ApiSection = ApiSection {
     title: "Time",
     description: "Timers end when the process crashes.",
     entries: &[
@@ -136,7 +136,7 @@ pub const TIME: Section = Section {
     ],
 };
 
-pub const MAILBOXES: Section = Section {
+pub const MAILBOXES: ApiSection = ApiSection {
     title: "Mailboxes",
     description: "A queue with which one handler of a node can wait for another.",
     entries: &[
@@ -150,7 +150,7 @@ pub const MAILBOXES: Section = Section {
     ],
 };
 
-pub const SHOWN: Section = Section {
+pub const OUTPUT: ApiSection = ApiSection {
     title: "Output",
     description: "`print` works too, and the page shows every variable at the top level of a program.",
     entries: &[
@@ -159,7 +159,7 @@ pub const SHOWN: Section = Section {
     ],
 };
 
-pub const PYTHON: Section = Section {
+pub const PYTHON: ApiSection = ApiSection {
     title: "Python's own modules",
     description: "You can `import` `random`, `hashlib`, `base64`, `json`, `math`, `bisect`, `collections`, `itertools` and \
            others. Of `asyncio` there is only `gather`, without keyword arguments; it raises as soon as one of its calls \

@@ -1,8 +1,8 @@
 //! What a node keeps on its disk, and the connections that it has to others.
 
-use crate::api::{Section, entry};
+use crate::api::{ApiSection, entry};
 
-pub const DISK: Section = Section {
+pub const DISK: ApiSection = ApiSection {
     title: "The disk",
     description: "Files survive a crash. Creating, renaming and deleting a file is durable at once; its content is durable after a \
            sync. Unsynced content can be lost, or be there in part, or as zeros or random bytes. Positions and lengths count \
@@ -49,7 +49,7 @@ pub const DISK: Section = Section {
     ],
 };
 
-pub const CONNECTIONS: Section = Section {
+pub const CONNECTIONS: ApiSection = ApiSection {
     title: "Connections",
     description: "A connection carries bytes in order, as TCP does. Like TCP, it doesn't keep the borders between writes. `connect` \
            returns a connection, and an accept handler gets one; here it is called `conn`. It breaks when the process at either \

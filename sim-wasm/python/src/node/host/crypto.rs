@@ -3,9 +3,9 @@
 
 use super::NodeHost;
 use super::pure::crypto_error;
+use crate::interpreter::HostResponse;
 use crate::node::arguments::NodeArguments;
-use crate::node::outcomes::NodeHostResult;
-use crate::session::HostResponse;
+use crate::node::io_log::NodeHostResult;
 use monty_types::MontyObject;
 use trace::Time;
 
@@ -13,13 +13,13 @@ use trace::Time;
 const RANDOM_BYTES_MAX: i64 = 65_536;
 
 /// What the most costly slow hash costs, in milliseconds.
-const SLOW_HASH_MS_MAX: i64 = 10_000;
+const PBKDF2_COST_MS_MAX: i64 = 10_000;
 
 /// Rounds of a slow hash. Its price is paid in simulated time: the learner's own machine need not pay.
-const SLOW_HASH_ROUNDS: u32 = 64;
+const PBKDF2_ROUNDS: u32 = 64;
 
 /// As how many bytes of hashing a call counts that computes with keys of two parts.
-const KEY_PAIR_BYTES: usize = 64 * 1024;
+const PUBLIC_KEY_COST_BYTES: usize = 64 * 1024;
 
 impl NodeHost<'_> {
     pub(super) fn crypto(
@@ -28,38 +28,38 @@ impl NodeHost<'_> {
         id: u32,
         arguments: &NodeArguments<'_>,
     ) -> NodeHostResult {
-        *self.state.crypto.entry(arguments.entry.name).or_default() += 1;
-        let data = |name, what| arguments.data(name, what, None);
-        let made = match primitive {
-            "sha256" => crypto::sha256(self.counted(data("data", "what is hashed")?)).to_vec(),
+        *self.state.crypto_calls.entry(arguments.entry.name).or_default() += 1;
+        let data = |name, label| arguments.data(name, label, None);
+        let output = match primitive {
+            "sha256" => crypto::sha256(self.charge(data("data", "what is hashed")?)).to_vec(),
             "hmac_sha256" => {
                 let key = data("key", "a key")?;
-                crypto::hmac_sha256(key, self.counted(data("data", "what is tagged")?)).to_vec()
+                crypto::hmac_sha256(key, self.charge(data("data", "what is tagged")?)).to_vec()
             }
             "hkdf" => return self.hkdf(arguments),
-            "slow_hash" => return self.slow_hash(id, arguments),
-            "seal" | "open" => return self.seal(primitive == "seal", arguments),
+            "slow_hash" => return self.pbkdf2(id, arguments),
+            "seal" | "open" => return self.seal_or_open(primitive == "seal", arguments),
             "equal" => {
                 let (a, b) = (data("a", "what is compared")?, data("b", "what is compared")?);
-                return Ok(HostResponse::Value(MontyObject::bool(crypto::equal(a, self.counted(b)))));
+                return Ok(HostResponse::Value(MontyObject::bool(crypto::equal(a, self.charge(b)))));
             }
             "random_bytes" => self.random_bytes(arguments)?,
             "hex" => {
-                let data = self.counted(data("data", "what is written as hex")?);
+                let data = self.charge(data("data", "what is written as hex")?);
                 return Ok(HostResponse::Value(MontyObject::string(crypto::hex(data))));
             }
             "unhex" => {
-                let text = arguments.text("text", "hex")?;
+                let text = arguments.labelled_text("text", "hex")?;
                 crypto::unhex(text).map_err(|error| crypto_error(arguments, &error))?
             }
-            _ => return self.key_pair(primitive, arguments),
+            _ => return self.public_key_operation(primitive, arguments),
         };
-        Ok(bytes(made))
+        Ok(bytes(output))
     }
 
     /// Counts the bytes that a primitive goes through.
-    fn counted<'a>(&mut self, data: &'a [u8]) -> &'a [u8] {
-        self.handles(data.len());
+    fn charge<'a>(&mut self, data: &'a [u8]) -> &'a [u8] {
+        self.charge_bytes(data.len());
         data
     }
 
@@ -67,39 +67,39 @@ impl NodeHost<'_> {
         let secret = arguments.data("secret", "a secret", None)?;
         let salt = arguments.data("salt", "a salt", Some(b""))?;
         let info = arguments.data("info", "info", Some(b""))?;
-        let most = crypto::DERIVED_BYTES_MAX as i64;
-        let length = arguments.whole("length", "the length of a key", 1..=most, Some(32))?;
+        let max = crypto::DERIVED_BYTES_MAX as i64;
+        let length = arguments.integer_in("length", "the length of a key", 1..=max, Some(32))?;
         crypto::hkdf(secret, salt, info, length as usize)
             .map(bytes)
             .map_err(|error| crypto_error(arguments, &error))
     }
 
-    fn slow_hash(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    fn pbkdf2(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let password = arguments.data("password", "a password", None)?;
         let salt = arguments.data("salt", "a salt", None)?;
-        let cost = arguments.whole("cost_ms", "cost_ms", 1..=SLOW_HASH_MS_MAX, None)?;
-        self.handles(KEY_PAIR_BYTES);
+        let cost = arguments.integer_in("cost_ms", "cost_ms", 1..=PBKDF2_COST_MS_MAX, None)?;
+        self.charge_bytes(PUBLIC_KEY_COST_BYTES);
         let salt = [salt, &cost.to_be_bytes()].concat();
-        let hash = crypto::pbkdf2(password, &salt, SLOW_HASH_ROUNDS)
+        let hash = crypto::pbkdf2(password, &salt, PBKDF2_ROUNDS)
             .map_err(|error| crypto_error(arguments, &error))?;
-        self.occupy(id, Time::from_ms(cost.unsigned_abs()), Some(MontyObject::bytes(hash)))
+        self.occupy_core(id, Time::from_ms(cost.unsigned_abs()), Some(MontyObject::bytes(hash)))
     }
 
-    fn seal(&mut self, seals: bool, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    fn seal_or_open(&mut self, is_seal: bool, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let (key, nonce) = (arguments.bytes("key", "a key")?, arguments.bytes("nonce", "a nonce")?);
         let associated = arguments.data("associated", "associated data", Some(b""))?;
-        let made = if seals {
+        let output = if is_seal {
             let plaintext = arguments.data("plaintext", "what is sealed", None)?;
-            crypto::seal(key, nonce, self.counted(plaintext), associated)
+            crypto::seal(key, nonce, self.charge(plaintext), associated)
         } else {
-            crypto::open(key, nonce, self.counted(arguments.bytes("box", "a box")?), associated)
+            crypto::open(key, nonce, self.charge(arguments.bytes("box", "a box")?), associated)
         };
-        made.map(bytes).map_err(|error| crypto_error(arguments, &error))
+        output.map(bytes).map_err(|error| crypto_error(arguments, &error))
     }
 
-    fn key_pair(&mut self, primitive: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
-        self.handles(KEY_PAIR_BYTES);
-        let made = match primitive {
+    fn public_key_operation(&mut self, primitive: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        self.charge_bytes(PUBLIC_KEY_COST_BYTES);
+        let output = match primitive {
             "x25519_public" => crypto::x25519_public(arguments.bytes("secret", "a secret")?).map(Vec::from),
             "x25519_shared" => {
                 let public = arguments.bytes("public", "a public share")?;
@@ -108,17 +108,17 @@ impl NodeHost<'_> {
             "ed25519_public" => crypto::ed25519_public(arguments.bytes("seed", "a seed")?).map(Vec::from),
             "ed25519_sign" => {
                 let message = arguments.data("message", "a message", None)?;
-                crypto::ed25519_sign(arguments.bytes("seed", "a seed")?, self.counted(message)).map(Vec::from)
+                crypto::ed25519_sign(arguments.bytes("seed", "a seed")?, self.charge(message)).map(Vec::from)
             }
             _ => {
                 let message = arguments.data("message", "a message", None)?;
                 let public = arguments.bytes("public", "a public key")?;
                 let signature = arguments.bytes("signature", "a signature")?;
-                let valid = crypto::ed25519_verify(public, self.counted(message), signature);
+                let valid = crypto::ed25519_verify(public, self.charge(message), signature);
                 return Ok(HostResponse::Value(MontyObject::bool(valid)));
             }
         };
-        made.map(bytes).map_err(|error| crypto_error(arguments, &error))
+        output.map(bytes).map_err(|error| crypto_error(arguments, &error))
     }
 
     /// The next bytes of this life's own stream: apart from Python's `random`, and from everybody else.
@@ -127,17 +127,17 @@ impl NodeHost<'_> {
         arguments: &NodeArguments<'_>,
     ) -> Result<Vec<u8>, crate::node::arguments::NodePyError> {
         let count =
-            arguments.whole("count", "count, a number of bytes,", 0..=RANDOM_BYTES_MAX, None)? as usize;
-        self.handles(count);
-        let mut made = Vec::with_capacity(count + crypto::HASH_BYTES);
-        while made.len() < count {
+            arguments.integer_in("count", "count, a number of bytes,", 0..=RANDOM_BYTES_MAX, None)? as usize;
+        self.charge_bytes(count);
+        let mut output = Vec::with_capacity(count + crypto::HASH_BYTES);
+        while output.len() < count {
             let (seed, block) = self.state.random;
             self.state.random.1 += 1;
-            let from = [b"netsplit random bytes ".as_slice(), &seed.to_le_bytes(), &block.to_le_bytes()];
-            made.extend(crypto::sha256(&from.concat()));
+            let input = [b"netsplit random bytes ".as_slice(), &seed.to_le_bytes(), &block.to_le_bytes()];
+            output.extend(crypto::sha256(&input.concat()));
         }
-        made.truncate(count);
-        Ok(made)
+        output.truncate(count);
+        Ok(output)
     }
 }
 

@@ -1,10 +1,10 @@
 //! The node's disk.
 
 use super::NodeHost;
+use crate::interpreter::HostResponse;
 use crate::node::arguments::{NodeArguments, NodePyError, disk_error, text};
-use crate::node::outcomes::NodeHostResult;
-use crate::node::state::Purpose;
-use crate::session::HostResponse;
+use crate::node::io_log::NodeHostResult;
+use crate::node::state::TimerPurpose;
 use engine::{DiskError, Drive};
 use monty_types::MontyObject;
 
@@ -12,14 +12,16 @@ impl NodeHost<'_> {
     pub(super) fn disk(&mut self, operation: &str, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
         match operation {
             "sync" => self.sync(id, arguments),
-            "list" | "exists" | "size" => self.witnessed(|host| host.read_metadata(operation, arguments)),
+            "list" | "exists" | "size" => {
+                self.record_or_replay(|host| host.read_metadata(operation, arguments))
+            }
             "read" | "read_bytes" | "read_lines" => {
-                self.may_do(1)?;
-                self.witnessed(|host| host.read(operation, arguments))
+                self.check_effect_limit(1)?;
+                self.record_or_replay(|host| host.read(operation, arguments))
             }
             _ => {
-                self.may_do(1)?;
-                self.witnessed(|host| host.change(operation, arguments))
+                self.check_effect_limit(1)?;
+                self.record_or_replay(|host| host.modify(operation, arguments))
             }
         }
     }
@@ -30,7 +32,7 @@ impl NodeHost<'_> {
         if operation == "list" {
             return Ok(HostResponse::Value(MontyObject::list(disk.list().map(text))));
         }
-        let name = file(arguments)?;
+        let name = file_name(arguments)?;
         Ok(HostResponse::Value(if operation == "exists" {
             MontyObject::bool(disk.exists(name))
         } else {
@@ -39,15 +41,15 @@ impl NodeHost<'_> {
     }
 
     fn read(&mut self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
-        let content = self.content(arguments);
+        let content = self.read_content(arguments);
         let content = match content {
             // A file that is not there has no lines, as after the very first start.
-            Err(Reading::Disk(DiskError::Missing(_))) if operation == "read_lines" => Vec::new(),
-            Err(Reading::Disk(error)) => return Err(disk_error(error)),
-            Err(Reading::Arguments(error)) => return Err(error),
+            Err(FileReadError::Disk(DiskError::Missing(_))) if operation == "read_lines" => Vec::new(),
+            Err(FileReadError::Disk(error)) => return Err(disk_error(error)),
+            Err(FileReadError::Arguments(error)) => return Err(error),
             Ok(content) => content,
         };
-        self.handles(content.len());
+        self.charge_bytes(content.len());
         Ok(HostResponse::Value(match operation {
             "read_bytes" => MontyObject::bytes(content),
             "read" => text(&String::from_utf8_lossy(&content)),
@@ -55,79 +57,81 @@ impl NodeHost<'_> {
         }))
     }
 
-    fn content(&mut self, arguments: &NodeArguments<'_>) -> Result<Vec<u8>, Reading> {
-        let name = file(arguments)?;
-        let at = arguments.bytes_count("at", "at, a place in the file,")?.unwrap_or(0);
-        let length = arguments.bytes_count("length", "length, a number of bytes,")?;
+    fn read_content(&mut self, arguments: &NodeArguments<'_>) -> Result<Vec<u8>, FileReadError> {
+        let name = file_name(arguments)?;
+        let offset = arguments.byte_count("at", "at, a place in the file,")?.unwrap_or(0);
+        let length = arguments.byte_count("length", "length, a number of bytes,")?;
         if self.state.is_inspecting {
             // Whoever looks must leave no trace: no cost, no count, no planned death.
             let mut copy = self.disk.disk().clone();
-            return Ok(copy.read_at(name, at, length.unwrap_or(usize::MAX))?.to_vec());
+            return Ok(copy.read_at(name, offset, length.unwrap_or(usize::MAX))?.to_vec());
         }
-        Ok(match (at, length) {
+        Ok(match (offset, length) {
             (0, None) => self.disk.read(name, self.effects)?,
-            _ => self.disk.read_at(name, at, length.unwrap_or(usize::MAX), self.effects)?,
+            _ => self.disk.read_at(name, offset, length.unwrap_or(usize::MAX), self.effects)?,
         })
     }
 
-    fn change(&mut self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
-        let name = file(arguments)?;
-        let done = match operation {
+    fn modify(&mut self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
+        let name = file_name(arguments)?;
+        let result = match operation {
             "append" => {
                 let data = arguments.data("data", "what is written", None)?;
                 self.disk.append(name, data, self.effects)
             }
             "write" => {
                 let data = arguments.data("data", "what is written", None)?;
-                match arguments.bytes_count("at", "at, a place in the file,")? {
+                match arguments.byte_count("at", "at, a place in the file,")? {
                     None => self.disk.write(name, data, self.effects),
-                    Some(at) => self.disk.write_at(name, data, at, self.effects),
+                    Some(offset) => self.disk.write_at(name, data, offset, self.effects),
                 }
             }
             "truncate" => {
-                let length = arguments.bytes_count("length", "a length")?.unwrap_or(0);
+                let length = arguments.byte_count("length", "a length")?.unwrap_or(0);
                 self.disk.truncate(name, length, self.effects)
             }
-            "rename" => self.disk.rename(name, arguments.text("to", "a file's new name")?, self.effects),
+            "rename" => {
+                self.disk.rename(name, arguments.labelled_text("to", "a file's new name")?, self.effects)
+            }
             _ => self.disk.delete(name, self.effects),
         };
-        done.map(|()| HostResponse::none()).map_err(disk_error)
+        result.map(|()| HostResponse::none()).map_err(disk_error)
     }
 
     fn sync(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
-        let name = file(arguments)?;
-        self.room(1)?;
-        if let stopped @ HostResponse::Stop = self.witnessed(|host| must_exist(host.disk, name))? {
-            return Ok(stopped);
+        let name = file_name(arguments)?;
+        self.check_wait_limit(1)?;
+        if let abort @ HostResponse::Abort = self.record_or_replay(|host| check_exists(host.disk, name))? {
+            return Ok(abort);
         }
-        let token = self.token(Purpose::Synced { call: id, file: name.to_owned() });
+        let token = self.register_token(TimerPurpose::Synced { call: id, file: name.to_owned() });
         self.disk.sync(name, token, self.effects);
-        Ok(HostResponse::Wait)
+        Ok(HostResponse::Pending)
     }
 }
 
 /// Why something could not be read.
-enum Reading {
+enum FileReadError {
     Arguments(NodePyError),
     Disk(DiskError),
 }
 
-impl From<NodePyError> for Reading {
+impl From<NodePyError> for FileReadError {
     fn from(error: NodePyError) -> Self {
         Self::Arguments(error)
     }
 }
 
-impl From<DiskError> for Reading {
+impl From<DiskError> for FileReadError {
     fn from(error: DiskError) -> Self {
         Self::Disk(error)
     }
 }
 
-fn file<'a>(arguments: &NodeArguments<'a>) -> Result<&'a str, NodePyError> {
-    arguments.text("name", "a file's name")
+fn file_name<'a>(arguments: &NodeArguments<'a>) -> Result<&'a str, NodePyError> {
+    arguments.labelled_text("name", "a file's name")
 }
 
-fn must_exist(drive: &Drive, name: &str) -> NodeHostResult {
+fn check_exists(drive: &Drive, name: &str) -> NodeHostResult {
     drive.disk().size(name).map(|_| HostResponse::none()).map_err(disk_error)
 }

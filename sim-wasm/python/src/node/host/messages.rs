@@ -1,11 +1,11 @@
 //! Messages: what a program sends, in whose name, and the answers that it waits for.
 
 use super::NodeHost;
+use crate::interpreter::HostResponse;
 use crate::node::arguments::{NodeArguments, NodePyError};
-use crate::node::outcomes::NodeHostResult;
-use crate::node::state::Purpose;
-use crate::session::HostResponse;
-use crate::values::{from_python, view_from_python, words};
+use crate::node::io_log::NodeHostResult;
+use crate::node::state::TimerPurpose;
+use crate::values::{describe_value, from_python, view_from_python};
 use engine::{Effect, Limits};
 use monty_types::{CallArgs, ExcType};
 use std::sync::Arc;
@@ -19,9 +19,9 @@ const MESSAGE_COST_FACTOR: usize = 4;
 
 impl NodeHost<'_> {
     pub(super) fn send(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
-        let (to, body) = self.envelope(arguments)?;
+        let (to, body) = self.read_envelope(arguments)?;
         let from = self.sender(arguments)?;
-        self.may_do(1)?;
+        self.check_effect_limit(1)?;
         let payload = Arc::new(Payload::Body(body));
         self.effects.push(if from == self.me {
             Effect::Send { to, payload }
@@ -35,33 +35,36 @@ impl NodeHost<'_> {
         if arguments.get("src").is_none() {
             return Ok(self.me);
         }
-        let name = arguments.text("src", "src, a sender's name,")?;
-        self.directory.id(name).ok_or_else(|| (ExcType::ValueError, self.nobody(name)))
+        let name = arguments.labelled_text("src", "src, a sender's name,")?;
+        self.directory.id(name).ok_or_else(|| (ExcType::ValueError, self.unknown_process(name)))
     }
 
-    fn envelope(&mut self, arguments: &NodeArguments<'_>) -> Result<(ProcessId, Value), NodePyError> {
-        let of = arguments.entry.name;
+    fn read_envelope(&mut self, arguments: &NodeArguments<'_>) -> Result<(ProcessId, Value), NodePyError> {
+        let function = arguments.entry.name;
         let dest = arguments.get("dest");
         let Some(name) = dest.and_then(|dest| dest.as_str()) else {
-            let got = dest.map_or("nothing".to_owned(), words);
+            let actual = dest.map_or("nothing".to_owned(), describe_value);
             return Err((
                 ExcType::TypeError,
-                format!("{of}(dest, body): dest is a name such as \"n2\", not {got}"),
+                format!("{function}(dest, body): dest is a name such as \"n2\", not {actual}"),
             ));
         };
         let body = arguments.get("body");
         let Some(body) = body.filter(|body| body.type_name() == "dict") else {
-            let got = body.map_or("nothing".to_owned(), words);
-            return Err((ExcType::TypeError, format!("{of}(dest, body): body is a dict, not {got}")));
+            let actual = body.map_or("nothing".to_owned(), describe_value);
+            return Err((
+                ExcType::TypeError,
+                format!("{function}(dest, body): body is a dict, not {actual}"),
+            ));
         };
-        let body =
-            from_python(body).map_err(|why| (ExcType::TypeError, format!("a message cannot hold {why}")))?;
-        self.handles(MESSAGE_COST_FACTOR * body.footprint());
-        let to = self.directory.id(name).ok_or_else(|| (ExcType::ValueError, self.nobody(name)))?;
+        let body = from_python(body)
+            .map_err(|reason| (ExcType::TypeError, format!("a message cannot hold {reason}")))?;
+        self.charge_bytes(MESSAGE_COST_FACTOR * body.footprint());
+        let to = self.directory.id(name).ok_or_else(|| (ExcType::ValueError, self.unknown_process(name)))?;
         Ok((to, body))
     }
 
-    pub(super) fn nobody(&self, name: &str) -> String {
+    pub(super) fn unknown_process(&self, name: &str) -> String {
         let name: String = name.chars().take(NAME_CHARS_MAX).collect();
         format!("nobody is called {name:?}; there is {}", self.directory.names().join(", "))
     }
@@ -71,11 +74,11 @@ impl NodeHost<'_> {
         let Some(line) = arguments.get("text").and_then(|line| line.as_str()) else {
             return Err((ExcType::TypeError, "emit takes one line of JSON, a str".to_owned()));
         };
-        self.may_do(1)?;
-        match self.opened(line) {
+        self.check_effect_limit(1)?;
+        match self.parse_envelope(line) {
             Ok((to, body)) => self.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(body)) }),
-            Err((severity, why)) => {
-                let message = format!("a line was not sent: {why}");
+            Err((severity, reason)) => {
+                let message = format!("a line was not sent: {reason}");
                 let advice = Some(format!("The line was: {}", line.chars().take(200).collect::<String>()));
                 self.report(severity, message, advice);
             }
@@ -85,13 +88,14 @@ impl NodeHost<'_> {
 
     /// The receiver and the body of a line. That nobody has the receiver's name is only worth a note:
     /// it may have come in with a message that the wire had damaged.
-    fn opened(&self, line: &str) -> Result<(ProcessId, Value), (Severity, String)> {
-        let error = |why: String| (Severity::Error, why);
+    fn parse_envelope(&self, line: &str) -> Result<(ProcessId, Value), (Severity, String)> {
+        let error = |reason: String| (Severity::Error, reason);
         let bytes_max = Limits::default().message_bytes_max;
         if line.len() > bytes_max {
             return Err(error(format!("it is longer than {} kB", bytes_max / 1024)));
         }
-        let envelope = Value::from_json(line).map_err(|why| error(format!("it is not JSON ({why})")))?;
+        let envelope =
+            Value::from_json(line).map_err(|reason| error(format!("it is not JSON ({reason})")))?;
         let field = |key: &str| envelope.get(key).and_then(Value::as_text);
         let me = self.directory.name(self.me);
         match field("src") {
@@ -105,41 +109,41 @@ impl NodeHost<'_> {
         if !matches!(body, Value::Map(_)) {
             return Err(error("its \"body\" is no object".to_owned()));
         }
-        let to = self.directory.id(dest).ok_or_else(|| (Severity::Note, self.nobody(dest)))?;
+        let to = self.directory.id(dest).ok_or_else(|| (Severity::Note, self.unknown_process(dest)))?;
         Ok((to, body.clone()))
     }
 
     pub(super) fn rpc(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
-        let (to, body) = self.envelope(arguments)?;
-        let after = arguments.span("timeout", Some(Time::from_ms(1_000)))?;
-        self.room(2)?;
+        let (to, body) = self.read_envelope(arguments)?;
+        let after = arguments.duration_or("timeout", Some(Time::from_ms(1_000)))?;
+        self.check_wait_limit(2)?;
         let msg_id = self.state.next_msg_id;
         self.state.next_msg_id += 1;
         let Value::Map(mut pairs) = body else { return Ok(HostResponse::none()) };
         pairs.retain(|(key, _)| key != "msg_id");
         pairs.push(("msg_id".to_owned(), Value::Int(msg_id)));
         self.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(Value::Map(pairs))) });
-        let token = self.set_timer(after, Purpose::Expire { msg_id, after_ms: after.as_ms() });
-        self.state.calls.insert(msg_id, (id, token));
-        Ok(HostResponse::Wait)
+        let token = self.set_timer(after, TimerPurpose::RpcTimeout { msg_id, after_ms: after.as_ms() });
+        self.state.pending_rpcs.insert(msg_id, (id, token));
+        Ok(HostResponse::Pending)
     }
 
     /// A message of a type for which the program has no step: refused, if it asks for an answer.
-    pub(super) fn reject_unhandled(&mut self, args: &CallArgs) -> NodeHostResult {
-        let Some(message) = args.arg(0).and_then(|message| view_from_python(message).ok()) else {
+    pub(super) fn reject_unhandled(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+        let Some(message) = raw_args.arg(0).and_then(|message| view_from_python(message).ok()) else {
             return Ok(HostResponse::none());
         };
         let body = message.get("body").cloned().unwrap_or(Value::Null);
         let sender = message.get("src").and_then(Value::as_text).and_then(|src| self.directory.id(src));
         if let (Some(to), Some(msg_id)) = (sender, body.get("msg_id")) {
             let kind = body.get("type").cloned().unwrap_or(Value::Null);
-            let refusal = Value::map([
+            let response = Value::map([
                 ("type", Value::text("error")),
                 ("in_reply_to", msg_id.clone()),
                 ("code", Value::Int(10)),
                 ("text", Value::Text(format!("no step for messages of type {kind}"))),
             ]);
-            self.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(refusal)) });
+            self.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(response)) });
         }
         Ok(HostResponse::none())
     }

@@ -1,21 +1,21 @@
 //! What a node's program may ask for: the host functions behind `../prelude/node.py`. They note what
-//! is asked; [`super::core`] decides what comes of it.
+//! is asked; [`super::runtime`] decides what comes of it.
 
 mod crypto;
 mod disk;
 mod messages;
+mod output;
 mod pure;
-mod shown;
 mod streams;
 mod time;
 
-pub use streams::{number, refused, unanswered};
+pub use streams::{connect_timeout, connection_refused, socket_handle};
 
-use super::arguments::{NodeArguments, NodePyError, data_of, flood, text, whole};
-use super::outcomes::{NodeHostResult, Outcomes};
-use super::state::{IncarnationState, Job};
-use crate::api::{Entry, NODE_PAGE};
-use crate::session::{Host, HostResponse};
+use super::arguments::{NodeArguments, NodePyError, data_of, integer_at, text, too_many_effects};
+use super::io_log::{IoLog, NodeHostResult};
+use super::state::{HandlerJob, IncarnationState};
+use crate::api::{ApiEntry, NODE_PAGE};
+use crate::interpreter::{Host, HostResponse};
 use engine::{Directory, Drive, Effect, Limits, Signer, Streams};
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::{ProcessId, Time, Value};
@@ -30,10 +30,10 @@ const CALLS_PER_INPUT_MAX: u32 = 200_000;
 const BYTES_PER_CALL: usize = 1024;
 
 /// Start steps of one program.
-const STARTS_MAX: i64 = 1_000;
+const START_HANDLERS_MAX: i64 = 1_000;
 
 /// What a look at a node may not ask for: it would change how the run goes on.
-const ACTS: &[&str] = &[
+const MUTATING_FUNCTIONS: &[&str] = &[
     "node.exit",
     "disk.append",
     "disk.write",
@@ -68,12 +68,12 @@ pub struct NodeHost<'a> {
 }
 
 impl Host for NodeHost<'_> {
-    fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> HostResponse {
-        let bytes = args.args().map(|value| data_of(value).map_or(0, <[u8]>::len)).sum();
-        self.handles(bytes);
-        let result = match NODE_PAGE.behind(name) {
-            Some(entry) => self.offered(entry, id, args),
-            None => self.inside(id, name, args),
+    fn call(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> HostResponse {
+        let bytes = raw_args.args().map(|value| data_of(value).map_or(0, <[u8]>::len)).sum();
+        self.charge_bytes(bytes);
+        let result = match NODE_PAGE.entry_for_host_function(name) {
+            Some(entry) => self.call_public(entry, id, raw_args),
+            None => self.call_internal(id, name, raw_args),
         };
         result.unwrap_or_else(|(kind, message)| HostResponse::Raise(kind, message))
     }
@@ -83,10 +83,10 @@ impl Host for NodeHost<'_> {
     }
 
     fn print(&mut self, line: String) {
-        if self.may_do(1).is_ok() {
+        if self.check_effect_limit(1).is_ok() {
             self.effects.push(Effect::Log(line));
         } else {
-            self.state.flooded = true;
+            self.state.has_dropped_output = true;
         }
     }
 
@@ -98,27 +98,27 @@ impl Host for NodeHost<'_> {
 
 impl NodeHost<'_> {
     /// What the reference page tells of.
-    fn offered(&mut self, entry: &'static Entry, id: u32, args: &CallArgs) -> NodeHostResult {
+    fn call_public(&mut self, entry: &'static ApiEntry, id: u32, raw_args: &CallArgs) -> NodeHostResult {
         let name = entry.name;
         // What is imported by its own name is withheld when it is imported.
         if name.contains('.') && self.state.is_withheld(name) {
             return Err((ExcType::AttributeError, format!("`{name}` isn't available in this task")));
         }
-        if self.state.is_inspecting && ACTS.contains(&name) {
+        if self.state.is_inspecting && MUTATING_FUNCTIONS.contains(&name) {
             return Err((ExcType::RuntimeError, format!("{name}: a view can only read state")));
         }
         let hidden = usize::from(name.starts_with("conn."));
-        let arguments = NodeArguments::new(entry, args, hidden)?;
+        let arguments = NodeArguments::new(entry, raw_args, hidden)?;
         match name.split_once('.') {
             Some(("disk", operation)) => self.disk(operation, id, &arguments),
             Some(("conn", operation)) => self.connection(operation, &arguments),
             Some(("crypto", primitive)) => self.crypto(primitive, id, &arguments),
-            Some(("node", what)) => Ok(self.node(what)),
-            _ => self.plain(name, id, &arguments),
+            Some(("node", method)) => Ok(self.call_node_method(method)),
+            _ => self.call_function(name, id, &arguments),
         }
     }
 
-    fn plain(&mut self, name: &str, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    fn call_function(&mut self, name: &str, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
         match name {
             "send" => self.send(arguments),
             "emit" => self.emit(arguments),
@@ -133,42 +133,42 @@ impl NodeHost<'_> {
             "verify" => self.verify(arguments),
             "pack" => self.pack(arguments),
             "unpack" => self.unpack(arguments),
-            "fold" => self.fold(id, arguments),
-            "unfold" => self.unfold(id, arguments),
+            "fold" => self.compress(id, arguments),
+            "unfold" => self.decompress(id, arguments),
             "log" => self.log(arguments),
             "metric" => self.metric(arguments),
-            other => Err(unknown(other)),
+            other => Err(unknown_function(other)),
         }
     }
 
     /// What the prelude alone asks for.
-    fn inside(&mut self, id: u32, name: &str, args: &CallArgs) -> NodeHostResult {
+    fn call_internal(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> NodeHostResult {
         match name {
             "_sim_next" => {
-                self.state.idle.push_back(id);
-                Ok(HostResponse::Wait)
+                self.state.idle_workers.push_back(id);
+                Ok(HostResponse::Pending)
             }
             "_sim_next_look" => {
-                self.state.looker = Some(id);
-                Ok(HostResponse::Wait)
+                self.state.inspector = Some(id);
+                Ok(HostResponse::Pending)
             }
             "_sim_identity" => Ok(HostResponse::Value(self.identity())),
-            "_sim_timer" => self.timer(args),
-            "_sim_mailbox_id" => Ok(HostResponse::Value(self.mailbox_id())),
-            "_sim_wait" => self.wait(id, args),
-            "_sim_wake" => self.wake(args),
-            "_sim_peer" => self.peer(args),
-            "_sim_listen" => self.listen(id, args),
-            "_sim_salted" => self.salted(args),
-            "_sim_tick" => self.tick(args),
-            "_sim_starts" => self.starts(args),
-            "_sim_no_step" => self.reject_unhandled(args),
-            "_sim_returned" => Ok(self.returned(args)),
-            "_sim_unawaited" => Ok(self.unawaited(args)),
-            "_sim_failed" => Ok(self.failed(args)),
-            "_sim_show" => Ok(self.show(args)),
-            "_sim_view" => self.view(args),
-            other => Err(unknown(other)),
+            "_sim_timer" => self.set_callback_timer(raw_args),
+            "_sim_mailbox_id" => Ok(HostResponse::Value(self.new_mailbox_id())),
+            "_sim_wait" => self.wait_for_mailbox(id, raw_args),
+            "_sim_wake" => self.wake_mailbox_waiter(raw_args),
+            "_sim_peer" => self.peer(raw_args),
+            "_sim_listen" => self.wait_for_socket(id, raw_args),
+            "_sim_salted" => self.salted_hash(raw_args),
+            "_sim_tick" => self.count_iteration(raw_args),
+            "_sim_starts" => self.enqueue_start_handlers(raw_args),
+            "_sim_no_step" => self.reject_unhandled(raw_args),
+            "_sim_returned" => Ok(self.report_ignored_return(raw_args)),
+            "_sim_unawaited" => Ok(self.report_missing_await(raw_args)),
+            "_sim_failed" => Ok(self.record_failure(raw_args)),
+            "_sim_show" => Ok(self.record_variable(raw_args)),
+            "_sim_view" => self.record_view(raw_args),
+            other => Err(unknown_function(other)),
         }
     }
 
@@ -197,22 +197,22 @@ impl NodeHost<'_> {
     }
 
     /// It registers a step of a kind, or ends.
-    fn node(&mut self, what: &str) -> HostResponse {
-        match what {
+    fn call_node_method(&mut self, method: &str) -> HostResponse {
+        match method {
             "exit" => {
-                self.state.exited = true;
-                return HostResponse::Stop;
+                self.state.has_exited = true;
+                return HostResponse::Abort;
             }
             "raw" => self.state.reads_text = true,
-            "accept" => self.state.accepts = true,
+            "accept" => self.state.accepts_connections = true,
             _ => {}
         }
         HostResponse::none()
     }
 
-    fn starts(&mut self, args: &CallArgs) -> NodeHostResult {
-        for number in 0..whole(args, 0, "start")?.min(STARTS_MAX) {
-            self.state.backlog.push_back(Job {
+    fn enqueue_start_handlers(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+        for number in 0..integer_at(raw_args, 0, "start")?.min(START_HANDLERS_MAX) {
+            self.state.backlog.push_back(HandlerJob {
                 kind: "start",
                 key: Value::Int(number),
                 argument: Value::Null,
@@ -224,16 +224,16 @@ impl NodeHost<'_> {
     // ---- how much ----------------------------------------------------------------------------
 
     /// Whether this step may do so many more things.
-    fn may_do(&self, things: usize) -> Result<(), NodePyError> {
-        let most = Limits::default().effects_per_handler_max;
-        if self.effects.len() + things <= most { Ok(()) } else { Err(flood()) }
+    fn check_effect_limit(&self, count: usize) -> Result<(), NodePyError> {
+        let max = Limits::default().effects_per_handler_max;
+        if self.effects.len() + count <= max { Ok(()) } else { Err(too_many_effects()) }
     }
 
     /// Whether the program may wait for one more thing, which takes so many effects.
-    fn room(&self, effects: usize) -> Result<(), NodePyError> {
-        self.may_do(effects)?;
-        let listening: usize = self.state.listeners.values().map(Vec::len).sum();
-        if self.state.timers.len() + listening < WAITING_MAX {
+    fn check_wait_limit(&self, effects: usize) -> Result<(), NodePyError> {
+        self.check_effect_limit(effects)?;
+        let socket_waiters: usize = self.state.socket_waiters.values().map(Vec::len).sum();
+        if self.state.timers.len() + socket_waiters < WAITING_MAX {
             return Ok(());
         }
         Err((
@@ -243,31 +243,31 @@ impl NodeHost<'_> {
     }
 
     /// Counts the handling of so many bytes among what the program asks for: it takes real time.
-    fn handles(&mut self, bytes: usize) {
+    fn charge_bytes(&mut self, bytes: usize) {
         let calls = u32::try_from(bytes / BYTES_PER_CALL).unwrap_or(u32::MAX);
         self.state.call_count = self.state.call_count.saturating_add(calls);
     }
 
     /// Does something whose outcome is not a function of the program's inputs; in a life that is lived
     /// again it is not done, and comes out as it did.
-    fn witnessed(&mut self, act: impl FnOnce(&mut Self) -> NodeHostResult) -> NodeHostResult {
-        if let Some((recorded, effects)) = self.outcomes().next_replayed() {
+    fn record_or_replay(&mut self, io: impl FnOnce(&mut Self) -> NodeHostResult) -> NodeHostResult {
+        if let Some((recorded, effects)) = self.io_log().next_replayed() {
             // They count as they did, and go nowhere.
             self.effects.extend((0..effects).map(|_| Effect::Log(String::new())));
             return recorded;
         }
         let before = self.effects.len();
-        let result = act(self);
+        let result = io(self);
         let effects = self.effects.len() - before;
-        self.outcomes().keep(&result, effects);
+        self.io_log().record(&result, effects);
         result
     }
 
-    fn outcomes(&mut self) -> &mut Outcomes {
-        if self.state.is_inspecting { &mut self.state.looked } else { &mut self.state.outcomes }
+    fn io_log(&mut self) -> &mut IoLog {
+        if self.state.is_inspecting { &mut self.state.inspection_io_log } else { &mut self.state.io_log }
     }
 }
 
-fn unknown(name: &str) -> NodePyError {
+fn unknown_function(name: &str) -> NodePyError {
     (ExcType::RuntimeError, format!("the playground has no {name}: please report this"))
 }

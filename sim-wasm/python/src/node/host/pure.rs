@@ -1,50 +1,51 @@
 //! What is computed at once from the arguments: signatures, numbers as bytes, squeezed bytes, hashes.
 
 use super::NodeHost;
+use crate::interpreter::HostResponse;
 use crate::node::arguments::{NodeArguments, NodePyError, data_of};
-use crate::node::outcomes::NodeHostResult;
-use crate::session::HostResponse;
+use crate::node::io_log::NodeHostResult;
 use crate::values::from_python;
 use crypto::CryptoError;
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::{Time, Value};
 
 /// Bytes that a core folds in a microsecond, and that it unfolds.
-const FOLDED_PER_MICROSECOND: u64 = 50;
-const UNFOLDED_PER_MICROSECOND: u64 = 200;
+const COMPRESS_BYTES_PER_MICROSECOND: u64 = 50;
+const DECOMPRESS_BYTES_PER_MICROSECOND: u64 = 200;
 
 impl NodeHost<'_> {
     // ---- signatures --------------------------------------------------------------------------
 
     pub(super) fn sign(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
-        let body = canonical(arguments)?;
-        self.handles(body.len());
+        let body = canonical_body(arguments)?;
+        self.charge_bytes(body.len());
         Ok(HostResponse::Value(MontyObject::string(format_signature(self.notary.sign(self.me, &body)))))
     }
 
     /// What a liar may have sent, a name or a mark of no use, is no error.
     pub(super) fn verify(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
-        let node = arguments.text("node", "node, the name of who should have signed,")?;
-        let body = canonical(arguments)?;
-        self.handles(body.len());
-        let found = arguments.get("mark").and_then(|value| value.as_str());
+        let node = arguments.labelled_text("node", "node, the name of who should have signed,")?;
+        let body = canonical_body(arguments)?;
+        self.charge_bytes(body.len());
+        let signature = arguments.get("mark").and_then(|value| value.as_str());
         let signer = self.directory.id(node);
-        let good = signer
-            .is_some_and(|signer| found == Some(format_signature(self.notary.sign(signer, &body)).as_str()));
-        Ok(HostResponse::Value(MontyObject::bool(good)))
+        let is_valid = signer.is_some_and(|signer| {
+            signature == Some(format_signature(self.notary.sign(signer, &body)).as_str())
+        });
+        Ok(HostResponse::Value(MontyObject::bool(is_valid)))
     }
 
     // ---- bytes -------------------------------------------------------------------------------
 
     pub(super) fn pack(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
-        let width = arguments.whole("width", "width, a number of bytes,", 1..=8, None)?;
+        let width = arguments.integer_in("width", "width, a number of bytes,", 1..=8, None)?;
         // Python's numbers may be wider than those that come in here, by the one bit that has no sign.
         let wide = arguments.get("number").filter(|number| number.type_name() == "int");
         let wide =
             wide.filter(|number| number.as_float().is_some_and(|number| (1e18..2e19).contains(&number)));
         let number = match wide.and_then(|number| number.py_repr().parse::<u64>().ok()) {
             Some(number) => number,
-            None => arguments.whole("number", "number", 0..=i64::MAX, None)?.unsigned_abs(),
+            None => arguments.integer_in("number", "number", 0..=i64::MAX, None)?.unsigned_abs(),
         };
         crypto::pack(number, width as usize).map(bytes).map_err(|_| {
             let message = format!("pack: {number} does not fit into {width} bytes");
@@ -63,28 +64,28 @@ impl NodeHost<'_> {
         Ok(HostResponse::Value(MontyObject::tuple([half(number >> 32), half(number)])))
     }
 
-    pub(super) fn fold(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn compress(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let data = arguments.data("data", "what is folded", None)?;
-        let folded = crypto::compress(data).map_err(|error| crypto_error(arguments, &error))?;
-        self.handles(data.len().saturating_mul(8));
-        let cost = Time((data.len() as u64).div_ceil(FOLDED_PER_MICROSECOND));
-        self.occupy(id, cost, Some(MontyObject::bytes(folded)))
+        let compressed = crypto::compress(data).map_err(|error| crypto_error(arguments, &error))?;
+        self.charge_bytes(data.len().saturating_mul(8));
+        let cost = Time((data.len() as u64).div_ceil(COMPRESS_BYTES_PER_MICROSECOND));
+        self.occupy_core(id, cost, Some(MontyObject::bytes(compressed)))
     }
 
-    pub(super) fn unfold(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
+    pub(super) fn decompress(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let data = arguments.bytes("data", "what is unfolded")?;
-        let most = crypto::UNCOMPRESSED_BYTES_MAX as i64;
-        let limit = arguments.whole("limit", "limit, a number of bytes,", 0..=most, Some(most))?;
+        let max = crypto::UNCOMPRESSED_BYTES_MAX as i64;
+        let limit = arguments.integer_in("limit", "limit, a number of bytes,", 0..=max, Some(max))?;
         let plain =
             crypto::decompress(data, limit as usize).map_err(|error| crypto_error(arguments, &error))?;
-        self.handles(plain.len());
-        let cost = Time((plain.len() as u64).div_ceil(UNFOLDED_PER_MICROSECOND));
-        self.occupy(id, cost, Some(MontyObject::bytes(plain)))
+        self.charge_bytes(plain.len());
+        let cost = Time((plain.len() as u64).div_ceil(DECOMPRESS_BYTES_PER_MICROSECOND));
+        self.occupy_core(id, cost, Some(MontyObject::bytes(plain)))
     }
 
     /// A number for a text or bytes that is another in each life of a node, as Python's `hash` gives.
-    pub(super) fn salted(&mut self, args: &CallArgs) -> NodeHostResult {
-        let value = args.arg(0);
+    pub(super) fn salted_hash(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+        let value = raw_args.arg(0);
         let data = value.and_then(data_of).unwrap_or_default();
         let salt = self.state.random.0.to_le_bytes();
         let hash = crypto::sha256(&[b"netsplit hash ".as_slice(), &salt, data].concat());
@@ -107,20 +108,20 @@ fn format_signature(format_signature: u64) -> String {
 }
 
 /// A body as one text, whatever the order in which its keys were put in.
-fn canonical(arguments: &NodeArguments<'_>) -> Result<String, NodePyError> {
+fn canonical_body(arguments: &NodeArguments<'_>) -> Result<String, NodePyError> {
     let name = arguments.entry.name;
     let Some(body) = arguments.get("body") else { return Ok(Value::Null.to_json()) };
     let body = from_python(body)
-        .map_err(|why| (ExcType::TypeError, format!("{name}: a message cannot hold {why}")))?;
-    Ok(sorted(body).to_json())
+        .map_err(|reason| (ExcType::TypeError, format!("{name}: a message cannot hold {reason}")))?;
+    Ok(sort_keys(body).to_json())
 }
 
-fn sorted(value: Value) -> Value {
+fn sort_keys(value: Value) -> Value {
     match value {
-        Value::List(items) => Value::List(items.into_iter().map(sorted).collect()),
+        Value::List(items) => Value::List(items.into_iter().map(sort_keys).collect()),
         Value::Map(mut pairs) => {
             pairs.sort_by(|(a, _), (b, _)| a.cmp(b));
-            Value::Map(pairs.into_iter().map(|(key, value)| (key, sorted(value))).collect())
+            Value::Map(pairs.into_iter().map(|(key, value)| (key, sort_keys(value))).collect())
         }
         leaf => leaf,
     }
@@ -132,7 +133,7 @@ mod tests {
 
     #[test]
     fn the_order_of_keys_makes_no_difference_at_any_depth() {
-        let body = |json| sorted(Value::from_json(json).unwrap()).to_json();
+        let body = |json| sort_keys(Value::from_json(json).unwrap()).to_json();
         assert_eq!(
             body(r#"{"b": [{"d": 1, "c": 2}], "a": 0}"#),
             body(r#"{"a": 0, "b": [{"c": 2, "d": 1}]}"#)

@@ -1,10 +1,10 @@
 //! Time: sleeping, working, timers, clocks, and steps that wait for one another.
 
 use super::NodeHost;
-use crate::node::arguments::{NodeArguments, span, whole};
-use crate::node::outcomes::NodeHostResult;
-use crate::node::state::Purpose;
-use crate::session::HostResponse;
+use crate::interpreter::HostResponse;
+use crate::node::arguments::{NodeArguments, duration_of, integer_at};
+use crate::node::io_log::NodeHostResult;
+use crate::node::state::TimerPurpose;
 use engine::Effect;
 use monty_types::{CallArgs, ExcType, MontyObject};
 use std::collections::VecDeque;
@@ -12,54 +12,54 @@ use trace::Time;
 
 impl NodeHost<'_> {
     pub(super) fn sleep(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
-        let after = arguments.span("ms", None)?;
-        self.room(1)?;
-        self.set_timer(after, Purpose::Wake { call: id });
-        Ok(HostResponse::Wait)
+        let after = arguments.duration_or("ms", None)?;
+        self.check_wait_limit(1)?;
+        self.set_timer(after, TimerPurpose::Wake { call: id });
+        Ok(HostResponse::Pending)
     }
 
     pub(super) fn work(&mut self, id: u32, arguments: &NodeArguments<'_>) -> NodeHostResult {
-        let cost = arguments.span("ms", None)?;
-        self.occupy(id, cost, None)
+        let cost = arguments.duration_or("ms", None)?;
+        self.occupy_core(id, cost, None)
     }
 
     /// Occupies a core; whoever called goes on behind that, with `result`.
-    pub(super) fn occupy(&mut self, id: u32, cost: Time, result: Option<MontyObject>) -> NodeHostResult {
-        self.room(1)?;
-        let token = self.token(Purpose::Wake { call: id });
+    pub(super) fn occupy_core(&mut self, id: u32, cost: Time, result: Option<MontyObject>) -> NodeHostResult {
+        self.check_wait_limit(1)?;
+        let token = self.register_token(TimerPurpose::Wake { call: id });
         if let Some(result) = result {
-            self.state.results.insert(id, HostResponse::Value(result));
+            self.state.work_results.insert(id, HostResponse::Value(result));
         }
         self.effects.push(Effect::Work { token, cost });
-        Ok(HostResponse::Wait)
+        Ok(HostResponse::Pending)
     }
 
     /// Sets the timer of an `every` or `after`.
-    pub(super) fn timer(&mut self, args: &CallArgs) -> NodeHostResult {
-        let value = args
+    pub(super) fn set_callback_timer(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+        let value = raw_args
             .arg(0)
             .filter(|ms| ms.type_name() != "NoneType")
             .ok_or_else(|| (ExcType::TypeError, "ms is missing: how many milliseconds?".to_owned()))?;
-        let after = span(value, "ms")?;
-        let repeats = args.arg(1).and_then(|repeats| repeats.as_bool()).unwrap_or_default();
+        let after = duration_of(value, "ms")?;
+        let repeats = raw_args.arg(1).and_then(|repeats| repeats.as_bool()).unwrap_or_default();
         if repeats && after == Time::ZERO {
             return Err((ExcType::ValueError, "every(ms, step) needs at least 1 ms".to_owned()));
         }
-        self.room(1)?;
-        let token = self.set_timer(after, Purpose::Callback { period: repeats.then_some(after) });
+        self.check_wait_limit(1)?;
+        let token = self.set_timer(after, TimerPurpose::Callback { period: repeats.then_some(after) });
         Ok(HostResponse::Value(MontyObject::int(token as i64)))
     }
 
     /// A new token, and what it is for.
-    pub(super) fn token(&mut self, purpose: Purpose) -> u64 {
+    pub(super) fn register_token(&mut self, purpose: TimerPurpose) -> u64 {
         self.state.next_token += 1;
         self.state.timers.insert(self.state.next_token, purpose);
         self.state.next_token
     }
 
     /// Sets a timer under a new token.
-    pub fn set_timer(&mut self, after: Time, purpose: Purpose) -> u64 {
-        let token = self.token(purpose);
+    pub fn set_timer(&mut self, after: Time, purpose: TimerPurpose) -> u64 {
+        let token = self.register_token(purpose);
         self.effects.push(Effect::SetTimer { token, after });
         token
     }
@@ -82,30 +82,31 @@ impl NodeHost<'_> {
 
     // ---- mailboxes ---------------------------------------------------------------------------
 
-    pub(super) fn mailbox_id(&mut self) -> MontyObject {
+    pub(super) fn new_mailbox_id(&mut self) -> MontyObject {
         self.state.next_mailbox += 1;
         MontyObject::int(i64::from(self.state.next_mailbox))
     }
 
-    pub(super) fn wait(&mut self, id: u32, args: &CallArgs) -> NodeHostResult {
-        let mailbox = u32::try_from(whole(args, 0, "take")?).unwrap_or_default();
-        self.room(1)?;
-        let left = match args.arg(1).filter(|left| left.type_name() != "NoneType") {
+    pub(super) fn wait_for_mailbox(&mut self, id: u32, raw_args: &CallArgs) -> NodeHostResult {
+        let mailbox = u32::try_from(integer_at(raw_args, 0, "take")?).unwrap_or_default();
+        self.check_wait_limit(1)?;
+        let remaining = match raw_args.arg(1).filter(|remaining| remaining.type_name() != "NoneType") {
             None => None,
-            Some(left) if left.as_float().is_some_and(|left| left <= 0.0) => {
+            Some(remaining) if remaining.as_float().is_some_and(|remaining| remaining <= 0.0) => {
                 return Err((ExcType::TimeoutError, "nothing was put into the mailbox in time".to_owned()));
             }
-            Some(left) => Some(span(left, "timeout")?),
+            Some(remaining) => Some(duration_of(remaining, "timeout")?),
         };
-        let token = left.map(|left| self.set_timer(left, Purpose::GiveUp { mailbox, call: id }));
-        self.state.takers.entry(mailbox).or_default().push_back((id, token));
-        Ok(HostResponse::Wait)
+        let token = remaining
+            .map(|remaining| self.set_timer(remaining, TimerPurpose::MailboxTimeout { mailbox, call: id }));
+        self.state.mailbox_waiters.entry(mailbox).or_default().push_back((id, token));
+        Ok(HostResponse::Pending)
     }
 
-    pub(super) fn wake(&mut self, args: &CallArgs) -> NodeHostResult {
-        let mailbox = u32::try_from(whole(args, 0, "put")?).unwrap_or_default();
-        let taker = self.state.takers.get_mut(&mailbox).and_then(VecDeque::pop_front);
-        if let Some((call, token)) = taker {
+    pub(super) fn wake_mailbox_waiter(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+        let mailbox = u32::try_from(integer_at(raw_args, 0, "put")?).unwrap_or_default();
+        let waiter = self.state.mailbox_waiters.get_mut(&mailbox).and_then(VecDeque::pop_front);
+        if let Some((call, token)) = waiter {
             if let Some(token) = token {
                 self.cancel_timer(token);
             }

@@ -2,8 +2,8 @@
 //! that it may read, or the records of a long run would be far larger than the run.
 
 use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, Done};
-use crate::session::HostResponse;
+use super::host::{DirectorHost, HostResult};
+use crate::interpreter::HostResponse;
 use checkers::{Check, Location, Record, list_delta};
 use engine::{CurrentViews, FieldChange, ViewChange, ViewSnapshot, World};
 use std::collections::BTreeSet;
@@ -16,37 +16,37 @@ const SMALL_VALUES_MAX: usize = 32;
 const VALUES_MAX: usize = 4_000_000;
 
 /// The setting of a log that may be told by what is new in it.
-const LOG: &str = "log";
+const LOG_SETTING: &str = "log";
 
 impl DirectorHost<'_> {
     /// `watch("n1", fields=["term"])`: views are written down from here on.
-    pub(super) fn watch_views(&mut self, arguments: &Arguments<'_>) -> Done {
-        let named = arguments
-            .rest
-            .iter()
-            .map(|name| self.who(Some(*name)).map_err(|(_, message)| arguments.value_error(message)));
-        let named = named.collect::<Result<Vec<_>, _>>()?;
-        let wanted = "a list of the fields that checks read, such as [\"role\", \"term\"]";
-        let fields = arguments.items("fields", wanted)?.unwrap_or_default();
+    pub(super) fn watch_views(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let processes = arguments.rest.iter().map(|name| {
+            self.resolve_name(Some(*name)).map_err(|(_, message)| arguments.value_error(message))
+        });
+        let processes = processes.collect::<Result<Vec<_>, _>>()?;
+        let expected = "a list of the fields that checks read, such as [\"role\", \"term\"]";
+        let fields = arguments.items("fields", expected)?.unwrap_or_default();
         let fields: Option<Vec<String>> =
             fields.iter().map(|name| name.as_str().map(str::to_owned)).collect();
-        self.world.record_views(&named, &fields.ok_or_else(|| arguments.wants("fields", wanted))?);
-        self.state.watches = true;
+        self.world
+            .record_views(&processes, &fields.ok_or_else(|| arguments.expected_error("fields", expected))?);
+        self.state.records_views = true;
         Ok(HostResponse::none())
     }
 
     /// What the watched views were, for a check with these options.
-    pub(super) fn watched(
+    pub(super) fn view_records(
         &mut self,
         check: &Check,
         options: &[(String, Value)],
         arguments: &Arguments<'_>,
     ) -> Result<Vec<Record>, PyError> {
-        if !self.state.watches {
+        if !self.state.records_views {
             return Err(arguments.value_error("no views were written down: call watch() after cluster(...)"));
         }
         self.world.refresh_views();
-        records(self.world, &Reads::of(check, options)).ok_or_else(|| {
+        records(self.world, &FieldSelection::of(check, options)).ok_or_else(|| {
             arguments.value_error(
                 "the views are too large to be judged whole: let `field` name a smaller part of them",
             )
@@ -55,70 +55,70 @@ impl DirectorHost<'_> {
 }
 
 /// What a check may read.
-struct Reads {
+struct FieldSelection {
     /// Every text that is set for it, the names of fields among them; `None` when it reads whole views.
-    words: Option<Vec<String>>,
+    strings: Option<Vec<String>>,
     /// The field with a log of Raft.
     log: Option<String>,
 }
 
-impl Reads {
+impl FieldSelection {
     fn of(check: &Check, options: &[(String, Value)]) -> Self {
         let value = |setting: &Setting| {
             let option = options.iter().find(|(name, _)| name == setting.name);
             option.map_or_else(|| setting.value_type.default(), |(_, value)| value.clone())
         };
-        let mut words = Vec::new();
-        check.settings.iter().for_each(|setting| add_words(&value(setting), &mut words));
+        let mut strings = Vec::new();
+        check.settings.iter().for_each(|setting| collect_strings(&value(setting), &mut strings));
         let reads_all = check
             .settings
             .iter()
             .any(|setting| setting.name == "field" && value(setting).as_text().is_some_and(str::is_empty));
-        let log = check.settings.iter().find(|setting| setting.name == LOG);
+        let log = check.settings.iter().find(|setting| setting.name == LOG_SETTING);
         let log = log.and_then(|setting| value(setting).as_text().map(str::to_owned));
-        Self { words: (!reads_all).then_some(words), log }
+        Self { strings: (!reads_all).then_some(strings), log }
     }
 
     /// Whether a field may be read, for all that is known: its name, or a path into it, is set somewhere.
-    fn reads(&self, field: &str) -> bool {
-        self.words.as_ref().is_none_or(|words| words.iter().any(|word| word.contains(field)))
+    fn includes(&self, field: &str) -> bool {
+        self.strings.as_ref().is_none_or(|strings| strings.iter().any(|string| string.contains(field)))
     }
 }
 
-fn add_words(value: &Value, words: &mut Vec<String>) {
+fn collect_strings(value: &Value, strings: &mut Vec<String>) {
     match value {
-        Value::Text(text) => words.push(text.clone()),
-        Value::List(items) => items.iter().for_each(|item| add_words(item, words)),
+        Value::Text(text) => strings.push(text.clone()),
+        Value::List(items) => items.iter().for_each(|item| collect_strings(item, strings)),
         Value::Map(pairs) => pairs.iter().for_each(|(key, value)| {
-            words.push(key.clone());
-            add_words(value, words);
+            strings.push(key.clone());
+            collect_strings(value, strings);
         }),
         _ => {}
     }
 }
 
 /// A record for each change of a view; `None` when they would be too large.
-fn records(world: &World, reads: &Reads) -> Option<Vec<Record>> {
-    let (mut shown, mut known) = (CurrentViews::default(), BTreeSet::new());
-    let mut left = VALUES_MAX;
+fn records(world: &World, selection: &FieldSelection) -> Option<Vec<Record>> {
+    let (mut views, mut seen_processes) = (CurrentViews::default(), BTreeSet::new());
+    let mut remaining = VALUES_MAX;
     let record = |snapshot: &ViewSnapshot| {
-        shown.apply(snapshot);
+        views.apply(snapshot);
         // The first record has all fields, so that a complaint about a missing one can list them.
-        let is_first = known.insert(snapshot.process);
-        let what = match shown.get(snapshot.process) {
+        let is_first = seen_processes.insert(snapshot.process);
+        let view = match views.get(snapshot.process) {
             None => Value::Null,
             Some(Value::Map(pairs)) => {
-                let read = pairs.iter().filter_map(|(name, value)| {
-                    let field = select_field(name, value, snapshot, reads, is_first)?;
+                let fields = pairs.iter().filter_map(|(name, value)| {
+                    let field = select_field(name, value, snapshot, selection, is_first)?;
                     Some((name.clone(), field))
                 });
-                Value::Map(read.collect())
+                Value::Map(fields.collect())
             }
             Some(other) => other.clone(),
         };
-        left = left.checked_sub(what.count())?;
-        let who = world.directory().name(snapshot.process).to_owned();
-        Some(Record { location: Location(snapshot.event.0), at: snapshot.at, node: who, value: what })
+        remaining = remaining.checked_sub(view.count())?;
+        let process = world.directory().name(snapshot.process).to_owned();
+        Some(Record { location: Location(snapshot.event.0), at: snapshot.at, node: process, value: view })
     };
     world.views().map(record).collect()
 }
@@ -128,19 +128,21 @@ fn select_field(
     name: &str,
     value: &Value,
     snapshot: &ViewSnapshot,
-    reads: &Reads,
+    selection: &FieldSelection,
     is_first: bool,
 ) -> Option<Value> {
     match value {
-        Value::List(items) if reads.log.as_deref() == Some(name) => Some(match change_of(name, snapshot) {
-            Some(FieldChange::Spliced { prefix_len: kept, suffix: more }) => list_delta(*kept, more.clone()),
-            Some(_) => list_delta(0, items.clone()),
-            None if matches!(snapshot.change, ViewChange::Whole(_)) => list_delta(0, items.clone()),
-            None => list_delta(items.len(), Vec::new()),
-        }),
+        Value::List(items) if selection.log.as_deref() == Some(name) => {
+            Some(match change_of(name, snapshot) {
+                Some(FieldChange::Spliced { prefix_len, suffix }) => list_delta(*prefix_len, suffix.clone()),
+                Some(_) => list_delta(0, items.clone()),
+                None if matches!(snapshot.change, ViewChange::Whole(_)) => list_delta(0, items.clone()),
+                None => list_delta(items.len(), Vec::new()),
+            })
+        }
         _ => {
-            let mut room = SMALL_VALUES_MAX;
-            (is_first || reads.reads(name) || is_small(value, &mut room)).then(|| value.clone())
+            let mut remaining = SMALL_VALUES_MAX;
+            (is_first || selection.includes(name) || is_small(value, &mut remaining)).then(|| value.clone())
         }
     }
 }
@@ -151,12 +153,12 @@ fn change_of<'a>(name: &str, snapshot: &'a ViewSnapshot) -> Option<&'a FieldChan
 }
 
 /// Whether a value is made of so few others; looks at no more of them than that.
-fn is_small(value: &Value, left: &mut usize) -> bool {
-    let Some(rest) = left.checked_sub(1) else { return false };
-    *left = rest;
+fn is_small(value: &Value, remaining: &mut usize) -> bool {
+    let Some(rest) = remaining.checked_sub(1) else { return false };
+    *remaining = rest;
     match value {
-        Value::List(items) => items.iter().all(|item| is_small(item, left)),
-        Value::Map(pairs) => pairs.iter().all(|(_, value)| is_small(value, left)),
+        Value::List(items) => items.iter().all(|item| is_small(item, remaining)),
+        Value::Map(pairs) => pairs.iter().all(|(_, value)| is_small(value, remaining)),
         Value::Text(text) => text.len() <= 1_000,
         _ => true,
     }

@@ -1,9 +1,9 @@
 //! What a scenario may do to clocks and disks, and see of them.
 
 use super::arguments::{Arguments, PyError};
-use super::host::{DirectorHost, Done, in_ms};
-use super::reading::{dict, files_of};
-use crate::session::HostResponse;
+use super::host::{DirectorHost, HostResult, time_to_python};
+use super::queries::{dict, files_to_python};
+use crate::interpreter::HostResponse;
 use engine::{CrashPolicy, Disk, DiskCounters, DiskRules, World};
 use monty_types::MontyObject;
 use trace::{ProcessId, ProcessKind, Time};
@@ -11,10 +11,10 @@ use trace::{ProcessId, ProcessKind, Time};
 impl DirectorHost<'_> {
     // ---- clocks --------------------------------------------------------------------------------
 
-    pub(super) fn date(&mut self, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn set_date(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let text = arguments.text("text")?;
-        let date = read_date(text).ok_or_else(|| {
-            arguments.wants("text", "a date of 1970 to 2999 as YYYY-MM-DD HH:MM or HH:MM:SS")
+        let date = parse_date(text).ok_or_else(|| {
+            arguments.expected_error("text", "a date of 1970 to 2999 as YYYY-MM-DD HH:MM or HH:MM:SS")
         })?;
         if self.world.now() > Time::ZERO {
             return Err(arguments.value_error("it sets when the run begins: call it before any time passes"));
@@ -27,128 +27,139 @@ impl DirectorHost<'_> {
         &mut self,
         arguments: &Arguments<'_>,
         shift: fn(&mut World, ProcessId, i64),
-    ) -> Done {
-        let (who, by) = (self.machine(arguments)?, arguments.shift("ms")?);
-        shift(self.world, who, by);
+    ) -> HostResult {
+        let (process, offset) = (self.hardware_target(arguments)?, arguments.clock_offset("ms")?);
+        shift(self.world, process, offset);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn smear(&mut self, arguments: &Arguments<'_>) -> Done {
-        let (who, by, over) = (self.machine(arguments)?, arguments.shift("ms")?, arguments.some_ms("over")?);
-        self.world.smear_clock(who, by, over);
+    pub(super) fn smear_clock(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let (process, offset, over) = (
+            self.hardware_target(arguments)?,
+            arguments.clock_offset("ms")?,
+            arguments.positive_duration("over")?,
+        );
+        self.world.smear_clock(process, offset, over);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn drift(&mut self, arguments: &Arguments<'_>) -> Done {
-        let who = self.machine(arguments)?;
+    pub(super) fn set_drift(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let process = self.hardware_target(arguments)?;
         // A clock that stands still or goes back would never let a timer fire.
-        let ppm = arguments.whole("ppm", -900_000, 9_000_000)?.and_then(|ppm| i32::try_from(ppm).ok());
-        self.world.set_drift(who, ppm.unwrap_or_default());
+        let ppm = arguments.integer("ppm", -900_000, 9_000_000)?.and_then(|ppm| i32::try_from(ppm).ok());
+        self.world.set_drift(process, ppm.unwrap_or_default());
         Ok(HostResponse::none())
     }
 
-    pub(super) fn uncertainty(&mut self, arguments: &Arguments<'_>) -> Done {
-        let who = self.machine(arguments)?;
-        let uncertainty = arguments.ms("ms")?.unwrap_or_default();
-        self.world.set_uncertainty(who, uncertainty);
+    pub(super) fn set_uncertainty(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let process = self.hardware_target(arguments)?;
+        let uncertainty = arguments.duration("ms")?.unwrap_or_default();
+        self.world.set_uncertainty(process, uncertainty);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn true_time(&self) -> Done {
-        Ok(HostResponse::Value(in_ms(self.world.epoch() + self.world.now())))
+    pub(super) fn true_time(&self) -> HostResult {
+        Ok(HostResponse::Value(time_to_python(self.world.epoch() + self.world.now())))
     }
 
-    pub(super) fn read_clock(&self, arguments: &Arguments<'_>) -> Done {
-        let who = self.machine(arguments)?;
-        Ok(HostResponse::Value(in_ms(self.world.wall_clock(who).unwrap_or_default())))
+    pub(super) fn read_clock(&self, arguments: &Arguments<'_>) -> HostResult {
+        let process = self.hardware_target(arguments)?;
+        Ok(HostResponse::Value(time_to_python(self.world.wall_clock(process).unwrap_or_default())))
     }
 
     // ---- disks ---------------------------------------------------------------------------------
 
-    pub(super) fn disk_rules(&mut self, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn set_disk_rules(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let update = DiskRulesUpdate::read(arguments)?;
-        let named = arguments.get("names").is_some();
-        let mut whose = self.several(arguments, "names")?;
-        if !named {
+        let has_names = arguments.get("names").is_some();
+        let mut processes = self.process_list_argument(arguments, "names")?;
+        if !has_names {
             let mut rules = self.world.disk_rules();
             update.apply(&mut rules);
             self.world.set_disk_rules(rules);
             let count = self.world.directory().names().len();
             let all = (0..count).filter_map(|index| u32::try_from(index).ok()).map(ProcessId);
-            whose = all.filter(|process| self.world.kind(*process) != Some(ProcessKind::Client)).collect();
+            processes =
+                all.filter(|process| self.world.kind(*process) != Some(ProcessKind::Client)).collect();
         }
-        whose.into_iter().for_each(|process| self.world.change_disk(process, |rules| update.apply(rules)));
+        processes
+            .into_iter()
+            .for_each(|process| self.world.change_disk(process, |rules| update.apply(rules)));
         Ok(HostResponse::none())
     }
 
-    pub(super) fn disk_full(&mut self, arguments: &Arguments<'_>) -> Done {
-        let (who, full) = (self.machine(arguments)?, arguments.flag("yes", true)?);
-        self.world.set_disk_full(who, full);
+    pub(super) fn set_disk_full(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let (process, full) = (self.hardware_target(arguments)?, arguments.flag("yes", true)?);
+        self.world.set_disk_full(process, full);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn unreadable(&mut self, arguments: &Arguments<'_>) -> Done {
-        let (who, file) = (self.machine(arguments)?, arguments.text("file")?);
+    pub(super) fn set_unreadable(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let (process, file) = (self.hardware_target(arguments)?, arguments.text("file")?);
         let unreadable = arguments.flag("yes", true)?;
-        if self.world.set_unreadable(who, file, unreadable) {
+        if self.world.set_unreadable(process, file, unreadable) {
             Ok(HostResponse::none())
         } else {
-            Err(self.no_file(arguments, who))
+            Err(self.missing_file_error(arguments, process))
         }
     }
 
-    pub(super) fn rot(&mut self, arguments: &Arguments<'_>) -> Done {
-        let (who, file) = (self.machine(arguments)?, arguments.text("file")?);
+    pub(super) fn flip_bit(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let (process, file) = (self.hardware_target(arguments)?, arguments.text("file")?);
         let at = arguments.count("at", 0, u32::MAX)?.unwrap_or_default();
         let bit = arguments.count("bit", 0, 7)?.unwrap_or_default();
-        let Some(length) = self.disk(who).and_then(|disk| disk.size(file).ok()) else {
-            return Err(self.no_file(arguments, who));
+        let Some(length) = self.disk(process).and_then(|disk| disk.size(file).ok()) else {
+            return Err(self.missing_file_error(arguments, process));
         };
-        if self.world.flip_bit(who, file, at as usize, u8::try_from(bit).unwrap_or_default()) {
+        if self.world.flip_bit(process, file, at as usize, u8::try_from(bit).unwrap_or_default()) {
             return Ok(HostResponse::none());
         }
         Err(arguments
             .value_error(format!("{file:?} has {length} bytes, counted from 0: there is no byte {at}")))
     }
 
-    pub(super) fn fail_sync(&mut self, arguments: &Arguments<'_>) -> Done {
-        let (who, file) = (self.machine(arguments)?, arguments.text("file")?);
-        self.world.fail_next_sync(who, file);
+    pub(super) fn fail_sync(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let (process, file) = (self.hardware_target(arguments)?, arguments.text("file")?);
+        self.world.fail_next_sync(process, file);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn misdirect(&mut self, arguments: &Arguments<'_>) -> Done {
-        let who = self.machine(arguments)?;
-        let sectors = arguments.whole("sectors", -1_000_000, 1_000_000)?.filter(|sectors| *sectors != 0);
-        let sectors = sectors.ok_or_else(|| arguments.wants("sectors", "a whole number that is not 0"))?;
-        self.world.misdirect_next_write(who, sectors);
+    pub(super) fn misdirect_write(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let process = self.hardware_target(arguments)?;
+        let sectors = arguments.integer("sectors", -1_000_000, 1_000_000)?.filter(|sectors| *sectors != 0);
+        let sectors =
+            sectors.ok_or_else(|| arguments.expected_error("sectors", "a whole number that is not 0"))?;
+        self.world.misdirect_next_write(process, sectors);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn erase(&mut self, arguments: &Arguments<'_>) -> Done {
-        let who = self.machine(arguments)?;
-        self.world.erase_disk(who);
+    pub(super) fn erase_disk(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let process = self.hardware_target(arguments)?;
+        self.world.erase_disk(process);
         Ok(HostResponse::none())
     }
 
-    pub(super) fn files(&self, arguments: &Arguments<'_>) -> Done {
-        let who = self.machine(arguments)?;
-        let files = self.disk(who).map(|disk| files_of(disk.list().map(|name| (name, disk.content(name)))));
+    pub(super) fn disk_files(&self, arguments: &Arguments<'_>) -> HostResult {
+        let process = self.hardware_target(arguments)?;
+        let files = self
+            .disk(process)
+            .map(|disk| files_to_python(disk.list().map(|name| (name, disk.content(name)))));
         Ok(HostResponse::Value(files.unwrap_or_else(MontyObject::none)))
     }
 
-    pub(super) fn durable(&self, arguments: &Arguments<'_>) -> Done {
-        let who = self.machine(arguments)?;
-        let files =
-            self.disk(who).map(|disk| files_of(disk.durable_files().map(|(name, data)| (name, Some(data)))));
+    pub(super) fn durable_files(&self, arguments: &Arguments<'_>) -> HostResult {
+        let process = self.hardware_target(arguments)?;
+        let files = self
+            .disk(process)
+            .map(|disk| files_to_python(disk.durable_files().map(|(name, data)| (name, Some(data)))));
         Ok(HostResponse::Value(files.unwrap_or_else(MontyObject::none)))
     }
 
-    pub(super) fn counters(&self, arguments: &Arguments<'_>) -> Done {
-        let (who, file) = (self.machine(arguments)?, arguments.maybe_text("file")?);
-        let counted =
-            self.disk(who).map(|disk| file.map_or_else(|| disk.totals(), |file| disk.counters(file)));
-        let DiskCounters { reads, writes, syncs, bytes_read, bytes_written } = counted.unwrap_or_default();
+    pub(super) fn disk_counters(&self, arguments: &Arguments<'_>) -> HostResult {
+        let (process, file) = (self.hardware_target(arguments)?, arguments.optional_text("file")?);
+        let counters =
+            self.disk(process).map(|disk| file.map_or_else(|| disk.totals(), |file| disk.counters(file)));
+        let DiskCounters { reads, writes, syncs, bytes_read, bytes_written } = counters.unwrap_or_default();
         let number = |count: u64| MontyObject::int(count as i64);
         Ok(HostResponse::Value(dict([
             ("reads", number(reads)),
@@ -163,7 +174,7 @@ impl DirectorHost<'_> {
         self.world.disk(process)
     }
 
-    fn no_file(&self, arguments: &Arguments<'_>, process: ProcessId) -> PyError {
+    fn missing_file_error(&self, arguments: &Arguments<'_>, process: ProcessId) -> PyError {
         let known: Vec<&str> =
             self.disk(process).map(|disk| disk.list().take(12).collect()).unwrap_or_default();
         let known = if known.is_empty() {
@@ -192,19 +203,18 @@ struct DiskRulesUpdate {
 
 impl DiskRulesUpdate {
     fn read(arguments: &Arguments<'_>) -> Result<Self, PyError> {
-        let most = u32::try_from(DiskRules::CAPACITY_MAX).unwrap_or(u32::MAX);
-        let bytes = |name: &str, least| {
-            arguments.count(name, least, most).map(|count| count.map(|bytes| bytes as usize))
-        };
+        let max = u32::try_from(DiskRules::CAPACITY_MAX).unwrap_or(u32::MAX);
+        let bytes =
+            |name: &str, min| arguments.count(name, min, max).map(|count| count.map(|bytes| bytes as usize));
         let crashes = [("lost", CrashPolicy::Lost), ("kept", CrashPolicy::Kept), ("torn", CrashPolicy::Torn)];
         Ok(Self {
             capacity: bytes("capacity", 0)?,
             sector: bytes("sector", 1)?,
             page: bytes("page", 1)?,
-            read_time: arguments.ms("read_ms")?,
-            write_time: arguments.ms("write_ms")?,
-            sync_time: arguments.ms("sync_ms")?,
-            crash: arguments.word("crash", &crashes)?,
+            read_time: arguments.duration("read_ms")?,
+            write_time: arguments.duration("write_ms")?,
+            sync_time: arguments.duration("sync_ms")?,
+            crash: arguments.choice("crash", &crashes)?,
         })
     }
 
@@ -220,10 +230,10 @@ impl DiskRulesUpdate {
 }
 
 /// A date such as `2026-03-01 12:00`, as microseconds since 1970.
-fn read_date(text: &str) -> Option<Time> {
+fn parse_date(text: &str) -> Option<Time> {
     let (day, time) = text.split_once(' ').unwrap_or((text, "00:00"));
     let numbers =
-        |text: &str, separator: char| text.split(separator).map(digits).collect::<Option<Vec<i64>>>();
+        |text: &str, separator: char| text.split(separator).map(parse_digits).collect::<Option<Vec<i64>>>();
     let (day, time) = (numbers(day, '-')?, numbers(time, ':')?);
     let ([year, month, day], [hour, minute, rest @ ..]) = (day.as_slice(), time.as_slice()) else {
         return None;
@@ -243,7 +253,7 @@ fn read_date(text: &str) -> Option<Time> {
 }
 
 /// A number of up to four digits.
-fn digits(text: &str) -> Option<i64> {
+fn parse_digits(text: &str) -> Option<i64> {
     let is_short = (1..=4).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
     if is_short { text.parse().ok() } else { None }
 }
@@ -271,8 +281,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn dates_are_read_as_calendars_count_them() {
-        let seconds = |text| read_date(text).map(|at| at.0 / 1_000_000);
+    fn dates_follow_the_gregorian_calendar() {
+        let seconds = |text| parse_date(text).map(|at| at.0 / 1_000_000);
         assert_eq!(seconds("1970-01-01 00:00"), Some(0));
         assert_eq!(seconds("2000-02-29 00:00:01"), Some(951_782_401));
         assert_eq!(seconds("2026-03-01 12:00"), Some(1_772_366_400));

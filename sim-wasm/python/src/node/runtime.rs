@@ -1,12 +1,12 @@
 //! One life of a node's program: an interpreter, its workers, and what they wait for.
 
-use super::Rules;
+use super::NodeRules;
 use super::arguments::NodePyError;
-use super::host::{NodeHost, number, refused, unanswered};
-use super::outcomes::Outcomes;
-use super::state::{IncarnationState, Job, Purpose, Want};
-use crate::program::Program;
-use crate::session::{Brake, HostResponse, Session};
+use super::host::{NodeHost, connect_timeout, connection_refused, socket_handle};
+use super::io_log::IoLog;
+use super::state::{HandlerJob, IncarnationState, SocketInterest, TimerPurpose};
+use crate::interpreter::{HostResponse, Interpreter, TimeLimit};
+use crate::program::NodeProgram;
 use crate::values::to_python;
 use engine::{Context, Delivery, Effect, Input, Notice, Socket};
 use monty_types::{ExcType, MontyException, MontyObject};
@@ -17,32 +17,32 @@ use trace::{Payload, ProcessId, Value};
 const BACKLOG_MAX: usize = 10_000;
 
 /// What the exception says that ends a program which is woken again and again at the same instant.
-pub const TIME_STANDS_STILL: &str = "simulated time stands still";
+pub const TOO_MANY_WAKEUPS: &str = "simulated time stands still";
 
 const PRELUDE: &str = include_str!("../prelude/node.py");
 
 /// A life in progress.
 #[derive(Debug)]
-pub struct Core {
-    session: Session,
+pub struct NodeRuntime {
+    interpreter: Interpreter,
     /// What it waits for.
     pub state: IncarnationState,
     /// Steps that may wait at once.
     workers: usize,
-    jobs: u64,
-    watched: Option<u64>,
+    job_count: u64,
+    uncaught_job: Option<u64>,
     /// What the interpreter calls the program's files, in their order.
-    pub files: Vec<String>,
+    pub script_names: Vec<String>,
 }
 
-impl Core {
+impl NodeRuntime {
     /// A life that has not begun. The job numbered `watched` runs without its worker catching what it
     /// raises, so that the exception arrives here with the lines it came through.
-    pub fn new(context: &Context<'_>, rules: &Rules, watched: Option<u64>) -> Self {
-        let session = Session::new(context.seed, Brake::LEARNERS);
+    pub fn new(context: &Context<'_>, rules: &NodeRules, uncaught_job: Option<u64>) -> Self {
+        let interpreter = Interpreter::new(context.seed, TimeLimit::LEARNER_CODE);
         let state = IncarnationState::new(context.incarnation, context.seed, rules);
-        let workers = rules.workers.clamp(1, Rules::WORKERS_MAX);
-        Self { session, state, workers, jobs: 0, watched, files: Vec::new() }
+        let workers = rules.workers.clamp(1, NodeRules::WORKERS_MAX);
+        Self { interpreter, state, workers, job_count: 0, uncaught_job, script_names: Vec::new() }
     }
 
     /// Loads the program and runs its start steps. `ticks` says that its loops count their rounds.
@@ -51,31 +51,31 @@ impl Core {
     /// The exception that ended it.
     pub fn start(
         &mut self,
-        program: &Program,
-        ticks: bool,
+        program: &NodeProgram,
+        count_iterations: bool,
         context: &mut Context<'_>,
     ) -> Result<(), MontyException> {
         self.feed(PRELUDE, context)?;
         for file in &program.files {
-            let name = self.session.next_file();
-            self.files.push(name.clone());
-            self.feed(if ticks { &file.ticking } else { &file.text }, context)?;
-            if let Some(last) = self.files.last_mut()
-                && self.session.next_file() == name
+            let name = self.interpreter.next_script_name();
+            self.script_names.push(name.clone());
+            self.feed(if count_iterations { &file.instrumented_text } else { &file.text }, context)?;
+            if let Some(last) = self.script_names.last_mut()
+                && self.interpreter.next_script_name() == name
             {
                 // An empty source uses up no name: the next one gets it.
                 last.clear();
             }
-            if let Some(exception) = self.session.end_waiting() {
+            if let Some(exception) = self.interpreter.abort_top_level_await() {
                 return Err(exception);
             }
         }
-        self.feed(&driver(program, self.workers), context)?;
-        self.pump(context)
+        self.feed(&driver_source(program, self.workers), context)?;
+        self.run_until_blocked(context)
     }
 
     fn feed(&mut self, source: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
-        self.session.feed(source, &mut host(&mut self.state, context))
+        self.interpreter.feed(source, &mut host(&mut self.state, context))
     }
 
     /// Lets the program handle an input.
@@ -83,30 +83,33 @@ impl Core {
     /// # Errors
     /// The exception that ended it.
     pub fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) -> Result<(), MontyException> {
-        if !self.state.wakes_at(context.now) {
-            return Err(MontyException::new(ExcType::TimeoutError, Some(TIME_STANDS_STILL.to_owned())));
+        if !self.state.admit_wakeup(context.now) {
+            return Err(MontyException::new(ExcType::TimeoutError, Some(TOO_MANY_WAKEUPS.to_owned())));
         }
         match input {
             Input::Start => {}
             Input::Message(delivery) => self.on_message(delivery, context),
-            Input::Intercepted { delivery, to } => self.third_party("intercept", delivery, to, context),
-            Input::Tapped { delivery, to } => self.third_party("overhear", delivery, to, context),
-            Input::Timer { token } => self.timer(token, context),
-            Input::Synced { token, ok } => self.synced(token, ok),
-            Input::Stream { socket, notice } => self.on_socket_event(socket, notice, context),
+            Input::Intercepted { delivery, to } => {
+                self.on_third_party_message("intercept", delivery, to, context)
+            }
+            Input::Tapped { delivery, to } => self.on_third_party_message("overhear", delivery, to, context),
+            Input::Timer { token } => self.on_timer(token, context),
+            Input::Synced { token, ok } => self.on_synced(token, ok),
+            Input::Stream { socket, notice: event } => self.on_socket_event(socket, event, context),
         }
-        self.pump(context)
+        self.run_until_blocked(context)
     }
 
     fn on_message(&mut self, delivery: Delivery<'_>, context: &mut Context<'_>) {
         if self.state.reads_text {
             let line = context.directory.line(delivery.from, context.me, delivery.payload);
-            return self.plan(Job { kind: "raw", key: Value::Null, argument: Value::Text(line) }, context);
+            return self
+                .enqueue(HandlerJob { kind: "raw", key: Value::Null, argument: Value::Text(line) }, context);
         }
         let Payload::Body(body) = &**delivery.payload else { return };
         let in_reply_to = body.get("in_reply_to");
         if let Some((call, timer)) =
-            in_reply_to.and_then(Value::as_int).and_then(|id| self.state.calls.remove(&id))
+            in_reply_to.and_then(Value::as_int).and_then(|id| self.state.pending_rpcs.remove(&id))
         {
             host(&mut self.state, context).cancel_timer(timer);
             return self.state.ready.push_back((call, HostResponse::Value(to_python(body))));
@@ -114,11 +117,11 @@ impl Core {
         let kind = if in_reply_to.is_some() { "reply" } else { "message" };
         let argument = envelope(delivery.from, context.me, body, context);
         let key = body.get("type").cloned().unwrap_or(Value::Null);
-        self.plan(Job { kind, key, argument }, context);
+        self.enqueue(HandlerJob { kind, key, argument }, context);
     }
 
     /// A message that was meant for another. What the wire has damaged is lost here.
-    fn third_party(
+    fn on_third_party_message(
         &mut self,
         kind: &'static str,
         delivery: Delivery<'_>,
@@ -127,37 +130,37 @@ impl Core {
     ) {
         let Payload::Body(body) = &**delivery.payload else { return };
         let argument = envelope(delivery.from, to, body, context);
-        self.plan(Job { kind, key: Value::Null, argument }, context);
+        self.enqueue(HandlerJob { kind, key: Value::Null, argument }, context);
     }
 
-    fn timer(&mut self, token: u64, context: &mut Context<'_>) {
+    fn on_timer(&mut self, token: u64, context: &mut Context<'_>) {
         match self.state.timers.remove(&token) {
-            Some(Purpose::Wake { call }) => {
-                let result = self.state.results.remove(&call).unwrap_or_else(HostResponse::none);
+            Some(TimerPurpose::Wake { call }) => {
+                let result = self.state.work_results.remove(&call).unwrap_or_else(HostResponse::none);
                 self.state.ready.push_back((call, result));
             }
-            Some(Purpose::Expire { msg_id, after_ms }) => {
-                if let Some((call, _)) = self.state.calls.remove(&msg_id) {
+            Some(TimerPurpose::RpcTimeout { msg_id, after_ms }) => {
+                if let Some((call, _)) = self.state.pending_rpcs.remove(&msg_id) {
                     let message = format!("no answer within {after_ms} ms");
                     self.state.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, message)));
                 }
             }
-            Some(Purpose::GiveUp { mailbox, call }) => self.give_up(mailbox, call),
-            Some(Purpose::Callback { period }) => {
+            Some(TimerPurpose::MailboxTimeout { mailbox, call }) => self.time_out_take(mailbox, call),
+            Some(TimerPurpose::Callback { period }) => {
                 let kind = if period.is_some() { "timer" } else { "after" };
                 let key = Value::Int(i64::try_from(token).unwrap_or_default());
-                self.plan(Job { kind, key, argument: Value::Null }, context);
+                self.enqueue(HandlerJob { kind, key, argument: Value::Null }, context);
                 if let Some(after) = period {
-                    self.state.timers.insert(token, Purpose::Callback { period });
+                    self.state.timers.insert(token, TimerPurpose::Callback { period });
                     context.effects.push(Effect::SetTimer { token, after });
                 }
             }
-            Some(Purpose::Synced { .. }) | None => {}
+            Some(TimerPurpose::Synced { .. }) | None => {}
         }
     }
 
-    fn synced(&mut self, token: u64, ok: bool) {
-        let Some(Purpose::Synced { call, file }) = self.state.timers.remove(&token) else { return };
+    fn on_synced(&mut self, token: u64, ok: bool) {
+        let Some(TimerPurpose::Synced { call, file }) = self.state.timers.remove(&token) else { return };
         let response = if ok {
             HostResponse::none()
         } else {
@@ -167,33 +170,36 @@ impl Core {
         self.state.ready.push_back((call, response));
     }
 
-    fn on_socket_event(&mut self, socket: Socket, notice: Notice, context: &mut Context<'_>) {
-        let end = number(socket);
-        if notice == Notice::Accepted {
-            return self.plan(Job { kind: "accept", key: Value::Null, argument: Value::Int(end) }, context);
+    fn on_socket_event(&mut self, socket: Socket, event: Notice, context: &mut Context<'_>) {
+        let handle = socket_handle(socket);
+        if event == Notice::Accepted {
+            return self.enqueue(
+                HandlerJob { kind: "accept", key: Value::Null, argument: Value::Int(handle) },
+                context,
+            );
         }
-        let Some(waiting) = self.state.listeners.remove(&end) else { return };
-        let mut others = Vec::new();
-        for (call, want) in waiting {
-            match socket_response(notice, want, end) {
+        let Some(waiters) = self.state.socket_waiters.remove(&handle) else { return };
+        let mut remaining = Vec::new();
+        for (call, interest) in waiters {
+            match socket_response(event, interest, handle) {
                 Some(response) => self.state.ready.push_back((call, response)),
-                None => others.push((call, want)),
+                None => remaining.push((call, interest)),
             }
         }
-        if !others.is_empty() {
-            self.state.listeners.insert(end, others);
+        if !remaining.is_empty() {
+            self.state.socket_waiters.insert(handle, remaining);
         }
     }
 
-    fn give_up(&mut self, mailbox: u32, call: u32) {
-        if let Some(takers) = self.state.takers.get_mut(&mailbox) {
-            takers.retain(|(waiting, _)| *waiting != call);
+    fn time_out_take(&mut self, mailbox: u32, call: u32) {
+        if let Some(waiters) = self.state.mailbox_waiters.get_mut(&mailbox) {
+            waiters.retain(|(waiter, _)| *waiter != call);
         }
         let message = "nothing was put into the mailbox in time".to_owned();
         self.state.ready.push_back((call, HostResponse::Raise(ExcType::TimeoutError, message)));
     }
 
-    fn plan(&mut self, job: Job, context: &mut Context<'_>) {
+    fn enqueue(&mut self, job: HandlerJob, context: &mut Context<'_>) {
         if self.state.backlog.len() < BACKLOG_MAX {
             self.state.backlog.push_back(job);
         } else {
@@ -206,48 +212,48 @@ impl Core {
     }
 
     /// Answers what can be answered and hands out jobs, until every worker waits.
-    fn pump(&mut self, context: &mut Context<'_>) -> Result<(), MontyException> {
+    fn run_until_blocked(&mut self, context: &mut Context<'_>) -> Result<(), MontyException> {
         loop {
             let (call, response) = if let Some(ready) = self.state.ready.pop_front() {
                 ready
-            } else if !self.state.idle.is_empty()
+            } else if !self.state.idle_workers.is_empty()
                 && let Some(job) = self.state.backlog.pop_front()
             {
-                (self.state.idle.pop_front().unwrap_or_default(), self.hand_out(&job))
+                (self.state.idle_workers.pop_front().unwrap_or_default(), self.assign_job(&job))
             } else {
                 return Ok(());
             };
-            (self.state.ticks, self.state.ticked_at) = (0, None);
-            self.session.resolve(call, response, &mut host(&mut self.state, context))?;
+            (self.state.iterations, self.state.last_loop) = (0, None);
+            self.interpreter.resolve(call, response, &mut host(&mut self.state, context))?;
         }
     }
 
-    fn hand_out(&mut self, job: &Job) -> HostResponse {
-        self.jobs += 1;
+    fn assign_job(&mut self, job: &HandlerJob) -> HostResponse {
+        self.job_count += 1;
         HostResponse::Value(MontyObject::tuple([
             MontyObject::string(job.kind),
             to_python(&job.key),
             to_python(&job.argument),
-            MontyObject::int(i64::try_from(self.jobs).unwrap_or_default()),
-            MontyObject::bool(self.watched == Some(self.jobs)),
+            MontyObject::int(i64::try_from(self.job_count).unwrap_or_default()),
+            MontyObject::bool(self.uncaught_job == Some(self.job_count)),
         ]))
     }
 
     /// A second life in the same state, if the interpreter can be copied.
     pub fn fork(&self) -> Option<Self> {
         Some(Self {
-            session: self.session.fork()?,
+            interpreter: self.interpreter.fork()?,
             state: self.state.clone(),
             workers: self.workers,
-            jobs: self.jobs,
-            watched: self.watched,
-            files: self.files.clone(),
+            job_count: self.job_count,
+            uncaught_job: self.uncaught_job,
+            script_names: self.script_names.clone(),
         })
     }
 
     /// How many jobs were handed out; the last one's number.
-    pub const fn jobs(&self) -> u64 {
-        self.jobs
+    pub const fn job_count(&self) -> u64 {
+        self.job_count
     }
 
     /// Wakes the looker, who runs the view (`what` is "view", or "watch" to let what it raises arrive
@@ -255,11 +261,11 @@ impl Core {
     ///
     /// # Errors
     /// The exception that ended the program.
-    pub fn inspect(&mut self, what: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
-        if what != "watch" {
-            self.state.looked = Outcomes::default();
+    pub fn inspect(&mut self, request: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
+        if request != "watch" {
+            self.state.inspection_io_log = IoLog::default();
         }
-        self.resume_inspector(MontyObject::string(what), context)
+        self.resume_inspector(MontyObject::string(request), context)
     }
 
     /// Lets the looker show how these fields of the view changed since the last time.
@@ -271,22 +277,22 @@ impl Core {
         fields: &[String],
         context: &mut Context<'_>,
     ) -> Result<(), MontyException> {
-        self.state.looked = Outcomes::default();
+        self.state.inspection_io_log = IoLog::default();
         let fields = fields.iter().map(|field| MontyObject::string(field.as_str()));
         self.resume_inspector(MontyObject::list(fields), context)
     }
 
     fn resume_inspector(
         &mut self,
-        what: MontyObject,
+        request: MontyObject,
         context: &mut Context<'_>,
     ) -> Result<(), MontyException> {
-        let Some(call) = self.state.looker.take() else { return Ok(()) };
+        let Some(call) = self.state.inspector.take() else { return Ok(()) };
         (self.state.call_count, self.state.is_inspecting) = (0, true);
-        let looked =
-            self.session.resolve(call, HostResponse::Value(what), &mut host(&mut self.state, context));
+        let result =
+            self.interpreter.resolve(call, HostResponse::Value(request), &mut host(&mut self.state, context));
         self.state.is_inspecting = false;
-        looked
+        result
     }
 }
 
@@ -317,21 +323,25 @@ fn envelope(from: ProcessId, to: ProcessId, body: &Value, context: &Context<'_>)
 
 /// What whoever waits at a connection is answered when something happens to it; `None` when it is not
 /// what he waits for.
-fn socket_response(notice: Notice, want: Want, end: i64) -> Option<HostResponse> {
+fn socket_response(event: Notice, interest: SocketInterest, handle: i64) -> Option<HostResponse> {
     let raise = |(kind, message): NodePyError| Some(HostResponse::Raise(kind, message));
-    match (notice, want) {
-        (Notice::Opened, Want::Opened) => Some(HostResponse::Value(MontyObject::int(end))),
-        (Notice::Refused, Want::Opened) => raise(refused()),
-        (Notice::Reset, Want::Opened) => raise(unanswered()),
+    match (event, interest) {
+        (Notice::Opened, SocketInterest::Opened) => Some(HostResponse::Value(MontyObject::int(handle))),
+        (Notice::Refused, SocketInterest::Opened) => raise(connection_refused()),
+        (Notice::Reset, SocketInterest::Opened) => raise(connect_timeout()),
         // Whoever reads or writes looks again, and finds out what it is.
-        (Notice::Readable, Want::Readable) | (Notice::Writable, Want::Writable) => Some(HostResponse::none()),
-        (Notice::Reset | Notice::Refused, Want::Readable | Want::Writable) => Some(HostResponse::none()),
+        (Notice::Readable, SocketInterest::Readable) | (Notice::Writable, SocketInterest::Writable) => {
+            Some(HostResponse::none())
+        }
+        (Notice::Reset | Notice::Refused, SocketInterest::Readable | SocketInterest::Writable) => {
+            Some(HostResponse::none())
+        }
         _ => None,
     }
 }
 
 /// The source fed last: it knows the program's variables by name, and never comes to an end.
-fn driver(program: &Program, workers: usize) -> String {
+fn driver_source(program: &NodeProgram, workers: usize) -> String {
     let mut source = String::from("def _sim_variables():\n    pass\n");
     for name in program.variables() {
         // Writing to a String cannot fail.

@@ -1,26 +1,27 @@
 //! Node programs that belong to the course: `cluster(programs={"n2": "lib/worker.py"})`. They run as a learner's
 //! program does; but what goes wrong in them is the course's fault, and its line is one of `lib`.
 
-use super::files::of_module;
-use crate::node::{Rules, ScriptNodes};
-use crate::program::Program;
+use super::files::locate_in_module;
+use crate::node::{NodeRules, ScriptNodes};
+use crate::program::NodeProgram;
 use engine::{Context, Effect, Input, Process, ViewUpdate};
 use trace::{Diagnostic, Origin, Value, Variable};
 
 /// Makes the nodes of a run that play one program of `lib`.
 #[derive(Debug)]
-pub struct ProvidedNodes {
+pub struct LibraryNodes {
     nodes: ScriptNodes,
     module: String,
 }
 
-impl ProvidedNodes {
+impl LibraryNodes {
     /// Nodes of `lib/<module>.py`, which has this text.
     ///
     /// # Errors
     /// What is wrong with the text, for its author.
     pub fn new(module: &str, text: &str) -> Result<Self, Diagnostic> {
-        let program = Program::new(&[], &[], text).map_err(|error| blamed(error, module))?;
+        let program =
+            NodeProgram::new(&[], &[], text).map_err(|error| attribute_to_scenario(error, module))?;
         Ok(Self { nodes: ScriptNodes::new(program), module: module.to_owned() })
     }
 
@@ -28,35 +29,35 @@ impl ProvidedNodes {
     ///
     /// # Errors
     /// None that a program without withheld names has.
-    pub fn node(&self, rules: &Rules) -> Result<Box<dyn Process>, Diagnostic> {
-        let node = self.nodes.node(&Rules { withheld: Vec::new(), ..rules.clone() })?;
-        Ok(Box::new(Provided { node: Box::new(node), module: self.module.clone() }))
+    pub fn node(&self, rules: &NodeRules) -> Result<Box<dyn Process>, Diagnostic> {
+        let node = self.nodes.node(&NodeRules { withheld: Vec::new(), ..rules.clone() })?;
+        Ok(Box::new(LibraryProcess { node: Box::new(node), module: self.module.clone() }))
     }
 }
 
 /// A complaint about a program of `lib`, as one about the scenario that chose it.
-fn blamed(error: Diagnostic, module: &str) -> Diagnostic {
-    Diagnostic { origin: Origin::Scenario, ..of_module(error, Some(module)) }
+fn attribute_to_scenario(error: Diagnostic, module: &str) -> Diagnostic {
+    Diagnostic { origin: Origin::Scenario, ..locate_in_module(error, Some(module)) }
 }
 
-struct Provided {
+struct LibraryProcess {
     node: Box<dyn Process>,
     module: String,
 }
 
-impl Provided {
+impl LibraryProcess {
     fn reattribute_errors(&self, context: &mut Context<'_>) {
         for effect in context.effects.iter_mut() {
             if let Effect::ProgramError(error) | Effect::Crash(error) | Effect::Abort(error) = effect
                 && error.origin == Origin::Program
             {
-                **error = blamed((**error).clone(), &self.module);
+                **error = attribute_to_scenario((**error).clone(), &self.module);
             }
         }
     }
 }
 
-impl Process for Provided {
+impl Process for LibraryProcess {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         self.node.handle(input, context);
         self.reattribute_errors(context);

@@ -1,9 +1,9 @@
 //! Of the reference: load, and what is judged.
 
-use crate::api::{Section, entry};
+use crate::api::{ApiSection, entry};
 
 /// Clients that load a cluster.
-pub const LOAD: Section = Section {
+pub const LOAD: ApiSection = ApiSection {
     title: "Load",
     description: "`w` is what `workload.NAME(...)` returns. `NAME` is one of the workloads below, with `_` instead of \
            `-`.",
@@ -55,7 +55,7 @@ pub const LOAD: Section = Section {
 };
 
 /// Checks, and the reading of the trace.
-pub const JUDGING: Section = Section {
+pub const CHECKS: ApiSection = ApiSection {
     title: "Checks and the trace",
     description: "",
     entries: &[

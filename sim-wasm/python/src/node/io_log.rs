@@ -3,7 +3,7 @@
 //! is lived again to explain a failure; nothing is done then.
 
 use super::arguments::{NodePyError, data_of};
-use crate::session::HostResponse;
+use crate::interpreter::HostResponse;
 use monty_types::ObjectRef;
 use std::collections::VecDeque;
 
@@ -11,59 +11,63 @@ use std::collections::VecDeque;
 pub type NodeHostResult = Result<HostResponse, NodePyError>;
 
 /// Outcomes of a life that are kept.
-const KEPT_MAX: usize = 100_000;
+const RESULTS_MAX: usize = 100_000;
 
 /// Bytes of a life's outcomes that are kept.
 const BYTES_MAX: usize = 4 * 1024 * 1024;
 
 /// Outcomes, in the order in which they came about.
 #[derive(Debug, Clone, Default)]
-pub struct Outcomes {
+pub struct IoLog {
     /// Each with the number of effects that it had.
-    kept: VecDeque<(NodeHostResult, usize)>,
+    results: VecDeque<(NodeHostResult, usize)>,
     bytes: usize,
     /// Whether there were more than are kept.
-    overflows: bool,
+    has_overflowed: bool,
     /// Whether they are given again.
     is_replaying: bool,
 }
 
-impl Outcomes {
+impl IoLog {
     /// Keeps what came of something, and how many effects it had.
-    pub fn keep(&mut self, result: &NodeHostResult, effects: usize) {
-        self.bytes += weight(result);
-        self.overflows |= self.kept.len() >= KEPT_MAX || self.bytes > BYTES_MAX;
-        if self.overflows {
-            self.kept.clear();
+    pub fn record(&mut self, result: &NodeHostResult, effects: usize) {
+        self.bytes += estimated_bytes(result);
+        self.has_overflowed |= self.results.len() >= RESULTS_MAX || self.bytes > BYTES_MAX;
+        if self.has_overflowed {
+            self.results.clear();
         } else {
-            self.kept.push_back((result.clone(), effects));
+            self.results.push_back((result.clone(), effects));
         }
     }
 
     /// What came of the next thing; `None` in a life that is lived for the first time. Where a life that
     /// is lived again comes further than the first, it ends.
     pub fn next_replayed(&mut self) -> Option<(NodeHostResult, usize)> {
-        self.is_replaying.then(|| self.kept.pop_front().unwrap_or((Ok(HostResponse::Stop), 0)))
+        self.is_replaying.then(|| self.results.pop_front().unwrap_or((Ok(HostResponse::Abort), 0)))
     }
 
     /// The same for a life that is lived again; `None` when not all are there.
-    pub fn for_another_time(&self) -> Option<Self> {
-        (!self.overflows).then(|| Self { is_replaying: true, ..self.clone() })
+    pub fn for_replay(&self) -> Option<Self> {
+        (!self.has_overflowed).then(|| Self { is_replaying: true, ..self.clone() })
     }
 }
 
 /// About how many bytes an outcome takes.
-fn weight(result: &NodeHostResult) -> usize {
-    const EACH: usize = 64;
-    let text = |object: ObjectRef<'_>| data_of(object).map_or(0, <[u8]>::len);
+fn estimated_bytes(result: &NodeHostResult) -> usize {
+    const OVERHEAD_BYTES: usize = 64;
+    let data_bytes = |object: ObjectRef<'_>| data_of(object).map_or(0, <[u8]>::len);
     match result {
         Ok(HostResponse::Value(value)) => {
             let object = value.as_ref();
-            let items: usize =
-                object.items().unwrap_or_default().into_iter().map(|item| EACH + text(item)).sum();
-            EACH + text(object) + items
+            let items: usize = object
+                .items()
+                .unwrap_or_default()
+                .into_iter()
+                .map(|item| OVERHEAD_BYTES + data_bytes(item))
+                .sum();
+            OVERHEAD_BYTES + data_bytes(object) + items
         }
-        _ => EACH,
+        _ => OVERHEAD_BYTES,
     }
 }
 
@@ -77,28 +81,28 @@ mod tests {
     }
 
     #[test]
-    fn outcomes_come_again_in_their_order_and_then_the_life_ends() {
-        let mut outcomes = Outcomes::default();
-        assert!(outcomes.next_replayed().is_none(), "a first life has none");
-        outcomes.keep(&text(1), 1);
-        outcomes.keep(&Err((monty_types::ExcType::OSError, "full".to_owned())), 0);
-        let mut replay = outcomes.for_another_time().unwrap();
+    fn results_replay_in_order_and_then_the_program_aborts() {
+        let mut log = IoLog::default();
+        assert!(log.next_replayed().is_none(), "a first life has none");
+        log.record(&text(1), 1);
+        log.record(&Err((monty_types::ExcType::OSError, "full".to_owned())), 0);
+        let mut replay = log.for_replay().unwrap();
         assert!(matches!(replay.next_replayed(), Some((Ok(HostResponse::Value(_)), 1))));
         assert!(matches!(replay.next_replayed(), Some((Err(_), 0))));
-        assert!(matches!(replay.next_replayed(), Some((Ok(HostResponse::Stop), 0))));
+        assert!(matches!(replay.next_replayed(), Some((Ok(HostResponse::Abort), 0))));
     }
 
     #[test]
-    fn a_life_of_too_much_is_not_lived_again() {
-        let mut outcomes = Outcomes::default();
+    fn an_overflowed_log_cannot_be_replayed() {
+        let mut log = IoLog::default();
         for _ in 0..4 {
-            outcomes.keep(&text(1024 * 1024 - 64), 1);
+            log.record(&text(1024 * 1024 - 64), 1);
         }
-        assert!(outcomes.for_another_time().is_some());
-        outcomes.keep(&text(1), 1);
-        assert!(outcomes.for_another_time().is_none());
+        assert!(log.for_replay().is_some());
+        log.record(&text(1), 1);
+        assert!(log.for_replay().is_none());
         let list =
             Ok(HostResponse::Value(MontyObject::list((0..9).map(|_| MontyObject::string("x".repeat(10))))));
-        assert_eq!(weight(&list), 64 + 9 * 74);
+        assert_eq!(estimated_bytes(&list), 64 + 9 * 74);
     }
 }

@@ -1,9 +1,9 @@
 //! What a scenario sees of the run: views, lives, disks, connections, counts, causes.
 
 use super::arguments::Arguments;
-use super::host::{DirectorHost, Done, in_ms, number};
+use super::host::{DirectorHost, HostResult, event_to_python, time_to_python};
 use super::messages;
-use crate::session::HostResponse;
+use crate::interpreter::HostResponse;
 use crate::values::to_python;
 use monty_types::MontyObject;
 use std::collections::BTreeMap;
@@ -15,7 +15,7 @@ pub(super) fn dict<const N: usize>(pairs: [(&str, MontyObject); N]) -> MontyObje
 }
 
 /// Files as a dict: text where they are text, bytes where they are not.
-pub(super) fn files_of<'a>(files: impl Iterator<Item = (&'a str, Option<&'a [u8]>)>) -> MontyObject {
+pub(super) fn files_to_python<'a>(files: impl Iterator<Item = (&'a str, Option<&'a [u8]>)>) -> MontyObject {
     let content = |data: &[u8]| match std::str::from_utf8(data) {
         Ok(text) => MontyObject::string(text),
         Err(_) => MontyObject::bytes(data),
@@ -29,98 +29,111 @@ fn count(number: u64) -> MontyObject {
     MontyObject::int(number as i64)
 }
 
-fn id(index: usize) -> EventId {
+fn event_id(index: usize) -> EventId {
     EventId(u32::try_from(index).unwrap_or(u32::MAX))
 }
 
-pub(super) fn list(items: impl IntoIterator<Item = MontyObject>) -> Done {
+pub(super) fn list_response(items: impl IntoIterator<Item = MontyObject>) -> HostResult {
     Ok(HostResponse::Value(MontyObject::list(items)))
 }
 
 impl DirectorHost<'_> {
     /// Everything that happened so far, with its number.
     pub(super) fn events(&self) -> impl Iterator<Item = (EventId, &Event)> {
-        self.world.recorder().log.iter().enumerate().map(|(index, event)| (id(index), event))
+        self.world.recorder().log.iter().enumerate().map(|(index, event)| (event_id(index), event))
     }
 
-    pub(super) fn view(&mut self, arguments: &Arguments<'_>) -> Done {
-        let who = self.named(arguments, "name")?;
-        Ok(HostResponse::Value(self.world.view(who).map_or_else(MontyObject::none, |view| to_python(&view))))
+    pub(super) fn view(&mut self, arguments: &Arguments<'_>) -> HostResult {
+        let process = self.process_argument(arguments, "name")?;
+        Ok(HostResponse::Value(
+            self.world.view(process).map_or_else(MontyObject::none, |view| to_python(&view)),
+        ))
     }
 
-    pub(super) fn messages(&self, arguments: &Arguments<'_>) -> Done {
-        let filter = messages::Filter {
-            from: self.maybe_named(arguments, "src")?,
-            to: self.maybe_named(arguments, "dest")?,
-            kind: arguments.maybe_text("type")?.map(str::to_owned),
+    pub(super) fn messages(&self, arguments: &Arguments<'_>) -> HostResult {
+        let filter = messages::MessageFilter {
+            from: self.optional_process_argument(arguments, "src")?,
+            to: self.optional_process_argument(arguments, "dest")?,
+            kind: arguments.optional_text("type")?.map(str::to_owned),
         };
         Ok(HostResponse::Value(messages::list(self.world.recorder(), self.world.directory(), &filter)))
     }
 
     /// Exceptions in steps and refused sends so far.
-    pub(super) fn errors(&self) -> Done {
+    pub(super) fn errors(&self) -> HostResult {
         let found = self.events().filter_map(|(event, Event { at, kind, .. })| match kind {
             EventKind::ProgramError { process, message, line } => Some(dict([
                 ("process", self.name_of(*process)),
                 ("says", MontyObject::string(message.as_str())),
                 ("line", line.map_or_else(MontyObject::none, |line| MontyObject::int(i64::from(line)))),
-                ("at", in_ms(*at)),
-                ("events", MontyObject::list([number(event)])),
+                ("at", time_to_python(*at)),
+                ("events", MontyObject::list([event_to_python(event)])),
             ])),
             _ => None,
         });
-        list(found)
+        list_response(found)
     }
 
-    pub(super) fn starts(&self, arguments: &Arguments<'_>) -> Done {
-        self.times(arguments, |who, kind| matches!(kind, EventKind::Start { process, .. } if *process == who))
+    pub(super) fn starts(&self, arguments: &Arguments<'_>) -> HostResult {
+        self.event_times(
+            arguments,
+            |target, kind| matches!(kind, EventKind::Start { process, .. } if *process == target),
+        )
     }
 
-    pub(super) fn deaths(&self, arguments: &Arguments<'_>) -> Done {
-        let died = |who: ProcessId, kind: &EventKind| match kind {
-            EventKind::Kill { process } | EventKind::Exit { process } => *process == who,
+    pub(super) fn crashes(&self, arguments: &Arguments<'_>) -> HostResult {
+        let is_crash = |target: ProcessId, kind: &EventKind| match kind {
+            EventKind::Kill { process } | EventKind::Exit { process } => *process == target,
             _ => false,
         };
-        self.times(arguments, died)
+        self.event_times(arguments, is_crash)
     }
 
     /// When something happened to a process.
-    fn times(&self, arguments: &Arguments<'_>, is: impl Fn(ProcessId, &EventKind) -> bool) -> Done {
-        let who = self.named(arguments, "name")?;
-        list(self.events().filter(|(_, event)| is(who, &event.kind)).map(|(_, event)| in_ms(event.at)))
+    fn event_times(
+        &self,
+        arguments: &Arguments<'_>,
+        predicate: impl Fn(ProcessId, &EventKind) -> bool,
+    ) -> HostResult {
+        let process = self.process_argument(arguments, "name")?;
+        list_response(
+            self.events()
+                .filter(|(_, event)| predicate(process, &event.kind))
+                .map(|(_, event)| time_to_python(event.at)),
+        )
     }
 
-    pub(super) fn disk_ops(&self, arguments: &Arguments<'_>) -> Done {
-        let wanted = self.maybe_named(arguments, "name")?;
+    pub(super) fn disk_ops(&self, arguments: &Arguments<'_>) -> HostResult {
+        let filter = self.optional_process_argument(arguments, "name")?;
         let to_dict = |event: EventId,
                        at: Time,
                        process: ProcessId,
                        op: &str,
                        file: &str,
-                       rest: (&str, MontyObject)| {
+                       extra: (&str, MontyObject)| {
             dict([
                 ("process", self.name_of(process)),
                 ("op", MontyObject::string(op)),
                 ("file", MontyObject::string(file)),
-                rest,
-                ("at", in_ms(at)),
-                ("event", number(event)),
-                ("events", MontyObject::list([number(event)])),
+                extra,
+                ("at", time_to_python(at)),
+                ("event", event_to_python(event)),
+                ("events", MontyObject::list([event_to_python(event)])),
             ])
         };
-        let is_wanted = |process: ProcessId| wanted.is_none_or(|wanted| wanted == process);
-        list(self.events().filter_map(|(event, Event { at, kind, .. })| match kind {
-            EventKind::Disk { process, op, file, bytes } if is_wanted(*process) => {
+        let is_selected = |process: ProcessId| filter.is_none_or(|filter| filter == process);
+        list_response(self.events().filter_map(|(event, Event { at, kind, .. })| match kind {
+            EventKind::Disk { process, op, file, bytes } if is_selected(*process) => {
                 Some(to_dict(event, *at, *process, op.name(), file, ("bytes", count(*bytes))))
             }
-            EventKind::Synced { process, file, ok } if is_wanted(*process) => {
+            EventKind::Synced { process, file, ok } if is_selected(*process) => {
                 Some(to_dict(event, *at, *process, "synced", file, ("ok", MontyObject::bool(*ok))))
             }
             _ => None,
         }))
     }
 
-    pub(super) fn stats(&self) -> Done {
+    pub(super) fn stats(&self) -> HostResult {
         let statistics = &self.world.recorder().statistics;
         let mut types: BTreeMap<String, (u64, u64)> = BTreeMap::new();
         for (_, event) in self.events() {
@@ -148,35 +161,39 @@ impl DirectorHost<'_> {
     }
 
     /// The events that led to one, the earliest first.
-    pub(super) fn causes(&self, arguments: &Arguments<'_>) -> Done {
+    pub(super) fn causes(&self, arguments: &Arguments<'_>) -> HostResult {
         let log = &self.world.recorder().log;
         let last = i64::try_from(log.len()).unwrap_or(i64::MAX) - 1;
-        let mut at = arguments.count("event", 0, u32::try_from(last).unwrap_or_default())?.map(EventId);
+        let mut current = arguments.count("event", 0, u32::try_from(last).unwrap_or_default())?.map(EventId);
         let mut chain = Vec::new();
-        while let Some(event) = at {
-            chain.push(number(event));
-            at = log.get(event).and_then(|found| found.cause).filter(|cause| *cause < event);
+        while let Some(event) = current {
+            chain.push(event_to_python(event));
+            current = log.get(event).and_then(|found| found.cause).filter(|cause| *cause < event);
         }
         chain.reverse();
-        list(chain)
+        list_response(chain)
     }
 
-    pub(super) fn connections(&self) -> Done {
+    pub(super) fn connections(&self) -> HostResult {
         let mut connections: BTreeMap<ConnectionId, ConnectionSummary> = BTreeMap::new();
         for (event, Event { at, kind, .. }) in self.events() {
-            if let EventKind::Stream { connection, detail: what } = kind {
+            if let EventKind::Stream { connection, detail: stream_event } = kind {
                 let summary = connections.entry(*connection).or_default();
                 summary.events.push(event);
-                summary.note(*at, what);
+                summary.record(*at, stream_event);
             }
         }
-        list(connections.iter().map(|(connection, summary)| self.connection_to_python(*connection, summary)))
+        list_response(
+            connections.iter().map(|(connection, summary)| self.connection_to_python(*connection, summary)),
+        )
     }
 
     fn connection_to_python(&self, connection: ConnectionId, summary: &ConnectionSummary) -> MontyObject {
-        let name = |who: Option<ProcessId>| who.map_or_else(MontyObject::none, |who| self.name_of(who));
-        let time = |at: Option<Time>| at.map_or_else(MontyObject::none, in_ms);
-        let bytes = summary.bytes.iter().map(|(who, bytes)| (self.name_of(*who), count(*bytes)));
+        let name = |process: Option<ProcessId>| {
+            process.map_or_else(MontyObject::none, |process| self.name_of(process))
+        };
+        let time = |at: Option<Time>| at.map_or_else(MontyObject::none, time_to_python);
+        let bytes = summary.bytes.iter().map(|(process, bytes)| (self.name_of(*process), count(*bytes)));
         dict([
             ("id", MontyObject::int(i64::from(connection.0))),
             ("src", name(summary.from)),
@@ -185,9 +202,9 @@ impl DirectorHost<'_> {
             ("accepted_at", time(summary.accepted)),
             ("refused_at", time(summary.refused)),
             ("reset_at", time(summary.reset)),
-            ("ended", MontyObject::list(summary.ended.iter().map(|who| self.name_of(*who)))),
+            ("ended", MontyObject::list(summary.ended.iter().map(|process| self.name_of(*process)))),
             ("bytes", MontyObject::dict(bytes)),
-            ("events", MontyObject::list(summary.events.iter().map(|event| number(*event)))),
+            ("events", MontyObject::list(summary.events.iter().map(|event| event_to_python(*event)))),
         ])
     }
 }
@@ -207,8 +224,8 @@ struct ConnectionSummary {
 }
 
 impl ConnectionSummary {
-    fn note(&mut self, at: Time, what: &StreamEvent) {
-        match what {
+    fn record(&mut self, at: Time, stream_event: &StreamEvent) {
+        match stream_event {
             StreamEvent::Connect { from, to } => {
                 (self.from, self.to, self.requested) = (Some(*from), Some(*to), Some(at));
             }

@@ -1,9 +1,9 @@
 //! Of the reference: what a scenario may do to clocks and disks, and see of them.
 
-use crate::api::{Section, entry};
+use crate::api::{ApiSection, entry};
 
 /// Clocks.
-pub const CLOCKS: Section = Section {
+pub const CLOCKS: ApiSection = ApiSection {
     title: "Clocks",
     description: "`now()` and the timers of a process use its monotonic clock, which can run too fast or too slow. \
            `clock()` is its wall clock, which can also be wrong and jump.",
@@ -57,7 +57,7 @@ pub const CLOCKS: Section = Section {
 };
 
 /// Disks.
-pub const DISKS: Section = Section {
+pub const DISKS: ApiSection = ApiSection {
     title: "Disks",
     description: "",
     entries: &[

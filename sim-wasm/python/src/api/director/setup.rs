@@ -1,9 +1,9 @@
 //! Of the reference: what sets a scene: the cluster, its clients, its connections, its actors, time.
 
-use crate::api::{Section, entry};
+use crate::api::{ApiSection, entry};
 
 /// A scenario, its cluster and its time.
-pub const SCENARIO: Section = Section {
+pub const SCENARIO: ApiSection = ApiSection {
     title: "A scenario, its cluster and its time",
     description: "An `async def` with `@scenario` above it. The same program, scenario and seed always give the \
            same run.",
@@ -104,7 +104,7 @@ pub const SCENARIO: Section = Section {
 };
 
 /// Callers and their connections.
-pub const CLIENTS: Section = Section {
+pub const CLIENTS: ApiSection = ApiSection {
     title: "Clients and their connections",
     description: "Clients are played by the scenario. `c` is what `client()` returns, and `conn` what `c.connect` \
            returns. The latency between clients and nodes is 0 unless you set it with `cluster` or \
@@ -187,7 +187,7 @@ pub const CLIENTS: Section = Section {
 };
 
 /// Services that a scenario plays.
-pub const ACTORS: Section = Section {
+pub const ACTORS: ApiSection = ApiSection {
     title: "Actors",
     description: "Actors are services that the scenario plays.",
     entries: &[

@@ -1,10 +1,10 @@
 //! The table of what a scenario may call: each name with what it does. The names are those of the
 //! reference page, whose signatures the arguments are read by.
 
-use super::arguments::{Arguments, Form};
-use super::host::{DirectorHost, Done, in_ms};
+use super::arguments::{Arguments, CallSpec};
+use super::host::{DirectorHost, HostResult, time_to_python};
 use crate::api::DIRECTOR_PAGE;
-use crate::session::HostResponse;
+use crate::interpreter::HostResponse;
 use checkers::all_checks;
 use engine::World;
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,12 +13,12 @@ use std::sync::LazyLock;
 use workloads::WORKLOADS;
 
 /// What a call does; the number is that of whoever waits for its answer.
-type Act = fn(&mut DirectorHost<'_>, u32, &Arguments<'_>) -> Done;
+type HostImplementation = fn(&mut DirectorHost<'_>, u32, &Arguments<'_>) -> HostResult;
 
 /// Something that a scenario may call.
-pub struct Power {
-    pub form: Form,
-    pub act: Act,
+pub struct HostFunction {
+    pub spec: CallSpec,
+    pub run: HostImplementation,
 }
 
 /// The objects on which powers are called, each with the class that it is of inside. Methods of other
@@ -37,12 +37,12 @@ const OBJECTS: [(&str, &str); 7] = [
 const WORKLOAD_CLASS: &str = "_SimWorkload";
 
 /// The objects whose methods are the checks; the prelude makes them.
-const JUDGES: [&str; 2] = ["check", "measure"];
+const CHECK_OBJECTS: [&str; 2] = ["check", "measure"];
 
-const POWERS: &[(&str, Act)] = &[
+const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("c.call", |host, _, arguments| host.invoke(arguments)),
     ("sleep", |host, call, arguments| host.sleep(call, arguments)),
-    ("now", |host, _, _| Ok(HostResponse::Value(in_ms(host.world.now())))),
+    ("now", |host, _, _| Ok(HostResponse::Value(time_to_python(host.world.now())))),
     ("moment", |host, call, arguments| host.wait_for_trigger(call, arguments)),
     ("heal", |host, _, arguments| host.begin_heal(arguments)),
     ("view", |host, _, arguments| host.view(arguments)),
@@ -51,8 +51,8 @@ const POWERS: &[(&str, Act)] = &[
     ("join", |host, _, arguments| host.join(arguments)),
     ("service", |host, _, arguments| host.service(arguments)),
     ("client", |host, _, arguments| host.join_client(arguments)),
-    ("c.send", |host, _, arguments| host.client_sends(arguments)),
-    ("c.send_text", |host, _, arguments| host.client_sends_text(arguments)),
+    ("c.send", |host, _, arguments| host.client_send(arguments)),
+    ("c.send_text", |host, _, arguments| host.client_send_text(arguments)),
     ("c.received", |host, _, arguments| host.received(arguments)),
     ("c.connect", |host, call, arguments| host.connect(call, arguments)),
     ("conn.read", |host, call, arguments| host.read_bytes(call, arguments)),
@@ -61,66 +61,66 @@ const POWERS: &[(&str, Act)] = &[
     ("conn.end", |host, _, arguments| host.end_stream(arguments)),
     ("conn.reset", |host, _, arguments| host.reset_stream(arguments)),
     ("streams.open", |host, _, arguments| host.open_streams(arguments)),
-    ("actor_send", |host, _, arguments| host.actor_sends(arguments)),
+    ("actor_send", |host, _, arguments| host.actor_send(arguments)),
     // ---- the network ---------------------------------------------------------------------------
-    ("net.loss", |host, _, arguments| host.by_chance(arguments, World::set_loss)),
-    ("net.duplicate", |host, _, arguments| host.by_chance(arguments, World::set_duplication)),
+    ("net.loss", |host, _, arguments| host.set_random_fault(arguments, World::set_loss)),
+    ("net.duplicate", |host, _, arguments| host.set_random_fault(arguments, World::set_duplication)),
     ("net.corrupt", |host, _, arguments| host.corrupt(arguments)),
     ("net.reorder", |host, _, arguments| host.reorder(arguments)),
-    ("net.latency", |host, _, arguments| host.latency(arguments, World::set_latency)),
-    ("net.client_latency", |host, _, arguments| host.latency(arguments, World::set_client_latency)),
-    ("net.link", |host, _, arguments| host.link(arguments)),
-    ("net.uplink", |host, _, arguments| host.uplink(arguments)),
+    ("net.latency", |host, _, arguments| host.set_latency(arguments, World::set_latency)),
+    ("net.client_latency", |host, _, arguments| host.set_latency(arguments, World::set_client_latency)),
+    ("net.link", |host, _, arguments| host.set_link(arguments)),
+    ("net.uplink", |host, _, arguments| host.set_uplink(arguments)),
     ("net.partition", |host, _, arguments| host.partition(arguments)),
     ("net.isolate", |host, _, arguments| host.isolate(arguments)),
     ("net.cut", |host, _, arguments| host.cut_both_ways(arguments)),
     ("net.cut_one_way", |host, _, arguments| host.cut_one_way(arguments)),
-    ("net.only", |host, _, arguments| host.leave_only(arguments)),
+    ("net.only", |host, _, arguments| host.cut_all_except(arguments)),
     ("net.flap", |host, _, arguments| host.flap(arguments)),
-    ("net.mend", |host, _, arguments| host.mend(arguments)),
-    ("net.heal", |host, _, _| host.mend_all()),
+    ("net.mend", |host, _, arguments| host.heal_cut(arguments)),
+    ("net.heal", |host, _, _| host.heal_network()),
     ("net.tap", |host, _, arguments| host.tap(arguments)),
-    ("net.through", |host, _, arguments| host.through(arguments)),
-    ("net.authenticated", |host, _, arguments| host.authenticated(arguments)),
+    ("net.through", |host, _, arguments| host.intercept(arguments)),
+    ("net.authenticated", |host, _, arguments| host.set_authenticated(arguments)),
     // ---- processes -----------------------------------------------------------------------------
     ("fault.kill", |host, _, arguments| host.kill(arguments)),
     ("fault.power_cut", |host, _, arguments| host.power_cut(arguments)),
     ("fault.restart", |host, _, arguments| host.restart(arguments)),
-    ("fault.pause", |host, _, arguments| host.on(arguments, World::pause)),
-    ("fault.resume", |host, _, arguments| host.on(arguments, World::resume)),
-    ("fault.slow", |host, _, arguments| host.slow(arguments)),
-    ("fault.cores", |host, _, arguments| host.cores(arguments)),
-    ("fault.crash", |host, _, arguments| host.crash(arguments)),
+    ("fault.pause", |host, _, arguments| host.apply_to_target(arguments, World::pause)),
+    ("fault.resume", |host, _, arguments| host.apply_to_target(arguments, World::resume)),
+    ("fault.slow", |host, _, arguments| host.set_speed(arguments)),
+    ("fault.cores", |host, _, arguments| host.set_cores(arguments)),
+    ("fault.crash", |host, _, arguments| host.schedule_crash(arguments)),
     ("fault.leave", |host, _, arguments| host.leave(arguments)),
     ("fault.replace", |host, _, arguments| host.replace(arguments)),
     ("fault.lies", |host, _, arguments| host.set_byzantine(arguments)),
-    ("fault.honest", |host, _, arguments| host.honest(arguments)),
+    ("fault.honest", |host, _, arguments| host.set_honest(arguments)),
     ("fault.steal", |host, _, arguments| host.steal(arguments)),
     // ---- machines ------------------------------------------------------------------------------
-    ("clock.date", |host, _, arguments| host.date(arguments)),
+    ("clock.date", |host, _, arguments| host.set_date(arguments)),
     ("clock.skew", |host, _, arguments| host.shift_clock(arguments, World::skew_clock)),
-    ("clock.drift", |host, _, arguments| host.drift(arguments)),
+    ("clock.drift", |host, _, arguments| host.set_drift(arguments)),
     ("clock.jump", |host, _, arguments| host.shift_clock(arguments, World::jump_clock)),
-    ("clock.smear", |host, _, arguments| host.smear(arguments)),
-    ("clock.uncertainty", |host, _, arguments| host.uncertainty(arguments)),
+    ("clock.smear", |host, _, arguments| host.smear_clock(arguments)),
+    ("clock.uncertainty", |host, _, arguments| host.set_uncertainty(arguments)),
     ("clock.true_time", |host, _, _| host.true_time()),
     ("clock.read", |host, _, arguments| host.read_clock(arguments)),
-    ("disks.rules", |host, _, arguments| host.disk_rules(arguments)),
-    ("disks.full", |host, _, arguments| host.disk_full(arguments)),
-    ("disks.unreadable", |host, _, arguments| host.unreadable(arguments)),
-    ("disks.rot", |host, _, arguments| host.rot(arguments)),
+    ("disks.rules", |host, _, arguments| host.set_disk_rules(arguments)),
+    ("disks.full", |host, _, arguments| host.set_disk_full(arguments)),
+    ("disks.unreadable", |host, _, arguments| host.set_unreadable(arguments)),
+    ("disks.rot", |host, _, arguments| host.flip_bit(arguments)),
     ("disks.fail_sync", |host, _, arguments| host.fail_sync(arguments)),
-    ("disks.misdirect", |host, _, arguments| host.misdirect(arguments)),
-    ("disks.erase", |host, _, arguments| host.erase(arguments)),
-    ("disks.files", |host, _, arguments| host.files(arguments)),
-    ("disks.durable", |host, _, arguments| host.durable(arguments)),
-    ("disks.counters", |host, _, arguments| host.counters(arguments)),
+    ("disks.misdirect", |host, _, arguments| host.misdirect_write(arguments)),
+    ("disks.erase", |host, _, arguments| host.erase_disk(arguments)),
+    ("disks.files", |host, _, arguments| host.disk_files(arguments)),
+    ("disks.durable", |host, _, arguments| host.durable_files(arguments)),
+    ("disks.counters", |host, _, arguments| host.disk_counters(arguments)),
     // ---- a learner's storm --------------------------------------------------------------------
     ("storm.run", |host, call, arguments| host.run_fault_schedule(call, arguments)),
     ("storm.actions", |host, _, _| host.fault_schedule_actions()),
     ("trace.faults", |host, _, _| host.faults()),
     // ---- load ----------------------------------------------------------------------------------
-    ("workload.NAME", |host, _, arguments| host.begin_load(arguments)),
+    ("workload.NAME", |host, _, arguments| host.start_load(arguments)),
     ("w.run", |host, call, arguments| host.run_load(call, arguments)),
     ("w.finish", |host, call, arguments| host.finish_load(call, arguments)),
     ("w.stop", |host, _, arguments| host.stop_load(arguments)),
@@ -130,13 +130,13 @@ const POWERS: &[(&str, Act)] = &[
     // ---- judging -------------------------------------------------------------------------------
     ("figure", |host, _, arguments| host.figure(arguments)),
     ("watch", |host, _, arguments| host.watch_views(arguments)),
-    ("check.NAME", |host, _, arguments| host.judge(arguments)),
+    ("check.NAME", |host, _, arguments| host.run_check(arguments)),
     ("measure.NAME", |host, _, arguments| host.measure(arguments)),
     // ---- reading the trace ---------------------------------------------------------------------
     ("trace.messages", |host, _, arguments| host.messages(arguments)),
     ("trace.troubles", |host, _, _| host.errors()),
     ("trace.starts", |host, _, arguments| host.starts(arguments)),
-    ("trace.deaths", |host, _, arguments| host.deaths(arguments)),
+    ("trace.deaths", |host, _, arguments| host.crashes(arguments)),
     ("trace.disk_ops", |host, _, arguments| host.disk_ops(arguments)),
     ("trace.connections", |host, _, _| host.connections()),
     ("trace.stats", |host, _, _| host.stats()),
@@ -144,34 +144,38 @@ const POWERS: &[(&str, Act)] = &[
 ];
 
 /// The power behind a function of the host's: `_sim_net_loss` is `net.loss`.
-pub fn power(inside: &str) -> Option<&'static Power> {
-    static TABLE: LazyLock<BTreeMap<String, Power>> = LazyLock::new(|| {
-        let power = |(name, act): &(&'static str, Act)| {
+pub fn host_function(internal_name: &str) -> Option<&'static HostFunction> {
+    static TABLE: LazyLock<BTreeMap<String, HostFunction>> = LazyLock::new(|| {
+        let build = |(name, run): &(&'static str, HostImplementation)| {
             let entry = DIRECTOR_PAGE.entry(name).expect("every power has an entry: a test says so");
             let object = name.split_once('.').map(|(object, _)| object);
-            let owned = object.is_some_and(|object| !OBJECTS.iter().any(|(known, _)| *known == object));
-            (inside_of(name), Power { form: Form::new(entry, owned), act: *act })
+            let has_receiver =
+                object.is_some_and(|object| !OBJECTS.iter().any(|(known, _)| *known == object));
+            (host_function_name(name), HostFunction { spec: CallSpec::new(entry, has_receiver), run: *run })
         };
-        POWERS.iter().map(power).collect()
+        FUNCTIONS.iter().map(build).collect()
     });
-    TABLE.get(inside)
+    TABLE.get(internal_name)
 }
 
 /// What the host's function behind a name is called.
-fn inside_of(name: &str) -> String {
+fn host_function_name(name: &str) -> String {
     format!("_sim_{}", name.replace('.', "_"))
 }
 
 /// The part of the prelude that the tables make: the objects with their methods, and the workloads.
-pub fn objects() -> &'static str {
+pub fn generated_prelude() -> &'static str {
     static TEXT: LazyLock<String> = LazyLock::new(|| {
         let mut text = String::new();
         // Writing to a String cannot fail.
         for (object, class) in OBJECTS {
             let _ = writeln!(text, "\n\nclass {class}:\n    def __init__(self):");
             for method in methods(object) {
-                let _ =
-                    writeln!(text, "        self.{method} = {}", inside_of(&format!("{object}.{method}")));
+                let _ = writeln!(
+                    text,
+                    "        self.{method} = {}",
+                    host_function_name(&format!("{object}.{method}"))
+                );
             }
             let _ = writeln!(text, "\n\n_sim_{object}_object = {class}()");
         }
@@ -181,7 +185,7 @@ pub fn objects() -> &'static str {
             let _ = writeln!(text, "        self.{} = _sim_load_maker(\"{name}\")", name.replace('-', "_"));
         }
         let _ = writeln!(text, "\n\n_sim_workload_object = {WORKLOAD_CLASS}()");
-        for object in JUDGES {
+        for object in CHECK_OBJECTS {
             let _ = writeln!(text, "\n");
             for check in methods(object) {
                 let _ = writeln!(text, "_sim_{object}_object.{check} = _sim_{object}_maker(\"{check}\")");
@@ -194,19 +198,20 @@ pub fn objects() -> &'static str {
 
 /// The methods of an object, `workload` and the judges among them.
 pub fn methods(object: &str) -> BTreeSet<String> {
-    if JUDGES.contains(&object) {
+    if CHECK_OBJECTS.contains(&object) {
         return all_checks().map(|check| check.name.to_owned()).collect();
     }
     if object == "workload" {
         return WORKLOADS.iter().map(|workload| workload.name.replace('-', "_")).collect();
     }
-    let of_it = POWERS.iter().filter_map(|(name, _)| name.split_once('.')).filter(|(of, _)| *of == object);
-    of_it.map(|(_, method)| method.to_owned()).collect()
+    let matching =
+        FUNCTIONS.iter().filter_map(|(name, _)| name.split_once('.')).filter(|(owner, _)| *owner == object);
+    matching.map(|(_, method)| method.to_owned()).collect()
 }
 
 /// The object that is of a class inside.
 pub fn object_of(class: &str) -> Option<&'static str> {
-    let made = [
+    let other_objects = [
         ("workload", WORKLOAD_CLASS),
         ("c", "_SimClient"),
         ("conn", "_SimConn"),
@@ -214,16 +219,16 @@ pub fn object_of(class: &str) -> Option<&'static str> {
         ("check", "_SimCheck"),
         ("measure", "_SimMeasure"),
     ];
-    OBJECTS.iter().chain(&made).find(|(_, known)| *known == class).map(|(object, _)| *object)
+    OBJECTS.iter().chain(&other_objects).find(|(_, known)| *known == class).map(|(object, _)| *object)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::api::{DIRECTOR, Entry};
+    use crate::api::{ApiEntry, DIRECTOR};
 
     /// What the prelude does by itself.
-    const BY_THE_PRELUDE: [&str; 15] = [
+    const DEFINED_IN_PRELUDE: [&str; 15] = [
         "scenario",
         "constant",
         "uniform",
@@ -242,19 +247,19 @@ mod tests {
     ];
 
     #[test]
-    fn every_power_has_an_entry_and_every_entry_a_power() {
-        for (name, _) in POWERS {
+    fn host_functions_and_entries_match() {
+        for (name, _) in FUNCTIONS {
             assert!(DIRECTOR_PAGE.entry(name).is_some(), "{name} has no entry");
         }
         for entry in DIRECTOR_PAGE.entries() {
-            let has_power = POWERS.iter().any(|(name, _)| *name == entry.name);
-            assert!(has_power || BY_THE_PRELUDE.contains(&entry.name), "{} does nothing", entry.name);
+            let has_function = FUNCTIONS.iter().any(|(name, _)| *name == entry.name);
+            assert!(has_function || DEFINED_IN_PRELUDE.contains(&entry.name), "{} does nothing", entry.name);
         }
     }
 
     #[test]
-    fn every_name_that_may_be_imported_has_an_entry_and_the_other_way_round() {
-        let first = |entry: &Entry| entry.name.split('.').next().unwrap_or_default();
+    fn exports_and_entries_match() {
+        let first = |entry: &ApiEntry| entry.name.split('.').next().unwrap_or_default();
         for name in DIRECTOR {
             assert!(
                 DIRECTOR_PAGE.entries().any(|entry| first(entry) == name.name),
@@ -270,14 +275,14 @@ mod tests {
     }
 
     #[test]
-    fn the_objects_of_the_prelude_have_the_methods_of_the_page_and_no_others() {
+    fn prelude_methods_and_entries_match() {
         let prelude = include_str!("../prelude/director.py");
         for (class, object) in [("_SimClient", "c"), ("_SimConn", "conn"), ("_SimLoad", "w")] {
             let body = prelude.split(&format!("class {class}:\n")).nth(1).expect("the class is there");
             let body = body.split("\n\n\n").next().unwrap_or_default();
             let defined = body.lines().filter_map(|line| line.split("def ").nth(1)?.split('(').next());
             let defined: BTreeSet<&str> = defined.filter(|name| !name.starts_with('_')).collect();
-            let documented = DIRECTOR_PAGE.entries().filter(|entry| !entry.call.is_empty());
+            let documented = DIRECTOR_PAGE.entries().filter(|entry| !entry.signature.is_empty());
             let documented =
                 documented.filter_map(|entry| entry.name.strip_prefix(object)?.strip_prefix('.'));
             assert_eq!(defined, documented.collect(), "{object}");
@@ -285,8 +290,8 @@ mod tests {
     }
 
     #[test]
-    fn every_entry_that_is_called_ends_with_an_example() {
-        for entry in DIRECTOR_PAGE.entries().filter(|entry| !entry.call.is_empty()) {
+    fn every_callable_entry_has_an_example() {
+        for entry in DIRECTOR_PAGE.entries().filter(|entry| !entry.signature.is_empty()) {
             assert!(
                 entry.description.contains("For example `") && entry.description.ends_with("`."),
                 "{}",

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 /// A limit that stopped an interpreter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Exhausted {
+pub enum ExceededLimit {
     /// It computed for too long.
     Time,
     /// It used too much memory.
@@ -16,31 +16,31 @@ pub enum Exhausted {
 }
 
 thread_local! {
-    static PATIENCE: Cell<u32> = const { Cell::new(1) };
-    static EXHAUSTED: Cell<Option<Exhausted>> = const { Cell::new(None) };
+    static TIME_FACTOR: Cell<u32> = const { Cell::new(1) };
+    static EXCEEDED: Cell<Option<ExceededLimit>> = const { Cell::new(None) };
 }
 
 /// Does `work` on this thread. Its interpreters may compute `patience` times as long as usual. Tells which limit stopped
 /// the last of them that was stopped.
-pub fn with_patience<T>(patience: u32, work: impl FnOnce() -> T) -> (T, Option<Exhausted>) {
-    EXHAUSTED.set(None);
-    let usual = PATIENCE.replace(patience);
-    let done = work();
-    PATIENCE.set(usual);
-    (done, EXHAUSTED.take())
+pub fn with_time_factor<T>(factor: u32, work: impl FnOnce() -> T) -> (T, Option<ExceededLimit>) {
+    EXCEEDED.set(None);
+    let previous = TIME_FACTOR.replace(factor);
+    let result = work();
+    TIME_FACTOR.set(previous);
+    (result, EXCEEDED.take())
 }
 
 /// A time limit for an interpreter of this thread.
-pub fn patient(most: Duration) -> Duration {
-    most.saturating_mul(PATIENCE.get())
+pub fn scale_time_limit(limit: Duration) -> Duration {
+    limit.saturating_mul(TIME_FACTOR.get())
 }
 
 /// Notes it when an interpreter ended because of a limit.
-pub fn noted(exception: MontyException) -> MontyException {
-    let is_time = || exception.message().is_some_and(|message| message.contains("time limit exceeded"));
+pub fn record_exceeded_limit(exception: MontyException) -> MontyException {
+    let is_time_limit = || exception.message().is_some_and(|message| message.contains("time limit exceeded"));
     match exception.exc_type() {
-        ExcType::TimeoutError if is_time() => EXHAUSTED.set(Some(Exhausted::Time)),
-        ExcType::MemoryError => EXHAUSTED.set(Some(Exhausted::Memory)),
+        ExcType::TimeoutError if is_time_limit() => EXCEEDED.set(Some(ExceededLimit::Time)),
+        ExcType::MemoryError => EXCEEDED.set(Some(ExceededLimit::Memory)),
         _ => {}
     }
     exception

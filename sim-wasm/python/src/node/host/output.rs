@@ -1,11 +1,11 @@
 //! What is shown of a node and told about it.
 
 use super::NodeHost;
+use crate::interpreter::HostResponse;
 use crate::node::arguments::NodeArguments;
-use crate::node::outcomes::NodeHostResult;
-use crate::node::state::{Failed, Place};
-use crate::session::HostResponse;
-use crate::values::{self, from_python, shown, view_from_python, words};
+use crate::node::io_log::NodeHostResult;
+use crate::node::state::{HandlerFailure, SourceLine};
+use crate::values::{self, describe_value, from_python, to_display_value, view_from_python};
 use engine::Effect;
 use monty_types::{CallArgs, ExcType};
 use trace::{Diagnostic, Origin, Severity, Value, Variable};
@@ -20,24 +20,25 @@ const FAILURE_CHARS_MAX: usize = 500;
 const NAME_CHARS_MAX: usize = 80;
 
 /// Rounds of loops in one stretch after which a step that was seen to spin is taken to do so there.
-const TICKS_MAX: u32 = 100_000;
+const ITERATIONS_MAX: u32 = 100_000;
 
 impl NodeHost<'_> {
     pub(super) fn log(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
-        self.may_do(1)?;
+        self.check_effect_limit(1)?;
         let mut line = String::new();
         for part in arguments.all().take(LINE_CHARS_MAX) {
-            let room = LINE_CHARS_MAX.saturating_sub(line.len());
+            let remaining = LINE_CHARS_MAX.saturating_sub(line.len());
             line.push_str(if line.is_empty() { "" } else { " " });
-            line.push_str(&values::text(part, room));
+            line.push_str(&values::to_text(part, remaining));
         }
         self.effects.push(Effect::Log(line));
         Ok(HostResponse::none())
     }
 
     pub(super) fn metric(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
-        self.may_do(1)?;
-        let name: String = arguments.text("name", "a number's name")?.chars().take(NAME_CHARS_MAX).collect();
+        self.check_effect_limit(1)?;
+        let name: String =
+            arguments.labelled_text("name", "a number's name")?.chars().take(NAME_CHARS_MAX).collect();
         let value = arguments.get("value").and_then(|value| from_python(value).ok());
         match value {
             Some(value @ (Value::Int(_) | Value::Float(_))) => {
@@ -48,9 +49,9 @@ impl NodeHost<'_> {
         Ok(HostResponse::none())
     }
 
-    pub(super) fn returned(&mut self, args: &CallArgs) -> HostResponse {
+    pub(super) fn report_ignored_return(&mut self, raw_args: &CallArgs) -> HostResponse {
         if !std::mem::replace(&mut self.state.has_reported_return, true) {
-            let key = args.arg(1).map(words).unwrap_or_default();
+            let key = raw_args.arg(1).map(describe_value).unwrap_or_default();
             let message = format!("the handler for {key} returned a value, which is ignored");
             let advice = Some("To send a response, call `reply(msg, {...})`.".to_owned());
             self.report(Severity::Note, message, advice);
@@ -59,49 +60,51 @@ impl NodeHost<'_> {
     }
 
     /// A call that gives something to await stood alone on its line: told once for each line.
-    pub(super) fn unawaited(&mut self, args: &CallArgs) -> HostResponse {
-        let name = args.arg(0).map(|name| values::text(name, NAME_CHARS_MAX)).unwrap_or_default();
-        let place = place(args, 1).filter(|place| self.state.unawaited.insert(place.clone()));
-        let Some(place) = place else { return HostResponse::none() };
+    pub(super) fn report_missing_await(&mut self, raw_args: &CallArgs) -> HostResponse {
+        let name = raw_args.arg(0).map(|name| values::to_text(name, NAME_CHARS_MAX)).unwrap_or_default();
+        let location =
+            read_location(raw_args, 1).filter(|location| self.state.unawaited.insert(location.clone()));
+        let Some(location) = location else { return HostResponse::none() };
         let message = format!("`{name}` was called without `await`, so your code doesn't wait for it");
         let advice = Some(format!("Write `await {name}(...)`, in an `async def`."));
         self.report(Severity::Note, message, advice);
         if let Some(Effect::ProgramError(note)) = self.effects.last_mut() {
-            note.frames.push(place.frame());
+            note.frames.push(location.frame());
         }
         HostResponse::none()
     }
 
-    pub(super) fn failed(&mut self, args: &CallArgs) -> HostResponse {
-        let word =
-            |n: usize| args.arg(n).map(|word| values::text(word, FAILURE_CHARS_MAX)).unwrap_or_default();
+    pub(super) fn record_failure(&mut self, raw_args: &CallArgs) -> HostResponse {
+        let text = |index: usize| {
+            raw_args.arg(index).map(|text| values::to_text(text, FAILURE_CHARS_MAX)).unwrap_or_default()
+        };
         let job =
-            args.arg(0).and_then(|job| job.as_int()).and_then(|job| u64::try_from(job).ok()).unwrap_or(0);
-        self.state.failed.push(Failed { job, exception: (word(1), word(2)) });
+            raw_args.arg(0).and_then(|job| job.as_int()).and_then(|job| u64::try_from(job).ok()).unwrap_or(0);
+        self.state.failures.push(HandlerFailure { job, exception: (text(1), text(2)) });
         HostResponse::none()
     }
 
-    pub(super) fn show(&mut self, args: &CallArgs) -> HostResponse {
-        if let (Some(name), Some(value)) = (args.arg(0).and_then(|name| name.as_str()), args.arg(1)) {
-            self.state.shown.push(Variable { name: name.to_owned(), value: shown(value) });
+    pub(super) fn record_variable(&mut self, raw_args: &CallArgs) -> HostResponse {
+        if let (Some(name), Some(value)) = (raw_args.arg(0).and_then(|name| name.as_str()), raw_args.arg(1)) {
+            self.state.variables.push(Variable { name: name.to_owned(), value: to_display_value(value) });
         }
         HostResponse::none()
     }
 
-    pub(super) fn view(&mut self, args: &CallArgs) -> NodeHostResult {
-        let value = args.arg(0).map(view_from_python);
+    pub(super) fn record_view(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+        let value = raw_args.arg(0).map(view_from_python);
         match value {
             Some(Ok(value)) => self.state.view = Some(value),
-            Some(Err(why)) => return Err((ExcType::TypeError, format!("a view cannot hold {why}"))),
+            Some(Err(reason)) => return Err((ExcType::TypeError, format!("a view cannot hold {reason}"))),
             None => {}
         }
         Ok(HostResponse::none())
     }
 
-    pub(super) fn tick(&mut self, args: &CallArgs) -> NodeHostResult {
-        self.state.ticks += 1;
-        self.state.ticked_at = place(args, 0);
-        Ok(if self.state.ticks < TICKS_MAX { HostResponse::none() } else { HostResponse::Stop })
+    pub(super) fn count_iteration(&mut self, raw_args: &CallArgs) -> NodeHostResult {
+        self.state.iterations += 1;
+        self.state.last_loop = read_location(raw_args, 0);
+        Ok(if self.state.iterations < ITERATIONS_MAX { HostResponse::none() } else { HostResponse::Abort })
     }
 
     pub(super) fn report(&mut self, severity: Severity, message: String, advice: Option<String>) {
@@ -119,8 +122,9 @@ impl NodeHost<'_> {
 }
 
 /// The place that a call of the prelude names from its `first` argument on: a line and perhaps a given file.
-fn place(args: &CallArgs, first: usize) -> Option<Place> {
-    let line = args.arg(first).and_then(|line| line.as_int()).and_then(|line| u32::try_from(line).ok())?;
-    let file = args.arg(first + 1).and_then(|file| file.as_str()).map(str::to_owned);
-    Some(Place { file, line })
+fn read_location(raw_args: &CallArgs, first: usize) -> Option<SourceLine> {
+    let line =
+        raw_args.arg(first).and_then(|line| line.as_int()).and_then(|line| u32::try_from(line).ok())?;
+    let file = raw_args.arg(first + 1).and_then(|file| file.as_str()).map(str::to_owned);
+    Some(SourceLine { file, line })
 }

@@ -1,11 +1,11 @@
 //! Each file of a scenario has its own names. The interpreter has one namespace for all that it is fed, so a
 //! function `who` of the scenario would replace the `who` that a module of `lib` calls. Every name that a file binds
 //! at its top level is therefore marked: its identifier ends in characters that Python allows there and that nobody
-//! sees. No line and no word on it moves, and [`unmarked`] takes the marks out of whatever is shown.
+//! sees. No line and no word on it moves, and [`demangle`] takes the marks out of whatever is shown.
 //!
 //! A class keeps its bare name while it is the only one of that name, because its values show it when they are printed.
 
-use crate::rewrite::{Edit, apply};
+use crate::rewrite::{TextEdit, apply};
 use ruff_python_ast::visitor::{Visitor, walk_except_handler, walk_expr, walk_pattern, walk_stmt};
 use ruff_python_ast::{
     Alias, Comprehension, ExceptHandler, Expr, ExprContext, Identifier, ModModule, Parameters, Pattern, Stmt,
@@ -18,41 +18,41 @@ use std::collections::BTreeSet;
 const MARKER: char = '\u{E0100}';
 
 /// What stands for a module of `lib` after its import was read: `_lib_probe.ask` is the `ask` of `lib/probe.py`.
-pub const LIBRARY: &str = "_lib_";
+pub const LIBRARY_PREFIX: &str = "_lib_";
 
 /// A text without the marks, as its author wrote it.
-pub fn unmarked(text: &str) -> String {
+pub fn demangle(text: &str) -> String {
     text.replace(MARKER, "")
 }
 
 /// How many columns of a line the marks before a place take.
 pub fn markers_before(line: &str, column: u32) -> u32 {
     let before = line.chars().take(column.saturating_sub(1) as usize);
-    u32::try_from(before.filter(|letter| *letter == MARKER).count()).unwrap_or_default()
+    u32::try_from(before.filter(|character| *character == MARKER).count()).unwrap_or_default()
 }
 
 /// The top-level names of one file.
 #[derive(Debug, Clone, Default)]
-pub struct Names {
+pub struct FileNamespace {
     /// How many marks its names have.
     marker_count: usize,
     bound: BTreeSet<String>,
     /// Classes that keep their bare names.
-    bare: BTreeSet<String>,
+    unmangled_classes: BTreeSet<String>,
 }
 
-impl Names {
+impl FileNamespace {
     /// The names that the `number`th file binds; `classes` are the bare ones of the files before it.
-    pub fn of(module: &ModModule, number: usize, classes: &mut BTreeSet<String>) -> Self {
-        let mut top = TopLevel::default();
+    pub fn of(module: &ModModule, file_index: usize, classes: &mut BTreeSet<String>) -> Self {
+        let mut top = TopLevelBindings::default();
         top.visit_body(&module.body);
         top.bound.append(&mut top.globals);
-        let bare = top.classes.into_iter().filter(|name| classes.insert(name.clone())).collect();
-        Self { marker_count: number + 1, bound: top.bound, bare }
+        let unmangled_classes = top.classes.into_iter().filter(|name| classes.insert(name.clone())).collect();
+        Self { marker_count: file_index + 1, bound: top.bound, unmangled_classes }
     }
 
     /// Whether the file binds this name.
-    pub fn has(&self, name: &str) -> bool {
+    pub fn contains(&self, name: &str) -> bool {
         self.bound.contains(name)
     }
 
@@ -62,36 +62,36 @@ impl Names {
     }
 
     /// What the interpreter calls a name of this file.
-    pub fn inside(&self, name: &str) -> String {
-        let marker_count = if self.is_marked(name) { self.marker_count } else { 0 };
+    pub fn mangled_name(&self, name: &str) -> String {
+        let marker_count = if self.is_mangled(name) { self.marker_count } else { 0 };
         name.chars().chain(std::iter::repeat_n(MARKER, marker_count)).collect()
     }
 
-    fn is_marked(&self, name: &str) -> bool {
-        self.bound.contains(name) && !self.bare.contains(name)
+    fn is_mangled(&self, name: &str) -> bool {
+        self.bound.contains(name) && !self.unmangled_classes.contains(name)
     }
 }
 
 /// A name of `lib` that a module there does not have.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Missing {
+pub struct MissingName {
     pub module: String,
     pub name: String,
     /// Where it is asked for, as an offset in the text.
-    pub at: usize,
+    pub offset: usize,
 }
 
 /// The text of a file in which its own names are marked and those of `lib` are the modules' own.
 ///
 /// # Errors
 /// The first name that a module of `lib` does not have.
-pub fn marked<'a>(
+pub fn mangle<'a>(
     text: &str,
     module: &ModModule,
-    names: &Names,
-    library: impl Fn(&str) -> Option<&'a Names>,
-) -> Result<String, Missing> {
-    let mut marking = Marking {
+    names: &FileNamespace,
+    library: impl Fn(&str) -> Option<&'a FileNamespace>,
+) -> Result<String, MissingName> {
+    let mut mangler = Mangler {
         names,
         library,
         edits: Vec::new(),
@@ -99,10 +99,10 @@ pub fn marked<'a>(
         members: None,
         missing: None,
     };
-    marking.visit_body(&module.body);
-    match marking.missing {
+    mangler.visit_body(&module.body);
+    match mangler.missing {
         Some(missing) => Err(missing),
-        None => Ok(apply(text, marking.edits)),
+        None => Ok(apply(text, mangler.edits)),
     }
 }
 
@@ -110,7 +110,7 @@ pub fn marked<'a>(
 
 /// Collects what statements bind where they stand, and what functions in them call `global`.
 #[derive(Default)]
-struct TopLevel {
+struct TopLevelBindings {
     bound: BTreeSet<String>,
     classes: BTreeSet<String>,
     globals: BTreeSet<String>,
@@ -118,7 +118,7 @@ struct TopLevel {
     depth: usize,
 }
 
-impl TopLevel {
+impl TopLevelBindings {
     fn bind(&mut self, name: &str) {
         // What the playground offers is nobody's own.
         if self.depth == 0 && !name.starts_with("_sim_") {
@@ -126,7 +126,7 @@ impl TopLevel {
         }
     }
 
-    fn inside(&mut self, body: &[Stmt]) {
+    fn visit_nested(&mut self, body: &[Stmt]) {
         self.depth += 1;
         for stmt in body {
             self.visit_stmt(stmt);
@@ -135,19 +135,19 @@ impl TopLevel {
     }
 }
 
-impl<'a> Visitor<'a> for TopLevel {
+impl<'a> Visitor<'a> for TopLevelBindings {
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
         match stmt {
             Stmt::FunctionDef(function) => {
                 self.bind(&function.name);
-                self.inside(&function.body);
+                self.visit_nested(&function.body);
             }
             Stmt::ClassDef(class) => {
                 self.bind(&class.name);
                 if self.depth == 0 {
                     self.classes.insert(class.name.to_string());
                 }
-                self.inside(&class.body);
+                self.visit_nested(&class.body);
             }
             Stmt::Global(global) => self.globals.extend(global.names.iter().map(ToString::to_string)),
             _ => walk_stmt(self, stmt),
@@ -170,27 +170,27 @@ impl<'a> Visitor<'a> for TopLevel {
     }
 
     fn visit_except_handler(&mut self, handler: &'a ExceptHandler) {
-        name_of(handler).into_iter().for_each(|name| self.bind(name));
+        exception_name(handler).into_iter().for_each(|name| self.bind(name));
         walk_except_handler(self, handler);
     }
 
     fn visit_pattern(&mut self, pattern: &'a Pattern) {
-        captured(pattern).into_iter().for_each(|name| self.bind(name));
+        captured_name(pattern).into_iter().for_each(|name| self.bind(name));
         walk_pattern(self, pattern);
     }
 
     fn visit_alias(&mut self, alias: &'a Alias) {
-        known_as(alias).into_iter().for_each(|name| self.bind(name));
+        bound_name(alias).into_iter().for_each(|name| self.bind(name));
     }
 }
 
-const fn name_of(handler: &ExceptHandler) -> Option<&Identifier> {
+const fn exception_name(handler: &ExceptHandler) -> Option<&Identifier> {
     let ExceptHandler::ExceptHandler(handler) = handler;
     handler.name.as_ref()
 }
 
 /// What a pattern binds by itself.
-const fn captured(pattern: &Pattern) -> Option<&Identifier> {
+const fn captured_name(pattern: &Pattern) -> Option<&Identifier> {
     match pattern {
         Pattern::MatchAs(capture) => capture.name.as_ref(),
         Pattern::MatchStar(rest) => rest.name.as_ref(),
@@ -200,7 +200,7 @@ const fn captured(pattern: &Pattern) -> Option<&Identifier> {
 }
 
 /// What an import binds; a module inside another one keeps its name, which is the outer one's.
-fn known_as(alias: &Alias) -> Option<&Identifier> {
+fn bound_name(alias: &Alias) -> Option<&Identifier> {
     alias.asname.as_ref().or_else(|| Some(&alias.name).filter(|name| !name.contains(['.', '*'])))
 }
 
@@ -208,77 +208,82 @@ fn known_as(alias: &Alias) -> Option<&Identifier> {
 
 /// Marks every use of the file's names. Variables of functions that are called like one are marked as well, which
 /// changes nothing; parameters and members are not, because others call them by their names.
-struct Marking<'a, F> {
-    names: &'a Names,
+struct Mangler<'a, F> {
+    names: &'a FileNamespace,
     library: F,
-    edits: Vec<Edit>,
+    edits: Vec<TextEdit>,
     /// Parameters of the functions around.
     parameters: BTreeSet<&'a str>,
     /// Directly in a class: the members so far.
     members: Option<BTreeSet<String>>,
-    missing: Option<Missing>,
+    missing: Option<MissingName>,
 }
 
-impl<'a, 'n, F: Fn(&str) -> Option<&'n Names>> Marking<'a, F> {
-    fn identifier(&mut self, name: &str, range: TextRange) {
-        if !self.parameters.contains(name) && self.names.is_marked(name) {
+impl<'a, 'n, F: Fn(&str) -> Option<&'n FileNamespace>> Mangler<'a, F> {
+    fn mangle_identifier(&mut self, name: &str, range: TextRange) {
+        if !self.parameters.contains(name) && self.names.is_mangled(name) {
             let suffix = MARKER.to_string().repeat(self.names.marker_count);
             self.edits.push((TextRange::empty(range.end()), suffix));
         }
     }
 
     /// A name that is given a value, or a definition's: directly in a class it is a member.
-    fn binding(&mut self, name: &Identifier) {
+    fn mangle_binding(&mut self, name: &Identifier) {
         if self.members.is_none() {
-            self.identifier(name, name.range);
+            self.mangle_identifier(name, name.range);
         }
     }
 
     fn function(&mut self, function: &'a StmtFunctionDef) {
         function.decorator_list.iter().for_each(|decorator| self.visit_expr(&decorator.expression));
         self.visit_parameters(&function.parameters);
-        self.binding(&function.name);
+        self.mangle_binding(&function.name);
         let globals = function.body.iter().filter_map(|stmt| match stmt {
             Stmt::Global(global) => Some(&global.names),
             _ => None,
         });
         let globals: Vec<&str> = globals.flatten().map(Identifier::as_str).collect();
-        self.within(&function.parameters, &globals, |marking| marking.visit_body(&function.body));
+        self.in_function_scope(&function.parameters, &globals, |mangler| mangler.visit_body(&function.body));
     }
 
     /// Does something in the scope of a function with these parameters.
-    fn within(&mut self, parameters: &'a Parameters, globals: &[&str], visit: impl FnOnce(&mut Self)) {
+    fn in_function_scope(
+        &mut self,
+        parameters: &'a Parameters,
+        globals: &[&str],
+        visit: impl FnOnce(&mut Self),
+    ) {
         let members = self.members.take();
-        let around = self.parameters.clone();
+        let outer = self.parameters.clone();
         self.parameters.extend(parameters.iter().map(|parameter| parameter.name().as_str()));
         self.parameters.retain(|name| !globals.contains(name));
         visit(self);
-        self.parameters = around;
+        self.parameters = outer;
         self.members = members;
     }
 
     fn class(&mut self, class: &'a StmtClassDef) {
         class.decorator_list.iter().for_each(|decorator| self.visit_expr(&decorator.expression));
-        self.binding(&class.name);
-        let around = self.members.replace(BTreeSet::new());
+        self.mangle_binding(&class.name);
+        let outer = self.members.replace(BTreeSet::new());
         for stmt in &class.body {
             self.visit_stmt(stmt);
-            let mut bound = TopLevel::default();
+            let mut bound = TopLevelBindings::default();
             bound.visit_stmt(stmt);
             self.members.get_or_insert_default().append(&mut bound.bound);
         }
-        self.members = around;
+        self.members = outer;
     }
 
     /// `_lib_probe.ask` becomes what `lib/probe.py` has under that name.
-    fn of_library(&mut self, module: &str, name: &str, range: TextRange) {
+    fn resolve_library_name(&mut self, module: &str, name: &str, range: TextRange) {
         match (self.library)(module) {
-            Some(names) if names.has(name) => self.edits.push((range, names.inside(name))),
+            Some(names) if names.contains(name) => self.edits.push((range, names.mangled_name(name))),
             _ => {
-                let missing = Missing {
+                let missing = MissingName {
                     module: module.to_owned(),
                     name: name.to_owned(),
-                    at: range.start().to_usize(),
+                    offset: range.start().to_usize(),
                 };
                 self.missing.get_or_insert(missing);
             }
@@ -286,15 +291,17 @@ impl<'a, 'n, F: Fn(&str) -> Option<&'n Names>> Marking<'a, F> {
     }
 }
 
-impl<'a, 'n, F: Fn(&str) -> Option<&'n Names>> Visitor<'a> for Marking<'a, F> {
+impl<'a, 'n, F: Fn(&str) -> Option<&'n FileNamespace>> Visitor<'a> for Mangler<'a, F> {
     fn visit_stmt(&mut self, stmt: &'a Stmt) {
         match stmt {
             Stmt::FunctionDef(function) => self.function(function),
             Stmt::ClassDef(class) => self.class(class),
             Stmt::Global(global) => {
-                global.names.iter().for_each(|name| self.identifier(name, name.range));
+                global.names.iter().for_each(|name| self.mangle_identifier(name, name.range));
             }
-            Stmt::Nonlocal(outer) => outer.names.iter().for_each(|name| self.identifier(name, name.range)),
+            Stmt::Nonlocal(outer) => {
+                outer.names.iter().for_each(|name| self.mangle_identifier(name, name.range))
+            }
             _ => walk_stmt(self, stmt),
         }
     }
@@ -310,19 +317,23 @@ impl<'a, 'n, F: Fn(&str) -> Option<&'n Names>> Visitor<'a> for Marking<'a, F> {
                     None => false,
                 };
                 if !is_member {
-                    self.identifier(&name.id, name.range);
+                    self.mangle_identifier(&name.id, name.range);
                 }
             }
             Expr::Attribute(attribute) => match &*attribute.value {
-                Expr::Name(object) if object.id.starts_with(LIBRARY) => {
-                    self.of_library(&object.id[LIBRARY.len()..], &attribute.attr, attribute.range);
+                Expr::Name(object) if object.id.starts_with(LIBRARY_PREFIX) => {
+                    self.resolve_library_name(
+                        &object.id[LIBRARY_PREFIX.len()..],
+                        &attribute.attr,
+                        attribute.range,
+                    );
                 }
                 _ => walk_expr(self, expr),
             },
             Expr::Lambda(lambda) => match &lambda.parameters {
                 Some(parameters) => {
                     self.visit_parameters(parameters);
-                    self.within(parameters, &[], |marking| marking.visit_expr(&lambda.body));
+                    self.in_function_scope(parameters, &[], |mangler| mangler.visit_expr(&lambda.body));
                 }
                 None => self.visit_expr(&lambda.body),
             },
@@ -337,22 +348,22 @@ impl<'a, 'n, F: Fn(&str) -> Option<&'n Names>> Visitor<'a> for Marking<'a, F> {
     }
 
     fn visit_except_handler(&mut self, handler: &'a ExceptHandler) {
-        name_of(handler).into_iter().for_each(|name| self.binding(name));
+        exception_name(handler).into_iter().for_each(|name| self.mangle_binding(name));
         walk_except_handler(self, handler);
     }
 
     fn visit_pattern(&mut self, pattern: &'a Pattern) {
-        captured(pattern).into_iter().for_each(|name| self.binding(name));
+        captured_name(pattern).into_iter().for_each(|name| self.mangle_binding(name));
         walk_pattern(self, pattern);
     }
 
     fn visit_alias(&mut self, alias: &'a Alias) {
-        let Some(name) = known_as(alias) else { return };
+        let Some(name) = bound_name(alias) else { return };
         if alias.asname.is_some() {
-            return self.binding(name);
+            return self.mangle_binding(name);
         }
-        if self.names.is_marked(name) && self.members.is_none() && !self.parameters.contains(name.as_str()) {
-            let renamed = format!(" as {}", self.names.inside(name));
+        if self.names.is_mangled(name) && self.members.is_none() && !self.parameters.contains(name.as_str()) {
+            let renamed = format!(" as {}", self.names.mangled_name(name));
             self.edits.push((TextRange::empty(alias.range.end()), renamed));
         }
     }
