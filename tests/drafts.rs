@@ -35,7 +35,7 @@ fn programs_of_the_first_release_still_pass() {
 fn a_run_that_the_first_release_recorded_replays_to_the_byte() {
     let tests = Path::new(env!("CARGO_MANIFEST_DIR"));
     let recorded = fs::read_to_string(tests.join("recorded/call.json")).unwrap();
-    let recorded = judge::RecordedRun::from_text(&recorded).unwrap();
+    let recorded = judge::RecordedRun::from_json(&recorded).unwrap();
     let program = fs::read_to_string(tests.join("drafts/01-messages/call.py")).unwrap();
     let survey = tracks::survey(&tests.join("../tracks"));
     let mut tasks = survey.tracks.iter().flat_map(|track| &track.tasks);

@@ -61,7 +61,7 @@ fn record_run(
 ) -> Result<bool, String> {
     let (report, recorded) = alone(|| judging::record(spec, program, scenario, options.seed))
         .map_err(|why| format_diagnostics(&why))?;
-    files::write(file, recorded.to_text())?;
+    files::write(file, recorded.to_json())?;
     println!("{}", format_run(&report, options.trace));
     println!(
         "The {} random choices of this run are in {}.",
@@ -72,7 +72,7 @@ fn record_run(
 }
 
 fn replay_run(spec: &TaskSpec, program: &str, file: &Path, trace: bool) -> Result<bool, String> {
-    let recorded = judge::RecordedRun::from_text(&files::read(file)?)?;
+    let recorded = judge::RecordedRun::from_json(&files::read(file)?)?;
     if recorded.task != spec.task {
         return Err(format!(
             "{} has the choices of a run of {}, so it can't be used for {}.",

@@ -1,17 +1,17 @@
 //! A run that can be looked at in any of its moments: copies of it are kept on the way, so that a look
 //! costs the events since the copy before it and not the whole run.
 
-use crate::run::{prepare, variables};
+use crate::run::{build_engine, node_variables};
 use engine::{Engine, Random, Snapshots};
 use python::ScriptDirector;
 use trace::protocol::TaskSpec;
 use trace::{Diagnostic, Variable};
 
 /// Events between two copies: copying a node costs about as much as some fifty of its steps.
-const EVERY: u64 = 1_000;
+const SNAPSHOT_INTERVAL: u64 = 1_000;
 
 /// The variables of every node: (its name, what it holds).
-pub type Variables = Vec<(String, Vec<Variable>)>;
+pub type NodeVariables = Vec<(String, Vec<Variable>)>;
 
 /// One run of one program.
 #[derive(Debug)]
@@ -34,13 +34,13 @@ impl RunInspector {
         scenario: String,
         seed: u64,
     ) -> Result<Self, Vec<Diagnostic>> {
-        let engine = prepare(&spec, &program, &scenario, Box::new(Random { seed }))?;
-        Ok(Self { spec, program, scenario, seed, snapshots: Snapshots::new(engine, EVERY) })
+        let engine = build_engine(&spec, &program, &scenario, Box::new(Random { seed }))?;
+        Ok(Self { spec, program, scenario, seed, snapshots: Snapshots::new(engine, SNAPSHOT_INTERVAL) })
     }
 
     /// Whether this is that run.
     #[must_use]
-    pub fn shows(&self, spec: &TaskSpec, program: &str, scenario: &str, seed: u64) -> bool {
+    pub fn is_for(&self, spec: &TaskSpec, program: &str, scenario: &str, seed: u64) -> bool {
         (self.spec == *spec, self.program.as_str(), self.scenario.as_str(), self.seed)
             == (true, program, scenario, seed)
     }
@@ -49,8 +49,8 @@ impl RunInspector {
     ///
     /// # Errors
     /// As [`crate::run`].
-    pub fn variables(&mut self, event: u32) -> Result<Variables, Vec<Diagnostic>> {
-        Ok(variables(self.engine_after(event)?))
+    pub fn variables(&mut self, event: u32) -> Result<NodeVariables, Vec<Diagnostic>> {
+        Ok(node_variables(self.engine_after(event)?))
     }
 
     /// The run just after an event.
@@ -61,7 +61,7 @@ impl RunInspector {
         }
         // What cannot be copied is lived again from the beginning.
         let chooser = Box::new(Random { seed: self.seed });
-        let mut engine = prepare(&self.spec, &self.program, &self.scenario, chooser)?;
+        let mut engine = build_engine(&self.spec, &self.program, &self.scenario, chooser)?;
         engine.run_to(events);
         Ok(engine)
     }

@@ -7,12 +7,12 @@
 
 mod inspector;
 mod list;
+mod outcomes;
 mod programs;
 mod recording;
 mod run;
-mod verdict;
 
-pub use inspector::{RunInspector, Variables};
+pub use inspector::{NodeVariables, RunInspector};
 pub use list::list;
 pub use recording::{RecordedRun, record, replay};
 pub use run::run;

@@ -11,10 +11,10 @@ use trace::protocol::{ScenarioInfo, TaskSpec};
 pub fn list(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> {
     let scenarios = Scenarios::parse(&spec.scenarios, &spec.library).map_err(|error| vec![error])?;
     let declared = scenarios.declarations().map_err(|error| vec![error])?;
-    Ok(declared.iter().map(info).collect())
+    Ok(declared.iter().map(scenario_info).collect())
 }
 
-fn info(declared: &ScenarioDeclaration) -> ScenarioInfo {
+fn scenario_info(declared: &ScenarioDeclaration) -> ScenarioInfo {
     ScenarioInfo {
         name: declared.name.clone(),
         title: declared.title.clone(),

@@ -9,7 +9,7 @@ use trace::protocol::{NodePrograms, TaskSpec};
 use trace::{Diagnostic, Origin, Severity, Value};
 
 /// Names that are read to the end when they are listed.
-const LISTED_MAX: usize = 10;
+const LISTED_NAMES_MAX: usize = 10;
 
 /// The submission, the modules, and who stands in for whom.
 #[derive(Clone)]
@@ -20,7 +20,7 @@ pub struct TaskPrograms {
     /// The files of `lib` that came with the task: (name, text).
     library: Arc<[(String, String)]>,
     /// Those that have played a node.
-    provided: BTreeMap<String, Arc<LibraryNodes>>,
+    library_programs: BTreeMap<String, Arc<LibraryNodes>>,
 }
 
 impl TaskPrograms {
@@ -30,20 +30,20 @@ impl TaskPrograms {
             submission: submission.map(Arc::new),
             node_programs: spec.node_programs.clone(),
             library: spec.library.clone().into(),
-            provided: BTreeMap::new(),
+            library_programs: BTreeMap::new(),
         }
     }
 
     /// A node that runs `lib/<file>.py`.
-    fn provided(&mut self, file: &str, rules: &NodeRules) -> Result<Box<dyn Process>, Diagnostic> {
-        if let Some(nodes) = self.provided.get(file) {
+    fn library_node(&mut self, file: &str, rules: &NodeRules) -> Result<Box<dyn Process>, Diagnostic> {
+        if let Some(nodes) = self.library_programs.get(file) {
             return nodes.node(rules);
         }
         let Some((_, text)) = self.library.iter().find(|(name, _)| name == file) else {
-            return Err(complaint(format!("there is no program tracks/lib/{file}.py")));
+            return Err(scenario_error(format!("there is no program tracks/lib/{file}.py")));
         };
         let nodes = Arc::new(LibraryNodes::new(file, text)?);
-        self.provided.insert(file.to_owned(), Arc::clone(&nodes));
+        self.library_programs.insert(file.to_owned(), Arc::clone(&nodes));
         nodes.node(rules)
     }
 
@@ -58,23 +58,23 @@ impl ProgramProvider for TaskPrograms {
         let file = program.and_then(|program| program.strip_prefix("lib/")?.strip_suffix(".py"));
         if let Some(file) = file {
             return self
-                .provided(file, rules)
-                .map_or_else(|why| ProvidedProgram::Refused(Box::new(why)), ProvidedProgram::Plays);
+                .library_node(file, rules)
+                .map_or_else(|error| ProvidedProgram::Refused(Box::new(error)), ProvidedProgram::Plays);
         }
         if let Some(program) = self.module_for(name, program) {
-            return played("program", ModuleRole::Node, program, &[]);
+            return module_process("program", ModuleRole::Node, program, &[]);
         }
         let Some(submission) = &self.submission else {
-            return refused("learners submit a fault schedule in this task, so name a module for each node: `cluster(program=...)`".to_owned());
+            return rejection("learners submit a fault schedule in this task, so name a module for each node: `cluster(program=...)`".to_owned());
         };
         match submission.node(rules) {
             Ok(node) => ProvidedProgram::Plays(Box::new(node)),
-            Err(complaint) => ProvidedProgram::Refused(Box::new(complaint)),
+            Err(diagnostic) => ProvidedProgram::Refused(Box::new(diagnostic)),
         }
     }
 
     fn service(&mut self, name: &str, options: &[(String, Value)]) -> ProvidedProgram {
-        played("service", ModuleRole::Service, name, options)
+        module_process("service", ModuleRole::Service, name, options)
     }
 
     fn fork(&self) -> Option<Box<dyn ProgramProvider>> {
@@ -83,27 +83,35 @@ impl ProgramProvider for TaskPrograms {
 }
 
 /// A module by its name and role.
-fn played(what: &str, role: ModuleRole, name: &str, options: &[(String, Value)]) -> ProvidedProgram {
+fn module_process(
+    role_name: &str,
+    role: ModuleRole,
+    name: &str,
+    options: &[(String, Value)],
+) -> ProvidedProgram {
     match module(role, name).map(|module| module.create_process(options)) {
         Some(Ok(process)) => ProvidedProgram::Plays(process),
-        Some(Err(why)) => refused(why),
+        Some(Err(message)) => rejection(message),
         None => {
-            let known: Vec<&str> = modules(role).map(|module| module.name).collect();
-            refused(if known.len() <= LISTED_MAX {
-                format!("there is no {what} {name:?}. Available: {}", known.join(", "))
+            let available: Vec<&str> = modules(role).map(|module| module.name).collect();
+            rejection(if available.len() <= LISTED_NAMES_MAX {
+                format!("there is no {role_name} {name:?}. Available: {}", available.join(", "))
             } else {
-                format!("there is no {what} {name:?}. Did you mean {:?}?", trace::nearest(name, known))
+                format!(
+                    "there is no {role_name} {name:?}. Did you mean {:?}?",
+                    trace::nearest(name, available)
+                )
             })
         }
     }
 }
 
 /// A scenario asks for what there is not.
-fn refused(message: String) -> ProvidedProgram {
-    ProvidedProgram::Refused(Box::new(complaint(message)))
+fn rejection(message: String) -> ProvidedProgram {
+    ProvidedProgram::Refused(Box::new(scenario_error(message)))
 }
 
-fn complaint(message: String) -> Diagnostic {
+fn scenario_error(message: String) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,
         origin: Origin::Scenario,

@@ -1,7 +1,7 @@
 //! A storm that can be handed around: what a run's weather was, apart from the program. It is exported
 //! as text, read back with suspicion, and played on any program of the same scenario.
 
-use crate::run::{prepare, report};
+use crate::run::{build_engine, build_report};
 use engine::{Choice, Random, RecordedChoices, Recording};
 use serde::{Deserialize, Serialize};
 use std::sync::mpsc;
@@ -9,10 +9,10 @@ use trace::protocol::TaskSpec;
 use trace::{Diagnostic, Digest, ScenarioReport};
 
 /// What a file that holds a storm begins with, so that it is not taken for anything else.
-const KIND: &str = "netsplit storm 2";
+const FORMAT: &str = "netsplit storm 2";
 
 /// The format of the first release, which held no sources.
-const KIND_1: &str = "netsplit storm 1";
+const FORMAT_V1: &str = "netsplit storm 1";
 
 /// Bytes of a storm as text at the most.
 const TEXT_BYTES_MAX: usize = 64 * 1024 * 1024;
@@ -35,13 +35,13 @@ pub struct RecordedRun {
     pub recording: RecordedChoices,
     /// The scenarios, so that the run can be replayed when the task has changed.
     #[serde(default)]
-    pub sources: Option<Sources>,
+    pub sources: Option<ScenarioSources>,
 }
 
 /// The scenarios of a task as they were when a run was recorded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Sources {
+pub struct ScenarioSources {
     /// The text of `scenarios.py`.
     pub scenarios: String,
     /// The modules that it imports: (name, text).
@@ -54,29 +54,29 @@ impl RecordedRun {
     /// # Panics
     /// Never: it is plain data.
     #[must_use]
-    pub fn to_text(&self) -> String {
+    pub fn to_json(&self) -> String {
         serde_json::to_string(self).expect("plain data can be written")
     }
 
-    /// Reads what [`RecordedRun::to_text`] wrote.
+    /// Reads what [`RecordedRun::to_json`] wrote.
     ///
     /// # Errors
     /// In a sentence, when the text is something else.
-    pub fn from_text(text: &str) -> Result<Self, String> {
+    pub fn from_json(text: &str) -> Result<Self, String> {
         if text.len() > TEXT_BYTES_MAX {
             return Err(format!("this is not a recorded run: it is larger than {} MB", TEXT_BYTES_MAX >> 20));
         }
         let recorded: Self =
             serde_json::from_str(text).map_err(|error| format!("this is not a recorded run: {error}"))?;
         let choices = &recorded.recording.choices;
-        if ![KIND, KIND_1].contains(&recorded.kind.as_str()) {
+        if ![FORMAT, FORMAT_V1].contains(&recorded.kind.as_str()) {
             return Err(format!(
-                "this recorded run has the format {:?}, but only {KIND:?} and {KIND_1:?} can be read",
+                "this recorded run has the format {:?}, but only {FORMAT:?} and {FORMAT_V1:?} can be read",
                 recorded.kind
             ));
         }
         match choices.iter().position(|choice| choice.chosen >= choice.options) {
-            Some(place) => Err(format!("choice {place} of this recorded run is not one of its options")),
+            Some(index) => Err(format!("choice {index} of this recorded run is not one of its options")),
             None => Ok(recorded),
         }
     }
@@ -92,20 +92,20 @@ pub fn record(
     scenario: &str,
     seed: u64,
 ) -> Result<(ScenarioReport, RecordedRun), Vec<Diagnostic>> {
-    let (sender, made) = mpsc::channel();
+    let (sender, receiver) = mpsc::channel();
     let chooser = Recording { chooser: Random { seed }, choices: sender };
-    let mut engine = prepare(spec, program, scenario, Box::new(chooser))?;
-    let ended = engine.run();
-    let report = report(engine, &ended, scenario, seed);
-    let choices: Vec<Choice> = made.try_iter().collect();
+    let mut engine = build_engine(spec, program, scenario, Box::new(chooser))?;
+    let stop_reason = engine.run();
+    let report = build_report(engine, &stop_reason, scenario, seed);
+    let choices: Vec<Choice> = receiver.try_iter().collect();
     let recorded = RecordedRun {
-        kind: KIND.to_owned(),
+        kind: FORMAT.to_owned(),
         task: spec.task.clone(),
         scenario: scenario.to_owned(),
         program: Digest::of_text(program).to_string(),
         trace: report.digest.to_string(),
         recording: RecordedChoices { seed, choices },
-        sources: Some(Sources { scenarios: spec.scenarios.clone(), library: spec.library.clone() }),
+        sources: Some(ScenarioSources { scenarios: spec.scenarios.clone(), library: spec.library.clone() }),
     };
     Ok((report, recorded))
 }
@@ -122,10 +122,10 @@ pub fn replay(
 ) -> Result<ScenarioReport, Vec<Diagnostic>> {
     let chooser = Box::new(recorded.recording.chooser());
     let mut spec = spec.clone();
-    if let Some(Sources { scenarios, library }) = recorded.sources.clone() {
+    if let Some(ScenarioSources { scenarios, library }) = recorded.sources.clone() {
         (spec.scenarios, spec.library) = (scenarios, library);
     }
-    let mut engine = prepare(&spec, program, &recorded.scenario, chooser)?;
-    let ended = engine.run();
-    Ok(report(engine, &ended, &recorded.scenario, recorded.recording.seed))
+    let mut engine = build_engine(&spec, program, &recorded.scenario, chooser)?;
+    let stop_reason = engine.run();
+    Ok(build_report(engine, &stop_reason, &recorded.scenario, recorded.recording.seed))
 }

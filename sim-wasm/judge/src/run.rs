@@ -1,8 +1,8 @@
 //! One scenario under one seed, run and judged.
 
-use crate::inspector::Variables;
+use crate::inspector::NodeVariables;
+use crate::outcomes::check_reports;
 use crate::programs::TaskPrograms;
-use crate::verdict::verdicts;
 use engine::{Chooser, Engine, Limits, Random, StopReason, World};
 use python::{NodeProgram, PythonScript, Scenarios, ScriptDirector, ScriptNodes};
 use trace::protocol::{Submission, TaskSpec};
@@ -18,52 +18,53 @@ pub fn run(
     scenario: &str,
     seed: u64,
 ) -> Result<ScenarioReport, Vec<Diagnostic>> {
-    let mut engine = prepare(spec, program, scenario, Box::new(Random { seed }))?;
-    let ended = engine.run();
-    Ok(report(engine, &ended, scenario, seed))
+    let mut engine = build_engine(spec, program, scenario, Box::new(Random { seed }))?;
+    let stop_reason = engine.run();
+    Ok(build_report(engine, &stop_reason, scenario, seed))
 }
 
 /// The variables of every node of a run, as they are now.
-pub(crate) fn variables(mut engine: Engine<ScriptDirector>) -> Variables {
+pub(crate) fn node_variables(mut engine: Engine<ScriptDirector>) -> NodeVariables {
     let nodes = engine.world.directory().nodes.clone();
     let name = |engine: &Engine<ScriptDirector>, node| engine.world.directory().name(node).to_owned();
     nodes.into_iter().map(|node| (name(&engine, node), engine.world.variables(node))).collect()
 }
 
-pub(crate) fn prepare(
+pub(crate) fn build_engine(
     spec: &TaskSpec,
     program: &str,
     scenario: &str,
     chooser: Box<dyn Chooser>,
 ) -> Result<Engine<ScriptDirector>, Vec<Diagnostic>> {
-    let complain = |error| vec![error];
-    let scenarios = Scenarios::parse(&spec.scenarios, &spec.library).map_err(complain)?;
+    let single_error = |error| vec![error];
+    let scenarios = Scenarios::parse(&spec.scenarios, &spec.library).map_err(single_error)?;
     let (scenarios, nodes) = match spec.submission {
         Submission::Node => {
-            let program = NodeProgram::new(&spec.given, &spec.replaced, program).map_err(complain)?;
+            let program = NodeProgram::new(&spec.given, &spec.replaced, program).map_err(single_error)?;
             (scenarios, Some(ScriptNodes::new(program)))
         }
-        Submission::FaultSchedule => {
-            (scenarios.with_fault_schedule(PythonScript::fault_schedule(program).map_err(complain)?), None)
-        }
+        Submission::FaultSchedule => (
+            scenarios.with_fault_schedule(PythonScript::fault_schedule(program).map_err(single_error)?),
+            None,
+        ),
     };
     let programs = Box::new(TaskPrograms::new(nodes, spec));
     let director = ScriptDirector::new(scenarios, scenario, programs);
     Ok(Engine::new(World::new(chooser, Limits::default()), director))
 }
 
-pub(crate) fn report(
+pub(crate) fn build_report(
     engine: Engine<ScriptDirector>,
-    ended: &StopReason,
+    stop_reason: &StopReason,
     scenario: &str,
     seed: u64,
 ) -> ScenarioReport {
     let Engine { mut world, director, .. } = engine;
-    if let Some((why, advice)) = why_cut_short(ended, &director) {
-        world.diagnose(cut_short(&why, advice));
+    if let Some((message, advice)) = early_stop_message(stop_reason, &director) {
+        world.diagnose(fatal_diagnostic(&message, advice));
     }
     let declared = director.declarations().iter().find(|declared| declared.name == scenario);
-    let checks = verdicts(declared, &director, ended);
+    let checks = check_reports(declared, &director, stop_reason);
     let figures = director.figures().to_vec();
     let title = declared.map(|declared| declared.title.clone()).unwrap_or_default();
     let recorder = world.into_record();
@@ -82,23 +83,24 @@ pub(crate) fn report(
 }
 
 /// Why a run did not come to its own end, and what to do about it, when nothing else has told it.
-fn why_cut_short(ended: &StopReason, director: &ScriptDirector) -> Option<(String, &'static str)> {
-    const FLOOD: &str = "Look for messages that cause more and more messages, or for timers that never stop.";
+fn early_stop_message(stop_reason: &StopReason, director: &ScriptDirector) -> Option<(String, &'static str)> {
+    const FLOOD_ADVICE: &str =
+        "Look for messages that cause more and more messages, or for timers that never stop.";
     const TRIGGER_ADVICE: &str = "The scenario waits for something that may never happen. `moment(..., timeout=1000)` stops waiting after 1000 ms.";
-    const VIEWS: &str = "Choose the fields that the checks need, `watch(fields=[\"role\", \"term\"])`, or return less in `@node.view`.";
-    let advice = match ended {
-        StopReason::Limit(limit) if limit.contains("watch()") => VIEWS,
+    const VIEWS_ADVICE: &str = "Choose the fields that the checks need, `watch(fields=[\"role\", \"term\"])`, or return less in `@node.view`.";
+    let advice = match stop_reason {
+        StopReason::Limit(limit) if limit.contains("watch()") => VIEWS_ADVICE,
         _ if director.is_waiting_for_trigger() => TRIGGER_ADVICE,
-        _ => FLOOD,
+        _ => FLOOD_ADVICE,
     };
-    let place = director.blocked_at().map_or(String::new(), |line| format!(" in {line}"));
-    match ended {
-        StopReason::Limit(limit) if !director.has_failed() && !place.is_empty() => {
-            Some((format!("{limit}, while the scenario was waiting{place}"), advice))
+    let location = director.blocked_at().map_or(String::new(), |line| format!(" in {line}"));
+    match stop_reason {
+        StopReason::Limit(limit) if !director.has_failed() && !location.is_empty() => {
+            Some((format!("{limit}, while the scenario was waiting{location}"), advice))
         }
         StopReason::Limit(limit) if !director.has_failed() => Some((limit.clone(), advice)),
         StopReason::Idle if !director.is_done() && !director.has_failed() => Some((
-            format!("the simulation ran out of events while the scenario was still waiting{place}"),
+            format!("the simulation ran out of events while the scenario was still waiting{location}"),
             advice,
         )),
         StopReason::Limit(_)
@@ -109,7 +111,7 @@ fn why_cut_short(ended: &StopReason, director: &ScriptDirector) -> Option<(Strin
     }
 }
 
-fn cut_short(message: &str, advice: &str) -> Diagnostic {
+fn fatal_diagnostic(message: &str, advice: &str) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,
         origin: Origin::Program,

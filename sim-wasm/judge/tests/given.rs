@@ -59,7 +59,7 @@ fn the_learner_writes_only_the_function() {
 }
 
 #[test]
-fn a_missing_function_is_asked_for() {
+fn a_missing_function_is_reported_with_advice() {
     let diagnostic = error("");
     assert_eq!(
         (diagnostic.frames[0].file.as_deref(), diagnostic.frames[0].line, diagnostic.line()),
@@ -72,10 +72,11 @@ fn a_missing_function_is_asked_for() {
 }
 
 #[test]
-fn an_error_below_given_code_marks_the_learners_line() {
+fn an_error_in_a_function_that_given_code_calls_has_the_learners_line() {
     let diagnostic = error("x = 1\ndef add(delta):\n    return delta[0]\n");
-    let places: Vec<_> = diagnostic.frames.iter().map(|frame| (frame.file.as_deref(), frame.line)).collect();
-    assert_eq!(places, [(Some("sum.py"), 8), (None, 3)]);
+    let locations: Vec<_> =
+        diagnostic.frames.iter().map(|frame| (frame.file.as_deref(), frame.line)).collect();
+    assert_eq!(locations, [(Some("sum.py"), 8), (None, 3)]);
     assert_eq!(diagnostic.frames[1].code, "return delta[0]");
     assert_eq!(diagnostic.line(), Some(3));
 }
@@ -88,14 +89,14 @@ fn an_error_that_given_code_raises_names_its_file() {
 }
 
 #[test]
-fn a_loop_without_end_is_found_in_the_learners_function() {
+fn an_infinite_loop_is_located_in_the_learners_function() {
     let diagnostic = error("def add(delta):\n    while True:\n        pass\n");
     assert_eq!(diagnostic.severity, Severity::Fatal, "{diagnostic:?}");
     assert!(matches!(diagnostic.line(), Some(2 | 3)), "{diagnostic:?}");
 }
 
 #[test]
-fn a_function_can_be_run_by_the_reference() {
+fn the_reference_solution_can_replace_a_function() {
     let mut spec = spec();
     spec.given.push(GivenFile { name: "solution.py".to_owned(), text: ADD.to_owned() });
     spec.replaced = vec!["add".to_owned()];

@@ -5,66 +5,67 @@
 mod common;
 
 use common::cases::{
-    Case, MACHINE, SCENARIO, a_good_program_passes, arm, cases, try_case, try_each, try_each_alone,
+    HostileCase, RESOURCE_LOCK, SCENARIO, assert_correct_program_passes, check_case, check_cases,
+    check_cases_exclusively, init_allocator, parse_cases,
 };
 use common::spec;
 use std::sync::PoisonError;
 
 #[test]
-fn loops_without_end_are_stopped() {
-    arm();
-    let _alone = MACHINE.write().unwrap_or_else(PoisonError::into_inner);
-    let cases = cases(include_str!("hostile/loops.py"));
+fn infinite_loops_are_stopped() {
+    init_allocator();
+    let _exclusive = RESOURCE_LOCK.write().unwrap_or_else(PoisonError::into_inner);
+    let cases = parse_cases(include_str!("hostile/loops.py"));
     // They wait for the same clock, so they may as well wait together.
     std::thread::scope(|scope| {
-        let running: Vec<_> = cases.iter().map(|case| scope.spawn(|| try_case(case))).collect();
+        let running: Vec<_> = cases.iter().map(|case| scope.spawn(|| check_case(case))).collect();
         running.into_iter().for_each(|thread| {
             thread.join().expect("the case above holds");
         });
     });
-    a_good_program_passes();
+    assert_correct_program_passes();
 }
 
 #[test]
-fn floods_are_cut() {
-    try_each(&cases(include_str!("hostile/floods.py")));
+fn floods_are_limited() {
+    check_cases(&parse_cases(include_str!("hostile/floods.py")));
 }
 
 #[test]
-fn values_that_do_not_fit_are_refused() {
-    try_each(&cases(include_str!("hostile/values.py")));
+fn unsupported_values_are_rejected() {
+    check_cases(&parse_cases(include_str!("hostile/values.py")));
 }
 
 #[test]
-fn wrong_arguments_are_told_what_was_wanted() {
-    try_each(&cases(include_str!("hostile/calls.py")));
+fn invalid_arguments_are_reported_with_the_expected_form() {
+    check_cases(&parse_cases(include_str!("hostile/calls.py")));
 }
 
 #[test]
-fn python_that_goes_wrong_is_explained() {
-    try_each(&cases(include_str!("hostile/python.py")));
+fn python_errors_are_explained() {
+    check_cases(&parse_cases(include_str!("hostile/python.py")));
 }
 
 #[test]
-fn memory_without_end_is_withheld() {
-    try_each_alone(&cases(include_str!("hostile/memory.py")));
+fn unbounded_allocation_is_stopped() {
+    check_cases_exclusively(&parse_cases(include_str!("hostile/memory.py")));
 }
 
 #[test]
-fn sources_that_cannot_be_read_are_refused() {
-    let case = |(name, program, expected): (&str, String, &str)| Case {
+fn invalid_sources_are_rejected() {
+    let case = |(name, program, expected): (&str, String, &str)| HostileCase {
         name: name.to_owned(),
         program,
         expected: expected.to_owned(),
-        at_a_line: true,
+        needs_line: true,
     };
-    let cases: Vec<Case> = sources().into_iter().map(case).collect();
-    try_each(&cases);
+    let cases: Vec<HostileCase> = invalid_sources().into_iter().map(case).collect();
+    check_cases(&cases);
 }
 
 /// Sources that no file should hold.
-fn sources() -> Vec<(&'static str, String, &'static str)> {
-    let row = |start: &str, link: &str| format!("x = {start}{}\n", link.repeat(50_000));
+fn invalid_sources() -> Vec<(&'static str, String, &'static str)> {
+    let chain = |start: &str, link: &str| format!("x = {start}{}\n", link.repeat(50_000));
     let blocks: String = (0..600).map(|depth| format!("{}if 1:\n", " ".repeat(depth))).collect();
     vec![
         ("a huge source", "x = 1\n".repeat(50_000), "longer than 256 kB"),
@@ -74,14 +75,14 @@ fn sources() -> Vec<(&'static str, String, &'static str)> {
             "too deeply",
         ),
         ("blocks in blocks", blocks + &" ".repeat(600) + "pass\n", "too deeply"),
-        ("a row of nots", row("", "not "), "too deeply"),
-        ("a row of sums", row("1", "+1"), "this expression is too long"),
-        ("a row of fields", row("x", ".a"), "this expression is too long"),
-        ("a row of calls", row("f", "()"), "this expression is too long"),
-        ("a row of places", row("x", "[0]"), "this expression is too long"),
+        ("a row of nots", chain("", "not "), "too deeply"),
+        ("a row of sums", chain("1", "+1"), "this expression is too long"),
+        ("a row of fields", chain("x", ".a"), "this expression is too long"),
+        ("a row of calls", chain("f", "()"), "this expression is too long"),
+        ("a row of places", chain("x", "[0]"), "this expression is too long"),
         (
             "a row of sums that does not parse",
-            row("1", "+1").replace('\n', ")\n"),
+            chain("1", "+1").replace('\n', ")\n"),
             "this expression is too long",
         ),
         ("a row of elifs", "if 1:\n  pass\n".to_owned() + &"elif 1:\n  pass\n".repeat(8_000), "too deeply"),
@@ -103,15 +104,15 @@ fn sources() -> Vec<(&'static str, String, &'static str)> {
 }
 
 #[test]
-fn what_is_looked_at_is_cut_too() {
+fn inspected_variables_are_truncated() {
     let program = "v = [1]\nfor i in range(60):\n    v = [v, v]\nw = 'x' * 10000000\nf = lambda: v\n";
     let nodes = judge::RunInspector::new(spec(SCENARIO), program.to_owned(), "visit".to_owned(), 1)
         .and_then(|mut inspector| inspector.variables(5))
         .expect("it loads");
-    let shown: Vec<usize> = nodes[0].1.iter().map(|variable| variable.value.to_json().len()).collect();
+    let sizes: Vec<usize> = nodes[0].1.iter().map(|variable| variable.value.to_json().len()).collect();
     assert_eq!(
         nodes[0].1.iter().map(|variable| variable.name.as_str()).collect::<Vec<_>>(),
         ["f", "i", "v", "w"]
     );
-    assert!(shown.iter().all(|bytes| *bytes < 10_000), "{shown:?}");
+    assert!(sizes.iter().all(|bytes| *bytes < 10_000), "{sizes:?}");
 }

@@ -7,7 +7,7 @@ mod support;
 use std::sync::mpsc;
 use std::thread::Builder;
 use std::time::Duration;
-use support::{NODE, play, spec};
+use support::{NODE, assert_passes, spec};
 use trace::protocol::TaskSpec;
 use trace::{Origin, ScenarioReport, Severity};
 
@@ -19,10 +19,10 @@ static ALLOCATOR: monty_alloc::LimitedAllocator = monty_alloc::LimitedAllocator;
 const STACK_BYTES: usize = 1024 * 1024;
 
 /// How long a scenario may keep the playground waiting, on a machine that is busy.
-const PATIENCE: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// What stands before each wrong call.
-const BEFORE: &str = "cluster(nodes=3)\nc = client()\nactor('spy', print)\nawait c.rpc('n1', {'type': 'put', 'file': 'wal', 'text': 'abc'})";
+const SETUP: &str = "cluster(nodes=3)\nc = client()\nactor('spy', print)\nawait c.rpc('n1', {'type': 'put', 'file': 'wal', 'text': 'abc'})";
 
 /// A wrong call, and words with which it must be answered.
 const INVALID_CALLS: &[(&str, &str)] = &[
@@ -238,7 +238,7 @@ const INVALID_CALLS: &[(&str, &str)] = &[
 ];
 
 /// Calls that look wrong and do no harm.
-const HARMLESS: &[&str] = &[
+const HARMLESS_CALLS: &[&str] = &[
     "await heal(0); await heal(0)",
     "net.heal(); net.heal(); fault.honest('n1'); net.authenticated(True)",
     "fault.kill('n1'); fault.kill('n1'); fault.restart('n1'); fault.restart('n1'); fault.resume('n1')",
@@ -257,62 +257,62 @@ const HARMLESS: &[&str] = &[
 ];
 
 /// Runs something on its own small stack, and waits for it with patience.
-fn patiently<T: Send + 'static>(what: &str, work: impl FnOnce() -> T + Send + 'static) -> T {
+fn run_with_timeout<T: Send + 'static>(label: &str, work: impl FnOnce() -> T + Send + 'static) -> T {
     let (sender, receiver) = mpsc::channel();
     let thread = Builder::new().stack_size(STACK_BYTES);
     thread.spawn(move || sender.send(work())).expect("a thread starts");
-    receiver.recv_timeout(PATIENCE).unwrap_or_else(|why| panic!("{what}: {why}"))
+    receiver.recv_timeout(TIMEOUT).unwrap_or_else(|error| panic!("{label}: {error}"))
 }
 
-fn run(spec: TaskSpec, what: &str) -> ScenarioReport {
-    patiently(what, move || judge::run(&spec, NODE, "play", 1)).expect("the scenario loads")
+fn run(spec: TaskSpec, label: &str) -> ScenarioReport {
+    run_with_timeout(label, move || judge::run(&spec, NODE, "play", 1)).expect("the scenario loads")
 }
 
 #[test]
-fn every_wrong_call_is_answered_at_its_line_with_what_is_wanted() {
+fn every_invalid_call_is_reported_with_its_line_and_the_expected_form() {
     assert!(INVALID_CALLS.len() >= 50);
-    let mut unhelpful = Vec::new();
-    for (call, words) in INVALID_CALLS {
-        let spec = spec(&format!("{BEFORE}\n{call}"));
+    let mut failures = Vec::new();
+    for (call, expected) in INVALID_CALLS {
+        let spec = spec(&format!("{SETUP}\n{call}"));
         // The call is the last line but one: `activity` comes behind it.
         let line = spec.scenarios.lines().count() - 1;
         let report = run(spec, call);
         let diagnostic = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
         let is_reported = diagnostic.is_some_and(|diagnostic| {
-            diagnostic.message.contains(words)
+            diagnostic.message.contains(expected)
                 && diagnostic.origin == Origin::Scenario
                 && diagnostic.line() == u32::try_from(line).ok()
         });
         if !is_reported || report.passed() {
-            unhelpful.push(format!("{call}\n  wanted: {words}\n  at line {line}: {diagnostic:?}"));
+            failures.push(format!("{call}\n  wanted: {expected}\n  at line {line}: {diagnostic:?}"));
         }
     }
-    assert!(unhelpful.is_empty(), "{}", unhelpful.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
-fn what_only_looks_wrong_does_no_harm() {
-    for calls in HARMLESS {
-        play(&format!("{BEFORE}\n{calls}\nworks(True, '')"));
+fn redundant_and_extreme_calls_are_harmless() {
+    for calls in HARMLESS_CALLS {
+        assert_passes(&format!("{SETUP}\n{calls}\nworks(True, '')"));
     }
 }
 
-fn fatal(report: &ScenarioReport) -> String {
+fn fatal_message(report: &ScenarioReport) -> String {
     let diagnostic = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
     let diagnostic = diagnostic.unwrap_or_else(|| panic!("nothing is told: {:#?}", report.checks));
     format!("{} | {}", diagnostic.message, diagnostic.advice.as_deref().unwrap_or_default())
 }
 
 #[test]
-fn a_moment_that_never_comes_ends_with_the_run() {
+fn a_trigger_that_never_fires_is_reported_when_events_run_out() {
     let report = run(spec("cluster(nodes=1)\nawait moment(sent='never')"), "a moment without end");
-    assert!(fatal(&report).contains("ran out of events"), "{}", fatal(&report));
-    assert!(fatal(&report).contains("something that may never happen"), "{}", fatal(&report));
+    assert!(fatal_message(&report).contains("ran out of events"), "{}", fatal_message(&report));
+    assert!(fatal_message(&report).contains("something that may never happen"), "{}", fatal_message(&report));
     assert!(!report.passed());
 }
 
 #[test]
-fn scenarios_without_end_are_stopped() {
+fn endless_scenarios_are_stopped() {
     let cases = [
         ("while True:\n    pass", "it computed for 30 s"),
         ("while True:\n    now()", "it makes calls without waiting"),
@@ -321,41 +321,43 @@ fn scenarios_without_end_are_stopped() {
         ("def deeper(n):\n    return deeper(n + 1)\ndeeper(0)", "RecursionError"),
         ("x = ['x']\nwhile True:\n    x = x + x", "ran out of memory"),
     ];
-    for (body, words) in cases {
+    for (body, expected) in cases {
         let report = run(spec(body), body);
-        assert!(fatal(&report).contains(words), "{body}: {}", fatal(&report));
+        assert!(fatal_message(&report).contains(expected), "{body}: {}", fatal_message(&report));
         assert!(!report.passed());
     }
 }
 
 #[test]
-fn a_top_level_without_end_is_stopped_before_anything_runs() {
+fn an_infinite_loop_at_the_top_level_is_stopped() {
     let endless = TaskSpec { scenarios: "while True:\n    pass\n".to_owned(), ..spec("pass") };
     let copy = endless.clone();
-    let errors = patiently("listing", move || judge::list(&endless)).expect_err("it does not come to an end");
+    let errors =
+        run_with_timeout("listing", move || judge::list(&endless)).expect_err("it does not come to an end");
     assert!(errors[0].message.contains("does not come to an end"), "{errors:?}");
     let report = run(copy, "a top level without end");
-    assert!(fatal(&report).contains("does not come to an end"), "{}", fatal(&report));
+    assert!(fatal_message(&report).contains("does not come to an end"), "{}", fatal_message(&report));
 }
 
 #[test]
-fn an_actor_that_raises_and_an_unknown_scenario_are_told() {
+fn an_exception_in_an_actor_and_an_unknown_scenario_are_reported() {
     let report = run(
         spec(
             "def broken(msg):\n    return msg['nope']\nactor('spy', broken)\nclient().send('spy', {'type': 'x'})\nawait sleep(10)",
         ),
         "an actor that raises",
     );
-    assert!(fatal(&report).contains("KeyError"), "{}", fatal(&report));
+    assert!(fatal_message(&report).contains("KeyError"), "{}", fatal_message(&report));
     for name in ["nope", "a\"b", ""] {
         let spec = spec("pass");
-        let report = patiently(name, move || judge::run(&spec, NODE, name, 1)).expect("the file loads");
-        assert!(fatal(&report).contains("there is no scenario"), "{}", fatal(&report));
+        let report =
+            run_with_timeout(name, move || judge::run(&spec, NODE, name, 1)).expect("the file loads");
+        assert!(fatal_message(&report).contains("there is no scenario"), "{}", fatal_message(&report));
     }
 }
 
 #[test]
-fn misspelt_imports_and_wrong_sources_are_told_before_anything_runs() {
+fn invalid_imports_and_syntax_errors_are_reported_at_load_time() {
     let cases = [
         ("from sim import scenaro\n", "`sim` has no `scenaro`"),
         ("from sim import node\n", "`sim` has no `node`"),
@@ -364,9 +366,9 @@ fn misspelt_imports_and_wrong_sources_are_told_before_anything_runs() {
         ("from lib.nothing import x\n", "there is no module tracks/lib/nothing.py"),
         ("def f(:\n    pass\n", "SyntaxError"),
     ];
-    for (scenarios, words) in cases {
+    for (scenarios, expected) in cases {
         let spec = TaskSpec { scenarios: scenarios.to_owned(), ..spec("pass") };
         let errors = judge::list(&spec).expect_err("it cannot be loaded");
-        assert!(errors[0].message.contains(words), "{scenarios}: {errors:?}");
+        assert!(errors[0].message.contains(expected), "{scenarios}: {errors:?}");
     }
 }

@@ -3,34 +3,34 @@
 
 mod common;
 
-use common::cases::{cases, try_each, try_each_alone};
+use common::cases::{check_cases, check_cases_exclusively, parse_cases};
 
 #[test]
-fn what_a_disk_cannot_do_is_told() {
-    try_each(&cases(include_str!("hostile/node_disk.py")));
+fn invalid_disk_calls_are_reported() {
+    check_cases(&parse_cases(include_str!("hostile/node_disk.py")));
 }
 
 #[test]
-fn what_a_connection_cannot_do_is_told() {
-    try_each(&cases(include_str!("hostile/node_connections.py")));
+fn invalid_connection_calls_are_reported() {
+    check_cases(&parse_cases(include_str!("hostile/node_connections.py")));
 }
 
 #[test]
-fn forgers_and_wrong_signatures_are_told() {
-    try_each(&cases(include_str!("hostile/node_names.py")));
+fn forged_senders_and_invalid_signatures_are_reported() {
+    check_cases(&parse_cases(include_str!("hostile/node_names.py")));
 }
 
 #[test]
-fn bytes_that_do_not_fit_are_told() {
-    try_each(&cases(include_str!("hostile/node_bytes.py")));
+fn invalid_byte_arguments_are_reported() {
+    check_cases(&parse_cases(include_str!("hostile/node_bytes.py")));
 }
 
 #[test]
-fn what_cryptography_refuses_is_told() {
-    try_each(&cases(include_str!("hostile/node_crypto.py")));
+fn invalid_crypto_calls_are_reported() {
+    check_cases(&parse_cases(include_str!("hostile/node_crypto.py")));
 }
 
 #[test]
-fn what_is_too_large_is_withheld() {
-    try_each_alone(&cases(include_str!("hostile/node_large.py")));
+fn oversized_data_is_rejected() {
+    check_cases_exclusively(&parse_cases(include_str!("hostile/node_large.py")));
 }

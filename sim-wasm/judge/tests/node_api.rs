@@ -2,15 +2,15 @@
 
 mod common;
 
-use common::going::{SCENARIO, SHOUTS, error_and_line, passes, passes_in, program};
-use common::{first_error, listed, outcome, spec};
+use common::handler::{SCENARIO, UPPERCASE_SERVER, assert_passes, assert_passes_in, error_and_line, program};
+use common::{first_error, format_diagnostics, outcome, spec};
 use trace::EventKind;
 
 // ---- time ---------------------------------------------------------------------------------------
 
 #[test]
 fn work_queues_for_the_core_of_the_node() {
-    passes(
+    assert_passes(
         "import asyncio\n",
         r#"
 began = now()
@@ -24,8 +24,8 @@ await work(0.5)
 }
 
 #[test]
-fn the_interval_holds_the_clock() {
-    passes(
+fn the_interval_contains_the_clock_reading() {
+    assert_passes(
         "",
         r#"
 earliest, latest = interval()
@@ -38,8 +38,8 @@ assert earliest <= clock() <= latest
 // ---- the disk -----------------------------------------------------------------------------------
 
 #[test]
-fn a_disk_takes_text_and_bytes_and_gives_either() {
-    passes(
+fn a_disk_reads_and_writes_text_and_bytes() {
+    assert_passes(
         "",
         r#"
 assert disk.exists("a") == False
@@ -71,8 +71,8 @@ assert disk.list() == [] and disk.read_lines("b") == []
 }
 
 #[test]
-fn what_goes_wrong_on_a_disk_can_be_caught() {
-    passes(
+fn disk_errors_can_be_caught() {
+    assert_passes(
         "",
         r#"
 async def wrong(step):
@@ -104,10 +104,10 @@ assert disk.list() == []
 }
 
 #[test]
-fn a_failure_behind_what_a_disk_gave_is_found_by_living_again() {
-    let above = "runs = disk.read_lines(\"runs\")\ndisk.append(\"runs\", \"x\\n\")\n";
+fn replay_locates_an_exception_that_depends_on_a_disk_read() {
+    let top_level = "runs = disk.read_lines(\"runs\")\ndisk.append(\"runs\", \"x\\n\")\n";
     let go = "await disk.sync(\"runs\")\nif len(runs) == 1:\n    await sleep(5)\n    raise ValueError(disk.read(\"runs\"))\n";
-    let (message, line) = error_and_line(&program(above, go), "twice");
+    let (message, line) = error_and_line(&program(top_level, go), "twice");
     assert_eq!(
         (message.as_str(), line.as_str()),
         ("ValueError: x\nx\n", "raise ValueError(disk.read(\"runs\"))")
@@ -115,14 +115,14 @@ fn a_failure_behind_what_a_disk_gave_is_found_by_living_again() {
 }
 
 #[test]
-fn a_view_reads_the_disk_and_changes_nothing() {
+fn a_view_can_read_the_disk_but_not_write_it() {
     let scenario = SCENARIO
         .replace("activity(True)", "activity(view(\"n1\") == {\"lines\": [\"a\"]}, str(view(\"n1\")))");
     let scenario = scenario.replace("import scenario,", "import scenario, view,");
-    let above = "@node.view\ndef look():\n    return {\"lines\": disk.read_lines(\"log\")}\n";
-    let reads = program(above, "disk.append(\"log\", \"a\\n\")");
+    let top_level = "@node.view\ndef look():\n    return {\"lines\": disk.read_lines(\"log\")}\n";
+    let reads = program(top_level, "disk.append(\"log\", \"a\\n\")");
     let report = judge::run(&spec(&scenario), &reads, "go", 1).unwrap();
-    assert!(report.passed(), "{:?}\n{}", report.checks, listed(&report.diagnostics));
+    assert!(report.passed(), "{:?}\n{}", report.checks, format_diagnostics(&report.diagnostics));
     let writes =
         reads.replace("    return {\"lines\"", "    disk.write(\"log\", \"b\")\n    return {\"lines\"");
     let report = judge::run(&spec(&scenario), &writes, "go", 1).unwrap();
@@ -134,7 +134,7 @@ fn a_view_reads_the_disk_and_changes_nothing() {
 // ---- the end ------------------------------------------------------------------------------------
 
 #[test]
-fn a_node_may_end_itself_and_nothing_behind_that_happens() {
+fn no_code_runs_after_a_node_exits() {
     let exits = program(
         "lives = disk.read_lines(\"lives\")\n",
         r#"
@@ -151,26 +151,26 @@ if len(lives) == 0:
 assert lives == ["x"]
 "#,
     );
-    let report = passes_in(&exits, "twice");
-    let log_count = |wanted: &str| {
-        let is_it = |kind: &EventKind| matches!(kind, EventKind::Log { text, .. } if text == wanted);
-        report.trace.events.iter().filter(|event| is_it(&event.kind)).count()
+    let report = assert_passes_in(&exits, "twice");
+    let log_count = |expected: &str| {
+        let is_match = |kind: &EventKind| matches!(kind, EventKind::Log { text, .. } if text == expected);
+        report.trace.events.iter().filter(|event| is_match(&event.kind)).count()
     };
     assert_eq!((log_count("last words"), log_count("never said")), (1, 0));
     assert!(report.trace.events.iter().any(|event| matches!(event.kind, EventKind::Exit { .. })));
 }
 
 #[test]
-fn a_name_may_be_borrowed_by_liars_alone() {
+fn an_honest_node_cannot_forge_the_sender() {
     let (message, _) = error_and_line(&program("", "send(\"n2\", {\"type\": \"x\"}, src=\"c1\")"), "go");
     assert_eq!(message, "a message in the name of c1 was not sent");
-    passes("@node.on(\"x\")\ndef x(msg):\n    pass\n", "send(\"n2\", {\"type\": \"x\"}, src=\"n1\")");
+    assert_passes("@node.on(\"x\")\ndef x(msg):\n    pass\n", "send(\"n2\", {\"type\": \"x\"}, src=\"n1\")");
 }
 
 // ---- withheld -----------------------------------------------------------------------------------
 
 #[test]
-fn names_with_a_dot_can_be_withheld() {
+fn a_scenario_can_disable_dotted_names() {
     let go = |statement: &str| program("", statement);
     let cases = [
         ("crypto.seal", go("crypto.seal(b\"\", b\"\", b\"\")"), "crypto.seal(b\"\", b\"\", b\"\")"),
@@ -178,7 +178,11 @@ fn names_with_a_dot_can_be_withheld() {
         ("disk.sync", go("await disk.sync(\"x\")"), "await disk.sync(\"x\")"),
         ("node.exit", go("node.exit()"), "node.exit()"),
         ("node.accept", program("@node.accept\ndef serve(conn):\n    pass\n", "pass"), "@node.accept"),
-        ("conn.reset", program(SHOUTS, "(await connect(\"n2\")).reset()"), "(await connect(\"n2\")).reset()"),
+        (
+            "conn.reset",
+            program(UPPERCASE_SERVER, "(await connect(\"n2\")).reset()"),
+            "(await connect(\"n2\")).reset()",
+        ),
     ];
     for (name, program, line) in cases {
         let scenario = SCENARIO.replace("nodes=2,", &format!("nodes=2, without=[\"{name}\"],"));
@@ -217,8 +221,12 @@ fn the_example_of_the_reference_page_runs() {
         .replace("{\"type\": \"go\"}", "{\"type\": \"add\", \"delta\": 2}")
         .replace("go_ok", "add_ok");
     let report = judge::run(&spec(&scenario), example, "twice", 1).unwrap();
-    assert!(report.passed() && report.diagnostics.is_empty(), "{}", listed(&report.diagnostics));
+    assert!(report.passed() && report.diagnostics.is_empty(), "{}", format_diagnostics(&report.diagnostics));
     assert!(outcome(&report, "went").is_pass());
-    let total = |kind: &EventKind| matches!(kind, EventKind::Log { text, .. } if text == "total is now 4");
-    assert!(report.trace.events.iter().any(|event| total(&event.kind)), "what was synced is there again");
+    let logs_total =
+        |kind: &EventKind| matches!(kind, EventKind::Log { text, .. } if text == "total is now 4");
+    assert!(
+        report.trace.events.iter().any(|event| logs_total(&event.kind)),
+        "what was synced is there again"
+    );
 }

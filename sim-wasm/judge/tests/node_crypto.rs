@@ -2,14 +2,14 @@
 
 mod common;
 
-use common::going::{passes, passes_in, program};
+use common::handler::{assert_passes, assert_passes_in, program};
 use trace::EventKind;
 
 // ---- signatures ---------------------------------------------------------------------------------
 
 #[test]
-fn a_mark_is_good_for_its_signer_and_its_body_alone() {
-    passes(
+fn a_signature_is_only_valid_for_its_signer_and_body() {
+    assert_passes(
         "@node.on(\"ask\")\ndef ask(msg):\n    reply(msg, {\"type\": \"ask_ok\", \"mark\": sign({\"b\": [1, {\"y\": 2, \"x\": 1}], \"a\": None})})\n",
         r#"
 body = {"a": None, "b": [1, {"x": 1, "y": 2}]}
@@ -32,7 +32,7 @@ assert verify("nobody", body, mark) is False
 
 #[test]
 fn numbers_are_packed_with_the_most_significant_byte_first() {
-    passes(
+    assert_passes(
         "",
         r#"
 assert pack(258, 2) == b"\x01\x02" and pack(0, 1) == b"\x00"
@@ -45,8 +45,8 @@ for n in [0, 1, 2**31, 2**32, 2**53 + 1, 10**18, 2**63 - 1, 2**63, 2**64 - 1]:
 }
 
 #[test]
-fn folding_is_undone_by_unfolding_and_takes_a_core() {
-    passes(
+fn compression_is_reversible_and_takes_cpu_time() {
+    assert_passes(
         "",
         r#"
 text = "all work and no play " * 50_000
@@ -63,8 +63,8 @@ assert await unfold(await fold(b"")) == b""
 // ---- cryptography -------------------------------------------------------------------------------
 
 #[test]
-fn the_primitives_are_the_real_ones() {
-    passes(
+fn the_primitives_match_published_test_vectors() {
+    assert_passes(
         "import hashlib\n",
         r#"
 assert crypto.sha256("abc") == hashlib.sha256(b"abc").digest()
@@ -81,8 +81,8 @@ assert crypto.equal("a", b"a") and not crypto.equal(b"a", b"b") and not crypto.e
 }
 
 #[test]
-fn boxes_open_for_who_has_the_key_and_unchanged() {
-    passes(
+fn decryption_needs_the_right_key_and_unmodified_data() {
+    assert_passes(
         "",
         r#"
 key, nonce = crypto.random_bytes(32), crypto.random_bytes(12)
@@ -100,8 +100,8 @@ for wrong in [(key, nonce, box, b""), (bytes(32), nonce, box, b"to n2"), (key, n
 }
 
 #[test]
-fn both_ends_agree_and_signatures_hold() {
-    passes(
+fn key_agreement_and_ed25519_signatures_work() {
+    assert_passes(
         "",
         r#"
 a, b = crypto.random_bytes(32), crypto.random_bytes(32)
@@ -117,8 +117,8 @@ assert not crypto.ed25519_verify(b"short", "pay 5", signature)
 }
 
 #[test]
-fn a_slow_hash_costs_what_it_says() {
-    passes(
+fn a_password_hash_takes_the_requested_time() {
+    assert_passes(
         "",
         r#"
 began = now()
@@ -132,8 +132,8 @@ assert hash != await crypto.slow_hash("hunter2", b"pepper", 50)
 }
 
 #[test]
-fn random_bytes_differ_between_lives_and_nodes_and_leave_random_alone() {
-    let above = "import random\n@node.on(\"ask\")\ndef ask(msg):\n    reply(msg, {\"type\": \"ask_ok\", \"bytes\": crypto.hex(crypto.random_bytes(8))})\n";
+fn random_bytes_differ_between_incarnations_and_nodes_and_do_not_affect_random() {
+    let top_level = "import random\n@node.on(\"ask\")\ndef ask(msg):\n    reply(msg, {\"type\": \"ask_ok\", \"bytes\": crypto.hex(crypto.random_bytes(8))})\n";
     let go = r#"
 mine = [crypto.hex(crypto.random_bytes(8)), crypto.hex(crypto.random_bytes(8))]
 mine.append((await rpc("n2", {"type": "ask"}))["bytes"])
@@ -144,22 +144,22 @@ await disk.sync("seen")
 assert len(crypto.random_bytes(65536)) == 65536 and crypto.random_bytes(0) == b""
 "#;
     // The second go on n1 is in another life; n2 lives on.
-    passes_in(&program(above, go), "twice");
-    let drawn = |go: &str| {
+    assert_passes_in(&program(top_level, go), "twice");
+    let random_after = |go: &str| {
         let program = program("import random\n", &format!("{go}\nlog(random.random())"));
-        let report = passes_in(&program, "go");
+        let report = assert_passes_in(&program, "go");
         let log_line = report.trace.events.iter().find_map(|event| match &event.kind {
             EventKind::Log { text, .. } => Some(text.clone()),
             _ => None,
         });
         log_line.expect("it is logged")
     };
-    assert_eq!(drawn("pass"), drawn("crypto.random_bytes(100)"));
+    assert_eq!(random_after("pass"), random_after("crypto.random_bytes(100)"));
 }
 
 #[test]
-fn the_hash_of_text_is_another_in_each_life_and_the_same_within_one() {
-    let above =
+fn string_hashes_are_stable_only_within_one_incarnation() {
+    let top_level =
         "@node.on(\"ask\")\ndef ask(msg):\n    reply(msg, {\"type\": \"ask_ok\", \"hash\": hash(\"key\")})\n";
     let go = r#"
 assert hash("key") == hash("k" + "ey") and type(hash("key")) is int
@@ -178,5 +178,5 @@ except TypeError:
     pass
 "#;
     // The second go on n1 is in another life; n2 lives on, and its hash with it.
-    passes_in(&program(above, go), "twice");
+    assert_passes_in(&program(top_level, go), "twice");
 }

@@ -2,14 +2,14 @@
 
 mod common;
 
-use common::going::{SHOUTS, error_and_line, passes, passes_in, program};
+use common::handler::{UPPERCASE_SERVER, assert_passes, assert_passes_in, error_and_line, program};
 
 // ---- connections --------------------------------------------------------------------------------
 
 #[test]
 fn a_connection_carries_bytes_both_ways_and_ends() {
-    passes(
-        SHOUTS,
+    assert_passes(
+        UPPERCASE_SERVER,
         r#"
 conn = await connect("n2")
 assert conn.peer == "n2"
@@ -27,9 +27,9 @@ except ConnectionError as error:
 }
 
 #[test]
-fn a_writer_is_held_up_and_goes_on_when_there_is_room() {
-    passes(
-        SHOUTS,
+fn a_writer_blocks_until_the_send_buffer_has_room() {
+    assert_passes(
+        UPPERCASE_SERVER,
         r#"
 conn = await connect("n2")
 room = conn.write(b"x" * 1_000_000)
@@ -44,14 +44,14 @@ assert shouted == b"X" * room + b"Z" * 300_001, len(shouted)
 "#,
     );
     // Exactly full, and nothing was refused: room is told of all the same.
-    passes(
-        SHOUTS,
+    assert_passes(
+        UPPERCASE_SERVER,
         "conn = await connect(\"n2\")\nassert conn.write(b\"x\" * 65536) == 65536\nawait conn.writable()\n",
     );
 }
 
 #[test]
-fn who_does_not_accept_refuses() {
+fn a_process_without_an_accept_handler_refuses_connections() {
     let go = r#"
 for dest in ["n2", "c1", "n1"]:
     try:
@@ -60,9 +60,9 @@ for dest in ["n2", "c1", "n1"]:
     except ConnectionRefusedError as error:
         assert "refused" in str(error)
 "#;
-    passes("", go);
+    assert_passes("", go);
     // It is an OSError, and none that a disk raises.
-    passes(
+    assert_passes(
         "",
         "try:\n    await connect(\"n2\")\nexcept FileNotFoundError:\n    assert False\nexcept OSError:\n    pass\n",
     );
@@ -70,16 +70,16 @@ for dest in ["n2", "c1", "n1"]:
 
 #[test]
 fn a_node_may_connect_to_itself() {
-    let shouts = SHOUTS.replace("    assert conn.peer == \"n1\"\n", "");
-    passes(
-        &shouts,
+    let server = UPPERCASE_SERVER.replace("    assert conn.peer == \"n1\"\n", "");
+    assert_passes(
+        &server,
         "conn = await connect(node.id)\nconn.write(\"me\")\nconn.end()\nassert await read_all(conn, 9) == b\"ME\"\n",
     );
 }
 
 #[test]
-fn a_reset_is_told_at_both_ends() {
-    passes(
+fn a_reset_raises_errors_at_the_peer() {
+    assert_passes(
         "told = mailbox()\n@node.accept\nasync def serve(conn):\n    assert await conn.read() == b\"x\"\n    conn.reset()\n    conn.reset()\n",
         r#"
 conn = await connect("n2")
@@ -100,28 +100,28 @@ except ConnectionError:
 }
 
 #[test]
-fn a_connection_dies_with_its_process() {
+fn a_connection_breaks_when_the_peer_crashes() {
     let program = program(
         "conn = None\n@node.accept\nasync def serve(conn):\n    await conn.read()\n@node.on(\"prepare\")\nasync def prepare(msg):\n    global conn\n    conn = await connect(\"n2\")\n    reply(msg, {\"type\": \"prepare_ok\"})\n",
         "try:\n    await conn.read()\n    assert False\nexcept ConnectionError:\n    pass\n",
     );
-    passes_in(&program, "bereaved");
+    assert_passes_in(&program, "bereaved");
 }
 
 #[test]
-fn a_failure_behind_what_a_connection_gave_is_found_by_living_again() {
+fn replay_locates_an_exception_that_depends_on_a_connection_read() {
     let go = "conn = await connect(\"n2\")\nconn.write(\"hello\")\nconn.end()\ngot = await read_all(conn, 2)\nawait sleep(1)\nraise ValueError(got)\n";
-    let (message, line) = error_and_line(&program(SHOUTS, go), "go");
+    let (message, line) = error_and_line(&program(UPPERCASE_SERVER, go), "go");
     assert_eq!((message.as_str(), line.as_str()), ("ValueError: b'HELLO'", "raise ValueError(got)"));
-    let above =
+    let top_level =
         "@node.accept\nasync def serve(conn):\n    got = await conn.read()\n    raise KeyError(conn.peer)\n";
     let go = "conn = await connect(\"n2\")\nconn.write(\"hello\")\nawait sleep(100)\n";
-    let (message, line) = error_and_line(&program(above, go), "go");
+    let (message, line) = error_and_line(&program(top_level, go), "go");
     assert_eq!((message.as_str(), line.as_str()), ("KeyError: n1", "raise KeyError(conn.peer)"));
 }
 
 #[test]
-fn an_uncaught_reset_is_called_a_connection_error() {
+fn an_uncaught_refusal_is_reported_as_a_connection_error() {
     let (message, line) = error_and_line(&program("", "await connect(\"n2\")"), "go");
     assert!(message.starts_with("ConnectionError: the connection was refused"), "{message}");
     assert_eq!(line, "await connect(\"n2\")");

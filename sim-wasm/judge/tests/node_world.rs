@@ -3,7 +3,7 @@
 
 mod common;
 
-use common::play::{IMPORTS, N1, N2, N3, Play, go, play, play_under};
+use common::timeline::{IMPORTS, N1, N2, N3, TimelineDirector, run_timeline, run_with_rules, send_go};
 use engine::{
     ByzantineRules, Context, CrashMode, Director, DirectorInput, Engine, Input, Limits, Process, Random,
     World,
@@ -14,7 +14,7 @@ use trace::{EventKind, Payload, ProcessKind, Time, Value};
 
 // ---- disks ---------------------------------------------------------------------------------------
 
-const SYNCS: &str = r#"
+const SYNC_PROGRAM: &str = r#"
 @node.on("go")
 async def go(msg):
     disk.append("log", "a")
@@ -30,22 +30,22 @@ async def go(msg):
 "#;
 
 #[test]
-fn a_sync_that_fails_raises_and_what_it_covered_is_lost() {
-    assert_eq!(play(SYNCS, &[(0, go)]).log_lines(), ["durable", "ab"]);
-    let fails = |world: &mut World| world.fail_next_sync(N1, "log");
+fn a_failed_sync_raises_and_loses_the_unsynced_data() {
+    assert_eq!(run_timeline(SYNC_PROGRAM, &[(0, send_go)]).log_lines(), ["durable", "ab"]);
+    let fail_sync = |world: &mut World| world.fail_next_sync(N1, "log");
     // The first sync takes a millisecond; the message takes none before the tenth.
-    let played = play(
-        &SYNCS.replace(
+    let output = run_timeline(
+        &SYNC_PROGRAM.replace(
             "    disk.append(\"log\", \"b\")",
             "    await sleep(50)\n    disk.append(\"log\", \"b\")",
         ),
-        &[(0, go), (40, fails)],
+        &[(0, send_go), (40, fail_sync)],
     );
-    assert_eq!(played.log_lines(), ["disk.sync(\"log\") failed, and the unsynced data is lost", "a"]);
+    assert_eq!(output.log_lines(), ["disk.sync(\"log\") failed, and the unsynced data is lost", "a"]);
 }
 
 #[test]
-fn a_failure_behind_a_fault_of_the_disk_is_found_by_living_again() {
+fn replay_locates_an_exception_that_depends_on_a_disk_fault() {
     let program = r#"
 @node.on("go")
 async def go(msg):
@@ -57,19 +57,19 @@ async def go(msg):
         raise ValueError(found)
     disk.read("log")
 "#;
-    let rots = |world: &mut World| assert!(world.flip_bit(N1, "log", 1, 1));
-    let played = play(program, &[(0, go), (40, rots)]);
-    let diagnostic = &played.diagnostics[0];
+    let flip_bit = |world: &mut World| assert!(world.flip_bit(N1, "log", 1, 1));
+    let output = run_timeline(program, &[(0, send_go), (40, flip_bit)]);
+    let diagnostic = &output.diagnostics[0];
     assert_eq!((diagnostic.message.as_str(), diagnostic.line()), ("ValueError: acaa", Some(10)));
-    let breaks = |world: &mut World| assert!(world.set_unreadable(N1, "log", true));
-    let played = play(program, &[(0, go), (90, breaks)]);
-    let diagnostic = &played.diagnostics[0];
+    let break_disk = |world: &mut World| assert!(world.set_unreadable(N1, "log", true));
+    let output = run_timeline(program, &[(0, send_go), (90, break_disk)]);
+    let diagnostic = &output.diagnostics[0];
     assert!(diagnostic.message.starts_with("OSError: the file \"log\" cannot be read"), "{diagnostic:?}");
     assert_eq!(diagnostic.line(), Some(11));
 }
 
 #[test]
-fn a_full_disk_and_bad_sectors_can_be_caught_and_lines_are_not_made_up() {
+fn a_full_disk_and_bad_sectors_raise_catchable_errors() {
     let program = r#"
 @node.on("go")
 async def go(msg):
@@ -81,13 +81,13 @@ async def go(msg):
         except OSError as error:
             log(str(error))
 "#;
-    let breaks = |world: &mut World| {
+    let break_disk = |world: &mut World| {
         world.set_disk_full(N1, true);
         world.set_unreadable(N1, "log", true);
     };
     let unreadable = "the file \"log\" cannot be read: its sectors are bad";
     assert_eq!(
-        play(program, &[(0, go), (40, breaks)]).log_lines(),
+        run_timeline(program, &[(0, send_go), (40, break_disk)]).log_lines(),
         ["the disk is full", unreadable, unreadable]
     );
 }
@@ -111,13 +111,16 @@ async def go(msg):
         world.kill_with(N1, CrashMode::default());
         world.restart(N1);
     };
-    assert_eq!(play(program, &[(0, go), (100, crash_and_restart)]).log_lines(), ["True first True"]);
+    assert_eq!(
+        run_timeline(program, &[(0, send_go), (100, crash_and_restart)]).log_lines(),
+        ["True first True"]
+    );
 }
 
 // ---- time ----------------------------------------------------------------------------------------
 
 #[test]
-fn a_node_of_two_cores_does_two_pieces_of_work_at_once() {
+fn a_node_with_two_cores_runs_two_jobs_at_once() {
     let program = r#"
 import asyncio
 
@@ -130,9 +133,12 @@ async def one():
 async def go(msg):
     log(await asyncio.gather(one(), one(), one()))
 "#;
-    assert_eq!(play(program, &[(0, |world| world.set_cores(N1, 2)), (1, go)]).log_lines(), ["[10, 10, 20]"]);
+    assert_eq!(
+        run_timeline(program, &[(0, |world| world.set_cores(N1, 2)), (1, send_go)]).log_lines(),
+        ["[10, 10, 20]"]
+    );
     let slow = |world: &mut World| world.set_speed(N1, 50);
-    assert_eq!(play(program, &[(0, slow), (1, go)]).log_lines(), ["[20, 40, 60]"]);
+    assert_eq!(run_timeline(program, &[(0, slow), (1, send_go)]).log_lines(), ["[20, 40, 60]"]);
 }
 
 #[test]
@@ -145,11 +151,11 @@ fn an_interval_is_rounded_outwards() {
         world.set_client_latency(engine::Latency::Constant(Time(400)));
     };
     // The clock shows 20.4 ms: 18.9 and 21.9 are rounded to 18 and 22.
-    assert_eq!(play(program, &[(0, uncertain), (20, go)]).log_lines(), ["-2 2"]);
+    assert_eq!(run_timeline(program, &[(0, uncertain), (20, send_go)]).log_lines(), ["-2 2"]);
 }
 
 #[test]
-fn as_many_steps_may_wait_as_the_scenario_says() {
+fn the_worker_count_limits_concurrent_handlers() {
     let program = r#"
 @node.on("wait")
 async def wait(msg):
@@ -168,7 +174,7 @@ def tell(msg):
 "#;
     let delay_seconds = |workers| {
         let rules = NodeRules { workers, ..NodeRules::default() };
-        play_under(&rules, program, &[(0, go), (10_000, |_| {})]).log_lines().join(" ")
+        run_with_rules(&rules, program, &[(0, send_go), (10_000, |_| {})]).log_lines().join(" ")
     };
     assert_eq!(delay_seconds(512), "0");
     assert_eq!(delay_seconds(10_000), "0", "more than there may be are as many as there may be");
@@ -180,7 +186,7 @@ def tell(msg):
 
 // ---- third parties -------------------------------------------------------------------------------
 
-const MEDDLES: &str = r#"
+const INTERCEPTOR_PROGRAM: &str = r#"
 @node.on("go")
 def go(msg):
     send("n2", {"type": "pay", "to": "n2"})
@@ -201,52 +207,55 @@ async def listen(msg):
 "#;
 
 #[test]
-fn somebody_in_the_middle_holds_messages_and_sends_what_he_likes() {
-    let between = |world: &mut World| {
+fn an_interceptor_can_modify_or_drop_messages() {
+    let intercept = |world: &mut World| {
         world.intercept_link(N1, N2, N3);
     };
-    assert_eq!(play(MEDDLES, &[(0, between), (1, go)]).log_lines(), ["n3 holds n1 n2", "n2 got n3 from n1"]);
-    let silent = MEDDLES.replace("@node.intercept\n", "");
-    assert!(play(&silent, &[(0, between), (1, go)]).log_lines().is_empty());
+    assert_eq!(
+        run_timeline(INTERCEPTOR_PROGRAM, &[(0, intercept), (1, send_go)]).log_lines(),
+        ["n3 holds n1 n2", "n2 got n3 from n1"]
+    );
+    let silent = INTERCEPTOR_PROGRAM.replace("@node.intercept\n", "");
+    assert!(run_timeline(&silent, &[(0, intercept), (1, send_go)]).log_lines().is_empty());
 }
 
 #[test]
-fn somebody_who_reads_along_changes_nothing() {
-    let played = play(
-        MEDDLES,
+fn an_eavesdropper_does_not_affect_delivery() {
+    let output = run_timeline(
+        INTERCEPTOR_PROGRAM,
         &[
             (0, |world| {
                 world.tap(N1, N2, N3);
             }),
-            (1, go),
+            (1, send_go),
         ],
     );
-    let mut log_lines = played.log_lines();
+    let mut log_lines = output.log_lines();
     log_lines.sort_unstable();
     assert_eq!(log_lines, ["n2 got n2 from n1", "n3 heard n1 n2 n2"]);
 }
 
 #[test]
-fn an_exception_over_an_intercepted_message_has_its_line() {
-    let program = MEDDLES.replace(
+fn an_exception_in_an_intercept_handler_has_its_line() {
+    let program = INTERCEPTOR_PROGRAM.replace(
         "    send(msg[\"dest\"], {**msg",
         "    raise KeyError(msg[\"dest\"])\n    send(msg[\"dest\"], {**msg",
     );
-    let played = play(
+    let output = run_timeline(
         &program,
         &[
             (0, |world| {
                 world.intercept_link(N1, N2, N3);
             }),
-            (1, go),
+            (1, send_go),
         ],
     );
-    let diagnostic = &played.diagnostics[0];
+    let diagnostic = &output.diagnostics[0];
     assert_eq!((diagnostic.message.as_str(), diagnostic.line()), ("KeyError: n2", Some(14)));
 }
 
 #[test]
-fn a_liar_may_borrow_a_name_where_senders_are_not_checked_but_not_its_mark() {
+fn without_authentication_a_byzantine_node_can_forge_the_sender_but_not_a_signature() {
     let program = r#"
 @node.on("go")
 def go(msg):
@@ -258,21 +267,24 @@ def vote(msg):
     log(msg["src"], verify("n3", "n1", mark), verify("n1", "n1", mark))
 "#;
     let make_byzantine = |world: &mut World| world.set_byzantine(N1, Some(ByzantineRules::default()));
-    let played = play(program, &[(0, make_byzantine), (1, go)]);
-    assert_eq!(played.diagnostics[0].message, "a message in the name of n3 was not sent");
-    let unchecked = |world: &mut World| {
+    let output = run_timeline(program, &[(0, make_byzantine), (1, send_go)]);
+    assert_eq!(output.diagnostics[0].message, "a message in the name of n3 was not sent");
+    let disable_authentication = |world: &mut World| {
         world.set_byzantine(N1, Some(ByzantineRules::default()));
         world.set_authenticated(false);
     };
-    assert_eq!(play(program, &[(0, unchecked), (1, go)]).log_lines(), ["n3 False True"]);
+    assert_eq!(
+        run_timeline(program, &[(0, disable_authentication), (1, send_go)]).log_lines(),
+        ["n3 False True"]
+    );
 }
 
 // ---- counting ------------------------------------------------------------------------------------
 
 /// A node that can be asked things from outside while it plays.
-struct Shared(Arc<Mutex<ScriptProcess>>);
+struct SharedNode(Arc<Mutex<ScriptProcess>>);
 
-impl Process for Shared {
+impl Process for SharedNode {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         self.0.lock().unwrap().handle(input, context);
     }
@@ -287,7 +299,7 @@ impl Process for Shared {
 }
 
 #[test]
-fn calls_of_cryptography_are_counted_over_all_lives() {
+fn crypto_calls_are_counted_across_incarnations() {
     let program = "crypto.sha256(\"a\")\n@node.on(\"go\")\ndef go(msg):\n    crypto.sha256(\"b\")\n    crypto.random_bytes(4)\n";
     let nodes = ScriptNodes::new(NodeProgram::single(&format!("{IMPORTS}{program}")).unwrap());
     let node = Arc::new(Mutex::new(nodes.node(&NodeRules::default()).unwrap()));
@@ -295,15 +307,15 @@ fn calls_of_cryptography_are_counted_over_all_lives() {
         world.kill(N1);
         world.restart(N1);
     };
-    let go_alone = |world: &mut World| {
+    let send_request = |world: &mut World| {
         let to = world.directory().id("n1").expect("it is there");
         let from = world.directory().id("c1").expect("it is there");
         world.send(from, to, Arc::new(Payload::Body(Value::map([("type", Value::text("go"))]))));
     };
-    let nodes: Vec<Option<Box<dyn Process>>> = vec![Some(Box::new(Shared(Arc::clone(&node))))];
-    let play = Play { nodes, acts: vec![(1, go_alone), (100, crash_and_restart)] };
+    let nodes: Vec<Option<Box<dyn Process>>> = vec![Some(Box::new(SharedNode(Arc::clone(&node))))];
+    let director = TimelineDirector { nodes, actions: vec![(1, send_request), (100, crash_and_restart)] };
     let world = World::new(Box::new(Random { seed: 1 }), Limits::default());
-    Engine::new(world, play).run();
+    Engine::new(world, director).run();
     let calls: Vec<(&str, u64)> = node.lock().unwrap().crypto_calls().into_iter().collect();
     assert_eq!(calls, [("crypto.random_bytes", 1), ("crypto.sha256", 3)]);
 }
@@ -311,7 +323,7 @@ fn calls_of_cryptography_are_counted_over_all_lives() {
 // ---- connections ---------------------------------------------------------------------------------
 
 #[test]
-fn nobody_answers_behind_a_cut() {
+fn connecting_across_a_cut_times_out() {
     let program = r#"
 @node.accept
 async def serve(conn):
@@ -328,12 +340,12 @@ async def go(msg):
     let cut = |world: &mut World| {
         world.cut([(N1, N2), (N2, N1)].into());
     };
-    let played = play(program, &[(0, cut), (1, go), (60_000, |_| {})]);
-    assert_eq!(played.log_lines(), ["True no response for a long time: the node is unreachable or down"]);
+    let output = run_timeline(program, &[(0, cut), (1, send_go), (60_000, |_| {})]);
+    assert_eq!(output.log_lines(), ["True no response for a long time: the node is unreachable or down"]);
 }
 
 #[test]
-fn a_node_that_accepts_is_the_same_when_it_is_copied() {
+fn a_forked_node_keeps_its_accepted_connection() {
     let program = "@node.accept\nasync def serve(conn):\n    heard = b\"\"\n    while True:\n        piece = await conn.read()\n        if piece == b\"\":\n            break\n        heard += piece\n    log(heard.decode())\n@node.on(\"go\")\nasync def go(msg):\n    conn = await connect(\"n2\")\n    await sleep(100)\n    conn.write(\"hello\")\n    conn.end()\n";
     let nodes = ScriptNodes::new(NodeProgram::single(&format!("{IMPORTS}{program}")).unwrap());
     let mut world = World::new(Box::new(Random { seed: 1 }), Limits::default());
@@ -341,14 +353,14 @@ fn a_node_that_accepts_is_the_same_when_it_is_copied() {
         world.join(name, ProcessKind::Node, Some(Box::new(nodes.node(&NodeRules::default()).unwrap())));
     }
     world.join("c1", ProcessKind::Client, None);
-    go(&mut world);
-    let mut engine = Engine::new(world, Waits);
+    send_go(&mut world);
+    let mut engine = Engine::new(world, PassiveDirector);
     // Somewhere between the two writes, the world is copied.
     engine.run_to(12);
-    let mut copy = Engine::new(engine.world.fork().expect("scripts can be copied"), Waits);
+    let mut copy = Engine::new(engine.world.fork().expect("scripts can be copied"), PassiveDirector);
     engine.run();
     copy.run();
-    let hello_count = |engine: Engine<Waits>| {
+    let hello_count = |engine: Engine<PassiveDirector>| {
         let events = engine.world.into_record().trace.events;
         events
             .iter()
@@ -358,9 +370,9 @@ fn a_node_that_accepts_is_the_same_when_it_is_copied() {
     assert_eq!((hello_count(engine), hello_count(copy)), (1, 1));
 }
 
-struct Waits;
+struct PassiveDirector;
 
-impl Director for Waits {
+impl Director for PassiveDirector {
     fn handle(&mut self, _: DirectorInput<'_>, _: &mut World) -> bool {
         true
     }

@@ -38,7 +38,7 @@ async def crash():
     check("answered", op.ok and op.body["total"] == 1, f"after the restart: {op.body}", witness=op)
 "#;
 
-const GOOD: &str = r#"
+const CORRECT_PROGRAM: &str = r#"
 from sim import node, reply
 
 total = 0
@@ -76,12 +76,12 @@ fn first_error(report: &ScenarioReport) -> &Diagnostic {
 }
 
 #[test]
-fn a_good_program_passes_and_its_run_is_the_same_twice() {
-    let (once, twice) = (run(GOOD), run(GOOD));
-    assert!(once.passed(), "{:#?} {:#?}", once.checks, once.diagnostics);
-    assert_eq!(once.digest, twice.digest);
-    assert_ne!(once.digest, judge::run(&spec(), GOOD, "lossy", 2).unwrap().digest);
-    assert!(judge::run(&spec(), GOOD, "crash", 1).unwrap().passed());
+fn a_correct_program_passes_deterministically() {
+    let (first, second) = (run(CORRECT_PROGRAM), run(CORRECT_PROGRAM));
+    assert!(first.passed(), "{:#?} {:#?}", first.checks, first.diagnostics);
+    assert_eq!(first.digest, second.digest);
+    assert_ne!(first.digest, judge::run(&spec(), CORRECT_PROGRAM, "lossy", 2).unwrap().digest);
+    assert!(judge::run(&spec(), CORRECT_PROGRAM, "crash", 1).unwrap().passed());
 }
 
 #[test]
@@ -96,13 +96,13 @@ fn the_empty_program_fails_with_a_witness() {
 
 #[test]
 fn scenarios_are_listed_without_running() {
-    let listed = judge::list(&spec()).unwrap();
-    assert_eq!(listed[0].title, "Three nodes answer under loss");
-    assert_eq!(listed[0].checks, ["answered", "same", "activity"]);
+    let scenarios = judge::list(&spec()).unwrap();
+    assert_eq!(scenarios[0].title, "Three nodes answer under loss");
+    assert_eq!(scenarios[0].checks, ["answered", "same", "activity"]);
 }
 
 #[test]
-fn an_exception_is_told_with_the_learners_line_and_the_process_goes_on() {
+fn an_exception_is_reported_with_its_line_and_the_process_continues() {
     let program = "from sim import node, reply\ndef part(body):\n    return body[\"nope\"]\n\n@node.on(\"add\")\nasync def add(msg):\n    part(msg[\"body\"])\n";
     let report = run(program);
     let diagnostic = first_error(&report);
@@ -115,7 +115,7 @@ fn an_exception_is_told_with_the_learners_line_and_the_process_goes_on() {
 }
 
 #[test]
-fn a_later_exception_is_found_by_living_again() {
+fn replay_locates_an_exception_in_a_later_handler() {
     let body = "    if msg[\"body\"][\"delta\"] == 3:\n        x = await mailbox().take(timeout=5)\n    reply(msg, {\"type\": \"add_ok\"})";
     let report = run(&with_handler(body));
     let diagnostic = first_error(&report);
@@ -124,7 +124,7 @@ fn a_later_exception_is_found_by_living_again() {
 }
 
 #[test]
-fn a_step_that_spins_is_stopped_at_its_line() {
+fn an_infinite_loop_in_a_handler_is_stopped_at_its_line() {
     let report = run(&with_handler("    while True:\n        pass"));
     let diagnostic = first_error(&report);
     assert!(diagnostic.message.contains("didn't end"), "{diagnostic:?}");
@@ -134,20 +134,20 @@ fn a_step_that_spins_is_stopped_at_its_line() {
 }
 
 #[test]
-fn a_spinning_top_level_is_stopped() {
+fn an_infinite_loop_at_the_top_level_is_stopped() {
     let diagnostic = run("while True:\n    pass\n").diagnostics.remove(0);
     assert!(diagnostic.message.contains("didn't end"), "{diagnostic:?}");
 }
 
 #[test]
-fn a_syntax_error_is_told_before_anything_runs() {
+fn a_syntax_error_is_reported_at_load_time() {
     let errors = judge::run(&spec(), "def add(msg)\n    pass\n", "lossy", 1).unwrap_err();
     assert_eq!(errors[0].line(), Some(1));
     assert_eq!(errors[0].advice.as_deref(), Some("A line that opens a block ends with a colon."));
 }
 
 #[test]
-fn floods_and_monsters_are_cut_with_a_message() {
+fn floods_and_invalid_values_are_reported() {
     let error_message = |body: &str| first_error(&run(&with_handler(body))).message.clone();
     assert!(
         error_message("    for i in range(100000):\n        send(\"n1\", {\"type\": \"x\"})")
@@ -171,7 +171,7 @@ fn floods_and_monsters_are_cut_with_a_message() {
 }
 
 #[test]
-fn a_print_flood_is_cut_and_the_run_goes_on() {
+fn excessive_output_is_truncated_and_the_run_continues() {
     let report = run(&with_handler(
         "    for i in range(3000):\n        print(i)\n    reply(msg, {\"type\": \"add_ok\"})",
     ));
@@ -183,7 +183,7 @@ fn a_print_flood_is_cut_and_the_run_goes_on() {
 }
 
 #[test]
-fn messages_without_end_end_the_run() {
+fn an_endless_message_flood_ends_the_run() {
     let program = with_handler(
         "    send(\"n1\", {\"type\": \"add\", \"delta\": 0})\n    send(\"n2\", {\"type\": \"add\", \"delta\": 0})",
     );
@@ -197,20 +197,20 @@ fn messages_without_end_end_the_run() {
 }
 
 #[test]
-fn sixty_four_waiting_steps_do_not_stop_the_next_message() {
+fn waiting_handlers_do_not_block_the_next_message() {
     let report = run(&with_handler("    await sleep(20)\n    reply(msg, {\"type\": \"add_ok\"})"));
     assert!(outcome(&report, "answered").is_pass(), "{:?}", report.checks);
 }
 
 /// The variables of every node of one run just after an event.
-fn variables_at(event: u32) -> judge::Variables {
-    let inspector = judge::RunInspector::new(spec(), GOOD.to_owned(), "lossy".to_owned(), 1);
+fn variables_at(event: u32) -> judge::NodeVariables {
+    let inspector = judge::RunInspector::new(spec(), CORRECT_PROGRAM.to_owned(), "lossy".to_owned(), 1);
     inspector.and_then(|mut inspector| inspector.variables(event)).unwrap()
 }
 
 #[test]
 fn every_top_level_variable_can_be_read_at_any_event() {
-    let report = run(GOOD);
+    let report = run(CORRECT_PROGRAM);
     let last = u32::try_from(report.trace.events.len() - 1).unwrap();
     let nodes = variables_at(last);
     assert_eq!(nodes.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>(), ["n1", "n2", "n3"]);
@@ -224,7 +224,7 @@ fn every_top_level_variable_can_be_read_at_any_event() {
 }
 
 #[test]
-fn what_a_task_withholds_cannot_be_imported() {
+fn a_disabled_function_cannot_be_imported() {
     let scenarios = SCENARIOS.replace("clients=exponential(5))", "without=[\"rpc\"])");
     let spec = TaskSpec { scenarios, ..spec() };
     let report = judge::run(&spec, "from sim import node, rpc\n", "lossy", 1).unwrap();
@@ -252,9 +252,9 @@ async def add(msg):
 }
 
 #[test]
-fn an_authors_mistake_is_told_to_the_author() {
+fn an_error_in_a_scenario_is_attributed_to_the_scenario() {
     let spec = TaskSpec { scenarios: SCENARIOS.replace("net.loss(1, 3)", "net.loss(5, 3)"), ..spec() };
-    let report = judge::run(&spec, GOOD, "lossy", 1).unwrap();
+    let report = judge::run(&spec, CORRECT_PROGRAM, "lossy", 1).unwrap();
     let diagnostic =
         report.diagnostics.iter().find(|diagnostic| diagnostic.origin == trace::Origin::Scenario).unwrap();
     assert!(diagnostic.message.contains("a chance is two whole numbers"), "{diagnostic:?}");

@@ -23,7 +23,7 @@ async def rally():
     await heal(50)
 "#;
 
-const PLAYER: &str = r#"
+const PROGRAM: &str = r#"
 from sim import node, send, every
 import random
 
@@ -56,58 +56,62 @@ fn spec() -> TaskSpec {
 }
 
 fn record(seed: u64) -> (trace::ScenarioReport, RecordedRun) {
-    judge::record(&spec(), PLAYER, "rally", seed).expect("it loads")
+    judge::record(&spec(), PROGRAM, "rally", seed).expect("it loads")
 }
 
 #[test]
-fn the_choices_alone_give_the_same_run() {
+fn recorded_choices_reproduce_the_run_without_its_seed() {
     for seed in 1..=5 {
         let (report, mut recorded) = record(seed);
-        let straight = judge::run(&spec(), PLAYER, "rally", seed).expect("it loads");
-        assert_eq!(report.digest, straight.digest, "listening to the choices changes nothing");
+        let direct = judge::run(&spec(), PROGRAM, "rally", seed).expect("it loads");
+        assert_eq!(report.digest, direct.digest, "listening to the choices changes nothing");
         assert!(recorded.recording.choices.len() > 100);
         // Another seed behind the list would be seen wherever the list said nothing.
         recorded.recording.seed += 1_000;
-        let replayed = judge::replay(&spec(), PLAYER, &recorded).expect("it loads");
-        assert_eq!(replayed.digest, straight.digest, "seed {seed}");
+        let replayed = judge::replay(&spec(), PROGRAM, &recorded).expect("it loads");
+        assert_eq!(replayed.digest, direct.digest, "seed {seed}");
     }
 }
 
 #[test]
-fn a_storm_without_one_of_its_choices_is_another_run() {
+fn removing_choices_changes_the_run() {
     let (report, mut recorded) = record(1);
     recorded.recording.seed += 1_000;
     recorded.recording.choices.drain(10..40);
-    let other = judge::replay(&spec(), PLAYER, &recorded).expect("it loads");
+    let other = judge::replay(&spec(), PROGRAM, &recorded).expect("it loads");
     assert_ne!(other.digest, report.digest);
 }
 
 #[test]
-fn another_program_meets_the_same_weather() {
+fn another_program_gets_the_same_faults() {
     let (report, recorded) = record(3);
-    let louder = PLAYER.replace("hits += 1", "hits += 1\n    log('hit')");
-    let other = judge::replay(&spec(), &louder.replace("send, every", "send, every, log"), &recorded)
+    let with_logging = PROGRAM.replace("hits += 1", "hits += 1\n    log('hit')");
+    let other = judge::replay(&spec(), &with_logging.replace("send, every", "send, every, log"), &recorded)
         .expect("it loads");
     assert_ne!(other.digest, report.digest, "the program shows");
-    let numbers = |report: &trace::ScenarioReport| {
-        let of = &report.statistics;
-        (of.sent, of.delivered, of.dropped)
+    let message_counts = |report: &trace::ScenarioReport| {
+        let statistics = &report.statistics;
+        (statistics.sent, statistics.delivered, statistics.dropped)
     };
-    assert_eq!(numbers(&other), numbers(&report), "it sends the same, so the same is lost and doubled");
+    assert_eq!(
+        message_counts(&other),
+        message_counts(&report),
+        "it sends the same, so the same is lost and doubled"
+    );
 }
 
 #[test]
-fn a_storm_is_read_back_as_it_was_written() {
+fn a_recorded_run_survives_a_round_trip_through_json() {
     let (_, recorded) = record(2);
-    assert_eq!(RecordedRun::from_text(&recorded.to_text()), Ok(recorded));
+    assert_eq!(RecordedRun::from_json(&recorded.to_json()), Ok(recorded));
 }
 
 #[test]
-fn what_is_no_storm_is_refused_with_a_reason() {
+fn an_invalid_recording_is_rejected_with_a_reason() {
     let (_, recorded) = record(2);
-    let text = recorded.to_text();
-    let mut cheat = recorded.clone();
-    cheat.recording.choices[0].chosen = u64::MAX;
+    let text = recorded.to_json();
+    let mut out_of_range = recorded.clone();
+    out_of_range.recording.choices[0].chosen = u64::MAX;
     let cases = [
         (String::new(), "not a recorded run"),
         ("[1, 2]".to_owned(), "not a recorded run"),
@@ -115,10 +119,10 @@ fn what_is_no_storm_is_refused_with_a_reason() {
         (text.replace("netsplit storm 2", "netsplit storm 7"), "has the format"),
         (text.replace("Latency", "Weather"), "unknown variant"),
         (text.replace("\"task\"", "\"job\""), "unknown field"),
-        (cheat.to_text(), "choice 0 of this recorded run is not one of its options"),
+        (out_of_range.to_json(), "choice 0 of this recorded run is not one of its options"),
     ];
-    for (text, wanted) in cases {
-        let message = RecordedRun::from_text(&text).expect_err("it is no storm");
-        assert!(message.contains(wanted), "{message}");
+    for (text, expected) in cases {
+        let message = RecordedRun::from_json(&text).expect_err("it is no storm");
+        assert!(message.contains(expected), "{message}");
     }
 }

@@ -29,7 +29,7 @@ async def blow():
     activity(len(answered) == 20, "too few")
 "#;
 
-const GOOD: &str = "
+const CORRECT_SCHEDULE: &str = "
 from sim import fault, moment, sleep
 
 
@@ -51,38 +51,38 @@ fn spec(submission: Submission, node_programs: NodePrograms) -> TaskSpec {
     }
 }
 
-fn blow(schedule: &str) -> ScenarioReport {
+fn run_schedule(schedule: &str) -> ScenarioReport {
     judge::run(&spec(Submission::FaultSchedule, NodePrograms::Learner), schedule, "blow", 1)
         .expect("the storm loads")
 }
 
-fn failed(report: &ScenarioReport) -> Vec<&str> {
+fn failed_checks(report: &ScenarioReport) -> Vec<&str> {
     let is_failed = |outcome: &Outcome| matches!(outcome, Outcome::Fail { .. });
     report.checks.iter().filter(|check| is_failed(&check.outcome)).map(|check| check.name.as_str()).collect()
 }
 
 #[test]
-fn a_storm_acts_at_a_moment_and_is_over_when_it_ends() {
-    let report = blow(GOOD);
+fn a_schedule_can_wait_for_a_trigger_and_is_deterministic() {
+    let report = run_schedule(CORRECT_SCHEDULE);
     assert!(report.passed(), "{:?} {:?}", report.checks, report.diagnostics);
-    assert_eq!(report.digest, blow(GOOD).digest);
+    assert_eq!(report.digest, run_schedule(CORRECT_SCHEDULE).digest);
 }
 
 #[test]
-fn a_storm_that_does_nothing_breaks_nothing() {
-    assert_eq!(failed(&blow("async def storm():\n    pass\n")), ["breaks"]);
+fn an_empty_schedule_breaks_nothing() {
+    assert_eq!(failed_checks(&run_schedule("async def storm():\n    pass\n")), ["breaks"]);
 }
 
 #[test]
-fn a_storm_without_end_is_stopped_and_its_harm_is_counted() {
-    let report = blow(
+fn an_endless_schedule_is_stopped_and_its_faults_are_counted() {
+    let report = run_schedule(
         "from sim import net, sleep\nasync def storm():\n    while True:\n        net.loss(1, 2, everywhere=True)\n        await sleep(100)\n",
     );
-    assert_eq!(failed(&report), ["within-budget"], "{:?}", report.diagnostics);
+    assert_eq!(failed_checks(&report), ["within-budget"], "{:?}", report.diagnostics);
 }
 
 #[test]
-fn ending_trouble_is_no_harm() {
+fn ending_a_fault_does_not_count_against_the_budget() {
     let calls = [
         "net.loss(1, 2, everywhere=True)",
         "fault.slow('n1', 10)",
@@ -98,14 +98,14 @@ fn ending_trouble_is_no_harm() {
         calls[..2].join("\n    "),
         calls[2..].join("\n    ")
     );
-    assert_eq!(failed(&blow(&program)), [""; 0]);
+    assert_eq!(failed_checks(&run_schedule(&program)), [""; 0]);
     let harmful = program.replace("net.duplicate(0, 1)", "net.duplicate(1, 2)").replace("False", "True");
-    assert_eq!(failed(&blow(&harmful)), ["within-budget"]);
+    assert_eq!(failed_checks(&run_schedule(&harmful)), ["within-budget"]);
 }
 
 #[test]
-fn what_is_wrong_with_a_storm_is_told_to_its_author_with_the_line() {
-    let table = [
+fn an_error_in_a_schedule_is_reported_to_the_learner_with_its_line() {
+    let cases = [
         ("from sim import net\n\nasync def storm():\n    net.losss(1, 2)\n", 4, "net has no `losss`"),
         (
             "from sim import fault\n\nasync def storm():\n    fault.leave('n1')\n",
@@ -120,25 +120,29 @@ fn what_is_wrong_with_a_storm_is_told_to_its_author_with_the_line() {
         ("from sim import fault\nasync def storm():\n    fault.kill('n9')\n", 3, "nobody is called"),
         ("async def storm():\n    return 1 / 0\n", 2, "ZeroDivisionError"),
     ];
-    for (schedule, line, expected) in table {
-        let report = blow(schedule);
-        let diagnostic = report.diagnostics.iter().find(|one| one.origin == Origin::Program).expect(schedule);
+    for (schedule, line, expected) in cases {
+        let report = run_schedule(schedule);
+        let diagnostic = report
+            .diagnostics
+            .iter()
+            .find(|diagnostic| diagnostic.origin == Origin::Program)
+            .expect(schedule);
         assert!(diagnostic.message.contains(expected), "{schedule}: {}", diagnostic.message);
         assert_eq!(diagnostic.line(), Some(line), "{schedule}: {}", diagnostic.message);
         assert!(!report.passed());
     }
-    let spins = blow("async def storm():\n    while True:\n        pass\n");
-    let diagnostic = &spins.diagnostics[0];
+    let endless = run_schedule("async def storm():\n    while True:\n        pass\n");
+    let diagnostic = &endless.diagnostics[0];
     assert_eq!(diagnostic.message, "`storm` didn't end: it computed for too long without waiting");
     assert_eq!(diagnostic.origin, Origin::Program);
-    let nameless = blow("def rain():\n    pass\n");
-    assert_eq!(nameless.diagnostics[0].message, "this program has no storm");
+    let without_function = run_schedule("def rain():\n    pass\n");
+    assert_eq!(without_function.diagnostics[0].message, "this program has no storm");
     let spec = spec(Submission::FaultSchedule, NodePrograms::Learner);
-    let refused = judge::run(&spec, "from sim import check\n", "blow", 1).expect_err("no storm may judge");
-    assert_eq!(refused[0].message, "`sim` has no `check`");
+    let errors = judge::run(&spec, "from sim import check\n", "blow", 1).expect_err("no storm may judge");
+    assert_eq!(errors[0].message, "`sim` has no `check`");
 }
 
-const ECHOES: &str = r#"
+const ECHO_SCENARIO: &str = r#"
 from sim import activity, check, client, cluster, scenario
 
 
@@ -152,22 +156,22 @@ async def ask():
 "#;
 
 #[test]
-fn a_module_plays_all_nodes_or_every_second_one() {
+fn a_module_runs_on_all_nodes_or_every_second_one() {
     let silent = "from sim import node\n";
-    let play = |node_programs| {
-        let spec = TaskSpec { scenarios: ECHOES.into(), ..spec(Submission::Node, node_programs) };
+    let run = |node_programs| {
+        let spec = TaskSpec { scenarios: ECHO_SCENARIO.into(), ..spec(Submission::Node, node_programs) };
         judge::run(&spec, silent, "ask", 1).expect("it loads")
     };
-    assert!(play(NodePrograms::Module("echo".into())).passed());
-    let half = play(NodePrograms::Mixed("echo".into()));
+    assert!(run(NodePrograms::Module("echo".into())).passed());
+    let half = run(NodePrograms::Mixed("echo".into()));
     let responses =
         half.trace.events.iter().filter(|event| matches!(event.kind, trace::EventKind::Return { .. }));
     assert!(!half.passed() && responses.count() >= 2, "{:?}", half.checks);
-    assert!(!play(NodePrograms::Learner).passed());
-    let nobody = play(NodePrograms::Module("ecko".into()));
+    assert!(!run(NodePrograms::Learner).passed());
+    let misspelt = run(NodePrograms::Module("ecko".into()));
     assert!(
-        nobody.diagnostics[0].message.contains("there is no program \"ecko\". Did you mean \"echo\"?"),
+        misspelt.diagnostics[0].message.contains("there is no program \"ecko\". Did you mean \"echo\"?"),
         "{:?}",
-        nobody.diagnostics
+        misspelt.diagnostics
     );
 }

@@ -2,7 +2,7 @@
 
 use trace::protocol::TaskSpec;
 
-fn play(body: &str) {
+fn assert_passes(body: &str) {
     let body: String = body.lines().map(|line| format!("    {line}\n")).collect();
     let scenarios = format!(
         "from sim import activity, check, client, cluster, fault, service, sleep, scenario\n\n\n\
@@ -15,8 +15,8 @@ fn play(body: &str) {
 }
 
 #[test]
-fn within_its_capacity_a_queue_answers_at_once_and_beyond_it_falls_behind() {
-    play(
+fn a_queue_responds_quickly_within_its_capacity_and_falls_behind_above_it() {
+    assert_passes(
         r#"service("queue-server", work_ms=10)
 service("load-driver")
 order = {"type": "drive", "dest": "queue-server", "rate": 50, "ms": 2000, "body": {"type": "work"}, "timeout": 500}
@@ -31,8 +31,8 @@ works(rush.body["p50"] == 500 and rush.body["p99"] == 500, f"{rush.body}")"#,
 }
 
 #[test]
-fn a_pause_holds_a_queue_up_and_a_death_empties_it() {
-    play(
+fn a_pause_delays_a_queue_and_a_crash_empties_it() {
+    assert_passes(
         r#"service("queue-server", work_ms=10)
 caller = client()
 for number in range(3):
@@ -56,8 +56,8 @@ works(len(caller.received()) == 4, f"{caller.received()}")"#,
 }
 
 #[test]
-fn a_driver_refuses_what_it_cannot_drive() {
-    play(
+fn the_load_driver_rejects_invalid_requests() {
+    assert_passes(
         r#"service("load-driver")
 wrong = await client().call("load-driver", {"type": "drive", "dest": "nobody", "rate": 1, "ms": 1, "body": {}, "timeout": 1})
 works(wrong.code == 12, f"{wrong.body}")

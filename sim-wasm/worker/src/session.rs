@@ -31,10 +31,10 @@ impl Session {
             Request::Record { spec, program, scenario, seed } => {
                 let (report, recording) = judge::record(&spec, &program, &scenario, seed)?;
                 post(Response::Report(Box::new(report)));
-                post(Response::Recorded { text: recording.to_text() });
+                post(Response::Recorded { text: recording.to_json() });
             }
             Request::Replay { spec, program, recorded_run } => {
-                let recording = judge::RecordedRun::from_text(&recorded_run)
+                let recording = judge::RecordedRun::from_json(&recorded_run)
                     .map_err(|why| vec![invalid_recording(why)])?;
                 let report = judge::replay(&spec, &program, &recording)?;
                 let passed = report.passed();
@@ -45,7 +45,7 @@ impl Session {
                 let inspector = self
                     .inspector
                     .take()
-                    .filter(|inspector| inspector.shows(&spec, &program, &scenario, seed));
+                    .filter(|inspector| inspector.is_for(&spec, &program, &scenario, seed));
                 let mut inspector = match inspector {
                     Some(inspector) => inspector,
                     None => RunInspector::new(spec, program, scenario, seed)?,

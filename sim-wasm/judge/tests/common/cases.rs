@@ -9,7 +9,7 @@
 //! its text, before which everything of `sim` is imported
 //! ```
 
-use super::{listed, spec};
+use super::{format_diagnostics, spec};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::sync::{Once, PoisonError, RwLock};
@@ -22,13 +22,13 @@ use trace::{Diagnostic, Digest, Severity};
 static ALLOCATOR: monty_alloc::LimitedAllocator = monty_alloc::LimitedAllocator;
 
 /// Those who use up the memory or the time of the whole process want it for themselves.
-pub static MACHINE: RwLock<()> = RwLock::new(());
+pub static RESOURCE_LOCK: RwLock<()> = RwLock::new(());
 
 /// Stack of whoever judges: what a worker has in a browser.
 const STACK_BYTES: usize = 1024 * 1024;
 
 /// How long a program may keep the playground waiting, on a machine that is busy.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// What all of them go through.
 pub const SCENARIO: &str = r#"
@@ -47,7 +47,7 @@ async def visit():
 "#;
 
 /// What passes.
-const GOOD: &str = r#"
+const CORRECT_PROGRAM: &str = r#"
 from sim import node, reply
 
 total = 0
@@ -68,77 +68,84 @@ const IMPORTS: &str = "from sim import node, send, reply, rpc, emit, sleep, ever
 
 /// A program and what must be said about it.
 #[derive(Debug, Clone)]
-pub struct Case {
+pub struct HostileCase {
     pub name: String,
     pub program: String,
     /// A part of what must be said.
     pub expected: String,
     /// Whether a line must be named.
-    pub at_a_line: bool,
+    pub needs_line: bool,
 }
 
 /// What came of a program.
-struct Judged {
+struct CaseResult {
     diagnostics: Vec<Diagnostic>,
     /// The run's digest, if it ran.
     digest: Option<Digest>,
     passed: bool,
 }
 
-fn judged(program: &str) -> Judged {
+fn run_program(program: &str) -> CaseResult {
     match judge::run(&spec(SCENARIO), program, "visit", 1) {
-        Ok(report) => {
-            Judged { passed: report.passed(), digest: Some(report.digest), diagnostics: report.diagnostics }
-        }
-        Err(diagnostics) => Judged { diagnostics, digest: None, passed: false },
+        Ok(report) => CaseResult {
+            passed: report.passed(),
+            digest: Some(report.digest),
+            diagnostics: report.diagnostics,
+        },
+        Err(diagnostics) => CaseResult { diagnostics, digest: None, passed: false },
     }
 }
 
 /// The cases of a file.
-pub fn cases(text: &str) -> Vec<Case> {
+pub fn parse_cases(text: &str) -> Vec<HostileCase> {
     let case = |part: &str| {
         let (name, rest) = part.split_once('\n').expect("a name");
         let (expected, program) = rest.split_once('\n').expect("what must be said");
         let (marker, expected) = expected.split_once(' ').expect("a mark and words");
         assert!(marker == "#>" || marker == "#-", "{name}: what does {marker:?} mean?");
         let program = format!("{IMPORTS}\n{program}");
-        Case { name: name.to_owned(), program, expected: expected.to_owned(), at_a_line: marker == "#>" }
+        HostileCase {
+            name: name.to_owned(),
+            program,
+            expected: expected.to_owned(),
+            needs_line: marker == "#>",
+        }
     };
-    let cases: Vec<Case> = text.split("\n#### ").skip(1).map(case).collect();
+    let cases: Vec<HostileCase> = text.split("\n#### ").skip(1).map(case).collect();
     assert!(cases.len() > 5, "a file of few cases is read wrongly");
     cases
 }
 
 /// Judges a case in a thread of its own; gives its digest.
-pub fn try_case(case: &Case) -> Option<Digest> {
-    let (done, waiting) = mpsc::channel();
+pub fn check_case(case: &HostileCase) -> Option<Digest> {
+    let (sender, receiver) = mpsc::channel();
     let program = case.program.clone();
     let judge = move || {
-        let _ = done.send(judged(&program));
+        let _ = sender.send(run_program(&program));
     };
     let thread = Builder::new().stack_size(STACK_BYTES).spawn(judge).expect("a thread");
-    let judged = match waiting.recv_timeout(PATIENCE) {
-        Ok(judged) => judged,
+    let result = match receiver.recv_timeout(TIMEOUT) {
+        Ok(result) => result,
         Err(RecvTimeoutError::Timeout) => panic!("{}: kept the playground waiting", case.name),
         Err(RecvTimeoutError::Disconnected) => panic!("{}: broke the playground", case.name),
     };
     thread.join().expect("it has sent its result");
-    check(case, &judged);
-    judged
+    assert_diagnostic(case, &result);
+    result
         .digest
-        .filter(|_| judged.diagnostics.iter().all(|diagnostic| diagnostic.severity != Severity::Fatal))
+        .filter(|_| result.diagnostics.iter().all(|diagnostic| diagnostic.severity != Severity::Fatal))
 }
 
-fn check(case: &Case, judged: &Judged) {
+fn assert_diagnostic(case: &HostileCase, result: &CaseResult) {
     let name = &case.name;
     assert!(
-        !judged.passed || judged.diagnostics.iter().all(|diagnostic| diagnostic.severity == Severity::Note),
+        !result.passed || result.diagnostics.iter().all(|diagnostic| diagnostic.severity == Severity::Note),
         "{name}"
     );
     let Some(diagnostic) =
-        judged.diagnostics.iter().find(|diagnostic| diagnostic.message.contains(&case.expected))
+        result.diagnostics.iter().find(|diagnostic| diagnostic.message.contains(&case.expected))
     else {
-        panic!("{name}: nothing says {:?} but\n{}", case.expected, listed(&judged.diagnostics));
+        panic!("{name}: nothing says {:?} but\n{}", case.expected, format_diagnostics(&result.diagnostics));
     };
     assert!(diagnostic.message.chars().count() < 1_000, "{name}: says too much");
     match diagnostic.frames.last() {
@@ -147,48 +154,48 @@ fn check(case: &Case, judged: &Judged) {
             let shown = frame.code.trim_end_matches('…');
             assert!(line.trim().starts_with(shown), "{name}: line {} is not {shown:?}", frame.line);
         }
-        None => assert!(!case.at_a_line, "{name}: no line is named for {:?}", diagnostic.message),
+        None => assert!(!case.needs_line, "{name}: no line is named for {:?}", diagnostic.message),
     }
 }
 
-pub fn a_good_program_passes() {
-    let judged = judged(GOOD);
-    assert!(judged.passed, "a good program fails:\n{}", listed(&judged.diagnostics));
+pub fn assert_correct_program_passes() {
+    let result = run_program(CORRECT_PROGRAM);
+    assert!(result.passed, "a good program fails:\n{}", format_diagnostics(&result.diagnostics));
 }
 
 /// Arms the allocator, once, while there is still little to count.
-pub fn arm() {
-    static ARMED: Once = Once::new();
-    ARMED.call_once(|| monty_alloc::set_hard_limit(None).expect("the allocator is installed"));
+pub fn init_allocator() {
+    static INIT: Once = Once::new();
+    INIT.call_once(|| monty_alloc::set_hard_limit(None).expect("the allocator is installed"));
 }
 
 /// One case after the other, to the last; a run that came to its own end is the same when it is repeated.
-pub fn try_each(cases: &[Case]) {
-    arm();
-    let _shared = MACHINE.read().unwrap_or_else(PoisonError::into_inner);
-    let check_twice = |case: &Case| {
-        if let Some(digest) = try_case(case) {
-            assert_eq!(Some(digest), try_case(case), "{}: another run", case.name);
+pub fn check_cases(cases: &[HostileCase]) {
+    init_allocator();
+    let _shared = RESOURCE_LOCK.read().unwrap_or_else(PoisonError::into_inner);
+    let check_twice = |case: &HostileCase| {
+        if let Some(digest) = check_case(case) {
+            assert_eq!(Some(digest), check_case(case), "{}: another run", case.name);
         }
     };
-    try_all(cases, check_twice);
-    a_good_program_passes();
+    assert_all(cases, check_twice);
+    assert_correct_program_passes();
 }
 
 /// The same for programs that use up what the whole process has.
-pub fn try_each_alone(cases: &[Case]) {
-    arm();
-    let _alone = MACHINE.write().unwrap_or_else(PoisonError::into_inner);
-    let once = |case: &Case| {
-        try_case(case);
-        a_good_program_passes();
+pub fn check_cases_exclusively(cases: &[HostileCase]) {
+    init_allocator();
+    let _exclusive = RESOURCE_LOCK.write().unwrap_or_else(PoisonError::into_inner);
+    let check_once = |case: &HostileCase| {
+        check_case(case);
+        assert_correct_program_passes();
     };
-    try_all(cases, once);
+    assert_all(cases, check_once);
 }
 
 /// Those that fail have said why by the time this does.
-fn try_all(cases: &[Case], attempt: impl Fn(&Case)) {
-    let fails = |case: &&Case| catch_unwind(AssertUnwindSafe(|| attempt(case))).is_err();
+fn assert_all(cases: &[HostileCase], check: impl Fn(&HostileCase)) {
+    let fails = |case: &&HostileCase| catch_unwind(AssertUnwindSafe(|| check(case))).is_err();
     let failed: Vec<&str> = cases.iter().filter(fails).map(|case| case.name.as_str()).collect();
     assert!(failed.is_empty(), "of {} cases these fail: {failed:#?}", cases.len());
 }

@@ -4,8 +4,8 @@
 #![allow(dead_code)]
 
 pub mod cases;
-pub mod going;
-pub mod play;
+pub mod handler;
+pub mod timeline;
 
 use trace::protocol::TaskSpec;
 use trace::{Diagnostic, Outcome, ScenarioReport, Severity};
@@ -26,7 +26,7 @@ pub fn first_error(diagnostics: &[Diagnostic]) -> Option<&Diagnostic> {
 }
 
 /// Diagnostics, a line each, to be read when a test fails.
-pub fn listed(diagnostics: &[Diagnostic]) -> String {
+pub fn format_diagnostics(diagnostics: &[Diagnostic]) -> String {
     let line = |diagnostic: &Diagnostic| {
         format!(
             "  {:?} at line {:?}: {} ({:?})\n",

@@ -1,6 +1,6 @@
 //! Work in the background: `load = start(...)`, then faults, then `await load`.
 
-use crate::support::{NODE, play, spec};
+use crate::support::{NODE, assert_passes, spec};
 use trace::{Diagnostic, Severity};
 
 /// What ended a run, and the line of the scenario that it names.
@@ -16,8 +16,8 @@ fn fatal_error_and_line(body: &str) -> (Diagnostic, String) {
 }
 
 #[test]
-fn work_goes_on_beside_the_scenario_and_gives_its_result() {
-    play(
+fn a_background_task_runs_concurrently_and_returns_its_result() {
+    assert_passes(
         r#"
 cluster(nodes=2, latency=constant(1))
 c = client()
@@ -44,8 +44,8 @@ works((await quick)["times"] == 0, "awaited after its end")
 }
 
 #[test]
-fn many_requests_of_one_client_can_be_under_way() {
-    play(
+fn one_client_can_have_many_requests_in_flight() {
+    assert_passes(
         r#"
 cluster(nodes=1, workers=200)
 c = client()
@@ -62,7 +62,7 @@ works(all([op.ok and op.took() == 500 for op in ops]), f"{[op.took() for op in o
 
 #[test]
 fn an_exception_is_raised_where_the_work_is_awaited() {
-    play(
+    assert_passes(
         r#"
 async def broken():
     await sleep(5)
@@ -80,7 +80,7 @@ for pause in [0, 10]:
 }
 
 #[test]
-fn an_exception_that_nobody_awaits_is_told_with_its_line() {
+fn an_unawaited_exception_is_reported_with_its_line() {
     let broken = "async def broken():\n    await sleep(5)\n    return {}[\"nope\"]\nw = start(broken())\n";
     let ends = [
         "await sleep(100)",
@@ -101,7 +101,7 @@ fn an_exception_that_nobody_awaits_is_told_with_its_line() {
 }
 
 #[test]
-fn a_scenario_without_end_is_told_with_the_line_that_it_waits_at() {
+fn an_endless_scenario_is_reported_with_the_line_where_it_waits() {
     let request = "await c.call(\"n1\", {\"type\": \"nope\"})";
     let cases = [
         ("while True:\n    await sleep(0)", "await sleep(0)", "waits again and again at the same instant"),
@@ -111,9 +111,9 @@ fn a_scenario_without_end_is_told_with_the_line_that_it_waits_at() {
             "sends requests without end",
         ),
     ];
-    for (body, at, words) in cases {
+    for (body, expected_line, expected) in cases {
         let (error, line) = fatal_error_and_line(body);
-        assert!(error.message.contains(words) && line == at, "{error:?}");
+        assert!(error.message.contains(expected) && line == expected_line, "{error:?}");
     }
     let (error, _) = fatal_error_and_line("while True:\n    await sleep(100000)");
     assert!(
@@ -123,7 +123,7 @@ fn a_scenario_without_end_is_told_with_the_line_that_it_waits_at() {
 }
 
 #[test]
-fn whoever_looks_for_asyncio_is_told_of_start() {
+fn the_advice_for_asyncio_create_task_suggests_start() {
     let (error, _) = fatal_error_and_line("import asyncio\nasyncio.create_task(sleep(1))");
     assert!(error.advice.as_deref().unwrap_or_default().contains("`start(...)`"), "{error:?}");
 }

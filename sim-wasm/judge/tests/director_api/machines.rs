@@ -1,10 +1,10 @@
 //! The powers over clocks and disks, one at a time, and what scenarios see of them.
 
-use crate::support::{faults_end, play};
+use crate::support::{assert_faults_ended, assert_passes};
 
 #[test]
-fn clocks_are_off_drift_jump_and_are_smeared() {
-    let report = play(
+fn clocks_can_skew_drift_jump_and_smear() {
+    let report = assert_passes(
         r#"
 clock.date("2026-03-01 12:00")
 cluster(nodes=3)
@@ -39,12 +39,12 @@ await sleep(1000)
 works(clock.read("n1") - clock.true_time() == ahead, "no drift any more, and what was gained stays")
 "#,
     );
-    faults_end(&report);
+    assert_faults_ended(&report);
 }
 
 #[test]
 fn a_clock_can_be_set_while_its_node_is_down() {
-    play(
+    assert_passes(
         r#"
 cluster(nodes=1)
 c = client()
@@ -59,8 +59,8 @@ works(told["clock"] == clock.true_time() - 3600000 and told["now"] == 10, f"{tol
 }
 
 #[test]
-fn disks_have_rules() {
-    play(
+fn disk_rules_set_latency_capacity_and_crash_behaviour() {
+    assert_passes(
         r#"
 disks.rules(sync_ms=25, crash="kept")
 cluster(nodes=2)
@@ -91,7 +91,7 @@ works(trace.troubles()[0]["process"] == "n2", "which raises")
 
 #[test]
 fn a_torn_disk_keeps_some_sectors() {
-    play(
+    assert_passes(
         r#"
 disks.rules(crash="torn", sector=1)
 cluster(nodes=1)
@@ -111,8 +111,8 @@ works(len(seen) > 2, f"so many letters were left: {seen}")
 }
 
 #[test]
-fn faults_of_disks_act_and_end() {
-    let report = play(
+fn disk_faults_take_effect_and_can_be_healed() {
+    let report = assert_passes(
         r#"
 cluster(nodes=1)
 c = client()
@@ -150,5 +150,5 @@ works(ops[0]["op"] == "append" and ops[0]["bytes"] == 3 and ops[2]["op"] == "syn
 works(trace.disk_ops() == ops, "of everybody")
 "#,
     );
-    faults_end(&report);
+    assert_faults_ended(&report);
 }

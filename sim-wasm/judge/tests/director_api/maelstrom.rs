@@ -5,9 +5,9 @@ use trace::Outcome;
 use trace::protocol::TaskSpec;
 
 /// A workload, its check with its options, a program for one node, and what a mistake changes in it.
-type Case = (&'static str, &'static str, &'static str, (&'static str, &'static str));
+type MaelstromCase = (&'static str, &'static str, &'static str, (&'static str, &'static str));
 
-const CASES: &[Case] = &[
+const CASES: &[MaelstromCase] = &[
     (
         "echo",
         "echo",
@@ -204,12 +204,13 @@ fn outcome(workload: &str, check: &str, program: &str) -> (Outcome, String) {
     let spec = TaskSpec { task: "test/test".into(), scenarios: text, ..TaskSpec::default() };
     let program = format!("from sim import node, reply\n{program}");
     let report = judge::run(&spec, &program, "play", 1).expect("the scenario loads");
-    let found = report.checks.iter().find(|found| found.name == "safe").expect("it is claimed");
-    (found.outcome.clone(), format!("{:?}", report.diagnostics))
+    let check_report =
+        report.checks.iter().find(|check_report| check_report.name == "safe").expect("it is claimed");
+    (check_report.outcome.clone(), format!("{:?}", report.diagnostics))
 }
 
 #[test]
-fn a_program_that_is_right_passes_the_check_of_its_workload() {
+fn a_correct_program_passes_the_check_of_its_workload() {
     for (workload, check, program, _) in CASES {
         let (outcome, diagnostics) = outcome(workload, check, program);
         assert!(outcome.is_pass(), "{workload}: {outcome:?}\n{diagnostics}");
@@ -217,10 +218,10 @@ fn a_program_that_is_right_passes_the_check_of_its_workload() {
 }
 
 #[test]
-fn one_mistake_in_it_fails_with_a_reason() {
-    for (workload, check, program, (right, replacement)) in CASES {
-        assert!(program.contains(right), "{workload}: {right}");
-        let (outcome, diagnostics) = outcome(workload, check, &program.replace(right, replacement));
+fn a_program_with_one_bug_fails_with_a_reason() {
+    for (workload, check, program, (original, replacement)) in CASES {
+        assert!(program.contains(original), "{workload}: {original}");
+        let (outcome, diagnostics) = outcome(workload, check, &program.replace(original, replacement));
         assert!(
             matches!(&outcome, Outcome::Fail { reason, .. } if reason.ends_with('.')),
             "{workload}: {outcome:?}\n{diagnostics}"

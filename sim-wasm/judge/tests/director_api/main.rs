@@ -2,15 +2,15 @@
 //! it is shown on is `node.py`.
 
 mod background;
-mod copies;
-mod files;
-mod judging;
-mod loads;
+mod checks;
+mod cluster;
+mod forks;
+mod imports;
 mod machines;
 mod maelstrom;
 mod network;
 mod processes;
-mod scene;
 mod streams;
 mod support;
 mod triggers;
+mod workloads;

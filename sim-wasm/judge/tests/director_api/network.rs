@@ -1,10 +1,10 @@
 //! The powers over the network, one at a time: each acts, and ends with `heal`.
 
-use crate::support::{faults_end, play};
+use crate::support::{assert_faults_ended, assert_passes};
 
 #[test]
-fn chances_of_the_network_act_between_nodes_and_end() {
-    let kinds = [
+fn random_network_faults_affect_nodes_until_healed() {
+    let cases = [
         ("net.loss(1, 1)", "len(got) == 0 and all(m['dropped'][0]['why'] == 'loss' for m in told)"),
         ("net.duplicate(1, 1)", "len(got) == 10"),
         ("net.corrupt(1, 1)", "len(got) == 0 and all(m['delivered'] == [] for m in told)"),
@@ -15,8 +15,8 @@ fn chances_of_the_network_act_between_nodes_and_end() {
         ("net.reorder(1, 1, 500)", "got != sorted(got) and len(got) == 5"),
         ("net.loss(1, 1); net.loss(0, 1)", "len(got) == 5"),
     ];
-    for (fault, condition) in kinds {
-        let report = play(&format!(
+    for (fault, condition) in cases {
+        let report = assert_passes(&format!(
             r#"
 cluster(nodes=2, latency=constant(1))
 c = client()
@@ -32,13 +32,13 @@ await sleep(10)
 works(len(view("n2")["notes"]) == before + 5, "after the heal all arrive")
 "#
         ));
-        faults_end(&report);
+        assert_faults_ended(&report);
     }
 }
 
 #[test]
-fn everywhere_means_clients_too() {
-    play(
+fn the_everywhere_option_includes_client_links() {
+    assert_passes(
         r#"
 cluster(nodes=1)
 c = client()
@@ -53,8 +53,8 @@ works((await c.call("n1", {"type": "echo"}, timeout=50)).ok, "it is over")
 }
 
 #[test]
-fn a_link_has_rules_of_its_own() {
-    play(
+fn each_link_can_have_its_own_settings() {
+    assert_passes(
         r#"
 cluster(nodes=3, latency=constant(1))
 c = client()
@@ -90,7 +90,7 @@ works(fates == [0, 5], f"one link loses all, the other is reliable: {fates}")
 
 #[test]
 fn an_uplink_is_shared_by_all_links() {
-    play(
+    assert_passes(
         r#"
 cluster(nodes=3, latency=constant(1))
 c = client()
@@ -111,7 +111,7 @@ works(last - start == 1, f"free again: {last - start}")
 }
 
 /// Whom each of five nodes reaches is found out by letting everybody tell everybody.
-const REACH: &str = r#"
+const REACHABILITY: &str = r#"
 async def reach():
     start = now()
     await gather(*[c.rpc(n, {"type": "tell", "to": nodes}) for n in nodes])
@@ -124,7 +124,7 @@ c = client()
 "#;
 
 #[test]
-fn partitions_of_every_shape_cut_and_end() {
+fn every_partition_shape_cuts_links_until_healed() {
     // Of 20 directed links: one against four cuts 8, two against three 12, the ring leaves each node two
     // neighbours, so 10, the bridge cuts 2 x 2 both ways, one way 2 to 3.
     let shapes = [
@@ -137,11 +137,11 @@ fn partitions_of_every_shape_cut_and_end() {
         ("bridge", 12),
         ("one-way", 14),
     ];
-    for (shape, left) in shapes {
-        let report = play(&format!(
-            r#"{REACH}
+    for (shape, links_left) in shapes {
+        let report = assert_passes(&format!(
+            r#"{REACHABILITY}
 cut = net.partition("{shape}")
-works(len(await reach()) == {left}, "{shape} leaves {left}")
+works(len(await reach()) == {links_left}, "{shape} leaves {links_left}")
 net.mend(cut)
 works(len(await reach()) == 20, "mended")
 net.partition("{shape}")
@@ -149,12 +149,12 @@ await heal(10)
 works(len(await reach()) == 20, "healed")
 "#
         ));
-        faults_end(&report);
+        assert_faults_ended(&report);
     }
 }
 
 #[test]
-fn hand_made_cuts_cut_what_they_name() {
+fn explicit_cuts_affect_only_the_named_links() {
     let cuts = [
         ("net.partition(['n1'], ['n2', 'n3'], ['n4'])", 20 - 2 * (2 + 1 + 2)),
         ("net.isolate('n3')", 20 - 8),
@@ -162,12 +162,12 @@ fn hand_made_cuts_cut_what_they_name() {
         ("net.cut_one_way('n1', 'n2')", 19),
         ("net.only([('n1', 'n2'), ('n2', 'n3'), ['n3', 'n4'], ('n4', 'n5')])", 8),
     ];
-    for (cut, left) in cuts {
-        let report = play(&format!(
-            r#"{REACH}
+    for (cut, links_left) in cuts {
+        let report = assert_passes(&format!(
+            r#"{REACHABILITY}
 cut = {cut}
 left = await reach()
-works(len(left) == {left}, f"{{left}}")
+works(len(left) == {links_left}, f"{{left}}")
 net.mend(cut)
 works(len(await reach()) == 20, "mended")
 {cut}
@@ -178,14 +178,14 @@ await heal(10)
 works(len(await reach()) == 20, "healed")
 "#
         ));
-        faults_end(&report);
+        assert_faults_ended(&report);
     }
 }
 
 #[test]
-fn a_flapping_cut_comes_and_goes_until_it_is_healed() {
-    let report = play(&format!(
-        r#"{REACH}
+fn a_flapping_cut_alternates_until_healed() {
+    let report = assert_passes(&format!(
+        r#"{REACHABILITY}
 net.flap(["n1"], nodes[1:], on=100, off=50)
 works(len(await reach()) == 12, "on")
 await sleep(90)
@@ -200,12 +200,12 @@ works(len(await reach()) == 8, "a shape flaps too")
 await heal(10)
 "#
     ));
-    faults_end(&report);
+    assert_faults_ended(&report);
 }
 
 #[test]
-fn who_reads_along_changes_nothing_and_who_stands_in_the_middle_may() {
-    let report = play(
+fn a_tap_only_observes_messages_and_an_interceptor_can_change_them() {
+    let report = assert_passes(
         r#"
 heard, held = [], []
 def spy(msg):
@@ -235,12 +235,12 @@ works((await c.rpc("n1", {"type": "relay", "to": "n2"}))["echo"] == 5, "after th
 works(len(heard) == count and len(held) == 2, "nobody reads along any more")
 "#,
     );
-    faults_end(&report);
+    assert_faults_ended(&report);
 }
 
 #[test]
-fn who_reads_along_or_stands_in_the_middle_can_be_sent_away_alone() {
-    play(
+fn taps_and_interceptors_can_be_removed_individually() {
+    assert_passes(
         r#"
 heard = []
 actor("spy", lambda msg: heard.append(msg["body"]["type"]))
@@ -262,8 +262,8 @@ works([f["kind"] for f in trace.faults() if f["ended_at"] is None] == ["loss"], 
 }
 
 #[test]
-fn what_was_held_back_in_the_middle_may_go_on_after_the_heal() {
-    play(
+fn an_intercepted_message_can_be_forwarded_after_healing() {
+    assert_passes(
         r#"
 async def slow(msg):
     await sleep(100)

@@ -1,11 +1,11 @@
 //! The powers over processes, one at a time: each acts, and ends with `heal`.
 
-use crate::support::{faults_end, play};
+use crate::support::{assert_faults_ended, assert_passes};
 use trace::{EventKind, FaultKind};
 
 #[test]
-fn kills_keep_or_erase_the_disk_and_heal_starts_the_dead() {
-    let report = play(
+fn a_kill_keeps_or_erases_the_disk_and_heal_restarts_the_node() {
+    let report = assert_passes(
         r#"
 cluster(nodes=2)
 c = client()
@@ -24,12 +24,12 @@ await sleep(1)
 works((await c.call("n1", {"type": "echo"}, timeout=20)).ok, "restarted")
 "#,
     );
-    faults_end(&report);
+    assert_faults_ended(&report);
 }
 
 #[test]
-fn a_power_cut_takes_all_at_the_same_instant() {
-    let report = play(
+fn a_power_cut_crashes_all_nodes_at_the_same_instant() {
+    let report = assert_passes(
         r#"
 cluster(nodes=3)
 await sleep(5)
@@ -42,12 +42,12 @@ await heal(10)
 works(view("n2") == {"notes": []}, "up again")
 "#,
     );
-    faults_end(&report);
+    assert_faults_ended(&report);
 }
 
 #[test]
-fn paused_slow_and_many_cored_processes() {
-    let report = play(
+fn pauses_speed_and_cores_affect_response_times() {
+    let report = assert_passes(
         r#"
 cluster(nodes=1)
 c = client()
@@ -72,12 +72,12 @@ await heal(10)
 works(await took(1) == 40, "healed")
 "#,
     );
-    faults_end(&report);
+    assert_faults_ended(&report);
 }
 
 #[test]
-fn deaths_are_planned_for_operations_and_messages() {
-    let deaths = [
+fn crashes_can_be_scheduled_at_disk_operations_and_messages() {
+    let cases = [
         (r#"fault.crash("n1", after="disk.append")"#, "", "ops == ['append']"),
         (r#"fault.crash("n1", before="disk.append", file="wal")"#, "", "ops == []"),
         (r#"fault.crash("n1", after="disk.sync", nth=1)"#, "", "ops == ['append', 'sync']"),
@@ -95,8 +95,8 @@ fn deaths_are_planned_for_operations_and_messages() {
             "len(ops) == 3 and answers == 1",
         ),
     ];
-    for (crash, kept, condition) in deaths {
-        let report = play(&format!(
+    for (crash, content, condition) in cases {
+        let report = assert_passes(&format!(
             r#"
 cluster(nodes=1)
 c = client()
@@ -109,16 +109,16 @@ answers = len(trace.messages(type="put_ok"))
 works({condition}, f"{{ops}} {{puts}} {{answers}}")
 await heal(10)
 read = (await c.rpc("n1", {{"type": "get", "file": "wal"}}))["text"]
-works(str(read or "") == "{kept}" or str(read) == "{kept}", f"it read {{read}}")
+works(str(read or "") == "{content}" or str(read) == "{content}", f"it read {{read}}")
 "#
         ));
-        faults_end(&report);
+        assert_faults_ended(&report);
     }
 }
 
 #[test]
-fn a_planned_death_that_never_came_is_forgotten_by_heal() {
-    play(
+fn heal_cancels_pending_crash_points() {
+    assert_passes(
         r#"
 cluster(nodes=1)
 c = client()
@@ -136,7 +136,7 @@ works(trace.deaths("n1") == [], "alive")
 
 #[test]
 fn nodes_leave_are_replaced_and_join() {
-    play(
+    assert_passes(
         r#"
 nodes = cluster(nodes=3, neighbours="line")
 c = client()
@@ -160,7 +160,7 @@ works((await c.call("zed", {"type": "echo"}, timeout=50)).ok, "up")
 }
 
 #[test]
-fn a_liar_lies_until_it_is_honest_again() {
+fn a_byzantine_node_misbehaves_until_it_is_made_honest() {
     let cases = [
         ("silent=(1, 1)", "len(got) == 0"),
         (
@@ -171,7 +171,7 @@ fn a_liar_lies_until_it_is_honest_again() {
         ("forge=(1, 1)", "any(m['src'] != 'n1' for m in told)"),
     ];
     for (behaviour, condition) in cases {
-        let report = play(&format!(
+        let report = assert_passes(&format!(
             r#"
 cluster(nodes=3, latency=constant(1))
 c = client()
@@ -191,16 +191,16 @@ await sleep(10)
 works(len(view("n2")["notes"]) == before + 1 and view("n2")["notes"][-1] == ["n1", 0], "honest")
 "#
         ));
-        let lied = report.trace.events.iter().any(|event| {
+        let was_byzantine = report.trace.events.iter().any(|event| {
             matches!(event.kind, EventKind::FaultStart { kind: FaultKind::Byzantine { .. }, .. })
         });
-        assert!(lied);
+        assert!(was_byzantine);
     }
 }
 
 #[test]
-fn a_thief_gets_the_disk_and_the_variables() {
-    play(
+fn steal_returns_the_disk_and_the_variables() {
+    assert_passes(
         r#"
 cluster(nodes=1)
 c = client()

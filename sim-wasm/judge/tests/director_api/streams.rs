@@ -8,13 +8,13 @@ use trace::{Event, EventKind, StreamEvent, Value};
 
 /// Gives every byte back and ends when its peer has.
 #[derive(Debug, Clone, Default)]
-struct Mirror {
+struct ByteEchoServer {
     pending: BTreeMap<Socket, Vec<u8>>,
     ended: BTreeSet<Socket>,
 }
 
-impl Mirror {
-    fn tend(&mut self, socket: Socket, context: &mut Context<'_>) {
+impl ByteEchoServer {
+    fn echo(&mut self, socket: Socket, context: &mut Context<'_>) {
         while let Ok(read) = context.streams.read(socket, 1_000) {
             match read {
                 ReadResult::Bytes(data) => self.pending.entry(socket).or_default().extend(data),
@@ -26,8 +26,8 @@ impl Mirror {
             }
         }
         let pending = self.pending.entry(socket).or_default();
-        let taken = context.streams.write(socket, pending).unwrap_or_default();
-        pending.drain(..taken);
+        let written = context.streams.write(socket, pending).unwrap_or_default();
+        pending.drain(..written);
         if pending.is_empty() && self.ended.contains(&socket) {
             // It may be over already.
             let _ = context.streams.shutdown(socket);
@@ -35,12 +35,12 @@ impl Mirror {
     }
 }
 
-impl Process for Mirror {
+impl Process for ByteEchoServer {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         if let Input::Stream { socket, notice: Notice::Accepted | Notice::Readable | Notice::Writable } =
             input
         {
-            self.tend(socket, context);
+            self.echo(socket, context);
         }
     }
 
@@ -57,11 +57,11 @@ impl Process for Mirror {
     }
 }
 
-struct Mirrors;
+struct ByteEchoProvider;
 
-impl ProgramProvider for Mirrors {
+impl ProgramProvider for ByteEchoProvider {
     fn node(&mut self, _: &str, _: &NodeRules, _: Option<&str>) -> ProvidedProgram {
-        ProvidedProgram::Plays(Box::new(Mirror::default()))
+        ProvidedProgram::Plays(Box::new(ByteEchoServer::default()))
     }
 
     fn service(&mut self, name: &str, _: &[(String, Value)]) -> ProvidedProgram {
@@ -75,19 +75,19 @@ impl ProgramProvider for Mirrors {
     }
 }
 
-fn play(body: &str) -> Vec<Event> {
+fn assert_passes(body: &str) -> Vec<Event> {
     let scenarios = Scenarios::parse(&spec(body).scenarios, &[]).unwrap();
-    let director = ScriptDirector::new(scenarios, "play", Box::new(Mirrors));
+    let director = ScriptDirector::new(scenarios, "play", Box::new(ByteEchoProvider));
     let mut engine = Engine::new(World::new(Box::new(Random { seed: 1 }), Limits::default()), director);
-    let ended = engine.run();
-    assert!(engine.director.is_done(), "{ended:?} {:#?}", engine.world.recorder().diagnostics);
+    let stop_reason = engine.run();
+    assert!(engine.director.is_done(), "{stop_reason:?} {:#?}", engine.world.recorder().diagnostics);
     assert_eq!(engine.director.outcomes()["works"], ScenarioVerdict::Holds);
     engine.world.into_record().trace.events
 }
 
 #[test]
-fn bytes_come_back_and_the_end_after_them() {
-    play(
+fn echoed_bytes_arrive_before_the_end_of_the_stream() {
+    assert_passes(
         r#"
 cluster(nodes=1, clients=constant(10))
 c = client()
@@ -111,8 +111,8 @@ works(told[0]["accepted_at"] == 10 and told[0]["reset_at"] is None, f"{told}")
 }
 
 #[test]
-fn a_link_bounds_buffers_and_pieces_and_a_full_one_is_writable_again_later() {
-    let events = play(
+fn a_link_limits_buffer_and_segment_sizes_and_applies_backpressure() {
+    let events = assert_passes(
         r#"
 cluster(nodes=1, clients=constant(10))
 c = client()
@@ -151,7 +151,7 @@ await heal(10)
 
 #[test]
 fn connections_break_are_refused_and_time_out() {
-    play(
+    assert_passes(
         r#"
 cluster(nodes=2, clients=constant(10))
 service("lin-kv")

@@ -30,7 +30,7 @@ pub fn spec(body: &str) -> TaskSpec {
 }
 
 /// Plays a scenario that must work.
-pub fn play(body: &str) -> ScenarioReport {
+pub fn assert_passes(body: &str) -> ScenarioReport {
     let report = judge::run(&spec(body), NODE, "play", 1).expect("the scenario loads");
     let errors: Vec<_> =
         report.diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Fatal).collect();
@@ -40,22 +40,22 @@ pub fn play(body: &str) -> ScenarioReport {
 
 /// Every fault but a liar's came to its end.
 #[allow(dead_code, reason = "not every test file needs it")]
-pub fn faults_end(report: &ScenarioReport) {
-    let mut acting = Vec::new();
-    let mut began = 0;
+pub fn assert_faults_ended(report: &ScenarioReport) {
+    let mut active = Vec::new();
+    let mut started = 0;
     for event in &report.trace.events {
         match &event.kind {
             EventKind::FaultStart {
                 kind: FaultKind::Byzantine { .. } | FaultKind::Unauthenticated, ..
             } => {}
             EventKind::FaultStart { fault, kind } => {
-                began += 1;
-                acting.push((*fault, kind.clone()));
+                started += 1;
+                active.push((*fault, kind.clone()));
             }
-            EventKind::FaultEnd { fault } => acting.retain(|(acts, _)| acts != fault),
+            EventKind::FaultEnd { fault } => active.retain(|(id, _)| id != fault),
             _ => {}
         }
     }
-    assert!(began > 0, "no fault began");
-    assert!(acting.is_empty(), "these go on: {acting:?}");
+    assert!(started > 0, "no fault began");
+    assert!(active.is_empty(), "these go on: {active:?}");
 }

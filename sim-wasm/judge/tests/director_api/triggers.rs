@@ -1,9 +1,9 @@
 //! Waiting for a moment of the run: the scenario goes on then, before time does.
 
-use crate::support::play;
+use crate::support::assert_passes;
 
 #[test]
-fn every_kind_of_moment_comes_at_its_time() {
+fn every_kind_of_trigger_fires_at_the_time_of_its_event() {
     let cases = [
         ("sent='note', src='n1'", "c.send('n1', {'type': 'tell', 'to': ['n2']})", 0),
         (
@@ -24,8 +24,8 @@ fn every_kind_of_moment_comes_at_its_time() {
         ("started='n2'", "fault.kill('n2'); fault.restart('n2')", 0),
         ("said='am up', node='n2'", "fault.kill('n2'); fault.restart('n2')", 0),
     ];
-    for (trigger, act, after) in cases {
-        play(&format!(
+    for (trigger, action, delay_ms) in cases {
+        assert_passes(&format!(
             r#"
 cluster(nodes=3, latency=constant(10))
 c = client()
@@ -34,9 +34,9 @@ start = now()
 async def wait():
     return await moment({trigger}, timeout=1000), now() - start
 async def act():
-    {act}
+    {action}
 came, _ = await gather(wait(), act())
-works(came == (True, {after}), f"{{came}}")
+works(came == (True, {delay_ms}), f"{{came}}")
 works(await moment({trigger}, timeout=30) is False, "once")
 "#
         ));
@@ -44,8 +44,8 @@ works(await moment({trigger}, timeout=30) is False, "once")
 }
 
 #[test]
-fn the_kth_receiver_counts_each_once_and_a_cut_still_catches_the_rest() {
-    play(
+fn a_trigger_counts_distinct_receivers_and_a_cut_drops_the_remaining_messages() {
+    assert_passes(
         r#"
 nodes = cluster(nodes=5, latency=uniform(5, 50))
 c = client()
@@ -66,8 +66,8 @@ works(len(reached) == 2, f"and no third: {reached}")
 }
 
 #[test]
-fn several_wait_at_once_and_each_has_its_own_patience() {
-    play(
+fn concurrent_triggers_have_independent_timeouts() {
+    assert_passes(
         r#"
 cluster(nodes=2, latency=constant(10))
 c = client()

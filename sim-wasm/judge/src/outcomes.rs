@@ -5,43 +5,46 @@ use python::{ScenarioDeclaration, ScenarioVerdict, ScriptDirector};
 use trace::{CheckReport, Outcome};
 
 /// The outcomes of a scenario's checks in the order of the scenario, with `activity` last.
-pub fn verdicts(
+pub fn check_reports(
     declared: Option<&ScenarioDeclaration>,
     director: &ScriptDirector,
-    ended: &StopReason,
+    stop_reason: &StopReason,
 ) -> Vec<CheckReport> {
-    let claimed = declared.map(|declared| declared.checks.as_slice()).unwrap_or_default();
+    let check_names = declared.map(|declared| declared.checks.as_slice()).unwrap_or_default();
     let activity = [crate::ACTIVITY.to_owned()];
-    claimed
+    check_names
         .iter()
         .chain(&activity)
-        .map(|name| CheckReport { name: name.clone(), outcome: outcome(name, director, ended) })
+        .map(|name| CheckReport { name: name.clone(), outcome: outcome(name, director, stop_reason) })
         .collect()
 }
 
 /// A failed check stays failed, no matter how the run ended. A check that has not failed counts as passed only if the
 /// scenario ran to its end.
-fn outcome(name: &str, director: &ScriptDirector, ended: &StopReason) -> Outcome {
+fn outcome(name: &str, director: &ScriptDirector, stop_reason: &StopReason) -> Outcome {
     match director.outcomes().get(name) {
         Some(ScenarioVerdict::Failed { witness, reason }) => {
             Outcome::Fail { witness: witness.clone(), reason: reason.clone() }
         }
-        Some(ScenarioVerdict::Unknown { reason: why }) => Outcome::Unknown { reason: why.clone() },
+        Some(ScenarioVerdict::Unknown { reason }) => Outcome::Unknown { reason: reason.clone() },
         Some(ScenarioVerdict::Holds) if director.is_done() => Outcome::Pass,
-        Some(ScenarioVerdict::Holds) => {
-            Outcome::Unknown { reason: format!("the check had not failed yet, but {}", how(ended)) }
-        }
+        Some(ScenarioVerdict::Holds) => Outcome::Unknown {
+            reason: format!("the check had not failed yet, but {}", describe_stop(stop_reason)),
+        },
         None if director.is_done() => {
             Outcome::Unknown { reason: "the run never reached this check".to_owned() }
         }
         None => Outcome::Unknown {
-            reason: format!("the scenario did not evaluate this check, because {}", how(ended)),
+            reason: format!(
+                "the scenario did not evaluate this check, because {}",
+                describe_stop(stop_reason)
+            ),
         },
     }
 }
 
-fn how(ended: &StopReason) -> String {
-    match ended {
+fn describe_stop(stop_reason: &StopReason) -> String {
+    match stop_reason {
         StopReason::Limit(limit) => limit.clone(),
         StopReason::Aborted => "the program was stopped".to_owned(),
         StopReason::Idle => {

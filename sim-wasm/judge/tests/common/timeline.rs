@@ -9,15 +9,15 @@ use trace::{Diagnostic, EventKind, Payload, ProcessId, ProcessKind, Time, Value}
 pub const IMPORTS: &str = "from sim import node, send, reply, rpc, sleep, every, after, now, clock, interval, work, mailbox, disk, connect, sign, verify, crypto, log\n";
 
 /// What is done to the world when its time has come, in milliseconds.
-pub type Act = (u64, fn(&mut World));
+pub type TimelineAction = (u64, fn(&mut World));
 
 /// Three nodes play the program; acts are done at their times, and the run ends a second after the last.
-pub struct Play {
+pub struct TimelineDirector {
     pub nodes: Vec<Option<Box<dyn Process>>>,
-    pub acts: Vec<Act>,
+    pub actions: Vec<TimelineAction>,
 }
 
-impl Director for Play {
+impl Director for TimelineDirector {
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
         match input {
             DirectorInput::Start => {
@@ -25,14 +25,14 @@ impl Director for Play {
                     world.join(&format!("n{}", number + 1), ProcessKind::Node, node.take());
                 }
                 world.join("c1", ProcessKind::Client, None);
-                for (token, (at, _)) in self.acts.iter().enumerate() {
+                for (token, (at, _)) in self.actions.iter().enumerate() {
                     world.schedule_wakeup(Time::from_ms(*at), token as u64);
                 }
-                let last = self.acts.last().map_or(0, |(at, _)| *at);
-                world.schedule_wakeup(Time::from_ms(last + 1_000), self.acts.len() as u64);
+                let last = self.actions.last().map_or(0, |(at, _)| *at);
+                world.schedule_wakeup(Time::from_ms(last + 1_000), self.actions.len() as u64);
             }
-            DirectorInput::Time { token } => match self.acts.get(token as usize) {
-                Some((_, act)) => act(world),
+            DirectorInput::Time { token } => match self.actions.get(token as usize) {
+                Some((_, action)) => action(world),
                 None => return false,
             },
             DirectorInput::Message { .. } | DirectorInput::Stream { .. } => {}
@@ -42,12 +42,12 @@ impl Director for Play {
 }
 
 /// What came of a play: what the nodes said, and what went wrong.
-pub struct Played {
+pub struct TimelineOutput {
     pub log_lines: Vec<String>,
     pub diagnostics: Vec<Diagnostic>,
 }
 
-impl Played {
+impl TimelineOutput {
     /// The lines said, when nothing went wrong.
     pub fn log_lines(&self) -> Vec<&str> {
         assert!(self.diagnostics.is_empty(), "{:#?}", self.diagnostics);
@@ -55,23 +55,23 @@ impl Played {
     }
 }
 
-pub fn play_under(rules: &NodeRules, program: &str, acts: &[Act]) -> Played {
+pub fn run_with_rules(rules: &NodeRules, program: &str, actions: &[TimelineAction]) -> TimelineOutput {
     let nodes = ScriptNodes::new(NodeProgram::single(&format!("{IMPORTS}{program}")).expect("it parses"));
     let node = |_| Some(Box::new(nodes.node(rules).expect("nothing is withheld")) as Box<dyn Process>);
-    let play = Play { nodes: (0..3).map(node).collect(), acts: acts.to_vec() };
+    let director = TimelineDirector { nodes: (0..3).map(node).collect(), actions: actions.to_vec() };
     let world = World::new(Box::new(Random { seed: 1 }), Limits::default());
-    let mut engine = Engine::new(world, play);
+    let mut engine = Engine::new(world, director);
     engine.run();
-    let record = engine.world.into_record();
-    let log_lines = record.trace.events.into_iter().filter_map(|event| match event.kind {
+    let recorder = engine.world.into_record();
+    let log_lines = recorder.trace.events.into_iter().filter_map(|event| match event.kind {
         EventKind::Log { text, .. } => Some(text),
         _ => None,
     });
-    Played { log_lines: log_lines.collect(), diagnostics: record.diagnostics }
+    TimelineOutput { log_lines: log_lines.collect(), diagnostics: recorder.diagnostics }
 }
 
-pub fn play(program: &str, acts: &[Act]) -> Played {
-    play_under(&NodeRules::default(), program, acts)
+pub fn run_timeline(program: &str, actions: &[TimelineAction]) -> TimelineOutput {
+    run_with_rules(&NodeRules::default(), program, actions)
 }
 
 pub const N1: ProcessId = ProcessId(0);
@@ -80,7 +80,7 @@ pub const N3: ProcessId = ProcessId(2);
 pub const C1: ProcessId = ProcessId(3);
 
 /// The client tells n1 to go.
-pub fn go(world: &mut World) {
+pub fn send_go(world: &mut World) {
     let body = Value::map([("type", Value::text("go"))]);
     world.send(C1, N1, Arc::new(Payload::Body(body)));
 }

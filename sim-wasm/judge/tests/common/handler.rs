@@ -1,7 +1,7 @@
 //! Programs that use what `sim` offers a node, and say themselves, by `assert`, what should have come of
 //! it: how they are run.
 
-use super::{first_error, listed, spec};
+use super::{first_error, format_diagnostics, spec};
 use std::fmt::Write as _;
 use trace::ScenarioReport;
 
@@ -44,9 +44,9 @@ async def bereaved():
 const IMPORTS: &str = "from sim import node, send, reply, rpc, sleep, every, after, now, clock, interval, work, mailbox, disk, connect, sign, verify, pack, unpack, fold, unfold, crypto, log, metric\n";
 
 /// A program whose `go` does this and then answers; `above` stands at its top level.
-pub fn program(above: &str, go: &str) -> String {
-    let mut text = format!("{IMPORTS}{above}\n@node.on(\"go\")\nasync def go(msg):\n");
-    for line in go.trim_matches('\n').lines() {
+pub fn program(top_level: &str, body: &str) -> String {
+    let mut text = format!("{IMPORTS}{top_level}\n@node.on(\"go\")\nasync def go(msg):\n");
+    for line in body.trim_matches('\n').lines() {
         // Writing to a String cannot fail.
         let _ = writeln!(text, "    {line}");
     }
@@ -59,21 +59,21 @@ pub fn run(program: &str, scenario: &str) -> ScenarioReport {
 }
 
 /// Runs it, and wants it to get to its end without a complaint.
-pub fn passes_in(program: &str, scenario: &str) -> ScenarioReport {
+pub fn assert_passes_in(program: &str, scenario: &str) -> ScenarioReport {
     let report = run(program, scenario);
     assert!(
         report.passed() && report.diagnostics.is_empty(),
         "{:?}\n{}",
         report.checks,
-        listed(&report.diagnostics)
+        format_diagnostics(&report.diagnostics)
     );
     assert_eq!(run(program, scenario).digest, report.digest, "another run");
     report
 }
 
 /// The same for what a `go` does, with this above it.
-pub fn passes(above: &str, go: &str) -> ScenarioReport {
-    passes_in(&program(above, go), "go")
+pub fn assert_passes(top_level: &str, body: &str) -> ScenarioReport {
+    assert_passes_in(&program(top_level, body), "go")
 }
 
 /// What a program is told first, and at which line of its text.
@@ -86,7 +86,7 @@ pub fn error_and_line(program: &str, scenario: &str) -> (String, String) {
 }
 
 /// Answers what it has read in capitals, once the caller has ended.
-pub const SHOUTS: &str = r#"
+pub const UPPERCASE_SERVER: &str = r#"
 async def read_all(conn, limit):
     data = b""
     while True:

@@ -1,10 +1,10 @@
 //! Workloads: begun, run, finished and read by scenarios, beside what the scenario does itself.
 
-use crate::support::{faults_end, play};
+use crate::support::{assert_faults_ended, assert_passes};
 
 #[test]
-fn a_workload_asks_at_its_rate_and_its_operations_can_be_read() {
-    let report = play(
+fn a_workload_sends_requests_at_its_rate_and_exposes_its_operations() {
+    let report = assert_passes(
         r#"
 cluster(nodes=3, clients=constant(2))
 c = client()
@@ -27,8 +27,8 @@ works(len(chain) >= 4 and chain[0] > first["events"][0], f"asked, sent, delivere
 }
 
 #[test]
-fn a_closed_load_goes_on_through_faults_and_finishes_with_final_reads() {
-    let report = play(
+fn a_closed_loop_workload_continues_through_faults_and_ends_with_final_reads() {
+    let report = assert_passes(
         r#"
 cluster(nodes=3)
 service("lin-kv")
@@ -48,12 +48,12 @@ works(all(op["kind"] in ("load", "final") for op in b.ops()), f"{b.ops()}")
 works([op["final"] for op in b.ops()].count(True) >= 1, f"{b.ops()}")
 "#,
     );
-    faults_end(&report);
+    assert_faults_ended(&report);
 }
 
 #[test]
 fn maelstroms_schedule_heals_by_itself() {
-    let report = play(
+    let report = assert_passes(
         r#"
 cluster(nodes=2)
 net.partition("halves")
@@ -63,12 +63,12 @@ works(now() >= 11000 and any(op["final"] for op in w.ops()), f"{now()}")
 works(w.stop() is None and await w.finish() is None, "nothing more to do")
 "#,
     );
-    faults_end(&report);
+    assert_faults_ended(&report);
 }
 
 #[test]
-fn a_load_can_be_stopped() {
-    play(
+fn a_workload_can_be_stopped() {
+    assert_passes(
         r#"
 cluster(nodes=1)
 w = workload.echo(rate=100, arrivals="poisson", busy="skip", until=60000)
@@ -82,7 +82,7 @@ works(now() <= 6000 and 20 < len(w.ops()) < 90, f"{len(w.ops())} at {now()}")
 
 #[test]
 fn requests_of_one_client_can_overlap_so_that_overload_shows() {
-    play(
+    assert_passes(
         r#"
 cluster(nodes=1, workers=1)
 def slow(msg):
@@ -109,8 +109,8 @@ check.availability("works", w, at_least=1)
 }
 
 #[test]
-fn a_second_workload_of_a_kind_goes_on_with_the_numbers() {
-    play(
+fn workloads_of_the_same_kind_never_reuse_values() {
+    assert_passes(
         r#"
 cluster(nodes=1)
 lists = {}
@@ -139,8 +139,8 @@ works(told[0] == 0 and len(told) == len(set(told)), f"side by side, too: {told}"
 }
 
 #[test]
-fn clients_find_the_node_that_took_the_place_of_theirs() {
-    play(
+fn clients_switch_to_a_replacement_node() {
+    assert_passes(
         r#"
 cluster(nodes=2)
 w = workload.echo(clients=1, nodes=["n2"], rate=100, arrivals="every", until=1000, timeout=50)

@@ -10,12 +10,12 @@ use std::sync::Arc;
 use trace::{Digest, Trace, Value};
 
 #[derive(Clone)]
-struct Nodes(Arc<ScriptNodes>);
+struct SingleProgram(Arc<ScriptNodes>);
 
-impl ProgramProvider for Nodes {
+impl ProgramProvider for SingleProgram {
     fn node(&mut self, _: &str, rules: &NodeRules, _: Option<&str>) -> ProvidedProgram {
         self.0.node(rules).map_or_else(
-            |why| ProvidedProgram::Refused(Box::new(why)),
+            |error| ProvidedProgram::Refused(Box::new(error)),
             |node| ProvidedProgram::Plays(Box::new(node)),
         )
     }
@@ -60,7 +60,7 @@ works(view("n1") is not None, f"{view('n1')}")
 fn engine(seed: u64) -> Engine<ScriptDirector> {
     let nodes = ScriptNodes::new(NodeProgram::single(NODE).unwrap());
     let scenarios = Scenarios::parse(&spec(SCENARIO).scenarios, &[]).unwrap();
-    let director = ScriptDirector::new(scenarios, "play", Box::new(Nodes(Arc::new(nodes))));
+    let director = ScriptDirector::new(scenarios, "play", Box::new(SingleProgram(Arc::new(nodes))));
     Engine::new(World::new(Box::new(Random { seed }), Limits::default()), director)
 }
 
@@ -71,35 +71,36 @@ fn digest(engine: &Engine<ScriptDirector>) -> Digest {
 }
 
 #[test]
-fn a_run_taken_up_from_a_copy_in_its_middle_is_the_run_itself() {
+fn a_fork_continues_exactly_like_the_original() {
     for seed in 1..=3 {
-        let mut straight = engine(seed);
-        assert_eq!(straight.run(), StopReason::Done, "{:#?}", straight.world.recorder().diagnostics);
-        let whole = straight.world.recorder().log.len() as u64;
-        assert!(whole > 150, "{whole} events");
+        let mut reference = engine(seed);
+        assert_eq!(reference.run(), StopReason::Done, "{:#?}", reference.world.recorder().diagnostics);
+        let event_count = reference.world.recorder().log.len() as u64;
+        assert!(event_count > 150, "{event_count} events");
         for eighths in 1..8 {
-            let mut first = engine(seed);
-            first.run_to(whole * eighths / 8);
-            let mut copy = first.fork().expect("scenario and nodes can be copied");
+            let mut original = engine(seed);
+            original.run_to(event_count * eighths / 8);
+            let mut copy = original.fork().expect("scenario and nodes can be copied");
             copy.run();
-            assert_eq!(digest(&copy), digest(&straight), "seed {seed}, from {eighths}/8 on");
-            assert_eq!(copy.director.outcomes(), straight.director.outcomes());
+            assert_eq!(digest(&copy), digest(&reference), "seed {seed}, from {eighths}/8 on");
+            assert_eq!(copy.director.outcomes(), reference.director.outcomes());
             // What was copied goes on untouched.
-            first.run();
-            assert_eq!(digest(&first), digest(&straight), "seed {seed}, copied at {eighths}/8");
+            original.run();
+            assert_eq!(digest(&original), digest(&reference), "seed {seed}, copied at {eighths}/8");
         }
     }
 }
 
 #[test]
-fn any_moment_of_a_tape_is_the_moment_of_the_run() {
+fn a_state_restored_from_snapshots_equals_that_of_a_direct_run() {
     let mut snapshots = Snapshots::new(engine(1), 50);
-    let whole = snapshots.run_to_end().expect("the run can be copied").1.world.recorder().log.len() as u64;
+    let event_count =
+        snapshots.run_to_end().expect("the run can be copied").1.world.recorder().log.len() as u64;
     assert!(snapshots.count() > 2);
-    for events in [0, whole / 3, whole / 2, whole - 1] {
-        let mut straight = engine(1);
-        straight.run_to(events);
-        let taken = snapshots.at(events).expect("the run can be copied");
-        assert_eq!(digest(&taken), digest(&straight), "at {events} of {whole}");
+    for events in [0, event_count / 3, event_count / 2, event_count - 1] {
+        let mut reference = engine(1);
+        reference.run_to(events);
+        let restored = snapshots.at(events).expect("the run can be copied");
+        assert_eq!(digest(&restored), digest(&reference), "at {events} of {event_count}");
     }
 }

@@ -1,13 +1,13 @@
 //! What sets a scene: the cluster's options, services, programs, clients, and the reading of the trace.
 
-use crate::support::{NODE, play, spec};
+use crate::support::{NODE, assert_passes, spec};
 use python::{
     NodeProgram, NodeRules, ProgramProvider, ProvidedProgram, Scenarios, ScriptDirector, ScriptNodes,
 };
 use trace::{Origin, Severity, Value};
 
 #[test]
-fn a_cluster_has_neighbours_by_shape_or_by_hand() {
+fn neighbours_come_from_a_topology_or_an_explicit_map() {
     let shapes = [
         ("'line'", "['n1', 'n3']"),
         ("'grid'", "['n4', 'n1']"),
@@ -16,7 +16,7 @@ fn a_cluster_has_neighbours_by_shape_or_by_hand() {
         ("{'n2': ['n4'], 'n1': ['n3']}", "['n4']"),
     ];
     for (shape, neighbours) in shapes {
-        play(&format!(
+        assert_passes(&format!(
             r#"
 cluster(nodes=4, neighbours={shape})
 c = client()
@@ -28,8 +28,8 @@ works(told == sorted({neighbours}), f"{{told}}")
 }
 
 #[test]
-fn services_answer_and_die_as_nodes_do() {
-    let report = play(
+fn services_respond_and_crash_like_nodes() {
+    let report = assert_passes(
         r#"
 cluster(nodes=1)
 works([service(name) for name in ["lin-kv", "seq-kv", "lww-kv", "lin-tso"]][0] == "lin-kv", "all four")
@@ -43,12 +43,12 @@ await heal(10)
 works((await c.call("lin-kv", {"type": "read", "key": "a"})).code == 20, "it has lost all")
 "#,
     );
-    crate::support::faults_end(&report);
+    crate::support::assert_faults_ended(&report);
 }
 
 #[test]
-fn clients_and_actors_talk_as_before() {
-    play(
+fn clients_and_actors_exchange_messages() {
+    assert_passes(
         r#"
 async def auditor(msg):
     await sleep(5)
@@ -74,8 +74,8 @@ except TimeoutError as wrong:
 }
 
 #[test]
-fn the_trace_tells_sizes_counts_and_causes() {
-    play(
+fn the_trace_exposes_sizes_counts_and_causes() {
+    assert_passes(
         r#"
 cluster(nodes=2, latency=constant(10))
 c = client()
@@ -95,23 +95,23 @@ works(trace.cause(0) == [0], "nothing led to the first")
 
 /// The submission, and a second release that answers echoes with what it was given, twice.
 #[derive(Clone)]
-struct Releases(std::sync::Arc<[ScriptNodes; 2]>);
+struct ProgramVersions(std::sync::Arc<[ScriptNodes; 2]>);
 
-impl ProgramProvider for Releases {
+impl ProgramProvider for ProgramVersions {
     fn node(&mut self, _: &str, rules: &NodeRules, program: Option<&str>) -> ProvidedProgram {
-        let release = match program {
+        let version = match program {
             None => &self.0[0],
             Some("v2") => &self.0[1],
-            Some(name) => return ProvidedProgram::Refused(Box::new(complaint(name))),
+            Some(name) => return ProvidedProgram::Refused(Box::new(unknown_program(name))),
         };
-        release.node(rules).map_or_else(
-            |why| ProvidedProgram::Refused(Box::new(why)),
+        version.node(rules).map_or_else(
+            |error| ProvidedProgram::Refused(Box::new(error)),
             |node| ProvidedProgram::Plays(Box::new(node)),
         )
     }
 
     fn service(&mut self, name: &str, _: &[(String, Value)]) -> ProvidedProgram {
-        ProvidedProgram::Refused(Box::new(complaint(name)))
+        ProvidedProgram::Refused(Box::new(unknown_program(name)))
     }
 
     fn fork(&self) -> Option<Box<dyn ProgramProvider>> {
@@ -119,7 +119,7 @@ impl ProgramProvider for Releases {
     }
 }
 
-fn complaint(name: &str) -> trace::Diagnostic {
+fn unknown_program(name: &str) -> trace::Diagnostic {
     trace::Diagnostic {
         severity: Severity::Fatal,
         origin: Origin::Scenario,
@@ -133,7 +133,7 @@ fn complaint(name: &str) -> trace::Diagnostic {
 }
 
 #[test]
-fn several_programs_play_in_one_run_and_a_restart_may_change_them() {
+fn nodes_can_run_different_programs_and_switch_on_restart() {
     let body = r#"
 cluster(nodes=2, programs={"n2": "v2"})
 c = client()
@@ -160,11 +160,11 @@ try:
 except ValueError as wrong:
     works("there is no v3; there is v2" in str(wrong), str(wrong))
 "#;
-    let twice = NODE.replace(r#"msg["body"].get("echo")"#, r#"[msg["body"].get("echo")] * 2"#);
-    let nodes = [NODE, &twice].map(|text| ScriptNodes::new(NodeProgram::single(text).unwrap()));
+    let version_2 = NODE.replace(r#"msg["body"].get("echo")"#, r#"[msg["body"].get("echo")] * 2"#);
+    let nodes = [NODE, &version_2].map(|text| ScriptNodes::new(NodeProgram::single(text).unwrap()));
     let spec = spec(body);
     let scenarios = Scenarios::parse(&spec.scenarios, &[]).unwrap();
-    let director = ScriptDirector::new(scenarios, "play", Box::new(Releases(nodes.into())));
+    let director = ScriptDirector::new(scenarios, "play", Box::new(ProgramVersions(nodes.into())));
     let world = engine::World::new(Box::new(engine::Random { seed: 1 }), engine::Limits::default());
     let mut engine = engine::Engine::new(world, director);
     engine.run();
@@ -174,7 +174,7 @@ except ValueError as wrong:
 }
 
 #[test]
-fn the_example_of_the_page_runs() {
+fn the_example_of_the_reference_page_runs() {
     let scenarios = include_str!("../../../python/src/api/director/example.py").to_owned();
     let spec = trace::protocol::TaskSpec { scenarios, ..spec("pass") };
     let counter = r#"

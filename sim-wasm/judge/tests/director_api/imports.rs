@@ -58,25 +58,25 @@ fn spec(scenario: &str) -> TaskSpec {
     }
 }
 
-fn run(top: &str, body: &str) -> (ScenarioReport, String) {
+fn run(top_level: &str, body: &str) -> (ScenarioReport, String) {
     let body: String = body.trim().lines().map(|line| format!("    {line}\n")).collect();
     let text = format!(
         "from sim import scenario, check, activity, gather, cluster, sleep, start, actor, client as a_client\n{}\n\
          @scenario(\"It works\", checks=[\"works\"])\nasync def play():\n{body}    activity(True)\n",
-        top.trim()
+        top_level.trim()
     );
     let report = judge::run(&spec(&text), NODE, "play", 1).expect("the scenario loads");
     (report, text)
 }
 
-fn works(top: &str, body: &str) {
-    let (report, text) = run(top, body);
+fn assert_passes(top_level: &str, body: &str) {
+    let (report, text) = run(top_level, body);
     assert!(report.passed(), "{text}\n{:#?}\n{:#?}", report.checks, report.diagnostics);
 }
 
 /// What ended a run, and the text of the line that it names.
-fn fatal_error_and_line(top: &str, body: &str) -> (Diagnostic, String) {
-    let (report, text) = run(top, body);
+fn fatal_error_and_line(top_level: &str, body: &str) -> (Diagnostic, String) {
+    let (report, text) = run(top_level, body);
     let diagnostic = report.diagnostics.into_iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
     let diagnostic = diagnostic.expect("the run was ended");
     assert_eq!(diagnostic.origin, Origin::Scenario);
@@ -86,7 +86,7 @@ fn fatal_error_and_line(top: &str, body: &str) -> (Diagnostic, String) {
 
 #[test]
 fn a_scenarios_names_do_not_replace_those_of_a_module() {
-    works(
+    assert_passes(
         r#"
 from lib.probe import ask, caller, many, note
 count = 100
@@ -113,7 +113,7 @@ check("works", note("hi").text == "hi", "its own class")
 
 #[test]
 fn modules_do_not_replace_each_others_names_and_an_import_may_rename() {
-    works(
+    assert_passes(
         "from lib.other import ask\nfrom lib.probe import ask as probe, LIMIT as limit, who",
         r#"
 check("works", ask() == ["other", "lib", 3] and probe() == "lib" and who() == "lib" and limit == 3, f"{ask()}")
@@ -125,7 +125,7 @@ check("works", other() == "other", "in a function")
 
 #[test]
 fn an_imported_name_can_be_given_another_value_without_changing_the_module() {
-    works(
+    assert_passes(
         "from lib.probe import LIMIT, many\nLIMIT = 7",
         "check(\"works\", LIMIT == 7 and many([1]) == [1, 1, 3, 1], f\"{LIMIT} {many([1])}\")",
     );
@@ -133,7 +133,7 @@ fn an_imported_name_can_be_given_another_value_without_changing_the_module() {
 
 #[test]
 fn names_look_the_same_wherever_they_are_shown() {
-    works(
+    assert_passes(
         r#"
 from lib.probe import note
 count = 5
@@ -155,7 +155,7 @@ check("works", count == 5, "and variables")
 }
 
 #[test]
-fn a_name_that_is_not_there_is_told_with_its_line() {
+fn an_undefined_name_is_reported_with_its_line() {
     let (error, line) = fatal_error_and_line("", "who()");
     assert_eq!((error.message.as_str(), line.as_str()), ("NameError: name 'who' is not defined", "who()"));
     let cases = [
@@ -163,15 +163,15 @@ fn a_name_that_is_not_there_is_told_with_its_line() {
         ("x = 1\nfrom lib.none import x\n", "there is no module tracks/lib/none.py", Some(2)),
         ("from lib.probe import *\n", "`import *` doesn't work", Some(1)),
     ];
-    for (text, words, line) in cases {
+    for (text, expected, line) in cases {
         let errors = judge::list(&spec(text)).expect_err("it cannot be loaded");
-        assert!(errors[0].message.contains(words) && errors[0].line() == line, "{errors:?}");
+        assert!(errors[0].message.contains(expected) && errors[0].line() == line, "{errors:?}");
     }
 }
 
 #[test]
-fn a_function_of_a_module_that_fails_names_both_lines() {
-    let place = ", in lib/probe.py line 28: `return items[at]`";
+fn an_exception_in_a_module_names_the_lines_in_both_files() {
+    let location = ", in lib/probe.py line 28: `return items[at]`";
     let calls = [
         "first([])",
         "await later([])",
@@ -181,7 +181,7 @@ fn a_function_of_a_module_that_fails_names_both_lines() {
     ];
     for call in calls {
         let (error, line) = fatal_error_and_line("from lib.probe import first, later", call);
-        assert_eq!(error.message, format!("IndexError: list index out of range{place}"), "{call}");
+        assert_eq!(error.message, format!("IndexError: list index out of range{location}"), "{call}");
         assert_eq!(line, call);
     }
     for (text, expected) in [

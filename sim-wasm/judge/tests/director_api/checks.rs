@@ -1,6 +1,6 @@
 //! Checks by name: what they are given, what is noted of what they find, and what is given back.
 
-use crate::support::{play, scenarios};
+use crate::support::{assert_passes, scenarios};
 use trace::protocol::TaskSpec;
 use trace::{EventKind, Outcome, ScenarioReport};
 
@@ -25,19 +25,19 @@ def shown():
 "#;
 
 /// Plays a scenario that claims the check `safe`, and gives the report.
-fn judged(body: &str) -> ScenarioReport {
+fn run_scenario(body: &str) -> ScenarioReport {
     let text = scenarios(body).replace("checks=[\"works\"]", "checks=[\"safe\"]");
     let spec = TaskSpec { task: "test/test".into(), scenarios: text, ..TaskSpec::default() };
     judge::run(&spec, COUNTER, "play", 1).expect("the scenario loads")
 }
 
-fn safe(report: &ScenarioReport) -> &Outcome {
+fn safe_outcome(report: &ScenarioReport) -> &Outcome {
     let check = report.checks.iter().find(|check| check.name == "safe");
     &check.unwrap_or_else(|| panic!("{:?}", report.diagnostics)).outcome
 }
 
 /// A register that says yes to every write and reads 0.
-const FORGETFUL: &str = r#"
+const LOST_WRITE: &str = r#"
 cluster(nodes=1)
 def forget(msg):
     actor_reply(msg, {"type": msg["body"]["type"] + "_ok", "value": 0})
@@ -48,8 +48,8 @@ b = await c.call("reg", {"type": "read"})
 "#;
 
 #[test]
-fn a_workload_is_judged_and_its_results_come_back() {
-    play(
+fn a_check_of_a_workload_returns_its_results() {
+    assert_passes(
         r#"
 cluster(nodes=1)
 service("lin-kv")
@@ -64,9 +64,12 @@ check.availability("works", w, at_least=0.2)
 }
 
 #[test]
-fn a_failure_is_told_with_the_events_that_show_it() {
-    let report = judged(&format!("{FORGETFUL}check.linearizable(\"safe\", [a, b], model=\"register\")\n"));
-    let Outcome::Fail { witness, reason } = safe(&report) else { panic!("{:?}", safe(&report)) };
+fn a_failure_has_witness_events() {
+    let report =
+        run_scenario(&format!("{LOST_WRITE}check.linearizable(\"safe\", [a, b], model=\"register\")\n"));
+    let Outcome::Fail { witness, reason } = safe_outcome(&report) else {
+        panic!("{:?}", safe_outcome(&report))
+    };
     assert!(reason.contains('5'), "{reason}");
     assert!(!witness.is_empty());
     for event in witness {
@@ -76,16 +79,18 @@ fn a_failure_is_told_with_the_events_that_show_it() {
 }
 
 #[test]
-fn only_the_operations_that_are_named_are_judged() {
-    let report = judged(&format!("{FORGETFUL}check.linearizable(\"safe\", [a], model=\"register\")\n"));
-    assert!(safe(&report).is_pass(), "{:?}", safe(&report));
-    let whole = judged(&format!("{FORGETFUL}check.linearizable(\"safe\", model=\"register\")\n"));
-    assert!(matches!(safe(&whole), Outcome::Fail { .. }), "{:?}", safe(&whole));
+fn only_the_listed_operations_are_checked() {
+    let report =
+        run_scenario(&format!("{LOST_WRITE}check.linearizable(\"safe\", [a], model=\"register\")\n"));
+    assert!(safe_outcome(&report).is_pass(), "{:?}", safe_outcome(&report));
+    let full_history =
+        run_scenario(&format!("{LOST_WRITE}check.linearizable(\"safe\", model=\"register\")\n"));
+    assert!(matches!(safe_outcome(&full_history), Outcome::Fail { .. }), "{:?}", safe_outcome(&full_history));
 }
 
 #[test]
-fn functions_may_have_names_of_their_own() {
-    let report = judged(
+fn operations_can_be_selected_by_name() {
+    let report = run_scenario(
         r#"
 cluster(nodes=1)
 c = client()
@@ -93,34 +98,34 @@ ops = [await c.call("n1", {"type": "add", "delta": 2}), await c.call("n1", {"typ
 found = check.linearizable("safe", ops, model="counter", only=["add", "read"])
 "#,
     );
-    assert!(safe(&report).is_pass(), "{:?}", safe(&report));
+    assert!(safe_outcome(&report).is_pass(), "{:?}", safe_outcome(&report));
 }
 
 #[test]
-fn a_search_that_is_given_up_is_no_pass() {
-    let report = judged(&format!(
-        "{FORGETFUL}check.linearizable(\"safe\", [a, b], model=\"register\", budget=1)\ncheck(\"safe\", True)\n"
+fn a_search_that_reaches_its_limit_does_not_pass() {
+    let report = run_scenario(&format!(
+        "{LOST_WRITE}check.linearizable(\"safe\", [a, b], model=\"register\", budget=1)\ncheck(\"safe\", True)\n"
     ));
     assert!(
-        matches!(safe(&report), Outcome::Unknown { reason: why } if why.contains("reached its limit")),
+        matches!(safe_outcome(&report), Outcome::Unknown { reason: error } if error.contains("reached its limit")),
         "{:?}",
-        safe(&report)
+        safe_outcome(&report)
     );
     assert!(!report.passed());
 }
 
 #[test]
-fn a_failure_outlives_what_comes_after_it() {
-    let report = judged(&format!(
-        "{FORGETFUL}check.linearizable(\"safe\", [a, b], model=\"register\")\n\
+fn a_later_pass_does_not_override_a_failure() {
+    let report = run_scenario(&format!(
+        "{LOST_WRITE}check.linearizable(\"safe\", [a, b], model=\"register\")\n\
          check.linearizable(\"safe\", [a], model=\"register\")\n"
     ));
-    assert!(matches!(safe(&report), Outcome::Fail { .. }), "{:?}", safe(&report));
+    assert!(matches!(safe_outcome(&report), Outcome::Fail { .. }), "{:?}", safe_outcome(&report));
 }
 
 #[test]
-fn an_answer_of_no_sense_is_the_programs_fault() {
-    let report = judged(
+fn a_malformed_response_fails_the_check() {
+    let report = run_scenario(
         r#"
 cluster(nodes=1)
 def mumble(msg):
@@ -130,12 +135,14 @@ ops = [await client().call("reg", {"type": "read"})]
 check.linearizable("safe", ops, model="register")
 "#,
     );
-    let Outcome::Fail { witness, reason } = safe(&report) else { panic!("{:?}", safe(&report)) };
+    let Outcome::Fail { witness, reason } = safe_outcome(&report) else {
+        panic!("{:?}", safe_outcome(&report))
+    };
     assert!(reason.contains("`read` has no field `value`") && witness.len() == 1, "{reason}");
 }
 
 #[test]
-fn watched_views_are_judged_at_every_change() {
+fn watched_views_are_checked_at_every_change() {
     let body = |watch: &str| {
         format!(
             r#"
@@ -148,19 +155,23 @@ check.always("safe", field="even", is_=True)
 "#
         )
     };
-    let report = judged(&body("watch()"));
-    let Outcome::Fail { witness, reason } = safe(&report) else { panic!("{:?}", report.diagnostics) };
+    let report = run_scenario(&body("watch()"));
+    let Outcome::Fail { witness, reason } = safe_outcome(&report) else { panic!("{:?}", report.diagnostics) };
     assert!(reason.contains("n1") && !witness.is_empty(), "{reason}");
-    let old = judged(&body("watch(fields=[\"even\"])").replace("is_=True", "**{\"is\": True}"));
-    assert_eq!(safe(&old), safe(&report), "the option as it was written before, and fewer fields");
-    let blind = judged(&body(""));
-    let diagnostics = format!("{:?}", blind.diagnostics);
+    let old = run_scenario(&body("watch(fields=[\"even\"])").replace("is_=True", "**{\"is\": True}"));
+    assert_eq!(
+        safe_outcome(&old),
+        safe_outcome(&report),
+        "the option as it was written before, and fewer fields"
+    );
+    let unwatched = run_scenario(&body(""));
+    let diagnostics = format!("{:?}", unwatched.diagnostics);
     assert!(diagnostics.contains("no views were written down: call watch()"), "{diagnostics}");
 }
 
 #[test]
-fn a_failure_shows_no_event_that_nobody_named() {
-    let report = judged(
+fn a_failure_has_no_witness_unless_the_scenario_names_events() {
+    let report = run_scenario(
         r#"
 cluster(nodes=2)
 await sleep(10)
@@ -170,16 +181,16 @@ facts = [{"who": name, "at": 5, "role": "leader", "term": 1} for name in ["n1", 
 check.one_leader_a_term("safe", facts)
 "#,
     );
-    let Outcome::Fail { witness, .. } = safe(&report) else { panic!("{:?}", safe(&report)) };
+    let Outcome::Fail { witness, .. } = safe_outcome(&report) else { panic!("{:?}", safe_outcome(&report)) };
     assert!(witness.is_empty(), "{witness:?}");
-    let report = judged(
+    let report = run_scenario(
         "cluster(nodes=1)\nc = client()\nawait c.call(\"n1\", {\"type\": \"read\"})\ncheck(\"safe\", False, \"no\")",
     );
-    assert_eq!(*safe(&report), Outcome::Fail { witness: Vec::new(), reason: "no".to_owned() });
+    assert_eq!(*safe_outcome(&report), Outcome::Fail { witness: Vec::new(), reason: "no".to_owned() });
 }
 
 /// A node that keeps a list: it appends to it, cuts it off, and changes an item in place.
-const KEEPER: &str = r#"
+const LOG_NODE: &str = r#"
 from sim import node, reply
 log = []
 
@@ -205,7 +216,7 @@ def shown():
     return {"role": "leader", "term": 1, "log": log, "length": len(log), "large": list(range(500))}
 "#;
 
-fn judged_of_a_list(calls: &str, check: &str) -> Outcome {
+fn check_log(calls: &str, check: &str) -> Outcome {
     let body = format!(
         r#"
 cluster(nodes=1)
@@ -219,34 +230,37 @@ async def ask(kind, **fields):
     );
     let text = scenarios(&body).replace("checks=[\"works\"]", "checks=[\"safe\"]");
     let spec = TaskSpec { task: "test/test".into(), scenarios: text, ..TaskSpec::default() };
-    let report = judge::run(&spec, KEEPER, "play", 1).expect("the scenario loads");
-    safe(&report).clone()
+    let report = judge::run(&spec, LOG_NODE, "play", 1).expect("the scenario loads");
+    safe_outcome(&report).clone()
 }
 
 #[test]
 fn a_long_list_is_watched_as_it_grows_shrinks_and_changes() {
-    let many = "for _ in range(300):\n    await ask(\"append\", times=10)\n";
+    let appends = "for _ in range(300):\n    await ask(\"append\", times=10)\n";
     let append_only = "check.leader_append_only(\"safe\")";
-    assert!(judged_of_a_list(many, append_only).is_pass());
-    let cut = judged_of_a_list(&format!("{many}await ask(\"cut\", length=2990)"), append_only);
-    assert!(matches!(&cut, Outcome::Fail { reason, .. } if reason.contains("index 2991")), "{cut:?}");
+    assert!(check_log(appends, append_only).is_pass());
+    let truncated = check_log(&format!("{appends}await ask(\"cut\", length=2990)"), append_only);
+    assert!(
+        matches!(&truncated, Outcome::Fail { reason, .. } if reason.contains("index 2991")),
+        "{truncated:?}"
+    );
     // An old item that changes in place is found when the check is asked, a new one at once.
     for index in [5, 2999] {
-        let changed = format!("{many}await ask(\"change\", index={index})");
-        let changed = judged_of_a_list(&changed, append_only);
+        let changed = format!("{appends}await ask(\"change\", index={index})");
+        let changed = check_log(&changed, append_only);
         let expected = format!("index {}", index + 1);
         assert!(
             matches!(&changed, Outcome::Fail { reason: actual, .. } if actual.contains(&expected)),
             "{changed:?}"
         );
     }
-    let grows = judged_of_a_list(many, "check.sometimes(\"safe\", field=\"log.2999.at\", is_=2999)");
+    let grows = check_log(appends, "check.sometimes(\"safe\", field=\"log.2999.at\", is_=2999)");
     assert!(grows.is_pass(), "{grows:?}");
 }
 
 #[test]
-fn facts_that_a_scenario_wrote_down_are_judged() {
-    let report = judged(
+fn facts_from_a_scenario_can_be_checked() {
+    let report = run_scenario(
         r#"
 cluster(nodes=2)
 facts = [
@@ -257,8 +271,8 @@ check.one_leader_a_term("safe", facts)
 "#,
     );
     assert!(
-        matches!(safe(&report), Outcome::Fail { reason, .. } if reason.contains("n2")),
+        matches!(safe_outcome(&report), Outcome::Fail { reason, .. } if reason.contains("n2")),
         "{:?}",
-        safe(&report)
+        safe_outcome(&report)
     );
 }
