@@ -7,7 +7,7 @@
 mod session;
 
 use js_sys::{Reflect, Uint8Array};
-use session::{Post, Session};
+use session::{ResponseSink, WorkerSession};
 use std::cell::RefCell;
 use trace::protocol::Response;
 use wasm_bindgen::prelude::*;
@@ -19,7 +19,7 @@ use web_sys::DedicatedWorkerGlobalScope;
 static ALLOCATOR: monty_alloc::LimitedAllocator = monty_alloc::LimitedAllocator;
 
 thread_local! {
-    static SESSION: RefCell<Session> = RefCell::default();
+    static SESSION: RefCell<WorkerSession> = RefCell::default();
 }
 
 fn scope() -> DedicatedWorkerGlobalScope {
@@ -50,7 +50,7 @@ fn main() {
 /// Answers one request. The page hears the answers as they come.
 #[wasm_bindgen]
 pub fn answer(request: &[u8]) {
-    let post: &mut Post<'_> = &mut |response| post(&response);
+    let post: &mut ResponseSink<'_> = &mut |response| post(&response);
     match postcard::from_bytes(request) {
         Ok(request) => SESSION.with_borrow_mut(|session| session.handle(request, post)),
         Err(error) => {

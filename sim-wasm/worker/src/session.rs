@@ -5,28 +5,28 @@ use trace::protocol::{Request, Response, ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 
 /// Where answers go.
-pub type Post<'a> = dyn FnMut(Response) + 'a;
+pub type ResponseSink<'a> = dyn FnMut(Response) + 'a;
 
 /// What is kept from one request to the next.
 #[derive(Debug, Default)]
-pub struct Session {
+pub struct WorkerSession {
     /// The run that was looked at last: the next look is mostly into the same.
     inspector: Option<RunInspector>,
 }
 
-impl Session {
+impl WorkerSession {
     /// Answers one request.
-    pub fn handle(&mut self, request: Request, post: &mut Post<'_>) {
+    pub fn handle(&mut self, request: Request, post: &mut ResponseSink<'_>) {
         if let Err(diagnostics) = self.try_handle(request, post) {
             post(Response::LoadFailed { diagnostics });
         }
     }
 
-    fn try_handle(&mut self, request: Request, post: &mut Post<'_>) -> Result<(), Vec<Diagnostic>> {
+    fn try_handle(&mut self, request: Request, post: &mut ResponseSink<'_>) -> Result<(), Vec<Diagnostic>> {
         match request {
             Request::List { spec } => post(Response::Listed { scenarios: judge::list(&spec)? }),
             Request::Judge { spec, program, scenarios, seed, seeds } => {
-                judge_all(&Order { spec, program, seed, seeds }, &scenarios, post);
+                judge_all(&JudgeJob { spec, program, seed, seeds }, &scenarios, post);
             }
             Request::Record { spec, program, scenario, seed } => {
                 let (report, recording) = judge::record(&spec, &program, &scenario, seed)?;
@@ -35,7 +35,7 @@ impl Session {
             }
             Request::Replay { spec, program, recorded_run } => {
                 let recording = judge::RecordedRun::from_json(&recorded_run)
-                    .map_err(|why| vec![invalid_recording(why)])?;
+                    .map_err(|reason| vec![invalid_recording(reason)])?;
                 let report = judge::replay(&spec, &program, &recording)?;
                 let passed = report.passed();
                 post(Response::Report(Box::new(report)));
@@ -71,7 +71,7 @@ fn invalid_recording(message: String) -> Diagnostic {
     }
 }
 
-struct Order {
+struct JudgeJob {
     spec: TaskSpec,
     program: String,
     seed: u64,
@@ -80,29 +80,29 @@ struct Order {
 
 /// Every scenario under the first seed, so that all of them are soon seen; then every scenario that
 /// still stands under the further seeds.
-fn judge_all(order: &Order, wanted: &[String], post: &mut Post<'_>) {
-    let listed = match judge::list(&order.spec) {
-        Ok(listed) => listed,
+fn judge_all(job: &JudgeJob, selected: &[String], post: &mut ResponseSink<'_>) {
+    let scenarios = match judge::list(&job.spec) {
+        Ok(scenarios) => scenarios,
         Err(diagnostics) => return post(Response::LoadFailed { diagnostics }),
     };
-    let is_wanted = |info: &ScenarioInfo| wanted.is_empty() || wanted.contains(&info.name);
-    let names: Vec<String> = listed.into_iter().filter(is_wanted).map(|info| info.name).collect();
+    let is_selected = |info: &ScenarioInfo| selected.is_empty() || selected.contains(&info.name);
+    let names: Vec<String> = scenarios.into_iter().filter(is_selected).map(|info| info.name).collect();
     let scenarios_count = u32::try_from(names.len()).unwrap_or(u32::MAX);
-    let of = scenarios_count.saturating_mul(order.seeds.max(1));
+    let total = scenarios_count.saturating_mul(job.seeds.max(1));
     let mut done = 0;
-    let mut standing = Vec::new();
+    let mut passing = Vec::new();
     for name in &names {
-        let Some(passed) = run(order, name, order.seed, (done, of), true, post) else { return };
+        let Some(passed) = run_scenario(job, name, job.seed, (done, total), true, post) else { return };
         done += 1;
         if passed {
-            standing.push(name);
+            passing.push(name);
         }
     }
-    let mut passed = !names.is_empty() && standing.len() == names.len();
-    for name in standing {
-        for further in 1..order.seeds {
-            let seed = order.seed.wrapping_add(u64::from(further));
-            match run(order, name, seed, (done, of), false, post) {
+    let mut passed = !names.is_empty() && passing.len() == names.len();
+    for name in passing {
+        for offset in 1..job.seeds {
+            let seed = job.seed.wrapping_add(u64::from(offset));
+            match run_scenario(job, name, seed, (done, total), false, post) {
                 None => return,
                 Some(true) => done += 1,
                 Some(false) => {
@@ -117,16 +117,16 @@ fn judge_all(order: &Order, wanted: &[String], post: &mut Post<'_>) {
 
 /// One run. Its report is posted when it is the first of its scenario, or a failure. `None` when the
 /// program cannot be loaded, which ends everything.
-fn run(
-    order: &Order,
+fn run_scenario(
+    job: &JudgeJob,
     scenario: &str,
     seed: u64,
-    (done, of): (u32, u32),
+    (done, total): (u32, u32),
     always_report: bool,
-    post: &mut Post<'_>,
+    post: &mut ResponseSink<'_>,
 ) -> Option<bool> {
-    post(Response::Progress { scenario: scenario.to_owned(), seed, done, total: of });
-    match judge::run(&order.spec, &order.program, scenario, seed) {
+    post(Response::Progress { scenario: scenario.to_owned(), seed, done, total });
+    match judge::run(&job.spec, &job.program, scenario, seed) {
         Ok(report) => {
             let passed = ScenarioReport::passed(&report);
             if always_report || !passed {

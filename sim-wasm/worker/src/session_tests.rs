@@ -22,7 +22,7 @@ async def coin():
     await heal(10)
 "#;
 
-const GOOD: &str = r#"
+const SOLUTION: &str = r#"
 from sim import node, reply
 
 @node.on("echo")
@@ -34,23 +34,21 @@ fn spec() -> TaskSpec {
     TaskSpec { task: "test/test".to_owned(), scenarios: SCENARIOS.to_owned(), ..TaskSpec::default() }
 }
 
-fn heard(request: Request) -> Vec<Response> {
-    let mut heard = Vec::new();
-    Session::default().handle(request, &mut |response| heard.push(response));
-    heard
+fn responses_to(request: Request) -> Vec<Response> {
+    let mut responses = Vec::new();
+    WorkerSession::default().handle(request, &mut |response| responses.push(response));
+    responses
 }
 
 fn judge(program: &str, scenarios: &[&str], seeds: u32) -> Vec<Response> {
     let scenarios = scenarios.iter().map(|name| (*name).to_owned()).collect();
-    heard(Request::Judge { spec: spec(), program: program.to_owned(), scenarios, seed: 1, seeds })
+    responses_to(Request::Judge { spec: spec(), program: program.to_owned(), scenarios, seed: 1, seeds })
 }
 
 /// Answers as short words, for reading.
 fn summarize(responses: &[Response]) -> Vec<String> {
-    let word = |response: &Response| match response {
-        Response::Progress { scenario, seed, done, total: of } => {
-            format!("{scenario} {seed}, {done} of {of}")
-        }
+    let line = |response: &Response| match response {
+        Response::Progress { scenario, seed, done, total } => format!("{scenario} {seed}, {done} of {total}"),
         Response::Report(report) => {
             format!("{} {}: {}", report.scenario, report.seed, if report.passed() { "pass" } else { "fail" })
         }
@@ -58,87 +56,92 @@ fn summarize(responses: &[Response]) -> Vec<String> {
         Response::LoadFailed { .. } => "unloadable".to_owned(),
         other => format!("{other:?}"),
     };
-    responses.iter().map(word).collect()
+    responses.iter().map(line).collect()
 }
 
 #[test]
 fn only_first_seeds_and_failures_are_reported() {
-    let wanted = ["calm 1, 0 of 3", "calm 1: pass", "calm 2, 1 of 3", "calm 3, 2 of 3", "passed: true"];
-    assert_eq!(summarize(&judge(GOOD, &["calm"], 3)), wanted);
+    let expected = ["calm 1, 0 of 3", "calm 1: pass", "calm 2, 1 of 3", "calm 3, 2 of 3", "passed: true"];
+    assert_eq!(summarize(&judge(SOLUTION, &["calm"], 3)), expected);
 }
 
 #[test]
-fn a_failing_seed_ends_its_scenario_and_only_its_own() {
-    let heard = summarize(&judge(GOOD, &[], 40));
-    let fails: Vec<_> = heard.iter().filter(|word| word.ends_with("fail")).collect();
-    assert_eq!(fails.len(), 1, "the coin fails once");
-    assert!(fails[0].starts_with("coin"));
-    let last = heard.iter().rposition(|word| word.starts_with("coin"));
-    assert!(last.is_some_and(|last| heard[last].ends_with("fail")), "nothing of the coin after its failure");
-    assert!(heard.iter().any(|word| word.starts_with("calm 40")), "the other scenario goes on");
-    assert_eq!(heard.last().map(String::as_str), Some("passed: false"));
+fn a_failing_seed_stops_only_its_own_scenario() {
+    let lines = summarize(&judge(SOLUTION, &[], 40));
+    let failures: Vec<_> = lines.iter().filter(|line| line.ends_with("fail")).collect();
+    assert_eq!(failures.len(), 1, "the coin fails once");
+    assert!(failures[0].starts_with("coin"));
+    let last = lines.iter().rposition(|line| line.starts_with("coin"));
+    assert!(last.is_some_and(|last| lines[last].ends_with("fail")), "nothing of the coin after its failure");
+    assert!(lines.iter().any(|line| line.starts_with("calm 40")), "the other scenario goes on");
+    assert_eq!(lines.last().map(String::as_str), Some("passed: false"));
 }
 
 #[test]
-fn every_scenario_is_seen_once_before_any_is_seen_twice() {
-    let heard = summarize(&judge(GOOD, &[], 2));
-    assert!(heard[0].starts_with("calm 1") && heard[2].starts_with("coin 1"));
+fn all_scenarios_run_with_the_first_seed_before_other_seeds() {
+    let lines = summarize(&judge(SOLUTION, &[], 2));
+    assert!(lines[0].starts_with("calm 1") && lines[2].starts_with("coin 1"));
 }
 
 #[test]
-fn a_program_that_cannot_be_loaded_ends_everything() {
-    let heard = summarize(&judge("def echo(:", &[], 3));
-    assert_eq!(heard.last().map(String::as_str), Some("unloadable"));
-    assert!(!heard.iter().any(|word| word.starts_with("passed")));
+fn a_load_error_aborts_the_job() {
+    let lines = summarize(&judge("def echo(:", &[], 3));
+    assert_eq!(lines.last().map(String::as_str), Some("unloadable"));
+    assert!(!lines.iter().any(|line| line.starts_with("passed")));
 }
 
 #[test]
 fn scenarios_are_listed_without_running() {
-    let [Response::Listed { scenarios }] = &heard(Request::List { spec: spec() })[..] else {
+    let [Response::Listed { scenarios }] = &responses_to(Request::List { spec: spec() })[..] else {
         panic!("one list")
     };
     assert_eq!(scenarios.iter().map(|info| info.name.as_str()).collect::<Vec<_>>(), ["calm", "coin"]);
 }
 
 #[test]
-fn no_scenario_of_that_name_is_no_pass() {
-    assert_eq!(summarize(&judge(GOOD, &["unheard of"], 3)), ["passed: false"]);
+fn an_unknown_scenario_does_not_pass() {
+    assert_eq!(summarize(&judge(SOLUTION, &["unheard of"], 3)), ["passed: false"]);
 }
 
 #[test]
-fn a_storm_comes_back_and_meets_another_program() {
-    let program = GOOD.to_owned();
-    let heard_first = heard(Request::Record { spec: spec(), program, scenario: "coin".to_owned(), seed: 5 });
-    let [Response::Report(first), Response::Recorded { text }] = &heard_first[..] else {
-        panic!("{heard_first:?}")
+fn a_recorded_run_replays_with_the_same_or_another_program() {
+    let program = SOLUTION.to_owned();
+    let recorded =
+        responses_to(Request::Record { spec: spec(), program, scenario: "coin".to_owned(), seed: 5 });
+    let [Response::Report(first), Response::Recorded { text }] = &recorded[..] else {
+        panic!("{recorded:?}")
     };
     let replay = |program: &str, recording: &str| {
-        heard(Request::Replay {
+        responses_to(Request::Replay {
             spec: spec(),
             program: program.to_owned(),
             recorded_run: recording.to_owned(),
         })
     };
-    let replayed = replay(GOOD, text);
+    let replayed = replay(SOLUTION, text);
     let [Response::Report(second), Response::Judged { passed }] = &replayed[..] else {
         panic!("{replayed:?}")
     };
     assert_eq!((first.digest, first.passed()), (second.digest, *passed));
     assert!(summarize(&replay("x = 1", text))[0].starts_with("coin 5: fail"));
-    assert_eq!(summarize(&replay(GOOD, "{}")), ["unloadable"]);
+    assert_eq!(summarize(&replay(SOLUTION, "{}")), ["unloadable"]);
 }
 
 #[test]
-fn looks_into_one_run_agree_however_they_jump() {
-    let inspect = |session: &mut Session, event: u32| {
-        let (program, scenario) = (GOOD.to_owned(), "calm".to_owned());
+fn inspection_results_do_not_depend_on_earlier_requests() {
+    let inspect = |session: &mut WorkerSession, event: u32| {
+        let (program, scenario) = (SOLUTION.to_owned(), "calm".to_owned());
         let mut responses = Vec::new();
         let request = Request::Inspect { spec: spec(), program, scenario, seed: 1, event };
         session.handle(request, &mut |response| responses.push(response));
         responses
     };
-    let mut session = Session::default();
+    let mut session = WorkerSession::default();
     for event in [6, 0, 3, 6, 1] {
-        assert_eq!(inspect(&mut session, event), inspect(&mut Session::default(), event), "event {event}");
+        assert_eq!(
+            inspect(&mut session, event),
+            inspect(&mut WorkerSession::default(), event),
+            "event {event}"
+        );
     }
 }
