@@ -1,8 +1,8 @@
 //! The page's root: what all pages share, and which page the address names.
 
-use crate::content::Content;
+use crate::content::CourseLoader;
 use crate::hooks::{Theme, use_theme_root};
-use crate::pages::{Home, Missing, TaskPage, TrackPage};
+use crate::pages::{Home, NotFound, TaskPage, TrackPage};
 use crate::route::Route;
 use crate::supervisor::Supervisor;
 use yew::prelude::*;
@@ -10,28 +10,29 @@ use yew_router::prelude::{HashRouter, Switch};
 
 /// What all pages share.
 #[derive(Clone, PartialEq)]
-pub struct Services {
+pub struct AppServices {
     /// The door to the simulation worker.
     pub supervisor: Supervisor,
     /// The fetched course.
-    pub content: Content,
+    pub content: CourseLoader,
 }
 
 /// The root.
 #[component]
 pub fn App() -> Html {
-    let services = use_memo((), |()| Services { supervisor: Supervisor::new(), content: Content::default() });
+    let services =
+        use_memo((), |()| AppServices { supervisor: Supervisor::new(), content: CourseLoader::default() });
     let theme = use_theme_root();
     html! {
-        <ContextProvider<Services> context={(*services).clone()}>
+        <ContextProvider<AppServices> context={(*services).clone()}>
             <ContextProvider<Theme> context={theme}>
-                <HashRouter><Switch<Route> render={page} /></HashRouter>
+                <HashRouter><Switch<Route> render={render_route} /></HashRouter>
             </ContextProvider<Theme>>
-        </ContextProvider<Services>>
+        </ContextProvider<AppServices>>
     }
 }
 
-fn page(route: Route) -> Html {
+fn render_route(route: Route) -> Html {
     match route {
         Route::Home => html! { <Home key="home" /> },
         Route::Track { track } => {
@@ -42,6 +43,6 @@ fn page(route: Route) -> Html {
             let key = format!("{track}/{task}");
             html! { <TaskPage {key} {track} {task} /> }
         }
-        Route::Missing => html! { <Missing key="missing" /> },
+        Route::NotFound => html! { <NotFound key="missing" /> },
     }
 }

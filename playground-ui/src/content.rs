@@ -9,64 +9,64 @@ use std::rc::Rc;
 use tracks::{Course, Track};
 
 /// Where the packs lie beside the page.
-const FOLDER: &str = "generated/packs";
+const PACKS_PATH: &str = "generated/packs";
 
 /// Why content cannot be had.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum NoContent {
+pub enum ContentError {
     /// There is none of that name.
-    Unknown,
+    NotFound,
     /// It did not arrive, or not whole; why.
-    NotFetched(String),
+    FetchFailed(String),
 }
 
 /// What has been fetched.
 #[derive(Clone, Default)]
-pub struct Content {
-    shared: Rc<RefCell<Shared>>,
+pub struct CourseLoader {
+    cache: Rc<RefCell<CourseCache>>,
 }
 
 #[derive(Default)]
-struct Shared {
+struct CourseCache {
     course: Option<Rc<Course>>,
     tracks: BTreeMap<String, Rc<Track>>,
 }
 
-impl PartialEq for Content {
+impl PartialEq for CourseLoader {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.shared, &other.shared)
+        Rc::ptr_eq(&self.cache, &other.cache)
     }
 }
 
-impl Content {
+impl CourseLoader {
     /// The index of the course.
-    pub async fn course(&self) -> Result<Rc<Course>, NoContent> {
-        let known = self.shared.borrow().course.clone();
-        if let Some(course) = known {
+    pub async fn course(&self) -> Result<Rc<Course>, ContentError> {
+        let cached = self.cache.borrow().course.clone();
+        if let Some(course) = cached {
             return Ok(course);
         }
-        let course: Rc<Course> = Rc::new(unpacked(tracks::INDEX_NAME).await?);
-        self.shared.borrow_mut().course = Some(Rc::clone(&course));
+        let course: Rc<Course> = Rc::new(fetch_pack(tracks::INDEX_NAME).await?);
+        self.cache.borrow_mut().course = Some(Rc::clone(&course));
         Ok(course)
     }
 
     /// A track, whole. The index is asked first: an address with a typing mistake is not a broken
     /// connection.
-    pub async fn track(&self, slug: &str) -> Result<Rc<Track>, NoContent> {
-        let known = self.shared.borrow().tracks.get(slug).cloned();
-        if let Some(track) = known {
+    pub async fn track(&self, slug: &str) -> Result<Rc<Track>, ContentError> {
+        let cached = self.cache.borrow().tracks.get(slug).cloned();
+        if let Some(track) = cached {
             return Ok(track);
         }
         if !self.course().await?.tracks.iter().any(|track| track.slug == slug) {
-            return Err(NoContent::Unknown);
+            return Err(ContentError::NotFound);
         }
-        let track: Rc<Track> = Rc::new(unpacked(&tracks::pack_name(slug)).await?);
-        self.shared.borrow_mut().tracks.insert(slug.to_owned(), Rc::clone(&track));
+        let track: Rc<Track> = Rc::new(fetch_pack(&tracks::pack_name(slug)).await?);
+        self.cache.borrow_mut().tracks.insert(slug.to_owned(), Rc::clone(&track));
         Ok(track)
     }
 }
 
-async fn unpacked<T: DeserializeOwned>(name: &str) -> Result<T, NoContent> {
-    let bytes = fetch::bytes(&format!("{FOLDER}/{name}")).await.map_err(NoContent::NotFetched)?;
-    tracks::decode(&bytes).map_err(|error| NoContent::NotFetched(error.to_string()))
+async fn fetch_pack<T: DeserializeOwned>(name: &str) -> Result<T, ContentError> {
+    let bytes = fetch::bytes(&format!("{PACKS_PATH}/{name}")).await.map_err(ContentError::FetchFailed)?;
+    tracks::decode(&bytes).map_err(|error| ContentError::FetchFailed(error.to_string()))
 }

@@ -12,7 +12,7 @@ use web_sys::{Element, HtmlScriptElement, HtmlTextAreaElement};
 use yew::Callback;
 
 /// The bundle beside the page.
-const BUNDLE: &str = "generated/editor.js";
+const BUNDLE_PATH: &str = "generated/editor.js";
 
 #[wasm_bindgen]
 extern "C" {
@@ -47,7 +47,7 @@ pub enum EditorEvent {
 }
 
 /// What an editor is opened with.
-pub struct Opening<'a> {
+pub struct EditorConfig<'a> {
     /// The text.
     pub text: &'a str,
     /// Whether it is given code, which is read and not changed.
@@ -59,22 +59,22 @@ pub struct Opening<'a> {
     /// What the button beside a given function says.
     pub edit_label: &'a str,
     /// Hears of it.
-    pub report: Callback<EditorEvent>,
+    pub on_event: Callback<EditorEvent>,
 }
 
-enum Surface {
-    Bundle { view: View, report: Callback<EditorEvent>, _closures: Closures },
-    Plain { area: HtmlTextAreaElement, report: Callback<EditorEvent> },
+enum EditorBackend {
+    CodeMirror { view: View, on_event: Callback<EditorEvent>, _closures: EditorClosures },
+    TextArea { area: HtmlTextAreaElement, on_event: Callback<EditorEvent> },
 }
 
-impl Surface {
-    const fn report(&self) -> &Callback<EditorEvent> {
-        let (Self::Bundle { report, .. } | Self::Plain { report, .. }) = self;
-        report
+impl EditorBackend {
+    const fn on_event(&self) -> &Callback<EditorEvent> {
+        let (Self::CodeMirror { on_event, .. } | Self::TextArea { on_event, .. }) = self;
+        on_event
     }
 }
 
-struct Closures {
+struct EditorClosures {
     _change: Closure<dyn Fn(String)>,
     _run: Closure<dyn Fn()>,
     _edit: Closure<dyn Fn(String)>,
@@ -82,20 +82,20 @@ struct Closures {
 
 /// A place where an editor is, once it is open.
 #[derive(Clone, Default)]
-pub struct EditorLink {
-    surface: Rc<RefCell<Option<Surface>>>,
+pub struct EditorHandle {
+    backend: Rc<RefCell<Option<EditorBackend>>>,
 }
 
-impl PartialEq for EditorLink {
+impl PartialEq for EditorHandle {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.surface, &other.surface)
+        Rc::ptr_eq(&self.backend, &other.backend)
     }
 }
 
 /// Fetches the bundle, once a page; `done` hears whether it is there.
-pub fn load_bundle(done: Callback<bool>) {
+pub fn load_bundle(on_done: Callback<bool>) {
     if is_loaded() {
-        return done.emit(true);
+        return on_done.emit(true);
     }
     let document = web_sys::window().and_then(|window| window.document());
     let script = document.as_ref().and_then(|document| document.create_element("script").ok());
@@ -103,16 +103,16 @@ pub fn load_bundle(done: Callback<bool>) {
         script.and_then(|script| script.dyn_into::<HtmlScriptElement>().ok()),
         document.and_then(|document| document.head()),
     ) else {
-        return done.emit(false);
+        return on_done.emit(false);
     };
     script.set_type("module");
-    script.set_src(&fetch::address(BUNDLE));
+    script.set_src(&fetch::url(BUNDLE_PATH));
     for event in ["load", "error"] {
-        let done = done.clone();
-        EventListener::once(&script, event, move |_| done.emit(is_loaded())).forget();
+        let on_done = on_done.clone();
+        EventListener::once(&script, event, move |_| on_done.emit(is_loaded())).forget();
     }
     if head.append_child(&script).is_err() {
-        done.emit(false);
+        on_done.emit(false);
     }
 }
 
@@ -121,14 +121,17 @@ fn is_loaded() -> bool {
         .is_ok_and(|bundle| bundle.is_object())
 }
 
-impl EditorLink {
+impl EditorHandle {
     /// Opens the bundle's editor inside of `host`; whether that worked.
-    pub fn open(&self, host: &Element, opening: &Opening<'_>) -> bool {
-        let (options, closures) = options(host, opening);
+    pub fn open(&self, host: &Element, config: &EditorConfig<'_>) -> bool {
+        let (options, closures) = options(host, config);
         match create(&options) {
             Ok(view) => {
-                *self.surface.borrow_mut() =
-                    Some(Surface::Bundle { view, report: opening.report.clone(), _closures: closures });
+                *self.backend.borrow_mut() = Some(EditorBackend::CodeMirror {
+                    view,
+                    on_event: config.on_event.clone(),
+                    _closures: closures,
+                });
                 true
             }
             Err(_) => false,
@@ -136,27 +139,28 @@ impl EditorLink {
     }
 
     /// Makes a text area the editor.
-    pub fn open_plain(&self, area: HtmlTextAreaElement, opening: &Opening<'_>) {
-        area.set_value(opening.text);
-        *self.surface.borrow_mut() = Some(Surface::Plain { area, report: opening.report.clone() });
+    pub fn open_plain(&self, area: HtmlTextAreaElement, config: &EditorConfig<'_>) {
+        area.set_value(config.text);
+        *self.backend.borrow_mut() =
+            Some(EditorBackend::TextArea { area, on_event: config.on_event.clone() });
     }
 
     /// Closes it.
     pub fn close(&self) {
-        if let Some(Surface::Bundle { view, .. }) = self.surface.borrow_mut().take() {
-            ignore(view.destroy());
+        if let Some(EditorBackend::CodeMirror { view, .. }) = self.backend.borrow_mut().take() {
+            ignore_error(view.destroy());
         }
     }
 
     /// Replaces the whole text: one step of undo.
     pub fn replace(&self, text: &str) {
         // The editor reports the change at once, and the report may come back here.
-        let surface = self.surface.borrow();
-        match surface.as_ref() {
-            Some(Surface::Bundle { view, .. }) => ignore(view.replace(text)),
-            Some(Surface::Plain { area, report }) => {
+        let backend = self.backend.borrow();
+        match backend.as_ref() {
+            Some(EditorBackend::CodeMirror { view, .. }) => ignore_error(view.replace(text)),
+            Some(EditorBackend::TextArea { area, on_event }) => {
                 area.set_value(text);
-                report.emit(EditorEvent::Edited(text.to_owned()));
+                on_event.emit(EditorEvent::Edited(text.to_owned()));
             }
             None => {}
         }
@@ -164,63 +168,63 @@ impl EditorLink {
 
     /// Follows the page's colours.
     pub fn set_dark(&self, dark: bool) {
-        self.with_view(|view| ignore(view.set_dark(dark)));
+        self.with_view(|view| ignore_error(view.set_dark(dark)));
     }
 
     /// Marks lines.
     pub fn set_marks(&self, marks: &[EditorMark]) {
         let list: Array = marks.iter().map(EditorMark::to_js).collect();
-        self.with_view(|view| ignore(view.set_marks(&list)));
+        self.with_view(|view| ignore_error(view.set_marks(&list)));
     }
 
     /// Moves the cursor to a line and the focus into the editor.
     pub fn go_to(&self, line: u32) {
-        let report = self.surface.borrow().as_ref().map(|surface| surface.report().clone());
-        if let Some(report) = report {
-            report.emit(EditorEvent::GoTo);
+        let on_event = self.backend.borrow().as_ref().map(|backend| backend.on_event().clone());
+        if let Some(on_event) = on_event {
+            on_event.emit(EditorEvent::GoTo);
         }
-        if let Some(Surface::Plain { area, .. }) = self.surface.borrow().as_ref() {
+        if let Some(EditorBackend::TextArea { area, .. }) = self.backend.borrow().as_ref() {
             // The cursor stays where it was if it cannot be moved.
-            ignore(area.focus());
+            ignore_error(area.focus());
             let start = offset_of_line(&area.value(), line);
-            ignore(area.set_selection_range(start, start));
+            ignore_error(area.set_selection_range(start, start));
         }
-        self.with_view(|view| ignore(view.go_to(line)));
+        self.with_view(|view| ignore_error(view.go_to(line)));
     }
 
-    fn with_view(&self, act: impl FnOnce(&View)) {
-        if let Some(Surface::Bundle { view, .. }) = self.surface.borrow().as_ref() {
-            act(view);
+    fn with_view(&self, action: impl FnOnce(&View)) {
+        if let Some(EditorBackend::CodeMirror { view, .. }) = self.backend.borrow().as_ref() {
+            action(view);
         }
     }
 }
 
 /// An editor that throws has not done what it was asked, which the learner sees; nothing else depends
 /// on it.
-fn ignore(result: Result<(), JsValue>) {
+fn ignore_error(result: Result<(), JsValue>) {
     drop(result);
 }
 
-fn options(host: &Element, opening: &Opening<'_>) -> (Object, Closures) {
-    let report = opening.report.clone();
-    let change = Closure::<dyn Fn(String)>::new(move |text: String| report.emit(EditorEvent::Edited(text)));
-    let report = opening.report.clone();
-    let run = Closure::<dyn Fn()>::new(move || report.emit(EditorEvent::Run));
-    let report = opening.report.clone();
+fn options(host: &Element, config: &EditorConfig<'_>) -> (Object, EditorClosures) {
+    let on_event = config.on_event.clone();
+    let change = Closure::<dyn Fn(String)>::new(move |text: String| on_event.emit(EditorEvent::Edited(text)));
+    let on_event = config.on_event.clone();
+    let run = Closure::<dyn Fn()>::new(move || on_event.emit(EditorEvent::Run));
+    let on_event = config.on_event.clone();
     let edit =
-        Closure::<dyn Fn(String)>::new(move |name: String| report.emit(EditorEvent::EditFunction(name)));
+        Closure::<dyn Fn(String)>::new(move |name: String| on_event.emit(EditorEvent::EditFunction(name)));
     let options = object(&[
         ("host", host.into()),
-        ("text", JsValue::from_str(opening.text)),
-        ("readOnly", opening.read_only.into()),
-        ("dark", opening.dark.into()),
-        ("label", JsValue::from_str(opening.label)),
-        ("editLabel", JsValue::from_str(opening.edit_label)),
+        ("text", JsValue::from_str(config.text)),
+        ("readOnly", config.read_only.into()),
+        ("dark", config.dark.into()),
+        ("label", JsValue::from_str(config.label)),
+        ("editLabel", JsValue::from_str(config.edit_label)),
         ("onChange", change.as_ref().clone()),
         ("onRun", run.as_ref().clone()),
         ("onEdit", edit.as_ref().clone()),
     ]);
-    (options, Closures { _change: change, _run: run, _edit: edit })
+    (options, EditorClosures { _change: change, _run: run, _edit: edit })
 }
 
 fn object(pairs: &[(&str, JsValue)]) -> Object {
@@ -251,7 +255,7 @@ pub struct EditorMark {
 
 impl EditorMark {
     /// The mark of a diagnostic, when a line of the learner's is to blame.
-    pub fn of(diagnostic: &Diagnostic) -> Option<Self> {
+    pub fn from_diagnostic(diagnostic: &Diagnostic) -> Option<Self> {
         let frame = diagnostic.own_frame()?;
         let severity = match diagnostic.severity {
             Severity::Note => "warning",

@@ -14,15 +14,15 @@ pub fn build_id() -> String {
 }
 
 /// The address of a file of the page.
-pub fn address(name: &str) -> String {
+pub fn url(name: &str) -> String {
     let id = build_id();
     if id.is_empty() { name.to_owned() } else { format!("{name}?v={id}") }
 }
 
 async fn response(name: &str) -> Result<Response, String> {
     let window = web_sys::window().ok_or("no window")?;
-    let fetched = JsFuture::from(window.fetch_with_str(&address(name))).await;
-    let response: Response = fetched.map_err(|error| reason(name, &error))?.unchecked_into();
+    let result = JsFuture::from(window.fetch_with_str(&url(name))).await;
+    let response: Response = result.map_err(|error| describe_error(name, &error))?.unchecked_into();
     if response.ok() {
         Ok(response)
     } else {
@@ -30,14 +30,14 @@ async fn response(name: &str) -> Result<Response, String> {
     }
 }
 
-fn reason(name: &str, error: &JsValue) -> String {
-    format!("{name}: {}", crate::supervisor::in_words(error))
+fn describe_error(name: &str, error: &JsValue) -> String {
+    format!("{name}: {}", crate::supervisor::error_message(error))
 }
 
 /// A file's bytes, left on the browser's side.
 pub async fn buffer(name: &str) -> Result<ArrayBuffer, String> {
-    let promise = response(name).await?.array_buffer().map_err(|error| reason(name, &error))?;
-    let buffer = JsFuture::from(promise).await.map_err(|error| reason(name, &error))?;
+    let promise = response(name).await?.array_buffer().map_err(|error| describe_error(name, &error))?;
+    let buffer = JsFuture::from(promise).await.map_err(|error| describe_error(name, &error))?;
     Ok(buffer.unchecked_into())
 }
 
@@ -48,7 +48,7 @@ pub async fn bytes(name: &str) -> Result<Vec<u8>, String> {
 
 /// A file's text.
 pub async fn text(name: &str) -> Result<String, String> {
-    let promise = response(name).await?.text().map_err(|error| reason(name, &error))?;
-    let text = JsFuture::from(promise).await.map_err(|error| reason(name, &error))?;
+    let promise = response(name).await?.text().map_err(|error| describe_error(name, &error))?;
+    let text = JsFuture::from(promise).await.map_err(|error| describe_error(name, &error))?;
     text.as_string().ok_or_else(|| format!("{name}: the file is not text"))
 }

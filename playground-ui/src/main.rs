@@ -6,17 +6,17 @@
 mod app;
 mod components;
 mod content;
+mod describe;
 mod editor;
 mod fetch;
+mod highlight;
 mod hooks;
 mod markdown;
 mod pages;
-mod python;
 mod route;
 mod store;
 mod strings;
 mod supervisor;
-mod words;
 
 fn main() {
     let root = web_sys::window().and_then(|window| window.document()?.get_element_by_id("app"));

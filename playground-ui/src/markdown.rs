@@ -1,44 +1,44 @@
 //! Markdown to nodes. Never to HTML text: raw HTML in a lesson is dropped, and a link goes only where
 //! the list of schemes allows, so whoever writes a lesson cannot write a script.
 
-use crate::components::Code;
+use crate::components::CodeBlock;
 use pulldown_cmark::{Alignment, CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 use yew::prelude::*;
 
 /// Renders a text.
 pub fn render(text: &str) -> Html {
-    let mut builder = Builder::default();
+    let mut renderer = MarkdownRenderer::default();
     for event in Parser::new_ext(text, Options::ENABLE_TABLES | Options::ENABLE_STRIKETHROUGH) {
-        builder.event(event);
+        renderer.handle_event(event);
     }
-    builder.finish()
+    renderer.finish()
 }
 
 /// An open element.
-enum Open {
+enum OpenElement {
     Node(Tag<'static>),
     Code {
         language: String,
     },
     Image,
     /// Dropped with all that is in it.
-    Nothing,
+    Ignored,
 }
 
 #[derive(Default)]
-struct Builder {
+struct MarkdownRenderer {
     /// Open elements, each with the children before it.
-    stack: Vec<(Open, Vec<Html>)>,
+    stack: Vec<(OpenElement, Vec<Html>)>,
     children: Vec<Html>,
     text: String,
-    in_head: bool,
+    in_table_head: bool,
     alignments: Vec<Alignment>,
     column: usize,
 }
 
-impl Builder {
-    fn event(&mut self, event: Event<'_>) {
-        match event {
+impl MarkdownRenderer {
+    fn handle_event(&mut self, handle_event: Event<'_>) {
+        match handle_event {
             Event::Start(tag) => self.open(tag.into_static()),
             Event::End(end) => self.close(end),
             Event::Text(text) | Event::InlineMath(text) | Event::DisplayMath(text) => self.push_text(&text),
@@ -56,9 +56,9 @@ impl Builder {
     /// Text inside of code and of pictures is collected, elsewhere it becomes a node at once.
     fn push_text(&mut self, text: &str) {
         match self.stack.last() {
-            Some((Open::Code { .. } | Open::Image, _)) => self.text.push_str(text),
-            Some((Open::Nothing, _)) => {}
-            Some((Open::Node(_), _)) | None => self.children.push(html! { { text.to_owned() } }),
+            Some((OpenElement::Code { .. } | OpenElement::Image, _)) => self.text.push_str(text),
+            Some((OpenElement::Ignored, _)) => {}
+            Some((OpenElement::Node(_), _)) | None => self.children.push(html! { { text.to_owned() } }),
         }
     }
 
@@ -69,55 +69,55 @@ impl Builder {
                     CodeBlockKind::Fenced(language) => language.to_string(),
                     CodeBlockKind::Indented => String::new(),
                 };
-                Open::Code { language }
+                OpenElement::Code { language }
             }
-            Tag::Image { .. } => Open::Image,
-            Tag::HtmlBlock | Tag::MetadataBlock(_) => Open::Nothing,
-            other => Open::Node(other),
+            Tag::Image { .. } => OpenElement::Image,
+            Tag::HtmlBlock | Tag::MetadataBlock(_) => OpenElement::Ignored,
+            other => OpenElement::Node(other),
         };
         match &open {
-            Open::Node(Tag::Table(alignments)) => self.alignments.clone_from(alignments),
-            Open::Node(Tag::TableHead) => (self.in_head, self.column) = (true, 0),
-            Open::Node(Tag::TableRow) => self.column = 0,
-            Open::Node(_) | Open::Code { .. } | Open::Image | Open::Nothing => {}
+            OpenElement::Node(Tag::Table(alignments)) => self.alignments.clone_from(alignments),
+            OpenElement::Node(Tag::TableHead) => (self.in_table_head, self.column) = (true, 0),
+            OpenElement::Node(Tag::TableRow) => self.column = 0,
+            OpenElement::Node(_) | OpenElement::Code { .. } | OpenElement::Image | OpenElement::Ignored => {}
         }
         self.stack.push((open, std::mem::take(&mut self.children)));
     }
 
     fn close(&mut self, end: TagEnd) {
-        let Some((open, before)) = self.stack.pop() else { return };
-        let inside = std::mem::replace(&mut self.children, before);
+        let Some((open, siblings)) = self.stack.pop() else { return };
+        let content = std::mem::replace(&mut self.children, siblings);
         let node = match open {
-            Open::Nothing => return,
-            Open::Image => html! { <em class="picture-text">{ std::mem::take(&mut self.text) }</em> },
-            Open::Code { language } => {
-                html! { <Code text={std::mem::take(&mut self.text)} python={is_python(&language)} /> }
+            OpenElement::Ignored => return,
+            OpenElement::Image => html! { <em class="picture-text">{ std::mem::take(&mut self.text) }</em> },
+            OpenElement::Code { language } => {
+                html! { <CodeBlock text={std::mem::take(&mut self.text)} python={is_python(&language)} /> }
             }
-            Open::Node(tag) => self.element(tag, inside),
+            OpenElement::Node(tag) => self.element(tag, content),
         };
         if matches!(end, TagEnd::TableHead) {
-            self.in_head = false;
+            self.in_table_head = false;
         }
         self.children.push(node);
     }
 
-    fn element(&mut self, tag: Tag<'static>, inside: Vec<Html>) -> Html {
-        let inside: Html = inside.into_iter().collect();
+    fn element(&mut self, tag: Tag<'static>, content: Vec<Html>) -> Html {
+        let content: Html = content.into_iter().collect();
         match tag {
-            Tag::Paragraph => html! { <p>{ inside }</p> },
-            Tag::Heading { level, .. } => heading(level, inside),
-            Tag::BlockQuote(_) => html! { <blockquote>{ inside }</blockquote> },
-            Tag::List(Some(start)) => html! { <ol start={start.to_string()}>{ inside }</ol> },
-            Tag::List(None) => html! { <ul>{ inside }</ul> },
-            Tag::Item => html! { <li>{ inside }</li> },
-            Tag::Emphasis => html! { <em>{ inside }</em> },
-            Tag::Strong => html! { <strong>{ inside }</strong> },
-            Tag::Strikethrough => html! { <del>{ inside }</del> },
-            Tag::Link { dest_url, .. } => link(&dest_url, inside),
-            Tag::Table(_) => html! { <div class="table-frame"><table>{ inside }</table></div> },
-            Tag::TableHead => html! { <thead><tr>{ inside }</tr></thead> },
-            Tag::TableRow => html! { <tr>{ inside }</tr> },
-            Tag::TableCell => self.cell(inside),
+            Tag::Paragraph => html! { <p>{ content }</p> },
+            Tag::Heading { level, .. } => heading(level, content),
+            Tag::BlockQuote(_) => html! { <blockquote>{ content }</blockquote> },
+            Tag::List(Some(start)) => html! { <ol start={start.to_string()}>{ content }</ol> },
+            Tag::List(None) => html! { <ul>{ content }</ul> },
+            Tag::Item => html! { <li>{ content }</li> },
+            Tag::Emphasis => html! { <em>{ content }</em> },
+            Tag::Strong => html! { <strong>{ content }</strong> },
+            Tag::Strikethrough => html! { <del>{ content }</del> },
+            Tag::Link { dest_url, .. } => link(&dest_url, content),
+            Tag::Table(_) => html! { <div class="table-frame"><table>{ content }</table></div> },
+            Tag::TableHead => html! { <thead><tr>{ content }</tr></thead> },
+            Tag::TableRow => html! { <tr>{ content }</tr> },
+            Tag::TableCell => self.cell(content),
             // Not switched on, or handled when opened.
             Tag::FootnoteDefinition(_)
             | Tag::DefinitionList
@@ -128,68 +128,68 @@ impl Builder {
             | Tag::CodeBlock(_)
             | Tag::HtmlBlock
             | Tag::Image { .. }
-            | Tag::MetadataBlock(_) => inside,
+            | Tag::MetadataBlock(_) => content,
         }
     }
 
-    fn cell(&mut self, inside: Html) -> Html {
+    fn cell(&mut self, content: Html) -> Html {
         let class = match self.alignments.get(self.column) {
             Some(Alignment::Right) => "is-right",
             Some(Alignment::Center) => "is-centred",
             Some(Alignment::Left | Alignment::None) | None => "",
         };
         self.column += 1;
-        if self.in_head {
-            html! { <th {class} scope="col">{ inside }</th> }
+        if self.in_table_head {
+            html! { <th {class} scope="col">{ content }</th> }
         } else {
-            html! { <td {class}>{ inside }</td> }
+            html! { <td {class}>{ content }</td> }
         }
     }
 
     fn finish(mut self) -> Html {
-        while let Some((_, before)) = self.stack.pop() {
-            let inside = std::mem::replace(&mut self.children, before);
-            self.children.extend(inside);
+        while let Some((_, siblings)) = self.stack.pop() {
+            let content = std::mem::replace(&mut self.children, siblings);
+            self.children.extend(content);
         }
         self.children.into_iter().collect()
     }
 }
 
 /// A lesson's own headings come below the page's, which is the first.
-fn heading(level: HeadingLevel, inside: Html) -> Html {
+fn heading(level: HeadingLevel, content: Html) -> Html {
     match level {
-        HeadingLevel::H1 | HeadingLevel::H2 => html! { <h2>{ inside }</h2> },
-        HeadingLevel::H3 => html! { <h3>{ inside }</h3> },
-        HeadingLevel::H4 | HeadingLevel::H5 | HeadingLevel::H6 => html! { <h4>{ inside }</h4> },
+        HeadingLevel::H1 | HeadingLevel::H2 => html! { <h2>{ content }</h2> },
+        HeadingLevel::H3 => html! { <h3>{ content }</h3> },
+        HeadingLevel::H4 | HeadingLevel::H5 | HeadingLevel::H6 => html! { <h4>{ content }</h4> },
     }
 }
 
-fn link(to: &str, inside: Html) -> Html {
-    match target(to) {
-        Target::Page => html! { <a href={to.to_owned()}>{ inside }</a> },
-        Target::Web => {
-            html! { <a href={to.to_owned()} target="_blank" rel="noopener noreferrer">{ inside }</a> }
+fn link(url: &str, content: Html) -> Html {
+    match classify_link(url) {
+        LinkTarget::Internal => html! { <a href={url.to_owned()}>{ content }</a> },
+        LinkTarget::External => {
+            html! { <a href={url.to_owned()} target="_blank" rel="noopener noreferrer">{ content }</a> }
         }
-        Target::Refused => inside,
+        LinkTarget::Forbidden => content,
     }
 }
 
 #[derive(Debug, PartialEq, Eq)]
-enum Target {
-    Page,
-    Web,
-    Refused,
+enum LinkTarget {
+    Internal,
+    External,
+    Forbidden,
 }
 
 /// Where a link may go: to a page of ours, or to the web.
-fn target(to: &str) -> Target {
-    let scheme = to.trim().to_ascii_lowercase();
-    if to.starts_with("#/") {
-        Target::Page
+fn classify_link(url: &str) -> LinkTarget {
+    let scheme = url.trim().to_ascii_lowercase();
+    if url.starts_with("#/") {
+        LinkTarget::Internal
     } else if scheme.starts_with("https://") || scheme.starts_with("http://") {
-        Target::Web
+        LinkTarget::External
     } else {
-        Target::Refused
+        LinkTarget::Forbidden
     }
 }
 
@@ -199,13 +199,13 @@ fn is_python(language: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Target, target};
+    use super::{LinkTarget, classify_link};
 
     #[test]
-    fn links_go_to_the_web_or_to_our_own_pages_only() {
-        assert_eq!(target("https://example.org/paper"), Target::Web);
-        assert_eq!(target("#/01-messages/echo"), Target::Page);
-        for hostile in [
+    fn only_http_and_internal_links_are_allowed() {
+        assert_eq!(classify_link("https://example.org/paper"), LinkTarget::External);
+        assert_eq!(classify_link("#/01-messages/echo"), LinkTarget::Internal);
+        for unsafe_url in [
             "javascript:alert(1)",
             " JavaScript:x",
             "data:text/html,x",
@@ -213,7 +213,7 @@ mod tests {
             "//host/x",
             "file:///x",
         ] {
-            assert_eq!(target(hostile), Target::Refused, "{hostile}");
+            assert_eq!(classify_link(unsafe_url), LinkTarget::Forbidden, "{unsafe_url}");
         }
     }
 }

@@ -27,7 +27,7 @@ pub enum Route {
     /// Any other address.
     #[not_found]
     #[at("/404")]
-    Missing,
+    NotFound,
 }
 
 impl Route {

@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn time_keeps_instants_together_and_order_keeps_them_apart() {
+    fn simultaneous_events_are_separate_only_on_the_order_axis() {
         let trace = timers(&[0, 50, 50]);
         assert_eq!(Axis::Time.position(&trace, EventId(1)), Axis::Time.position(&trace, EventId(2)));
         assert_eq!(Axis::Order.position(&trace, EventId(2)), 2.0);
@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn a_moment_between_two_events_lies_between_them() {
+    fn a_time_between_two_events_is_placed_between_them() {
         let trace = timers(&[0, 50, 50, 80]);
         assert_eq!(Axis::Time.position_at(&trace, Time(60)), 60.0);
         assert_eq!(Axis::Order.position_at(&trace, Time(60)), 3.0);

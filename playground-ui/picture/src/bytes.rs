@@ -5,36 +5,36 @@ use std::fmt::Write as _;
 /// The bytes as text, when they are text that can be shown: UTF-8 without control characters other than
 /// tabs and ends of lines.
 #[must_use]
-pub fn readable(data: &[u8]) -> Option<&str> {
-    let shows = |letter: char| !letter.is_control() || matches!(letter, '\t' | '\n' | '\r');
-    std::str::from_utf8(data).ok().filter(|text| text.chars().all(shows))
+pub fn printable_text(data: &[u8]) -> Option<&str> {
+    let is_printable = |character: char| !character.is_control() || matches!(character, '\t' | '\n' | '\r');
+    std::str::from_utf8(data).ok().filter(|text| text.chars().all(is_printable))
 }
 
 /// The bytes in hexadecimal, with a space between two: `16 03 01`.
 #[must_use]
-pub fn hexadecimal(data: &[u8]) -> String {
+pub fn to_hex(data: &[u8]) -> String {
     let mut text = String::with_capacity(data.len() * 3);
     for (index, byte) in data.iter().enumerate() {
-        let written = write!(text, "{}{byte:02x}", if index == 0 { "" } else { " " });
-        debug_assert!(written.is_ok(), "writing to a string cannot fail");
+        let result = write!(text, "{}{byte:02x}", if index == 0 { "" } else { " " });
+        debug_assert!(result.is_ok(), "writing to a string cannot fail");
     }
     text
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{hexadecimal, readable};
+    use super::{printable_text, to_hex};
 
     #[test]
-    fn text_is_what_can_be_shown_as_text() {
-        assert_eq!(readable("GET /größe\r\n".as_bytes()), Some("GET /größe\r\n"));
-        assert_eq!(readable(&[b'a', 0]), None);
-        assert_eq!(readable(&[0xff]), None);
+    fn only_printable_utf8_counts_as_text() {
+        assert_eq!(printable_text("GET /größe\r\n".as_bytes()), Some("GET /größe\r\n"));
+        assert_eq!(printable_text(&[b'a', 0]), None);
+        assert_eq!(printable_text(&[0xff]), None);
     }
 
     #[test]
     fn hexadecimal_keeps_leading_zeros() {
-        assert_eq!(hexadecimal(&[0x16, 3, 0]), "16 03 00");
-        assert_eq!(hexadecimal(&[]), "");
+        assert_eq!(to_hex(&[0x16, 3, 0]), "16 03 00");
+        assert_eq!(to_hex(&[]), "");
     }
 }

@@ -15,13 +15,13 @@ pub enum CutShape {
 
 /// Recognises a partition among directed links.
 #[must_use]
-pub fn shape_of_cut(links: &[(ProcessId, ProcessId)]) -> CutShape {
+pub fn classify_cut(links: &[(ProcessId, ProcessId)]) -> CutShape {
     let cut: BTreeSet<_> = links.iter().copied().collect();
     let mut groups: Vec<Vec<ProcessId>> = Vec::new();
     for process in links.iter().flat_map(|(a, b)| [*a, *b]).collect::<BTreeSet<_>>() {
-        let hears =
+        let is_connected =
             |other: &ProcessId| !cut.contains(&(process, *other)) && !cut.contains(&(*other, process));
-        match groups.iter_mut().find(|group| group.iter().all(hears)) {
+        match groups.iter_mut().find(|group| group.iter().all(is_connected)) {
             Some(group) => group.push(process),
             None => groups.push(vec![process]),
         }
@@ -43,7 +43,7 @@ fn is_partition(groups: &[Vec<ProcessId>], cut: &BTreeSet<(ProcessId, ProcessId)
 
 #[cfg(test)]
 mod tests {
-    use super::{CutShape, shape_of_cut};
+    use super::{CutShape, classify_cut};
     use trace::ProcessId;
 
     fn both_ways(pairs: &[(u32, u32)]) -> Vec<(ProcessId, ProcessId)> {
@@ -52,21 +52,21 @@ mod tests {
     }
 
     #[test]
-    fn a_minority_cut_off_is_two_groups() {
-        let shape = shape_of_cut(&both_ways(&[(0, 2), (1, 2)]));
+    fn an_isolated_minority_gives_two_groups() {
+        let shape = classify_cut(&both_ways(&[(0, 2), (1, 2)]));
         assert_eq!(shape, CutShape::Groups(vec![vec![ProcessId(0), ProcessId(1)], vec![ProcessId(2)]]));
     }
 
     #[test]
-    fn a_one_way_cut_stays_its_links() {
+    fn a_one_way_cut_is_a_list_of_links() {
         let links = vec![(ProcessId(0), ProcessId(1))];
-        assert_eq!(shape_of_cut(&links), CutShape::Links(links.clone()));
+        assert_eq!(classify_cut(&links), CutShape::Links(links.clone()));
     }
 
     #[test]
-    fn a_bridge_is_no_partition() {
+    fn a_bridge_is_not_a_complete_partition() {
         // 0 and 1 hear each other, 1 and 2 do, 0 and 2 do not.
         let links = both_ways(&[(0, 2), (0, 3), (1, 3)]);
-        assert!(matches!(shape_of_cut(&links), CutShape::Links(_)));
+        assert!(matches!(classify_cut(&links), CutShape::Links(_)));
     }
 }

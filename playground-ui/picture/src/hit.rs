@@ -5,7 +5,7 @@ use trace::EventId;
 
 /// A drawn line between two events, or one event when both ends are the same.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Hit {
+pub struct HitTarget {
     /// Where it begins, in pixels.
     pub from: (f64, f64),
     /// Where it ends, in pixels.
@@ -16,7 +16,7 @@ pub struct Hit {
     pub last: EventId,
 }
 
-impl Hit {
+impl HitTarget {
     /// One event at one place.
     #[must_use]
     pub const fn at(point: (f64, f64), event: EventId) -> Self {
@@ -26,21 +26,24 @@ impl Hit {
     /// How far a point is from the line, in pixels, and which of its events is nearer.
     fn distance(&self, (x, y): (f64, f64)) -> (f64, EventId) {
         let (dx, dy) = (self.to.0 - self.from.0, self.to.1 - self.from.1);
-        let length = dx * dx + dy * dy;
-        let along =
-            if length < 0.01 { 0.0 } else { ((x - self.from.0) * dx + (y - self.from.1) * dy) / length };
-        let along = along.clamp(0.0, 1.0);
-        let (px, py) = (self.from.0 + along * dx - x, self.from.1 + along * dy - y);
-        ((px * px + py * py).sqrt(), if along < 0.5 { self.first } else { self.last })
+        let length_squared = dx * dx + dy * dy;
+        let fraction = if length_squared < 0.01 {
+            0.0
+        } else {
+            ((x - self.from.0) * dx + (y - self.from.1) * dy) / length_squared
+        };
+        let fraction = fraction.clamp(0.0, 1.0);
+        let (px, py) = (self.from.0 + fraction * dx - x, self.from.1 + fraction * dy - y);
+        ((px * px + py * py).sqrt(), if fraction < 0.5 { self.first } else { self.last })
     }
 }
 
 /// The nearest event within a radius. Of two that are equally near, the later one drawn is on top.
 #[must_use]
-pub fn nearest(hits: &[Hit], point: (f64, f64), radius: f64) -> Option<EventId> {
+pub fn nearest(hits: &[HitTarget], point: (f64, f64), radius: f64) -> Option<EventId> {
     let mut best: Option<(f64, EventId)> = None;
     for (distance, event) in hits.iter().map(|hit| hit.distance(point)) {
-        if distance <= radius && best.is_none_or(|(least, _)| distance <= least) {
+        if distance <= radius && best.is_none_or(|(best_distance, _)| distance <= best_distance) {
             best = Some((distance, event));
         }
     }
@@ -49,13 +52,13 @@ pub fn nearest(hits: &[Hit], point: (f64, f64), radius: f64) -> Option<EventId> 
 
 #[cfg(test)]
 mod tests {
-    use super::{Hit, nearest};
+    use super::{HitTarget, nearest};
     use trace::EventId;
 
     #[test]
-    fn the_nearer_end_of_the_nearest_line() {
-        let line = Hit { from: (0.0, 0.0), to: (100.0, 0.0), first: EventId(1), last: EventId(2) };
-        let hits = [line, Hit::at((50.0, 40.0), EventId(3))];
+    fn selects_the_nearer_end_of_the_nearest_line() {
+        let line = HitTarget { from: (0.0, 0.0), to: (100.0, 0.0), first: EventId(1), last: EventId(2) };
+        let hits = [line, HitTarget::at((50.0, 40.0), EventId(3))];
         assert_eq!(nearest(&hits, (10.0, 4.0), 8.0), Some(EventId(1)));
         assert_eq!(nearest(&hits, (90.0, 4.0), 8.0), Some(EventId(2)));
         assert_eq!(nearest(&hits, (52.0, 39.0), 8.0), Some(EventId(3)));

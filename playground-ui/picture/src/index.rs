@@ -1,8 +1,8 @@
 //! One pass over a trace that finds what belongs together: a sending and its arrival, an invocation
 //! and its return, a fault's beginning and its end. Everything drawn later is looked up here.
 
-use crate::builder::Builder;
-use crate::{Connection, FaultSpan};
+use crate::builder::IndexBuilder;
+use crate::{ConnectionInfo, FaultSpan};
 use std::collections::BTreeMap;
 use trace::{
     ConnectionId, DropReason, EventId, EventKind, FaultId, FaultKind, Phase, ProcessId, ProcessKind,
@@ -16,16 +16,16 @@ pub struct TraceIndex {
     pub lanes: Vec<Lane>,
     /// The way of every copy of every message and of every piece of a connection. Messages are in order
     /// of sending, pieces in order of arrival.
-    pub flights: Vec<Flight>,
+    pub transmissions: Vec<Transmission>,
     /// The connections, in order of asking.
-    pub connections: Vec<Connection>,
+    pub connections: Vec<ConnectionInfo>,
     /// The operations, by their id.
-    pub operations: Vec<Operation>,
+    pub operations: Vec<OperationSpan>,
     /// The faults of the network and of processes, in order of beginning. Those that take a process away
     /// are in `absences`.
     pub faults: Vec<FaultSpan>,
     /// The times at which a process was down, paused or gone for good.
-    pub absences: Vec<Absence>,
+    pub downtimes: Vec<Downtime>,
     /// The phases, in order.
     pub phases: Vec<PhaseSpan>,
     /// Single events of one process: what it logged, its timers, its troubles, its starts, what it did to
@@ -39,7 +39,7 @@ pub struct TraceIndex {
     pub uses_disks: bool,
     pub(crate) rows: Vec<usize>,
     pub(crate) sends: Vec<EventId>,
-    pub(crate) links: BTreeMap<ConnectionId, usize>,
+    pub(crate) connection_indices: BTreeMap<ConnectionId, usize>,
     pub(crate) fault_starts: BTreeMap<FaultId, EventId>,
 }
 
@@ -55,12 +55,12 @@ pub struct Lane {
     /// How many of its operations were open at once, at the most.
     pub levels: usize,
     /// How many of its faults acted at once, at the most.
-    pub faults: usize,
+    pub fault_rows: usize,
 }
 
 /// The way of one copy of a message, or of one piece of a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Flight {
+pub struct Transmission {
     /// Which copy; 0 is the sender's own.
     pub copy: u32,
     /// The sender.
@@ -75,12 +75,12 @@ pub struct Flight {
     /// What became of it.
     pub outcome: TransmissionOutcome,
     /// What flies.
-    pub kind: FlightKind,
+    pub kind: TransmissionKind,
 }
 
 /// What goes from one process to another.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum FlightKind {
+pub enum TransmissionKind {
     /// A copy of a message.
     Message,
     /// The asking for a connection.
@@ -107,12 +107,12 @@ pub enum TransmissionOutcome {
     /// Nobody answered, until its sender gave up.
     TimedOut,
     /// The run ended before it arrived.
-    Flying,
+    InFlight,
 }
 
 /// An operation of a client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Operation {
+pub struct OperationSpan {
     /// Who asked.
     pub client: ProcessId,
     /// Its invocation.
@@ -120,14 +120,14 @@ pub struct Operation {
     /// Its return, when it has returned.
     pub returned: Option<EventId>,
     /// How it ended, in three words of the checkers: done, refused, nobody knows.
-    pub done: Option<bool>,
+    pub succeeded: Option<bool>,
     /// Which of the client's open operations it was drawn beside, from 0.
     pub level: usize,
 }
 
 /// A time without a process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Absence {
+pub struct Downtime {
     /// Who.
     pub process: ProcessId,
     /// Its beginning.
@@ -135,12 +135,12 @@ pub struct Absence {
     /// Its end, when it had one.
     pub to: Option<EventId>,
     /// What took it away.
-    pub why: Away,
+    pub reason: DowntimeReason,
 }
 
 /// What takes a process away.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Away {
+pub enum DowntimeReason {
     /// It was killed.
     Killed,
     /// It ended by itself.
@@ -165,10 +165,10 @@ pub struct PhaseSpan {
 impl TraceIndex {
     /// Reads a trace.
     #[must_use]
-    pub fn of(trace: &Trace) -> Self {
-        let mut builder = Builder::new(trace, Self::with_lanes(trace));
+    pub fn new(trace: &Trace) -> Self {
+        let mut builder = IndexBuilder::new(trace, Self::with_lanes(trace));
         for (index, event) in trace.events.iter().enumerate() {
-            builder.event(EventId(u32::try_from(index).unwrap_or(u32::MAX)), &event.kind);
+            builder.add_event(EventId(u32::try_from(index).unwrap_or(u32::MAX)), &event.kind);
         }
         builder.finish()
     }
@@ -186,7 +186,7 @@ impl TraceIndex {
         let lane = |index: &usize| {
             let info = &trace.processes[*index];
             let process = ProcessId(u32::try_from(*index).unwrap_or(u32::MAX));
-            Lane { process, name: info.name.clone(), kind: info.kind, levels: 0, faults: 0 }
+            Lane { process, name: info.name.clone(), kind: info.kind, levels: 0, fault_rows: 0 }
         };
         Self { lanes: order.iter().map(lane).collect(), rows, ..Self::default() }
     }
@@ -199,14 +199,14 @@ impl TraceIndex {
 
     /// The event that put a message on the wire.
     #[must_use]
-    pub fn send_of(&self, message: trace::MessageId) -> Option<EventId> {
+    pub fn send_event(&self, message: trace::MessageId) -> Option<EventId> {
         self.sends.get(message.index()).copied()
     }
 
     /// A connection, when it was asked for.
     #[must_use]
-    pub fn connection(&self, connection: ConnectionId) -> Option<&Connection> {
-        self.links.get(&connection).and_then(|index| self.connections.get(*index))
+    pub fn connection(&self, connection: ConnectionId) -> Option<&ConnectionInfo> {
+        self.connection_indices.get(&connection).and_then(|index| self.connections.get(*index))
     }
 
     /// The beginning of a fault.
@@ -227,11 +227,12 @@ impl TraceIndex {
     /// The process an event happened to: the receiver of a delivery, the sender of a sending, the one with
     /// whom a fault is.
     #[must_use]
-    pub fn who(&self, trace: &Trace, event: EventId) -> Option<ProcessId> {
-        let parties = |message| match self.send_of(message).and_then(|send| trace.events.get(send.index())) {
-            Some(trace::Event { kind: EventKind::Send { from, to, .. }, .. }) => Some((*from, *to)),
-            _ => None,
-        };
+    pub fn process_of(&self, trace: &Trace, event: EventId) -> Option<ProcessId> {
+        let endpoints =
+            |message| match self.send_event(message).and_then(|send| trace.events.get(send.index())) {
+                Some(trace::Event { kind: EventKind::Send { from, to, .. }, .. }) => Some((*from, *to)),
+                _ => None,
+            };
         match &trace.events.get(event.index())?.kind {
             EventKind::Start { process, .. }
             | EventKind::Kill { process }
@@ -246,23 +247,29 @@ impl TraceIndex {
             | EventKind::Metric { process, .. }
             | EventKind::ProgramError { process, .. } => Some(*process),
             EventKind::Send { from, .. } => Some(*from),
-            EventKind::Copy { message, .. } => parties(*message).map(|(from, _)| from),
+            EventKind::Copy { message, .. } => endpoints(*message).map(|(from, _)| from),
             EventKind::Deliver { message, .. } | EventKind::Drop { message, .. } => {
-                parties(*message).map(|(_, to)| to)
+                endpoints(*message).map(|(_, to)| to)
             }
-            EventKind::Stream { connection, detail: what } => self.process_of_stream_event(*connection, what),
+            EventKind::Stream { connection, detail: stream_event } => {
+                self.process_of_stream_event(*connection, stream_event)
+            }
             EventKind::Invoke { client, .. } => Some(*client),
             EventKind::Return { op, .. } => self.operations.get(op.index()).map(|operation| operation.client),
-            EventKind::FaultStart { kind, .. } => sufferer(kind),
-            EventKind::FaultEnd { fault } => self.fault(trace, *fault).and_then(sufferer),
+            EventKind::FaultStart { kind, .. } => affected_process(kind),
+            EventKind::FaultEnd { fault } => self.fault(trace, *fault).and_then(affected_process),
             EventKind::Phase(_) | EventKind::Violation { .. } => None,
         }
     }
 
-    fn process_of_stream_event(&self, connection: ConnectionId, what: &StreamEvent) -> Option<ProcessId> {
-        match what {
+    fn process_of_stream_event(
+        &self,
+        connection: ConnectionId,
+        stream_event: &StreamEvent,
+    ) -> Option<ProcessId> {
+        match stream_event {
             StreamEvent::Connect { from, .. } => Some(*from),
-            StreamEvent::Accept | StreamEvent::Refuse => self.connection(connection).map(|found| found.to),
+            StreamEvent::Accept | StreamEvent::Refuse => self.connection(connection).map(|info| info.to),
             StreamEvent::Arrive { to, .. } | StreamEvent::End { to } | StreamEvent::Reset { to } => Some(*to),
             StreamEvent::Handle { by } => Some(*by),
         }
@@ -271,7 +278,7 @@ impl TraceIndex {
 
 /// The process that a fault is with; `None` when it is with the network.
 #[must_use]
-pub const fn sufferer(kind: &FaultKind) -> Option<ProcessId> {
+pub const fn affected_process(kind: &FaultKind) -> Option<ProcessId> {
     match kind {
         FaultKind::Down { process }
         | FaultKind::Paused { process }
@@ -293,7 +300,7 @@ pub const fn sufferer(kind: &FaultKind) -> Option<ProcessId> {
     }
 }
 
-impl Flight {
+impl Transmission {
     pub(crate) const fn new(copy: u32, from: ProcessId, to: ProcessId, sent: EventId) -> Self {
         Self {
             copy,
@@ -301,8 +308,8 @@ impl Flight {
             to,
             sent,
             ended: sent,
-            outcome: TransmissionOutcome::Flying,
-            kind: FlightKind::Message,
+            outcome: TransmissionOutcome::InFlight,
+            kind: TransmissionKind::Message,
         }
     }
 }

@@ -26,11 +26,11 @@ pub struct Label {
 }
 
 /// The width of a letter of a label, about, in pixels.
-const LETTER: f64 = 6.3;
+const CHAR_WIDTH: f64 = 6.3;
 /// The height of a label, in pixels.
 const HEIGHT: f64 = 13.0;
 /// A label's longest text, in letters.
-const LETTERS_MAX: usize = 18;
+const CHARS_MAX: usize = 18;
 /// The most labels a frame shows.
 const COUNT_MAX: usize = 120;
 
@@ -51,17 +51,17 @@ impl Labels {
 
     /// Places a label if there is room for it.
     pub fn place(&mut self, kind: LabelKind, (x, y): (f64, f64), text: &str) {
-        let text = shortened(text);
-        let half = text.chars().count() as f64 * LETTER / 2.0;
-        let x = x.clamp(half, (self.width - half).max(half));
-        let room = (x - half, y - HEIGHT, x + half, y + 2.0);
-        let meets = |other: &(f64, f64, f64, f64)| {
-            room.0 < other.2 && other.0 < room.2 && room.1 < other.3 && other.1 < room.3
+        let text = truncate(text);
+        let half_width = text.chars().count() as f64 * CHAR_WIDTH / 2.0;
+        let x = x.clamp(half_width, (self.width - half_width).max(half_width));
+        let bounds = (x - half_width, y - HEIGHT, x + half_width, y + 2.0);
+        let overlaps = |other: &(f64, f64, f64, f64)| {
+            bounds.0 < other.2 && other.0 < bounds.2 && bounds.1 < other.3 && other.1 < bounds.3
         };
-        if text.is_empty() || self.placed.len() >= COUNT_MAX || self.boxes.iter().any(meets) {
+        if text.is_empty() || self.placed.len() >= COUNT_MAX || self.boxes.iter().any(overlaps) {
             return;
         }
-        self.boxes.push(room);
+        self.boxes.push(bounds);
         self.placed.push(Label { kind, x, y, text });
     }
 
@@ -72,11 +72,11 @@ impl Labels {
     }
 }
 
-fn shortened(text: &str) -> String {
-    if text.chars().count() <= LETTERS_MAX {
+fn truncate(text: &str) -> String {
+    if text.chars().count() <= CHARS_MAX {
         return text.to_owned();
     }
-    text.chars().take(LETTERS_MAX - 1).chain(['…']).collect()
+    text.chars().take(CHARS_MAX - 1).chain(['…']).collect()
 }
 
 #[cfg(test)]
@@ -84,7 +84,7 @@ mod tests {
     use super::{LabelKind, Labels};
 
     #[test]
-    fn the_first_of_two_that_meet_stays() {
+    fn the_first_of_two_overlapping_labels_is_kept() {
         let mut labels = Labels::new(300.0);
         labels.place(LabelKind::Message, (50.0, 50.0), "echo");
         labels.place(LabelKind::Message, (55.0, 52.0), "echo_ok");
@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn long_names_are_cut_with_a_mark() {
+    fn long_labels_are_truncated_with_an_ellipsis() {
         let mut labels = Labels::new(300.0);
         labels.place(LabelKind::Message, (50.0, 50.0), "a_very_long_message_type");
         assert_eq!(labels.into_placed()[0].text, "a_very_long_messa…");

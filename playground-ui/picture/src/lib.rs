@@ -10,7 +10,7 @@ mod builder;
 mod bytes;
 mod connections;
 mod cut;
-mod flights;
+mod faults;
 mod grid;
 mod hit;
 mod index;
@@ -18,24 +18,26 @@ mod labels;
 mod marks;
 mod overview;
 mod path;
-mod pen;
+mod renderer;
 mod scene;
-mod spans;
-mod trade;
-mod view;
+mod tradeoff;
+mod transmissions;
+mod viewport;
 
 pub use axis::Axis;
-pub use bytes::{hexadecimal, readable};
-pub use connections::Connection;
-pub use cut::{CutShape, shape_of_cut};
+pub use bytes::{printable_text, to_hex};
+pub use connections::ConnectionInfo;
+pub use cut::{CutShape, classify_cut};
+pub use faults::{FaultExtent, FaultSpan};
 pub use index::{
-    Absence, Away, Flight, FlightKind, Lane, Operation, PhaseSpan, TraceIndex, TransmissionOutcome, sufferer,
+    Downtime, DowntimeReason, Lane, OperationSpan, PhaseSpan, TraceIndex, Transmission, TransmissionKind,
+    TransmissionOutcome, affected_process,
 };
 pub use labels::{Label, LabelKind};
 pub use overview::{Overview, overview};
 pub use scene::{
-    BarKind, BarShape, Frame, LaneShape, PhaseShape, Scene, StripShape, Stroke, StrokeKind, Tick, draw,
+    AxisTick, BarKind, BarShape, FaultShape, LaneShape, PhaseShape, RenderOptions, Scene, Stroke, StrokeKind,
+    draw,
 };
-pub use spans::{Extent, FaultSpan};
-pub use trade::Trade;
-pub use view::View;
+pub use tradeoff::TradeoffPlot;
+pub use viewport::Viewport;

@@ -1,8 +1,8 @@
 //! The whole run in one strip: how much happened when, when the network was at fault, where checks
 //! failed, and which part the diagram shows.
 
-use crate::path::Path;
-use crate::{Away, Axis, Extent, TraceIndex, View};
+use crate::path::SvgPath;
+use crate::{Axis, DowntimeReason, FaultExtent, TraceIndex, Viewport};
 use trace::{EventId, Trace};
 
 /// The strip.
@@ -22,40 +22,40 @@ pub struct Overview {
 }
 
 /// Pixels a column of the outline is wide.
-const COLUMN: f64 = 3.0;
+const COLUMN_WIDTH: f64 = 3.0;
 
 /// Draws the strip, `width` by `height` pixels.
 #[must_use]
 pub fn overview(
     trace: &Trace,
     trace_index: &TraceIndex,
-    view: &View,
+    viewport: &Viewport,
     witness: &[EventId],
     (width, height): (f64, f64),
 ) -> Overview {
-    let whole = View::whole(trace, view.axis);
-    let x = |event: EventId| whole.share(view.axis.position(trace, event)) * width;
+    let full_run = Viewport::full_run(trace, viewport.axis);
+    let x = |event: EventId| full_run.fraction(viewport.axis.position(trace, event)) * width;
     let span = |from: EventId, to: Option<EventId>| (x(from), to.map_or(width, x));
-    let until = |at| whole.share(view.axis.position_at(trace, at)) * width;
+    let x_at = |at| full_run.fraction(viewport.axis.position_at(trace, at)) * width;
     let faults = trace_index.faults.iter().map(|fault| {
         let right = match fault.extent {
-            Extent::Open => width,
-            Extent::To(end) => x(end),
-            Extent::Until(at) => until(at).min(width),
-            Extent::Instant => x(fault.from),
+            FaultExtent::Open => width,
+            FaultExtent::To(end) => x(end),
+            FaultExtent::Until(at) => x_at(at).min(width),
+            FaultExtent::Instant => x(fault.from),
         };
         (x(fault.from), right)
     });
     // Who left for good is no trouble that lasts.
-    let away = trace_index.absences.iter().filter(|absence| absence.why != Away::Left);
-    let absences = away.map(|absence| span(absence.from, absence.to));
-    let edge = |position| (whole.share(position) * width).clamp(0.0, width);
+    let temporary = trace_index.downtimes.iter().filter(|downtime| downtime.reason != DowntimeReason::Left);
+    let downtimes = temporary.map(|downtime| span(downtime.from, downtime.to));
+    let edge = |position| (full_run.fraction(position) * width).clamp(0.0, width);
     Overview {
-        density: density(trace, &whole, (width, height)),
-        faults: faults.chain(absences).collect(),
+        density: density(trace, &full_run, (width, height)),
+        faults: faults.chain(downtimes).collect(),
         errors: errors(trace, trace_index).map(x).collect(),
         witness: witness.iter().map(|event| x(*event)).collect(),
-        window: (edge(view.from), edge(view.to)),
+        window: (edge(viewport.from), edge(viewport.to)),
     }
 }
 
@@ -67,23 +67,23 @@ fn errors<'a>(trace: &'a Trace, trace_index: &'a TraceIndex) -> impl Iterator<It
     trace_index.violations.iter().chain(trace_index.point_events.iter().filter(is_error)).copied()
 }
 
-fn density(trace: &Trace, whole: &View, (width, height): (f64, f64)) -> String {
-    let columns = (width / COLUMN).ceil().max(1.0) as usize;
+fn density(trace: &Trace, full_run: &Viewport, (width, height): (f64, f64)) -> String {
+    let columns = (width / COLUMN_WIDTH).ceil().max(1.0) as usize;
     let mut counts = vec![0_u32; columns];
     for (index, event) in trace.events.iter().enumerate() {
-        let position = if whole.axis == Axis::Time { event.at.0 as f64 } else { index as f64 };
-        let column = (whole.share(position) * columns as f64) as usize;
+        let position = if full_run.axis == Axis::Time { event.at.0 as f64 } else { index as f64 };
+        let column = (full_run.fraction(position) * columns as f64) as usize;
         counts[column.min(columns - 1)] += 1;
     }
     // The square root keeps quiet stretches visible beside bursts.
-    let most = f64::from(counts.iter().copied().max().unwrap_or(1).max(1)).sqrt();
-    let level = |count: &u32| height - (height - 2.0) * f64::from(*count).sqrt() / most;
+    let peak = f64::from(counts.iter().copied().max().unwrap_or(1).max(1)).sqrt();
+    let level = |count: &u32| height - (height - 2.0) * f64::from(*count).sqrt() / peak;
     let steps = counts.iter().enumerate().flat_map(|(column, count)| {
-        let left = column as f64 * COLUMN;
-        [(left, level(count)), (left + COLUMN, level(count))]
+        let left = column as f64 * COLUMN_WIDTH;
+        [(left, level(count)), (left + COLUMN_WIDTH, level(count))]
     });
     let outline: Vec<_> = [(0.0, height)].into_iter().chain(steps).chain([(width, height)]).collect();
-    let mut path = Path::default();
+    let mut path = SvgPath::default();
     path.polygon(&outline);
     path.into_data()
 }

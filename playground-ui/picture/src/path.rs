@@ -5,12 +5,12 @@ use std::fmt::Write as _;
 
 /// A growing path.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Path(String);
+pub struct SvgPath(String);
 
 /// A coordinate with at most one decimal.
-struct Tenth(f64);
+struct Coordinate(f64);
 
-impl std::fmt::Display for Tenth {
+impl std::fmt::Display for Coordinate {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let tenths = (self.0 * 10.0).round() as i64;
         if tenths % 10 == 0 {
@@ -21,10 +21,10 @@ impl std::fmt::Display for Tenth {
     }
 }
 
-impl Path {
+impl SvgPath {
     fn command(&mut self, letter: char, x: f64, y: f64) {
-        let written = write!(self.0, "{letter}{} {}", Tenth(x), Tenth(y));
-        debug_assert!(written.is_ok(), "writing to a string cannot fail");
+        let result = write!(self.0, "{letter}{} {}", Coordinate(x), Coordinate(y));
+        debug_assert!(result.is_ok(), "writing to a string cannot fail");
     }
 
     /// A line from here to there.
@@ -42,18 +42,18 @@ impl Path {
     }
 
     /// A cross of two strokes.
-    pub fn cross(&mut self, (x, y): (f64, f64), arm: f64) {
-        self.line((x - arm, y - arm), (x + arm, y + arm));
-        self.line((x - arm, y + arm), (x + arm, y - arm));
+    pub fn cross(&mut self, (x, y): (f64, f64), radius: f64) {
+        self.line((x - radius, y - radius), (x + radius, y + radius));
+        self.line((x - radius, y + radius), (x + radius, y - radius));
     }
 
     /// A diamond.
-    pub fn diamond(&mut self, (x, y): (f64, f64), arm: f64) {
-        self.polygon(&[(x, y - arm), (x + arm, y), (x, y + arm), (x - arm, y)]);
+    pub fn diamond(&mut self, (x, y): (f64, f64), radius: f64) {
+        self.polygon(&[(x, y - radius), (x + radius, y), (x, y + radius), (x - radius, y)]);
     }
 
     /// The head of an arrow that ends at `tip`, coming from `tail`.
-    pub fn head(&mut self, tail: (f64, f64), tip: (f64, f64)) {
+    pub fn arrowhead(&mut self, tail: (f64, f64), tip: (f64, f64)) {
         const LENGTH: f64 = 7.0;
         const HALF_WIDTH: f64 = 2.8;
         let (dx, dy) = (tip.0 - tail.0, tip.1 - tail.1);
@@ -79,19 +79,19 @@ impl Path {
 
 #[cfg(test)]
 mod tests {
-    use super::Path;
+    use super::SvgPath;
 
     #[test]
-    fn coordinates_are_short() {
-        let mut path = Path::default();
+    fn coordinates_are_rounded_to_one_decimal() {
+        let mut path = SvgPath::default();
         path.line((0.0, -0.25), (10.04, 3.96));
         assert_eq!(path.into_data(), "M0 -0.3L10 4");
     }
 
     #[test]
-    fn a_head_points_where_the_arrow_goes() {
-        let mut path = Path::default();
-        path.head((0.0, 0.0), (20.0, 0.0));
+    fn an_arrowhead_points_along_its_line() {
+        let mut path = SvgPath::default();
+        path.arrowhead((0.0, 0.0), (20.0, 0.0));
         assert_eq!(path.into_data(), "M20 0L13 2.8L13 -2.8Z");
     }
 }

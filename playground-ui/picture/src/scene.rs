@@ -2,20 +2,20 @@
 //!
 //! Shapes of one look share one path, so a frame is some forty elements however many messages cross it.
 
-use crate::hit::{Hit, nearest};
+use crate::hit::{HitTarget, nearest};
 use crate::labels::Label;
-use crate::pen::Pen;
-use crate::{TraceIndex, View};
-use crate::{flights, marks};
+use crate::renderer::Renderer;
+use crate::{TraceIndex, Viewport};
+use crate::{marks, transmissions};
 use trace::{EventId, Phase, ProcessId, ProcessKind, Time, Trace};
 
 /// What a frame is drawn for.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Frame<'a> {
+pub struct RenderOptions<'a> {
     /// The width of the lanes, in pixels.
     pub width: f64,
     /// The window.
-    pub view: View,
+    pub viewport: Viewport,
     /// The event that is looked at.
     pub selected: Option<EventId>,
     /// The events that show why a check failed.
@@ -30,11 +30,11 @@ pub struct Scene {
     /// Where the lanes begin, in pixels from the top.
     pub top: f64,
     /// Lines of the axis.
-    pub ticks: Vec<Tick>,
+    pub ticks: Vec<AxisTick>,
     /// The phases.
     pub phases: Vec<PhaseShape>,
     /// The faults that last, of the network and of processes.
-    pub strips: Vec<StripShape>,
+    pub faults: Vec<FaultShape>,
     /// The processes.
     pub lanes: Vec<LaneShape>,
     /// Open connections, operations and absences.
@@ -46,13 +46,13 @@ pub struct Scene {
     /// Where the selected event's instant is.
     pub cursor: Option<f64>,
     /// How many messages were left out because there were too many to be told apart.
-    pub hidden: usize,
-    pub(crate) hits: Vec<Hit>,
+    pub hidden_count: usize,
+    pub(crate) hits: Vec<HitTarget>,
 }
 
 /// A line of the axis.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Tick {
+pub struct AxisTick {
     /// Where.
     pub x: f64,
     /// The instant.
@@ -70,10 +70,10 @@ pub struct PhaseShape {
 
 /// A fault that lasts.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct StripShape {
+pub struct FaultShape {
     /// Left edge, right edge, top, height.
     pub area: [f64; 4],
-    /// Which: a position in [`TraceIndex::faults`].
+    /// Which: a position in [`TraceIndex::draw_faults`].
     pub fault: usize,
 }
 
@@ -103,11 +103,11 @@ pub struct BarShape {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum BarKind {
     /// An operation that was done.
-    Done,
+    Succeeded,
     /// An operation that was refused.
     Refused,
     /// An operation of which nobody knows, or which never returned.
-    Open,
+    Unknown,
     /// A process that was killed, ended by itself or left.
     Down,
     /// A process that stood still.
@@ -131,7 +131,7 @@ pub enum StrokeKind {
     /// A timer fired.
     Timer,
     /// A process turned to one of its connections.
-    Heard,
+    Notification,
     /// A process did something to its disk.
     Disk,
     /// A sync came to its end.
@@ -143,11 +143,11 @@ pub enum StrokeKind {
     /// A message to or from a client.
     Request,
     /// A copy made by the network.
-    Copy,
+    Duplicate,
     /// A message that never arrived.
     Lost,
     /// A message still on its way when the run ended.
-    Flying,
+    InFlight,
     /// The head of a message between nodes.
     MessageHead,
     /// The head of a message to or from a client.
@@ -161,7 +161,7 @@ pub enum StrokeKind {
     /// The place where a message was lost.
     Cross,
     /// The place where a connection was refused or broke.
-    Break,
+    ConnectionFailure,
     /// A process began to run.
     Start,
     /// A process was killed or ended by itself.
@@ -169,7 +169,7 @@ pub enum StrokeKind {
     /// A process left for good.
     Leave,
     /// A fault that is over as soon as it is there.
-    Strike,
+    InstantFault,
     /// A sync failed.
     SyncFailed,
     /// A process logged or measured something.
@@ -198,14 +198,14 @@ impl Scene {
 
 /// Draws a frame.
 #[must_use]
-pub fn draw(trace: &Trace, trace_index: &TraceIndex, frame: &Frame<'_>) -> Scene {
-    let mut pen = Pen::new(trace, trace_index, frame);
-    pen.ticks();
-    pen.phases();
-    pen.faults();
-    pen.lanes();
-    pen.bars();
-    flights::draw(&mut pen);
-    marks::draw(&mut pen);
-    pen.finish()
+pub fn draw(trace: &Trace, trace_index: &TraceIndex, options: &RenderOptions<'_>) -> Scene {
+    let mut renderer = Renderer::new(trace, trace_index, options);
+    renderer.draw_ticks();
+    renderer.draw_phases();
+    renderer.draw_faults();
+    renderer.draw_lanes();
+    renderer.draw_bars();
+    transmissions::draw(&mut renderer);
+    marks::draw(&mut renderer);
+    renderer.finish()
 }

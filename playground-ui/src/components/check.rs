@@ -1,9 +1,9 @@
 //! One check of one scenario: its verdict, what it demands, and, when it failed, why. A failed one is
 //! a button to the events that show it.
 
-use super::icon::{Icon, Sign};
+use super::icon::{Icon, IconKind};
 use crate::hooks::TaskController;
-use crate::pages::task::{Action, Report};
+use crate::pages::task::{SharedReport, TaskAction};
 use crate::strings::task::results as say;
 use std::rc::Rc;
 use trace::{CheckReport, Outcome};
@@ -15,13 +15,13 @@ const ACTIVITY: &str = "activity";
 
 /// What a row needs.
 #[derive(Properties, PartialEq)]
-pub struct CheckProps {
+pub struct CheckRowProps {
     /// The task, for what the check demands.
     pub task: Rc<Task>,
     /// The check with its verdict.
     pub check: CheckReport,
     /// The run.
-    pub report: Report,
+    pub report: SharedReport,
     /// The task's state.
     pub controller: TaskController,
     /// Brings the run into view.
@@ -30,21 +30,21 @@ pub struct CheckProps {
 
 /// A check.
 #[component]
-pub fn Check(props: &CheckProps) -> Html {
+pub fn CheckRow(props: &CheckRowProps) -> Html {
     let CheckReport { name, outcome } = &props.check;
-    let (sign, word, class, slug) = match outcome {
-        Outcome::Pass => (Sign::Pass, say::PASS, "is-pass", "pass"),
-        Outcome::Fail { .. } => (Sign::Fail, say::FAIL, "is-fail", "fail"),
-        Outcome::Unknown { .. } => (Sign::Unknown, say::UNKNOWN, "is-unknown", "unknown"),
+    let (icon, label, class, slug) = match outcome {
+        Outcome::Pass => (IconKind::Pass, say::PASS, "is-pass", "pass"),
+        Outcome::Fail { .. } => (IconKind::Fail, say::FAIL, "is-fail", "fail"),
+        Outcome::Unknown { .. } => (IconKind::Unknown, say::UNKNOWN, "is-unknown", "unknown"),
     };
-    let sentence = demand(&props.task, name);
+    let description = check_description(&props.task, name);
     html! {
         <li class={classes!("check", class)} data-check={name.clone()} data-outcome={slug}>
-            <span class="verdict"><Icon {sign} /><span>{ word }</span></span>
+            <span class="verdict"><Icon {icon} /><span>{ label }</span></span>
             <div class="check-text">
-                <p class="check-demand" title={sentence.clone()}><code>{ name.clone() }</code>
+                <p class="check-demand" title={description.clone()}><code>{ name.clone() }</code>
                     if matches!(outcome, Outcome::Fail { .. }) {
-                        { " " }<span>{ sentence }</span>
+                        { " " }<span>{ description }</span>
                     }
                 </p>
                 { reason(props) }
@@ -54,17 +54,18 @@ pub fn Check(props: &CheckProps) -> Html {
 }
 
 /// What a check demands, in the task's words; the one check that no task lists is every scenario's own.
-fn demand(task: &Task, name: &str) -> String {
-    let own = task.checks.iter().find(|(known, _)| known == name).map(|(_, sentence)| sentence.clone());
-    own.unwrap_or_else(|| if name == ACTIVITY { say::ACTIVITY.to_owned() } else { String::new() })
+fn check_description(task: &Task, name: &str) -> String {
+    let listed =
+        task.checks.iter().find(|(check, _)| check == name).map(|(_, description)| description.clone());
+    listed.unwrap_or_else(|| if name == ACTIVITY { say::ACTIVITY.to_owned() } else { String::new() })
 }
 
-fn reason(props: &CheckProps) -> Html {
+fn reason(props: &CheckRowProps) -> Html {
     let name = props.check.name.clone();
     match &props.check.outcome {
         Outcome::Pass => Html::default(),
-        Outcome::Unknown { reason: why } => {
-            html! { <p class="check-reason" data-test="reason">{ why.clone() }</p> }
+        Outcome::Unknown { reason } => {
+            html! { <p class="check-reason" data-test="reason">{ reason.clone() }</p> }
         }
         Outcome::Fail { witness, reason } if witness.is_empty() => {
             html! { <p class="check-reason" data-test="reason">{ reason.clone() }</p> }
@@ -73,13 +74,13 @@ fn reason(props: &CheckProps) -> Html {
             let (dispatch, report, on_show) =
                 (props.controller.state.dispatcher(), props.report.clone(), props.on_show.clone());
             let show = Callback::from(move |_: MouseEvent| {
-                dispatch.dispatch(Action::Witness(report.clone(), name.clone()));
+                dispatch.dispatch(TaskAction::ShowWitness(report.clone(), name.clone()));
                 on_show.emit(());
             });
             html! {
                 <button type="button" class="check-reason is-link" data-test="reason" onclick={show}>
                     <span>{ reason.clone() }</span>{ " " }
-                    <span class="check-show">{ say::SHOW }<Icon sign={Sign::Right} /></span>
+                    <span class="check-show">{ say::SHOW }<Icon icon={IconKind::Right} /></span>
                 </button>
             }
         }

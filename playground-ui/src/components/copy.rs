@@ -1,6 +1,6 @@
 //! A button that copies a text, and says that it did.
 
-use super::icon::{Icon, Sign};
+use super::icon::{Icon, IconKind};
 use crate::strings::task::lesson;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::JsFuture;
@@ -11,7 +11,7 @@ const CONFIRMATION_MS: u32 = 1_600;
 
 /// What to copy.
 #[derive(Properties, PartialEq)]
-pub struct CopyProps {
+pub struct CopyButtonProps {
     /// The text.
     pub text: AttrValue,
     /// What the button is called for those who cannot see what stands beside it.
@@ -20,7 +20,7 @@ pub struct CopyProps {
 
 /// The button.
 #[component]
-pub fn CopyButton(props: &CopyProps) -> Html {
+pub fn CopyButton(props: &CopyButtonProps) -> Html {
     let copied = use_state(|| false);
     let copy = {
         let (copied, text) = (copied.clone(), props.text.clone());
@@ -39,7 +39,7 @@ pub fn CopyButton(props: &CopyProps) -> Html {
     let caption = if *copied { lesson::COPIED } else { lesson::COPY };
     html! {
         <button type="button" class="button is-quiet is-small" aria-label={props.label.clone()} onclick={copy}>
-            <Icon sign={if *copied { Sign::Pass } else { Sign::Copy }} /><span>{ caption }</span>
+            <Icon icon={if *copied { IconKind::Pass } else { IconKind::Copy }} /><span>{ caption }</span>
         </button>
     }
 }

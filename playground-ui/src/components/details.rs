@@ -1,10 +1,10 @@
 //! One event, whole: what it carried, why it happened and what came of it, what the node knew.
 
-use super::code::Code;
+use super::code::CodeBlock;
+use crate::describe::{format_bytes, pretty};
 use crate::hooks::TaskController;
-use crate::pages::task::{Action, Inspected, RunViewAction, Shown};
+use crate::pages::task::{IndexedRun, Inspection, RunViewAction, TaskAction};
 use crate::strings::task::view as say;
-use crate::words::{bytes_as_text, pretty};
 use trace::{EventId, EventKind, Payload, StreamEvent, Value, Variable};
 use yew::prelude::*;
 
@@ -15,32 +15,32 @@ const CONSEQUENCES_MAX: usize = 6;
 
 /// What the details need.
 #[derive(Properties, PartialEq, Clone)]
-pub struct DetailsProps {
+pub struct EventDetailsProps {
     /// The task's state.
     pub controller: TaskController,
     /// The run.
-    pub shown: Shown,
+    pub run: IndexedRun,
 }
 
 /// The details of the selected event.
 #[component]
-pub fn Details(props: &DetailsProps) -> Html {
+pub fn EventDetails(props: &EventDetailsProps) -> Html {
     let run_view = &props.controller.state.run_view;
-    let describer = props.shown.describer();
-    let Some((id, event)) = run_view.event.and_then(|id| Some((id, describer.event(id)?))) else {
+    let describer = props.run.describer();
+    let Some((id, event)) = run_view.selected.and_then(|id| Some((id, describer.event(id)?))) else {
         return html! { <section class="details is-empty" data-test="details"><p class="quiet">{ say::DETAILS_EMPTY }</p></section> };
     };
-    let line = describer.line(id);
+    let summary = describer.summary(id);
     html! {
         <section class="details" aria-label={say::DETAILS} data-test="details">
             <div key="story" class="details-story">
-            <h3>{ line.what }</h3>
+            <h3>{ summary.description }</h3>
             <p class="quiet figure">{ event.at.to_string() }{ ", " }{ say::event_number(id.0) }</p>
-            { facts(props, id) }
+            { properties(props, id) }
             <ul class="details-links">
-                { for event.cause.map(|cause| link(props, say::CAUSED_BY, cause)) }
-                { for describer.other_end(id).map(|other| link(props, say::OTHER_END, other)) }
-                { for consequences(props, id).into_iter().map(|next| link(props, say::LEADS_TO, next)) }
+                { for event.cause.map(|cause| event_link(props, say::CAUSED_BY, cause)) }
+                { for describer.counterpart(id).map(|other| event_link(props, say::COUNTERPART, other)) }
+                { for consequences(props, id).into_iter().map(|next| event_link(props, say::LEADS_TO, next)) }
             </ul>
             </div>
             <div key="inside" class="details-inside">
@@ -52,46 +52,46 @@ pub fn Details(props: &DetailsProps) -> Html {
 }
 
 /// The way to another event.
-fn link(props: &DetailsProps, name: &'static str, to: EventId) -> Html {
-    let describer = props.shown.describer();
-    let line = describer.line(to);
+fn event_link(props: &EventDetailsProps, name: &'static str, to: EventId) -> Html {
+    let describer = props.run.describer();
+    let summary = describer.summary(to);
     let at = describer.event(to).map_or(String::new(), |event| event.at.to_string());
-    let go = {
+    let on_click = {
         let dispatch = props.controller.state.dispatcher();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::RunView(RunViewAction::Select(to))))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::RunView(RunViewAction::Select(to))))
     };
     html! {
         <li key={format!("{name}{}", to.0)}>
             <span class="quiet">{ name }</span>
-            <button type="button" class="link" data-event-link={to.0.to_string()} onclick={go}>
-                <span class="figure">{ at }</span>{ " " }{ line.what }
+            <button type="button" class="link" data-event-link={to.0.to_string()} onclick={on_click}>
+                <span class="figure">{ at }</span>{ " " }{ summary.description }
             </button>
         </li>
     }
 }
 
 /// What there is to say besides the sentence.
-fn facts(props: &DetailsProps, id: EventId) -> Html {
-    let facts = props.shown.describer().facts(id);
-    if facts.is_empty() {
+fn properties(props: &EventDetailsProps, id: EventId) -> Html {
+    let properties = props.run.describer().properties(id);
+    if properties.is_empty() {
         return Html::default();
     }
-    let fact = |(name, value): (&'static str, String)| {
+    let property = |(name, value): (&'static str, String)| {
         html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
     };
     html! {
-        <dl class="details-facts" data-test="event-facts">{ for facts.into_iter().map(fact) }</dl>
+        <dl class="details-facts" data-test="event-facts">{ for properties.into_iter().map(property) }</dl>
     }
 }
 
-fn consequences(props: &DetailsProps, id: EventId) -> Vec<EventId> {
-    let events = props.shown.report.trace.events.iter().enumerate().skip(id.index() + 1);
+fn consequences(props: &EventDetailsProps, id: EventId) -> Vec<EventId> {
+    let events = props.run.report.trace.events.iter().enumerate().skip(id.index() + 1);
     let caused = events.filter(|(_, event)| event.cause == Some(id));
     caused.filter_map(|(index, _)| u32::try_from(index).ok().map(EventId)).take(CONSEQUENCES_MAX).collect()
 }
 
-fn body(props: &DetailsProps, id: EventId) -> Html {
-    let describer = props.shown.describer();
+fn body(props: &EventDetailsProps, id: EventId) -> Html {
+    let describer = props.run.describer();
     let (text, python) = match describer.payload(id) {
         Some(Payload::Body(body)) => (pretty(body, LINES_MAX), true),
         Some(Payload::Text(text)) => {
@@ -103,34 +103,34 @@ fn body(props: &DetailsProps, id: EventId) -> Html {
                 (message.clone(), true)
             }
             Some(EventKind::Stream { detail: StreamEvent::Arrive { data, .. }, .. }) => {
-                (bytes_as_text(data), false)
+                (format_bytes(data), false)
             }
             _ => return Html::default(),
         },
     };
-    html! { <div class="details-body" data-test="event-body"><Code {text} {python} /></div> }
+    html! { <div class="details-body" data-test="event-body"><CodeBlock {text} {python} /></div> }
 }
 
 /// What the nodes knew just after the event.
 #[component]
-fn Variables(props: &DetailsProps) -> Html {
+fn Variables(props: &EventDetailsProps) -> Html {
     let run_view = &props.controller.state.run_view;
-    let Some(id) = run_view.event else { return Html::default() };
-    let who = props
-        .shown
+    let Some(id) = run_view.selected else { return Html::default() };
+    let process = props
+        .run
         .trace_index
-        .who(&props.shown.report.trace, id)
-        .map(|who| props.shown.describer().name(who).to_owned());
-    match &run_view.inspected {
-        Inspected::Pending(at) if *at == id => {
+        .process_of(&props.run.report.trace, id)
+        .map(|process| props.run.describer().name(process).to_owned());
+    match &run_view.inspection {
+        Inspection::Pending(at) if *at == id => {
             html! { <p class="quiet" role="status">{ say::VARIABLES_LOADING }</p> }
         }
-        Inspected::Failed(at) if *at == id => {
+        Inspection::Failed(at) if *at == id => {
             html! { <p class="quiet" role="status">{ say::VARIABLES_FAILED }</p> }
         }
-        Inspected::Known(at, nodes) if *at == id => {
+        Inspection::Loaded(at, nodes) if *at == id => {
             let (own, others): (Vec<_>, Vec<_>) =
-                nodes.iter().partition(|(name, _)| Some(name) == who.as_ref());
+                nodes.iter().partition(|(name, _)| Some(name) == process.as_ref());
             html! {
                 <div class="variables" data-test="variables">
                     { for own.iter().map(|node| node_variables(node, true)) }
@@ -138,7 +138,10 @@ fn Variables(props: &DetailsProps) -> Html {
                 </div>
             }
         }
-        Inspected::No | Inspected::Pending(_) | Inspected::Failed(_) | Inspected::Known(..) => {
+        Inspection::NotRequested
+        | Inspection::Pending(_)
+        | Inspection::Failed(_)
+        | Inspection::Loaded(..) => {
             let on_click = props.controller.inspect.reform(move |_: MouseEvent| id);
             html! {
                 <button type="button" class="button is-small" data-test="variables-button" onclick={on_click}>

@@ -1,6 +1,6 @@
 //! What went wrong in a program, each with the way to its line.
 
-use crate::editor::EditorLink;
+use crate::editor::EditorHandle;
 use crate::strings::task::results as say;
 use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 use yew::prelude::*;
@@ -11,14 +11,14 @@ pub struct DiagnosticsProps {
     /// What went wrong.
     pub list: Vec<Diagnostic>,
     /// The way to the editor.
-    pub link: EditorLink,
+    pub editor: EditorHandle,
 }
 
 /// A list of them; nothing when there are none.
 #[component]
 pub fn Diagnostics(props: &DiagnosticsProps) -> Html {
     let row = |(index, diagnostic): (usize, &Diagnostic)| {
-        html! { <DiagnosticRow key={index} diagnostic={diagnostic.clone()} link={props.link.clone()} /> }
+        html! { <DiagnosticRow key={index} diagnostic={diagnostic.clone()} editor={props.editor.clone()} /> }
     };
     html! {
         <ul class="diagnostics" hidden={props.list.is_empty()}>{ for props.list.iter().enumerate().map(row) }</ul>
@@ -26,13 +26,13 @@ pub fn Diagnostics(props: &DiagnosticsProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct RowProps {
+struct DiagnosticRowProps {
     diagnostic: Diagnostic,
-    link: EditorLink,
+    editor: EditorHandle,
 }
 
 #[component]
-fn DiagnosticRow(props: &RowProps) -> Html {
+fn DiagnosticRow(props: &DiagnosticRowProps) -> Html {
     let diagnostic = &props.diagnostic;
     let (class, slug) = match diagnostic.severity {
         Severity::Note => ("diagnostic is-note", "note"),
@@ -50,15 +50,15 @@ fn DiagnosticRow(props: &RowProps) -> Html {
             if let Some(advice) = &diagnostic.advice {
                 <p class="diagnostic-advice">{ advice.clone() }</p>
             }
-            { place(props, line) }
+            { location(props, line) }
         </li>
     }
 }
 
 /// The line to blame, as a link into the editor; a line of given code is named.
-fn place(props: &RowProps, line: Option<u32>) -> Html {
+fn location(props: &DiagnosticRowProps, line: Option<u32>) -> Html {
     let given = props.diagnostic.frames.last().filter(|frame| frame.file.is_some());
-    html! { <>{ for given.map(given_location) }{ own_place(props, line) }</> }
+    html! { <>{ for given.map(given_location) }{ program_location(props, line) }</> }
 }
 
 fn given_location(frame: &TracebackFrame) -> Html {
@@ -71,12 +71,12 @@ fn given_location(frame: &TracebackFrame) -> Html {
     }
 }
 
-fn own_place(props: &RowProps, line: Option<u32>) -> Html {
+fn program_location(props: &DiagnosticRowProps, line: Option<u32>) -> Html {
     let (Some(line), Some(frame)) = (line, props.diagnostic.own_frame()) else { return Html::default() };
-    let link = props.link.clone();
-    let go = Callback::from(move |_: MouseEvent| link.go_to(line));
+    let editor = props.editor.clone();
+    let on_click = Callback::from(move |_: MouseEvent| editor.go_to(line));
     html! {
-        <button type="button" class="diagnostic-place" data-test="line-link" onclick={go}>
+        <button type="button" class="diagnostic-place" data-test="line-link" onclick={on_click}>
             <span class="diagnostic-line">{ say::line(line) }</span>
             if let Some(function) = &frame.function {
                 <span>{ say::in_function(function) }</span>

@@ -1,13 +1,13 @@
 //! The space-time diagram. What is where comes from `picture`; this turns shapes into SVG, and keys,
 //! wheel, pointer and buttons into moves.
 
-use super::diagram_tools::{Legend, Tools};
+use super::diagram_tools::{Legend, Toolbar};
 use super::scene::SceneView;
 use crate::hooks::{TaskController, use_width};
-use crate::pages::task::{Action, Move, RunViewAction, RunViewState, Shown};
+use crate::pages::task::{IndexedRun, RunViewAction, RunViewState, TaskAction, ViewportChange};
 use crate::strings::task::view as say;
 use gloo::events::{EventListener, EventListenerOptions};
-use picture::{Frame, Scene, draw};
+use picture::{RenderOptions, Scene, draw};
 use std::rc::Rc;
 use trace::EventId;
 use wasm_bindgen::JsCast as _;
@@ -15,11 +15,11 @@ use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
 /// The width of the lanes' names, in pixels.
-pub const GUTTER: f64 = 64.0;
+pub const GUTTER_WIDTH: f64 = 64.0;
 /// How near to a line one must be to hit it, in pixels: half of a finger.
 const HIT_RADIUS: f64 = 12.0;
 /// A pointer that moves less than this between down and up has clicked, in pixels.
-const CLICK_SLOP: f64 = 4.0;
+const DRAG_THRESHOLD: f64 = 4.0;
 /// What one turn of the wheel and one press of a key do.
 const ZOOM_STEP: f64 = 0.8;
 const PAN_STEP: f64 = 0.2;
@@ -33,66 +33,66 @@ pub struct DiagramProps {
 
 /// Where a drag began and what it has moved so far.
 #[derive(Debug, Clone, Copy, Default)]
-struct Drag {
-    down: bool,
-    from: (f64, f64),
+struct DragState {
+    is_pressed: bool,
+    start: (f64, f64),
     last_x: f64,
-    moved: bool,
+    has_moved: bool,
 }
 
 /// The diagram.
 #[component]
 pub fn Diagram(props: &DiagramProps) -> Html {
     let node = use_node_ref();
-    let width = (use_width(&node, 640.0) - GUTTER).max(120.0);
+    let width = (use_width(&node, 640.0) - GUTTER_WIDTH).max(120.0);
     let run_view = &props.controller.state.run_view;
     let scene = use_scene(run_view, width);
     let dispatch = props.controller.state.dispatcher();
     let on_action =
-        Callback::from(move |on_action: RunViewAction| dispatch.dispatch(Action::RunView(on_action)));
+        Callback::from(move |on_action: RunViewAction| dispatch.dispatch(TaskAction::RunView(on_action)));
     let hovered = use_state(|| None::<EventId>);
     use_wheel(&node, width, &on_action);
-    let keys = keys_callback(run_view, &on_action);
+    let on_key_down = keys_callback(run_view, &on_action);
     let pointer = use_pointer(width, &scene, &on_action, &hovered);
-    let readout = match (&run_view.shown, hovered.or(run_view.event)) {
-        (Some(shown), Some(event)) => sentence(shown, event),
+    let readout = match (&run_view.run, hovered.or(run_view.selected)) {
+        (Some(run), Some(event)) => describe_event(run, event),
         _ => String::new(),
     };
     html! {
         <div class="diagram">
-            <Tools key="tools" axis={run_view.axis} on_action={on_action.clone()} />
+            <Toolbar key="tools" axis={run_view.axis} on_action={on_action.clone()} />
             <div key="frame" ref={node} class="diagram-frame" tabindex="0" role="application" aria-label={say::DIAGRAM}
-                data-test="diagram" onkeydown={keys} onpointerdown={pointer.down} onpointermove={pointer.moved}
-                onpointerup={pointer.up} onpointerleave={pointer.left}>
-                if let Some(shown) = &run_view.shown {
-                    <SceneView scene={Rc::clone(&scene)} shown={shown.clone()} {width} />
+                data-test="diagram" onkeydown={on_key_down} onpointerdown={pointer.on_down} onpointermove={pointer.on_move}
+                onpointerup={pointer.on_up} onpointerleave={pointer.on_leave}>
+                if let Some(run) = &run_view.run {
+                    <SceneView scene={Rc::clone(&scene)} run={run.clone()} {width} />
                 }
             </div>
             <p key="readout" class="readout" aria-live="polite">{ readout }
-                if scene.hidden > 0 {
-                    <span class="quiet">{ say::hidden(scene.hidden) }</span>
+                if scene.hidden_count > 0 {
+                    <span class="quiet">{ say::hidden(scene.hidden_count) }</span>
                 }
             </p>
-            <Legend key="legend" shown={run_view.shown.clone()} />
+            <Legend key="legend" run={run_view.run.clone()} />
         </div>
     }
 }
 
-fn sentence(shown: &Shown, event: EventId) -> String {
-    let at = shown.report.trace.events.get(event.index()).map_or(String::new(), |event| event.at.to_string());
-    format!("{at}: {}", shown.describer().line(event).what)
+fn describe_event(run: &IndexedRun, event: EventId) -> String {
+    let at = run.report.trace.events.get(event.index()).map_or(String::new(), |event| event.at.to_string());
+    format!("{at}: {}", run.describer().summary(event).description)
 }
 
 /// The visible part of the run as shapes, drawn again only when something of it has changed.
 #[hook]
 fn use_scene(run_view: &RunViewState, width: f64) -> Rc<Scene> {
     let witness = run_view.witness.as_ref().map(|witness| Rc::clone(&witness.events));
-    let needed = (run_view.shown.clone(), run_view.view, run_view.event, witness, width);
-    use_memo(needed, |(shown, view, selected, witness, width)| {
-        let (Some(shown), Some(view)) = (shown, view) else { return Scene::default() };
+    let dependencies = (run_view.run.clone(), run_view.viewport, run_view.selected, witness, width);
+    use_memo(dependencies, |(run, viewport, selected, witness, width)| {
+        let (Some(run), Some(viewport)) = (run, viewport) else { return Scene::default() };
         let witness = witness.as_deref().unwrap_or_default();
-        let frame = Frame { width: *width, view: *view, selected: *selected, witness };
-        draw(&shown.report.trace, &shown.trace_index, &frame)
+        let options = RenderOptions { width: *width, viewport: *viewport, selected: *selected, witness };
+        draw(&run.report.trace, &run.trace_index, &options)
     })
 }
 
@@ -103,14 +103,15 @@ fn use_wheel(node: &NodeRef, width: f64, on_action: &Callback<RunViewAction>) {
     let (node, on_action) = (node.clone(), on_action.clone());
     use_effect_with(width.to_bits(), move |_| {
         let listener = node.cast::<Element>().map(|element| {
-            let left = element.clone();
+            let container = element.clone();
             let options = EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(&element, "wheel", options, move |event| {
                 let Some(event) = event.dyn_ref::<WheelEvent>() else { return };
-                let x = f64::from(event.client_x()) - left.get_bounding_client_rect().left() - GUTTER;
-                if let Some(by) = wheel_move(event, (x / width).clamp(0.0, 1.0), width) {
+                let x =
+                    f64::from(event.client_x()) - container.get_bounding_client_rect().left() - GUTTER_WIDTH;
+                if let Some(change) = wheel_change(event, (x / width).clamp(0.0, 1.0), width) {
                     event.prevent_default();
-                    on_action.emit(RunViewAction::Move(by));
+                    on_action.emit(RunViewAction::Move(change));
                 }
             })
         });
@@ -118,55 +119,56 @@ fn use_wheel(node: &NodeRef, width: f64, on_action: &Callback<RunViewAction>) {
     });
 }
 
-fn wheel_move(event: &WheelEvent, share: f64, width: f64) -> Option<Move> {
+fn wheel_change(event: &WheelEvent, fraction: f64, width: f64) -> Option<ViewportChange> {
     if event.ctrl_key() || event.meta_key() {
         let factor = if event.delta_y() < 0.0 { ZOOM_STEP } else { 1.0 / ZOOM_STEP };
-        return Some(Move::Zoom(factor, share));
+        return Some(ViewportChange::Zoom(factor, fraction));
     }
-    let sideways =
+    let horizontal =
         if event.shift_key() && event.delta_x() == 0.0 { event.delta_y() } else { event.delta_x() };
-    (sideways.abs() > event.delta_y().abs() || event.shift_key()).then(|| Move::Pan(sideways / width))
+    (horizontal.abs() > event.delta_y().abs() || event.shift_key())
+        .then(|| ViewportChange::Pan(horizontal / width))
 }
 
 fn keys_callback(run_view: &RunViewState, on_action: &Callback<RunViewAction>) -> Callback<KeyboardEvent> {
-    let (shown, on_action, filter) = (run_view.shown.clone(), on_action.clone(), run_view.filter.clone());
+    let (run, on_action, filter) = (run_view.run.clone(), on_action.clone(), run_view.filter.clone());
     Callback::from(move |event: KeyboardEvent| {
-        let Some(shown) = &shown else { return };
-        let step = |by| RunViewAction::Step(Rc::new(filter.rows(shown)), by);
-        let done = match event.key().as_str() {
+        let Some(run) = &run else { return };
+        let step = |delta| RunViewAction::Step(Rc::new(filter.rows(run)), delta);
+        let action = match event.key().as_str() {
             "ArrowRight" => step(1),
             "ArrowLeft" => step(-1),
-            "+" | "=" => RunViewAction::Move(Move::Zoom(ZOOM_STEP, 0.5)),
-            "-" => RunViewAction::Move(Move::Zoom(1.0 / ZOOM_STEP, 0.5)),
-            "0" => RunViewAction::Move(Move::Whole),
-            "," | "PageUp" => RunViewAction::Move(Move::Pan(-PAN_STEP)),
-            "." | "PageDown" => RunViewAction::Move(Move::Pan(PAN_STEP)),
-            "Home" => RunViewAction::Move(Move::Edge(false)),
-            "End" => RunViewAction::Move(Move::Edge(true)),
+            "+" | "=" => RunViewAction::Move(ViewportChange::Zoom(ZOOM_STEP, 0.5)),
+            "-" => RunViewAction::Move(ViewportChange::Zoom(1.0 / ZOOM_STEP, 0.5)),
+            "0" => RunViewAction::Move(ViewportChange::FitAll),
+            "," | "PageUp" => RunViewAction::Move(ViewportChange::Pan(-PAN_STEP)),
+            "." | "PageDown" => RunViewAction::Move(ViewportChange::Pan(PAN_STEP)),
+            "Home" => RunViewAction::Move(ViewportChange::Edge(false)),
+            "End" => RunViewAction::Move(ViewportChange::Edge(true)),
             _ => return,
         };
         if !event.ctrl_key() && !event.meta_key() && !event.alt_key() {
             event.prevent_default();
-            on_action.emit(done);
+            on_action.emit(action);
         }
     })
 }
 
 /// What the pointer does: a press selects what is nearest, a drag moves, hovering tells.
 struct PointerCallbacks {
-    down: Callback<PointerEvent>,
-    moved: Callback<PointerEvent>,
-    up: Callback<PointerEvent>,
-    left: Callback<PointerEvent>,
+    on_down: Callback<PointerEvent>,
+    on_move: Callback<PointerEvent>,
+    on_up: Callback<PointerEvent>,
+    on_leave: Callback<PointerEvent>,
 }
 
 /// Where a pointer is on the lanes, in pixels.
-fn place(event: &PointerEvent) -> (f64, f64) {
+fn pointer_position(event: &PointerEvent) -> (f64, f64) {
     let Some(frame) = event.current_target().and_then(|target| target.dyn_into::<Element>().ok()) else {
         return (0.0, 0.0);
     };
     let area = frame.get_bounding_client_rect();
-    let x = f64::from(event.client_x()) - area.left() - GUTTER;
+    let x = f64::from(event.client_x()) - area.left() - GUTTER_WIDTH;
     (x, f64::from(event.client_y()) - area.top() + f64::from(frame.scroll_top()))
 }
 
@@ -177,54 +179,55 @@ fn use_pointer(
     on_action: &Callback<RunViewAction>,
     hovered: &UseStateHandle<Option<EventId>>,
 ) -> PointerCallbacks {
-    let drag = use_mut_ref(Drag::default);
-    let down = {
+    let drag = use_mut_ref(DragState::default);
+    let on_down = {
         let drag = Rc::clone(&drag);
         Callback::from(move |event: PointerEvent| {
-            let from = place(&event);
-            *drag.borrow_mut() = Drag { down: event.button() == 0, from, last_x: from.0, moved: false };
+            let start = pointer_position(&event);
+            *drag.borrow_mut() =
+                DragState { is_pressed: event.button() == 0, start, last_x: start.0, has_moved: false };
         })
     };
-    let moved = {
+    let on_move = {
         let (drag, scene, on_action, hovered) =
             (Rc::clone(&drag), Rc::clone(scene), on_action.clone(), hovered.clone());
         Callback::from(move |event: PointerEvent| {
-            let (x, y) = place(&event);
+            let (x, y) = pointer_position(&event);
             let mut drag = drag.borrow_mut();
-            if !drag.down {
-                let under = scene.nearest(x, y, HIT_RADIUS);
-                if *hovered != under {
-                    hovered.set(under);
+            if !drag.is_pressed {
+                let nearest = scene.nearest(x, y, HIT_RADIUS);
+                if *hovered != nearest {
+                    hovered.set(nearest);
                 }
                 return;
             }
-            drag.moved |= (x - drag.from.0).abs() > CLICK_SLOP;
-            if drag.moved {
-                let by = (drag.last_x - x) / width;
+            drag.has_moved |= (x - drag.start.0).abs() > DRAG_THRESHOLD;
+            if drag.has_moved {
+                let delta = (drag.last_x - x) / width;
                 drag.last_x = x;
-                on_action.emit(RunViewAction::Move(Move::Pan(by)));
+                on_action.emit(RunViewAction::Move(ViewportChange::Pan(delta)));
             }
         })
     };
-    let up = {
+    let on_up = {
         let (drag, scene, on_action) = (Rc::clone(&drag), Rc::clone(scene), on_action.clone());
         Callback::from(move |event: PointerEvent| {
-            let clicked = drag.replace(Drag::default());
-            let (x, y) = place(&event);
-            if clicked.down
-                && !clicked.moved
+            let gesture = drag.replace(DragState::default());
+            let (x, y) = pointer_position(&event);
+            if gesture.is_pressed
+                && !gesture.has_moved
                 && let Some(event) = scene.nearest(x, y, HIT_RADIUS)
             {
                 on_action.emit(RunViewAction::Select(event));
             }
         })
     };
-    let left = {
+    let on_leave = {
         let hovered = hovered.clone();
         Callback::from(move |_: PointerEvent| {
-            drag.replace(Drag::default());
+            drag.replace(DragState::default());
             hovered.set(None);
         })
     };
-    PointerCallbacks { down, moved, up, left }
+    PointerCallbacks { on_down, on_move, on_up, on_leave }
 }

@@ -1,7 +1,7 @@
 //! A dialog above the page: the browser's own, which keeps the focus inside and gives it back.
 
-use super::icon::{Icon, Sign};
-use crate::strings::frame;
+use super::icon::{Icon, IconKind};
+use crate::strings::common;
 use web_sys::{HtmlDialogElement, MouseEvent};
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ pub struct DialogProps {
     pub children: Html,
     /// Its name for tests.
     #[prop_or_default]
-    pub test: AttrValue,
+    pub test_id: AttrValue,
 }
 
 /// A dialog.
@@ -38,14 +38,14 @@ pub fn Dialog(props: &DialogProps) -> Html {
             }
         });
     }
-    let closed = props.on_close.reform(|_: Event| ());
-    let close = props.on_close.reform(|_: MouseEvent| ());
+    let on_close = props.on_close.reform(|_: Event| ());
+    let on_click = props.on_close.reform(|_: MouseEvent| ());
     html! {
-        <dialog ref={node} class="dialog" aria-label={props.title.clone()} onclose={closed} data-test={props.test.clone()}>
+        <dialog ref={node} class="dialog" aria-label={props.title.clone()} onclose={on_close} data-test={props.test_id.clone()}>
             <div class="dialog-head">
                 <h2>{ props.title.clone() }</h2>
-                <button type="button" class="button is-quiet is-square" aria-label={frame::CLOSE} onclick={close}>
-                    <Icon sign={Sign::Close} />
+                <button type="button" class="button is-quiet is-square" aria-label={common::CLOSE} onclick={on_click}>
+                    <Icon icon={IconKind::Close} />
                 </button>
             </div>
             <div class="dialog-body">{ props.children.clone() }</div>

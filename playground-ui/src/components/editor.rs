@@ -1,7 +1,7 @@
 //! The editor's place on the page. The host is one element that is never re-created while the task is
 //! open: what CodeMirror holds inside of it must survive every render around it.
 
-use crate::editor::{EditorEvent, EditorLink, EditorMark, Opening, load_bundle};
+use crate::editor::{EditorConfig, EditorEvent, EditorHandle, EditorMark, load_bundle};
 use crate::strings::task::editor as say;
 use js_sys::Reflect;
 use wasm_bindgen::prelude::*;
@@ -23,63 +23,63 @@ pub struct EditorProps {
     /// The lines that the last run found fault with.
     pub marks: Vec<EditorMark>,
     /// The way to the editor.
-    pub link: EditorLink,
+    pub editor: EditorHandle,
     /// Hears what happens in it.
     pub on_event: Callback<EditorEvent>,
 }
 
 /// Whether the bundle has come.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Bundle {
+enum BundleStatus {
     Loading,
-    There,
-    Missing,
+    Loaded,
+    Failed,
 }
 
 /// The editor.
 #[component]
 pub fn Editor(props: &EditorProps) -> Html {
     let (frame, host, area) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let bundle = use_state(|| Bundle::Loading);
-    let report = use_latest(props.on_event.clone());
+    let bundle = use_state(|| BundleStatus::Loading);
+    let on_event = use_latest(props.on_event.clone());
     {
         let bundle = bundle.clone();
         use_effect_with((), move |()| {
-            load_bundle(Callback::from(move |there| {
-                bundle.set(if there { Bundle::There } else { Bundle::Missing })
+            load_bundle(Callback::from(move |is_loaded| {
+                bundle.set(if is_loaded { BundleStatus::Loaded } else { BundleStatus::Failed })
             }));
         });
     }
-    use_opening(props, *bundle, (&host, &area), &report, bundle.setter());
-    use_test_hook(&frame, &props.link);
-    use_effect_with((props.link.clone(), props.dark, *bundle), |(link, dark, _)| link.set_dark(*dark));
-    let marks = (props.link.clone(), props.marks.clone(), *bundle);
-    use_effect_with(marks, |(link, marks, _)| link.set_marks(marks));
-    let typed = {
-        let report = report.clone();
+    use_open_editor(props, *bundle, (&host, &area), &on_event, bundle.setter());
+    use_test_hook(&frame, &props.editor);
+    use_effect_with((props.editor.clone(), props.dark, *bundle), |(editor, dark, _)| editor.set_dark(*dark));
+    let marks = (props.editor.clone(), props.marks.clone(), *bundle);
+    use_effect_with(marks, |(editor, marks, _)| editor.set_marks(marks));
+    let on_input = {
+        let on_event = on_event.clone();
         Callback::from(move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-            report.emit(EditorEvent::Edited(text));
+            on_event.emit(EditorEvent::Edited(text));
         })
     };
-    let pressed = Callback::from(move |event: KeyboardEvent| {
+    let on_key_down = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
             event.prevent_default();
-            report.emit(EditorEvent::Run);
+            on_event.emit(EditorEvent::Run);
         }
     });
     let state = match *bundle {
-        Bundle::Loading => "loading",
-        Bundle::There => "ready",
-        Bundle::Missing => "plain",
+        BundleStatus::Loading => "loading",
+        BundleStatus::Loaded => "ready",
+        BundleStatus::Failed => "plain",
     };
     html! {
         <div ref={frame} class="editor" data-test={if props.read_only { "given-code" } else { "editor" }} data-state={state}>
-            <div key="host" ref={host} class="editor-host" hidden={*bundle == Bundle::Missing} />
-            <p key="loading" class="editor-note" hidden={*bundle != Bundle::Loading} role="status">{ say::LOADING }</p>
-            <p key="plain" class="editor-note" hidden={*bundle != Bundle::Missing}>{ say::PLAIN }</p>
-            <textarea key="area" ref={area} class="editor-plain" hidden={*bundle != Bundle::Missing} aria-label={props.label.clone()}
-                readonly={props.read_only} spellcheck="false" autocomplete="off" oninput={typed} onkeydown={pressed} />
+            <div key="host" ref={host} class="editor-host" hidden={*bundle == BundleStatus::Failed} />
+            <p key="loading" class="editor-note" hidden={*bundle != BundleStatus::Loading} role="status">{ say::LOADING }</p>
+            <p key="plain" class="editor-note" hidden={*bundle != BundleStatus::Failed}>{ say::PLAIN }</p>
+            <textarea key="area" ref={area} class="editor-plain" hidden={*bundle != BundleStatus::Failed} aria-label={props.label.clone()}
+                readonly={props.read_only} spellcheck="false" autocomplete="off" oninput={on_input} onkeydown={on_key_down} />
         </div>
     }
 }
@@ -100,47 +100,47 @@ fn use_latest(callback: Callback<EditorEvent>) -> Callback<EditorEvent> {
 
 /// Opens the editor when it is known which one, and closes it with the page.
 #[hook]
-fn use_opening(
+fn use_open_editor(
     props: &EditorProps,
-    bundle: Bundle,
-    places: (&NodeRef, &NodeRef),
-    report: &Callback<EditorEvent>,
-    set_bundle: UseStateSetter<Bundle>,
+    bundle: BundleStatus,
+    nodes: (&NodeRef, &NodeRef),
+    on_event: &Callback<EditorEvent>,
+    set_bundle: UseStateSetter<BundleStatus>,
 ) {
-    let (host, area, report) = (places.0.clone(), places.1.clone(), report.clone());
+    let (host, area, on_event) = (nodes.0.clone(), nodes.1.clone(), on_event.clone());
     let props = props.clone();
     use_effect_with(bundle, move |bundle| {
-        let EditorProps { text, read_only, dark, label, link, .. } = &props;
+        let EditorProps { text, read_only, dark, label, editor, .. } = &props;
         let edit_label = say::EDIT_FUNCTION;
-        let opening = Opening { text, read_only: *read_only, dark: *dark, label, edit_label, report };
+        let config = EditorConfig { text, read_only: *read_only, dark: *dark, label, edit_label, on_event };
         match bundle {
-            Bundle::Loading => {}
-            Bundle::There => {
-                let opened = host.cast::<Element>().is_some_and(|host| link.open(&host, &opening));
+            BundleStatus::Loading => {}
+            BundleStatus::Loaded => {
+                let opened = host.cast::<Element>().is_some_and(|host| editor.open(&host, &config));
                 if !opened {
-                    set_bundle.set(Bundle::Missing);
+                    set_bundle.set(BundleStatus::Failed);
                 }
             }
-            Bundle::Missing => {
+            BundleStatus::Failed => {
                 if let Some(area) = area.cast::<HtmlTextAreaElement>() {
-                    link.open_plain(area, &opening);
+                    editor.open_plain(area, &config);
                 }
             }
         }
-        move || props.link.close()
+        move || props.editor.close()
     });
 }
 
 /// Lets a browser test set the whole text, exactly as pasting would.
 #[hook]
-fn use_test_hook(frame: &NodeRef, link: &EditorLink) {
-    let (frame, link) = (frame.clone(), link.clone());
+fn use_test_hook(frame: &NodeRef, editor: &EditorHandle) {
+    let (frame, editor) = (frame.clone(), editor.clone());
     use_effect_with((), move |()| {
-        let set = Closure::<dyn Fn(String)>::new(move |text: String| link.replace(&text));
+        let set_text = Closure::<dyn Fn(String)>::new(move |text: String| editor.replace(&text));
         if let Some(element) = frame.cast::<Element>() {
             // Without the hook only tests are poorer.
-            let _ = Reflect::set(&element, &JsValue::from_str("netsplitSetText"), set.as_ref());
+            let _ = Reflect::set(&element, &JsValue::from_str("netsplitSetText"), set_text.as_ref());
         }
-        move || drop(set)
+        move || drop(set_text)
     });
 }

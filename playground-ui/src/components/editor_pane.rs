@@ -1,11 +1,11 @@
 //! The learner's program with its bar, and beside it, behind tabs, the code that the task gives.
 
 use super::editor::Editor;
-use super::functions::Functions;
-use super::icon::{Icon, Sign};
-use crate::editor::{EditorEvent, EditorLink, EditorMark};
+use super::functions::FunctionList;
+use super::icon::{Icon, IconKind};
+use crate::editor::{EditorEvent, EditorHandle, EditorMark};
 use crate::hooks::{TaskController, Theme};
-use crate::pages::task::{Action, Remark};
+use crate::pages::task::{EditorNotice, TaskAction};
 use crate::strings::task::editor as say;
 use std::rc::Rc;
 use tracks::{Task, source};
@@ -19,7 +19,7 @@ pub struct EditorPaneProps {
     /// Its state.
     pub controller: TaskController,
     /// The way to the editor.
-    pub link: EditorLink,
+    pub editor: EditorHandle,
 }
 
 /// The program and the given code.
@@ -27,15 +27,15 @@ pub struct EditorPaneProps {
 pub fn EditorPane(props: &EditorPaneProps) -> Html {
     let TaskController { state, run, .. } = &props.controller;
     let dark = use_context::<Theme>().is_some_and(|theme| theme.dark);
-    let given_editor = use_memo((), |()| EditorLink::default());
+    let given_editor = use_memo((), |()| EditorHandle::default());
     let marks: Vec<EditorMark> =
-        state.runs.program_diagnostics().into_iter().filter_map(EditorMark::of).collect();
+        state.runs.program_diagnostics().into_iter().filter_map(EditorMark::from_diagnostic).collect();
     let on_event = {
         let (dispatch, run) = (state.dispatcher(), run.clone());
         Callback::from(move |event| match event {
-            EditorEvent::Edited(text) => dispatch.dispatch(Action::Edited(text)),
+            EditorEvent::Edited(text) => dispatch.dispatch(TaskAction::Edited(text)),
             EditorEvent::Run => run.emit(()),
-            EditorEvent::GoTo => dispatch.dispatch(Action::File(None)),
+            EditorEvent::GoTo => dispatch.dispatch(TaskAction::ShowFile(None)),
             EditorEvent::EditFunction(_) => {}
         })
     };
@@ -43,18 +43,18 @@ pub fn EditorPane(props: &EditorPaneProps) -> Html {
     html! {
         <section class="pane editor-pane" aria-label={say::TITLE}>
             <EditorBar key="bar" ..props.clone() />
-            <Functions key="functions" task={Rc::clone(&props.task)} controller={props.controller.clone()} link={props.link.clone()} />
+            <FunctionList key="functions" task={Rc::clone(&props.task)} controller={props.controller.clone()} editor={props.editor.clone()} />
             <div key="program" class="editor-file" hidden={given.is_some()}>
-                <Editor text={state.draft.text.clone()} label={say::LABEL} {dark} {marks} link={props.link.clone()}
+                <Editor text={state.draft.text.clone()} label={say::LABEL} {dark} {marks} editor={props.editor.clone()}
                     {on_event} />
             </div>
             if let Some(file) = given {
                 <div key={file.name.clone()} class="editor-file">
                     <Editor text={file.text.clone()} read_only=true label={say::given_label(&file.name)} {dark}
-                        marks={Vec::new()} link={(*given_editor).clone()} on_event={on_given_event(props, &file.text)} />
+                        marks={Vec::new()} editor={(*given_editor).clone()} on_event={on_given_event(props, &file.text)} />
                 </div>
             }
-            <EditorRemark key="remark" controller={props.controller.clone()} />
+            <EditorStatus key="remark" controller={props.controller.clone()} />
         </section>
     }
 }
@@ -66,17 +66,17 @@ fn on_given_event(props: &EditorPaneProps, given: &str) -> Callback<EditorEvent>
     Callback::from(move |event| match event {
         EditorEvent::EditFunction(name) => {
             let program = &props.controller.state.draft.text;
-            let known = source::definition(program, &name);
-            let line = if known.is_empty() {
+            let existing = source::definition(program, &name);
+            let line = if existing.is_empty() {
                 let copy = source::function_text(&given, &name).unwrap_or_default();
                 let before = program.trim_end();
                 let text = if before.is_empty() { copy } else { format!("{before}\n\n\n{copy}") };
-                props.link.replace(&text);
+                props.editor.replace(&text);
                 source::definition(&text, &name).start
             } else {
-                known.start
+                existing.start
             };
-            props.link.go_to(u32::try_from(line + 1).unwrap_or(1));
+            props.editor.go_to(u32::try_from(line + 1).unwrap_or(1));
         }
         EditorEvent::Run => props.controller.run.emit(()),
         EditorEvent::Edited(_) | EditorEvent::GoTo => {}
@@ -87,13 +87,14 @@ fn on_given_event(props: &EditorPaneProps, given: &str) -> Callback<EditorEvent>
 fn EditorBar(props: &EditorPaneProps) -> Html {
     let state = &props.controller.state;
     let reset = {
-        let (dispatch, link, starter) = (state.dispatcher(), props.link.clone(), props.task.starter.clone());
+        let (dispatch, editor, starter) =
+            (state.dispatcher(), props.editor.clone(), props.task.starter.clone());
         Callback::from(move |_: MouseEvent| {
-            link.replace(&starter);
-            dispatch.dispatch(Action::Reset);
+            editor.replace(&starter);
+            dispatch.dispatch(TaskAction::Reset);
         })
     };
-    let pristine = state.draft.text == props.task.starter;
+    let is_unchanged = state.draft.text == props.task.starter;
     html! {
         <header class="pane-head">
             if props.task.given.is_empty() {
@@ -103,8 +104,8 @@ fn EditorBar(props: &EditorPaneProps) -> Html {
             }
             <span class="pane-note" />
             <button type="button" class="button is-quiet is-small" data-test="reset-button" title={say::RESET_TITLE}
-                disabled={pristine} onclick={reset}>
-                <Icon sign={Sign::Reset} /><span>{ say::RESET }</span>
+                disabled={is_unchanged} onclick={reset}>
+                <Icon icon={IconKind::Reset} /><span>{ say::RESET }</span>
             </button>
         </header>
     }
@@ -116,10 +117,10 @@ fn FileTabs(props: &EditorPaneProps) -> Html {
     let state = &props.controller.state;
     let tab = |file: Option<usize>, name: String, title: &'static str| {
         let dispatch = state.dispatcher();
-        let press = Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::File(file)));
+        let on_click = Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::ShowFile(file)));
         html! {
             <button key={name.clone()} type="button" class="file-tab" {title} aria-pressed={(state.file == file).to_string()}
-                data-file={name.clone()} onclick={press}>{ name }</button>
+                data-file={name.clone()} onclick={on_click}>{ name }</button>
         }
     };
     let given = props.task.given.iter().enumerate();
@@ -133,11 +134,11 @@ fn FileTabs(props: &EditorPaneProps) -> Html {
 
 /// What the editor has to say, below it.
 #[component]
-fn EditorRemark(props: &RemarkProps) -> Html {
+fn EditorStatus(props: &EditorStatusProps) -> Html {
     let state = &props.controller.state;
-    let (class, message) = match state.remark {
+    let (class, message) = match state.notice {
         _ if state.file.is_some() => ("editor-remark", say::GIVEN_TITLE),
-        Some(Remark::Reset) => ("editor-remark", say::RESET_DONE),
+        Some(EditorNotice::Reset) => ("editor-remark", say::RESET_DONE),
         None if state.saved => ("editor-remark", say::SAVED),
         None => ("editor-remark is-raised", say::NOT_SAVED),
     };
@@ -145,6 +146,6 @@ fn EditorRemark(props: &RemarkProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct RemarkProps {
+struct EditorStatusProps {
     controller: TaskController,
 }

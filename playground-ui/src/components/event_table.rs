@@ -1,9 +1,9 @@
 //! The event table, the diagram's equal: everything that happened, in words. Only the rows in sight
 //! exist, so ten thousand events scroll like forty.
 
-use super::event_filter::EventFilter;
+use super::event_filter::FilterBar;
 use crate::hooks::TaskController;
-use crate::pages::task::{Action, RunViewAction, Shown};
+use crate::pages::task::{IndexedRun, RunViewAction, TaskAction};
 use crate::strings::task::view as say;
 use std::rc::Rc;
 use trace::{EventId, EventKind, StreamEvent, Time};
@@ -11,11 +11,11 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The height of a row, in pixels; the style sheet's `--row` must agree.
-const ROW: f64 = 28.0;
+const ROW_HEIGHT: f64 = 28.0;
 /// Rows kept above and below what is in sight.
-const ROWS_BEYOND: usize = 12;
+const OVERSCAN_ROWS: usize = 12;
 /// Rows of a page, for the keys that move by one.
-const ROWS_PAGE: i64 = 10;
+const PAGE_ROWS: i64 = 10;
 
 /// What the table needs.
 #[derive(Properties, PartialEq)]
@@ -23,12 +23,12 @@ pub struct EventTableProps {
     /// The task's state.
     pub controller: TaskController,
     /// The run.
-    pub shown: Shown,
+    pub run: IndexedRun,
 }
 
 /// What of the table is in sight: its first row, and how many.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Sight {
+struct VisibleRows {
     first: usize,
     count: usize,
 }
@@ -37,37 +37,37 @@ struct Sight {
 #[component]
 pub fn EventTable(props: &EventTableProps) -> Html {
     let run_view = &props.controller.state.run_view;
-    let rows = use_memo((props.shown.clone(), run_view.filter.clone()), |(shown, filter)| filter.rows(shown));
+    let rows = use_memo((props.run.clone(), run_view.filter.clone()), |(run, filter)| filter.rows(run));
     let (frame, canvas, window) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let sight = use_state(|| Sight { first: 0, count: 40 });
-    let scrolled = {
-        let (sight, frame) = (sight.clone(), frame.clone());
+    let visible = use_state(|| VisibleRows { first: 0, count: 40 });
+    let on_scroll = {
+        let (visible, frame) = (visible.clone(), frame.clone());
         Callback::from(move |_: Event| {
-            if let Some(now) = in_sight(&frame)
-                && now != *sight
+            if let Some(current) = visible_rows(&frame)
+                && current != *visible
             {
-                sight.set(now);
+                visible.set(current);
             }
         })
     };
-    let first = sight.first.saturating_sub(ROWS_BEYOND).min(rows.len());
-    let behind = (sight.first + sight.count + ROWS_BEYOND).min(rows.len());
+    let first = visible.first.saturating_sub(OVERSCAN_ROWS).min(rows.len());
+    let end = (visible.first + visible.count + OVERSCAN_ROWS).min(rows.len());
     use_layout(&canvas, &window, rows.len(), first);
-    use_following(&frame, run_view.event, &rows);
-    let total = props.shown.report.trace.events.len();
+    use_scroll_to_selection(&frame, run_view.selected, &rows);
+    let total = props.run.report.trace.events.len();
     html! {
         <div class="events" data-test="events">
-            <EventFilter key="filter" controller={props.controller.clone()} shown={props.shown.clone()} />
+            <FilterBar key="filter" controller={props.controller.clone()} run={props.run.clone()} />
             <div key="head" class="events-head" aria-hidden="true">
-                <span>{ say::WHEN }</span><span>{ say::WHO }</span><span>{ say::WHAT }</span>
-                <span class="figure">{ say::shown(rows.len(), total) }</span>
+                <span>{ say::COLUMN_TIME }</span><span>{ say::COLUMN_PROCESS }</span><span>{ say::COLUMN_EVENT }</span>
+                <span class="figure">{ say::event_count(rows.len(), total) }</span>
             </div>
             <div key="frame" ref={frame} class="events-frame" role="grid" tabindex="0" aria-label={say::TABLE}
-                aria-rowcount={rows.len().to_string()} aria-activedescendant={run_view.event.map(row_id)}
-                onscroll={scrolled} onkeydown={keys(props, &rows)}>
+                aria-rowcount={rows.len().to_string()} aria-activedescendant={run_view.selected.map(row_id)}
+                onscroll={on_scroll} onkeydown={keys_callback(props, &rows)}>
                 <div ref={canvas} class="events-canvas" role="presentation">
                     <div ref={window} class="events-window" role="rowgroup">
-                        { for (first..behind).map(|index| row(props, &rows, index)) }
+                        { for (first..end).map(|index| row(props, &rows, index)) }
                     </div>
                 </div>
                 if rows.is_empty() {
@@ -84,12 +84,12 @@ fn row_id(event: EventId) -> String {
 
 fn row(props: &EventTableProps, rows: &[EventId], index: usize) -> Html {
     let Some(id) = rows.get(index).copied() else { return Html::default() };
-    let describer = props.shown.describer();
+    let describer = props.run.describer();
     let Some(event) = describer.event(id) else { return Html::default() };
     let run_view = &props.controller.state.run_view;
-    let selected = run_view.event == Some(id);
+    let selected = run_view.selected == Some(id);
     let witness = run_view.witness.as_ref().is_some_and(|witness| witness.events.contains(&id));
-    let line = describer.line(id);
+    let summary = describer.summary(id);
     let class = classes!(
         "event",
         kind_class(&event.kind),
@@ -98,21 +98,21 @@ fn row(props: &EventTableProps, rows: &[EventId], index: usize) -> Html {
     );
     let select = {
         let dispatch = props.controller.state.dispatcher();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::RunView(RunViewAction::Select(id))))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::RunView(RunViewAction::Select(id))))
     };
     html! {
         <div key={id.0} id={row_id(id)} {class} role="row" aria-rowindex={(index + 1).to_string()}
             aria-selected={selected.to_string()} data-event={id.0.to_string()} data-witness={witness.to_string()}
             onclick={select}>
-            <span role="gridcell" class="event-time">{ ms(event.at) }</span>
-            <span role="gridcell" class="event-who">{ line.who }</span>
-            <span role="gridcell" class="event-what">{ line.what }</span>
+            <span role="gridcell" class="event-time">{ format_ms(event.at) }</span>
+            <span role="gridcell" class="event-who">{ summary.process }</span>
+            <span role="gridcell" class="event-what">{ summary.description }</span>
         </div>
     }
 }
 
 /// Milliseconds without their unit, which stands above the column.
-fn ms(at: Time) -> String {
+fn format_ms(at: Time) -> String {
     at.to_string().trim_end_matches(" ms").to_owned()
 }
 
@@ -148,11 +148,11 @@ const fn kind_class(kind: &EventKind) -> &'static str {
     }
 }
 
-fn in_sight(frame: &NodeRef) -> Option<Sight> {
+fn visible_rows(frame: &NodeRef) -> Option<VisibleRows> {
     let element = frame.cast::<HtmlElement>()?;
-    let first = (f64::from(element.scroll_top()) / ROW).floor().max(0.0) as usize;
-    let count = (f64::from(element.client_height()) / ROW).ceil().max(1.0) as usize + 1;
-    Some(Sight { first, count })
+    let first = (f64::from(element.scroll_top()) / ROW_HEIGHT).floor().max(0.0) as usize;
+    let count = (f64::from(element.client_height()) / ROW_HEIGHT).ceil().max(1.0) as usize + 1;
+    Some(VisibleRows { first, count })
 }
 
 /// Gives the canvas the height of all rows, and moves the few that exist to their place. Through the
@@ -167,40 +167,40 @@ fn use_layout(canvas: &NodeRef, window: &NodeRef, count: usize, first: usize) {
                 let _ = element.style().set_property(property, &format!("{value}px"));
             }
         };
-        set(&canvas, "height", *count as f64 * ROW);
-        set(&window, "top", *first as f64 * ROW);
+        set(&canvas, "height", *count as f64 * ROW_HEIGHT);
+        set(&window, "top", *first as f64 * ROW_HEIGHT);
     });
 }
 
 /// Scrolls to the selected event when it is not in sight.
 #[hook]
-fn use_following(frame: &NodeRef, selected: Option<EventId>, rows: &Rc<Vec<EventId>>) {
+fn use_scroll_to_selection(frame: &NodeRef, selected: Option<EventId>, rows: &Rc<Vec<EventId>>) {
     let frame = frame.clone();
     use_effect_with((selected, Rc::clone(rows)), move |(selected, rows)| {
         let index = selected.and_then(|event| rows.binary_search(&event).ok());
         if let (Some(element), Some(index)) = (frame.cast::<HtmlElement>(), index) {
             let (top, height) = (f64::from(element.scroll_top()), f64::from(element.client_height()));
-            let at = index as f64 * ROW;
-            if at < top || at + ROW > top + height {
-                element.set_scroll_top((at - height / 3.0).max(0.0) as i32);
+            let row_top = index as f64 * ROW_HEIGHT;
+            if row_top < top || row_top + ROW_HEIGHT > top + height {
+                element.set_scroll_top((row_top - height / 3.0).max(0.0) as i32);
             }
         }
     });
 }
 
-fn keys(props: &EventTableProps, rows: &Rc<Vec<EventId>>) -> Callback<KeyboardEvent> {
+fn keys_callback(props: &EventTableProps, rows: &Rc<Vec<EventId>>) -> Callback<KeyboardEvent> {
     let (dispatch, rows) = (props.controller.state.dispatcher(), Rc::clone(rows));
     Callback::from(move |event: KeyboardEvent| {
-        let by = match event.key().as_str() {
+        let delta = match event.key().as_str() {
             "ArrowDown" => 1,
             "ArrowUp" => -1,
-            "PageDown" => ROWS_PAGE,
-            "PageUp" => -ROWS_PAGE,
+            "PageDown" => PAGE_ROWS,
+            "PageUp" => -PAGE_ROWS,
             "Home" => -i64::from(u32::MAX),
             "End" => i64::from(u32::MAX),
             _ => return,
         };
         event.prevent_default();
-        dispatch.dispatch(Action::RunView(RunViewAction::Step(Rc::clone(&rows), by)));
+        dispatch.dispatch(TaskAction::RunView(RunViewAction::Step(Rc::clone(&rows), delta)));
     })
 }

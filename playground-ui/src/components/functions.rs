@@ -1,9 +1,9 @@
 //! The functions that the learner writes, each with a switch: it lets the reference solution run one of them, so that a
 //! learner can work on the others first.
 
-use crate::editor::EditorLink;
+use crate::editor::EditorHandle;
 use crate::hooks::TaskController;
-use crate::pages::task::Action;
+use crate::pages::task::TaskAction;
 use crate::strings::task::editor as say;
 use std::rc::Rc;
 use trace::protocol::Submission;
@@ -12,38 +12,38 @@ use yew::prelude::*;
 
 /// What the list needs.
 #[derive(Properties, PartialEq)]
-pub struct FunctionsProps {
+pub struct FunctionListProps {
     /// The task.
     pub task: Rc<Task>,
     /// Its state.
     pub controller: TaskController,
     /// The way to the editor.
-    pub link: EditorLink,
+    pub editor: EditorHandle,
 }
 
 /// The list; nothing where the learner writes no program of a node.
 #[component]
-pub fn Functions(props: &FunctionsProps) -> Html {
-    let is_offered = props.task.submission == Submission::Node && props.task.functions.len() > 1;
+pub fn FunctionList(props: &FunctionListProps) -> Html {
+    let can_use_reference = props.task.submission == Submission::Node && props.task.functions.len() > 1;
     let function = |name: &String| {
         let is_reference = props.controller.state.reference.contains(name);
-        let switch = {
+        let on_switch = {
             let (dispatch, name) = (props.controller.state.dispatcher(), name.clone());
-            Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Reference(name.clone())))
+            Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::ToggleReference(name.clone())))
         };
-        let go = {
-            let (link, line) =
-                (props.link.clone(), source::definition(&props.controller.state.draft.text, name).start);
-            Callback::from(move |_: MouseEvent| link.go_to(u32::try_from(line + 1).unwrap_or(1)))
+        let on_click = {
+            let (editor, line) =
+                (props.editor.clone(), source::definition(&props.controller.state.draft.text, name).start);
+            Callback::from(move |_: MouseEvent| editor.go_to(u32::try_from(line + 1).unwrap_or(1)))
         };
         html! {
             <li key={name.clone()}>
-                <button type="button" class="function-name" title={say::GO_TO_FUNCTION} onclick={go}>
+                <button type="button" class="function-name" title={say::GO_TO_FUNCTION} onclick={on_click}>
                     <code>{ format!("{name}()") }</code>
                 </button>
-                if is_offered {
+                if can_use_reference {
                     <button type="button" class="function-switch" data-reference={name.clone()} title={say::REFERENCE_TITLE}
-                        aria-label={say::use_reference(name)} aria-pressed={is_reference.to_string()} onclick={switch}>
+                        aria-label={say::use_reference(name)} aria-pressed={is_reference.to_string()} onclick={on_switch}>
                         { if is_reference { say::REFERENCE } else { say::YOURS } }
                     </button>
                 }

@@ -1,10 +1,10 @@
 //! The bar at the top of every page: where one is, the colours, help.
 
 use super::help::Help;
-use super::icon::{Icon, Sign};
-use crate::hooks::{Choice, Theme};
+use super::icon::{Icon, IconKind};
+use crate::hooks::{Theme, ThemeChoice};
 use crate::route::Route;
-use crate::strings::{self, frame};
+use crate::strings::{self, common};
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast as _;
 use web_sys::Element;
@@ -40,9 +40,9 @@ pub fn Header(props: &HeaderProps) -> Html {
             </Link<Route>>
             <div class="bar-middle">{ props.children.clone() }</div>
             <ThemeSwitch />
-            <button type="button" class="button is-quiet is-square" aria-label={frame::HELP} title={frame::HELP}
+            <button type="button" class="button is-quiet is-square" aria-label={common::HELP} title={common::HELP}
                 data-test="help-button" onclick={open}>
-                <Icon sign={Sign::Help} />
+                <Icon icon={IconKind::Help} />
             </button>
             <Help open={*help} on_close={close} />
         </header>
@@ -70,8 +70,8 @@ fn use_help_shortcut(help: &UseStateHandle<bool>) {
 }
 
 fn accepts_shortcuts(target: &Element) -> bool {
-    let inside = |selector| target.closest(selector).ok().flatten().is_some();
-    inside("[data-shortcuts]") && !inside("input, select, textarea")
+    let is_inside = |selector| target.closest(selector).ok().flatten().is_some();
+    is_inside("[data-shortcuts]") && !is_inside("input, select, textarea")
 }
 
 /// The playground's mark: two sides of a cluster, and the cut between them.
@@ -89,21 +89,21 @@ fn Logo() -> Html {
 #[component]
 fn ThemeSwitch() -> Html {
     let Some(theme) = use_context::<Theme>() else { return Html::default() };
-    let option = |choice: Choice| {
-        let (name, sign) = match choice {
-            Choice::Auto => (frame::THEME_AUTO, Sign::Auto),
-            Choice::Light => (frame::THEME_LIGHT, Sign::Sun),
-            Choice::Dark => (frame::THEME_DARK, Sign::Moon),
+    let option = |choice: ThemeChoice| {
+        let (name, icon) = match choice {
+            ThemeChoice::Auto => (common::THEME_AUTO, IconKind::Auto),
+            ThemeChoice::Light => (common::THEME_LIGHT, IconKind::Sun),
+            ThemeChoice::Dark => (common::THEME_DARK, IconKind::Moon),
         };
-        let choose = theme.choose.reform(move |_: MouseEvent| choice);
+        let on_click = theme.set_choice.reform(move |_: MouseEvent| choice);
         html! {
             <button key={choice.slug()} type="button" aria-pressed={(theme.choice == choice).to_string()}
-                aria-label={name} title={name} data-theme-choice={choice.slug()} onclick={choose}>
-                <Icon {sign} />
+                aria-label={name} title={name} data-theme-choice={choice.slug()} onclick={on_click}>
+                <Icon {icon} />
             </button>
         }
     };
     html! {
-        <div class="switch" role="group" aria-label={frame::THEME}>{ for Choice::ALL.map(option) }</div>
+        <div class="switch" role="group" aria-label={common::THEME}>{ for ThemeChoice::ALL.map(option) }</div>
     }
 }

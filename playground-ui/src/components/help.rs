@@ -16,12 +16,12 @@ pub struct HelpProps {
 /// The help dialog.
 #[component]
 pub fn Help(props: &HelpProps) -> Html {
-    let shortcut = |(keys, does): &(&'static str, &'static str)| {
-        html! { <div key={*keys}><dt><kbd>{ *keys }</kbd></dt><dd>{ *does }</dd></div> }
+    let shortcut = |(keys, description): &(&'static str, &'static str)| {
+        html! { <div key={*keys}><dt><kbd>{ *keys }</kbd></dt><dd>{ *description }</dd></div> }
     };
     html! {
-        <Dialog title={help::TITLE} open={props.open} on_close={props.on_close.clone()} test="help">
-            <h3>{ help::HOW }</h3>
+        <Dialog title={help::TITLE} open={props.open} on_close={props.on_close.clone()} test_id="help">
+            <h3>{ help::HOW_IT_WORKS }</h3>
             <ol class="help-steps">{ for help::STEPS.iter().map(|step| html! { <li key={*step}>{ *step }</li> }) }</ol>
             <h3>{ help::SHORTCUTS }</h3>
             <dl class="shortcuts">{ for help::KEYS.iter().map(shortcut) }</dl>

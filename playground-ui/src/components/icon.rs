@@ -5,10 +5,10 @@ use yew::prelude::*;
 
 /// Which sign.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Sign {
+pub enum IconKind {
     Play,
     Stop,
-    Die,
+    Random,
     Repeat,
     Pass,
     Fail,
@@ -18,7 +18,7 @@ pub enum Sign {
     Right,
     Plus,
     Minus,
-    Whole,
+    FitAll,
     Close,
     Help,
     Sun,
@@ -31,12 +31,12 @@ pub enum Sign {
     Pin,
 }
 
-impl Sign {
+impl IconKind {
     const fn path(self) -> &'static str {
         match self {
             Self::Play => "M5 3.2v9.6L12.5 8z",
             Self::Stop => "M4.5 4.5h7v7h-7z",
-            Self::Die => "M3 5l5-2.5L13 5v6l-5 2.5L3 11zM3 5l5 2.5L13 5M8 7.5v6",
+            Self::Random => "M3 5l5-2.5L13 5v6l-5 2.5L3 11zM3 5l5 2.5L13 5M8 7.5v6",
             Self::Repeat => "M12.5 8a4.5 4.5 0 1 1-1.4-3.3M12.5 2.5v3h-3",
             Self::Pass => "M3.5 8.5l3 3 6-7",
             Self::Fail => "M4 4l8 8M12 4l-8 8",
@@ -46,7 +46,7 @@ impl Sign {
             Self::Right => "M6 3.5L10.500 8 6 12.5",
             Self::Plus => "M8 3.5v9M3.5 8h9",
             Self::Minus => "M3.5 8h9",
-            Self::Whole => {
+            Self::FitAll => {
                 "M2.500 4v8M13.500 4v8M5 8h6M6.5 6.2L4.700 8l1.8 1.800M9.5 6.2L11.300 8l-1.8 1.800"
             }
             Self::Close => "M4 4l8 8M12 4l-8 8",
@@ -79,14 +79,14 @@ impl Sign {
 #[derive(Properties, PartialEq)]
 pub struct IconProps {
     /// The sign.
-    pub sign: Sign,
+    pub icon: IconKind,
 }
 
 /// A sign.
 #[component]
 pub fn Icon(props: &IconProps) -> Html {
-    let class = if props.sign.is_filled() { "icon is-filled" } else { "icon" };
+    let class = if props.icon.is_filled() { "icon is-filled" } else { "icon" };
     html! {
-        <svg {class} viewBox="0 0 16 16" aria-hidden="true" focusable="false"><path d={props.sign.path()} /></svg>
+        <svg {class} viewBox="0 0 16 16" aria-hidden="true" focusable="false"><path d={props.icon.path()} /></svg>
     }
 }

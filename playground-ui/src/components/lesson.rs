@@ -1,16 +1,16 @@
 //! The lesson's column: the story, the hints, the solution for those who mean it, the sources.
 
 use super::SourceList;
-use super::code::Code;
+use super::code::CodeBlock;
 use super::copy::CopyButton;
 use super::dialog::Dialog;
-use super::icon::{Icon, Sign};
-use crate::editor::EditorLink;
-use crate::hooks::{HEADING, TaskController};
+use super::icon::{Icon, IconKind};
+use crate::editor::EditorHandle;
+use crate::hooks::{HEADING_ID, TaskController};
 use crate::markdown;
-use crate::pages::task::{Action, Solution};
+use crate::pages::task::{SolutionVisibility, TaskAction};
 use crate::strings::task::lesson as say;
-use crate::strings::{frame, home};
+use crate::strings::{common, home};
 use std::rc::Rc;
 use tracks::Task;
 use yew::prelude::*;
@@ -23,7 +23,7 @@ pub struct LessonProps {
     /// Its state.
     pub controller: TaskController,
     /// The way to the editor.
-    pub link: EditorLink,
+    pub editor: EditorHandle,
 }
 
 /// The lesson.
@@ -37,17 +37,17 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 <span>{ home::level_short(task.card.level) }</span>
                 <span>{ home::minutes(task.card.minutes) }</span>
                 if props.controller.state.progress.is_solved() {
-                    <span class="state is-solved"><Icon sign={Sign::Pass} />
-                        { home::solved_on(props.controller.state.progress.seeds) }</span>
+                    <span class="state is-solved"><Icon icon={IconKind::Pass} />
+                        { home::solved_with(props.controller.state.progress.seeds) }</span>
                 }
             </p>
-            <h1 key="title" tabindex="-1" id={HEADING}>{ task.card.title.clone() }</h1>
+            <h1 key="title" tabindex="-1" id={HEADING_ID}>{ task.card.title.clone() }</h1>
             <ul key="concepts" class="concepts" aria-label={say::CONCEPTS}>
                 { for task.concepts.iter().map(|concept| html! { <li key={concept.clone()}>{ concept.clone() }</li> }) }
             </ul>
             <div key="text" class="prose">{ (*text).clone() }</div>
-            <Hints key="hints" task={Rc::clone(task)} controller={props.controller.clone()} link={props.link.clone()} />
-            <SolutionSection key="solution" task={Rc::clone(task)} controller={props.controller.clone()} link={props.link.clone()} />
+            <Hints key="hints" task={Rc::clone(task)} controller={props.controller.clone()} editor={props.editor.clone()} />
+            <SolutionSection key="solution" task={Rc::clone(task)} controller={props.controller.clone()} editor={props.editor.clone()} />
             <section key="sources" class="lesson-part" aria-label={say::SOURCES} hidden={task.cites.is_empty()}>
                 <h2>{ say::SOURCES }</h2>
                 <SourceList list={task.cites.clone()} />
@@ -66,13 +66,13 @@ fn without_title(lesson: &str) -> &str {
 
 #[component]
 fn Hints(props: &LessonProps) -> Html {
-    let (hints, shown) = (&props.task.hints, props.controller.state.hints);
+    let (hints, revealed) = (&props.task.hints, props.controller.state.hints_revealed);
     if hints.is_empty() {
         return Html::default();
     }
-    let another = {
+    let on_click = {
         let dispatch = props.controller.state.dispatcher();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Hint))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::RevealHint))
     };
     let hint = |(index, text): (usize, &String)| {
         html! {
@@ -85,10 +85,10 @@ fn Hints(props: &LessonProps) -> Html {
     html! {
         <section class="lesson-part" aria-label={say::HINTS}>
             <h2>{ say::HINTS }</h2>
-            <ol class="hints" aria-live="polite">{ for hints.iter().enumerate().take(shown).map(hint) }</ol>
-            if shown < hints.len() {
-                <button type="button" class="button" data-test="hint-button" onclick={another}>
-                    { if shown == 0 { say::HINT_FIRST } else { say::HINT_NEXT } }
+            <ol class="hints" aria-live="polite">{ for hints.iter().enumerate().take(revealed).map(hint) }</ol>
+            if revealed < hints.len() {
+                <button type="button" class="button" data-test="hint-button" onclick={on_click}>
+                    { if revealed == 0 { say::HINT_FIRST } else { say::HINT_NEXT } }
                 </button>
             }
         </section>
@@ -98,32 +98,32 @@ fn Hints(props: &LessonProps) -> Html {
 #[component]
 fn SolutionSection(props: &LessonProps) -> Html {
     let solution = props.controller.state.solution;
-    let set = |next: Solution| {
+    let set = |next: SolutionVisibility| {
         let dispatch = props.controller.state.dispatcher();
-        Callback::from(move |()| dispatch.dispatch(Action::Solution(next)))
+        Callback::from(move |()| dispatch.dispatch(TaskAction::SetSolution(next)))
     };
-    let click = |next: Solution| set(next).reform(|_: MouseEvent| ());
-    let shown = solution == Solution::Shown;
-    let (word, next) = if shown {
-        (say::SOLUTION_HIDE, Solution::Hidden)
+    let click = |next: SolutionVisibility| set(next).reform(|_: MouseEvent| ());
+    let is_shown = solution == SolutionVisibility::Shown;
+    let (label, next) = if is_shown {
+        (say::SOLUTION_HIDE, SolutionVisibility::Hidden)
     } else {
-        (say::SOLUTION_SHOW, Solution::Confirming)
+        (say::SOLUTION_SHOW, SolutionVisibility::Confirming)
     };
     html! {
         <section class="lesson-part" aria-label={say::SOLUTION}>
             <h2>{ say::SOLUTION }</h2>
-            <button type="button" class="button" data-test="solution-button" aria-expanded={shown.to_string()}
-                onclick={click(next)}><Icon sign={Sign::Eye} /><span>{ word }</span></button>
-            if shown {
+            <button type="button" class="button" data-test="solution-button" aria-expanded={is_shown.to_string()}
+                onclick={click(next)}><Icon icon={IconKind::Eye} /><span>{ label }</span></button>
+            if is_shown {
                 <SolutionText key="text" ..props.clone() />
             }
-            <Dialog key="ask" title={say::SOLUTION_CONFIRM_TITLE} open={solution == Solution::Confirming} test="solution-dialog"
-                on_close={closing(&props.controller)}>
-                <p>{ say::SOLUTION_WARN }</p>
+            <Dialog key="ask" title={say::SOLUTION_CONFIRM_TITLE} open={solution == SolutionVisibility::Confirming} test_id="solution-dialog"
+                on_close={close_callback(&props.controller)}>
+                <p>{ say::SOLUTION_WARNING }</p>
                 <p class="dialog-buttons">
-                    <button type="button" class="button" onclick={click(Solution::Hidden)}>{ frame::CANCEL }</button>
+                    <button type="button" class="button" onclick={click(SolutionVisibility::Hidden)}>{ common::CANCEL }</button>
                     <button type="button" class="button is-primary" data-test="solution-yes"
-                        onclick={click(Solution::Shown)}>{ say::SOLUTION_YES }</button>
+                        onclick={click(SolutionVisibility::Shown)}>{ say::SOLUTION_CONFIRM }</button>
                 </p>
             </Dialog>
         </section>
@@ -131,32 +131,32 @@ fn SolutionSection(props: &LessonProps) -> Html {
 }
 
 /// Closing the question without an answer means no; after an answer it means nothing.
-fn closing(controller: &TaskController) -> Callback<()> {
+fn close_callback(controller: &TaskController) -> Callback<()> {
     let (dispatch, solution) = (controller.state.dispatcher(), controller.state.solution);
     Callback::from(move |()| {
-        if solution == Solution::Confirming {
-            dispatch.dispatch(Action::Solution(Solution::Hidden));
+        if solution == SolutionVisibility::Confirming {
+            dispatch.dispatch(TaskAction::SetSolution(SolutionVisibility::Hidden));
         }
     })
 }
 
 #[component]
 fn SolutionText(props: &LessonProps) -> Html {
-    let take = {
-        let (link, solution, dispatch) =
-            (props.link.clone(), props.task.solution.clone(), props.controller.state.dispatcher());
+    let on_replace = {
+        let (editor, solution, dispatch) =
+            (props.editor.clone(), props.task.solution.clone(), props.controller.state.dispatcher());
         Callback::from(move |_: MouseEvent| {
-            link.replace(&solution);
-            dispatch.dispatch(Action::RemarkRead);
+            editor.replace(&solution);
+            dispatch.dispatch(TaskAction::DismissNotice);
         })
     };
     html! {
         <div class="solution" data-test="solution">
-            <Code text={props.task.solution.clone()} python=true />
+            <CodeBlock text={props.task.solution.clone()} python=true />
             <p class="solution-buttons">
                 <CopyButton text={props.task.solution.clone()} label={say::COPY} />
-                <button type="button" class="button is-small" data-test="solution-take" onclick={take}>
-                    { say::SOLUTION_TAKE }
+                <button type="button" class="button is-small" data-test="solution-take" onclick={on_replace}>
+                    { say::SOLUTION_APPLY }
                 </button>
             </p>
         </div>

@@ -1,7 +1,6 @@
 //! What pages are put together from. Each is a function of its properties and of the state it is
 //! handed; none fetches, runs or keeps anything by itself.
 
-mod alike;
 mod check;
 mod code;
 mod copy;
@@ -27,17 +26,18 @@ mod run_bar;
 mod run_view;
 mod scenario;
 mod scene;
+mod similar_mistakes;
 mod sources;
 mod splitter;
 mod statistics;
-mod trade;
+mod tradeoff;
 
-pub use code::Code;
+pub use code::CodeBlock;
 pub use editor_pane::EditorPane;
 pub use header::Header;
-pub use icon::{Icon, Sign};
+pub use icon::{Icon, IconKind};
 pub use lesson::Lesson;
-pub use notice::{Grade, Notice};
+pub use notice::{Notice, NoticeLevel};
 pub use results::Results;
 pub use run_bar::RunBar;
 pub use run_view::RunView;

@@ -2,7 +2,7 @@
 //! messages have the choice.
 
 use crate::hooks::TaskController;
-use crate::pages::task::Action;
+use crate::pages::task::TaskAction;
 use crate::strings::task::node_programs as say;
 use trace::protocol::NodePrograms;
 use web_sys::HtmlSelectElement;
@@ -24,23 +24,23 @@ pub fn NodeProgramsSelect(props: &NodeProgramsSelectProps) -> Html {
         return Html::default();
     }
     let choices = choices(&props.modules);
-    let chosen =
+    let selected_index =
         choices.iter().position(|choice| *choice == props.controller.state.node_programs).unwrap_or_default();
-    let choose = {
+    let on_select = {
         let (dispatch, choices) = (props.controller.state.dispatcher(), choices.clone());
         Callback::from(move |event: Event| {
             let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             let choice = usize::try_from(index).ok().and_then(|index| choices.get(index));
-            dispatch.dispatch(Action::SetNodePrograms(choice.cloned().unwrap_or_default()));
+            dispatch.dispatch(TaskAction::SetNodePrograms(choice.cloned().unwrap_or_default()));
         })
     };
     let option = |(index, choice): (usize, &NodePrograms)| {
-        html! { <option key={index} selected={index == chosen}>{ words(choice) }</option> }
+        html! { <option key={index} selected={index == selected_index}>{ option_label(choice) }</option> }
     };
     html! {
         <div class="company">
             <label for="company" title={say::TITLE}>{ say::LABEL }</label>
-            <select id="company" class="field" data-test="company" onchange={choose}>
+            <select id="company" class="field" data-test="company" onchange={on_select}>
                 { for choices.iter().enumerate().map(option) }
             </select>
         </div>
@@ -48,13 +48,14 @@ pub fn NodeProgramsSelect(props: &NodeProgramsSelectProps) -> Html {
 }
 
 fn choices(modules: &[String]) -> Vec<NodePrograms> {
-    let of = |module: &String| [NodePrograms::Mixed(module.clone()), NodePrograms::Module(module.clone())];
-    std::iter::once(NodePrograms::Learner).chain(modules.iter().flat_map(of)).collect()
+    let choices_for =
+        |module: &String| [NodePrograms::Mixed(module.clone()), NodePrograms::Module(module.clone())];
+    std::iter::once(NodePrograms::Learner).chain(modules.iter().flat_map(choices_for)).collect()
 }
 
-fn words(node_programs: &NodePrograms) -> String {
+fn option_label(node_programs: &NodePrograms) -> String {
     match node_programs {
-        NodePrograms::Learner => say::NOBODY.to_owned(),
+        NodePrograms::Learner => say::LEARNER_ONLY.to_owned(),
         NodePrograms::Mixed(module) => say::half(module),
         NodePrograms::Module(module) => say::all(module),
     }

@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 /// How grave it is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Grade {
+pub enum NoticeLevel {
     /// Worth knowing.
-    Plain,
+    Info,
     /// Something needs attention.
     Warning,
     /// Something went wrong.
@@ -17,7 +17,7 @@ pub enum Grade {
 #[derive(Properties, PartialEq)]
 pub struct NoticeProps {
     /// How grave it is.
-    pub grade: Grade,
+    pub level: NoticeLevel,
     /// What happened.
     pub title: AttrValue,
     /// What to do, and buttons to do it.
@@ -25,19 +25,19 @@ pub struct NoticeProps {
     pub children: Html,
     /// Its name for tests.
     #[prop_or_default]
-    pub test: AttrValue,
+    pub test_id: AttrValue,
 }
 
 /// A message.
 #[component]
 pub fn Notice(props: &NoticeProps) -> Html {
-    let (class, role) = match props.grade {
-        Grade::Plain => ("notice", "status"),
-        Grade::Warning => ("notice is-warning", "status"),
-        Grade::Error => ("notice is-error", "alert"),
+    let (class, role) = match props.level {
+        NoticeLevel::Info => ("notice", "status"),
+        NoticeLevel::Warning => ("notice is-warning", "status"),
+        NoticeLevel::Error => ("notice is-error", "alert"),
     };
     html! {
-        <div {class} {role} data-test={props.test.clone()}>
+        <div {class} {role} data-test={props.test_id.clone()}>
             <p class="notice-title">{ props.title.clone() }</p>
             { props.children.clone() }
         </div>

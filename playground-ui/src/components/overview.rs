@@ -1,8 +1,8 @@
 //! The whole run in one strip above the diagram, with the window that the diagram shows.
 
-use super::diagram::GUTTER;
+use super::diagram::GUTTER_WIDTH;
 use crate::hooks::{TaskController, use_width};
-use crate::pages::task::{Action, Move, RunViewAction};
+use crate::pages::task::{RunViewAction, TaskAction, ViewportChange};
 use crate::strings::task::view as say;
 use picture::{Overview, overview};
 use wasm_bindgen::JsCast as _;
@@ -23,32 +23,32 @@ pub struct OverviewProps {
 #[component]
 pub fn OverviewStrip(props: &OverviewProps) -> Html {
     let node = use_node_ref();
-    let width = (use_width(&node, 640.0) - GUTTER).max(120.0);
+    let width = (use_width(&node, 640.0) - GUTTER_WIDTH).max(120.0);
     let run_view = &props.controller.state.run_view;
     let witness = run_view.witness.as_ref().map(|witness| witness.events.clone());
-    let needed = (run_view.shown.clone(), run_view.view, witness, width);
-    let strip = use_memo(needed, |(shown, view, witness, width)| {
-        let (Some(shown), Some(view)) = (shown, view) else { return Overview::default() };
+    let dependencies = (run_view.run.clone(), run_view.viewport, witness, width);
+    let strip = use_memo(dependencies, |(run, viewport, witness, width)| {
+        let (Some(run), Some(viewport)) = (run, viewport) else { return Overview::default() };
         let witness = witness.as_deref().unwrap_or_default();
-        overview(&shown.report.trace, &shown.trace_index, view, witness, (*width, HEIGHT))
+        overview(&run.report.trace, &run.trace_index, viewport, witness, (*width, HEIGHT))
     });
-    let press = {
+    let on_pointer = {
         let dispatch = props.controller.state.dispatcher();
         Callback::from(move |event: PointerEvent| {
-            let held = event.buttons() == 1 || event.type_() == "pointerdown";
+            let is_pressed = event.buttons() == 1 || event.type_() == "pointerdown";
             let target = event.current_target().and_then(|target| target.dyn_into::<Element>().ok());
-            if let (true, Some(target)) = (held, target) {
-                let x = f64::from(event.client_x()) - target.get_bounding_client_rect().left() - GUTTER;
-                dispatch.dispatch(Action::RunView(RunViewAction::Move(Move::Centre(
+            if let (true, Some(target)) = (is_pressed, target) {
+                let x = f64::from(event.client_x()) - target.get_bounding_client_rect().left() - GUTTER_WIDTH;
+                dispatch.dispatch(TaskAction::RunView(RunViewAction::Move(ViewportChange::Centre(
                     (x / width).clamp(0.0, 1.0),
                 ))));
             }
         })
     };
     html! {
-        <div ref={node} class="overview" title={say::OVERVIEW} onpointerdown={press.clone()} onpointermove={press}>
-            <svg width={(GUTTER + width).to_string()} height={HEIGHT.to_string()} aria-hidden="true" focusable="false">
-                <svg x={GUTTER.to_string()} width={width.to_string()} height={HEIGHT.to_string()}>{ shapes(&strip) }</svg>
+        <div ref={node} class="overview" title={say::OVERVIEW} onpointerdown={on_pointer.clone()} onpointermove={on_pointer}>
+            <svg width={(GUTTER_WIDTH + width).to_string()} height={HEIGHT.to_string()} aria-hidden="true" focusable="false">
+                <svg x={GUTTER_WIDTH.to_string()} width={width.to_string()} height={HEIGHT.to_string()}>{ shapes(&strip) }</svg>
             </svg>
         </div>
     }

@@ -1,17 +1,17 @@
 //! What came out: every scenario with its checks, and before the first run what will be demanded.
 
-use super::alike::Alike;
 use super::diagnostics::Diagnostics;
-use super::icon::{Icon, Sign};
-use super::notice::{Grade, Notice};
-use super::scenario::{Scenario, ScenarioBefore};
-use crate::editor::EditorLink;
+use super::icon::{Icon, IconKind};
+use super::notice::{Notice, NoticeLevel};
+use super::scenario::{ScenarioPreview, ScenarioRow};
+use super::similar_mistakes::SimilarMistakes;
+use crate::editor::EditorHandle;
 use crate::hooks::TaskController;
-use crate::pages::task::{Action, Order, RunStatus, Runs, Status};
+use crate::pages::task::{RunConfig, RunResults, RunStatus, ScenarioStatus, TaskAction};
 use crate::route::Route;
-use crate::strings::frame;
-use crate::strings::task::{self, ends, node_programs, results as say, run};
-use crate::supervisor::End;
+use crate::strings::common;
+use crate::strings::task::{self, node_programs, outcomes, results as say, run};
+use crate::supervisor::JobOutcome;
 use std::rc::Rc;
 use trace::Origin;
 use trace::protocol::Submission;
@@ -27,7 +27,7 @@ pub struct ResultsProps {
     /// Its state.
     pub controller: TaskController,
     /// The way to the editor.
-    pub link: EditorLink,
+    pub editor: EditorHandle,
     /// Brings the run into view.
     pub on_show: Callback<()>,
     /// The task after this one.
@@ -38,19 +38,19 @@ pub struct ResultsProps {
 #[component]
 pub fn Results(props: &ResultsProps) -> Html {
     let runs = &props.controller.state.runs;
-    let before = runs.status == RunStatus::Idle;
+    let is_idle = runs.status == RunStatus::Idle;
     html! {
         <section class="pane results" aria-label={say::TITLE} data-test="results">
             <header key="head" class="pane-head">
-                <h2>{ if before { say::BEFORE } else { say::TITLE } }</h2>
-                <Tally runs={runs.clone()} />
+                <h2>{ if is_idle { say::REQUIREMENTS } else { say::TITLE } }</h2>
+                <StatusCounts runs={runs.clone()} />
             </header>
             <div key="body" class="results-body" tabindex="0" role="group" aria-label={say::LIST}>
                 <div key="notices" class="results-notices"><Notices ..props.clone() /></div>
-                if before {
-                    <Before key="before" task={Rc::clone(&props.task)} runs={runs.clone()} />
+                if is_idle {
+                    <Requirements key="before" task={Rc::clone(&props.task)} runs={runs.clone()} />
                 } else {
-                    <Scenarios key="scenarios" ..props.clone() />
+                    <ScenarioList key="scenarios" ..props.clone() />
                 }
             </div>
             <p key="live" class="for-ears" role="status">{ announcement(runs) }</p>
@@ -58,60 +58,62 @@ pub fn Results(props: &ResultsProps) -> Html {
     }
 }
 
-fn announcement(runs: &Runs) -> String {
+fn announcement(runs: &RunResults) -> String {
     match runs.status {
-        RunStatus::Over { end: End::Done, .. } if runs.unloadable.is_empty() => say::announcement(
-            runs.count(Status::Passed),
-            runs.count(Status::Failed),
-            runs.count(Status::Unknown),
-        ),
+        RunStatus::Finished { outcome: JobOutcome::Completed, .. } if runs.load_errors.is_empty() => {
+            say::announcement(
+                runs.count(ScenarioStatus::Passed),
+                runs.count(ScenarioStatus::Failed),
+                runs.count(ScenarioStatus::Unknown),
+            )
+        }
         _ => String::new(),
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct TallyProps {
-    runs: Runs,
+struct StatusCountsProps {
+    runs: RunResults,
 }
 
 /// How many scenarios pass and fail, in figures.
 #[component]
-fn Tally(props: &TallyProps) -> Html {
-    let figure = |(status, sign, class, word): (Status, Sign, &'static str, &'static str)| {
+fn StatusCounts(props: &StatusCountsProps) -> Html {
+    let badge = |(status, icon, class, label): (ScenarioStatus, IconKind, &'static str, &'static str)| {
         let count = props.runs.count(status);
         (count > 0).then(|| {
-            html! { <span key={class} class={classes!("tally", class)}><Icon {sign} />{ format!("{count} {word}") }</span> }
+            html! { <span key={class} class={classes!("tally", class)}><Icon {icon} />{ format!("{count} {label}") }</span> }
         })
     };
-    let figures = [
-        (Status::Passed, Sign::Pass, "is-pass", say::PASS),
-        (Status::Failed, Sign::Fail, "is-fail", say::FAIL),
-        (Status::Unknown, Sign::Unknown, "is-unknown", say::UNKNOWN),
+    let badges = [
+        (ScenarioStatus::Passed, IconKind::Pass, "is-pass", say::PASS),
+        (ScenarioStatus::Failed, IconKind::Fail, "is-fail", say::FAIL),
+        (ScenarioStatus::Unknown, IconKind::Unknown, "is-unknown", say::UNKNOWN),
     ];
-    html! { <p class="tallies" aria-hidden="true">{ for figures.into_iter().filter_map(figure) }</p> }
+    html! { <p class="tallies" aria-hidden="true">{ for badges.into_iter().filter_map(badge) }</p> }
 }
 
 /// What is demanded, before anything has run.
 #[component]
-fn Before(props: &BeforeProps) -> Html {
-    let check = |(name, sentence): &(String, String)| {
-        html! { <li key={name.clone()}><code>{ name.clone() }</code><span>{ sentence.clone() }</span></li> }
+fn Requirements(props: &RequirementsProps) -> Html {
+    let check = |(name, description): &(String, String)| {
+        html! { <li key={name.clone()}><code>{ name.clone() }</code><span>{ description.clone() }</span></li> }
     };
-    let before = match props.task.submission {
+    let introduction = match props.task.submission {
         Submission::Node => say::PROGRAM_INTRO,
         Submission::FaultSchedule => say::FAULT_SCHEDULE_INTRO,
     };
     html! {
         <div class="before">
-            <p class="quiet">{ before }</p>
+            <p class="quiet">{ introduction }</p>
             <ul class="demands" data-test="demands">{ for props.task.checks.iter().map(check) }</ul>
             <h3>{ say::SCENARIOS }</h3>
-            if props.runs.tried.is_empty() {
+            if props.runs.scenarios.is_empty() {
                 <p class="quiet">{ say::SCENARIOS_LOADING }</p>
             } else {
                 <ol class="scenarios">
-                    { for props.runs.tried.iter().map(|tried| html! {
-                        <ScenarioBefore key={tried.info.name.clone()} info={tried.info.clone()} />
+                    { for props.runs.scenarios.iter().map(|result| html! {
+                        <ScenarioPreview key={result.info.name.clone()} info={result.info.clone()} />
                     }) }
                 </ol>
             }
@@ -120,22 +122,22 @@ fn Before(props: &BeforeProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct BeforeProps {
+struct RequirementsProps {
     task: Rc<Task>,
-    runs: Runs,
+    runs: RunResults,
 }
 
 #[component]
-fn Scenarios(props: &ResultsProps) -> Html {
-    let shown = props.controller.state.run_view.shown.as_ref();
-    let row = |tried: &crate::pages::task::Tried| {
-        let selected = shown.is_some_and(|shown| shown.report.scenario == tried.info.name);
+fn ScenarioList(props: &ResultsProps) -> Html {
+    let run = props.controller.state.run_view.run.as_ref();
+    let row = |result: &crate::pages::task::ScenarioResult| {
+        let selected = run.is_some_and(|run| run.report.scenario == result.info.name);
         html! {
-            <Scenario key={tried.info.name.clone()} task={Rc::clone(&props.task)} tried={tried.clone()} {selected}
-                controller={props.controller.clone()} link={props.link.clone()} on_show={props.on_show.clone()} />
+            <ScenarioRow key={result.info.name.clone()} task={Rc::clone(&props.task)} result={result.clone()} {selected}
+                controller={props.controller.clone()} editor={props.editor.clone()} on_show={props.on_show.clone()} />
         }
     };
-    html! { <ol class="scenarios">{ for props.controller.state.runs.tried.iter().map(row) }</ol> }
+    html! { <ol class="scenarios">{ for props.controller.state.runs.scenarios.iter().map(row) }</ol> }
 }
 
 /// Whatever concerns the run as a whole.
@@ -143,16 +145,16 @@ fn Scenarios(props: &ResultsProps) -> Html {
 fn Notices(props: &ResultsProps) -> Html {
     let state = &props.controller.state;
     let runs = &state.runs;
-    let passed = matches!(runs.status, RunStatus::Over { end: End::Done, passed: true });
-    let own = runs.order.as_ref().is_some_and(Order::is_own);
+    let passed = matches!(runs.status, RunStatus::Finished { outcome: JobOutcome::Completed, passed: true });
+    let is_unassisted = runs.config.as_ref().is_some_and(RunConfig::is_unassisted);
     let wait = {
         let dispatch = state.dispatcher();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::Wait))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::KeepWaiting))
     };
     html! {
         <>
-            if runs.slow {
-                <Notice key="slow" grade={Grade::Warning} title={run::SLOW} test="slow-notice">
+            if runs.is_slow {
+                <Notice key="slow" level={NoticeLevel::Warning} title={run::SLOW} test_id="slow-notice">
                     <p class="notice-buttons">
                         <button type="button" class="button is-small" onclick={props.controller.stop.reform(|_: MouseEvent| ())}>
                             { run::STOP }
@@ -161,27 +163,27 @@ fn Notices(props: &ResultsProps) -> Html {
                     </p>
                 </Notice>
             }
-            if let RunStatus::Over { end, .. } = &runs.status {
-                <OutcomeNotice key="ending" end={end.clone()} seed={runs.order.as_ref().map_or(0, |order| order.seed)} />
+            if let RunStatus::Finished { outcome, .. } = &runs.status {
+                <OutcomeNotice key="ending" outcome={outcome.clone()} seed={runs.config.as_ref().map_or(0, |config| config.seed)} />
             }
-            <Alike key="alike" task={Rc::clone(&props.task)} runs={runs.clone()} />
-            if passed && !own {
-                <Notice key="held" grade={Grade::Plain} title={held(runs.order.as_ref())} test="held-in-company" />
+            <SimilarMistakes key="alike" task={Rc::clone(&props.task)} runs={runs.clone()} />
+            if passed && !is_unassisted {
+                <Notice key="held" level={NoticeLevel::Info} title={assisted_pass_message(runs.config.as_ref())} test_id="held-in-company" />
             }
-            if passed && own {
+            if passed && is_unassisted {
                 <div key="solved" class="notice is-solved" data-test="solved">
-                    <Icon sign={Sign::Pass} />
+                    <Icon icon={IconKind::Pass} />
                     <p><strong>{ say::SOLVED }</strong>{ " " }{ say::SOLVED_DETAIL }</p>
                     if let Some((to, title)) = &props.next {
                         <Link<Route> to={to.clone()} classes="button is-small">
-                            { task::NEXT_SHORT }{ ": " }{ title.clone() }<Icon sign={Sign::Right} />
+                            { task::NEXT_SHORT }{ ": " }{ title.clone() }<Icon icon={IconKind::Right} />
                         </Link<Route>>
                     }
                 </div>
             }
-            if let Some(first) = runs.unloadable.first() {
-                <Notice key="unloadable" grade={Grade::Error} title={unloadable_title(first.origin)} test="unloadable">
-                    <Diagnostics list={runs.unloadable.clone()} link={props.link.clone()} />
+            if let Some(first) = runs.load_errors.first() {
+                <Notice key="unloadable" level={NoticeLevel::Error} title={load_error_title(first.origin)} test_id="unloadable">
+                    <Diagnostics list={runs.load_errors.clone()} editor={props.editor.clone()} />
                 </Notice>
             }
         </>
@@ -189,22 +191,22 @@ fn Notices(props: &ResultsProps) -> Html {
 }
 
 /// What to say of a run that passed without solving the task.
-fn held(order: Option<&Order>) -> &'static str {
-    let by_reference = order.is_some_and(|order| !order.reference.is_empty());
-    if by_reference { node_programs::HELD_BY_REFERENCE } else { node_programs::HELD }
+fn assisted_pass_message(config: Option<&RunConfig>) -> &'static str {
+    let uses_reference = config.is_some_and(|config| !config.reference.is_empty());
+    if uses_reference { node_programs::PASSED_WITH_REFERENCE } else { node_programs::PASSED_WITH_MODULES }
 }
 
-const fn unloadable_title(origin: Origin) -> &'static str {
+const fn load_error_title(origin: Origin) -> &'static str {
     match origin {
-        Origin::Program => say::PROGRAM_BROKEN,
-        Origin::Scenario => say::SCENARIO_BROKEN,
-        Origin::Playground => say::PLAYGROUND_BROKEN,
+        Origin::Program => say::PROGRAM_ERROR,
+        Origin::Scenario => say::SCENARIO_ERROR,
+        Origin::Playground => say::INTERNAL_ERROR,
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct OutcomeNoticeProps {
-    end: End,
+    outcome: JobOutcome,
     seed: u64,
 }
 
@@ -212,15 +214,15 @@ struct OutcomeNoticeProps {
 #[component]
 fn OutcomeNotice(props: &OutcomeNoticeProps) -> Html {
     let owned = |(title, advice): (&str, &str)| (title.to_owned(), advice.to_owned());
-    let (grade, (title, advice)) = match &props.end {
-        End::Done => return Html::default(),
-        End::Stopped => (Grade::Plain, owned(ends::STOPPED)),
-        End::TooLong => (Grade::Error, owned(ends::TOO_LONG)),
-        End::OutOfMemory => (Grade::Error, owned(ends::OUT_OF_MEMORY)),
-        End::TooDeep => (Grade::Error, owned(ends::TOO_DEEP)),
-        End::Outdated => (Grade::Warning, owned(ends::OUTDATED)),
-        End::NotLoaded(why) => (Grade::Error, ends::not_loaded(why)),
-        End::Bug(words) => (Grade::Error, ends::bug(words, props.seed)),
+    let (level, (title, advice)) = match &props.outcome {
+        JobOutcome::Completed => return Html::default(),
+        JobOutcome::Cancelled => (NoticeLevel::Info, owned(outcomes::STOPPED)),
+        JobOutcome::TimedOut => (NoticeLevel::Error, owned(outcomes::TIMED_OUT)),
+        JobOutcome::OutOfMemory => (NoticeLevel::Error, owned(outcomes::OUT_OF_MEMORY)),
+        JobOutcome::StackOverflow => (NoticeLevel::Error, owned(outcomes::STACK_OVERFLOW)),
+        JobOutcome::Outdated => (NoticeLevel::Warning, owned(outcomes::OUTDATED)),
+        JobOutcome::LoadFailed(reason) => (NoticeLevel::Error, outcomes::load_failed(reason)),
+        JobOutcome::InternalError(message) => (NoticeLevel::Error, outcomes::bug(message, props.seed)),
     };
     let reload = Callback::from(|_: MouseEvent| {
         if let Some(window) = web_sys::window() {
@@ -229,10 +231,10 @@ fn OutcomeNotice(props: &OutcomeNoticeProps) -> Html {
         }
     });
     html! {
-        <Notice {grade} {title} test="ending">
+        <Notice {level} {title} test_id="ending">
             <p>{ advice }</p>
-            if props.end == End::Outdated {
-                <button type="button" class="button is-small" onclick={reload}>{ frame::RELOAD }</button>
+            if props.outcome == JobOutcome::Outdated {
+                <button type="button" class="button is-small" onclick={reload}>{ common::RELOAD }</button>
             }
         </Notice>
     }

@@ -1,13 +1,13 @@
 //! A run, looked at: the diagram, the table of events beside it, the details of one, the numbers.
 
-use super::details::Details;
+use super::details::EventDetails;
 use super::diagram::Diagram;
 use super::event_table::EventTable;
-use super::icon::{Icon, Sign};
+use super::icon::{Icon, IconKind};
 use super::overview::OverviewStrip;
 use super::statistics::StatisticsLine;
 use crate::hooks::TaskController;
-use crate::pages::task::{Action, RunViewAction, RunViewState, Shown, Witness};
+use crate::pages::task::{IndexedRun, RunViewAction, RunViewState, TaskAction, WitnessCursor};
 use crate::strings::task::view as say;
 use yew::prelude::*;
 
@@ -22,12 +22,12 @@ pub struct RunViewProps {
 #[component]
 pub fn RunView(props: &RunViewProps) -> Html {
     let run_view = &props.controller.state.run_view;
-    let Some(shown) = run_view.shown.clone() else {
+    let Some(run) = run_view.run.clone() else {
         return html! {
             <section class="pane run-view is-empty" aria-label={say::TITLE} data-test="run-view">
                 <h2>{ say::EMPTY }</h2>
                 <p class="quiet">{ say::EMPTY_HINT }</p>
-                <Sketch />
+                <Placeholder />
             </section>
         };
     };
@@ -35,8 +35,8 @@ pub fn RunView(props: &RunViewProps) -> Html {
         <section class="pane run-view" aria-label={say::TITLE} data-test="run-view" data-shortcuts="true">
             <header key="head" class="pane-head">
                 <h2>{ say::TITLE }</h2>
-                <p class="pane-note">{ shown.report.title.clone() }{ ", " }{ say::SEED }{ " " }
-                    <span class="figure">{ shown.report.seed }</span></p>
+                <p class="pane-note">{ run.report.title.clone() }{ ", " }{ say::SEED }{ " " }
+                    <span class="figure">{ run.report.seed }</span></p>
             </header>
             <div key="bar" class="run-view-bar"><WitnessBar controller={props.controller.clone()} /></div>
             <div key="body" class="run-view-body">
@@ -44,10 +44,10 @@ pub fn RunView(props: &RunViewProps) -> Html {
                     <OverviewStrip key="overview" controller={props.controller.clone()} />
                     <Diagram key="diagram" controller={props.controller.clone()} />
                 </div>
-                <EventTable key="table" controller={props.controller.clone()} shown={shown.clone()} />
+                <EventTable key="table" controller={props.controller.clone()} run={run.clone()} />
             </div>
-            <Details key="details" controller={props.controller.clone()} shown={shown.clone()} />
-            <StatisticsLine key="statistics" {shown} />
+            <EventDetails key="details" controller={props.controller.clone()} run={run.clone()} />
+            <StatisticsLine key="statistics" {run} />
         </section>
     }
 }
@@ -56,7 +56,9 @@ pub fn RunView(props: &RunViewProps) -> Html {
 #[component]
 fn WitnessBar(props: &RunViewProps) -> Html {
     let RunViewState {
-        witness: Some(Witness { check, events, at }), shown: Some(Shown { report, .. }), ..
+        witness: Some(WitnessCursor { check, events, position }),
+        run: Some(IndexedRun { report, .. }),
+        ..
     } = &props.controller.state.run_view
     else {
         return Html::default();
@@ -64,22 +66,24 @@ fn WitnessBar(props: &RunViewProps) -> Html {
     let dispatch = props.controller.state.dispatcher();
     let on_action = |on_action: RunViewAction| {
         let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::RunView(on_action.clone())))
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::RunView(on_action.clone())))
     };
     let reason =
-        report.checks.iter().find(|known| known.name == *check).and_then(|known| match &known.outcome {
-            trace::Outcome::Fail { reason, .. } => Some(reason.clone()),
-            trace::Outcome::Pass | trace::Outcome::Unknown { .. } => None,
-        });
+        report.checks.iter().find(|candidate| candidate.name == *check).and_then(
+            |candidate| match &candidate.outcome {
+                trace::Outcome::Fail { reason, .. } => Some(reason.clone()),
+                trace::Outcome::Pass | trace::Outcome::Unknown { .. } => None,
+            },
+        );
     html! {
         <div class="witness-bar" role="group" data-test="witness-bar">
-            <Icon sign={Sign::Pin} />
+            <Icon icon={IconKind::Pin} />
             <p><code>{ check.clone() }</code>{ " " }{ reason }</p>
-            <span class="figure">{ say::witness(at + 1, events.len()) }</span>
-            <button type="button" class="button is-small" data-test="witness-previous" disabled={*at == 0}
-                onclick={on_action(RunViewAction::StepWitness(false))}><Icon sign={Sign::Left} />{ say::WITNESS_PREVIOUS }</button>
-            <button type="button" class="button is-small" data-test="witness-next" disabled={at + 1 >= events.len()}
-                onclick={on_action(RunViewAction::StepWitness(true))}>{ say::WITNESS_NEXT }<Icon sign={Sign::Right} /></button>
+            <span class="figure">{ say::witness(position + 1, events.len()) }</span>
+            <button type="button" class="button is-small" data-test="witness-previous" disabled={*position == 0}
+                onclick={on_action(RunViewAction::StepWitness(false))}><Icon icon={IconKind::Left} />{ say::WITNESS_PREVIOUS }</button>
+            <button type="button" class="button is-small" data-test="witness-next" disabled={position + 1 >= events.len()}
+                onclick={on_action(RunViewAction::StepWitness(true))}>{ say::WITNESS_NEXT }<Icon icon={IconKind::Right} /></button>
             <button type="button" class="button is-quiet is-small" onclick={on_action(RunViewAction::CloseWitness)}>
                 { say::WITNESS_CLOSE }
             </button>
@@ -89,7 +93,7 @@ fn WitnessBar(props: &RunViewProps) -> Html {
 
 /// What a run will look like, for who has not run anything yet.
 #[component]
-fn Sketch() -> Html {
+fn Placeholder() -> Html {
     html! {
         <svg class="sketch" viewBox="0 0 480 150" aria-hidden="true" focusable="false">
             <path class="sketch-lane" d="M40 25h420M40 75h420M40 125h420" />

@@ -1,10 +1,10 @@
 //! A frame of the diagram as SVG: every shape of `picture` becomes one element, and nothing else does.
 
-use super::diagram::GUTTER;
-use crate::pages::task::Shown;
+use super::diagram::GUTTER_WIDTH;
+use crate::pages::task::IndexedRun;
 use crate::strings::events as say;
 use picture::{
-    BarKind, BarShape, LabelKind, LaneShape, PhaseShape, Scene, StripShape, Stroke, StrokeKind, Tick,
+    AxisTick, BarKind, BarShape, FaultShape, LabelKind, LaneShape, PhaseShape, Scene, Stroke, StrokeKind,
 };
 use std::rc::Rc;
 use trace::{FaultKind, Phase, ProcessKind, Time};
@@ -16,7 +16,7 @@ pub struct SceneProps {
     /// The shapes.
     pub scene: Rc<Scene>,
     /// The run, for names.
-    pub shown: Shown,
+    pub run: IndexedRun,
     /// The width of the lanes, in pixels.
     pub width: f64,
 }
@@ -27,13 +27,13 @@ pub fn SceneView(props: &SceneProps) -> Html {
     let SceneProps { scene, width, .. } = props;
     let height = scene.height;
     html! {
-        <svg class="scene" width={px(GUTTER + width)} height={px(height)} aria-hidden="true" focusable="false">
+        <svg class="scene" width={px(GUTTER_WIDTH + width)} height={px(height)} aria-hidden="true" focusable="false">
             <g class="lane-names">{ for scene.lanes.iter().map(lane_name) }</g>
-            <svg x={px(GUTTER)} y="0" width={px(*width)} height={px(height)}>
-                <g>{ for scene.strips.iter().filter(|strip| is_cut(props, strip)).map(|strip| shade(strip, scene)) }</g>
+            <svg x={px(GUTTER_WIDTH)} y="0" width={px(*width)} height={px(height)}>
+                <g>{ for scene.faults.iter().filter(|shape| is_cut(props, shape)).map(|shape| shade(shape, scene)) }</g>
                 <g class="axis">{ for scene.ticks.iter().map(|tick| axis_tick(tick, scene, *width)) }</g>
                 <g>{ for scene.phases.iter().map(phase) }</g>
-                <g>{ for scene.strips.iter().map(|strip| fault(props, strip)) }</g>
+                <g>{ for scene.faults.iter().map(|shape| fault(props, shape)) }</g>
                 <g>{ for scene.lanes.iter().map(|lane| lane_line(lane, *width)) }</g>
                 <g>{ for scene.bars.iter().map(bar) }</g>
                 <g>{ for scene.cursor.map(|x| cursor(x, scene)) }</g>
@@ -46,8 +46,8 @@ pub fn SceneView(props: &SceneProps) -> Html {
 
 /// A coordinate with at most one decimal.
 fn px(value: f64) -> String {
-    let tenths = (value * 10.0).round() / 10.0;
-    tenths.to_string()
+    let rounded = (value * 10.0).round() / 10.0;
+    rounded.to_string()
 }
 
 fn lane_name(lane: &LaneShape) -> Html {
@@ -56,7 +56,7 @@ fn lane_name(lane: &LaneShape) -> Html {
         ProcessKind::Client => "lane-name is-client",
         ProcessKind::Service => "lane-name is-service",
     };
-    html! { <text key={lane.process.0} {class} x={px(GUTTER - 12.0)} y={px(lane.y + 4.0)}>{ lane.name.clone() }</text> }
+    html! { <text key={lane.process.0} {class} x={px(GUTTER_WIDTH - 12.0)} y={px(lane.y + 4.0)}>{ lane.name.clone() }</text> }
 }
 
 fn lane_line(lane: &LaneShape, width: f64) -> Html {
@@ -65,14 +65,14 @@ fn lane_line(lane: &LaneShape, width: f64) -> Html {
     html! { <line key={lane.process.0} {class} x1="0" x2={px(width)} y1={y.clone()} y2={y} /> }
 }
 
-fn axis_tick(tick: &Tick, scene: &Scene, width: f64) -> Html {
+fn axis_tick(tick: &AxisTick, scene: &Scene, width: f64) -> Html {
     let x = px(tick.x);
     // A time that would be cut off at the right edge is left away, its line stays.
-    let named = tick.x < width - 48.0;
+    let has_label = tick.x < width - 48.0;
     html! {
         <g>
             <line x1={x.clone()} x2={x.clone()} y1="18" y2={px(scene.height)} />
-            if named { <text x={px(tick.x + 4.0)} y="13">{ short_time(tick.at) }</text> }
+            if has_label { <text x={px(tick.x + 4.0)} y="13">{ short_time(tick.at) }</text> }
         </g>
     }
 }
@@ -89,43 +89,43 @@ fn phase(shape: &PhaseShape) -> Html {
         Phase::Heal => "phase is-heal",
         Phase::Recover => "phase is-recover",
     };
-    titled(class, shape.area, say::phase(shape.phase).to_owned())
+    labelled_bar(class, shape.area, say::phase(shape.phase).to_owned())
 }
 
-fn fault(props: &SceneProps, strip: &StripShape) -> Html {
-    let Some(span) = props.shown.trace_index.faults.get(strip.fault) else { return Html::default() };
-    let class = match (span.lane, is_cut(props, strip)) {
+fn fault(props: &SceneProps, shape: &FaultShape) -> Html {
+    let Some(span) = props.run.trace_index.faults.get(shape.fault) else { return Html::default() };
+    let class = match (span.lane, is_cut(props, shape)) {
         (Some(_), _) => "fault is-lane",
         (None, true) => "fault is-cut",
         (None, false) => "fault",
     };
-    titled(class, strip.area, props.shown.describer().fault(&span.kind))
+    labelled_bar(class, shape.area, props.run.describer().fault_label(&span.kind))
 }
 
 /// A bar with its name, which is cut off where the bar ends.
-fn titled(class: &'static str, [left, right, top, height]: [f64; 4], name: String) -> Html {
+fn labelled_bar(class: &'static str, [left, right, top, height]: [f64; 4], name: String) -> Html {
     // The letters' line is a quarter above the lower edge, however high the bar is.
-    let (x, width, base, height) = (px(left), px((right - left).max(0.0)), px(height * 0.74), px(height));
+    let (x, width, baseline, height) = (px(left), px((right - left).max(0.0)), px(height * 0.74), px(height));
     html! {
         <svg {class} {x} y={px(top)} width={width.clone()} height={height.clone()}>
             <rect {width} {height} rx="2" />
-            <text x={px((-left).max(0.0) + 6.0)} y={base}>{ name }</text>
+            <text x={px((-left).max(0.0) + 6.0)} y={baseline}>{ name }</text>
         </svg>
     }
 }
 
-fn is_cut(props: &SceneProps, strip: &StripShape) -> bool {
+fn is_cut(props: &SceneProps, shape: &FaultShape) -> bool {
     props
-        .shown
+        .run
         .trace_index
         .faults
-        .get(strip.fault)
+        .get(shape.fault)
         .is_some_and(|span| matches!(span.kind, FaultKind::Cut { .. }))
 }
 
 /// While a link is cut the lanes are shaded.
-fn shade(strip: &StripShape, scene: &Scene) -> Html {
-    let [left, right, ..] = strip.area;
+fn shade(shape: &FaultShape, scene: &Scene) -> Html {
+    let [left, right, ..] = shape.area;
     html! {
         <rect class="shade" x={px(left)} y={px(scene.top)} width={px((right - left).max(0.0))}
             height={px(scene.height - scene.top)} />
@@ -135,9 +135,9 @@ fn shade(strip: &StripShape, scene: &Scene) -> Html {
 fn bar(shape: &BarShape) -> Html {
     let [left, right, top, height] = shape.area;
     let class = match shape.kind {
-        BarKind::Done => "bar-shape is-done",
+        BarKind::Succeeded => "bar-shape is-done",
         BarKind::Refused => "bar-shape is-refused",
-        BarKind::Open => "bar-shape is-open",
+        BarKind::Unknown => "bar-shape is-open",
         BarKind::Down => "bar-shape is-down",
         BarKind::Paused => "bar-shape is-paused",
         BarKind::Connected => "bar-shape is-connected",
@@ -158,26 +158,26 @@ fn stroke(stroke: &Stroke) -> Html {
 const fn stroke_class(kind: StrokeKind) -> &'static str {
     match kind {
         StrokeKind::Timer => "is-timer",
-        StrokeKind::Heard => "is-heard",
+        StrokeKind::Notification => "is-heard",
         StrokeKind::Disk => "is-disk",
         StrokeKind::Synced => "is-synced",
         StrokeKind::Segment => "is-piece",
         StrokeKind::Message => "is-message",
         StrokeKind::Request => "is-request",
-        StrokeKind::Copy => "is-copy",
+        StrokeKind::Duplicate => "is-copy",
         StrokeKind::Lost => "is-lost",
-        StrokeKind::Flying => "is-flying",
+        StrokeKind::InFlight => "is-flying",
         StrokeKind::MessageHead => "is-message-head",
         StrokeKind::RequestHead => "is-request-head",
         StrokeKind::AlteredHead => "is-altered-head",
         StrokeKind::SegmentHead => "is-piece-head",
         StrokeKind::EndOfStream => "is-piece-end",
         StrokeKind::Cross => "is-cross",
-        StrokeKind::Break => "is-break",
+        StrokeKind::ConnectionFailure => "is-break",
         StrokeKind::Start => "is-start",
         StrokeKind::Kill => "is-kill",
         StrokeKind::Leave => "is-leave",
-        StrokeKind::Strike => "is-strike",
+        StrokeKind::InstantFault => "is-strike",
         StrokeKind::SyncFailed => "is-sync-failed",
         StrokeKind::Log => "is-say",
         StrokeKind::ProgramError => "is-trouble",

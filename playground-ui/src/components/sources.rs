@@ -14,10 +14,10 @@ pub struct SourceListProps {
 #[component]
 pub fn SourceList(props: &SourceListProps) -> Html {
     let source = |reading: &Reading| {
-        let web = reading.url.starts_with("https://") || reading.url.starts_with("http://");
+        let has_url = reading.url.starts_with("https://") || reading.url.starts_with("http://");
         html! {
             <li key={reading.title.clone()}>
-                if web {
+                if has_url {
                     <a href={reading.url.clone()} target="_blank" rel="noopener noreferrer">{ reading.title.clone() }</a>
                 } else {
                     { reading.title.clone() }

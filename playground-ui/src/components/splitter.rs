@@ -5,7 +5,7 @@ use crate::strings::task::lesson as say;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-const KEY: &str = "lesson-width";
+const STORAGE_KEY: &str = "lesson-width";
 /// The lesson's width, in pixels: the least, the usual, the most.
 const WIDTH: (i32, i32, i32) = (280, 420, 720);
 const STEP: i32 = 24;
@@ -20,65 +20,64 @@ pub struct SplitterProps {
 /// The line.
 #[component]
 pub fn Splitter(props: &SplitterProps) -> Html {
-    let (least, usual, most) = WIDTH;
-    let chosen = use_state(|| store::read_text(KEY).and_then(|text| text.parse::<i32>().ok()));
-    let width = chosen.unwrap_or(usual).clamp(least, most);
+    let (min, default, max) = WIDTH;
+    let preferred = use_state(|| store::read_text(STORAGE_KEY).and_then(|text| text.parse::<i32>().ok()));
+    let width = preferred.unwrap_or(default).clamp(min, max);
     let dragging = use_mut_ref(|| false);
     {
         let frame = props.frame.clone();
-        use_effect_with(*chosen, move |chosen| {
-            if let (Some(width), Some(frame)) = (chosen, frame.cast::<HtmlElement>()) {
+        use_effect_with(*preferred, move |preferred| {
+            if let (Some(width), Some(frame)) = (preferred, frame.cast::<HtmlElement>()) {
                 // Until somebody chooses, and where it cannot be set, the style sheet's own width holds.
-                let _ = frame
-                    .style()
-                    .set_property("--lesson-width", &format!("{}px", width.clamp(&least, &most)));
+                let _ =
+                    frame.style().set_property("--lesson-width", &format!("{}px", width.clamp(&min, &max)));
             }
         });
     }
-    let set = {
-        let chosen = chosen.clone();
+    let set_width = {
+        let preferred = preferred.clone();
         move |to: i32| {
-            let to = to.clamp(least, most);
+            let to = to.clamp(min, max);
             // Where nothing can be kept, the width holds for this visit.
-            store::write_text(KEY, &to.to_string());
-            chosen.set(Some(to));
+            store::write_text(STORAGE_KEY, &to.to_string());
+            preferred.set(Some(to));
         }
     };
-    let pressed = {
-        let (set, now) = (set.clone(), width);
+    let on_key_down = {
+        let (set_width, current) = (set_width.clone(), width);
         Callback::from(move |event: KeyboardEvent| {
             match event.key().as_str() {
-                "ArrowLeft" => set(now - STEP),
-                "ArrowRight" => set(now + STEP),
-                "Home" => set(least),
-                "End" => set(most),
+                "ArrowLeft" => set_width(current - STEP),
+                "ArrowRight" => set_width(current + STEP),
+                "Home" => set_width(min),
+                "End" => set_width(max),
                 _ => return,
             }
             event.prevent_default();
         })
     };
-    let down = {
+    let on_down = {
         let dragging = dragging.clone();
         Callback::from(move |event: PointerEvent| {
             *dragging.borrow_mut() = true;
-            let line = event.target_unchecked_into::<HtmlElement>();
+            let handle = event.target_unchecked_into::<HtmlElement>();
             // Without the capture a fast pointer leaves the line behind, nothing worse.
-            let _ = line.set_pointer_capture(event.pointer_id());
+            let _ = handle.set_pointer_capture(event.pointer_id());
             event.prevent_default();
         })
     };
-    let moved = {
+    let on_move = {
         let (dragging, frame) = (dragging.clone(), props.frame.clone());
         Callback::from(move |event: PointerEvent| {
             if let (true, Some(frame)) = (*dragging.borrow(), frame.cast::<HtmlElement>()) {
-                set(event.client_x() - frame.get_bounding_client_rect().left() as i32);
+                set_width(event.client_x() - frame.get_bounding_client_rect().left() as i32);
             }
         })
     };
-    let up = Callback::from(move |_: PointerEvent| *dragging.borrow_mut() = false);
+    let on_up = Callback::from(move |_: PointerEvent| *dragging.borrow_mut() = false);
     html! {
         <div class="splitter" role="separator" tabindex="0" aria-orientation="vertical" aria-label={say::RESIZE}
-            aria-valuenow={width.to_string()} aria-valuemin={least.to_string()} aria-valuemax={most.to_string()}
-            onkeydown={pressed} onpointerdown={down} onpointermove={moved} onpointerup={up} />
+            aria-valuenow={width.to_string()} aria-valuemin={min.to_string()} aria-valuemax={max.to_string()}
+            onkeydown={on_key_down} onpointerdown={on_down} onpointermove={on_move} onpointerup={on_up} />
     }
 }

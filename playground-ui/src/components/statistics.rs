@@ -1,7 +1,7 @@
 //! The numbers of a run, in a line.
 
 use super::copy::CopyButton;
-use crate::pages::task::Shown;
+use crate::pages::task::IndexedRun;
 use crate::strings::task::{statistics as name, view as say};
 use yew::prelude::*;
 
@@ -9,25 +9,25 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct StatisticsProps {
     /// The run.
-    pub shown: Shown,
+    pub run: IndexedRun,
 }
 
 /// The numbers of a run.
 #[component]
 pub fn StatisticsLine(props: &StatisticsProps) -> Html {
-    let report = &props.shown.report;
-    let numbers = &report.statistics;
+    let report = &props.run.report;
+    let statistics = &report.statistics;
     let digest = report.digest.to_string();
-    let figure = |name: &'static str, value: String| html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> };
+    let entry = |name: &'static str, value: String| html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> };
     html! {
         <footer class="statistics" data-test="statistics">
             <dl>
-                { figure(name::DURATION, numbers.duration.to_string()) }
-                { figure(name::EVENTS, grouped(numbers.events)) }
-                { figure(name::MESSAGES, grouped(numbers.sent)) }
-                { figure(name::LOST, grouped(numbers.dropped)) }
-                { figure(name::OPERATIONS, grouped(numbers.operations)) }
-                { figure(name::SUCCEEDED, grouped(numbers.succeeded)) }
+                { entry(name::DURATION, statistics.duration.to_string()) }
+                { entry(name::EVENTS, group_digits(statistics.events)) }
+                { entry(name::MESSAGES, group_digits(statistics.sent)) }
+                { entry(name::LOST, group_digits(statistics.dropped)) }
+                { entry(name::OPERATIONS, group_digits(statistics.operations)) }
+                { entry(name::SUCCEEDED, group_digits(statistics.succeeded)) }
             </dl>
             <p class="digest" title={say::DIGEST_TITLE}>
                 <span>{ say::DIGEST }</span><code data-test="digest">{ digest.clone() }</code>
@@ -38,7 +38,7 @@ pub fn StatisticsLine(props: &StatisticsProps) -> Html {
 }
 
 /// A number with thin spaces between its thousands.
-fn grouped(number: u64) -> String {
+fn group_digits(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
     for (index, digit) in digits.chars().enumerate() {
@@ -52,12 +52,12 @@ fn grouped(number: u64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::grouped;
+    use super::group_digits;
 
     #[test]
-    fn thousands_are_set_apart() {
-        assert_eq!(grouped(7), "7");
-        assert_eq!(grouped(1_234), "1\u{202f}234");
-        assert_eq!(grouped(1_234_567), "1\u{202f}234\u{202f}567");
+    fn thousands_are_separated() {
+        assert_eq!(group_digits(7), "7");
+        assert_eq!(group_digits(1_234), "1\u{202f}234");
+        assert_eq!(group_digits(1_234_567), "1\u{202f}234\u{202f}567");
     }
 }

@@ -1,8 +1,8 @@
 //! A task's state tied to the supervisor and the storage: what the page's buttons do.
 
-use crate::app::Services;
-use crate::pages::task::{Action, Inspected, RunViewAction, SEEDS_A_RUN, State};
-use crate::store::{Draft, Progress};
+use crate::app::AppServices;
+use crate::pages::task::{Inspection, RunViewAction, SEEDS_PER_RUN, TaskAction, TaskState};
+use crate::store::{Draft, TaskProgress};
 use crate::supervisor::{JobId, JobUpdate, Supervisor};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq)]
 pub struct TaskController {
     /// The state.
-    pub state: UseReducerHandle<State>,
+    pub state: UseReducerHandle<TaskState>,
     /// Runs every scenario.
     pub run: Callback<()>,
     /// Stops whatever is running.
@@ -26,25 +26,25 @@ pub struct TaskController {
 
 /// The jobs a page has asked for and not heard the end of.
 #[derive(Default)]
-struct Jobs {
+struct SubmittedJobs {
     run: Option<JobId>,
     others: Vec<JobId>,
 }
 
 /// A seed for the first run: small, so that it can be said aloud.
-const SEED_FIRST: u64 = 1;
+const INITIAL_SEED: u64 = 1;
 
 /// The bench of a task.
 #[hook]
 pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
-    let supervisor = use_context::<Services>().map(|services| services.supervisor);
+    let supervisor = use_context::<AppServices>().map(|services| services.supervisor);
     let state = {
         let task = Rc::clone(task);
-        use_reducer(move || opened(&task))
+        use_reducer(move || initial_state(&task))
     };
-    let jobs = use_mut_ref(Jobs::default);
-    use_listing(task, supervisor.clone(), state.dispatcher(), Rc::clone(&jobs));
-    use_keeping(task, &state);
+    let jobs = use_mut_ref(SubmittedJobs::default);
+    use_scenario_list(task, supervisor.clone(), state.dispatcher(), Rc::clone(&jobs));
+    use_autosave(task, &state);
     let run = run_callback(task, supervisor.clone(), &state, &jobs);
     let stop = {
         let (supervisor, jobs) = (supervisor.clone(), Rc::clone(&jobs));
@@ -59,19 +59,19 @@ pub fn use_task_controller(task: &Rc<Task>) -> TaskController {
     TaskController { state, run, stop, inspect }
 }
 
-fn opened(task: &Task) -> State {
-    let fresh = || Draft { text: task.starter.clone() };
-    let draft = Draft::load(&task.id).unwrap_or_else(fresh);
-    State::new(draft, SEED_FIRST, Progress::load(&task.id).unwrap_or_default())
+fn initial_state(task: &Task) -> TaskState {
+    let starter = || Draft { text: task.starter.clone() };
+    let draft = Draft::load(&task.id).unwrap_or_else(starter);
+    TaskState::new(draft, INITIAL_SEED, TaskProgress::load(&task.id).unwrap_or_default())
 }
 
 /// Asks for the list of scenarios once, and takes every job back when the page is left.
 #[hook]
-fn use_listing(
+fn use_scenario_list(
     task: &Rc<Task>,
     supervisor: Option<Supervisor>,
-    dispatch: UseReducerDispatcher<State>,
-    jobs: Rc<RefCell<Jobs>>,
+    dispatch: UseReducerDispatcher<TaskState>,
+    jobs: Rc<RefCell<SubmittedJobs>>,
 ) {
     let spec = task.spec();
     use_effect_with((), move |()| {
@@ -80,7 +80,7 @@ fn use_listing(
             jobs.borrow_mut().others.push(job);
         }
         move || {
-            let Jobs { run, others } = std::mem::take(&mut *jobs.borrow_mut());
+            let SubmittedJobs { run, others } = std::mem::take(&mut *jobs.borrow_mut());
             for job in run.into_iter().chain(others) {
                 if let Some(supervisor) = &supervisor {
                     supervisor.cancel(job);
@@ -93,26 +93,26 @@ fn use_listing(
 fn request_scenario_list(
     supervisor: &Supervisor,
     spec: TaskSpec,
-    dispatch: UseReducerDispatcher<State>,
+    dispatch: UseReducerDispatcher<TaskState>,
 ) -> JobId {
-    let update = Callback::from(move |update| dispatch.dispatch(Action::Listing(update)));
+    let update = Callback::from(move |update| dispatch.dispatch(TaskAction::ListUpdate(update)));
     supervisor.submit(&Request::List { spec }, update)
 }
 
 /// Keeps draft and progress whenever they change.
 #[hook]
-fn use_keeping(task: &Rc<Task>, state: &UseReducerHandle<State>) {
+fn use_autosave(task: &Rc<Task>, state: &UseReducerHandle<TaskState>) {
     let (id, dispatch) = (task.id.clone(), state.dispatcher());
-    let first = use_mut_ref(|| true);
+    let is_first_render = use_mut_ref(|| true);
     use_effect_with(state.draft.clone(), move |draft| {
         // What was just read needs no writing.
-        if !first.replace(false) {
-            dispatch.dispatch(Action::Saved(draft.save(&id)));
+        if !is_first_render.replace(false) {
+            dispatch.dispatch(TaskAction::Saved(draft.save(&id)));
         }
     });
     let id = task.id.clone();
     use_effect_with(state.progress, move |progress| {
-        if *progress != Progress::default() {
+        if *progress != TaskProgress::default() {
             progress.save(&id);
         }
     });
@@ -121,34 +121,34 @@ fn use_keeping(task: &Rc<Task>, state: &UseReducerHandle<State>) {
 fn run_callback(
     task: &Rc<Task>,
     supervisor: Option<Supervisor>,
-    state: &UseReducerHandle<State>,
-    jobs: &Rc<RefCell<Jobs>>,
+    state: &UseReducerHandle<TaskState>,
+    jobs: &Rc<RefCell<SubmittedJobs>>,
 ) -> Callback<()> {
     let (task, state, jobs) = (Rc::clone(task), state.clone(), Rc::clone(jobs));
     Callback::from(move |()| {
-        let (Some(supervisor), Some(order)) = (&supervisor, state.order()) else { return };
+        let (Some(supervisor), Some(config)) = (&supervisor, state.run_config()) else { return };
         if state.runs.is_busy() {
             return;
         }
-        if state.runs.tried.is_empty() {
+        if state.runs.scenarios.is_empty() {
             // The simulator may have been out of reach when the page was opened.
             let job = request_scenario_list(supervisor, task.spec(), state.dispatcher());
             jobs.borrow_mut().others.push(job);
         }
         let request = Request::Judge {
-            spec: order.spec(&task),
-            program: order.program.to_string(),
+            spec: config.spec(&task),
+            program: config.program.to_string(),
             scenarios: Vec::new(),
-            seed: order.seed,
-            seeds: SEEDS_A_RUN,
+            seed: config.seed,
+            seeds: SEEDS_PER_RUN,
         };
-        state.dispatch(Action::RunRequested(order));
-        let (dispatch, done) = (state.dispatcher(), Rc::clone(&jobs));
+        state.dispatch(TaskAction::RunRequested(config));
+        let (dispatch, shared_jobs) = (state.dispatcher(), Rc::clone(&jobs));
         let update = Callback::from(move |update: JobUpdate| {
-            if matches!(update, JobUpdate::Over(_)) {
-                done.borrow_mut().run = None;
+            if matches!(update, JobUpdate::Finished(_)) {
+                shared_jobs.borrow_mut().run = None;
             }
-            dispatch.dispatch(Action::Running(update));
+            dispatch.dispatch(TaskAction::RunUpdate(update));
         });
         let job = supervisor.submit(&request, update);
         jobs.borrow_mut().run = Some(job);
@@ -158,29 +158,30 @@ fn run_callback(
 fn inspect_callback(
     task: &Rc<Task>,
     supervisor: Option<Supervisor>,
-    state: &UseReducerHandle<State>,
-    jobs: &Rc<RefCell<Jobs>>,
+    state: &UseReducerHandle<TaskState>,
+    jobs: &Rc<RefCell<SubmittedJobs>>,
 ) -> Callback<EventId> {
     let (task, state, jobs) = (Rc::clone(task), state.clone(), Rc::clone(jobs));
     Callback::from(move |event: EventId| {
-        let (Some(supervisor), Some(shown), Some(order)) =
-            (&supervisor, &state.run_view.shown, &state.runs.order)
+        let (Some(supervisor), Some(run), Some(config)) =
+            (&supervisor, &state.run_view.run, &state.runs.config)
         else {
             return;
         };
-        if matches!(state.run_view.inspected, Inspected::Pending(_)) {
+        if matches!(state.run_view.inspection, Inspection::Pending(_)) {
             return;
         }
-        state.dispatch(Action::RunView(RunViewAction::Inspect(event)));
+        state.dispatch(TaskAction::RunView(RunViewAction::Inspect(event)));
         let request = Request::Inspect {
-            spec: order.spec(&task),
-            program: order.program.to_string(),
-            scenario: shown.report.scenario.clone(),
-            seed: shown.report.seed,
+            spec: config.spec(&task),
+            program: config.program.to_string(),
+            scenario: run.report.scenario.clone(),
+            seed: run.report.seed,
             event: event.0,
         };
         let dispatch = state.dispatcher();
-        let update = Callback::from(move |update| dispatch.dispatch(Action::Inspecting(event, update)));
+        let update =
+            Callback::from(move |update| dispatch.dispatch(TaskAction::InspectUpdate(event, update)));
         let job = supervisor.submit(&request, update);
         jobs.borrow_mut().others.push(job);
     })

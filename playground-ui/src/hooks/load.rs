@@ -1,7 +1,7 @@
 //! Fetched content: on its way, there, or not to be had, with a way to try again.
 
-use crate::app::Services;
-use crate::content::NoContent;
+use crate::app::AppServices;
+use crate::content::ContentError;
 use std::future::Future;
 use std::rc::Rc;
 use tracks::{Course, Track};
@@ -9,69 +9,69 @@ use yew::prelude::*;
 
 /// Something fetched.
 #[derive(Debug, PartialEq)]
-pub enum Load<T> {
+pub enum FetchState<T> {
     /// On its way.
     Loading,
     /// There.
     Ready(Rc<T>),
     /// There is none of that name.
-    Unknown,
+    NotFound,
     /// Not to be had; why.
     Failed(String),
 }
 
-impl<T> Clone for Load<T> {
+impl<T> Clone for FetchState<T> {
     fn clone(&self) -> Self {
         match self {
             Self::Loading => Self::Loading,
             Self::Ready(content) => Self::Ready(Rc::clone(content)),
-            Self::Unknown => Self::Unknown,
-            Self::Failed(why) => Self::Failed(why.clone()),
+            Self::NotFound => Self::NotFound,
+            Self::Failed(reason) => Self::Failed(reason.clone()),
         }
     }
 }
 
 #[hook]
-fn use_load<T, F, Fut>(key: String, fetch: F) -> (Load<T>, Callback<()>)
+fn use_load<T, F, Fut>(key: String, fetch: F) -> (FetchState<T>, Callback<()>)
 where
     T: PartialEq + 'static,
     F: Fn(String) -> Fut + 'static,
-    Fut: Future<Output = Result<Rc<T>, NoContent>> + 'static,
+    Fut: Future<Output = Result<Rc<T>, ContentError>> + 'static,
 {
-    let load = use_state(|| Load::Loading);
+    let state = use_state(|| FetchState::Loading);
     let attempt = use_state(|| 0_u32);
     {
-        let load = load.clone();
+        let state = state.clone();
         use_effect_with((key, *attempt), move |(key, _)| {
-            load.set(Load::Loading);
-            let fetched = fetch(key.clone());
+            state.set(FetchState::Loading);
+            let future = fetch(key.clone());
             // An answer for a page that has been left must not overwrite the next one's.
-            let current = Rc::new(std::cell::Cell::new(true));
-            let still = Rc::clone(&current);
+            let is_current = Rc::new(std::cell::Cell::new(true));
+            let is_still_current = Rc::clone(&is_current);
             wasm_bindgen_futures::spawn_local(async move {
-                let result = fetched.await;
-                if still.get() {
-                    load.set(match result {
-                        Ok(content) => Load::Ready(content),
-                        Err(NoContent::Unknown) => Load::Unknown,
-                        Err(NoContent::NotFetched(why)) => Load::Failed(why),
+                let result = future.await;
+                if is_still_current.get() {
+                    state.set(match result {
+                        Ok(content) => FetchState::Ready(content),
+                        Err(ContentError::NotFound) => FetchState::NotFound,
+                        Err(ContentError::FetchFailed(reason)) => FetchState::Failed(reason),
                     });
                 }
             });
-            move || current.set(false)
+            move || is_current.set(false)
         });
     }
     let retry = {
         let attempt = attempt.clone();
         Callback::from(move |()| attempt.set(*attempt + 1))
     };
-    ((*load).clone(), retry)
+    ((*state).clone(), retry)
 }
 
 /// The index of the course.
 #[hook]
-pub fn use_course() -> (Load<Course>, Callback<()>) {
-    let content = use_context::<Services>().map(|services| services.content).unwrap_or_default();
+pub fn use_course() -> (FetchState<Course>, Callback<()>) {
+    let content = use_context::<AppServices>().map(|services| services.content).unwrap_or_default();
     use_load(String::new(), move |_| {
         let content = content.clone();
         async move { content.course().await }
@@ -80,8 +80,8 @@ pub fn use_course() -> (Load<Course>, Callback<()>) {
 
 /// A track, whole.
 #[hook]
-pub fn use_track(slug: &str) -> (Load<Track>, Callback<()>) {
-    let content = use_context::<Services>().map(|services| services.content).unwrap_or_default();
+pub fn use_track(slug: &str) -> (FetchState<Track>, Callback<()>) {
+    let content = use_context::<AppServices>().map(|services| services.content).unwrap_or_default();
     use_load(slug.to_owned(), move |slug| {
         let content = content.clone();
         async move { content.track(&slug).await }

@@ -7,7 +7,7 @@ mod theme;
 mod width;
 
 pub use controller::{TaskController, use_task_controller};
-pub use load::{Load, use_course, use_track};
-pub use page::{HEADING, use_page};
-pub use theme::{Choice, Theme, use_theme_root};
+pub use load::{FetchState, use_course, use_track};
+pub use page::{HEADING_ID, use_page};
+pub use theme::{Theme, ThemeChoice, use_theme_root};
 pub use width::use_width;

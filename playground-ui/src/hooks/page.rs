@@ -7,7 +7,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The id of every page's heading.
-pub const HEADING: &str = "page-title";
+pub const HEADING_ID: &str = "page-title";
 
 /// Names the window and moves the focus to the heading, once a page.
 #[hook]
@@ -16,7 +16,7 @@ pub fn use_page(title: &str) {
         let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
         document.set_title(&format!("{title}, {}", strings::NAME));
         let heading =
-            document.get_element_by_id(HEADING).and_then(|heading| heading.dyn_into::<HtmlElement>().ok());
+            document.get_element_by_id(HEADING_ID).and_then(|heading| heading.dyn_into::<HtmlElement>().ok());
         if let Some(heading) = heading {
             // Without the focus the page is as good as after a reload.
             let _ = heading.focus();

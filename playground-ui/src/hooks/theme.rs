@@ -4,11 +4,11 @@ use crate::store;
 use gloo::events::EventListener;
 use yew::prelude::*;
 
-const KEY: &str = "theme";
+const STORAGE_KEY: &str = "theme";
 
 /// What the learner chose.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Choice {
+pub enum ThemeChoice {
     /// As the system says.
     #[default]
     Auto,
@@ -18,7 +18,7 @@ pub enum Choice {
     Dark,
 }
 
-impl Choice {
+impl ThemeChoice {
     /// All of them, as the switch lists them.
     pub const ALL: [Self; 3] = [Self::Auto, Self::Light, Self::Dark];
 
@@ -40,11 +40,11 @@ impl Choice {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Theme {
     /// What was chosen.
-    pub choice: Choice,
+    pub choice: ThemeChoice,
     /// What came of it.
     pub dark: bool,
     /// Chooses.
-    pub choose: Callback<Choice>,
+    pub set_choice: Callback<ThemeChoice>,
 }
 
 fn system_query() -> Option<web_sys::MediaQueryList> {
@@ -54,7 +54,7 @@ fn system_query() -> Option<web_sys::MediaQueryList> {
 /// Keeps the page's colours; for the root of the page.
 #[hook]
 pub fn use_theme_root() -> Theme {
-    let choice = use_state(|| Choice::from_slug(&store::read_text(KEY).unwrap_or_default()));
+    let choice = use_state(|| ThemeChoice::from_slug(&store::read_text(STORAGE_KEY).unwrap_or_default()));
     let system_dark = use_state(|| system_query().is_some_and(|query| query.matches()));
     {
         let system_dark = system_dark.clone();
@@ -67,9 +67,9 @@ pub fn use_theme_root() -> Theme {
         });
     }
     let dark = match *choice {
-        Choice::Auto => *system_dark,
-        Choice::Light => false,
-        Choice::Dark => true,
+        ThemeChoice::Auto => *system_dark,
+        ThemeChoice::Light => false,
+        ThemeChoice::Dark => true,
     };
     use_effect_with(dark, |dark| {
         let root = || web_sys::window()?.document()?.document_element();
@@ -78,13 +78,13 @@ pub fn use_theme_root() -> Theme {
             let _ = root.set_attribute("data-theme", if *dark { "dark" } else { "light" });
         }
     });
-    let choose = {
+    let set_choice = {
         let choice = choice.clone();
-        Callback::from(move |chosen: Choice| {
+        Callback::from(move |new_choice: ThemeChoice| {
             // Where nothing can be kept, the choice holds for this visit.
-            store::write_text(KEY, chosen.slug());
-            choice.set(chosen);
+            store::write_text(STORAGE_KEY, new_choice.slug());
+            choice.set(new_choice);
         })
     };
-    Theme { choice: *choice, dark, choose }
+    Theme { choice: *choice, dark, set_choice }
 }

@@ -11,12 +11,12 @@ pub fn use_width(node: &NodeRef, fallback: f64) -> f64 {
     {
         let (width, node) = (width.clone(), node.clone());
         use_effect_with((), move |()| {
-            let observed = node.cast::<Element>().and_then(|element| {
-                let measured = element.clone();
+            let subscription = node.cast::<Element>().and_then(|element| {
+                let target = element.clone();
                 let measure = Closure::<dyn Fn()>::new(move || {
-                    let now = f64::from(measured.client_width());
-                    if now > 0.0 {
-                        width.set(now);
+                    let current = f64::from(target.client_width());
+                    if current > 0.0 {
+                        width.set(current);
                     }
                 });
                 let observer = ResizeObserver::new(measure.as_ref().unchecked_ref()).ok()?;
@@ -24,7 +24,7 @@ pub fn use_width(node: &NodeRef, fallback: f64) -> f64 {
                 Some((observer, measure))
             });
             move || {
-                if let Some((observer, _measure)) = observed {
+                if let Some((observer, _measure)) = subscription {
                     observer.disconnect();
                 }
             }

@@ -1,10 +1,10 @@
 //! The home page: where to go on, and all tasks with what has been reached in them.
 
-use crate::components::{Grade, Header, Icon, Notice, Sign};
-use crate::hooks::{HEADING, Load, use_course, use_page};
+use crate::components::{Header, Icon, IconKind, Notice, NoticeLevel};
+use crate::hooks::{FetchState, HEADING_ID, use_course, use_page};
 use crate::route::Route;
-use crate::store::{self, Progress};
-use crate::strings::{self, frame, home as say};
+use crate::store::{self, TaskProgress};
+use crate::strings::{self, common, home as say};
 use std::rc::Rc;
 use tracks::{Category, Course, TaskCard, TrackCard};
 use yew::prelude::*;
@@ -14,44 +14,44 @@ use yew_router::prelude::Link;
 #[component]
 pub fn Home() -> Html {
     let (course, retry) = use_course();
-    let keeps = use_memo((), |()| store::works());
+    let has_storage = use_memo((), |()| store::is_available());
     use_page(strings::TAGLINE);
     html! {
         <>
             <Header key="header" />
             <main key="main" class="home" id="content">
                 <section key="hero" class="hero">
-                    <h1 id={HEADING} tabindex="-1">{ say::TITLE }</h1>
+                    <h1 id={HEADING_ID} tabindex="-1">{ say::TITLE }</h1>
                     <p class="lead">{ say::LEAD }</p>
-                    if let Load::Ready(course) = &course {
+                    if let FetchState::Ready(course) = &course {
                         <NextStep course={Rc::clone(course)} />
                     }
                 </section>
-                if !*keeps {
-                    <Notice key="storage" grade={Grade::Warning} title={frame::STORAGE_BLOCKED} test="storage-blocked" />
+                if !*has_storage {
+                    <Notice key="storage" level={NoticeLevel::Warning} title={common::STORAGE_BLOCKED} test_id="storage-blocked" />
                 }
-                { listing(&course, &retry) }
+                { course_list(&course, &retry) }
             </main>
         </>
     }
 }
 
-fn listing(course: &Load<Course>, retry: &Callback<()>) -> Html {
+fn course_list(course: &FetchState<Course>, retry: &Callback<()>) -> Html {
     match course {
-        Load::Loading => html! { <p key="loading" class="quiet" role="status">{ say::LOADING }</p> },
-        Load::Failed(why) => html! {
-            <Notice key="failed" grade={Grade::Error} title={say::FAILED} test="load-failed">
-                <p>{ why.clone() }</p>
-                <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>{ frame::RETRY }</button>
+        FetchState::Loading => html! { <p key="loading" class="quiet" role="status">{ say::LOADING }</p> },
+        FetchState::Failed(reason) => html! {
+            <Notice key="failed" level={NoticeLevel::Error} title={say::FAILED} test_id="load-failed">
+                <p>{ reason.clone() }</p>
+                <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>{ common::RETRY }</button>
             </Notice>
         },
-        Load::Unknown => nothing(),
-        Load::Ready(course) if course.tracks.is_empty() => nothing(),
-        Load::Ready(course) => html! { <Categories key="list" course={Rc::clone(course)} /> },
+        FetchState::NotFound => empty_course(),
+        FetchState::Ready(course) if course.tracks.is_empty() => empty_course(),
+        FetchState::Ready(course) => html! { <Categories key="list" course={Rc::clone(course)} /> },
     }
 }
 
-fn nothing() -> Html {
+fn empty_course() -> Html {
     html! { <p key="empty" class="quiet">{ say::EMPTY }</p> }
 }
 
@@ -60,23 +60,24 @@ struct CourseProps {
     course: Rc<Course>,
 }
 
-fn progress_of(track: &TrackCard, task: &TaskCard) -> Progress {
-    Progress::load(&format!("{}/{}", track.slug, task.slug)).unwrap_or_default()
+fn progress_of(track: &TrackCard, task: &TaskCard) -> TaskProgress {
+    TaskProgress::load(&format!("{}/{}", track.slug, task.slug)).unwrap_or_default()
 }
 
 /// The one thing to do next: begin, go on, or pick something to break.
 #[component]
 fn NextStep(props: &CourseProps) -> Html {
-    let all = props.course.tracks.iter().flat_map(|track| track.tasks.iter().map(move |task| (track, task)));
-    let all: Vec<_> = all.map(|(track, task)| (track, task, progress_of(track, task))).collect();
-    let begun = all.iter().any(|(_, _, progress)| progress.tried);
-    match all.iter().find(|(_, _, progress)| !progress.is_solved()) {
+    let tasks =
+        props.course.tracks.iter().flat_map(|track| track.tasks.iter().map(move |task| (track, task)));
+    let tasks: Vec<_> = tasks.map(|(track, task)| (track, task, progress_of(track, task))).collect();
+    let has_started = tasks.iter().any(|(_, _, progress)| progress.tried);
+    match tasks.iter().find(|(_, _, progress)| !progress.is_solved()) {
         None => html! { <p class="lead">{ say::ALL_DONE }</p> },
         Some((track, task, _)) => html! {
             <p class="next-step">
                 <Link<Route> to={Route::task(&track.slug, &task.slug)} classes="button is-primary is-big">
-                    <Icon sign={Sign::Play} />
-                    <span data-test="start">{ if begun { say::CONTINUE } else { say::START } }{ ": " }{ task.title.clone() }</span>
+                    <Icon icon={IconKind::Play} />
+                    <span data-test="start">{ if has_started { say::CONTINUE } else { say::START } }{ ": " }{ task.title.clone() }</span>
                 </Link<Route>>
             </p>
         },
@@ -105,14 +106,14 @@ fn Categories(props: &CourseProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct TrackProps {
+struct TrackRowProps {
     track: TrackCard,
 }
 
 #[component]
-fn TrackRow(props: &TrackProps) -> Html {
+fn TrackRow(props: &TrackRowProps) -> Html {
     let track = &props.track;
-    let progress: Vec<Progress> = track.tasks.iter().map(|task| progress_of(track, task)).collect();
+    let progress: Vec<TaskProgress> = track.tasks.iter().map(|task| progress_of(track, task)).collect();
     let solved = progress.iter().filter(|progress| progress.is_solved()).count();
     html! {
         <article class="track" data-track={track.slug.clone()}>
@@ -133,7 +134,7 @@ fn TrackRow(props: &TrackProps) -> Html {
 
 /// What a row needs.
 #[derive(Properties, PartialEq)]
-pub struct TaskProps {
+pub struct TaskRowProps {
     /// Its place in the track, from 1.
     pub number: usize,
     /// Its track's slug.
@@ -141,17 +142,17 @@ pub struct TaskProps {
     /// The task.
     pub task: TaskCard,
     /// What has been reached in it.
-    pub progress: Progress,
+    pub progress: TaskProgress,
 }
 
 /// A task in a list.
 #[component]
-pub fn TaskRow(props: &TaskProps) -> Html {
-    let TaskProps { number, track, task, progress } = props;
-    let (class, word, sign) = match (progress.is_solved(), progress.tried) {
-        (true, _) => ("state is-solved", say::solved_on(progress.seeds), Some(Sign::Pass)),
-        (false, true) => ("state is-tried", say::TRIED.to_owned(), None),
-        (false, false) => ("state", say::OPEN.to_owned(), None),
+pub fn TaskRow(props: &TaskRowProps) -> Html {
+    let TaskRowProps { number, track, task, progress } = props;
+    let (class, label, icon) = match (progress.is_solved(), progress.tried) {
+        (true, _) => ("state is-solved", say::solved_with(progress.seeds), Some(IconKind::Pass)),
+        (false, true) => ("state is-tried", say::STARTED.to_owned(), None),
+        (false, false) => ("state", say::NOT_STARTED.to_owned(), None),
     };
     html! {
         <li class="task" data-task={format!("{track}/{}", task.slug)} data-solved={progress.is_solved().to_string()}>
@@ -162,7 +163,7 @@ pub fn TaskRow(props: &TaskProps) -> Html {
                     <Level level={task.level} />
                     <span class="figure">{ say::minutes(task.minutes) }</span>
                 </span>
-                <span {class}>{ for sign.map(|sign| html! { <Icon {sign} /> }) }<span>{ word }</span></span>
+                <span {class}>{ for icon.map(|icon| html! { <Icon {icon} /> }) }<span>{ label }</span></span>
             </Link<Route>>
         </li>
     }

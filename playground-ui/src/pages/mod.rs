@@ -1,11 +1,11 @@
 //! The pages, one for each route.
 
 mod home;
-mod missing;
+mod not_found;
 pub mod task;
 mod track;
 
 pub use home::Home;
-pub use missing::Missing;
+pub use not_found::NotFound;
 pub use task::TaskPage;
 pub use track::TrackPage;

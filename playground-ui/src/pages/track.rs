@@ -1,13 +1,13 @@
 //! The page of a track: what one can build after it, its tasks in order, and what to take along: common mistakes,
 //! comparisons, interview questions with answers, and where to read on.
 
-use super::Missing;
+use super::NotFound;
 use super::home::TaskRow;
-use crate::components::{Grade, Header, Notice, SourceList};
-use crate::hooks::{HEADING, Load, use_page, use_track};
+use crate::components::{Header, Notice, NoticeLevel, SourceList};
+use crate::hooks::{FetchState, HEADING_ID, use_page, use_track};
 use crate::route::Route;
-use crate::store::Progress;
-use crate::strings::{frame, home, missing, task, track as say};
+use crate::store::TaskProgress;
+use crate::strings::{common, home, not_found, task, track as say};
 use std::rc::Rc;
 use tracks::{InterviewQuestion, Reading, TaskCard, Track};
 use yew::prelude::*;
@@ -25,46 +25,47 @@ pub struct TrackPageProps {
 pub fn TrackPage(props: &TrackPageProps) -> Html {
     let (track, retry) = use_track(&props.track);
     match track {
-        Load::Loading => html! {
+        FetchState::Loading => html! {
             <>
                 <Header />
                 <main class="missing" id="content"><p class="quiet" role="status">{ task::LOADING }</p></main>
             </>
         },
-        Load::Failed(why) => html! {
+        FetchState::Failed(reason) => html! {
             <>
                 <Header />
                 <main class="missing" id="content">
-                    <Notice grade={Grade::Error} title={say::FAILED} test="load-failed">
-                        <p>{ why }</p>
-                        <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>{ frame::RETRY }</button>
+                    <Notice level={NoticeLevel::Error} title={say::FAILED} test_id="load-failed">
+                        <p>{ reason }</p>
+                        <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>{ common::RETRY }</button>
                     </Notice>
                 </main>
             </>
         },
-        Load::Unknown => html! { <Missing message={missing::track(&props.track)} /> },
-        Load::Ready(track) => html! { <Whole {track} /> },
+        FetchState::NotFound => html! { <NotFound message={not_found::track(&props.track)} /> },
+        FetchState::Ready(track) => html! { <TrackContent {track} /> },
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct WholeProps {
+struct TrackContentProps {
     track: Rc<Track>,
 }
 
 #[component]
-fn Whole(props: &WholeProps) -> Html {
+fn TrackContent(props: &TrackContentProps) -> Html {
     let track = &props.track;
     use_page(&track.card.title);
-    let progress =
-        |card: &TaskCard| Progress::load(&format!("{}/{}", track.card.slug, card.slug)).unwrap_or_default();
+    let progress = |card: &TaskCard| {
+        TaskProgress::load(&format!("{}/{}", track.card.slug, card.slug)).unwrap_or_default()
+    };
     let minutes: u32 = track.card.tasks.iter().map(|card| u32::from(card.minutes)).sum();
     html! {
         <>
             <Header key="header" />
             <main key="main" class="home track-page" id="content">
                 <p class="track-category"><Link<Route> to={Route::Home}>{ home::category(track.card.category) }</Link<Route>></p>
-                <h1 id={HEADING} tabindex="-1">{ track.card.title.clone() }</h1>
+                <h1 id={HEADING_ID} tabindex="-1">{ track.card.title.clone() }</h1>
                 <p class="lead">{ track.card.blurb.clone() }</p>
                 <p class="quiet">{ say::size(track.card.tasks.len(), minutes) }</p>
                 <ol class="tasks" data-test="track-tasks">

@@ -6,7 +6,7 @@
 
 mod record;
 
-pub use record::{Draft, Progress};
+pub use record::{Draft, TaskProgress};
 
 use serde::{Serialize, de::DeserializeOwned};
 use web_sys::Storage;
@@ -38,7 +38,7 @@ pub fn read<T: DeserializeOwned>(key: &str) -> Option<T> {
     match serde_json::from_str(&text) {
         Ok(record) => Some(record),
         Err(_) => {
-            set_aside(key, &text);
+            move_to_backup(key, &text);
             None
         }
     }
@@ -50,12 +50,12 @@ pub fn write<T: Serialize>(key: &str, record: &T) -> bool {
 }
 
 /// Whether anything can be kept at all.
-pub fn works() -> bool {
+pub fn is_available() -> bool {
     write_text("probe", "1")
 }
 
 /// A record that cannot be read may still hold somebody's work.
-fn set_aside(key: &str, text: &str) {
+fn move_to_backup(key: &str, text: &str) {
     if let Some(storage) = storage()
         && storage.set_item(&format!("netsplit:aside:{key}"), text).is_ok()
     {
@@ -80,7 +80,7 @@ impl Draft {
     }
 }
 
-impl Progress {
+impl TaskProgress {
     fn key(task: &str) -> String {
         format!("progress:{task}")
     }

@@ -15,7 +15,7 @@ pub struct Draft {
 /// What has been reached in a task.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Progress {
+pub struct TaskProgress {
     /// The most seeds that one program has passed in every scenario; 0: not solved yet.
     pub seeds: u32,
     /// Whether anything was ever run.
@@ -23,7 +23,7 @@ pub struct Progress {
     pub tried: bool,
 }
 
-impl Progress {
+impl TaskProgress {
     /// Whether the task is solved.
     pub const fn is_solved(self) -> bool {
         self.seeds > 0
@@ -37,18 +37,18 @@ impl Progress {
 
 #[cfg(test)]
 mod tests {
-    use super::{Draft, Progress};
+    use super::{Draft, TaskProgress};
 
     #[test]
-    fn drafts_of_format_1_open_whole() {
+    fn drafts_of_format_1_still_load() {
         let stored = r#"{"text":"x = 1\n","ranges":[[0,5]],"unlocked":true}"#;
         assert_eq!(serde_json::from_str::<Draft>(stored).unwrap(), Draft { text: "x = 1\n".to_owned() });
         assert!(serde_json::from_str::<Draft>(r#"{"program": "x"}"#).is_err(), "another shape is refused");
     }
 
     #[test]
-    fn progress_never_shrinks() {
-        let solved = Progress::default().with_run(0).with_run(3).with_run(0);
+    fn progress_never_decreases() {
+        let solved = TaskProgress::default().with_run(0).with_run(3).with_run(0);
         assert!(solved.is_solved());
         assert_eq!(solved.seeds, 3);
     }

@@ -14,7 +14,7 @@ pub const CONNECTIONS: &str = "Connections";
 pub const OPERATIONS: &str = "Client requests";
 pub const FAULTS: &str = "Faults and crashes";
 pub const DISKS: &str = "Disks";
-pub const NOTES: &str = "Logs and metrics";
+pub const LOGS: &str = "Logs and metrics";
 pub const ERRORS: &str = "Errors";
 pub const TIMERS: &str = "Timers";
 
@@ -29,18 +29,18 @@ pub const NO: &str = "no";
 pub const CONNECTION: &str = "Connection";
 pub const INITIATOR: &str = "Opened by";
 pub const RESPONDER: &str = "Opened to";
-pub const KNOWN_AS: &str = "Kind of fault";
-pub const CHANCE: &str = "Probability";
-pub const AT_MOST: &str = "Longest delay";
+pub const FAULT_KIND: &str = "Kind of fault";
+pub const PROBABILITY: &str = "Probability";
+pub const DELAY_MAX: &str = "Longest delay";
 pub const LINKS: &str = "Links";
-pub const BY: &str = "Attacker";
+pub const ATTACKER: &str = "Attacker";
 pub const PROCESS: &str = "Process";
-pub const LASTS: &str = "Duration";
-pub const TO_THE_END: &str = "until the end of the run";
-pub const AN_INSTANT: &str = "happens once";
+pub const DURATION: &str = "Duration";
+pub const UNTIL_END: &str = "until the end of the run";
+pub const INSTANT: &str = "happens once";
 
-pub fn chance(chance: u32, of: u32) -> String {
-    format!("{chance} in {of}")
+pub fn probability(probability: u32, denominator: u32) -> String {
+    format!("{probability} in {denominator}")
 }
 
 pub fn more_bytes(count: usize) -> String {
@@ -57,63 +57,63 @@ pub const DISK_FULL: &str = "disk full";
 pub const MISDIRECTED: &str = "next write misdirected";
 pub const ERASED: &str = "disk erased";
 
-pub fn loss(chance: u32, of: u32) -> String {
-    format!("{chance} in {of} lost")
+pub fn loss(numerator: u32, denominator: u32) -> String {
+    format!("{numerator} in {denominator} lost")
 }
 
-pub fn duplication(chance: u32, of: u32) -> String {
-    format!("{chance} in {of} duplicated")
+pub fn duplication(numerator: u32, denominator: u32) -> String {
+    format!("{numerator} in {denominator} duplicated")
 }
 
-pub fn corruption(chance: u32, of: u32) -> String {
-    format!("{chance} in {of} corrupted")
+pub fn corruption(numerator: u32, denominator: u32) -> String {
+    format!("{numerator} in {denominator} corrupted")
 }
 
-pub fn cut(what: &str) -> String {
-    format!("partition {what}")
+pub fn cut(groups: &str) -> String {
+    format!("partition {groups}")
 }
 
-pub fn down(who: &str) -> String {
-    format!("{who} crashed")
+pub fn down(process: &str) -> String {
+    format!("{process} crashed")
 }
 
-pub fn paused(who: &str) -> String {
-    format!("{who} paused")
+pub fn paused(process: &str) -> String {
+    format!("{process} paused")
 }
 
-pub fn falsification(chance: u32, of: u32) -> String {
-    format!("{chance} in {of} altered")
+pub fn falsification(numerator: u32, denominator: u32) -> String {
+    format!("{numerator} in {denominator} altered")
 }
 
-pub fn reordering(chance: u32, of: u32) -> String {
-    format!("{chance} in {of} reordered")
+pub fn reordering(numerator: u32, denominator: u32) -> String {
+    format!("{numerator} in {denominator} reordered")
 }
 
 pub fn slow(percent: u32) -> String {
     format!("{percent}% speed")
 }
 
-pub fn clock_jump(by: i64) -> String {
-    format!("clock jumps {}", shift(by))
+pub fn clock_jump(offset_us: i64) -> String {
+    format!("clock jumps {}", shift(offset_us))
 }
 
-pub fn clock_smear(by: i64) -> String {
-    format!("clock moves {}", shift(by))
+pub fn clock_smear(offset_us: i64) -> String {
+    format!("clock moves {}", shift(offset_us))
 }
 
 pub fn clock_drift(ppm: i32) -> &'static str {
     if ppm < 0 { "clock runs slow" } else { "clock runs fast" }
 }
 
-fn shift(by: i64) -> String {
-    format!("{} {}", Time(by.unsigned_abs()), if by < 0 { "back" } else { "ahead" })
+fn shift(offset_us: i64) -> String {
+    format!("{} {}", Time(offset_us.unsigned_abs()), if offset_us < 0 { "back" } else { "ahead" })
 }
 
 pub fn unreadable(file: &str) -> String {
     format!("can't read {file}")
 }
 
-pub fn rot(file: &str) -> String {
+pub fn bit_rot(file: &str) -> String {
     format!("bit flip in {file}")
 }
 
@@ -121,12 +121,12 @@ pub fn sync_fails(file: &str) -> String {
     format!("next sync of {file} fails")
 }
 
-pub fn tap(who: &str, link: &str) -> String {
-    format!("{who} reads {link}")
+pub fn tap(process: &str, link: &str) -> String {
+    format!("{process} reads {link}")
 }
 
-pub fn interception(who: &str, link: &str) -> String {
-    format!("{who} intercepts {link}")
+pub fn interception(process: &str, link: &str) -> String {
+    format!("{process} intercepts {link}")
 }
 
 pub fn phase(phase: Phase) -> &'static str {

@@ -10,7 +10,7 @@ pub const NAME: &str = "Netsplit";
 pub const TAGLINE: &str = "Learn distributed systems by building them";
 
 /// The header, and texts that several pages share.
-pub mod frame {
+pub mod common {
     pub const THEME: &str = "Colour theme";
     pub const THEME_AUTO: &str = "Use the colours of your system";
     pub const THEME_LIGHT: &str = "Light colours";
@@ -36,14 +36,14 @@ pub mod home {
     pub const LOADING: &str = "Loading the tasks…";
     pub const FAILED: &str = "Couldn't load the list of tasks. Check your connection and try again.";
     pub const EMPTY: &str = "This copy of Netsplit contains no tasks.";
-    pub const TRIED: &str = "started";
-    pub const OPEN: &str = "not started";
+    pub const STARTED: &str = "started";
+    pub const NOT_STARTED: &str = "not started";
 
-    pub fn progress(solved: usize, of: usize) -> String {
-        format!("{solved} of {of} solved")
+    pub fn progress(solved: usize, total: usize) -> String {
+        format!("{solved} of {total} solved")
     }
 
-    pub fn solved_on(seeds: u32) -> String {
+    pub fn solved_with(seeds: u32) -> String {
         match seeds {
             1 => "Solved with 1 seed".to_owned(),
             _ => format!("Solved with {seeds} seeds"),
@@ -82,7 +82,7 @@ pub mod home {
 }
 
 /// Pages that do not exist.
-pub mod missing {
+pub mod not_found {
     pub const TITLE: &str = "Page not found";
     pub const MESSAGE: &str =
         "There is no page at this address. Check the link, or choose a task from the list.";
@@ -121,7 +121,7 @@ pub mod track {
 /// The help dialog.
 pub mod help {
     pub const TITLE: &str = "Help";
-    pub const HOW: &str = "How it works";
+    pub const HOW_IT_WORKS: &str = "How it works";
     pub const STEPS: [&str; 4] = [
         "Read the lesson, then write the functions that it describes. The other tabs of the editor show given code, which your \
          program can use. To change a given function, press \"Edit this function\": it is then copied into your program.",

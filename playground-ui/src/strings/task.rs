@@ -25,15 +25,15 @@ pub mod lesson {
     pub const SOLUTION_SHOW: &str = "Show the solution";
     pub const SOLUTION_HIDE: &str = "Hide the solution";
     pub const SOLUTION_CONFIRM_TITLE: &str = "Show the solution?";
-    pub const SOLUTION_WARN: &str = "You learn more if you solve the task yourself. Try the hints first: \
+    pub const SOLUTION_WARNING: &str = "You learn more if you solve the task yourself. Try the hints first: \
         each one tells you a little more.";
-    pub const SOLUTION_YES: &str = "Show the solution";
-    pub const SOLUTION_TAKE: &str = "Replace my code with this solution";
+    pub const SOLUTION_CONFIRM: &str = "Show the solution";
+    pub const SOLUTION_APPLY: &str = "Replace my code with this solution";
     pub const COPIED: &str = "Copied";
     pub const COPY: &str = "Copy";
 
-    pub fn hint(number: usize, of: usize) -> String {
-        format!("Hint {number} of {of}")
+    pub fn hint(number: usize, total: usize) -> String {
+        format!("Hint {number} of {total}")
     }
 }
 
@@ -89,8 +89,8 @@ pub mod run {
         endless loop in your program.";
     pub const WAIT: &str = "Keep waiting";
 
-    pub fn progress(done: u32, of: u32) -> String {
-        format!("Run {} of {of}", (done + 1).min(of))
+    pub fn progress(done: u32, total: u32) -> String {
+        format!("Run {} of {total}", (done + 1).min(total))
     }
 
     pub fn failed(scenarios: usize) -> String {
@@ -102,10 +102,10 @@ pub mod run {
 }
 
 /// Runs that ended early: (what happened, what to do).
-pub mod ends {
+pub mod outcomes {
     pub const STOPPED: (&str, &str) =
         ("You stopped the run.", "Scenarios that had already finished keep their results.");
-    pub const TOO_LONG: (&str, &str) = (
+    pub const TIMED_OUT: (&str, &str) = (
         "The run was stopped because your program kept the simulator busy for a minute.",
         "Look for a loop that never ends, change it, and press Run again. Your code is still here.",
     );
@@ -113,7 +113,7 @@ pub mod ends {
         "The run was stopped because your program ran out of memory.",
         "Look for a list, a string or a dict that keeps growing, change it, and press Run again. Your code is still here.",
     );
-    pub const TOO_DEEP: (&str, &str) = (
+    pub const STACK_OVERFLOW: (&str, &str) = (
         "The run was stopped because calls or values in your program were nested too deeply.",
         "Look for a function that calls itself without end, change it, and press Run again. Your code is still here.",
     );
@@ -122,10 +122,10 @@ pub mod ends {
         "Reload the page to use the new version. Your code is saved.",
     );
 
-    pub fn not_loaded(why: &str) -> (String, String) {
+    pub fn load_failed(reason: &str) -> (String, String) {
         (
             "Couldn't load the simulator.".to_owned(),
-            format!("Check your connection and press Run again. Your code is still here. ({why})"),
+            format!("Check your connection and press Run again. Your code is still here. ({reason})"),
         )
     }
 
@@ -143,7 +143,7 @@ pub mod ends {
 pub mod results {
     pub const TITLE: &str = "Results";
     pub const LIST: &str = "Scenarios and checks";
-    pub const BEFORE: &str = "What your program must do";
+    pub const REQUIREMENTS: &str = "What your program must do";
     pub const PROGRAM_INTRO: &str = "Press Run to test your program. Each scenario below then runs three times \
         with different seeds, and every node runs your program. These checks must pass:";
     pub const FAULT_SCHEDULE_INTRO: &str = "Press Run to test your fault schedule. Each scenario below then \
@@ -159,10 +159,10 @@ pub mod results {
     pub const UNKNOWN: &str = "Unknown";
     pub const NOT_RUN: &str = "Not run";
     pub const ACTIVITY: &str = "Enough happened in this run to test your program.";
-    pub const PROGRAM_BROKEN: &str = "Your program has an error, so it can't run yet";
-    pub const SCENARIO_BROKEN: &str =
+    pub const PROGRAM_ERROR: &str = "Your program has an error, so it can't run yet";
+    pub const SCENARIO_ERROR: &str =
         "This task can't run because of an error in its scenarios. Your program is not the cause";
-    pub const PLAYGROUND_BROKEN: &str =
+    pub const INTERNAL_ERROR: &str =
         "This task can't run because of a bug in Netsplit. Your program is not the cause";
     pub const SHOW_RUN: &str = "Show this run in the timeline";
     pub const SOLVED: &str = "Task solved.";
@@ -179,7 +179,7 @@ pub mod results {
         }
     }
 
-    pub fn failed_under(seed: u64) -> String {
+    pub fn failed_with_seed(seed: u64) -> String {
         format!("run with seed {seed}")
     }
 
@@ -201,7 +201,7 @@ pub mod results {
 }
 
 /// The offer to explain a common mistake, after a run that failed in the same way.
-pub mod alike {
+pub mod similar_mistakes {
     pub fn offer(count: usize) -> &'static str {
         match count {
             1 => "This looks like a common mistake. Show the explanation",
@@ -216,10 +216,10 @@ pub mod node_programs {
     pub const TITLE: &str = "This task has a prebuilt program that uses the same messages. You can run it on \
         all nodes or on every second node, to compare it with yours. To solve the task, run your own program \
         on all nodes.";
-    pub const NOBODY: &str = "your program";
-    pub const HELD_BY_REFERENCE: &str = "All checks passed, but some functions came from the reference \
+    pub const LEARNER_ONLY: &str = "your program";
+    pub const PASSED_WITH_REFERENCE: &str = "All checks passed, but some functions came from the reference \
         solution. To solve the task, switch them to yours and run again.";
-    pub const HELD: &str =
+    pub const PASSED_WITH_MODULES: &str =
         "All checks passed, but not every node ran your program. Run it on all nodes to solve the task.";
 
     pub fn half(module: &str) -> String {
@@ -232,39 +232,39 @@ pub mod node_programs {
 }
 
 /// The plot that compares the costs of several runs.
-pub mod trade {
+pub mod tradeoff {
     use trace::Figure;
 
-    pub fn value(figure: &Figure) -> String {
-        let most = figure.at_most.map(|most| format!(" (at most {})", number(most))).unwrap_or_default();
-        format!("{}{}{most}", number(figure.value), unit(figure))
+    pub fn value(metric: &Figure) -> String {
+        let limit = metric.at_most.map(|limit| format!(" (at most {})", number(limit))).unwrap_or_default();
+        format!("{}{}{limit}", number(metric.value), unit(metric))
     }
 
-    pub fn up(figure: &Figure) -> String {
-        format!("↑ {}{}", figure.name, unit_of_axis(figure))
+    pub fn y_axis(metric: &Figure) -> String {
+        format!("↑ {}{}", metric.name, unit_of_axis(metric))
     }
 
-    pub fn across(figure: &Figure) -> String {
-        format!("{}{} →", figure.name, unit_of_axis(figure))
+    pub fn x_axis(metric: &Figure) -> String {
+        format!("{}{} →", metric.name, unit_of_axis(metric))
     }
 
-    pub fn label(across: &Figure, up: &Figure, runs: usize) -> String {
+    pub fn label(x_metric: &Figure, y_metric: &Figure, runs: usize) -> String {
         let runs = if runs == 1 { "1 run".to_owned() } else { format!("{runs} runs") };
         format!(
             "{runs} since you opened this page. Horizontal axis: {}. Vertical axis: {}. Latest run: {} and {}.",
-            across.name,
-            up.name,
-            value(across),
-            value(up)
+            x_metric.name,
+            y_metric.name,
+            value(x_metric),
+            value(y_metric)
         )
     }
 
-    fn unit(figure: &Figure) -> String {
-        if figure.unit.is_empty() { String::new() } else { format!(" {}", figure.unit) }
+    fn unit(metric: &Figure) -> String {
+        if metric.unit.is_empty() { String::new() } else { format!(" {}", metric.unit) }
     }
 
-    fn unit_of_axis(figure: &Figure) -> String {
-        if figure.unit.is_empty() { String::new() } else { format!(", {}", figure.unit) }
+    fn unit_of_axis(metric: &Figure) -> String {
+        if metric.unit.is_empty() { String::new() } else { format!(", {}", metric.unit) }
     }
 
     /// One digit behind the point, unless it is nothing.
@@ -278,11 +278,11 @@ pub mod trade {
         use super::*;
 
         #[test]
-        fn a_figure_is_told_with_its_unit_and_its_limit() {
-            let figure =
+        fn a_metric_is_formatted_with_its_unit_and_limit() {
+            let metric =
                 |at_most| Figure { name: "median".to_owned(), value: 391.25, unit: "ms".to_owned(), at_most };
-            assert_eq!(value(&figure(Some(400.0))), "391.2 ms (at most 400)");
-            assert_eq!(value(&figure(None)), "391.2 ms");
+            assert_eq!(value(&metric(Some(400.0))), "391.2 ms (at most 400)");
+            assert_eq!(value(&metric(None)), "391.2 ms");
         }
     }
 }
@@ -301,17 +301,17 @@ pub mod view {
     pub const ZOOM_OUT: &str = "Zoom out";
     pub const EARLIER: &str = "Show earlier events";
     pub const LATER: &str = "Show later events";
-    pub const WHOLE: &str = "Show the whole run";
+    pub const FIT_ALL: &str = "Show the whole run";
     pub const BY_TIME: &str = "Time";
     pub const BY_ORDER: &str = "Order";
     pub const AXIS: &str = "Horizontal axis";
     pub const TABLE: &str = "Events";
-    pub const WHEN: &str = "ms";
-    pub const WHO: &str = "Process";
-    pub const WHAT: &str = "Event";
-    pub const EVERYBODY: &str = "All processes";
-    pub const EVERYTHING: &str = "All events";
-    pub const FILTER_WHO: &str = "Show events of this process";
+    pub const COLUMN_TIME: &str = "ms";
+    pub const COLUMN_PROCESS: &str = "Process";
+    pub const COLUMN_EVENT: &str = "Event";
+    pub const ALL_PROCESSES: &str = "All processes";
+    pub const ALL_EVENTS: &str = "All events";
+    pub const FILTER_PROCESS: &str = "Show events of this process";
     pub const FILTER_KIND: &str = "Show events of this kind";
     pub const FILTER_TEXT: &str = "Search";
     pub const NO_MATCH: &str = "No events match this filter.";
@@ -323,7 +323,7 @@ pub mod view {
     pub const DETAILS_EMPTY: &str = "Select an event to see its content and the variables of the node.";
     pub const CAUSED_BY: &str = "Caused by";
     pub const LEADS_TO: &str = "Led to";
-    pub const OTHER_END: &str = "See also";
+    pub const COUNTERPART: &str = "See also";
     pub const VARIABLES: &str = "Variables";
     pub const VARIABLES_SHOW: &str = "Show the variables after this event";
     pub const VARIABLES_LOADING: &str = "Replaying the run up to this event…";
@@ -339,9 +339,9 @@ pub mod view {
     pub const LEGEND_MESSAGE: &str = "message";
     pub const LEGEND_REQUEST: &str = "client request or response";
     pub const LEGEND_LOST: &str = "lost message";
-    pub const LEGEND_COPY: &str = "duplicate";
+    pub const LEGEND_DUPLICATE: &str = "duplicate";
     pub const LEGEND_OPERATION: &str = "answered request";
-    pub const LEGEND_OPEN: &str = "unanswered request";
+    pub const LEGEND_UNANSWERED: &str = "unanswered request";
     pub const LEGEND_DOWN: &str = "crashed";
     pub const LEGEND_LEFT: &str = "left the cluster";
     pub const LEGEND_SEGMENT: &str = "data on a connection";
@@ -350,20 +350,20 @@ pub mod view {
     pub const LEGEND_DISK: &str = "disk operation";
     pub const LEGEND_SYNCED: &str = "disk sync";
     pub const LEGEND_FAULT: &str = "fault";
-    pub const LEGEND_STRIKE: &str = "one-time fault";
+    pub const LEGEND_INSTANT_FAULT: &str = "one-time fault";
     pub const LEGEND_ERROR: &str = "error";
     pub const LEGEND_WITNESS: &str = "shows why a check failed";
 
-    pub fn shown(count: usize, of: usize) -> String {
-        if count == of { format!("{of} events") } else { format!("{count} of {of} events") }
+    pub fn event_count(count: usize, total: usize) -> String {
+        if count == total { format!("{total} events") } else { format!("{count} of {total} events") }
     }
 
     pub fn hidden(count: usize) -> String {
         format!("{count} messages are not drawn. Zoom in to see them")
     }
 
-    pub fn witness(at: usize, of: usize) -> String {
-        format!("event {at} of {of}")
+    pub fn witness(position: usize, total: usize) -> String {
+        format!("event {position} of {total}")
     }
 
     pub fn event_number(number: u32) -> String {

@@ -13,7 +13,7 @@ pub const SILENCE_MS_MAX: f64 = 60_000.0;
 /// A worker that has grown beyond this is replaced after its run: its memory never shrinks.
 const MEMORY_BYTES_MAX: f64 = 256e6;
 /// So many workers that die before their first word mean that none will ever work here.
-const STILLBORN_MAX: u32 = 3;
+const STARTUP_FAILURES_MAX: u32 = 3;
 
 /// A job's number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,7 +25,7 @@ pub struct Generation(pub u32);
 
 /// What happened.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Input {
+pub enum SupervisorInput {
     /// Somebody wants a job done.
     Submit(JobId),
     /// Somebody does not want a job any more.
@@ -33,20 +33,20 @@ pub enum Input {
     /// The worker's code is there and compiled.
     Loaded,
     /// The worker's code cannot be had.
-    NotLoaded(String),
+    LoadFailed(String),
     /// A worker said something.
     Response(Generation, Box<Response>),
     /// A worker has answered its request whole; its memory has so many bytes.
     Finished(Generation, f64),
     /// A worker died.
-    Died(Generation, String),
+    Crashed(Generation, String),
     /// Time went by.
     Tick,
 }
 
 /// What to do.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Effect {
+pub enum SupervisorEffect {
     /// Start a worker.
     Spawn(Generation),
     /// Terminate a worker.
@@ -65,66 +65,66 @@ pub enum JobUpdate {
     /// It takes long; the learner may stop it or wait.
     Slow,
     /// That was all.
-    Over(End),
+    Finished(JobOutcome),
 }
 
 /// How a job ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum End {
+pub enum JobOutcome {
     /// As it should.
-    Done,
+    Completed,
     /// The learner stopped it.
-    Stopped,
+    Cancelled,
     /// Nothing was heard of it for too long.
-    TooLong,
+    TimedOut,
     /// It ran out of memory that a worker may have.
     OutOfMemory,
     /// Its calls or its values were nested too deep.
-    TooDeep,
+    StackOverflow,
     /// The simulator cannot be loaded.
-    NotLoaded(String),
+    LoadFailed(String),
     /// The simulator is of another release than the page.
     Outdated,
     /// A bug of the playground.
-    Bug(String),
+    InternalError(String),
 }
 
 #[derive(Debug, Clone, Copy)]
 struct WorkerSlot {
     generation: Generation,
-    ready: bool,
+    is_ready: bool,
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Work {
+struct RunningJob {
     job: JobId,
-    heard_ms: f64,
+    last_activity_ms: f64,
     reported_slow: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-enum Code {
+enum CodeStatus {
     #[default]
     Loading,
     Loaded,
-    Unusable(End),
+    Unusable(JobOutcome),
 }
 
 /// The supervisor.
 #[derive(Debug, Default)]
-pub struct Core {
+pub struct SupervisorCore {
     build: String,
-    code: Code,
+    code: CodeStatus,
     active: Option<WorkerSlot>,
     spare: Option<WorkerSlot>,
-    generations: u32,
-    stillborn: u32,
+    last_generation: u32,
+    startup_failures: u32,
     queue: VecDeque<JobId>,
-    work: Option<Work>,
-    effects: Vec<Effect>,
+    running: Option<RunningJob>,
+    effects: Vec<SupervisorEffect>,
 }
 
-impl Core {
+impl SupervisorCore {
     /// A supervisor of workers that must be of this build.
     pub fn new(build: String) -> Self {
         Self { build, ..Self::default() }
@@ -132,55 +132,55 @@ impl Core {
 
     /// Whether time must be told: something is being worked on.
     pub const fn needs_ticks(&self) -> bool {
-        self.work.is_some()
+        self.running.is_some()
     }
 
     /// Whether the worker's code could not be had; asking again is worth a new attempt.
-    pub const fn is_unusable(&self) -> bool {
-        matches!(self.code, Code::Unusable(End::NotLoaded(_)))
+    pub const fn has_load_failed(&self) -> bool {
+        matches!(self.code, CodeStatus::Unusable(JobOutcome::LoadFailed(_)))
     }
 
     /// Forgets that the worker's code could not be had.
     pub fn retry_load(&mut self) {
-        self.code = Code::Loading;
+        self.code = CodeStatus::Loading;
     }
 
     /// Decides what to do about what happened at `now_ms`.
-    pub fn handle(&mut self, now_ms: f64, input: Input) -> Vec<Effect> {
+    pub fn handle(&mut self, now_ms: f64, input: SupervisorInput) -> Vec<SupervisorEffect> {
         match input {
-            Input::Submit(job) => self.queue.push_back(job),
-            Input::Cancel(job) => self.cancel(job),
-            Input::Loaded => self.code = Code::Loaded,
-            Input::NotLoaded(why) => self.give_up(End::NotLoaded(why)),
-            Input::Response(generation, response) => self.on_response(now_ms, generation, response),
-            Input::Finished(generation, memory) => self.finished(generation, memory),
-            Input::Died(generation, message) => self.died(generation, &message),
-            Input::Tick => self.tick(now_ms),
+            SupervisorInput::Submit(job) => self.queue.push_back(job),
+            SupervisorInput::Cancel(job) => self.cancel(job),
+            SupervisorInput::Loaded => self.code = CodeStatus::Loaded,
+            SupervisorInput::LoadFailed(reason) => self.disable(JobOutcome::LoadFailed(reason)),
+            SupervisorInput::Response(generation, response) => self.on_response(now_ms, generation, response),
+            SupervisorInput::Finished(generation, memory_bytes) => self.on_finished(generation, memory_bytes),
+            SupervisorInput::Crashed(generation, message) => self.on_crash(generation, &message),
+            SupervisorInput::Tick => self.on_tick(now_ms),
         }
-        self.proceed(now_ms);
+        self.schedule(now_ms);
         std::mem::take(&mut self.effects)
     }
 
     /// Whatever can be begun is begun.
-    fn proceed(&mut self, now_ms: f64) {
-        if let Code::Unusable(end) = self.code.clone() {
+    fn schedule(&mut self, now_ms: f64) {
+        if let CodeStatus::Unusable(outcome) = self.code.clone() {
             while let Some(job) = self.queue.pop_front() {
-                self.notify(job, JobUpdate::Over(end.clone()));
+                self.notify(job, JobUpdate::Finished(outcome.clone()));
             }
             return;
         }
-        if self.code != Code::Loaded {
+        if self.code != CodeStatus::Loaded {
             return;
         }
         if self.active.is_none() {
             self.active = self.spare.take().or_else(|| Some(self.spawn()));
         }
-        let Some(WorkerSlot { generation, ready: true }) = self.active else { return };
-        if self.work.is_none()
+        let Some(WorkerSlot { generation, is_ready: true }) = self.active else { return };
+        if self.running.is_none()
             && let Some(job) = self.queue.pop_front()
         {
-            self.work = Some(Work { job, heard_ms: now_ms, reported_slow: false });
-            self.effects.push(Effect::Post(generation, job));
+            self.running = Some(RunningJob { job, last_activity_ms: now_ms, reported_slow: false });
+            self.effects.push(SupervisorEffect::Post(generation, job));
         }
         if self.spare.is_none() {
             self.spare = Some(self.spawn());
@@ -188,14 +188,14 @@ impl Core {
     }
 
     fn spawn(&mut self) -> WorkerSlot {
-        self.generations += 1;
-        let generation = Generation(self.generations);
-        self.effects.push(Effect::Spawn(generation));
-        WorkerSlot { generation, ready: false }
+        self.last_generation += 1;
+        let generation = Generation(self.last_generation);
+        self.effects.push(SupervisorEffect::Spawn(generation));
+        WorkerSlot { generation, is_ready: false }
     }
 
     fn notify(&mut self, job: JobId, update: JobUpdate) {
-        self.effects.push(Effect::Notify(job, update));
+        self.effects.push(SupervisorEffect::Notify(job, update));
     }
 
     fn is_active(&self, generation: Generation) -> bool {
@@ -203,118 +203,118 @@ impl Core {
     }
 
     fn cancel(&mut self, job: JobId) {
-        if self.work.is_some_and(|work| work.job == job) {
-            self.end_work(End::Stopped);
-            self.replace();
+        if self.running.is_some_and(|running| running.job == job) {
+            self.finish_job(JobOutcome::Cancelled);
+            self.kill_active();
         } else if let Some(index) = self.queue.iter().position(|queued| *queued == job) {
             self.queue.remove(index);
-            self.notify(job, JobUpdate::Over(End::Stopped));
+            self.notify(job, JobUpdate::Finished(JobOutcome::Cancelled));
         }
     }
 
     fn on_response(&mut self, now_ms: f64, generation: Generation, response: Box<Response>) {
         if let Response::Ready { build } = response.as_ref() {
-            return self.ready(generation, build);
+            return self.on_ready(generation, build);
         }
         if !self.is_active(generation) {
             return;
         }
         if let Response::InternalError { message } = response.as_ref() {
-            self.end_work(End::Bug(message.clone()));
-            return self.replace();
+            self.finish_job(JobOutcome::InternalError(message.clone()));
+            return self.kill_active();
         }
-        if let Some(work) = &mut self.work {
-            work.heard_ms = now_ms;
-            work.reported_slow = false;
-            let job = work.job;
+        if let Some(running) = &mut self.running {
+            running.last_activity_ms = now_ms;
+            running.reported_slow = false;
+            let job = running.job;
             self.notify(job, JobUpdate::Response(response));
         }
     }
 
-    fn ready(&mut self, generation: Generation, build: &str) {
+    fn on_ready(&mut self, generation: Generation, build: &str) {
         if build != self.build {
-            return self.give_up(End::Outdated);
+            return self.disable(JobOutcome::Outdated);
         }
-        self.stillborn = 0;
+        self.startup_failures = 0;
         for worker in self.active.iter_mut().chain(&mut self.spare) {
-            worker.ready |= worker.generation == generation;
+            worker.is_ready |= worker.generation == generation;
         }
     }
 
-    fn finished(&mut self, generation: Generation, memory: f64) {
+    fn on_finished(&mut self, generation: Generation, memory_bytes: f64) {
         if self.is_active(generation) {
-            self.end_work(End::Done);
-            if memory > MEMORY_BYTES_MAX {
-                self.replace();
+            self.finish_job(JobOutcome::Completed);
+            if memory_bytes > MEMORY_BYTES_MAX {
+                self.kill_active();
             }
         }
     }
 
-    fn died(&mut self, generation: Generation, message: &str) {
+    fn on_crash(&mut self, generation: Generation, message: &str) {
         let was_ready = [self.active, self.spare]
             .iter()
             .flatten()
-            .any(|worker| worker.generation == generation && worker.ready);
+            .any(|worker| worker.generation == generation && worker.is_ready);
         if self.is_active(generation) {
-            self.end_work(classify_crash(message));
-            self.replace();
+            self.finish_job(classify_crash(message));
+            self.kill_active();
         } else if self.spare.is_some_and(|worker| worker.generation == generation) {
             self.spare = None;
-            self.effects.push(Effect::Kill(generation));
+            self.effects.push(SupervisorEffect::Kill(generation));
         } else {
             return;
         }
-        self.stillborn += u32::from(!was_ready);
-        if self.stillborn >= STILLBORN_MAX {
-            self.give_up(End::NotLoaded(message.to_owned()));
+        self.startup_failures += u32::from(!was_ready);
+        if self.startup_failures >= STARTUP_FAILURES_MAX {
+            self.disable(JobOutcome::LoadFailed(message.to_owned()));
         }
     }
 
-    fn tick(&mut self, now_ms: f64) {
-        let Some(work) = &mut self.work else { return };
-        let silent_ms = now_ms - work.heard_ms;
+    fn on_tick(&mut self, now_ms: f64) {
+        let Some(running) = &mut self.running else { return };
+        let silent_ms = now_ms - running.last_activity_ms;
         if silent_ms > SILENCE_MS_MAX {
-            self.end_work(End::TooLong);
-            self.replace();
-        } else if silent_ms > SLOW_AFTER_MS && !work.reported_slow {
-            work.reported_slow = true;
-            let job = work.job;
+            self.finish_job(JobOutcome::TimedOut);
+            self.kill_active();
+        } else if silent_ms > SLOW_AFTER_MS && !running.reported_slow {
+            running.reported_slow = true;
+            let job = running.job;
             self.notify(job, JobUpdate::Slow);
         }
     }
 
-    fn end_work(&mut self, end: End) {
-        if let Some(work) = self.work.take() {
-            self.notify(work.job, JobUpdate::Over(end));
+    fn finish_job(&mut self, outcome: JobOutcome) {
+        if let Some(running) = self.running.take() {
+            self.notify(running.job, JobUpdate::Finished(outcome));
         }
     }
 
-    fn replace(&mut self) {
+    fn kill_active(&mut self) {
         if let Some(worker) = self.active.take() {
-            self.effects.push(Effect::Kill(worker.generation));
+            self.effects.push(SupervisorEffect::Kill(worker.generation));
         }
     }
 
-    fn give_up(&mut self, end: End) {
-        self.end_work(end.clone());
-        self.replace();
+    fn disable(&mut self, outcome: JobOutcome) {
+        self.finish_job(outcome.clone());
+        self.kill_active();
         if let Some(worker) = self.spare.take() {
-            self.effects.push(Effect::Kill(worker.generation));
+            self.effects.push(SupervisorEffect::Kill(worker.generation));
         }
-        self.code = Code::Unusable(end);
+        self.code = CodeStatus::Unusable(outcome);
     }
 }
 
 /// Why a worker died. A panic says so before it traps; a trap without a word is memory or depth.
-fn classify_crash(message: &str) -> End {
+fn classify_crash(message: &str) -> JobOutcome {
     let lower = message.to_ascii_lowercase();
     let has = |word| lower.contains(word);
     if has("call stack") || has("recursion") || has("out of bounds") {
-        End::TooDeep
+        JobOutcome::StackOverflow
     } else if has("unreachable") || has("memory") {
-        End::OutOfMemory
+        JobOutcome::OutOfMemory
     } else {
-        End::Bug(message.to_owned())
+        JobOutcome::InternalError(message.to_owned())
     }
 }
 

@@ -5,135 +5,161 @@ use super::*;
 const ONE: JobId = JobId(1);
 const TWO: JobId = JobId(2);
 
-fn core() -> Core {
-    Core::new("b".to_owned())
+fn core() -> SupervisorCore {
+    SupervisorCore::new("b".to_owned())
 }
 
-fn ready(core: &mut Core, generation: u32) -> Vec<Effect> {
+fn ready(core: &mut SupervisorCore, generation: u32) -> Vec<SupervisorEffect> {
     core.handle(
         0.0,
-        Input::Response(Generation(generation), Box::new(Response::Ready { build: "b".to_owned() })),
+        SupervisorInput::Response(
+            Generation(generation),
+            Box::new(Response::Ready { build: "b".to_owned() }),
+        ),
     )
 }
 
 /// A supervisor whose first worker is at work on job one, with a spare.
-fn at_work() -> Core {
+fn busy_core() -> SupervisorCore {
     let mut core = core();
-    core.handle(0.0, Input::Submit(ONE));
-    core.handle(0.0, Input::Loaded);
+    core.handle(0.0, SupervisorInput::Submit(ONE));
+    core.handle(0.0, SupervisorInput::Loaded);
     ready(&mut core, 1);
     ready(&mut core, 2);
     core
 }
 
-fn over(job: JobId, end: End) -> Effect {
-    Effect::Notify(job, JobUpdate::Over(end))
+fn finished(job: JobId, outcome: JobOutcome) -> SupervisorEffect {
+    SupervisorEffect::Notify(job, JobUpdate::Finished(outcome))
 }
 
 #[test]
 fn a_job_waits_for_the_code_and_for_a_worker() {
     let mut core = core();
-    assert_eq!(core.handle(0.0, Input::Submit(ONE)), []);
-    assert_eq!(core.handle(0.0, Input::Loaded), [Effect::Spawn(Generation(1))]);
-    assert_eq!(ready(&mut core, 1), [Effect::Post(Generation(1), ONE), Effect::Spawn(Generation(2))]);
+    assert_eq!(core.handle(0.0, SupervisorInput::Submit(ONE)), []);
+    assert_eq!(core.handle(0.0, SupervisorInput::Loaded), [SupervisorEffect::Spawn(Generation(1))]);
+    assert_eq!(
+        ready(&mut core, 1),
+        [SupervisorEffect::Post(Generation(1), ONE), SupervisorEffect::Spawn(Generation(2))]
+    );
 }
 
 #[test]
 fn stopping_kills_the_worker_and_the_spare_takes_the_next_job() {
-    let mut core = at_work();
-    let effects = core.handle(5.0, Input::Cancel(ONE));
-    assert_eq!(effects, [over(ONE, End::Stopped), Effect::Kill(Generation(1)), Effect::Spawn(Generation(3))]);
-    assert_eq!(core.handle(6.0, Input::Submit(TWO)), [Effect::Post(Generation(2), TWO)]);
+    let mut core = busy_core();
+    let effects = core.handle(5.0, SupervisorInput::Cancel(ONE));
+    assert_eq!(
+        effects,
+        [
+            finished(ONE, JobOutcome::Cancelled),
+            SupervisorEffect::Kill(Generation(1)),
+            SupervisorEffect::Spawn(Generation(3))
+        ]
+    );
+    assert_eq!(core.handle(6.0, SupervisorInput::Submit(TWO)), [SupervisorEffect::Post(Generation(2), TWO)]);
 }
 
 #[test]
-fn stopping_while_the_code_is_loading_takes_the_job_back() {
+fn a_job_can_be_cancelled_while_the_code_is_loading() {
     let mut core = core();
-    core.handle(0.0, Input::Submit(ONE));
-    assert_eq!(core.handle(1.0, Input::Cancel(ONE)), [over(ONE, End::Stopped)]);
-    core.handle(2.0, Input::Loaded);
-    assert_eq!(ready(&mut core, 1), [Effect::Spawn(Generation(2))]);
+    core.handle(0.0, SupervisorInput::Submit(ONE));
+    assert_eq!(core.handle(1.0, SupervisorInput::Cancel(ONE)), [finished(ONE, JobOutcome::Cancelled)]);
+    core.handle(2.0, SupervisorInput::Loaded);
+    assert_eq!(ready(&mut core, 1), [SupervisorEffect::Spawn(Generation(2))]);
 }
 
 #[test]
-fn late_words_of_a_killed_worker_are_ignored() {
-    let mut core = at_work();
-    core.handle(5.0, Input::Cancel(ONE));
-    core.handle(6.0, Input::Submit(TWO));
+fn late_messages_from_a_killed_worker_are_ignored() {
+    let mut core = busy_core();
+    core.handle(5.0, SupervisorInput::Cancel(ONE));
+    core.handle(6.0, SupervisorInput::Submit(TWO));
     let late = Response::Judged { passed: true };
-    assert_eq!(core.handle(7.0, Input::Response(Generation(1), Box::new(late))), []);
-    assert_eq!(core.handle(7.0, Input::Finished(Generation(1), 0.0)), []);
-    assert_eq!(core.handle(7.0, Input::Died(Generation(1), "late".to_owned())), []);
+    assert_eq!(core.handle(7.0, SupervisorInput::Response(Generation(1), Box::new(late))), []);
+    assert_eq!(core.handle(7.0, SupervisorInput::Finished(Generation(1), 0.0)), []);
+    assert_eq!(core.handle(7.0, SupervisorInput::Crashed(Generation(1), "late".to_owned())), []);
 }
 
 #[test]
-fn silence_is_told_once_and_ended_in_the_end() {
-    let mut core = at_work();
-    assert_eq!(core.handle(2_900.0, Input::Tick), []);
-    assert_eq!(core.handle(3_100.0, Input::Tick), [Effect::Notify(ONE, JobUpdate::Slow)]);
-    assert_eq!(core.handle(9_000.0, Input::Tick), []);
-    let effects = core.handle(60_001.0, Input::Tick);
-    assert_eq!(effects[..2], [over(ONE, End::TooLong), Effect::Kill(Generation(1))]);
+fn a_silent_job_is_reported_as_slow_once_and_then_times_out() {
+    let mut core = busy_core();
+    assert_eq!(core.handle(2_900.0, SupervisorInput::Tick), []);
+    assert_eq!(core.handle(3_100.0, SupervisorInput::Tick), [SupervisorEffect::Notify(ONE, JobUpdate::Slow)]);
+    assert_eq!(core.handle(9_000.0, SupervisorInput::Tick), []);
+    let effects = core.handle(60_001.0, SupervisorInput::Tick);
+    assert_eq!(effects[..2], [finished(ONE, JobOutcome::TimedOut), SupervisorEffect::Kill(Generation(1))]);
 }
 
 #[test]
-fn a_word_in_between_starts_the_clock_again() {
-    let mut core = at_work();
-    let word = Response::Progress { scenario: "calm".to_owned(), seed: 1, done: 0, total: 3 };
-    core.handle(59_000.0, Input::Response(Generation(1), Box::new(word)));
-    assert_eq!(core.handle(61_000.0, Input::Tick), []);
+fn a_response_resets_the_timeout() {
+    let mut core = busy_core();
+    let progress = Response::Progress { scenario: "calm".to_owned(), seed: 1, done: 0, total: 3 };
+    core.handle(59_000.0, SupervisorInput::Response(Generation(1), Box::new(progress)));
+    assert_eq!(core.handle(61_000.0, SupervisorInput::Tick), []);
 }
 
 #[test]
-fn a_worker_that_grew_is_replaced_after_its_run() {
-    let mut core = at_work();
-    let effects = core.handle(1.0, Input::Finished(Generation(1), 300e6));
-    assert_eq!(effects[..2], [over(ONE, End::Done), Effect::Kill(Generation(1))]);
-    let mut small = at_work();
-    assert_eq!(small.handle(1.0, Input::Finished(Generation(1), 30e6)), [over(ONE, End::Done)]);
+fn a_worker_with_too_much_memory_is_replaced_after_its_job() {
+    let mut core = busy_core();
+    let effects = core.handle(1.0, SupervisorInput::Finished(Generation(1), 300e6));
+    assert_eq!(effects[..2], [finished(ONE, JobOutcome::Completed), SupervisorEffect::Kill(Generation(1))]);
+    let mut small = busy_core();
+    assert_eq!(
+        small.handle(1.0, SupervisorInput::Finished(Generation(1), 30e6)),
+        [finished(ONE, JobOutcome::Completed)]
+    );
 }
 
 #[test]
 fn crashes_are_classified_by_their_message() {
-    let crash =
-        |message: &str| at_work().handle(1.0, Input::Died(Generation(1), message.to_owned()))[0].clone();
-    assert_eq!(crash("RuntimeError: unreachable"), over(ONE, End::OutOfMemory));
-    assert_eq!(crash("RangeError: Maximum call stack size exceeded"), over(ONE, End::TooDeep));
-    assert_eq!(crash("TypeError: x"), over(ONE, End::Bug("TypeError: x".to_owned())));
+    let crash = |message: &str| {
+        busy_core().handle(1.0, SupervisorInput::Crashed(Generation(1), message.to_owned()))[0].clone()
+    };
+    assert_eq!(crash("RuntimeError: unreachable"), finished(ONE, JobOutcome::OutOfMemory));
+    assert_eq!(
+        crash("RangeError: Maximum call stack size exceeded"),
+        finished(ONE, JobOutcome::StackOverflow)
+    );
+    assert_eq!(crash("TypeError: x"), finished(ONE, JobOutcome::InternalError("TypeError: x".to_owned())));
 }
 
 #[test]
 fn a_panic_is_a_bug_and_the_next_run_works() {
-    let mut core = at_work();
-    let broken = Response::InternalError { message: "index out of range".to_owned() };
-    let effects = core.handle(1.0, Input::Response(Generation(1), Box::new(broken)));
-    assert_eq!(effects[0], over(ONE, End::Bug("index out of range".to_owned())));
-    assert_eq!(core.handle(2.0, Input::Submit(TWO)), [Effect::Post(Generation(2), TWO)]);
+    let mut core = busy_core();
+    let panic = Response::InternalError { message: "index out of range".to_owned() };
+    let effects = core.handle(1.0, SupervisorInput::Response(Generation(1), Box::new(panic)));
+    assert_eq!(effects[0], finished(ONE, JobOutcome::InternalError("index out of range".to_owned())));
+    assert_eq!(core.handle(2.0, SupervisorInput::Submit(TWO)), [SupervisorEffect::Post(Generation(2), TWO)]);
 }
 
 #[test]
-fn workers_that_never_start_end_every_job_with_the_reason() {
+fn repeated_startup_failures_fail_the_queued_jobs() {
     let mut core = core();
-    core.handle(0.0, Input::Submit(ONE));
-    core.handle(0.0, Input::Loaded);
+    core.handle(0.0, SupervisorInput::Submit(ONE));
+    core.handle(0.0, SupervisorInput::Loaded);
     for generation in 1..=2 {
-        let effects = core.handle(0.0, Input::Died(Generation(generation), "no".to_owned()));
+        let effects = core.handle(0.0, SupervisorInput::Crashed(Generation(generation), "no".to_owned()));
         assert_eq!(
             effects,
-            [Effect::Kill(Generation(generation)), Effect::Spawn(Generation(generation + 1))]
+            [
+                SupervisorEffect::Kill(Generation(generation)),
+                SupervisorEffect::Spawn(Generation(generation + 1))
+            ]
         );
     }
-    let effects = core.handle(0.0, Input::Died(Generation(3), "no".to_owned()));
-    assert_eq!(effects, [Effect::Kill(Generation(3)), over(ONE, End::NotLoaded("no".to_owned()))]);
-    assert!(core.is_unusable());
+    let effects = core.handle(0.0, SupervisorInput::Crashed(Generation(3), "no".to_owned()));
+    assert_eq!(
+        effects,
+        [SupervisorEffect::Kill(Generation(3)), finished(ONE, JobOutcome::LoadFailed("no".to_owned()))]
+    );
+    assert!(core.has_load_failed());
 }
 
 #[test]
 fn a_worker_of_another_release_is_refused() {
     let mut core = core();
-    core.handle(0.0, Input::Submit(ONE));
-    core.handle(0.0, Input::Loaded);
+    core.handle(0.0, SupervisorInput::Submit(ONE));
+    core.handle(0.0, SupervisorInput::Loaded);
     let other = Response::Ready { build: "c".to_owned() };
-    let effects = core.handle(0.0, Input::Response(Generation(1), Box::new(other)));
-    assert_eq!(effects, [Effect::Kill(Generation(1)), over(ONE, End::Outdated)]);
+    let effects = core.handle(0.0, SupervisorInput::Response(Generation(1), Box::new(other)));
+    assert_eq!(effects, [SupervisorEffect::Kill(Generation(1)), finished(ONE, JobOutcome::Outdated)]);
 }

@@ -6,10 +6,10 @@
 mod core;
 mod worker;
 
-pub use self::core::{End, JobId, JobUpdate};
-pub use worker::in_words;
+pub use self::core::{JobId, JobOutcome, JobUpdate};
+pub use worker::error_message;
 
-use self::core::{Core, Effect, Generation, Input};
+use self::core::{Generation, SupervisorCore, SupervisorEffect, SupervisorInput};
 use crate::fetch;
 use gloo::timers::callback::Interval;
 use std::cell::RefCell;
@@ -25,124 +25,124 @@ const TICK_MS: u32 = 250;
 /// The supervisor, shared by all who ask.
 #[derive(Clone)]
 pub struct Supervisor {
-    shared: Rc<RefCell<Shared>>,
+    state: Rc<RefCell<SupervisorState>>,
 }
 
-struct Shared {
-    core: Core,
+struct SupervisorState {
+    core: SupervisorCore,
     code: Option<Rc<WorkerCode>>,
-    desks: BTreeMap<u32, WorkerHandle>,
-    jobs: BTreeMap<u32, Job>,
+    workers: BTreeMap<u32, WorkerHandle>,
+    jobs: BTreeMap<u32, PendingJob>,
     last_job_id: u32,
-    loading: bool,
-    ticking: Option<Interval>,
+    is_loading: bool,
+    ticker: Option<Interval>,
 }
 
-struct Job {
+struct PendingJob {
     request: Vec<u8>,
     on_update: Callback<JobUpdate>,
 }
 
 impl PartialEq for Supervisor {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.shared, &other.shared)
+        Rc::ptr_eq(&self.state, &other.state)
     }
 }
 
 impl Supervisor {
     /// A supervisor that has not loaded anything yet.
     pub fn new() -> Self {
-        let shared = Shared {
-            core: Core::new(fetch::build_id()),
+        let state = SupervisorState {
+            core: SupervisorCore::new(fetch::build_id()),
             code: None,
-            desks: BTreeMap::new(),
+            workers: BTreeMap::new(),
             jobs: BTreeMap::new(),
             last_job_id: 0,
-            loading: false,
-            ticking: None,
+            is_loading: false,
+            ticker: None,
         };
-        Self { shared: Rc::new(RefCell::new(shared)) }
+        Self { state: Rc::new(RefCell::new(state)) }
     }
 
     /// Begins to load the worker's code, so that it is there when it is needed.
-    pub fn warm_up(&self) {
-        let mut shared = self.shared.borrow_mut();
-        if shared.core.is_unusable() {
-            shared.core.retry_load();
-        } else if shared.loading || shared.code.is_some() {
+    pub fn preload(&self) {
+        let mut state = self.state.borrow_mut();
+        if state.core.has_load_failed() {
+            state.core.retry_load();
+        } else if state.is_loading || state.code.is_some() {
             return;
         }
-        shared.loading = true;
-        drop(shared);
+        state.is_loading = true;
+        drop(state);
         let this = self.clone();
         wasm_bindgen_futures::spawn_local(async move {
             let loaded = WorkerCode::load().await;
-            this.shared.borrow_mut().loading = false;
+            this.state.borrow_mut().is_loading = false;
             match loaded {
                 Ok(code) => {
-                    this.shared.borrow_mut().code = Some(Rc::new(code));
-                    this.happened(Input::Loaded);
+                    this.state.borrow_mut().code = Some(Rc::new(code));
+                    this.handle(SupervisorInput::Loaded);
                 }
-                Err(why) => this.happened(Input::NotLoaded(why)),
+                Err(reason) => this.handle(SupervisorInput::LoadFailed(reason)),
             }
         });
     }
 
     /// Asks for something; `news` hears of it until it is over.
     pub fn submit(&self, request: &Request, on_update: Callback<JobUpdate>) -> JobId {
-        let mut shared = self.shared.borrow_mut();
-        shared.last_job_id += 1;
-        let job = JobId(shared.last_job_id);
+        let mut state = self.state.borrow_mut();
+        state.last_job_id += 1;
+        let job = JobId(state.last_job_id);
         // Plain data with owned strings always encodes; an empty request would be answered as a bug.
         let request = postcard::to_allocvec(request).unwrap_or_default();
-        shared.jobs.insert(job.0, Job { request, on_update });
-        drop(shared);
-        self.warm_up();
-        self.happened(Input::Submit(job));
+        state.jobs.insert(job.0, PendingJob { request, on_update });
+        drop(state);
+        self.preload();
+        self.handle(SupervisorInput::Submit(job));
         job
     }
 
     /// Ends a job at once, whatever it is doing.
     pub fn cancel(&self, job: JobId) {
-        self.happened(Input::Cancel(job));
+        self.handle(SupervisorInput::Cancel(job));
     }
 
-    fn happened(&self, input: Input) {
-        let effects = self.shared.borrow_mut().core.handle(js_sys::Date::now(), input);
+    fn handle(&self, input: SupervisorInput) {
+        let effects = self.state.borrow_mut().core.handle(js_sys::Date::now(), input);
         for effect in effects {
-            self.carry_out(effect);
+            self.apply_effect(effect);
         }
-        self.keep_time();
+        self.update_ticker();
     }
 
-    fn carry_out(&self, effect: Effect) {
+    fn apply_effect(&self, effect: SupervisorEffect) {
         match effect {
-            Effect::Spawn(generation) => self.spawn(generation),
-            Effect::Kill(generation) => {
-                let worker = self.shared.borrow_mut().desks.remove(&generation.0);
+            SupervisorEffect::Spawn(generation) => self.spawn(generation),
+            SupervisorEffect::Kill(generation) => {
+                let worker = self.state.borrow_mut().workers.remove(&generation.0);
                 if let Some(worker) = worker {
                     worker.terminate();
                     // It may be this very desk's callback that is running: it is let go of afterwards.
                     wasm_bindgen_futures::spawn_local(async move { drop(worker) });
                 }
             }
-            Effect::Post(generation, job) => {
-                let shared = self.shared.borrow();
-                if let (Some(worker), Some(job)) = (shared.desks.get(&generation.0), shared.jobs.get(&job.0))
+            SupervisorEffect::Post(generation, job) => {
+                let state = self.state.borrow();
+                if let (Some(worker), Some(job)) = (state.workers.get(&generation.0), state.jobs.get(&job.0))
                 {
                     worker.post(&job.request);
                 }
             }
-            Effect::Notify(job, update) => self.notify(job, update),
+            SupervisorEffect::Notify(job, update) => self.notify(job, update),
         }
     }
 
     /// The callback may ask again, so nothing may be borrowed while it runs.
     fn notify(&self, job: JobId, update: JobUpdate) {
-        let callback = if matches!(update, JobUpdate::Over(_)) {
-            self.shared.borrow_mut().jobs.remove(&job.0).map(|job| job.on_update)
+        let callback = if matches!(update, JobUpdate::Finished(_)) {
+            self.state.borrow_mut().jobs.remove(&job.0).map(|job| job.on_update)
         } else {
-            self.shared.borrow().jobs.get(&job.0).map(|job| job.on_update.clone())
+            self.state.borrow().jobs.get(&job.0).map(|job| job.on_update.clone())
         };
         if let Some(callback) = callback {
             callback.emit(update);
@@ -150,31 +150,31 @@ impl Supervisor {
     }
 
     fn spawn(&self, generation: Generation) {
-        let code = self.shared.borrow().code.clone();
+        let code = self.state.borrow().code.clone();
         let this = self.clone();
-        let report = Callback::from(move |input| this.happened(input));
-        match code.as_ref().map(|code| WorkerHandle::open(code, generation, report)) {
+        let on_input = Callback::from(move |input| this.handle(input));
+        match code.as_ref().map(|code| WorkerHandle::spawn(code, generation, on_input)) {
             Some(Ok(worker)) => {
-                self.shared.borrow_mut().desks.insert(generation.0, worker);
+                self.state.borrow_mut().workers.insert(generation.0, worker);
             }
-            Some(Err(why)) => self.happened_later(Input::Died(generation, why)),
+            Some(Err(reason)) => self.handle_later(SupervisorInput::Crashed(generation, reason)),
             None => {}
         }
     }
 
     /// For what is found out while effects are carried out.
-    fn happened_later(&self, input: Input) {
+    fn handle_later(&self, input: SupervisorInput) {
         let this = self.clone();
-        wasm_bindgen_futures::spawn_local(async move { this.happened(input) });
+        wasm_bindgen_futures::spawn_local(async move { this.handle(input) });
     }
 
-    fn keep_time(&self) {
-        let mut shared = self.shared.borrow_mut();
-        if !shared.core.needs_ticks() {
-            shared.ticking = None;
-        } else if shared.ticking.is_none() {
+    fn update_ticker(&self) {
+        let mut state = self.state.borrow_mut();
+        if !state.core.needs_ticks() {
+            state.ticker = None;
+        } else if state.ticker.is_none() {
             let this = self.clone();
-            shared.ticking = Some(Interval::new(TICK_MS, move || this.happened(Input::Tick)));
+            state.ticker = Some(Interval::new(TICK_MS, move || this.handle(SupervisorInput::Tick)));
         }
     }
 }

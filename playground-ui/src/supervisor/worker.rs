@@ -1,7 +1,7 @@
 //! A worker in the browser. One recipe works over http and in sandboxed frames alike: the page compiles
 //! the module once, starts a classic worker from a blob of the glue script, and posts it the module.
 
-use super::core::{Generation, Input};
+use super::core::{Generation, SupervisorInput};
 use crate::fetch;
 use js_sys::{Array, Reflect, Uint8Array};
 use trace::protocol::Response;
@@ -11,8 +11,8 @@ use web_sys::{Blob, BlobPropertyBag, ErrorEvent, MessageEvent, Url, Worker};
 use yew::Callback;
 
 /// The worker's glue script and its module, beside the page.
-const GLUE: &str = "netsplit-worker.js";
-const MODULE: &str = "netsplit-worker_bg.wasm";
+const GLUE_PATH: &str = "netsplit-worker.js";
+const MODULE_PATH: &str = "netsplit-worker_bg.wasm";
 
 /// What the blob runs behind the glue. The first message is the module; every later one is a request,
 /// and each is answered, when all is said, with the size of the memory. A trap is told with its words:
@@ -38,60 +38,65 @@ self.onmessage = async ({ data: module }) => {
 
 /// What every worker is made of.
 pub struct WorkerCode {
-    script: String,
+    script_url: String,
     module: js_sys::WebAssembly::Module,
 }
 
 impl WorkerCode {
     /// Fetches the script and the module, and compiles the module.
     pub async fn load() -> Result<Self, String> {
-        let bytes = fetch::buffer(MODULE).await?;
-        let glue = fetch::text(GLUE).await?;
-        let module =
-            JsFuture::from(js_sys::WebAssembly::compile(&bytes)).await.map_err(|error| in_words(&error))?;
+        let bytes = fetch::buffer(MODULE_PATH).await?;
+        let glue = fetch::text(GLUE_PATH).await?;
+        let module = JsFuture::from(js_sys::WebAssembly::compile(&bytes))
+            .await
+            .map_err(|error| error_message(&error))?;
         let parts = Array::of2(&JsValue::from_str(&glue), &JsValue::from_str(BOOTSTRAP));
-        let kind = BlobPropertyBag::new();
-        kind.set_type("text/javascript");
-        let blob =
-            Blob::new_with_str_sequence_and_options(&parts, &kind).map_err(|error| in_words(&error))?;
-        let script = Url::create_object_url_with_blob(&blob).map_err(|error| in_words(&error))?;
-        Ok(Self { script, module: module.unchecked_into() })
+        let options = BlobPropertyBag::new();
+        options.set_type("text/javascript");
+        let blob = Blob::new_with_str_sequence_and_options(&parts, &options)
+            .map_err(|error| error_message(&error))?;
+        let script_url = Url::create_object_url_with_blob(&blob).map_err(|error| error_message(&error))?;
+        Ok(Self { script_url, module: module.unchecked_into() })
     }
 }
 
 /// A running worker.
 pub struct WorkerHandle {
     worker: Worker,
-    _hear: Closure<dyn Fn(MessageEvent)>,
-    _fail: Closure<dyn Fn(ErrorEvent)>,
+    _on_message: Closure<dyn Fn(MessageEvent)>,
+    _on_error: Closure<dyn Fn(ErrorEvent)>,
 }
 
 impl WorkerHandle {
     /// Starts a worker; `report` hears of it until it is terminated.
-    pub fn open(code: &WorkerCode, generation: Generation, report: Callback<Input>) -> Result<Self, String> {
-        let worker = Worker::new(&code.script).map_err(|error| in_words(&error))?;
-        let hear = {
-            let report = report.clone();
+    pub fn spawn(
+        code: &WorkerCode,
+        generation: Generation,
+        on_input: Callback<SupervisorInput>,
+    ) -> Result<Self, String> {
+        let worker = Worker::new(&code.script_url).map_err(|error| error_message(&error))?;
+        let on_message = {
+            let on_input = on_input.clone();
             Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
-                report.emit(understood(generation, &event.data()));
+                on_input.emit(decode_message(generation, &event.data()));
             })
         };
-        let fail = Closure::<dyn Fn(ErrorEvent)>::new(move |event: ErrorEvent| {
+        let on_error = Closure::<dyn Fn(ErrorEvent)>::new(move |event: ErrorEvent| {
             event.prevent_default();
-            report.emit(Input::Died(generation, event.message()));
+            on_input.emit(SupervisorInput::Crashed(generation, event.message()));
         });
-        worker.set_onmessage(Some(hear.as_ref().unchecked_ref()));
-        worker.set_onerror(Some(fail.as_ref().unchecked_ref()));
-        worker.post_message(&code.module).map_err(|error| in_words(&error))?;
-        Ok(Self { worker, _hear: hear, _fail: fail })
+        worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
+        worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
+        worker.post_message(&code.module).map_err(|error| error_message(&error))?;
+        Ok(Self { worker, _on_message: on_message, _on_error: on_error })
     }
 
     /// Posts a request, without keeping a copy of it.
     pub fn post(&self, request: &[u8]) {
         let bytes = Uint8Array::from(request);
-        let posted = self.worker.post_message_with_transfer(&bytes, &Array::of1(&bytes.buffer()));
+        let result = self.worker.post_message_with_transfer(&bytes, &Array::of1(&bytes.buffer()));
         // A fresh array of our own can always be transferred; a worker that hears nothing is ended by time.
-        debug_assert!(posted.is_ok());
+        debug_assert!(result.is_ok());
     }
 
     /// Ends it, which takes effect at once even inside of a loop. Nothing is heard of it afterwards.
@@ -103,21 +108,21 @@ impl WorkerHandle {
 }
 
 /// A worker says bytes (a response), a number (done; its memory), or a text (its last words).
-fn understood(generation: Generation, data: &JsValue) -> Input {
+fn decode_message(generation: Generation, data: &JsValue) -> SupervisorInput {
     if let Some(memory) = data.as_f64() {
-        return Input::Finished(generation, memory);
+        return SupervisorInput::Finished(generation, memory);
     }
-    if let Some(words) = data.as_string() {
-        return Input::Died(generation, words);
+    if let Some(message) = data.as_string() {
+        return SupervisorInput::Crashed(generation, message);
     }
     let bytes = Uint8Array::new(data).to_vec();
     let response = postcard::from_bytes(&bytes)
         .unwrap_or_else(|error| Response::InternalError { message: error.to_string() });
-    Input::Response(generation, Box::new(response))
+    SupervisorInput::Response(generation, Box::new(response))
 }
 
 /// A thrown value as text.
-pub fn in_words(error: &JsValue) -> String {
+pub fn error_message(error: &JsValue) -> String {
     let message =
         Reflect::get(error, &JsValue::from_str("message")).ok().and_then(|message| message.as_string());
     message.or_else(|| error.as_string()).unwrap_or_else(|| format!("{error:?}"))

@@ -1,22 +1,22 @@
 //! Faults of processes under their lanes, and faults that are over as soon as they are there.
 
 use super::*;
-use picture::{Extent, StripShape};
+use picture::{FaultExtent, FaultShape};
 use trace::DiskFault;
 
-fn begin(fault: u32, kind: FaultKind) -> EventKind {
+fn fault_start(fault: u32, kind: FaultKind) -> EventKind {
     EventKind::FaultStart { fault: FaultId(fault), kind }
 }
 
-fn end(fault: u32) -> EventKind {
+fn fault_end(fault: u32) -> EventKind {
     EventKind::FaultEnd { fault: FaultId(fault) }
 }
 
-fn last() -> (u64, EventKind) {
+fn last_event() -> (u64, EventKind) {
     (100, EventKind::Timer { process: N1 })
 }
 
-fn lasting() -> Vec<FaultKind> {
+fn lasting_faults() -> Vec<FaultKind> {
     vec![
         FaultKind::Slow { process: N1, percent: 20 },
         FaultKind::ClockDrift { process: N1, ppm: 200 },
@@ -26,9 +26,9 @@ fn lasting() -> Vec<FaultKind> {
     ]
 }
 
-fn instant() -> Vec<FaultKind> {
+fn instant_faults() -> Vec<FaultKind> {
     let file = || "log".to_owned();
-    let disk = |what| FaultKind::Disk { process: N1, detail: what };
+    let disk = |kind| FaultKind::Disk { process: N1, detail: kind };
     vec![
         FaultKind::ClockJump { process: N1, offset_us: -5_000 },
         disk(DiskFault::BitRot { file: file(), offset: 3 }),
@@ -38,7 +38,7 @@ fn instant() -> Vec<FaultKind> {
     ]
 }
 
-fn of_the_network() -> Vec<FaultKind> {
+fn network_faults() -> Vec<FaultKind> {
     vec![
         FaultKind::Falsification { numerator: 1, denominator: 3 },
         FaultKind::Reordering { numerator: 1, denominator: 3, delay_max: Time::from_ms(50) },
@@ -49,50 +49,57 @@ fn of_the_network() -> Vec<FaultKind> {
 }
 
 /// Whether a strip is between two lanes, by their positions.
-fn is_below(scene: &Scene, strip: &StripShape, lane: usize) -> bool {
-    let [_, _, top, height] = strip.area;
+fn is_below(scene: &Scene, shape: &FaultShape, lane: usize) -> bool {
+    let [_, _, top, height] = shape.area;
     let next = scene.lanes.get(lane + 1).map_or(scene.height, |next| next.y);
     top > scene.lanes[lane].y && top + height < next
 }
 
 #[test]
 fn a_fault_of_a_process_is_a_span_under_its_lane() {
-    for kind in lasting() {
-        let trace = run(vec![(20, begin(0, kind.clone())), (60, end(0)), last()]);
-        let (trace_index, scene) = (TraceIndex::of(&trace), whole(&trace, None, &[]));
-        assert_eq!((trace_index.fault_rows, trace_index.lanes[1].faults), (0, 1), "{kind:?}");
-        let strip = scene.strips[0];
-        assert!(is_below(&scene, &strip, 1), "{kind:?}: {strip:?}");
-        assert!((strip.area[1] - strip.area[0]) > 300.0, "{kind:?}: 40 of 100 ms");
-        assert_eq!(trace_index.who(&trace, EventId(1)), Some(N1), "the end of {kind:?} is the process's too");
-        let middle = strip.area[2] + strip.area[3] / 2.0;
-        assert_eq!(scene.nearest(strip.area[0] + 5.0, middle, 5.0), Some(EventId(0)));
+    for kind in lasting_faults() {
+        let trace = trace_of(vec![(20, fault_start(0, kind.clone())), (60, fault_end(0)), last_event()]);
+        let (trace_index, scene) = (TraceIndex::new(&trace), render(&trace, None, &[]));
+        assert_eq!((trace_index.fault_rows, trace_index.lanes[1].fault_rows), (0, 1), "{kind:?}");
+        let shape = scene.faults[0];
+        assert!(is_below(&scene, &shape, 1), "{kind:?}: {shape:?}");
+        assert!((shape.area[1] - shape.area[0]) > 300.0, "{kind:?}: 40 of 100 ms");
+        assert_eq!(
+            trace_index.process_of(&trace, EventId(1)),
+            Some(N1),
+            "the end of {kind:?} is the process's too"
+        );
+        let middle = shape.area[2] + shape.area[3] / 2.0;
+        assert_eq!(scene.nearest(shape.area[0] + 5.0, middle, 5.0), Some(EventId(0)));
     }
 }
 
 #[test]
 fn a_fault_of_the_network_is_a_span_above_the_lanes() {
-    for kind in of_the_network() {
-        let trace = run(vec![(20, begin(0, kind.clone())), (60, end(0)), last()]);
-        let (trace_index, scene) = (TraceIndex::of(&trace), whole(&trace, None, &[]));
+    for kind in network_faults() {
+        let trace = trace_of(vec![(20, fault_start(0, kind.clone())), (60, fault_end(0)), last_event()]);
+        let (trace_index, scene) = (TraceIndex::new(&trace), render(&trace, None, &[]));
         assert_eq!((trace_index.fault_rows, trace_index.faults[0].lane), (1, None), "{kind:?}");
-        assert!(scene.strips[0].area[2] < scene.top, "{kind:?}");
-        assert_eq!(trace_index.who(&trace, EventId(0)), None);
+        assert!(scene.faults[0].area[2] < scene.top, "{kind:?}");
+        assert_eq!(trace_index.process_of(&trace, EventId(0)), None);
     }
 }
 
 #[test]
-fn what_is_over_in_an_instant_is_a_mark_that_can_be_hit() {
-    for kind in instant() {
-        let trace = run(vec![(50, begin(0, kind.clone())), (50, end(0)), last()]);
-        assert_eq!(TraceIndex::of(&trace).faults[0].extent, Extent::Instant, "{kind:?}");
+fn an_instant_fault_is_a_clickable_marker() {
+    for kind in instant_faults() {
+        let trace = trace_of(vec![(50, fault_start(0, kind.clone())), (50, fault_end(0)), last_event()]);
+        assert_eq!(TraceIndex::new(&trace).faults[0].extent, FaultExtent::Instant, "{kind:?}");
         for axis in [Axis::Time, Axis::Order] {
-            let trace_index = TraceIndex::of(&trace);
-            let view = View::whole(&trace, axis);
-            let scene =
-                draw(&trace, &trace_index, &Frame { width: 1_000.0, view, selected: None, witness: &[] });
-            let bolt = points(data(&scene, StrokeKind::Strike));
-            assert!(scene.strips.is_empty() && bolt.len() == 6, "{kind:?}, {axis:?}");
+            let trace_index = TraceIndex::new(&trace);
+            let viewport = Viewport::full_run(&trace, axis);
+            let scene = draw(
+                &trace,
+                &trace_index,
+                &RenderOptions { width: 1_000.0, viewport, selected: None, witness: &[] },
+            );
+            let bolt = points(path_data(&scene, StrokeKind::InstantFault));
+            assert!(scene.faults.is_empty() && bolt.len() == 6, "{kind:?}, {axis:?}");
             let (x, y) = (bolt[0].0 - 1.5, bolt[0].1 + 7.0);
             assert!(y > scene.lanes[1].y && y < scene.lanes[2].y, "{kind:?} is under its lane");
             assert_eq!(scene.nearest(x, y, 4.0), Some(EventId(0)), "{kind:?}, {axis:?}");
@@ -101,62 +108,68 @@ fn what_is_over_in_an_instant_is_a_mark_that_can_be_hit() {
 }
 
 #[test]
-fn an_instant_in_the_overview_is_where_it_was() {
+fn an_instant_fault_has_no_width_in_the_overview() {
     let kind = FaultKind::ClockJump { process: N1, offset_us: 5_000 };
-    let trace = run(vec![(50, begin(0, kind)), (50, end(0)), last()]);
-    let (trace_index, view) = (TraceIndex::of(&trace), View::whole(&trace, Axis::Time));
-    let strip = overview(&trace, &trace_index, &view, &[], (300.0, 30.0));
-    let (left, right) = strip.faults[0];
+    let trace = trace_of(vec![(50, fault_start(0, kind)), (50, fault_end(0)), last_event()]);
+    let (trace_index, viewport) = (TraceIndex::new(&trace), Viewport::full_run(&trace, Axis::Time));
+    let minimap = overview(&trace, &trace_index, &viewport, &[], (300.0, 30.0));
+    let (left, right) = minimap.faults[0];
     assert!(left == right && (left - 150.0).abs() < 5.0, "{left} to {right}");
 }
 
 #[test]
-fn a_smeared_clock_is_a_span_for_as_long_as_it_takes() {
+fn a_clock_smear_spans_its_duration() {
     let kind = FaultKind::ClockSmear { process: N1, offset_us: 5_000, duration: Time::from_ms(40) };
     let drift = FaultKind::ClockDrift { process: N1, ppm: 5 };
-    let story = vec![(20, begin(0, kind)), (20, end(0)), (50, begin(1, drift)), (70, end(1)), last()];
-    let trace = run(story);
-    let trace_index = TraceIndex::of(&trace);
-    assert_eq!(trace_index.faults[0].extent, Extent::Until(Time::from_ms(60)));
+    let events = vec![
+        (20, fault_start(0, kind)),
+        (20, fault_end(0)),
+        (50, fault_start(1, drift)),
+        (70, fault_end(1)),
+        last_event(),
+    ];
+    let trace = trace_of(events);
+    let trace_index = TraceIndex::new(&trace);
+    assert_eq!(trace_index.faults[0].extent, FaultExtent::Until(Time::from_ms(60)));
     assert_eq!(trace_index.faults.iter().map(|fault| fault.row).collect::<Vec<_>>(), [0, 1]);
-    let scene = whole(&trace, None, &[]);
-    let [left, right, ..] = scene.strips[0].area;
+    let scene = render(&trace, None, &[]);
+    let [left, right, ..] = scene.faults[0].area;
     // 40 ms of a run of 100 ms, with a margin of a 50th at both of its ends, on 1,000 pixels.
     assert!((right - left - 1_000.0 * 40.0 / 104.04).abs() < 1.0, "{left} to {right}");
 }
 
 #[test]
-fn faults_of_one_process_take_rows_of_their_own_and_the_lanes_make_room() {
-    let rot = |at| FaultKind::Disk {
+fn concurrent_process_faults_get_separate_rows_and_widen_the_lane_gap() {
+    let rot = |offset| FaultKind::Disk {
         process: N1,
-        detail: DiskFault::BitRot { file: "log".to_owned(), offset: at },
+        detail: DiskFault::BitRot { file: "log".to_owned(), offset },
     };
-    let story = vec![
-        (10, begin(0, FaultKind::Slow { process: N1, percent: 20 })),
-        (20, begin(1, FaultKind::Slow { process: N2, percent: 20 })),
-        (30, begin(2, rot(1))),
-        (30, end(2)),
-        (30, begin(3, rot(2))),
-        (30, end(3)),
-        (40, begin(4, FaultKind::ClockDrift { process: N1, ppm: 1 })),
-        last(),
+    let events = vec![
+        (10, fault_start(0, FaultKind::Slow { process: N1, percent: 20 })),
+        (20, fault_start(1, FaultKind::Slow { process: N2, percent: 20 })),
+        (30, fault_start(2, rot(1))),
+        (30, fault_end(2)),
+        (30, fault_start(3, rot(2))),
+        (30, fault_end(3)),
+        (40, fault_start(4, FaultKind::ClockDrift { process: N1, ppm: 1 })),
+        last_event(),
     ];
-    let trace = run(story);
-    let trace_index = TraceIndex::of(&trace);
+    let trace = trace_of(events);
+    let trace_index = TraceIndex::new(&trace);
     assert_eq!(trace_index.faults.iter().map(|fault| fault.row).collect::<Vec<_>>(), [0, 0, 1, 2, 1]);
-    assert_eq!(trace_index.lanes.iter().map(|lane| lane.faults).collect::<Vec<_>>(), [0, 3, 1]);
-    let scene = whole(&trace, None, &[]);
-    let bare = whole(&run(vec![last()]), None, &[]);
+    assert_eq!(trace_index.lanes.iter().map(|lane| lane.fault_rows).collect::<Vec<_>>(), [0, 3, 1]);
+    let scene = render(&trace, None, &[]);
+    let without_faults = render(&trace_of(vec![last_event()]), None, &[]);
     let gap = |scene: &Scene| scene.lanes[2].y - scene.lanes[1].y;
-    assert!(gap(&scene) > gap(&bare), "three rows take more than half of the gap");
-    assert!(scene.strips.iter().all(|strip| strip.area[2] + strip.area[3] < scene.height));
+    assert!(gap(&scene) > gap(&without_faults), "three rows take more than half of the gap");
+    assert!(scene.faults.iter().all(|shape| shape.area[2] + shape.area[3] < scene.height));
 }
 
 #[test]
-fn a_process_that_is_down_has_no_strip_and_its_fault_is_still_its_own() {
+fn a_crash_belongs_to_its_process_but_has_no_fault_bar() {
     let down = FaultKind::Down { process: N2 };
-    let trace = run(vec![(10, begin(0, down)), (60, end(0)), last()]);
-    let trace_index = TraceIndex::of(&trace);
-    assert!(trace_index.faults.is_empty() && trace_index.lanes.iter().all(|lane| lane.faults == 0));
-    assert_eq!([0, 1].map(|event| trace_index.who(&trace, EventId(event))), [Some(N2), Some(N2)]);
+    let trace = trace_of(vec![(10, fault_start(0, down)), (60, fault_end(0)), last_event()]);
+    let trace_index = TraceIndex::new(&trace);
+    assert!(trace_index.faults.is_empty() && trace_index.lanes.iter().all(|lane| lane.fault_rows == 0));
+    assert_eq!([0, 1].map(|event| trace_index.process_of(&trace, EventId(event))), [Some(N2), Some(N2)]);
 }

@@ -6,7 +6,7 @@ use trace::{Digest, Event, EventKind, ProcessInfo, ProcessKind, ScenarioReport, 
 const N1: ProcessId = ProcessId(0);
 const N2: ProcessId = ProcessId(1);
 
-fn report(witness: Vec<u32>) -> Report {
+fn report(witness: Vec<u32>) -> SharedReport {
     let process = |name: &str| ProcessInfo { name: name.to_owned(), kind: ProcessKind::Node };
     let event = |index: u32| {
         let process = if index.is_multiple_of(2) { N1 } else { N2 };
@@ -20,7 +20,7 @@ fn report(witness: Vec<u32>) -> Report {
         Trace { processes: vec![process("n1"), process("n2")], events: (0..600).map(event).collect() };
     let outcome =
         Outcome::Fail { witness: witness.into_iter().map(EventId).collect(), reason: "no".to_owned() };
-    Report::from(ScenarioReport {
+    SharedReport::from(ScenarioReport {
         scenario: "calm".to_owned(),
         title: "Calm".to_owned(),
         seed: 1,
@@ -39,94 +39,94 @@ fn run_view(witness: Vec<u32>) -> RunViewState {
     run_view
 }
 
-fn is_in_sight(run_view: &RunViewState, event: u32) -> bool {
-    let (Some(view), Some(shown)) = (run_view.view, &run_view.shown) else { return false };
-    (0.0..=1.0).contains(&view.share(run_view.axis.position(&shown.report.trace, EventId(event))))
+fn is_visible(run_view: &RunViewState, event: u32) -> bool {
+    let (Some(viewport), Some(run)) = (run_view.viewport, &run_view.run) else { return false };
+    (0.0..=1.0).contains(&viewport.fraction(run_view.axis.position(&run.report.trace, EventId(event))))
 }
 
 #[test]
 fn a_failed_run_opens_at_its_first_witness() {
     let failed = run_view(vec![300, 500]);
-    assert!(failed.event == Some(EventId(300)) && is_in_sight(&failed, 300));
+    assert!(failed.selected == Some(EventId(300)) && is_visible(&failed, 300));
     let passed = run_view(Vec::new());
-    assert!(passed.event.is_none() && is_in_sight(&passed, 0));
+    assert!(passed.selected.is_none() && is_visible(&passed, 0));
 }
 
 #[test]
-fn witnesses_are_gone_through_one_by_one_and_stay_in_sight() {
+fn stepping_through_a_witness_keeps_the_selection_visible() {
     let mut run_view = run_view(vec![10, 300, 590]);
-    run_view.witness("echoed");
+    run_view.show_witness("echoed");
     let mut visited = Vec::new();
     for _ in 0..4 {
-        let event = run_view.event.unwrap();
-        assert!(is_in_sight(&run_view, event.0));
+        let event = run_view.selected.unwrap();
+        assert!(is_visible(&run_view, event.0));
         visited.push(event.0);
         run_view.apply(RunViewAction::StepWitness(true));
     }
     assert_eq!(visited, [10, 300, 590, 590]);
     run_view.apply(RunViewAction::StepWitness(false));
-    assert_eq!(run_view.event, Some(EventId(300)));
+    assert_eq!(run_view.selected, Some(EventId(300)));
 }
 
 #[test]
 fn a_check_without_witnesses_selects_nothing() {
     let mut run_view = run_view(Vec::new());
-    run_view.witness("echoed");
-    run_view.witness("unheard of");
-    assert_eq!(run_view.event, None);
+    run_view.show_witness("echoed");
+    run_view.show_witness("unheard of");
+    assert_eq!(run_view.selected, None);
 }
 
 #[test]
-fn a_filter_lets_through_what_fits_all_its_parts() {
+fn a_filter_keeps_only_matching_events() {
     let run_view = run_view(Vec::new());
-    let shown = run_view.shown.unwrap();
-    let count = |filter: Filter| filter.rows(&shown).len();
-    assert_eq!(count(Filter::default()), 600);
-    assert_eq!(count(Filter { process: Some(N1), ..Filter::default() }), 300);
-    assert_eq!(count(Filter { family: Some(Family::Timer), ..Filter::default() }), 200);
-    assert_eq!(count(Filter { text: "WORD 59".to_owned(), ..Filter::default() }), 8);
-    assert_eq!(count(Filter { family: Some(Family::Message), ..Filter::default() }), 0);
+    let run = run_view.run.unwrap();
+    let count = |filter: EventFilter| filter.rows(&run).len();
+    assert_eq!(count(EventFilter::default()), 600);
+    assert_eq!(count(EventFilter { process: Some(N1), ..EventFilter::default() }), 300);
+    assert_eq!(count(EventFilter { category: Some(EventCategory::Timer), ..EventFilter::default() }), 200);
+    assert_eq!(count(EventFilter { text: "WORD 59".to_owned(), ..EventFilter::default() }), 8);
+    assert_eq!(count(EventFilter { category: Some(EventCategory::Message), ..EventFilter::default() }), 0);
 }
 
 #[test]
-fn stepping_goes_by_the_rows_of_the_table() {
+fn stepping_follows_the_filtered_rows() {
     let mut run_view = run_view(Vec::new());
     let rows = Rc::new(vec![EventId(3), EventId(6), EventId(9)]);
     let mut step = |by| {
         run_view.apply(RunViewAction::Step(Rc::clone(&rows), by));
-        run_view.event.map(|event| event.0)
+        run_view.selected.map(|event| event.0)
     };
     assert_eq!([step(1), step(1), step(1), step(1)], [Some(3), Some(6), Some(9), Some(9)]);
     assert_eq!(step(i64::from(u32::MAX)), Some(9));
     assert_eq!(step(-i64::from(u32::MAX)), Some(3));
     run_view.select(EventId(7));
     run_view.apply(RunViewAction::Step(Rc::clone(&rows), -1));
-    assert_eq!(run_view.event, Some(EventId(6)));
+    assert_eq!(run_view.selected, Some(EventId(6)));
 }
 
 #[test]
-fn an_event_that_is_not_there_cannot_be_selected() {
+fn a_nonexistent_event_cannot_be_selected() {
     let mut run_view = run_view(Vec::new());
     run_view.select(EventId(600));
-    assert_eq!(run_view.event, None);
+    assert_eq!(run_view.selected, None);
 }
 
 #[test]
-fn the_same_scenario_again_keeps_the_filter() {
+fn rerunning_a_scenario_keeps_the_filter() {
     let mut run_view = run_view(Vec::new());
-    let filter = Filter { process: Some(N2), ..Filter::default() };
+    let filter = EventFilter { process: Some(N2), ..EventFilter::default() };
     run_view.apply(RunViewAction::Filter(filter.clone()));
     run_view.show(&report(vec![5]));
     assert_eq!(run_view.filter, filter);
 }
 
 #[test]
-fn variables_are_those_of_the_selected_event() {
+fn selecting_another_event_clears_the_variables() {
     let mut run_view = run_view(Vec::new());
     run_view.select(EventId(4));
-    run_view.inspected = Inspected::Known(EventId(4), Rc::from([]));
+    run_view.inspection = Inspection::Loaded(EventId(4), Rc::from([]));
     run_view.select(EventId(4));
-    assert!(matches!(run_view.inspected, Inspected::Known(..)));
+    assert!(matches!(run_view.inspection, Inspection::Loaded(..)));
     run_view.select(EventId(5));
-    assert_eq!(run_view.inspected, Inspected::No);
+    assert_eq!(run_view.inspection, Inspection::NotRequested);
 }

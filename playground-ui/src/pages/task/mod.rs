@@ -1,23 +1,25 @@
 //! The page of one task: read, write, run, look.
 
+mod layout;
 mod report;
 mod run_view;
 mod runs;
 mod state;
-mod workbench;
 
-pub use report::Report;
-pub use run_view::{Filter, Inspected, Move, RunViewAction, RunViewState, Shown, Witness};
-pub use runs::{Measured, Order, RunStatus, Runs, SEEDS_A_RUN, Status, Tried};
-pub use state::{Action, Panel, Remark, Solution, State};
+pub use report::SharedReport;
+pub use run_view::{
+    EventFilter, IndexedRun, Inspection, RunViewAction, RunViewState, ViewportChange, WitnessCursor,
+};
+pub use runs::{RunConfig, RunMetrics, RunResults, RunStatus, SEEDS_PER_RUN, ScenarioResult, ScenarioStatus};
+pub use state::{EditorNotice, Panel, SolutionVisibility, TaskAction, TaskState};
 
-use super::Missing;
-use crate::app::Services;
-use crate::components::{Grade, Header, Notice};
-use crate::hooks::{Load, use_track};
-use crate::strings::{frame, missing, task as say};
+use super::NotFound;
+use crate::app::AppServices;
+use crate::components::{Header, Notice, NoticeLevel};
+use crate::hooks::{FetchState, use_track};
+use crate::strings::{common, not_found, task as say};
+use layout::TaskLayout;
 use std::rc::Rc;
-use workbench::Workbench;
 use yew::prelude::*;
 
 /// Which task.
@@ -33,37 +35,37 @@ pub struct TaskPageProps {
 #[component]
 pub fn TaskPage(props: &TaskPageProps) -> Html {
     let (track, retry) = use_track(&props.track);
-    let services = use_context::<Services>();
+    let services = use_context::<AppServices>();
     use_effect_with((), move |()| {
         // The simulator comes while the learner reads.
         if let Some(services) = services {
-            services.supervisor.warm_up();
+            services.supervisor.preload();
         }
     });
     match track {
-        Load::Loading => html! {
+        FetchState::Loading => html! {
             <>
                 <Header />
                 <main class="missing" id="content"><p class="quiet" role="status">{ say::LOADING }</p></main>
             </>
         },
-        Load::Failed(why) => html! {
+        FetchState::Failed(reason) => html! {
             <>
                 <Header />
                 <main class="missing" id="content">
-                    <Notice grade={Grade::Error} title={say::FAILED} test="load-failed">
-                        <p>{ why }</p>
-                        <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>{ frame::RETRY }</button>
+                    <Notice level={NoticeLevel::Error} title={say::FAILED} test_id="load-failed">
+                        <p>{ reason }</p>
+                        <button type="button" class="button" onclick={retry.reform(|_: MouseEvent| ())}>{ common::RETRY }</button>
                     </Notice>
                 </main>
             </>
         },
-        Load::Unknown => html! { <Missing message={missing::task(&props.track, &props.task)} /> },
-        Load::Ready(track) => match track.tasks.iter().position(|task| task.card.slug == props.task) {
+        FetchState::NotFound => html! { <NotFound message={not_found::task(&props.track, &props.task)} /> },
+        FetchState::Ready(track) => match track.tasks.iter().position(|task| task.card.slug == props.task) {
             Some(index) => {
-                html! { <Workbench track={track.card.clone()} task={Rc::new(track.tasks[index].clone())} /> }
+                html! { <TaskLayout track={track.card.clone()} task={Rc::new(track.tasks[index].clone())} /> }
             }
-            None => html! { <Missing message={missing::task(&props.track, &props.task)} /> },
+            None => html! { <NotFound message={not_found::task(&props.track, &props.task)} /> },
         },
     }
 }

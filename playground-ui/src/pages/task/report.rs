@@ -7,21 +7,21 @@ use trace::ScenarioReport;
 
 /// A shared report.
 #[derive(Debug, Clone)]
-pub struct Report(Rc<ScenarioReport>);
+pub struct SharedReport(Rc<ScenarioReport>);
 
-impl From<ScenarioReport> for Report {
+impl From<ScenarioReport> for SharedReport {
     fn from(report: ScenarioReport) -> Self {
         Self(Rc::new(report))
     }
 }
 
-impl PartialEq for Report {
+impl PartialEq for SharedReport {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-impl Deref for Report {
+impl Deref for SharedReport {
     type Target = ScenarioReport;
 
     fn deref(&self) -> &ScenarioReport {

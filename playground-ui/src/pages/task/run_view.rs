@@ -1,9 +1,9 @@
 //! What of a run is looked at: which scenario, which event, which part of the diagram, which rows of
 //! the table. Diagram and table show the same selection because there is only this one.
 
-use super::report::Report;
-use crate::words::{EventDescriber, Family};
-use picture::{Axis, TraceIndex, View};
+use super::report::SharedReport;
+use crate::describe::{EventCategory, EventDescriber};
+use picture::{Axis, TraceIndex, Viewport};
 use std::rc::Rc;
 use trace::{CheckReport, EventId, Outcome, ProcessId, Variable};
 
@@ -11,40 +11,40 @@ use trace::{CheckReport, EventId, Outcome, ProcessId, Variable};
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct RunViewState {
     /// The run.
-    pub shown: Option<Shown>,
+    pub run: Option<IndexedRun>,
     /// The event.
-    pub event: Option<EventId>,
+    pub selected: Option<EventId>,
     /// The failed check whose events are gone through.
-    pub witness: Option<Witness>,
+    pub witness: Option<WitnessCursor>,
     /// The diagram's window.
-    pub view: Option<View>,
+    pub viewport: Option<Viewport>,
     /// What its axis counts.
     pub axis: Axis,
     /// The rows of the table.
-    pub filter: Filter,
+    pub filter: EventFilter,
     /// The variables of the nodes.
-    pub inspected: Inspected,
+    pub inspection: Inspection,
 }
 
 /// A run with its index.
 #[derive(Debug, Clone)]
-pub struct Shown {
+pub struct IndexedRun {
     /// The run.
-    pub report: Report,
+    pub report: SharedReport,
     /// Its index.
     pub trace_index: Rc<TraceIndex>,
 }
 
-impl PartialEq for Shown {
+impl PartialEq for IndexedRun {
     fn eq(&self, other: &Self) -> bool {
         self.report == other.report
     }
 }
 
-impl Shown {
+impl IndexedRun {
     /// A run, with its index made.
-    pub fn new(report: Report) -> Self {
-        let trace_index = Rc::new(TraceIndex::of(&report.trace));
+    pub fn new(report: SharedReport) -> Self {
+        let trace_index = Rc::new(TraceIndex::new(&report.trace));
         Self { report, trace_index }
     }
 
@@ -56,43 +56,43 @@ impl Shown {
 
 /// A failed check, and which of its events is looked at.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Witness {
+pub struct WitnessCursor {
     /// The check.
     pub check: String,
     /// Its events.
     pub events: Rc<[EventId]>,
     /// Which.
-    pub at: usize,
+    pub position: usize,
 }
 
 /// Which rows the table shows.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Filter {
+pub struct EventFilter {
     /// Of one process only.
     pub process: Option<ProcessId>,
     /// Of one family only.
-    pub family: Option<Family>,
+    pub category: Option<EventCategory>,
     /// With this text only.
     pub text: String,
 }
 
 /// The variables just after an event.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub enum Inspected {
+pub enum Inspection {
     /// Nobody asked.
     #[default]
-    No,
+    NotRequested,
     /// Asked for.
     Pending(EventId),
     /// There they are: (node's name, its variables).
-    Known(EventId, Rc<[(String, Vec<Variable>)]>),
+    Loaded(EventId, Rc<[(String, Vec<Variable>)]>),
     /// They cannot be had.
     Failed(EventId),
 }
 
 /// How the diagram's window moves.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub enum Move {
+pub enum ViewportChange {
     /// By a factor, around a share of the window.
     Zoom(f64, f64),
     /// By shares of its width.
@@ -100,7 +100,7 @@ pub enum Move {
     /// To the beginning, or to the end.
     Edge(bool),
     /// To show everything.
-    Whole,
+    FitAll,
     /// So that this share of the run is in its middle.
     Centre(f64),
 }
@@ -119,11 +119,11 @@ pub enum RunViewAction {
     /// The variables after an event are asked for.
     Inspect(EventId),
     /// The diagram's window moves.
-    Move(Move),
+    Move(ViewportChange),
     /// The diagram's axis changes.
     Axis(Axis),
     /// The table's rows change.
-    Filter(Filter),
+    Filter(EventFilter),
 }
 
 impl RunViewState {
@@ -133,9 +133,9 @@ impl RunViewState {
             RunViewAction::StepWitness(forward) => self.step_witness(forward),
             RunViewAction::CloseWitness => self.witness = None,
             RunViewAction::Select(event) => self.select(event),
-            RunViewAction::Step(rows, by) => self.step(&rows, by),
-            RunViewAction::Inspect(event) => self.inspected = Inspected::Pending(event),
-            RunViewAction::Move(by) => self.move_view(by),
+            RunViewAction::Step(rows, delta) => self.step(&rows, delta),
+            RunViewAction::Inspect(event) => self.inspection = Inspection::Pending(event),
+            RunViewAction::Move(change) => self.move_viewport(change),
             RunViewAction::Axis(axis) => self.set_axis(axis),
             RunViewAction::Filter(filter) => self.filter = filter,
         }
@@ -143,41 +143,47 @@ impl RunViewState {
 
     /// Looks at a run: selects the first event that shows why it failed, or begins at its beginning. The same
     /// scenario run again keeps what was filtered.
-    pub fn show(&mut self, report: &Report) {
-        if self.shown.as_ref().is_some_and(|shown| shown.report == *report) {
+    pub fn show(&mut self, report: &SharedReport) {
+        if self.run.as_ref().is_some_and(|run| run.report == *report) {
             return;
         }
-        let shown = Shown::new(report.clone());
-        let same = self.shown.as_ref().is_some_and(|old| old.report.scenario == report.scenario);
-        let filter = if same { std::mem::take(&mut self.filter) } else { Filter::default() };
+        let run = IndexedRun::new(report.clone());
+        let is_same_scenario = self.run.as_ref().is_some_and(|old| old.report.scenario == report.scenario);
+        let filter = if is_same_scenario { std::mem::take(&mut self.filter) } else { EventFilter::default() };
         let witness = first_witness(report);
-        let view = View::over(&report.trace, self.axis, witness);
-        let event = witness.first().copied();
-        *self =
-            Self { shown: Some(shown), event, view: Some(view), axis: self.axis, filter, ..Self::default() };
+        let viewport = Viewport::fit_events(&report.trace, self.axis, witness);
+        let selected = witness.first().copied();
+        *self = Self {
+            run: Some(run),
+            selected,
+            viewport: Some(viewport),
+            axis: self.axis,
+            filter,
+            ..Self::default()
+        };
     }
 
     /// Selects an event, and moves the diagram if the event is out of sight.
     fn select(&mut self, event: EventId) {
-        let Some(shown) = &self.shown else { return };
-        if event.index() >= shown.report.trace.events.len() {
+        let Some(run) = &self.run else { return };
+        if event.index() >= run.report.trace.events.len() {
             return;
         }
-        self.event = Some(event);
-        self.view = self.view.map(|view| view.showing(&shown.report.trace, event));
-        if !matches!(self.inspected, Inspected::Known(at, _) | Inspected::Pending(at) if at == event) {
-            self.inspected = Inspected::No;
+        self.selected = Some(event);
+        self.viewport = self.viewport.map(|viewport| viewport.scrolled_to(&run.report.trace, event));
+        if !matches!(self.inspection, Inspection::Loaded(at, _) | Inspection::Pending(at) if at == event) {
+            self.inspection = Inspection::NotRequested;
         }
     }
 
     /// Selects the events that show why a check failed.
-    pub fn witness(&mut self, check: &str) {
-        let events = self.shown.as_ref().and_then(|shown| witness_of(&shown.report.checks, check));
-        let (Some(events), Some(shown)) = (events, &self.shown) else { return };
-        self.view = Some(View::over(&shown.report.trace, self.axis, &events));
+    pub fn show_witness(&mut self, check: &str) {
+        let events = self.run.as_ref().and_then(|run| witness_of(&run.report.checks, check));
+        let (Some(events), Some(run)) = (events, &self.run) else { return };
+        self.viewport = Some(Viewport::fit_events(&run.report.trace, self.axis, &events));
         let first = events.first().copied();
-        self.witness = Some(Witness { check: check.to_owned(), events, at: 0 });
-        self.filter = Filter::default();
+        self.witness = Some(WitnessCursor { check: check.to_owned(), events, position: 0 });
+        self.filter = EventFilter::default();
         if let Some(event) = first {
             self.select(event);
         }
@@ -187,39 +193,40 @@ impl RunViewState {
     fn step_witness(&mut self, forward: bool) {
         let Some(witness) = &mut self.witness else { return };
         let last = witness.events.len().saturating_sub(1);
-        witness.at = if forward { (witness.at + 1).min(last) } else { witness.at.saturating_sub(1) };
-        if let Some(event) = witness.events.get(witness.at).copied() {
+        witness.position =
+            if forward { (witness.position + 1).min(last) } else { witness.position.saturating_sub(1) };
+        if let Some(event) = witness.events.get(witness.position).copied() {
             self.select(event);
         }
     }
 
     /// Selects the event so many rows away among those that the table shows.
-    fn step(&mut self, rows: &[EventId], by: i64) {
-        let here = self.event.map_or(Err(0), |event| rows.binary_search(&event));
-        let from = match here {
-            Ok(index) => i64::try_from(index).unwrap_or(0) + by,
+    fn step(&mut self, rows: &[EventId], delta: i64) {
+        let current = self.selected.map_or(Err(0), |event| rows.binary_search(&event));
+        let target = match current {
+            Ok(index) => i64::try_from(index).unwrap_or(0) + delta,
             // What is selected is filtered away: go on from where it would be.
-            Err(index) => i64::try_from(index).unwrap_or(0) + by - i64::from(by > 0),
+            Err(index) => i64::try_from(index).unwrap_or(0) + delta - i64::from(delta > 0),
         };
         let last = i64::try_from(rows.len()).unwrap_or(i64::MAX) - 1;
-        let index = usize::try_from(from.min(last).max(0)).unwrap_or(0);
+        let index = usize::try_from(target.min(last).max(0)).unwrap_or(0);
         if let Some(event) = rows.get(index).copied() {
             self.select(event);
         }
     }
 
     /// Moves the diagram's window.
-    fn move_view(&mut self, by: Move) {
-        let (Some(view), Some(shown)) = (self.view, &self.shown) else { return };
-        let trace = &shown.report.trace;
-        self.view = Some(match by {
-            Move::Zoom(factor, share) => view.zoomed(factor, share),
-            Move::Pan(shares) => view.panned(shares),
-            Move::Edge(last) => view.at_edge(last),
-            Move::Whole => View::whole(trace, self.axis),
-            Move::Centre(share) => {
-                let position = View::whole(trace, self.axis).position(share);
-                view.panned(view.share(position) - 0.5)
+    fn move_viewport(&mut self, change: ViewportChange) {
+        let (Some(viewport), Some(run)) = (self.viewport, &self.run) else { return };
+        let trace = &run.report.trace;
+        self.viewport = Some(match change {
+            ViewportChange::Zoom(factor, fraction) => viewport.zoomed(factor, fraction),
+            ViewportChange::Pan(widths) => viewport.panned(widths),
+            ViewportChange::Edge(at_end) => viewport.at_edge(at_end),
+            ViewportChange::FitAll => Viewport::full_run(trace, self.axis),
+            ViewportChange::Centre(fraction) => {
+                let position = Viewport::full_run(trace, self.axis).position(fraction);
+                viewport.panned(viewport.fraction(position) - 0.5)
             }
         });
     }
@@ -227,8 +234,8 @@ impl RunViewState {
     /// Lays the run along another axis.
     fn set_axis(&mut self, axis: Axis) {
         self.axis = axis;
-        if let (Some(view), Some(shown)) = (self.view, &self.shown) {
-            self.view = Some(view.along(&shown.report.trace, axis));
+        if let (Some(viewport), Some(run)) = (self.viewport, &self.run) {
+            self.viewport = Some(viewport.with_axis(&run.report.trace, axis));
         }
     }
 }
@@ -242,7 +249,7 @@ fn witness_of(checks: &[CheckReport], name: &str) -> Option<Rc<[EventId]>> {
 }
 
 /// The events that show why the first failed check failed; none when no check did.
-fn first_witness(report: &Report) -> &[EventId] {
+fn first_witness(report: &SharedReport) -> &[EventId] {
     let witness = report.checks.iter().find_map(|check| match &check.outcome {
         Outcome::Fail { witness, .. } if !witness.is_empty() => Some(witness.as_slice()),
         Outcome::Fail { .. } | Outcome::Pass | Outcome::Unknown { .. } => None,
@@ -250,37 +257,39 @@ fn first_witness(report: &Report) -> &[EventId] {
     witness.unwrap_or_default()
 }
 
-impl Filter {
+impl EventFilter {
     /// Whether it lets everything through.
     pub const fn is_empty(&self) -> bool {
-        self.process.is_none() && self.family.is_none() && self.text.is_empty()
+        self.process.is_none() && self.category.is_none() && self.text.is_empty()
     }
 
     /// The events it lets through, in order.
-    pub fn rows(&self, shown: &Shown) -> Vec<EventId> {
-        let describer = shown.describer();
+    pub fn rows(&self, run: &IndexedRun) -> Vec<EventId> {
+        let describer = run.describer();
         let needle = self.text.trim().to_lowercase();
-        let events = shown.report.trace.events.iter().enumerate();
-        let fits = |(index, event): (usize, &trace::Event)| {
+        let events = run.report.trace.events.iter().enumerate();
+        let matching_id = |(index, event): (usize, &trace::Event)| {
             let id = EventId(u32::try_from(index).unwrap_or(u32::MAX));
-            let family = self.family.is_none_or(|family| Family::of(&event.kind) == family);
+            let category = self.category.is_none_or(|category| EventCategory::of(&event.kind) == category);
             let process =
-                family && self.process.is_none_or(|process| describer.parties(id).contains(&process));
-            let text = process && (needle.is_empty() || has_text(&describer, id, &needle));
-            text.then_some(id)
+                category && self.process.is_none_or(|process| describer.participants(id).contains(&process));
+            let is_match = process && (needle.is_empty() || has_text(&describer, id, &needle));
+            is_match.then_some(id)
         };
-        events.filter_map(fits).collect()
+        events.filter_map(matching_id).collect()
     }
 }
 
 fn has_text(describer: &EventDescriber<'_>, id: EventId, needle: &str) -> bool {
-    let line = describer.line(id);
+    let summary = describer.summary(id);
     let body = || match describer.payload(id) {
         Some(trace::Payload::Body(body)) => body.to_json().to_lowercase().contains(needle),
         Some(trace::Payload::Text(text)) => text.to_lowercase().contains(needle),
-        None => describer.bytes(id).is_some_and(|text| text.to_lowercase().contains(needle)),
+        None => describer.segment_text(id).is_some_and(|text| text.to_lowercase().contains(needle)),
     };
-    line.what.to_lowercase().contains(needle) || line.who.to_lowercase().contains(needle) || body()
+    summary.description.to_lowercase().contains(needle)
+        || summary.process.to_lowercase().contains(needle)
+        || body()
 }
 
 #[cfg(test)]

@@ -1,31 +1,31 @@
 //! What has been run and what came out: the pure part that hears the supervisor's news.
 
-use super::report::Report;
-use crate::supervisor::{End, JobUpdate};
+use super::report::SharedReport;
+use crate::supervisor::{JobOutcome, JobUpdate};
 use std::rc::Rc;
 use trace::protocol::{NodePrograms, Response, ScenarioInfo, TaskSpec};
 use trace::{Diagnostic, Figure, Origin, Outcome, ScenarioReport, Severity};
 use tracks::Task;
 
 /// How many seeds a press of Run tries in every scenario.
-pub const SEEDS_A_RUN: u32 = 3;
+pub const SEEDS_PER_RUN: u32 = 3;
 
 /// Everything that was run in this visit of the task; the latest run only.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Runs {
+pub struct RunResults {
     /// Where the run is.
     pub status: RunStatus,
     /// Nothing was heard for a while, and the learner has not said that waiting is fine.
-    pub slow: bool,
+    pub is_slow: bool,
     /// The scenarios, with what came out of them.
-    pub tried: Vec<Tried>,
+    pub scenarios: Vec<ScenarioResult>,
     /// Why the program, or the scenarios, could not even be loaded.
-    pub unloadable: Vec<Diagnostic>,
+    pub load_errors: Vec<Diagnostic>,
     /// What the latest run was.
-    pub order: Option<Order>,
+    pub config: Option<RunConfig>,
     /// The figures of all runs of this visit, in order.
-    pub measured: Vec<Measured>,
-    current: Option<Current>,
+    pub metrics: Vec<RunMetrics>,
+    current: Option<CurrentScenario>,
 }
 
 /// Where a run is.
@@ -41,12 +41,12 @@ pub enum RunStatus {
         /// Runs finished.
         done: u32,
         /// Runs at the most.
-        of: u32,
+        total: u32,
     },
     /// Over; whether every check held.
-    Over {
+    Finished {
         /// How.
-        end: End,
+        outcome: JobOutcome,
         /// Whether every check held in every scenario.
         passed: bool,
     },
@@ -54,7 +54,7 @@ pub enum RunStatus {
 
 /// What was ordered.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Order {
+pub struct RunConfig {
     /// The program.
     pub program: Rc<str>,
     /// The first seed.
@@ -65,9 +65,9 @@ pub struct Order {
     pub reference: Vec<String>,
 }
 
-impl Order {
+impl RunConfig {
     /// Whether all nodes run the program and nothing else: only then is a task solved.
-    pub fn is_own(&self) -> bool {
+    pub fn is_unassisted(&self) -> bool {
         self.node_programs == NodePrograms::Learner && self.reference.is_empty()
     }
 
@@ -79,42 +79,42 @@ impl Order {
 
 /// The figures of a run.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Measured {
+pub struct RunMetrics {
     /// The scenario.
     pub scenario: String,
     /// What it measured.
     pub figures: Rc<[Figure]>,
 }
 
-impl Measured {
+impl RunMetrics {
     /// Its first two figures, as a point.
     pub fn point(&self) -> Option<(f64, f64)> {
         match &*self.figures {
-            [across, up, ..] => Some((across.value, up.value)),
+            [x, y, ..] => Some((x.value, y.value)),
             _ => None,
         }
     }
 }
 
 /// Runs of a visit whose figures are kept.
-const MEASURED_MAX: usize = 100;
+const METRICS_HISTORY_MAX: usize = 100;
 
 /// A scenario and what came out of it.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Tried {
+pub struct ScenarioResult {
     /// The scenario.
     pub info: ScenarioInfo,
     /// What came out.
-    pub status: Status,
+    pub status: ScenarioStatus,
     /// How many seeds it has passed in this run.
     pub seeds_passed: u32,
     /// The report to look at: of the failing seed if there is one.
-    pub report: Option<Report>,
+    pub report: Option<SharedReport>,
 }
 
 /// What came out of a scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Status {
+pub enum ScenarioStatus {
     /// Not run, and not about to be.
     #[default]
     NotRun,
@@ -131,19 +131,20 @@ pub enum Status {
 }
 
 #[derive(Debug, Clone, PartialEq)]
-struct Current {
+struct CurrentScenario {
     scenario: String,
-    reported: bool,
+    has_report: bool,
 }
 
-impl Status {
+impl ScenarioStatus {
     /// The verdict of a report.
     pub fn of(report: &ScenarioReport) -> Self {
-        let fails = |outcome: &Outcome| matches!(outcome, Outcome::Fail { .. });
-        let broken = report.diagnostics.iter().any(|diagnostic| diagnostic.severity == Severity::Fatal);
+        let is_failure = |outcome: &Outcome| matches!(outcome, Outcome::Fail { .. });
+        let has_fatal_error =
+            report.diagnostics.iter().any(|diagnostic| diagnostic.severity == Severity::Fatal);
         if report.passed() {
             Self::Passed
-        } else if broken || report.checks.iter().any(|check| fails(&check.outcome)) {
+        } else if has_fatal_error || report.checks.iter().any(|check| is_failure(&check.outcome)) {
             Self::Failed
         } else {
             Self::Unknown
@@ -151,35 +152,39 @@ impl Status {
     }
 }
 
-impl Runs {
+impl RunResults {
     /// Whether something is running or about to.
     pub const fn is_busy(&self) -> bool {
         matches!(self.status, RunStatus::Requested | RunStatus::Running { .. })
     }
 
     /// Scenarios of a status.
-    pub fn count(&self, status: Status) -> usize {
-        self.tried.iter().filter(|tried| tried.status == status).count()
+    pub fn count(&self, status: ScenarioStatus) -> usize {
+        self.scenarios.iter().filter(|result| result.status == status).count()
     }
 
     /// The first scenario worth looking at: one that does not pass, else the first.
-    pub fn most_relevant(&self) -> Option<&Tried> {
-        let bad = |tried: &&Tried| {
-            matches!(tried.status, Status::Failed | Status::Unknown) && tried.report.is_some()
+    pub fn most_relevant(&self) -> Option<&ScenarioResult> {
+        let has_not_passed = |result: &&ScenarioResult| {
+            matches!(result.status, ScenarioStatus::Failed | ScenarioStatus::Unknown)
+                && result.report.is_some()
         };
-        self.tried.iter().find(bad).or_else(|| self.tried.iter().find(|tried| tried.report.is_some()))
+        self.scenarios
+            .iter()
+            .find(has_not_passed)
+            .or_else(|| self.scenarios.iter().find(|result| result.report.is_some()))
     }
 
     /// Every diagnostic about the learner's program, once each.
     pub fn program_diagnostics(&self) -> Vec<&Diagnostic> {
-        let reports = self.tried.iter().filter_map(|tried| tried.report.as_ref());
-        let all = self.unloadable.iter().chain(reports.flat_map(|report| &report.diagnostics));
+        let reports = self.scenarios.iter().filter_map(|result| result.report.as_ref());
+        let all = self.load_errors.iter().chain(reports.flat_map(|report| &report.diagnostics));
         let mut unique: Vec<&Diagnostic> = Vec::new();
         for diagnostic in all.filter(|diagnostic| diagnostic.origin == Origin::Program) {
-            let same = |known: &&Diagnostic| {
-                known.line() == diagnostic.line() && known.message == diagnostic.message
+            let is_duplicate = |other: &&Diagnostic| {
+                other.line() == diagnostic.line() && other.message == diagnostic.message
             };
-            if !unique.iter().any(same) {
+            if !unique.iter().any(is_duplicate) {
                 unique.push(diagnostic);
             }
         }
@@ -187,44 +192,44 @@ impl Runs {
     }
 
     /// A run was asked for.
-    pub fn start(&mut self, order: Order) {
+    pub fn start(&mut self, config: RunConfig) {
         self.status = RunStatus::Requested;
-        self.slow = false;
-        self.unloadable.clear();
-        self.order = Some(order);
+        self.is_slow = false;
+        self.load_errors.clear();
+        self.config = Some(config);
         self.current = None;
-        for tried in &mut self.tried {
-            (tried.status, tried.seeds_passed) = (Status::Waiting, 0);
+        for result in &mut self.scenarios {
+            (result.status, result.seeds_passed) = (ScenarioStatus::Waiting, 0);
         }
     }
 
     /// The supervisor has news of the listing.
-    pub fn listing_heard(&mut self, update: JobUpdate) {
+    pub fn handle_list_update(&mut self, update: JobUpdate) {
         match update {
             JobUpdate::Response(response) => match *response {
-                Response::Listed { scenarios } => self.list(scenarios),
-                Response::LoadFailed { diagnostics } => self.unloadable = diagnostics,
+                Response::Listed { scenarios } => self.set_scenarios(scenarios),
+                Response::LoadFailed { diagnostics } => self.load_errors = diagnostics,
                 _ => {}
             },
-            JobUpdate::Slow | JobUpdate::Over(_) => {}
+            JobUpdate::Slow | JobUpdate::Finished(_) => {}
         }
     }
 
-    fn list(&mut self, scenarios: Vec<ScenarioInfo>) {
-        let status = if self.is_busy() { Status::Waiting } else { Status::NotRun };
-        let fresh = |info| Tried { info, status, seeds_passed: 0, report: None };
-        if self.tried.is_empty() {
-            self.tried = scenarios.into_iter().map(fresh).collect();
+    fn set_scenarios(&mut self, scenarios: Vec<ScenarioInfo>) {
+        let status = if self.is_busy() { ScenarioStatus::Waiting } else { ScenarioStatus::NotRun };
+        let new_result = |info| ScenarioResult { info, status, seeds_passed: 0, report: None };
+        if self.scenarios.is_empty() {
+            self.scenarios = scenarios.into_iter().map(new_result).collect();
         }
     }
 
     /// The supervisor has news of the run.
-    pub fn run_heard(&mut self, update: JobUpdate) {
+    pub fn handle_run_update(&mut self, update: JobUpdate) {
         match update {
-            JobUpdate::Slow => self.slow = true,
-            JobUpdate::Over(end) => self.over(end),
+            JobUpdate::Slow => self.is_slow = true,
+            JobUpdate::Finished(outcome) => self.finish(outcome),
             JobUpdate::Response(response) => {
-                self.slow = false;
+                self.is_slow = false;
                 self.handle_response(*response);
             }
         }
@@ -232,21 +237,21 @@ impl Runs {
 
     fn handle_response(&mut self, response: Response) {
         match response {
-            Response::Progress { scenario, done, total: of, .. } => {
-                self.settle_current();
-                self.status = RunStatus::Running { done, of };
-                let tried = self.tried_mut(&scenario);
-                if tried.seeds_passed == 0 {
-                    tried.status = Status::Running;
+            Response::Progress { scenario, done, total, .. } => {
+                self.finish_current();
+                self.status = RunStatus::Running { done, total };
+                let result = self.scenario_mut(&scenario);
+                if result.seeds_passed == 0 {
+                    result.status = ScenarioStatus::Running;
                 }
-                self.current = Some(Current { scenario, reported: false });
+                self.current = Some(CurrentScenario { scenario, has_report: false });
             }
-            Response::Report(report) => self.reported(Report::from(*report)),
+            Response::Report(report) => self.handle_report(SharedReport::from(*report)),
             Response::Judged { passed } => {
-                self.settle_current();
-                self.status = RunStatus::Over { end: End::Done, passed };
+                self.finish_current();
+                self.status = RunStatus::Finished { outcome: JobOutcome::Completed, passed };
             }
-            Response::LoadFailed { diagnostics } => self.unloadable = diagnostics,
+            Response::LoadFailed { diagnostics } => self.load_errors = diagnostics,
             Response::Ready { .. }
             | Response::Recorded { .. }
             | Response::Listed { .. }
@@ -256,54 +261,59 @@ impl Runs {
     }
 
     /// A run of which no report came has passed: only first seeds and failures are reported.
-    fn settle_current(&mut self) {
-        if let Some(Current { scenario, reported: false }) = self.current.take() {
-            self.tried_mut(&scenario).seeds_passed += 1;
+    fn finish_current(&mut self) {
+        if let Some(CurrentScenario { scenario, has_report: false }) = self.current.take() {
+            self.scenario_mut(&scenario).seeds_passed += 1;
         }
     }
 
-    fn reported(&mut self, report: Report) {
+    fn handle_report(&mut self, report: SharedReport) {
         if let Some(current) = &mut self.current {
-            current.reported = true;
+            current.has_report = true;
         }
-        self.measure(&report);
-        let tried = self.tried_mut(&report.scenario);
-        tried.status = Status::of(&report);
+        self.record_metrics(&report);
+        let result = self.scenario_mut(&report.scenario);
+        result.status = ScenarioStatus::of(&report);
         // A row that was made for a scenario nobody had listed learns its title here.
-        tried.info.title.clone_from(&report.title);
-        tried.seeds_passed += u32::from(tried.status == Status::Passed);
-        tried.report = Some(report);
+        result.info.title.clone_from(&report.title);
+        result.seeds_passed += u32::from(result.status == ScenarioStatus::Passed);
+        result.report = Some(report);
     }
 
-    fn measure(&mut self, report: &Report) {
+    fn record_metrics(&mut self, report: &SharedReport) {
         if report.figures.is_empty() {
             return;
         }
-        if self.measured.len() >= MEASURED_MAX {
-            self.measured.remove(0);
+        if self.metrics.len() >= METRICS_HISTORY_MAX {
+            self.metrics.remove(0);
         }
         let figures = report.figures.clone().into();
-        self.measured.push(Measured { scenario: report.scenario.clone(), figures });
+        self.metrics.push(RunMetrics { scenario: report.scenario.clone(), figures });
     }
 
     /// The row of a scenario. One that was never listed gets a row of its own rather than being lost.
-    fn tried_mut(&mut self, name: &str) -> &mut Tried {
-        let index = self.tried.iter().position(|tried| tried.info.name == name).unwrap_or_else(|| {
+    fn scenario_mut(&mut self, name: &str) -> &mut ScenarioResult {
+        let index = self.scenarios.iter().position(|result| result.info.name == name).unwrap_or_else(|| {
             let info = ScenarioInfo { name: name.to_owned(), title: name.to_owned(), checks: Vec::new() };
-            self.tried.push(Tried { info, status: Status::Waiting, seeds_passed: 0, report: None });
-            self.tried.len() - 1
+            self.scenarios.push(ScenarioResult {
+                info,
+                status: ScenarioStatus::Waiting,
+                seeds_passed: 0,
+                report: None,
+            });
+            self.scenarios.len() - 1
         });
-        &mut self.tried[index]
+        &mut self.scenarios[index]
     }
 
-    fn over(&mut self, end: End) {
-        self.slow = false;
+    fn finish(&mut self, outcome: JobOutcome) {
+        self.is_slow = false;
         self.current = None;
-        let passed = matches!(self.status, RunStatus::Over { passed: true, .. });
-        self.status = RunStatus::Over { end, passed };
-        for tried in &mut self.tried {
-            if matches!(tried.status, Status::Waiting | Status::Running) {
-                (tried.status, tried.report) = (Status::NotRun, None);
+        let passed = matches!(self.status, RunStatus::Finished { passed: true, .. });
+        self.status = RunStatus::Finished { outcome, passed };
+        for result in &mut self.scenarios {
+            if matches!(result.status, ScenarioStatus::Waiting | ScenarioStatus::Running) {
+                (result.status, result.report) = (ScenarioStatus::NotRun, None);
             }
         }
     }

@@ -30,37 +30,37 @@ fn progress(scenario: &str, seed: u64, done: u32) -> Response {
     Response::Progress { scenario: scenario.to_owned(), seed, done, total: 4 }
 }
 
-fn listed() -> Runs {
-    let mut runs = Runs::default();
+fn with_scenarios() -> RunResults {
+    let mut runs = RunResults::default();
     let scenarios = vec![info("calm"), info("lossy")];
-    runs.listing_heard(JobUpdate::Response(Box::new(Response::Listed { scenarios })));
+    runs.handle_list_update(JobUpdate::Response(Box::new(Response::Listed { scenarios })));
     runs
 }
 
-fn after(responses: Vec<Response>, end: Option<End>) -> Runs {
-    let mut runs = listed();
-    runs.start(Order {
+fn results_after(responses: Vec<Response>, outcome: Option<JobOutcome>) -> RunResults {
+    let mut runs = with_scenarios();
+    runs.start(RunConfig {
         program: Rc::from("pass"),
         seed: 1,
         node_programs: NodePrograms::Learner,
         reference: Vec::new(),
     });
     for response in responses {
-        runs.run_heard(JobUpdate::Response(Box::new(response)));
+        runs.handle_run_update(JobUpdate::Response(Box::new(response)));
     }
-    if let Some(end) = end {
-        runs.run_heard(JobUpdate::Over(end));
+    if let Some(outcome) = outcome {
+        runs.handle_run_update(JobUpdate::Finished(outcome));
     }
     runs
 }
 
-fn statuses(runs: &Runs) -> Vec<Status> {
-    runs.tried.iter().map(|tried| tried.status).collect()
+fn statuses(runs: &RunResults) -> Vec<ScenarioStatus> {
+    runs.scenarios.iter().map(|result| result.status).collect()
 }
 
 #[test]
 fn seeds_without_a_report_have_passed() {
-    let runs = after(
+    let runs = results_after(
         vec![
             progress("calm", 1, 0),
             report("calm", 1, Outcome::Pass),
@@ -70,16 +70,16 @@ fn seeds_without_a_report_have_passed() {
             progress("lossy", 2, 3),
             Response::Judged { passed: true },
         ],
-        Some(End::Done),
+        Some(JobOutcome::Completed),
     );
-    assert_eq!(statuses(&runs), [Status::Passed, Status::Passed]);
-    assert_eq!(runs.tried.iter().map(|tried| tried.seeds_passed).collect::<Vec<_>>(), [2, 2]);
-    assert_eq!(runs.status, RunStatus::Over { end: End::Done, passed: true });
+    assert_eq!(statuses(&runs), [ScenarioStatus::Passed, ScenarioStatus::Passed]);
+    assert_eq!(runs.scenarios.iter().map(|result| result.seeds_passed).collect::<Vec<_>>(), [2, 2]);
+    assert_eq!(runs.status, RunStatus::Finished { outcome: JobOutcome::Completed, passed: true });
 }
 
 #[test]
 fn a_later_seed_that_fails_replaces_the_report() {
-    let runs = after(
+    let runs = results_after(
         vec![
             progress("calm", 1, 0),
             report("calm", 1, Outcome::Pass),
@@ -87,29 +87,30 @@ fn a_later_seed_that_fails_replaces_the_report() {
             report("calm", 2, failure()),
             Response::Judged { passed: false },
         ],
-        Some(End::Done),
+        Some(JobOutcome::Completed),
     );
-    assert_eq!(runs.tried[0].status, Status::Failed);
-    assert_eq!(runs.tried[0].report.as_ref().map(|report| report.seed), Some(2));
-    assert_eq!(runs.most_relevant().map(|tried| tried.info.name.as_str()), Some("calm"));
+    assert_eq!(runs.scenarios[0].status, ScenarioStatus::Failed);
+    assert_eq!(runs.scenarios[0].report.as_ref().map(|report| report.seed), Some(2));
+    assert_eq!(runs.most_relevant().map(|result| result.info.name.as_str()), Some("calm"));
 }
 
 #[test]
-fn stopping_keeps_what_was_there_and_says_what_was_not() {
-    let runs = after(
+fn stopping_keeps_finished_results_and_marks_the_rest_as_not_run() {
+    let runs = results_after(
         vec![progress("calm", 1, 0), report("calm", 1, failure()), progress("lossy", 1, 1)],
-        Some(End::Stopped),
+        Some(JobOutcome::Cancelled),
     );
-    assert_eq!(statuses(&runs), [Status::Failed, Status::NotRun]);
-    assert_eq!(runs.status, RunStatus::Over { end: End::Stopped, passed: false });
+    assert_eq!(statuses(&runs), [ScenarioStatus::Failed, ScenarioStatus::NotRun]);
+    assert_eq!(runs.status, RunStatus::Finished { outcome: JobOutcome::Cancelled, passed: false });
     assert!(!runs.is_busy());
 }
 
 #[test]
-fn an_unknown_outcome_is_no_pass() {
-    let why = "the run ended before".to_owned();
-    let runs = after(vec![progress("calm", 1, 0), report("calm", 1, Outcome::Unknown { reason: why })], None);
-    assert_eq!(runs.tried[0].status, Status::Unknown);
+fn an_unknown_outcome_does_not_count_as_passed() {
+    let reason = "the run ended before".to_owned();
+    let runs =
+        results_after(vec![progress("calm", 1, 0), report("calm", 1, Outcome::Unknown { reason })], None);
+    assert_eq!(runs.scenarios[0].status, ScenarioStatus::Unknown);
 }
 
 #[test]
@@ -124,23 +125,26 @@ fn a_program_that_cannot_be_loaded_runs_nothing() {
         frames: Vec::new(),
         count: 1,
     }];
-    let runs = after(vec![progress("calm", 1, 0), Response::LoadFailed { diagnostics }], Some(End::Done));
-    assert_eq!(statuses(&runs), [Status::NotRun, Status::NotRun]);
+    let runs = results_after(
+        vec![progress("calm", 1, 0), Response::LoadFailed { diagnostics }],
+        Some(JobOutcome::Completed),
+    );
+    assert_eq!(statuses(&runs), [ScenarioStatus::NotRun, ScenarioStatus::NotRun]);
     assert_eq!(runs.program_diagnostics().len(), 1);
 }
 
 #[test]
-fn silence_is_shown_until_something_is_heard() {
-    let mut runs = after(vec![progress("calm", 1, 0)], None);
-    runs.run_heard(JobUpdate::Slow);
-    assert!(runs.slow);
-    runs.run_heard(JobUpdate::Response(Box::new(progress("calm", 2, 1))));
-    assert!(!runs.slow);
+fn the_next_response_clears_the_slow_warning() {
+    let mut runs = results_after(vec![progress("calm", 1, 0)], None);
+    runs.handle_run_update(JobUpdate::Slow);
+    assert!(runs.is_slow);
+    runs.handle_run_update(JobUpdate::Response(Box::new(progress("calm", 2, 1))));
+    assert!(!runs.is_slow);
 }
 
 #[test]
-fn a_scenario_nobody_listed_is_shown_all_the_same() {
-    let runs = after(vec![progress("surprise", 1, 0), report("surprise", 1, failure())], None);
-    let last = runs.tried.last().map(|tried| (tried.status, tried.info.title.as_str()));
-    assert_eq!(last, Some((Status::Failed, "surprise!")));
+fn an_unlisted_scenario_is_still_shown() {
+    let runs = results_after(vec![progress("surprise", 1, 0), report("surprise", 1, failure())], None);
+    let last = runs.scenarios.last().map(|result| (result.status, result.info.title.as_str()));
+    assert_eq!(last, Some((ScenarioStatus::Failed, "surprise!")));
 }

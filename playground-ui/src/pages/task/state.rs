@@ -1,10 +1,10 @@
 //! The task page's state: one value, one enum of what can happen to it, one function that says how.
 //! Nothing here touches a browser.
 
-use super::report::Report;
-use super::run_view::{Inspected, RunViewAction, RunViewState};
-use super::runs::{Order, RunStatus, Runs, SEEDS_A_RUN};
-use crate::store::{Draft, Progress};
+use super::report::SharedReport;
+use super::run_view::{Inspection, RunViewAction, RunViewState};
+use super::runs::{RunConfig, RunResults, RunStatus, SEEDS_PER_RUN};
+use crate::store::{Draft, TaskProgress};
 use crate::supervisor::JobUpdate;
 use std::rc::Rc;
 use trace::EventId;
@@ -13,7 +13,7 @@ use yew::Reducible;
 
 /// Everything a task page knows.
 #[derive(Debug, Clone, PartialEq)]
-pub struct State {
+pub struct TaskState {
     /// The learner's program.
     pub draft: Draft,
     /// Whether the browser keeps it.
@@ -27,19 +27,19 @@ pub struct State {
     /// The given file that is shown, as a position in the task's list; `None` for the program.
     pub file: Option<usize>,
     /// What was run.
-    pub runs: Runs,
+    pub runs: RunResults,
     /// What is looked at.
     pub run_view: RunViewState,
     /// The panel a narrow screen shows.
     pub panel: Panel,
     /// How many hints are shown.
-    pub hints: usize,
+    pub hints_revealed: usize,
     /// Whether the solution is shown.
-    pub solution: Solution,
+    pub solution: SolutionVisibility,
     /// What the editor has to say.
-    pub remark: Option<Remark>,
+    pub notice: Option<EditorNotice>,
     /// What has been reached.
-    pub progress: Progress,
+    pub progress: TaskProgress,
 }
 
 /// A panel of a narrow screen.
@@ -73,7 +73,7 @@ impl Panel {
 
 /// Whether the solution is shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Solution {
+pub enum SolutionVisibility {
     /// No.
     #[default]
     Hidden,
@@ -85,57 +85,57 @@ pub enum Solution {
 
 /// What the editor has to say.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Remark {
+pub enum EditorNotice {
     /// The starter is back.
     Reset,
 }
 
 /// What can happen.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Action {
+pub enum TaskAction {
     /// The learner typed.
     Edited(String),
     /// Whether the browser kept the draft.
     Saved(bool),
     /// Another file is shown.
-    File(Option<usize>),
+    ShowFile(Option<usize>),
     /// The learner switched a function between their own version and the reference.
-    Reference(String),
+    ToggleReference(String),
     /// The starter was put back.
     Reset,
     /// The editor's remark was read.
-    RemarkRead,
+    DismissNotice,
     /// The seed's field was typed into, or a seed was drawn.
-    Seed(String),
+    SetSeed(String),
     /// Others are to play nodes.
     SetNodePrograms(NodePrograms),
     /// A run was asked for.
-    RunRequested(Order),
+    RunRequested(RunConfig),
     /// Waiting is fine.
-    Wait,
+    KeepWaiting,
     /// News of the listing.
-    Listing(JobUpdate),
+    ListUpdate(JobUpdate),
     /// News of the run.
-    Running(JobUpdate),
+    RunUpdate(JobUpdate),
     /// News of the variables after an event.
-    Inspecting(EventId, JobUpdate),
+    InspectUpdate(EventId, JobUpdate),
     /// A run is to be shown.
-    Show(Report),
+    ShowRun(SharedReport),
     /// A failed check's events are to be shown.
-    Witness(Report, String),
+    ShowWitness(SharedReport, String),
     /// Something else is looked at.
     RunView(RunViewAction),
     /// Another panel.
-    Panel(Panel),
+    ShowPanel(Panel),
     /// Another hint.
-    Hint,
+    RevealHint,
     /// The solution's state changes.
-    Solution(Solution),
+    SetSolution(SolutionVisibility),
 }
 
-impl State {
+impl TaskState {
     /// A page as it opens.
-    pub fn new(draft: Draft, seed: u64, progress: Progress) -> Self {
+    pub fn new(draft: Draft, seed: u64, progress: TaskProgress) -> Self {
         Self {
             draft,
             saved: true,
@@ -143,12 +143,12 @@ impl State {
             node_programs: NodePrograms::Learner,
             reference: Vec::new(),
             file: None,
-            runs: Runs::default(),
+            runs: RunResults::default(),
             run_view: RunViewState::default(),
             panel: Panel::default(),
-            hints: 0,
-            solution: Solution::default(),
-            remark: None,
+            hints_revealed: 0,
+            solution: SolutionVisibility::default(),
+            notice: None,
             progress,
         }
     }
@@ -160,17 +160,16 @@ impl State {
 
     /// Whether the program has changed since it was last run.
     pub fn is_changed(&self) -> bool {
-        let next = self.order();
-        self.runs
-            .order
-            .as_ref()
-            .is_some_and(|order| next.is_some_and(|next| next != Order { seed: next.seed, ..order.clone() }))
+        let next = self.run_config();
+        self.runs.config.as_ref().is_some_and(|config| {
+            next.is_some_and(|next| next != RunConfig { seed: next.seed, ..config.clone() })
+        })
     }
 
     /// What a press of Run asks for; `None` when the field holds no seed.
-    pub fn order(&self) -> Option<Order> {
+    pub fn run_config(&self) -> Option<RunConfig> {
         let program = self.draft.text.as_str().into();
-        Some(Order {
+        Some(RunConfig {
             program,
             seed: self.seed()?,
             node_programs: self.node_programs.clone(),
@@ -178,84 +177,84 @@ impl State {
         })
     }
 
-    fn apply(&mut self, action: Action) {
+    fn apply(&mut self, action: TaskAction) {
         match action {
-            Action::Edited(text) => self.draft.text = text,
-            Action::Saved(saved) => self.saved = saved,
-            Action::File(file) => self.file = file,
-            Action::Reference(function) => self.switch_reference(function),
-            Action::Reset => self.remark = Some(Remark::Reset),
-            Action::RemarkRead => self.remark = None,
-            Action::Seed(text) => self.seed_text = text,
-            Action::SetNodePrograms(node_programs) => self.node_programs = node_programs,
-            Action::RunRequested(order) => {
-                self.runs.start(order);
+            TaskAction::Edited(text) => self.draft.text = text,
+            TaskAction::Saved(saved) => self.saved = saved,
+            TaskAction::ShowFile(file) => self.file = file,
+            TaskAction::ToggleReference(function) => self.toggle_reference(function),
+            TaskAction::Reset => self.notice = Some(EditorNotice::Reset),
+            TaskAction::DismissNotice => self.notice = None,
+            TaskAction::SetSeed(text) => self.seed_text = text,
+            TaskAction::SetNodePrograms(node_programs) => self.node_programs = node_programs,
+            TaskAction::RunRequested(config) => {
+                self.runs.start(config);
                 self.panel = Panel::Results;
             }
-            Action::Wait => self.runs.slow = false,
-            Action::Listing(update) => self.runs.listing_heard(update),
-            Action::Running(update) => self.running(update),
-            Action::Inspecting(event, update) => self.inspecting(event, update),
-            Action::Panel(panel) => self.panel = panel,
-            Action::Hint => self.hints += 1,
-            Action::Solution(solution) => self.solution = solution,
-            Action::Show(report) => {
+            TaskAction::KeepWaiting => self.runs.is_slow = false,
+            TaskAction::ListUpdate(update) => self.runs.handle_list_update(update),
+            TaskAction::RunUpdate(update) => self.handle_run_update(update),
+            TaskAction::InspectUpdate(event, update) => self.handle_inspect_update(event, update),
+            TaskAction::ShowPanel(panel) => self.panel = panel,
+            TaskAction::RevealHint => self.hints_revealed += 1,
+            TaskAction::SetSolution(solution) => self.solution = solution,
+            TaskAction::ShowRun(report) => {
                 self.run_view.show(&report);
                 self.panel = Panel::Run;
             }
-            Action::Witness(report, check) => {
+            TaskAction::ShowWitness(report, check) => {
                 self.run_view.show(&report);
-                self.run_view.witness(&check);
+                self.run_view.show_witness(&check);
                 self.panel = Panel::Run;
             }
-            Action::RunView(action) => self.run_view.apply(action),
+            TaskAction::RunView(action) => self.run_view.apply(action),
         }
     }
 
-    fn switch_reference(&mut self, function: String) {
-        match self.reference.iter().position(|known| *known == function) {
+    fn toggle_reference(&mut self, function: String) {
+        match self.reference.iter().position(|name| *name == function) {
             Some(index) => _ = self.reference.remove(index),
             None => self.reference.push(function),
         }
     }
 
-    fn running(&mut self, update: JobUpdate) {
-        let over = matches!(update, JobUpdate::Over(_));
-        self.runs.run_heard(update);
-        if !over {
+    fn handle_run_update(&mut self, update: JobUpdate) {
+        let is_finished = matches!(update, JobUpdate::Finished(_));
+        self.runs.handle_run_update(update);
+        if !is_finished {
             return;
         }
-        match self.runs.most_relevant().and_then(|tried| tried.report.as_ref()) {
+        match self.runs.most_relevant().and_then(|result| result.report.as_ref()) {
             Some(report) => self.run_view.show(report),
             // What an earlier program did would only mislead.
             None => self.run_view = RunViewState::default(),
         }
-        let own = self.runs.order.as_ref().is_some_and(Order::is_own);
-        let solved = own && matches!(self.runs.status, RunStatus::Over { passed: true, .. });
-        self.progress = self.progress.with_run(if solved { SEEDS_A_RUN } else { 0 });
+        let is_unassisted = self.runs.config.as_ref().is_some_and(RunConfig::is_unassisted);
+        let solved = is_unassisted && matches!(self.runs.status, RunStatus::Finished { passed: true, .. });
+        self.progress = self.progress.with_run(if solved { SEEDS_PER_RUN } else { 0 });
     }
 
-    fn inspecting(&mut self, event: EventId, update: JobUpdate) {
-        if self.run_view.inspected != Inspected::Pending(event) {
+    fn handle_inspect_update(&mut self, event: EventId, update: JobUpdate) {
+        if self.run_view.inspection != Inspection::Pending(event) {
             return;
         }
         match update {
             JobUpdate::Response(response) => {
-                self.run_view.inspected = match *response {
-                    Response::Inspected { nodes } => Inspected::Known(event, nodes.into()),
-                    _ => Inspected::Failed(event),
+                self.run_view.inspection = match *response {
+                    Response::Inspected { nodes } => Inspection::Loaded(event, nodes.into()),
+                    _ => Inspection::Failed(event),
                 };
             }
-            JobUpdate::Over(_) => self.run_view.inspected = Inspected::Failed(event),
+            JobUpdate::Finished(_) => self.run_view.inspection = Inspection::Failed(event),
             JobUpdate::Slow => {}
         }
     }
 }
 
-impl Reducible for State {
-    type Action = Action;
+impl Reducible for TaskState {
+    type Action = TaskAction;
 
-    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+    fn reduce(self: Rc<Self>, action: TaskAction) -> Rc<Self> {
         let mut next = Rc::unwrap_or_clone(self);
         next.apply(action);
         Rc::new(next)

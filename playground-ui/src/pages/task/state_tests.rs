@@ -1,26 +1,28 @@
 //! The page's state, one action at a time.
 
 use super::*;
-use crate::pages::task::Status;
-use crate::supervisor::End;
+use crate::pages::task::ScenarioStatus;
+use crate::supervisor::JobOutcome;
 use trace::protocol::ScenarioInfo;
 
-fn state() -> State {
-    let mut state = State::new(Draft { text: "pass".to_owned() }, 7, Progress::default());
+fn state() -> TaskState {
+    let mut state = TaskState::new(Draft { text: "pass".to_owned() }, 7, TaskProgress::default());
     let info = ScenarioInfo { name: "calm".to_owned(), title: "Calm".to_owned(), checks: Vec::new() };
-    state.apply(Action::Listing(JobUpdate::Response(Box::new(Response::Listed { scenarios: vec![info] }))));
+    state.apply(TaskAction::ListUpdate(JobUpdate::Response(Box::new(Response::Listed {
+        scenarios: vec![info],
+    }))));
     state
 }
 
-fn order(state: &State) -> Order {
-    state.order().expect("the field holds a seed")
+fn config(state: &TaskState) -> RunConfig {
+    state.run_config().expect("the field holds a seed")
 }
 
 #[test]
-fn a_seed_is_a_whole_number_or_nothing() {
+fn a_seed_must_be_an_unsigned_64_bit_integer() {
     let mut state = state();
     let mut seed = |text: &str| {
-        state.apply(Action::Seed(text.to_owned()));
+        state.apply(TaskAction::SetSeed(text.to_owned()));
         state.seed()
     };
     assert_eq!(seed(" 42 "), Some(42));
@@ -31,82 +33,82 @@ fn a_seed_is_a_whole_number_or_nothing() {
 }
 
 #[test]
-fn an_edit_after_a_run_is_noticed_and_its_undoing_too() {
+fn an_edit_counts_as_a_change_until_it_is_undone() {
     let mut state = state();
     assert!(!state.is_changed());
-    state.apply(Action::RunRequested(order(&state)));
-    state.apply(Action::Edited("pass  # more".to_owned()));
+    state.apply(TaskAction::RunRequested(config(&state)));
+    state.apply(TaskAction::Edited("pass  # more".to_owned()));
     assert!(state.is_changed());
-    state.apply(Action::Edited("pass".to_owned()));
+    state.apply(TaskAction::Edited("pass".to_owned()));
     assert!(!state.is_changed());
 }
 
 #[test]
-fn only_a_whole_run_that_passes_solves_the_task() {
-    let solved = |passed: bool, end: End| {
+fn only_a_completed_passing_run_solves_the_task() {
+    let solved = |passed: bool, outcome: JobOutcome| {
         let mut state = state();
-        state.apply(Action::RunRequested(order(&state)));
-        if end == End::Done {
-            state.apply(Action::Running(JobUpdate::Response(Box::new(Response::Judged { passed }))));
+        state.apply(TaskAction::RunRequested(config(&state)));
+        if outcome == JobOutcome::Completed {
+            state.apply(TaskAction::RunUpdate(JobUpdate::Response(Box::new(Response::Judged { passed }))));
         }
-        state.apply(Action::Running(JobUpdate::Over(end)));
+        state.apply(TaskAction::RunUpdate(JobUpdate::Finished(outcome)));
         assert!(state.progress.tried);
         state.progress.is_solved()
     };
-    assert!(solved(true, End::Done));
-    assert!(!solved(false, End::Done));
-    assert!(!solved(true, End::Stopped));
+    assert!(solved(true, JobOutcome::Completed));
+    assert!(!solved(false, JobOutcome::Completed));
+    assert!(!solved(true, JobOutcome::Cancelled));
 }
 
 #[test]
-fn what_passes_with_modules_among_the_nodes_is_not_solved() {
+fn passing_with_prebuilt_modules_does_not_solve_the_task() {
     let mut state = state();
-    state.apply(Action::SetNodePrograms(NodePrograms::Mixed("flood".to_owned())));
-    state.apply(Action::RunRequested(order(&state)));
-    state.apply(Action::Running(JobUpdate::Response(Box::new(Response::Judged { passed: true }))));
-    state.apply(Action::Running(JobUpdate::Over(End::Done)));
+    state.apply(TaskAction::SetNodePrograms(NodePrograms::Mixed("flood".to_owned())));
+    state.apply(TaskAction::RunRequested(config(&state)));
+    state.apply(TaskAction::RunUpdate(JobUpdate::Response(Box::new(Response::Judged { passed: true }))));
+    state.apply(TaskAction::RunUpdate(JobUpdate::Finished(JobOutcome::Completed)));
     assert!(!state.progress.is_solved());
     assert!(!state.is_changed());
-    state.apply(Action::SetNodePrograms(NodePrograms::Learner));
+    state.apply(TaskAction::SetNodePrograms(NodePrograms::Learner));
     assert!(state.is_changed(), "the same program in other company is another run");
 }
 
 #[test]
-fn what_passes_with_functions_of_the_reference_is_not_solved() {
+fn passing_with_reference_functions_does_not_solve_the_task() {
     let mut state = state();
-    let switch = |state: &mut State| state.apply(Action::Reference("gossip".to_owned()));
-    switch(&mut state);
-    state.apply(Action::RunRequested(order(&state)));
-    state.apply(Action::Running(JobUpdate::Response(Box::new(Response::Judged { passed: true }))));
-    state.apply(Action::Running(JobUpdate::Over(End::Done)));
+    let toggle = |state: &mut TaskState| state.apply(TaskAction::ToggleReference("gossip".to_owned()));
+    toggle(&mut state);
+    state.apply(TaskAction::RunRequested(config(&state)));
+    state.apply(TaskAction::RunUpdate(JobUpdate::Response(Box::new(Response::Judged { passed: true }))));
+    state.apply(TaskAction::RunUpdate(JobUpdate::Finished(JobOutcome::Completed)));
     assert!(!state.progress.is_solved() && !state.is_changed());
-    switch(&mut state);
+    toggle(&mut state);
     assert!(state.is_changed(), "the learner's own function runs next");
 }
 
 #[test]
 fn progress_survives_a_later_failure() {
-    let mut state = State::new(Draft::default(), 1, Progress { seeds: 3, tried: true });
-    state.apply(Action::RunRequested(order(&state)));
-    state.apply(Action::Running(JobUpdate::Over(End::TooLong)));
+    let mut state = TaskState::new(Draft::default(), 1, TaskProgress { seeds: 3, tried: true });
+    state.apply(TaskAction::RunRequested(config(&state)));
+    state.apply(TaskAction::RunUpdate(JobUpdate::Finished(JobOutcome::TimedOut)));
     assert!(state.progress.is_solved());
 }
 
 #[test]
 fn running_shows_the_results_on_a_narrow_screen() {
     let mut state = state();
-    state.apply(Action::RunRequested(order(&state)));
+    state.apply(TaskAction::RunRequested(config(&state)));
     assert_eq!(state.panel, Panel::Results);
-    assert_eq!(state.runs.tried[0].status, Status::Waiting);
+    assert_eq!(state.runs.scenarios[0].status, ScenarioStatus::Waiting);
 }
 
 #[test]
-fn variables_that_come_too_late_are_not_shown() {
+fn a_stale_inspection_response_is_ignored() {
     let mut state = state();
-    let known = || JobUpdate::Response(Box::new(Response::Inspected { nodes: Vec::new() }));
-    state.apply(Action::Inspecting(EventId(3), known()));
-    assert_eq!(state.run_view.inspected, Inspected::No);
-    state.run_view.inspected = Inspected::Pending(EventId(3));
-    state.apply(Action::Inspecting(EventId(3), known()));
-    assert!(matches!(state.run_view.inspected, Inspected::Known(EventId(3), _)));
+    let response = || JobUpdate::Response(Box::new(Response::Inspected { nodes: Vec::new() }));
+    state.apply(TaskAction::InspectUpdate(EventId(3), response()));
+    assert_eq!(state.run_view.inspection, Inspection::NotRequested);
+    state.run_view.inspection = Inspection::Pending(EventId(3));
+    state.apply(TaskAction::InspectUpdate(EventId(3), response()));
+    assert!(matches!(state.run_view.inspection, Inspection::Loaded(EventId(3), _)));
 }

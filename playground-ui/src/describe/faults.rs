@@ -8,39 +8,39 @@ use trace::{DiskFault, FaultKind, ProcessId};
 
 impl EventDescriber<'_> {
     /// A fault in a few words. One of a process stands under that process's lane, so it is not named.
-    pub fn fault(&self, kind: &FaultKind) -> String {
+    pub fn fault_label(&self, kind: &FaultKind) -> String {
         match kind {
-            FaultKind::Loss { numerator: chance, denominator: of } => say::loss(*chance, *of),
-            FaultKind::Duplication { numerator: chance, denominator: of } => say::duplication(*chance, *of),
-            FaultKind::Corruption { numerator: chance, denominator: of } => say::corruption(*chance, *of),
-            FaultKind::Falsification { numerator: chance, denominator: of } => {
-                say::falsification(*chance, *of)
+            FaultKind::Loss { numerator, denominator } => say::loss(*numerator, *denominator),
+            FaultKind::Duplication { numerator, denominator } => say::duplication(*numerator, *denominator),
+            FaultKind::Corruption { numerator, denominator } => say::corruption(*numerator, *denominator),
+            FaultKind::Falsification { numerator, denominator } => {
+                say::falsification(*numerator, *denominator)
             }
-            FaultKind::Reordering { numerator: chance, denominator: of, .. } => say::reordering(*chance, *of),
-            FaultKind::Cut { links } => self.cut(links),
+            FaultKind::Reordering { numerator, denominator, .. } => say::reordering(*numerator, *denominator),
+            FaultKind::Cut { links } => self.cut_label(links),
             FaultKind::Down { process } => say::down(self.name(*process)),
             FaultKind::Paused { process } => say::paused(self.name(*process)),
             FaultKind::Slow { percent, .. } => say::slow(*percent),
-            FaultKind::ClockJump { offset_us: by, .. } => say::clock_jump(*by),
+            FaultKind::ClockJump { offset_us, .. } => say::clock_jump(*offset_us),
             FaultKind::ClockDrift { ppm, .. } => say::clock_drift(*ppm).to_owned(),
-            FaultKind::ClockSmear { offset_us: by, .. } => say::clock_smear(*by),
-            FaultKind::Disk { detail: what, .. } => disk_fault(what),
+            FaultKind::ClockSmear { offset_us, .. } => say::clock_smear(*offset_us),
+            FaultKind::Disk { detail, .. } => disk_fault_label(detail),
             FaultKind::Byzantine { .. } => say::BYZANTINE.to_owned(),
             FaultKind::Unauthenticated => say::UNAUTHENTICATED.to_owned(),
-            FaultKind::Tap { from, to, by } => say::tap(self.name(*by), &self.link(*from, *to)),
+            FaultKind::Tap { from, to, by } => say::tap(self.name(*by), &self.link_label(*from, *to)),
             FaultKind::Interception { from, to, by } => {
-                say::interception(self.name(*by), &self.link(*from, *to))
+                say::interception(self.name(*by), &self.link_label(*from, *to))
             }
         }
     }
 
     /// A directed link.
-    pub(super) fn link(&self, from: ProcessId, to: ProcessId) -> String {
+    pub(super) fn link_label(&self, from: ProcessId, to: ProcessId) -> String {
         format!("{}→{}", self.name(from), self.name(to))
     }
 
-    fn cut(&self, links: &[(ProcessId, ProcessId)]) -> String {
-        let words = match picture::shape_of_cut(links) {
+    fn cut_label(&self, links: &[(ProcessId, ProcessId)]) -> String {
+        let label = match picture::classify_cut(links) {
             CutShape::Groups(groups) => {
                 let group = |group: &Vec<ProcessId>| {
                     group.iter().map(|process| self.name(*process)).collect::<Vec<_>>().join(" ")
@@ -48,18 +48,18 @@ impl EventDescriber<'_> {
                 groups.iter().map(group).collect::<Vec<_>>().join(" | ")
             }
             CutShape::Links(links) => {
-                links.iter().map(|(from, to)| self.link(*from, *to)).collect::<Vec<_>>().join(" ")
+                links.iter().map(|(from, to)| self.link_label(*from, *to)).collect::<Vec<_>>().join(" ")
             }
         };
-        say::cut(&words)
+        say::cut(&label)
     }
 }
 
-fn disk_fault(what: &DiskFault) -> String {
-    match what {
+fn disk_fault_label(fault: &DiskFault) -> String {
+    match fault {
         DiskFault::Full => say::DISK_FULL.to_owned(),
         DiskFault::Unreadable { file } => say::unreadable(file),
-        DiskFault::BitRot { file, .. } => say::rot(file),
+        DiskFault::BitRot { file, .. } => say::bit_rot(file),
         DiskFault::SyncFails { file } => say::sync_fails(file),
         DiskFault::Misdirected => say::MISDIRECTED.to_owned(),
         DiskFault::Erased => say::ERASED.to_owned(),
@@ -67,7 +67,7 @@ fn disk_fault(what: &DiskFault) -> String {
 }
 
 /// The standard name of a fault.
-pub(super) const fn name_of(kind: &FaultKind) -> &'static str {
+pub(super) const fn standard_name(kind: &FaultKind) -> &'static str {
     match kind {
         FaultKind::Loss { .. } => "message loss",
         FaultKind::Duplication { .. } => "message duplication",
@@ -81,7 +81,7 @@ pub(super) const fn name_of(kind: &FaultKind) -> &'static str {
         FaultKind::ClockJump { .. } => "clock jump",
         FaultKind::ClockDrift { .. } => "clock drift",
         FaultKind::ClockSmear { .. } => "clock smear",
-        FaultKind::Disk { detail: what, .. } => match what {
+        FaultKind::Disk { detail, .. } => match detail {
             DiskFault::Full => "full disk",
             DiskFault::Unreadable { .. } => "read error",
             DiskFault::BitRot { .. } => "bit rot",

@@ -2,15 +2,15 @@
 //! `trace::tell`'s, the same here as in a terminal.
 
 mod bytes;
-mod facts;
-mod family;
+mod category;
+mod counterpart;
 mod faults;
-mod pairs;
-mod parties;
+mod participants;
 mod pretty;
+mod properties;
 
-pub use bytes::bytes_as_text;
-pub use family::Family;
+pub use bytes::format_bytes;
+pub use category::EventCategory;
 pub use pretty::pretty;
 
 use crate::strings::events as say;
@@ -19,11 +19,11 @@ use trace::{Event, EventId, EventKind, MessageId, OpOutcome, Payload, ProcessId,
 
 /// An event as a row.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Line {
+pub struct EventSummary {
     /// Who.
-    pub who: String,
+    pub process: String,
     /// What.
-    pub what: String,
+    pub description: String,
 }
 
 /// A run with its index: what words are made from.
@@ -47,8 +47,8 @@ impl<'a> EventDescriber<'a> {
     }
 
     /// The sending of a message: from, to, what.
-    pub fn sent(&self, message: MessageId) -> Option<(ProcessId, ProcessId, &'a Payload)> {
-        match &self.event(self.trace_index.send_of(message)?)?.kind {
+    pub fn sent_message(&self, message: MessageId) -> Option<(ProcessId, ProcessId, &'a Payload)> {
+        match &self.event(self.trace_index.send_event(message)?)?.kind {
             EventKind::Send { from, to, payload, .. } => Some((*from, *to, payload)),
             _ => None,
         }
@@ -61,7 +61,7 @@ impl<'a> EventDescriber<'a> {
             EventKind::Deliver { altered: Some(payload), .. } => Some(payload),
             EventKind::Copy { message, .. }
             | EventKind::Deliver { message, .. }
-            | EventKind::Drop { message, .. } => self.sent(*message).map(|(_, _, payload)| payload),
+            | EventKind::Drop { message, .. } => self.sent_message(*message).map(|(_, _, payload)| payload),
             EventKind::Return { outcome: OpOutcome::Ok(body) | OpOutcome::Refused { body, .. }, .. } => {
                 Some(body)
             }
@@ -70,22 +70,24 @@ impl<'a> EventDescriber<'a> {
     }
 
     /// What arrived over a connection, when it can be read.
-    pub fn bytes(&self, id: EventId) -> Option<&'a str> {
+    pub fn segment_text(&self, id: EventId) -> Option<&'a str> {
         match &self.event(id)?.kind {
-            EventKind::Stream { detail: StreamEvent::Arrive { data, .. }, .. } => picture::readable(data),
+            EventKind::Stream { detail: StreamEvent::Arrive { data, .. }, .. } => {
+                picture::printable_text(data)
+            }
             _ => None,
         }
     }
 
     /// An event in words.
-    pub fn line(&self, id: EventId) -> Line {
-        let who = self.trace_index.who(self.trace, id).map(|process| self.name(process));
-        let who = who.unwrap_or(match self.event(id).map(|event| &event.kind) {
+    pub fn summary(&self, id: EventId) -> EventSummary {
+        let process = self.trace_index.process_of(self.trace, id).map(|process| self.name(process));
+        let process = process.unwrap_or(match self.event(id).map(|event| &event.kind) {
             Some(EventKind::Phase(_)) => say::SCENARIO,
             Some(EventKind::Violation { .. }) => say::CHECK,
             _ => say::NETWORK,
         });
-        Line { who: who.to_owned(), what: trace::describe(self.trace, id) }
+        EventSummary { process: process.to_owned(), description: trace::describe(self.trace, id) }
     }
 }
 

@@ -5,7 +5,7 @@ use trace::EventKind;
 
 /// What the filter of the table tells apart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Family {
+pub enum EventCategory {
     /// Sent, copied, arrived, lost.
     Message,
     /// What happens to connections.
@@ -17,14 +17,14 @@ pub enum Family {
     /// What processes do to their disks.
     Disk,
     /// Logged and measured.
-    Note,
+    Log,
     /// Of steps and of checks.
     Error,
     /// Timers.
     Timer,
 }
 
-impl Family {
+impl EventCategory {
     /// All of them, as the filter lists them.
     pub const ALL: [Self; 8] = [
         Self::Message,
@@ -32,7 +32,7 @@ impl Family {
         Self::Operation,
         Self::Fault,
         Self::Disk,
-        Self::Note,
+        Self::Log,
         Self::Error,
         Self::Timer,
     ];
@@ -56,7 +56,7 @@ impl Family {
             | EventKind::FaultStart { .. }
             | EventKind::FaultEnd { .. }
             | EventKind::Phase(_) => Self::Fault,
-            EventKind::Log { .. } | EventKind::Metric { .. } => Self::Note,
+            EventKind::Log { .. } | EventKind::Metric { .. } => Self::Log,
             EventKind::ProgramError { .. } | EventKind::Violation { .. } => Self::Error,
             EventKind::Timer { .. } => Self::Timer,
         }
@@ -70,7 +70,7 @@ impl Family {
             Self::Operation => say::OPERATIONS,
             Self::Fault => say::FAULTS,
             Self::Disk => say::DISKS,
-            Self::Note => say::NOTES,
+            Self::Log => say::LOGS,
             Self::Error => say::ERRORS,
             Self::Timer => say::TIMERS,
         }
@@ -84,7 +84,7 @@ impl Family {
             Self::Operation => "operation",
             Self::Fault => "fault",
             Self::Disk => "disk",
-            Self::Note => "note",
+            Self::Log => "note",
             Self::Error => "trouble",
             Self::Timer => "timer",
         }

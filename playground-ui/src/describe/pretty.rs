@@ -13,7 +13,7 @@ pub fn pretty(value: &Value, lines_max: usize) -> String {
 }
 
 /// What fits on a line stays on it.
-const LINE_LETTERS_MAX: usize = 60;
+const INLINE_CHARS_MAX: usize = 60;
 
 fn write_pretty(value: &Value, depth: usize, out: &mut String) {
     let flat = value.to_json();
@@ -24,7 +24,7 @@ fn write_pretty(value: &Value, depth: usize, out: &mut String) {
             return out.push_str(&flat);
         }
     };
-    if flat.chars().count() <= LINE_LETTERS_MAX {
+    if flat.chars().count() <= INLINE_CHARS_MAX {
         return out.push_str(&flat);
     }
     out.push(open);

@@ -1,0 +1,237 @@
+//! What draws a frame: where events are in pixels, and everything that has a width. Messages are
+//! `flights`, single events are `marks`.
+
+use crate::grid::Grid;
+use crate::hit::HitTarget;
+use crate::labels::Labels;
+use crate::path::SvgPath;
+use crate::scene::{
+    AxisTick, BarKind, BarShape, FaultShape, LaneShape, PhaseShape, RenderOptions, Scene, Stroke, StrokeKind,
+};
+use crate::{DowntimeReason, FaultExtent, TraceIndex};
+use std::collections::BTreeMap;
+use trace::{EventId, Time, Trace};
+
+/// A frame in the making.
+pub(crate) struct Renderer<'a> {
+    pub trace: &'a Trace,
+    pub trace_index: &'a TraceIndex,
+    pub options: &'a RenderOptions<'a>,
+    pub grid: Grid,
+    pub scene: Scene,
+    pub paths: BTreeMap<StrokeKind, SvgPath>,
+    pub labels: Labels,
+    pub hits: Vec<HitTarget>,
+}
+
+/// Pixels between two lines of the axis, at the least.
+const TICK_GAP_MIN: f64 = 96.0;
+
+impl<'a> Renderer<'a> {
+    pub fn new(trace: &'a Trace, trace_index: &'a TraceIndex, options: &'a RenderOptions<'a>) -> Self {
+        let grid = Grid::new(trace_index);
+        let scene = Scene { height: grid.height, top: grid.top, ..Scene::default() };
+        Self {
+            trace,
+            trace_index,
+            options,
+            grid,
+            scene,
+            paths: BTreeMap::new(),
+            labels: Labels::new(options.width),
+            hits: Vec::new(),
+        }
+    }
+
+    /// Where an event's instant is, in pixels; outside of 0..width when it is not visible.
+    pub fn x(&self, event: EventId) -> f64 {
+        let viewport = &self.options.viewport;
+        viewport.fraction(viewport.axis.position(self.trace, event)) * self.options.width
+    }
+
+    /// Where an instant is, in pixels.
+    fn x_at(&self, at: Time) -> f64 {
+        let viewport = &self.options.viewport;
+        viewport.fraction(viewport.axis.position_at(self.trace, at)) * self.options.width
+    }
+
+    /// Where an event is.
+    pub fn point(&self, event: EventId) -> (f64, f64) {
+        let row = self.trace_index.process_of(self.trace, event).map(|process| self.trace_index.row(process));
+        (self.x(event), row.map_or(self.grid.top - 2.0, |row| self.grid.lane_y(row)))
+    }
+
+    pub fn path(&mut self, kind: StrokeKind) -> &mut SvgPath {
+        self.paths.entry(kind).or_default()
+    }
+
+    pub const fn is_visible(&self, x: f64) -> bool {
+        x >= -8.0 && x <= self.options.width + 8.0
+    }
+
+    /// The pixels of a span of events, cut to the frame; `None` when it is out of sight.
+    fn visible_range(&self, from: EventId, to: Option<EventId>) -> Option<(f64, f64)> {
+        self.clip(self.x(from), to.map_or(f64::INFINITY, |to| self.x(to)))
+    }
+
+    fn clip(&self, left: f64, right: f64) -> Option<(f64, f64)> {
+        let is_visible = right >= 0.0 && left <= self.options.width;
+        is_visible.then(|| (left.max(-4.0), right.max(left + 2.0).min(self.options.width + 4.0)))
+    }
+
+    pub fn draw_ticks(&mut self) {
+        let (viewport, count) = (self.options.viewport, (self.options.width / TICK_GAP_MIN).floor().max(1.0));
+        let x = |position| viewport.fraction(position) * self.options.width;
+        if viewport.axis == crate::Axis::Time {
+            let step = round_step(viewport.span() / count);
+            let first = (viewport.from.max(0.0) / step).ceil();
+            let steps = (0..=count as u32 + 1).map(|index| (first + f64::from(index)) * step);
+            let visible = steps.filter(|at| *at <= viewport.to);
+            self.scene.ticks = visible.map(|at| AxisTick { x: x(at), at: Time(at.round() as u64) }).collect();
+        } else {
+            let step = (viewport.span() / count).ceil().max(1.0) as usize;
+            let first = viewport.axis.first_at(self.trace, viewport.from).next_multiple_of(step);
+            let end = viewport.axis.first_at(self.trace, viewport.to);
+            let tick = |index: usize| AxisTick { x: x(index as f64), at: self.trace.events[index].at };
+            self.scene.ticks = (first..end).step_by(step).map(tick).collect();
+        }
+    }
+
+    pub fn draw_phases(&mut self) {
+        let (top, height) = self.grid.phase_row();
+        for span in &self.trace_index.phases {
+            if let Some((left, right)) = self.visible_range(span.from, span.to) {
+                self.scene.phases.push(PhaseShape { area: [left, right, top, height], phase: span.phase });
+                self.hits.push(HitTarget::at((self.x(span.from), top + height / 2.0), span.from));
+            }
+        }
+    }
+
+    pub fn draw_faults(&mut self) {
+        for (fault, span) in self.trace_index.faults.iter().enumerate() {
+            let (top, height) = match span.lane {
+                None => self.grid.network_fault_row(span.row),
+                Some(process) => self.grid.lane_fault_row(self.trace_index.row(process), span.row),
+            };
+            let (middle, left) = (top + height / 2.0, self.x(span.from));
+            let last = span.to.unwrap_or(span.from);
+            let right = match span.extent {
+                FaultExtent::Instant => {
+                    self.draw_instant_fault((left, middle), span.from);
+                    continue;
+                }
+                FaultExtent::Open => f64::INFINITY,
+                FaultExtent::To(end) => self.x(end),
+                FaultExtent::Until(at) => self.x_at(at),
+            };
+            let Some((left, right)) = self.clip(left, right) else { continue };
+            self.scene.faults.push(FaultShape { area: [left, right, top, height], fault });
+            self.hits.push(HitTarget { from: (left, middle), to: (right, middle), first: span.from, last });
+        }
+    }
+
+    /// A fault that is over as soon as it is there: a bolt.
+    fn draw_instant_fault(&mut self, (x, y): (f64, f64), event: EventId) {
+        if self.is_visible(x) {
+            let bolt = [(1.5, -7.0), (-4.0, 1.0), (-0.5, 1.0), (-1.5, 7.0), (4.0, -1.5), (0.5, -1.5)];
+            self.path(StrokeKind::InstantFault).polygon(&bolt.map(|(dx, dy)| (x + dx, y + dy)));
+            self.hits.push(HitTarget::at((x, y), event));
+        }
+    }
+
+    pub fn draw_lanes(&mut self) {
+        let shape = |(lane, y): (&crate::Lane, &f64)| LaneShape {
+            y: *y,
+            process: lane.process,
+            kind: lane.kind,
+            name: lane.name.clone(),
+        };
+        self.scene.lanes = self.trace_index.lanes.iter().zip(&self.grid.lanes).map(shape).collect();
+    }
+
+    pub fn draw_bars(&mut self) {
+        self.draw_connections();
+        self.draw_downtimes();
+        self.draw_operations();
+    }
+
+    /// A band along a lane for each connection that is open there; many of them are a darker band.
+    fn draw_connections(&mut self) {
+        for (process, from, to) in
+            self.trace_index.connections.iter().flat_map(crate::ConnectionInfo::open_intervals)
+        {
+            if let Some((left, right)) = self.visible_range(from, to) {
+                let y = self.grid.lane_y(self.trace_index.row(process));
+                let kind = BarKind::Connected;
+                self.scene.bars.push(BarShape { area: [left, right, y - 3.0, 6.0], kind });
+                self.hits.push(HitTarget {
+                    from: (left, y),
+                    to: (right, y),
+                    first: from,
+                    last: to.unwrap_or(from),
+                });
+            }
+        }
+    }
+
+    fn draw_downtimes(&mut self) {
+        for downtime in &self.trace_index.downtimes {
+            if let Some((left, right)) = self.visible_range(downtime.from, downtime.to) {
+                let y = self.grid.lane_y(self.trace_index.row(downtime.process));
+                let kind =
+                    if downtime.reason == DowntimeReason::Paused { BarKind::Paused } else { BarKind::Down };
+                self.scene.bars.push(BarShape { area: [left, right, y - 7.0, 14.0], kind });
+                let last = downtime.to.unwrap_or(downtime.from);
+                self.hits.push(HitTarget { from: (left, y), to: (right, y), first: downtime.from, last });
+                match downtime.reason {
+                    DowntimeReason::Killed | DowntimeReason::Exited => {
+                        self.path(StrokeKind::Kill).cross((left, y), 5.0)
+                    }
+                    DowntimeReason::Left => {
+                        self.path(StrokeKind::Leave).line((left, y - 9.0), (left, y + 9.0))
+                    }
+                    DowntimeReason::Paused => {}
+                }
+            }
+        }
+    }
+
+    fn draw_operations(&mut self) {
+        for operation in &self.trace_index.operations {
+            if let Some((left, right)) = self.visible_range(operation.invoked, operation.returned) {
+                let top = self.grid.operation_top(self.trace_index.row(operation.client), operation.level);
+                // Of what nobody knows there is less to be seen.
+                let (kind, height) = match (operation.returned, operation.succeeded) {
+                    (Some(_), Some(true)) => (BarKind::Succeeded, 3.0),
+                    (Some(_), Some(false)) => (BarKind::Refused, 3.0),
+                    (Some(_), None) | (None, _) => (BarKind::Unknown, 1.2),
+                };
+                self.scene.bars.push(BarShape { area: [left, right, top, height], kind });
+                let (first, last) = (operation.invoked, operation.returned.unwrap_or(operation.invoked));
+                self.hits.push(HitTarget { from: (left, top + 1.5), to: (right, top + 1.5), first, last });
+            }
+        }
+    }
+
+    pub fn finish(mut self) -> Scene {
+        self.scene.hits = self.hits;
+        self.scene.labels = self.labels.into_placed();
+        let non_empty = self.paths.into_iter().filter(|(_, path)| !path.is_empty());
+        self.scene.strokes = non_empty.map(|(kind, path)| Stroke { kind, data: path.into_data() }).collect();
+        self.scene
+    }
+}
+
+/// The least of 1, 2, 5, 10, 20, ... that is not below `span`.
+fn round_step(span: f64) -> f64 {
+    let mut step = 1.0;
+    while step < 1e15 {
+        for factor in [1.0, 2.0, 5.0] {
+            if step * factor >= span {
+                return step * factor;
+            }
+        }
+        step *= 10.0;
+    }
+    step
+}

@@ -1,0 +1,270 @@
+//! The messages of a frame and the pieces of its connections: an arrow from sending to arrival, or a line
+//! that ends in a cross.
+
+use crate::hit::HitTarget;
+use crate::labels::LabelKind;
+use crate::renderer::Renderer;
+use crate::scene::StrokeKind;
+use crate::{Transmission, TransmissionKind, TransmissionOutcome, printable_text, to_hex};
+use trace::{DropReason, EventId, EventKind, Payload, ProcessKind, StreamEvent};
+
+/// The most messages a frame shows; above, every n-th.
+const TRANSMISSIONS_MAX: usize = 1_500;
+/// Messages are named while no more than this many are visible.
+const LABELLED_MAX: usize = 90;
+/// Of bytes that are no text, this many name the piece.
+const LABEL_BYTES_MAX: usize = 5;
+/// How much of its way a lost message is drawn.
+const LOST_LINE_FRACTION: f64 = 0.55;
+
+/// Draws the messages of a frame.
+pub fn draw(renderer: &mut Renderer<'_>) {
+    let visible: Vec<Transmission> = renderer
+        .trace_index
+        .transmissions
+        .iter()
+        .filter(|transmission| is_visible(renderer, transmission))
+        .copied()
+        .collect();
+    let (highlighted, plain): (Vec<_>, Vec<_>) =
+        visible.iter().partition(|transmission| is_highlighted(renderer, transmission));
+    // Names of lit messages come first, so that they get the room.
+    for transmission in &highlighted {
+        place_label(renderer, transmission, LabelKind::Selected);
+        draw_highlight(renderer, transmission);
+    }
+    let stride = plain.len().div_ceil(TRANSMISSIONS_MAX).max(1);
+    renderer.scene.hidden_count = plain.len() - plain.len().div_ceil(stride);
+    for transmission in plain.iter().step_by(stride).chain(&highlighted) {
+        draw_arrow(renderer, transmission);
+    }
+    if visible.len() <= LABELLED_MAX {
+        for transmission in &plain {
+            let is_lost = matches!(
+                transmission.outcome,
+                TransmissionOutcome::Dropped(_)
+                    | TransmissionOutcome::Refused
+                    | TransmissionOutcome::TimedOut
+            );
+            place_label(renderer, transmission, if is_lost { LabelKind::Lost } else { LabelKind::Message });
+        }
+    }
+}
+
+/// Where the loss of a message or a refusal is drawn, if that is what the event is.
+pub fn cross_position(renderer: &Renderer<'_>, event: EventId) -> Option<(f64, f64)> {
+    let is_loss = |transmission: &&Transmission| {
+        transmission.ended == event
+            && matches!(transmission.outcome, TransmissionOutcome::Dropped(_) | TransmissionOutcome::Refused)
+    };
+    renderer
+        .trace_index
+        .transmissions
+        .iter()
+        .find(is_loss)
+        .map(|transmission| endpoints(renderer, transmission).1)
+}
+
+fn is_visible(renderer: &Renderer<'_>, transmission: &Transmission) -> bool {
+    let (left, right) = (renderer.x(transmission.sent), renderer.x(transmission.ended));
+    right >= -20.0 && left <= renderer.options.width + 20.0
+}
+
+fn is_highlighted(renderer: &Renderer<'_>, transmission: &Transmission) -> bool {
+    let is_end = |event: &EventId| *event == transmission.sent || *event == transmission.ended;
+    renderer.options.selected.iter().any(is_end) || renderer.options.witness.iter().any(is_end)
+}
+
+/// Both ends of a flight, in pixels.
+fn endpoints(renderer: &Renderer<'_>, transmission: &Transmission) -> ((f64, f64), (f64, f64)) {
+    let lane = |process| renderer.grid.lane_y(renderer.trace_index.row(process));
+    let from = (renderer.x(transmission.sent), lane(transmission.from));
+    let mut to = (renderer.x(transmission.ended), lane(transmission.to));
+    match transmission.outcome {
+        TransmissionOutcome::Delivered | TransmissionOutcome::Altered => {}
+        // Lost somewhere on the link: at no end of it.
+        TransmissionOutcome::Dropped(DropReason::Loss | DropReason::Overflow | DropReason::Intercepted) => {
+            to = (to.0.max(from.0 + 12.0), from.1 + (to.1 - from.1) * LOST_LINE_FRACTION);
+        }
+        TransmissionOutcome::Dropped(DropReason::Cut | DropReason::ReceiverDown | DropReason::Corrupted)
+        | TransmissionOutcome::Refused
+        | TransmissionOutcome::TimedOut => {
+            let offset = if to.1 > from.1 { -9.0 } else { 9.0 };
+            to = (to.0.max(from.0 + 4.0), to.1 + offset);
+        }
+        TransmissionOutcome::InFlight => to = (renderer.options.width + 20.0, to.1),
+    }
+    // A message to oneself is a flat line: lift it so that it can be seen and hit.
+    if transmission.from == transmission.to {
+        return ((from.0, from.1 - 3.0), (to.0.max(from.0 + 8.0), to.1 - 3.0));
+    }
+    (from, to)
+}
+
+/// How a line ends.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum ArrowTip {
+    /// With a head.
+    Head(StrokeKind),
+    /// With a head, and a bar before which nothing more goes.
+    Bar(StrokeKind),
+    /// With a cross.
+    Cross(StrokeKind),
+    /// Nowhere.
+    None,
+}
+
+/// The line of a flight, and how it ends.
+fn arrow_style(renderer: &Renderer<'_>, transmission: &Transmission) -> (StrokeKind, ArrowTip) {
+    match (transmission.kind, transmission.outcome) {
+        (_, TransmissionOutcome::InFlight) => (StrokeKind::InFlight, ArrowTip::None),
+        (_, TransmissionOutcome::Dropped(_) | TransmissionOutcome::TimedOut) => {
+            (StrokeKind::Lost, ArrowTip::Cross(StrokeKind::Cross))
+        }
+        (_, TransmissionOutcome::Refused) | (TransmissionKind::Reset, _) => {
+            (StrokeKind::Segment, ArrowTip::Cross(StrokeKind::ConnectionFailure))
+        }
+        (TransmissionKind::Connect | TransmissionKind::Bytes, _) => {
+            (StrokeKind::Segment, ArrowTip::Head(StrokeKind::SegmentHead))
+        }
+        (TransmissionKind::End, _) => (StrokeKind::Segment, ArrowTip::Bar(StrokeKind::SegmentHead)),
+        (TransmissionKind::Message, TransmissionOutcome::Altered) => {
+            (StrokeKind::Duplicate, ArrowTip::Head(StrokeKind::AlteredHead))
+        }
+        (TransmissionKind::Message, TransmissionOutcome::Delivered) if transmission.copy > 0 => {
+            (StrokeKind::Duplicate, ArrowTip::Head(StrokeKind::MessageHead))
+        }
+        (TransmissionKind::Message, TransmissionOutcome::Delivered)
+            if involves_client(renderer, transmission) =>
+        {
+            (StrokeKind::Request, ArrowTip::Head(StrokeKind::RequestHead))
+        }
+        (TransmissionKind::Message, TransmissionOutcome::Delivered) => {
+            (StrokeKind::Message, ArrowTip::Head(StrokeKind::MessageHead))
+        }
+    }
+}
+
+/// Whether a client is at one of its ends.
+fn involves_client(renderer: &Renderer<'_>, transmission: &Transmission) -> bool {
+    [transmission.from, transmission.to].into_iter().any(|process| {
+        renderer
+            .trace_index
+            .lanes
+            .get(renderer.trace_index.row(process))
+            .is_some_and(|lane| lane.kind == ProcessKind::Client)
+    })
+}
+
+fn draw_arrow(renderer: &mut Renderer<'_>, transmission: &Transmission) {
+    let (from, to) = endpoints(renderer, transmission);
+    let (line, tip) = arrow_style(renderer, transmission);
+    renderer.path(line).line(from, to);
+    match tip {
+        ArrowTip::Head(kind) => renderer.path(kind).arrowhead(from, to),
+        ArrowTip::Bar(kind) => {
+            renderer.path(kind).arrowhead(from, to);
+            renderer.path(StrokeKind::EndOfStream).line((to.0 + 1.0, to.1 - 5.0), (to.0 + 1.0, to.1 + 5.0));
+        }
+        ArrowTip::Cross(kind) => renderer.path(kind).cross(to, 4.0),
+        ArrowTip::None => {}
+    }
+    // A piece has no event of its own where it departs.
+    let first = match transmission.kind {
+        TransmissionKind::Message | TransmissionKind::Connect => transmission.sent,
+        TransmissionKind::Bytes | TransmissionKind::End | TransmissionKind::Reset => transmission.ended,
+    };
+    renderer.hits.push(HitTarget { from, to, first, last: transmission.ended });
+}
+
+fn draw_highlight(renderer: &mut Renderer<'_>, transmission: &Transmission) {
+    let (from, to) = endpoints(renderer, transmission);
+    let selected = renderer
+        .options
+        .selected
+        .is_some_and(|event| event == transmission.sent || event == transmission.ended);
+    renderer.path(if selected { StrokeKind::Selected } else { StrokeKind::Witness }).line(from, to);
+}
+
+fn place_label(renderer: &mut Renderer<'_>, transmission: &Transmission, kind: LabelKind) {
+    let (from, to) = endpoints(renderer, transmission);
+    if (to.0 - from.0).abs() + (to.1 - from.1).abs() < 24.0 {
+        return;
+    }
+    let middle = ((from.0 + to.0) / 2.0, (from.1 + to.1) / 2.0 - 2.0);
+    if middle.0 < 0.0 || middle.0 > renderer.options.width {
+        return;
+    }
+    let text = match transmission.kind {
+        TransmissionKind::Message => message_type(renderer, transmission),
+        TransmissionKind::Bytes => segment_label(renderer, transmission),
+        TransmissionKind::Connect | TransmissionKind::End | TransmissionKind::Reset => None,
+    };
+    if let Some(text) = text {
+        renderer.labels.place(kind, middle, &text);
+    }
+}
+
+/// The type a message's body names, which is what people call the message.
+fn message_type(renderer: &Renderer<'_>, transmission: &Transmission) -> Option<String> {
+    let sent = renderer.trace.events.get(transmission.sent.index())?;
+    let payload = match &sent.kind {
+        EventKind::Send { payload, .. } => payload,
+        EventKind::Copy { message, .. } => {
+            let original = renderer.trace_index.send_event(*message)?;
+            match &renderer.trace.events.get(original.index())?.kind {
+                EventKind::Send { payload, .. } => payload,
+                _ => return None,
+            }
+        }
+        _ => return None,
+    };
+    match payload.as_ref() {
+        Payload::Body(body) => body.get("type")?.as_text().map(str::to_owned),
+        Payload::Text(text) => type_in_line(text),
+    }
+}
+
+/// How the bytes of a piece begin: their first line that is not empty, or their first few in hexadecimal.
+fn segment_label(renderer: &Renderer<'_>, transmission: &Transmission) -> Option<String> {
+    match &renderer.trace.events.get(transmission.ended.index())?.kind {
+        EventKind::Stream { detail: StreamEvent::Arrive { data, .. }, .. } => Some(preview(data)),
+        _ => None,
+    }
+}
+
+fn preview(data: &[u8]) -> String {
+    let line = printable_text(data).map(|text| text.lines().map(str::trim).find(|line| !line.is_empty()));
+    match line {
+        Some(line) => line.unwrap_or_default().to_owned(),
+        None if data.len() > LABEL_BYTES_MAX => format!("{} …", to_hex(&data[..LABEL_BYTES_MAX])),
+        None => to_hex(data),
+    }
+}
+
+/// The type in an undecoded line, found without trusting the line to be JSON.
+fn type_in_line(text: &str) -> Option<String> {
+    let rest =
+        text.split_once("\"type\"")?.1.trim_start().strip_prefix(':')?.trim_start().strip_prefix('"')?;
+    rest.split_once('"').map(|(name, _)| name.to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{preview, type_in_line};
+
+    #[test]
+    fn a_preview_is_the_first_line_or_the_first_bytes() {
+        assert_eq!(preview(b"\r\nGET / HTTP/1.1\r\nHost: n1\r\n"), "GET / HTTP/1.1");
+        assert_eq!(preview(&[0, 1, 2, 3, 4, 5]), "00 01 02 03 04 …");
+        assert_eq!(preview(&[0xff, 0]), "ff 00");
+    }
+
+    #[test]
+    fn finds_the_type_in_a_raw_line() {
+        let line = r#"{"src": "c1", "dest": "n1", "body": {"type": "echo", "echo": "type"}}"#;
+        assert_eq!(type_in_line(line).as_deref(), Some("echo"));
+        assert_eq!(type_in_line("{\"type\": 5}"), None);
+        assert_eq!(type_in_line("no json"), None);
+    }
+}

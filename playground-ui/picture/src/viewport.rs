@@ -1,0 +1,195 @@
+//! The visible window of a run: from where to where along an axis, and how keys, wheel and buttons
+//! move it. It never leaves the run and never closes.
+
+use crate::Axis;
+use trace::{EventId, Trace};
+
+/// A window, in the units of its axis.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Viewport {
+    /// What the window is along.
+    pub axis: Axis,
+    /// Its left edge.
+    pub from: f64,
+    /// Its right edge.
+    pub to: f64,
+    /// Where the run ends.
+    end: f64,
+}
+
+/// How many events an opened run shows at first: about as many as can be told apart.
+const INITIAL_EVENTS: usize = 48;
+/// How many events may lie between two that are to be seen together.
+const FITTED_EVENTS_MAX: usize = 260;
+/// How much room, in shares of what is seen, there is before the first event and behind the last.
+const MARGIN: f64 = 0.02;
+
+impl Viewport {
+    /// The whole run.
+    #[must_use]
+    pub fn full_run(trace: &Trace, axis: Axis) -> Self {
+        let end = axis.end(trace) * (1.0 + MARGIN);
+        Self { axis, from: -end * MARGIN, to: end, end }
+    }
+
+    /// A readable part of the run around an event.
+    #[must_use]
+    pub fn around(trace: &Trace, axis: Axis, event: EventId) -> Self {
+        let first = event.index().saturating_sub(INITIAL_EVENTS / 4);
+        Self::from_event_range(trace, axis, first, first + INITIAL_EVENTS)
+    }
+
+    /// A part of the run that shows all of these events, or, when they are too far apart to be read
+    /// together, the first of them.
+    #[must_use]
+    pub fn fit_events(trace: &Trace, axis: Axis, events: &[EventId]) -> Self {
+        let (first, last) = (events.iter().min(), events.iter().max());
+        let (Some(first), Some(last)) = (first, last) else { return Self::around(trace, axis, EventId(0)) };
+        let padding = INITIAL_EVENTS.saturating_sub(last.index() - first.index()) / 2;
+        if last.index() - first.index() > FITTED_EVENTS_MAX {
+            return Self::around(trace, axis, *first);
+        }
+        Self::from_event_range(trace, axis, first.index().saturating_sub(padding), last.index() + padding)
+    }
+
+    fn from_event_range(trace: &Trace, axis: Axis, first: usize, last: usize) -> Self {
+        let end = trace.events.len().saturating_sub(1);
+        let position =
+            |index: usize| axis.position(trace, EventId(u32::try_from(index.min(end)).unwrap_or(u32::MAX)));
+        let (from, to) = (position(first), position(last));
+        let padding = (to - from).max(axis.span_min()) * 0.06;
+        Self { from: from - padding, to: to + padding, ..Self::full_run(trace, axis) }.clamped()
+    }
+
+    /// The window's width.
+    #[must_use]
+    pub fn span(&self) -> f64 {
+        self.to - self.from
+    }
+
+    /// Where a position falls in the window: 0 at its left edge, 1 at its right.
+    #[must_use]
+    pub fn fraction(&self, position: f64) -> f64 {
+        (position - self.from) / self.span()
+    }
+
+    /// The position at a share of the window.
+    #[must_use]
+    pub fn position(&self, fraction: f64) -> f64 {
+        self.from + fraction * self.span()
+    }
+
+    /// Nearer (`factor` below 1) or farther, keeping what lies at `share` in its place.
+    #[must_use]
+    pub fn zoomed(&self, factor: f64, fraction: f64) -> Self {
+        let anchor = self.position(fraction);
+        let span = (self.span() * factor).max(self.axis.span_min());
+        Self { from: anchor - fraction * span, to: anchor + (1.0 - fraction) * span, ..*self }.clamped()
+    }
+
+    /// Moved by shares of its own width: positive is later.
+    #[must_use]
+    pub fn panned(&self, widths: f64) -> Self {
+        let offset = widths * self.span();
+        Self { from: self.from + offset, to: self.to + offset, ..*self }.clamped()
+    }
+
+    /// Moved, if it must be, so that an event lies well inside.
+    #[must_use]
+    pub fn scrolled_to(&self, trace: &Trace, event: EventId) -> Self {
+        let fraction = self.fraction(self.axis.position(trace, event));
+        if (0.05..=0.95).contains(&fraction) { *self } else { self.panned(fraction - 0.4) }
+    }
+
+    /// At the beginning or the end of the run, as wide as it is.
+    #[must_use]
+    pub fn at_edge(&self, at_end: bool) -> Self {
+        self.panned(if at_end { f64::from(u16::MAX) } else { -f64::from(u16::MAX) })
+    }
+
+    /// The same part of the run along another axis.
+    #[must_use]
+    pub fn with_axis(&self, trace: &Trace, axis: Axis) -> Self {
+        let id = |index: usize| EventId(u32::try_from(index).unwrap_or(u32::MAX));
+        let first = self.axis.first_at(trace, self.from);
+        let last = self.axis.first_at(trace, self.to).min(trace.events.len().saturating_sub(1));
+        let (from, to) = (axis.position(trace, id(first)), axis.position(trace, id(last)));
+        Self { from, to: to.max(from + axis.span_min()), ..Self::full_run(trace, axis) }.clamped()
+    }
+
+    fn clamped(self) -> Self {
+        let high = self.end;
+        let span = self.span().min(high * (1.0 + MARGIN));
+        let low = -MARGIN * span / (1.0 + MARGIN);
+        let from = self.from.clamp(low, (high - span).max(low));
+        Self { from, to: from + span, ..self }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Axis, Viewport};
+    use trace::{Event, EventId, EventKind, ProcessId, Time, Trace};
+
+    fn every_ms(count: u64) -> Trace {
+        let event = |ms| Event {
+            at: Time::from_ms(ms),
+            cause: None,
+            kind: EventKind::Timer { process: ProcessId(0) },
+        };
+        Trace { processes: Vec::new(), events: (0..count).map(event).collect() }
+    }
+
+    #[test]
+    fn zooming_keeps_the_point_under_the_pointer() {
+        let viewport = Viewport::full_run(&every_ms(1_000), Axis::Time);
+        let anchor = viewport.position(0.3);
+        let zoomed = viewport.zoomed(0.25, 0.3);
+        assert!((zoomed.position(0.3) - anchor).abs() < 1e-6);
+        assert!((zoomed.span() - viewport.span() / 4.0).abs() < 1e-6);
+    }
+
+    #[test]
+    fn stays_inside_the_run_and_keeps_a_minimum_width() {
+        let viewport = Viewport::full_run(&every_ms(1_000), Axis::Time);
+        for moved in [viewport.panned(5.0), viewport.panned(-5.0), viewport.zoomed(100.0, 0.5)] {
+            assert!((moved.from - viewport.from).abs() < 1e-6 && (moved.to - viewport.to).abs() < 1e-6);
+        }
+        assert!(viewport.zoomed(0.0, 0.5).span() >= Axis::Time.span_min());
+        assert!(viewport.zoomed(0.1, 0.5).at_edge(true).to <= viewport.to);
+    }
+
+    #[test]
+    fn scrolls_only_to_events_that_are_not_visible() {
+        let trace = every_ms(1_000);
+        let viewport = Viewport::around(&trace, Axis::Order, EventId(0));
+        assert_eq!(viewport.scrolled_to(&trace, EventId(20)), viewport);
+        let moved = viewport.scrolled_to(&trace, EventId(900));
+        assert!((0.0..1.0).contains(&moved.fraction(900.0)));
+    }
+
+    #[test]
+    fn fits_nearby_events_and_shows_the_first_of_distant_ones() {
+        let trace = every_ms(1_000);
+        let ids = |ids: &[u32]| ids.iter().copied().map(EventId).collect::<Vec<_>>();
+        let both = Viewport::fit_events(&trace, Axis::Time, &ids(&[500, 640]));
+        assert!(both.fraction(500_000.0) > 0.0 && both.fraction(640_000.0) < 1.0);
+        assert!(both.span() < 170_000.0);
+        let far = Viewport::fit_events(&trace, Axis::Time, &ids(&[100, 900]));
+        assert!(far.fraction(100_000.0) > 0.0 && far.span() < 60_000.0);
+    }
+
+    #[test]
+    fn the_margin_before_the_first_event_is_small() {
+        let viewport = Viewport::around(&every_ms(1_000), Axis::Time, EventId(0));
+        assert!(viewport.from <= 0.0 && viewport.fraction(0.0) < 0.05);
+    }
+
+    #[test]
+    fn another_axis_shows_the_same_part() {
+        let trace = every_ms(1_000);
+        let viewport = Viewport::around(&trace, Axis::Time, EventId(500)).with_axis(&trace, Axis::Order);
+        assert!((0.0..1.0).contains(&viewport.fraction(500.0)));
+        assert!(viewport.span() < 100.0);
+    }
+}

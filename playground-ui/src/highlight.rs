@@ -1,0 +1,159 @@
+//! Colours for Python in lessons and solutions: a scanner of a few dozen lines, because the editor's
+//! parser is not needed to read code, and lessons must be readable before the editor has arrived.
+
+/// What a piece of code is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SyntaxKind {
+    /// Nothing special.
+    Plain,
+    /// A word of the language.
+    Keyword,
+    /// A text.
+    String,
+    /// A number, `True`, `False` or `None`.
+    Number,
+    /// A comment.
+    Comment,
+    /// The name that a `def` or `class` gives.
+    Definition,
+    /// A decorator.
+    Decorator,
+}
+
+impl SyntaxKind {
+    /// Its class name.
+    pub const fn css_class(self) -> Option<&'static str> {
+        match self {
+            Self::Plain => None,
+            Self::Keyword => Some("code-keyword"),
+            Self::String => Some("code-string"),
+            Self::Number => Some("code-number"),
+            Self::Comment => Some("code-comment"),
+            Self::Definition => Some("code-name"),
+            Self::Decorator => Some("code-meta"),
+        }
+    }
+}
+
+const KEYWORDS: [&str; 32] = [
+    "and", "as", "assert", "async", "await", "break", "class", "continue", "def", "del", "elif", "else",
+    "except", "finally", "for", "from", "global", "if", "import", "in", "is", "lambda", "nonlocal", "not",
+    "or", "pass", "raise", "return", "try", "while", "with", "yield",
+];
+
+/// Cuts code into pieces, in order; together they are the code.
+pub fn tokenize(code: &str) -> Vec<(SyntaxKind, &str)> {
+    let mut tokens: Vec<(SyntaxKind, &str)> = Vec::new();
+    let mut rest = code;
+    let mut in_definition = false;
+    while !rest.is_empty() {
+        let (kind, length) = next_token(rest, in_definition);
+        let (token, remainder) = rest.split_at(length);
+        match kind {
+            SyntaxKind::Keyword => in_definition = matches!(token, "def" | "class"),
+            SyntaxKind::Plain if token.trim().is_empty() => {}
+            _ => in_definition = false,
+        }
+        tokens.push((kind, token));
+        rest = remainder;
+    }
+    tokens
+}
+
+/// The kind and length in bytes of the first piece.
+fn next_token(code: &str, in_definition: bool) -> (SyntaxKind, usize) {
+    let until = |stop: fn(char) -> bool| code.find(stop).unwrap_or(code.len());
+    let is_word = |character: char| character.is_alphanumeric() || character == '_';
+    match code.chars().next().unwrap_or(' ') {
+        '#' => (SyntaxKind::Comment, until(|character| character == '\n')),
+        '@' => (SyntaxKind::Decorator, until(|character| character == '\n' || character == '(')),
+        quote @ ('"' | '\'') => (SyntaxKind::String, string_length(code, quote)),
+        digit if digit.is_ascii_digit() => (
+            SyntaxKind::Number,
+            until(|character| !character.is_ascii_alphanumeric() && character != '.' && character != '_'),
+        ),
+        character if is_word(character) => scan_word(
+            code,
+            until(|character| !character.is_alphanumeric() && character != '_'),
+            in_definition,
+        ),
+        _ => {
+            let is_plain =
+                |character: char| !is_word(character) && !matches!(character, '#' | '@' | '"' | '\'');
+            (SyntaxKind::Plain, code.find(|character| !is_plain(character)).unwrap_or(code.len()))
+        }
+    }
+}
+
+fn scan_word(code: &str, length: usize, in_definition: bool) -> (SyntaxKind, usize) {
+    let (word, remainder) = code.split_at(length);
+    // A prefix of a text belongs to it: f"...", rb'...'.
+    if word.len() <= 2
+        && word.chars().all(|character| "rbfuRBFU".contains(character))
+        && let Some(quote @ ('"' | '\'')) = remainder.chars().next()
+    {
+        return (SyntaxKind::String, length + string_length(remainder, quote));
+    }
+    let kind = match word {
+        "True" | "False" | "None" => SyntaxKind::Number,
+        _ if KEYWORDS.contains(&word) => SyntaxKind::Keyword,
+        _ if in_definition => SyntaxKind::Definition,
+        _ => SyntaxKind::Plain,
+    };
+    (kind, length)
+}
+
+/// The length of a text with its quotes; one that is never closed ends with its line or the code.
+fn string_length(code: &str, quote: char) -> usize {
+    let triple: String = [quote; 3].iter().collect();
+    if let Some(inner) = code.strip_prefix(triple.as_str()) {
+        return inner.find(&triple).map_or(code.len(), |end| end + 6);
+    }
+    let mut escaped = false;
+    for (index, character) in code.char_indices().skip(1) {
+        match character {
+            '\n' => return index,
+            _ if escaped => escaped = false,
+            '\\' => escaped = true,
+            _ if character == quote => return index + 1,
+            _ => {}
+        }
+    }
+    code.len()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{SyntaxKind, tokenize};
+
+    fn kinds(code: &str) -> Vec<(SyntaxKind, &str)> {
+        tokenize(code).into_iter().filter(|(kind, _)| *kind != SyntaxKind::Plain).collect()
+    }
+
+    #[test]
+    fn a_handler_is_split_into_tokens() {
+        let code = "@node.on(\"echo\")\nasync def echo(msg):  # why\n    return f'{1}' if None else 20\n";
+        let expected = [
+            (SyntaxKind::Decorator, "@node.on"),
+            (SyntaxKind::String, "\"echo\""),
+            (SyntaxKind::Keyword, "async"),
+            (SyntaxKind::Keyword, "def"),
+            (SyntaxKind::Definition, "echo"),
+            (SyntaxKind::Comment, "# why"),
+            (SyntaxKind::Keyword, "return"),
+            (SyntaxKind::String, "f'{1}'"),
+            (SyntaxKind::Keyword, "if"),
+            (SyntaxKind::Number, "None"),
+            (SyntaxKind::Keyword, "else"),
+            (SyntaxKind::Number, "20"),
+        ];
+        assert_eq!(kinds(code), expected);
+    }
+
+    #[test]
+    fn concatenated_tokens_equal_the_source() {
+        for code in ["", "x = 'never closed\ny", "\"\"\"open", "ü = '\\'' @ 3_000.5 \\", "def", "r'"] {
+            assert_eq!(tokenize(code).iter().map(|(_, token)| *token).collect::<String>(), code);
+        }
+    }
+}
