@@ -6,7 +6,7 @@ mod course;
 
 use course::{Course, TASK};
 use trace::protocol::NodePrograms;
-use tracks::Rule;
+use tracks::LintRule;
 use xtask::verify::problem::{CheckProblem, MistakeProblem, Problem, Unexplained};
 
 #[test]
@@ -183,7 +183,7 @@ fn a_mistake_that_fails_otherwise_than_recorded_is_refused_until_it_is_blessed()
     let course = Course::sound("seen");
     course.damage("mistakes/seen.toml", |text| text.replace("squared = [", "squared = []\nsquare = ["));
     let problems = course.problems(1);
-    let stray = |problem: &Problem| matches!(problem, Problem::Files(error) if error.rule == Rule::Claimed);
+    let stray = |problem: &Problem| matches!(problem, Problem::Files(error) if error.rule == LintRule::UnexpectedFile);
     assert!(problems.iter().any(stray), "{problems:?}");
     let (check, scenario) = ("doubled".to_owned(), "killed".to_owned());
     let not_recorded = MistakeProblem::NotRecorded { check, scenario, seed: 1 };
@@ -258,7 +258,7 @@ fn a_new_task_is_sound_when_its_marks_are_replaced() {
     assert!(
         problems
             .iter()
-            .any(|problem| matches!(problem, Problem::Files(error) if error.rule == Rule::Written))
+            .any(|problem| matches!(problem, Problem::Files(error) if error.rule == LintRule::Placeholder))
     );
     course.replace_placeholders("01-canary/fresh");
     course.bless();
@@ -275,7 +275,7 @@ fn a_stray_file_is_refused() {
     course.damage("notes.txt", |_| "to be sorted".to_owned());
     let problems = course.problems(1);
     let [Problem::Files(error)] = problems.as_slice() else { panic!("{problems:?}") };
-    assert_eq!(error.rule, Rule::Claimed);
+    assert_eq!(error.rule, LintRule::UnexpectedFile);
     assert!(error.path.ends_with("01-canary/double/notes.txt"), "{error}");
 }
 

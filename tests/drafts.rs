@@ -8,7 +8,7 @@ use xtask::judging::{in_parallel, list, run};
 #[test]
 fn programs_of_the_first_release_still_pass() {
     let tests = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let survey = tracks::survey(&tests.join("../tracks"));
+    let survey = tracks::scan_course(&tests.join("../tracks"));
     let tasks = survey.tracks.iter().flat_map(|track| &track.tasks);
     let mut jobs = Vec::new();
     for task in tasks {
@@ -37,7 +37,7 @@ fn a_run_that_the_first_release_recorded_replays_to_the_byte() {
     let recorded = fs::read_to_string(tests.join("recorded/call.json")).unwrap();
     let recorded = judge::RecordedRun::from_json(&recorded).unwrap();
     let program = fs::read_to_string(tests.join("drafts/01-messages/call.py")).unwrap();
-    let survey = tracks::survey(&tests.join("../tracks"));
+    let survey = tracks::scan_course(&tests.join("../tracks"));
     let mut tasks = survey.tracks.iter().flat_map(|track| &track.tasks);
     let task = tasks.find(|task| task.id == recorded.task).unwrap();
     let spec = xtask::release1::spec(&task.spec()).unwrap();

@@ -23,7 +23,7 @@ pub struct TrackCard {
     /// Its title.
     pub title: String,
     /// One or two sentences on what one can build after it.
-    pub blurb: String,
+    pub summary: String,
     /// Where it belongs.
     pub category: Category,
     /// Its tasks in order.
@@ -77,7 +77,7 @@ pub struct Track {
     /// What is weighed against what.
     pub comparisons: Vec<String>,
     /// Where to read on.
-    pub reading: Vec<Reading>,
+    pub reading: Vec<Citation>,
     /// Its tasks in order, whole.
     pub tasks: Vec<Task>,
 }
@@ -97,7 +97,7 @@ pub struct InterviewQuestion {
 /// A source worth reading.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Reading {
+pub struct Citation {
     /// Author, title, year.
     pub title: String,
     /// Where it can be read, when it has a lasting address.
@@ -117,7 +117,7 @@ pub struct Task {
     /// From a nudge to nearly the answer.
     pub hints: Vec<String>,
     /// The sources its lesson rests on.
-    pub cites: Vec<Reading>,
+    pub citations: Vec<Citation>,
     /// Its checks in order: (name, the sentence that tells a learner what is demanded).
     pub checks: Vec<(String, String)>,
     /// The functions that the learner writes.
@@ -149,9 +149,9 @@ pub struct Mistake {
     /// The file's name without `.py`.
     pub slug: String,
     /// The check it must fail.
-    pub fails: String,
+    pub failing_check: String,
     /// A sentence that would help the one who made it.
-    pub why: String,
+    pub explanation: String,
     /// What differs from the solution: its functions take the place of the solution's.
     pub program: String,
     /// How it was seen to fail.
@@ -185,7 +185,7 @@ impl Task {
     /// The same with the reference solution running these functions in the learner's place.
     #[must_use]
     pub fn spec_with_reference(&self, functions: &[String]) -> TaskSpec {
-        let others: Vec<&str> = self
+        let learner_functions: Vec<&str> = self
             .functions
             .iter()
             .filter(|function| !functions.contains(function))
@@ -193,7 +193,7 @@ impl Task {
             .collect();
         let mut spec = self.spec();
         if !functions.is_empty() {
-            let text = source::without(&self.solution, &others);
+            let text = source::without_functions(&self.solution, &learner_functions);
             spec.given.push(GivenFile { name: SOLUTION_FILE.to_owned(), text });
             spec.replaced = functions.to_vec();
         }

@@ -3,12 +3,12 @@
 //! What can be read is given even when something else cannot, so that an author may work on one task
 //! while another is half written.
 
-use crate::author::{AuthorError, Rule};
 use crate::course::{Mistake, Task, TaskCard, Track, TrackCard};
+use crate::error::{AuthorError, LintRule};
 use crate::format::{self, TaskFile, TrackFile};
 use crate::lint;
 use crate::signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE};
-use crate::source::{self, Import};
+use crate::source::{self, LibraryImport};
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -18,7 +18,7 @@ use trace::protocol::GivenFile;
 const FILE_BYTES_MAX: usize = 64 * 1024;
 
 /// What lies beside the tracks in the course's folder without being one.
-const NOT_TRACKS: [&str; 4] = ["Cargo.toml", "README.md", "lib", "src"];
+const NON_TRACK_ENTRIES: [&str; 4] = ["Cargo.toml", "README.md", "lib", "src"];
 
 /// The files that every task has.
 const TASK_FILES: [&str; 4] = ["task.toml", "lesson.md", "starter.py", "scenarios.py"];
@@ -31,7 +31,7 @@ const GIVEN_FOLDER: &str = "given";
 
 /// A course as it was found: all that could be read of it, and all complaints, in order of place.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Survey {
+pub struct CourseScan {
     /// The tracks that could be read, with those of their tasks that could.
     pub tracks: Vec<Track>,
     /// What is not as it should be.
@@ -40,12 +40,12 @@ pub struct Survey {
 
 /// Reads and lints a course.
 #[must_use]
-pub fn survey(root: &Path) -> Survey {
-    let mut reader = Reader::new(root);
-    let tracks = reader.course();
+pub fn scan_course(root: &Path) -> CourseScan {
+    let mut reader = CourseReader::new(root);
+    let tracks = reader.read_tracks();
     let mut errors = reader.errors;
     errors.sort();
-    Survey { tracks, errors }
+    CourseScan { tracks, errors }
 }
 
 /// Reads a course that is as it should be.
@@ -53,8 +53,8 @@ pub fn survey(root: &Path) -> Survey {
 /// # Errors
 /// With every complaint about it, when it is not.
 pub fn read_course(root: &Path) -> Result<Vec<Track>, Vec<AuthorError>> {
-    let survey = survey(root);
-    if survey.errors.is_empty() { Ok(survey.tracks) } else { Err(survey.errors) }
+    let scan = scan_course(root);
+    if scan.errors.is_empty() { Ok(scan.tracks) } else { Err(scan.errors) }
 }
 
 /// Reads one track that is as it should be, by its folder's name.
@@ -62,73 +62,76 @@ pub fn read_course(root: &Path) -> Result<Vec<Track>, Vec<AuthorError>> {
 /// # Errors
 /// With every complaint about it, when it is not.
 pub fn read_track(root: &Path, slug: &str) -> Result<Track, Vec<AuthorError>> {
-    let mut reader = Reader::new(root);
-    let track = reader.track(slug);
+    let mut reader = CourseReader::new(root);
+    let track = reader.read_track(slug);
     match track {
         Some(track) if reader.errors.is_empty() => Ok(track),
         _ => Err(reader.errors),
     }
 }
 
-struct Reader {
+struct CourseReader {
     /// The folder that holds the course's folder: complaints name paths from there.
     base: PathBuf,
-    course: String,
+    course_name: String,
     errors: Vec<AuthorError>,
     modules_used: BTreeSet<String>,
 }
 
-struct Entry {
+struct FolderEntry {
     name: String,
     is_folder: bool,
 }
 
-impl Reader {
+impl CourseReader {
     fn new(root: &Path) -> Self {
         let root = root.canonicalize().unwrap_or_else(|_| root.to_owned());
-        let course =
+        let course_name =
             root.file_name().map_or_else(|| ".".to_owned(), |name| name.to_string_lossy().into_owned());
         let base = root.parent().map_or_else(|| root.clone(), Path::to_owned);
-        Self { base, course, errors: Vec::new(), modules_used: BTreeSet::new() }
+        Self { base, course_name, errors: Vec::new(), modules_used: BTreeSet::new() }
     }
 
-    fn complain(&mut self, error: AuthorError) {
+    fn report(&mut self, error: AuthorError) {
         self.errors.push(error);
     }
 
-    fn course(&mut self) -> Vec<Track> {
-        let course = self.course.clone();
+    fn read_tracks(&mut self) -> Vec<Track> {
+        let course = self.course_name.clone();
         let mut tracks = Vec::new();
-        for Entry { name, is_folder } in self.entries(&course) {
-            if NOT_TRACKS.contains(&name.as_str()) {
+        for FolderEntry { name, is_folder } in self.read_folder(&course) {
+            if NON_TRACK_ENTRIES.contains(&name.as_str()) {
                 continue;
             }
             if is_folder {
-                tracks.extend(self.track(&name));
+                tracks.extend(self.read_track(&name));
             } else {
-                self.stray(&format!("{course}/{name}"), "a course's folder holds tracks, lib and README.md");
+                self.report_unexpected_file(
+                    &format!("{course}/{name}"),
+                    "a course's folder holds tracks, lib and README.md",
+                );
             }
         }
-        self.unused_modules();
+        self.check_unused_modules();
         tracks
     }
 
     // ---- a track -------------------------------------------------------------------------------
 
-    fn track(&mut self, slug: &str) -> Option<Track> {
-        let path = format!("{}/{slug}", self.course);
-        let file = self.toml::<TrackFile>(&format!("{path}/track.toml"))?;
+    fn read_track(&mut self, slug: &str) -> Option<Track> {
+        let path = format!("{}/{slug}", self.course_name);
+        let file = self.read_toml::<TrackFile>(&format!("{path}/track.toml"))?;
         if !lint::is_track_slug(slug) {
             let fix = "name it like 01-messages: two digits, then lower-case words joined by hyphens";
-            self.complain(AuthorError::new(Rule::Named, &path, "this is no name for a track", fix));
+            self.report(AuthorError::new(LintRule::Naming, &path, "this is no name for a track", fix));
         }
-        self.listing(&path, &file.tasks);
-        let tasks: Vec<Task> = file.tasks.iter().filter_map(|task| self.task(slug, task)).collect();
-        self.errors.extend(lint::track(&format!("{path}/track.toml"), &file));
+        self.check_task_list(&path, &file.tasks);
+        let tasks: Vec<Task> = file.tasks.iter().filter_map(|task| self.read_task(slug, task)).collect();
+        self.errors.extend(lint::check_track(&format!("{path}/track.toml"), &file));
         let card = TrackCard {
             slug: slug.to_owned(),
             title: file.title,
-            blurb: file.blurb,
+            summary: file.blurb,
             category: file.category,
             tasks: tasks.iter().map(|task| task.card.clone()).collect(),
         };
@@ -137,17 +140,20 @@ impl Reader {
     }
 
     /// Compares the folders of a track with the tasks that it lists.
-    fn listing(&mut self, path: &str, listed: &[String]) {
-        let entries = self.entries(path);
-        for Entry { name, is_folder } in &entries {
-            let place = format!("{path}/{name}");
+    fn check_task_list(&mut self, path: &str, listed: &[String]) {
+        let entries = self.read_folder(path);
+        for FolderEntry { name, is_folder } in &entries {
+            let entry_path = format!("{path}/{name}");
             if !is_folder && name != "track.toml" {
-                self.stray(&place, "a track's folder holds track.toml, given/ and tasks");
+                self.report_unexpected_file(
+                    &entry_path,
+                    "a track's folder holds track.toml, given/ and tasks",
+                );
             } else if *is_folder && name != GIVEN_FOLDER && !listed.contains(name) {
                 let fix = "add it to `tasks` of track.toml, or delete it";
-                self.complain(AuthorError::new(
-                    Rule::Listed,
-                    place,
+                self.report(AuthorError::new(
+                    LintRule::TaskList,
+                    entry_path,
                     "track.toml does not list this task",
                     fix,
                 ));
@@ -157,30 +163,32 @@ impl Reader {
         for (index, task) in listed.iter().enumerate() {
             if listed[..index].contains(task) {
                 let message = format!("the task {task} is listed twice");
-                self.complain(AuthorError::new(Rule::Listed, &file, message, "list it once"));
+                self.report(AuthorError::new(LintRule::TaskList, &file, message, "list it once"));
             } else if !entries.iter().any(|entry| entry.is_folder && entry.name == *task) {
                 let message = format!("the task {task} has no folder");
-                let fix = format!("make it with `./dev new {}/{task}`, or take it off the list", last(path));
-                self.complain(AuthorError::new(Rule::Listed, &file, message, fix));
+                let fix =
+                    format!("make it with `./dev new {}/{task}`, or take it off the list", file_name(path));
+                self.report(AuthorError::new(LintRule::TaskList, &file, message, fix));
             }
         }
     }
 
     // ---- a task --------------------------------------------------------------------------------
 
-    fn task(&mut self, track: &str, slug: &str) -> Option<Task> {
-        let path = format!("{}/{track}/{slug}", self.course);
+    fn read_task(&mut self, track: &str, slug: &str) -> Option<Task> {
+        let path = format!("{}/{track}/{slug}", self.course_name);
         if !self.base.join(&path).is_dir() {
             return None;
         }
-        self.strays_of_task(&path);
-        let file = self.toml::<TaskFile>(&format!("{path}/task.toml"));
+        self.check_task_files(&path);
+        let file = self.read_toml::<TaskFile>(&format!("{path}/task.toml"));
         // Every file is looked at before any lack ends it: an author hears of all lacks at once.
         let texts =
-            TASK_FILES.map(|name| (name != "task.toml").then(|| self.text(&format!("{path}/{name}"))));
+            TASK_FILES.map(|name| (name != "task.toml").then(|| self.read_text(&format!("{path}/{name}"))));
         let [_, lesson, starter, scenarios] = texts.map(Option::flatten);
-        let library = self.library(&format!("{path}/scenarios.py"), scenarios.as_deref().unwrap_or_default());
-        let mistakes = self.mistakes(&path);
+        let library =
+            self.read_library(&format!("{path}/scenarios.py"), scenarios.as_deref().unwrap_or_default());
+        let mistakes = self.read_mistakes(&path);
         let file = file?;
         let (given, solution) = self.read_given_and_solution(track, &path, &file);
         let task = Task {
@@ -193,7 +201,7 @@ impl Reader {
             },
             concepts: file.concepts,
             hints: file.hints,
-            cites: file.cites,
+            citations: file.cites,
             checks: file.checks.into_iter().collect(),
             functions: file.steps,
             given,
@@ -210,19 +218,19 @@ impl Reader {
         Some(task)
     }
 
-    fn strays_of_task(&mut self, path: &str) {
-        for Entry { name, is_folder } in self.entries(path) {
-            let known = if is_folder {
+    fn check_task_files(&mut self, path: &str) {
+        for FolderEntry { name, is_folder } in self.read_folder(path) {
+            let is_expected = if is_folder {
                 name == "mistakes" || name == GIVEN_FOLDER
             } else {
                 TASK_FILES.contains(&name.as_str()) || name == SOLUTION_FILE || name == MUTANTS_FILE
             };
-            if !known {
+            if !is_expected {
                 let message = format!(
                     "a task's folder holds {}, {SOLUTION_FILE}, {GIVEN_FOLDER}/ and mistakes/",
                     TASK_FILES.join(", ")
                 );
-                self.stray(&format!("{path}/{name}"), &message);
+                self.report_unexpected_file(&format!("{path}/{name}"), &message);
             }
         }
     }
@@ -235,42 +243,45 @@ impl Reader {
         path: &str,
         file: &TaskFile,
     ) -> (Vec<GivenFile>, String) {
-        let shared = file.given.iter().map(|name| format!("{}/{track}/{GIVEN_FOLDER}/{name}", self.course));
+        let shared =
+            file.given.iter().map(|name| format!("{}/{track}/{GIVEN_FOLDER}/{name}", self.course_name));
         let mut paths: Vec<String> = shared.collect();
-        let own = format!("{path}/{GIVEN_FOLDER}");
-        if self.base.join(&own).is_dir() {
-            let entries = self.entries(&own);
-            paths.extend(entries.into_iter().map(|Entry { name, .. }| format!("{own}/{name}")));
+        let task_given_folder = format!("{path}/{GIVEN_FOLDER}");
+        if self.base.join(&task_given_folder).is_dir() {
+            let entries = self.read_folder(&task_given_folder);
+            paths.extend(
+                entries.into_iter().map(|FolderEntry { name, .. }| format!("{task_given_folder}/{name}")),
+            );
         }
         let mut given: Vec<GivenFile> = Vec::new();
         for path in paths {
-            let text = self.text(&path);
-            given.extend(text.map(|text| GivenFile { name: last(&path).to_owned(), text }));
+            let text = self.read_text(&path);
+            given.extend(text.map(|text| GivenFile { name: file_name(&path).to_owned(), text }));
         }
         let mut solution = Vec::new();
         for function in &file.steps {
             solution.extend(given.iter().find_map(|file| source::function_text(&file.text, function)));
         }
         let functions: Vec<&str> = file.steps.iter().map(String::as_str).collect();
-        given.iter_mut().for_each(|file| file.text = source::without(&file.text, &functions));
-        let rest = format!("{path}/{SOLUTION_FILE}");
-        if solution.len() < functions.len() || self.base.join(&rest).is_file() {
+        given.iter_mut().for_each(|file| file.text = source::without_functions(&file.text, &functions));
+        let solution_path = format!("{path}/{SOLUTION_FILE}");
+        if solution.len() < functions.len() || self.base.join(&solution_path).is_file() {
             // What stands at its top (imports, state) comes first.
-            solution.splice(0..0, self.text(&rest));
+            solution.splice(0..0, self.read_text(&solution_path));
         }
         (given, solution.join("\n\n"))
     }
 
-    fn mistakes(&mut self, path: &str) -> Vec<Mistake> {
+    fn read_mistakes(&mut self, path: &str) -> Vec<Mistake> {
         let folder = format!("{path}/mistakes");
         if !self.base.join(&folder).is_dir() {
             let fix = "make it, with at least 3 wrong solutions that a real learner writes";
-            self.complain(AuthorError::new(Rule::Complete, folder, "this folder is missing", fix));
+            self.report(AuthorError::new(LintRule::MissingFile, folder, "this folder is missing", fix));
             return Vec::new();
         }
         let mut mistakes = Vec::new();
         let mut signatures = self.read_signatures(&folder);
-        for Entry { name, is_folder } in self.entries(&folder) {
+        for FolderEntry { name, is_folder } in self.read_folder(&folder) {
             let file = format!("{folder}/{name}");
             if name == SIGNATURES_FILE {
                 continue;
@@ -278,16 +289,16 @@ impl Reader {
             match name.strip_suffix(".py").filter(|_| !is_folder) {
                 Some(slug) => {
                     let signatures = signatures.shift_remove(slug).unwrap_or_default();
-                    mistakes.extend(self.mistake(&file, slug, signatures));
+                    mistakes.extend(self.read_mistake(&file, slug, signatures));
                 }
-                None => self.stray(&file, "mistakes/ holds Python programs"),
+                None => self.report_unexpected_file(&file, "mistakes/ holds Python programs"),
             }
         }
         if let Some(slug) = signatures.keys().next() {
             let message = format!("it tells of {slug}, and there is no such mistake");
             let fix = "./dev verify <task> --bless writes it anew";
-            self.complain(AuthorError::new(
-                Rule::Claimed,
+            self.report(AuthorError::new(
+                LintRule::UnexpectedFile,
                 format!("{folder}/{SIGNATURES_FILE}"),
                 message,
                 fix,
@@ -302,75 +313,90 @@ impl Reader {
         if !self.base.join(&path).is_file() {
             return IndexMap::new();
         }
-        self.toml(&path).unwrap_or_default()
+        self.read_toml(&path).unwrap_or_default()
     }
 
-    fn mistake(&mut self, file: &str, slug: &str, signatures: Vec<FailureSignature>) -> Option<Mistake> {
-        let program = self.text(file)?;
+    fn read_mistake(&mut self, file: &str, slug: &str, signatures: Vec<FailureSignature>) -> Option<Mistake> {
+        let program = self.read_text(file)?;
         let mut field = |line: usize, name: &str, example: &str| {
-            let found = source::header(&program, line, name).map(str::to_owned);
-            if found.is_none() {
+            let value = source::header_field(&program, line, name).map(str::to_owned);
+            if value.is_none() {
                 let message = format!("line {line} does not say `# {name}: ...`");
                 let fix = format!("write `# {name}: {example}` there");
-                let at = u32::try_from(line).unwrap_or(u32::MAX);
-                self.complain(AuthorError::new(Rule::Header, file, message, fix).at(at));
+                let line_number = u32::try_from(line).unwrap_or(u32::MAX);
+                self.report(
+                    AuthorError::new(LintRule::MistakeHeader, file, message, fix).at_line(line_number),
+                );
             }
-            found
+            value
         };
-        let fails = field(1, "fails", "<the check that it fails>");
-        let why = field(2, "why", "<a sentence that would help whoever made it>");
-        Some(Mistake { slug: slug.to_owned(), fails: fails?, why: why?, program, signatures })
+        let failing_check = field(1, "fails", "<the check that it fails>");
+        let explanation = field(2, "why", "<a sentence that would help whoever made it>");
+        Some(Mistake {
+            slug: slug.to_owned(),
+            failing_check: failing_check?,
+            explanation: explanation?,
+            program,
+            signatures,
+        })
     }
 
     // ---- the library ---------------------------------------------------------------------------
 
     /// The modules that a source imports from `lib`, those that they import included: whoever is
     /// imported stands before whoever imports it.
-    fn library(&mut self, path: &str, text: &str) -> Vec<(String, String)> {
-        let mut found = Vec::new();
-        self.modules(path, text, &mut found, &mut Vec::new());
-        found
+    fn read_library(&mut self, path: &str, text: &str) -> Vec<(String, String)> {
+        let mut loaded = Vec::new();
+        self.read_imports(path, text, &mut loaded, &mut Vec::new());
+        loaded
     }
 
-    fn modules(&mut self, path: &str, text: &str, found: &mut Vec<(String, String)>, open: &mut Vec<String>) {
-        for Import { line, module } in source::imports(text) {
+    fn read_imports(
+        &mut self,
+        path: &str,
+        text: &str,
+        loaded: &mut Vec<(String, String)>,
+        import_stack: &mut Vec<String>,
+    ) {
+        for LibraryImport { line, module } in source::imports(text) {
             let Some(name) = module else {
                 let fix = "write `from lib.<name> import <names>`";
                 let message = "this import of the library cannot be followed";
-                self.complain(AuthorError::new(Rule::Imports, path, message, fix).at(line));
+                self.report(AuthorError::new(LintRule::Imports, path, message, fix).at_line(line));
                 continue;
             };
-            if open.contains(&name) || found.iter().any(|(known, _)| *known == name) {
+            if import_stack.contains(&name) || loaded.iter().any(|(loaded_name, _)| *loaded_name == name) {
                 continue;
             }
-            let file = format!("{}/lib/{name}.py", self.course);
+            let file = format!("{}/lib/{name}.py", self.course_name);
             if !self.base.join(&file).is_file() {
                 let message = format!("there is no {file}");
-                self.complain(
-                    AuthorError::new(Rule::Imports, path, message, "write it, or mend the name").at(line),
+                self.report(
+                    AuthorError::new(LintRule::Imports, path, message, "write it, or mend the name")
+                        .at_line(line),
                 );
                 continue;
             }
             self.modules_used.insert(name.clone());
-            let Some(module_text) = self.text(&file) else { continue };
-            open.push(name.clone());
-            self.modules(&file, &module_text, found, open);
-            open.pop();
-            found.push((name, module_text));
+            let Some(module_text) = self.read_text(&file) else { continue };
+            import_stack.push(name.clone());
+            self.read_imports(&file, &module_text, loaded, import_stack);
+            import_stack.pop();
+            loaded.push((name, module_text));
         }
     }
 
-    fn unused_modules(&mut self) {
-        let folder = format!("{}/lib", self.course);
+    fn check_unused_modules(&mut self) {
+        let folder = format!("{}/lib", self.course_name);
         if !self.base.join(&folder).is_dir() {
             return;
         }
-        for Entry { name, is_folder } in self.entries(&folder) {
+        for FolderEntry { name, is_folder } in self.read_folder(&folder) {
             let file = format!("{folder}/{name}");
             match name.strip_suffix(".py").filter(|_| !is_folder) {
-                None => self.stray(&file, "lib/ holds Python modules"),
+                None => self.report_unexpected_file(&file, "lib/ holds Python modules"),
                 Some(module) if !self.modules_used.contains(module) => {
-                    self.stray(&file, "no scenario imports this module");
+                    self.report_unexpected_file(&file, "no scenario imports this module");
                 }
                 Some(_) => {}
             }
@@ -379,56 +405,72 @@ impl Reader {
 
     // ---- files ---------------------------------------------------------------------------------
 
-    fn stray(&mut self, path: &str, message: &str) {
+    fn report_unexpected_file(&mut self, path: &str, message: &str) {
         let message = format!("nothing claims this: {message}");
-        self.complain(AuthorError::new(Rule::Claimed, path, message, "delete it, or give it its right name"));
+        self.report(AuthorError::new(
+            LintRule::UnexpectedFile,
+            path,
+            message,
+            "delete it, or give it its right name",
+        ));
     }
 
-    fn toml<T: serde::de::DeserializeOwned>(&mut self, path: &str) -> Option<T> {
-        let text = self.text(path)?;
-        format::parse(path, &text).map_err(|error| self.complain(error)).ok()
+    fn read_toml<T: serde::de::DeserializeOwned>(&mut self, path: &str) -> Option<T> {
+        let text = self.read_text(path)?;
+        format::parse(path, &text).map_err(|error| self.report(error)).ok()
     }
 
     /// The text of a file; complains when it is missing, empty, too long or no text.
-    fn text(&mut self, path: &str) -> Option<String> {
+    fn read_text(&mut self, path: &str) -> Option<String> {
         let error = match std::fs::read(self.base.join(path)) {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => {
-                let fix = format!("write it; {} is described in tracks/README.md", last(path));
-                AuthorError::new(Rule::Complete, path, "this file is missing", fix)
+                let fix = format!("write it; {} is described in tracks/README.md", file_name(path));
+                AuthorError::new(LintRule::MissingFile, path, "this file is missing", fix)
             }
-            Err(error) => {
-                AuthorError::new(Rule::Readable, path, format!("cannot be read ({error})"), "mend its rights")
-            }
+            Err(error) => AuthorError::new(
+                LintRule::UnreadableFile,
+                path,
+                format!("cannot be read ({error})"),
+                "mend its rights",
+            ),
             Ok(bytes) if bytes.len() > FILE_BYTES_MAX => {
                 let message =
                     format!("{} bytes are more than the {FILE_BYTES_MAX} a file may have", bytes.len());
-                AuthorError::new(Rule::Sized, path, message, "say it in fewer words")
+                AuthorError::new(LintRule::FileSize, path, message, "say it in fewer words")
             }
             Ok(bytes) => match String::from_utf8(bytes) {
                 Ok(text) if !text.trim().is_empty() => return Some(text.replace("\r\n", "\n")),
-                Ok(_) => AuthorError::new(Rule::Sized, path, "this file is empty", "write it"),
-                Err(_) => {
-                    AuthorError::new(Rule::Readable, path, "this is not UTF-8 text", "save it as UTF-8")
-                }
+                Ok(_) => AuthorError::new(LintRule::FileSize, path, "this file is empty", "write it"),
+                Err(_) => AuthorError::new(
+                    LintRule::UnreadableFile,
+                    path,
+                    "this is not UTF-8 text",
+                    "save it as UTF-8",
+                ),
             },
         };
-        self.complain(error);
+        self.report(error);
         None
     }
 
     /// What a folder holds, by name.
-    fn entries(&mut self, path: &str) -> Vec<Entry> {
-        let mut entries: Vec<Entry> = match std::fs::read_dir(self.base.join(path)) {
-            Ok(found) => found
+    fn read_folder(&mut self, path: &str) -> Vec<FolderEntry> {
+        let mut entries: Vec<FolderEntry> = match std::fs::read_dir(self.base.join(path)) {
+            Ok(listing) => listing
                 .flatten()
-                .map(|entry| Entry {
+                .map(|entry| FolderEntry {
                     name: entry.file_name().to_string_lossy().into_owned(),
                     is_folder: entry.path().is_dir(),
                 })
                 .collect(),
             Err(error) => {
                 let message = format!("this folder cannot be read ({error})");
-                self.complain(AuthorError::new(Rule::Readable, path, message, "make it, or name another"));
+                self.report(AuthorError::new(
+                    LintRule::UnreadableFile,
+                    path,
+                    message,
+                    "make it, or name another",
+                ));
                 Vec::new()
             }
         };
@@ -438,7 +480,7 @@ impl Reader {
 }
 
 /// The last part of a path.
-fn last(path: &str) -> &str {
+fn file_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)
 }
 

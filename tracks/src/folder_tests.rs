@@ -8,10 +8,10 @@ const TRACK: &str = "title = \"Messages\"\nblurb = \"B\"\ncategory = \"foundatio
 const TASK: &str = "title = \"Echo\"\nlevel = 1\nminutes = 5\nconcepts = [\"c\"]\nsteps = [\"receive\"]\n\
     hints = [\"a\", \"b\", \"c\"]\n[checks]\nechoed = \"Comes back.\"\n[[cites]]\ntitle = \"Nobody, On Echoes\"\n";
 
-struct Course(PathBuf);
+struct TempCourse(PathBuf);
 
-impl Course {
-    fn sound(test: &str) -> Self {
+impl TempCourse {
+    fn valid(test: &str) -> Self {
         let root = std::env::temp_dir()
             .join(format!("netsplit-tracks-{}-{test}", std::process::id()))
             .join("tracks");
@@ -41,36 +41,36 @@ impl Course {
     }
 
     /// The complaints as (rule, path, line).
-    fn complaints(&self) -> Vec<(Rule, String, Option<u32>)> {
-        survey(&self.0).errors.into_iter().map(|error| (error.rule, error.path, error.line)).collect()
+    fn errors(&self) -> Vec<(LintRule, String, Option<u32>)> {
+        scan_course(&self.0).errors.into_iter().map(|error| (error.rule, error.path, error.line)).collect()
     }
 }
 
-impl Drop for Course {
+impl Drop for TempCourse {
     fn drop(&mut self) {
         let _ = fs::remove_dir_all(self.0.parent().unwrap());
     }
 }
 
-fn one(rule: Rule, path: &str, line: Option<u32>) -> Vec<(Rule, String, Option<u32>)> {
+fn single_error(rule: LintRule, path: &str, line: Option<u32>) -> Vec<(LintRule, String, Option<u32>)> {
     vec![(rule, path.to_owned(), line)]
 }
 
 #[test]
-fn a_sound_course_is_read_whole() {
-    let course = Course::sound("sound");
+fn a_valid_course_is_read_completely() {
+    let course = TempCourse::valid("sound");
     let tracks = read_course(&course.0).unwrap();
     let task = &tracks[0].tasks[0];
     assert_eq!((task.id.as_str(), tracks[0].card.tasks[0].title.as_str()), ("01-messages/echo", "Echo"));
-    assert_eq!((task.mistakes.len(), task.mistakes[1].why.as_str()), (3, "It is b."));
+    assert_eq!((task.mistakes.len(), task.mistakes[1].explanation.as_str()), (3, "It is b."));
     let library: Vec<&str> = task.library.iter().map(|(name, _)| name.as_str()).collect();
     assert_eq!(library, ["base", "load"], "whoever is imported comes first");
     assert_eq!(read_track(&course.0, "01-messages").unwrap(), tracks[0]);
 }
 
 #[test]
-fn files_and_folders_that_nothing_claims_are_named() {
-    let course = Course::sound("stray");
+fn unexpected_files_are_reported() {
+    let course = TempCourse::valid("stray");
     for path in [
         "notes.txt",
         "01-messages/notes.txt",
@@ -79,91 +79,97 @@ fn files_and_folders_that_nothing_claims_are_named() {
         "lib/y.py",
     ] {
         course.write(path, "x");
-        assert_eq!(course.complaints(), one(Rule::Claimed, &format!("tracks/{path}"), None));
+        assert_eq!(course.errors(), single_error(LintRule::UnexpectedFile, &format!("tracks/{path}"), None));
         fs::remove_file(course.0.join(path)).unwrap();
     }
 }
 
 #[test]
-fn missing_and_empty_files_are_named_all_at_once() {
-    let course = Course::sound("missing");
+fn missing_and_empty_files_are_reported_together() {
+    let course = TempCourse::valid("missing");
     fs::remove_file(course.0.join("01-messages/echo/lesson.md")).unwrap();
     course.write("01-messages/echo/solution.py", " \n");
-    let wanted = [
-        (Rule::Complete, "tracks/01-messages/echo/lesson.md".to_owned(), None),
-        (Rule::Sized, "tracks/01-messages/echo/solution.py".to_owned(), None),
+    let expected = [
+        (LintRule::MissingFile, "tracks/01-messages/echo/lesson.md".to_owned(), None),
+        (LintRule::FileSize, "tracks/01-messages/echo/solution.py".to_owned(), None),
     ];
-    assert_eq!(course.complaints(), wanted);
+    assert_eq!(course.errors(), expected);
 }
 
 #[test]
 fn folders_and_the_list_of_tasks_must_agree() {
-    let course = Course::sound("listed");
+    let course = TempCourse::valid("listed");
     course.write("01-messages/track.toml", &TRACK.replace("\"echo\"", "\"echo\", \"init\", \"echo\""));
     course.write("01-messages/extra/task.toml", TASK);
     let toml = "tracks/01-messages/track.toml".to_owned();
-    let wanted = [
-        (Rule::Listed, "tracks/01-messages/extra".to_owned(), None),
-        (Rule::Listed, toml.clone(), None),
-        (Rule::Listed, toml, None),
+    let expected = [
+        (LintRule::TaskList, "tracks/01-messages/extra".to_owned(), None),
+        (LintRule::TaskList, toml.clone(), None),
+        (LintRule::TaskList, toml, None),
     ];
-    assert_eq!(course.complaints(), wanted);
+    assert_eq!(course.errors(), expected);
 }
 
 #[test]
-fn each_rule_about_a_task_is_kept_by_its_own_complaint() {
+fn each_defect_of_a_task_violates_exactly_one_rule() {
     let toml = "tracks/01-messages/echo/task.toml";
     let cases = [
-        ("task.toml", TASK.replace("\"c\"]\n[", "\"c\", \"d\", \"e\", \"f\"]\n["), Rule::Hints, toml),
-        ("task.toml", TASK.replace("level = 1", "level = 4"), Rule::Fields, toml),
-        ("task.toml", TASK.replace("\"Echo\"", "\"WRITE ME\""), Rule::Written, toml),
+        ("task.toml", TASK.replace("\"c\"]\n[", "\"c\", \"d\", \"e\", \"f\"]\n["), LintRule::Hints, toml),
+        ("task.toml", TASK.replace("level = 1", "level = 4"), LintRule::Fields, toml),
+        ("task.toml", TASK.replace("\"Echo\"", "\"WRITE ME\""), LintRule::Placeholder, toml),
         (
             "starter.py",
             "def other(): pass\n".to_owned(),
-            Rule::Functions,
+            LintRule::Functions,
             "tracks/01-messages/echo/starter.py",
         ),
         (
             "starter.py",
             "# TO BE WRITTEN\ndef receive(text):\n    emit(text)\n".to_owned(),
-            Rule::Distinct,
+            LintRule::DuplicateProgram,
             "tracks/01-messages/echo/starter.py",
         ),
     ];
     for (file, text, rule, path) in cases {
-        let course = Course::sound("rules");
+        let course = TempCourse::valid("rules");
         course.write(&format!("01-messages/echo/{file}"), &text);
-        assert_eq!(course.complaints(), one(rule, path, None), "{text}");
+        assert_eq!(course.errors(), single_error(rule, path, None), "{text}");
     }
 }
 
 #[test]
 fn mistakes_must_say_which_check_they_fail_and_be_different() {
-    let course = Course::sound("mistakes");
+    let course = TempCourse::valid("mistakes");
     let a = "tracks/01-messages/echo/mistakes/a.py";
     course.write("01-messages/echo/mistakes/a.py", "# fails: other\n# why: A.\na = 1\n");
-    assert_eq!(course.complaints(), one(Rule::Header, a, Some(1)));
+    assert_eq!(course.errors(), single_error(LintRule::MistakeHeader, a, Some(1)));
     course.write("01-messages/echo/mistakes/a.py", "# fails: echoed\na = 1\n");
-    let too_few = (Rule::Mistakes, "tracks/01-messages/echo/mistakes".to_owned(), None);
-    assert_eq!(course.complaints(), [too_few, (Rule::Header, a.to_owned(), Some(2))]);
+    let too_few = (LintRule::Mistakes, "tracks/01-messages/echo/mistakes".to_owned(), None);
+    assert_eq!(course.errors(), [too_few, (LintRule::MistakeHeader, a.to_owned(), Some(2))]);
     course.write("01-messages/echo/mistakes/a.py", "# fails: echoed\n# why: B.\nb = 1\n");
-    assert_eq!(course.complaints(), one(Rule::Distinct, "tracks/01-messages/echo/mistakes/b.py", None));
+    assert_eq!(
+        course.errors(),
+        single_error(LintRule::DuplicateProgram, "tracks/01-messages/echo/mistakes/b.py", None)
+    );
 }
 
 #[test]
-fn an_import_that_leads_nowhere_is_named_with_its_line() {
-    let course = Course::sound("imports");
+fn an_unresolved_import_is_reported_with_its_line() {
+    let course = TempCourse::valid("imports");
     course.write(
         "01-messages/echo/scenarios.py",
         "from lib.load import a\nfrom lib.lod import b\nimport lib.load\n",
     );
     let path = "tracks/01-messages/echo/scenarios.py".to_owned();
-    assert_eq!(course.complaints(), [(Rule::Imports, path.clone(), Some(2)), (Rule::Imports, path, Some(3))]);
+    assert_eq!(
+        course.errors(),
+        [(LintRule::Imports, path.clone(), Some(2)), (LintRule::Imports, path, Some(3))]
+    );
 }
 
 #[test]
 fn functions_to_write_are_cut_out_of_the_given_code_and_become_the_solution() {
-    let course = Course::sound("given");
+    let course = TempCourse::valid("given");
     let echo = "01-messages/echo";
     course.write(
         "01-messages/given/wire.py",
@@ -181,9 +187,9 @@ fn functions_to_write_are_cut_out_of_the_given_code_and_become_the_solution() {
 }
 
 #[test]
-fn a_solution_that_stands_nowhere_is_asked_for() {
-    let course = Course::sound("unsolved");
+fn a_missing_solution_is_reported() {
+    let course = TempCourse::valid("unsolved");
     fs::remove_file(course.0.join("01-messages/echo/solution.py")).unwrap();
-    let missing = (Rule::Complete, "tracks/01-messages/echo/solution.py".to_owned(), None);
-    assert!(course.complaints().contains(&missing), "{:?}", course.complaints());
+    let missing = (LintRule::MissingFile, "tracks/01-messages/echo/solution.py".to_owned(), None);
+    assert!(course.errors().contains(&missing), "{:?}", course.errors());
 }

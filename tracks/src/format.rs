@@ -1,7 +1,7 @@
 //! `track.toml` and `task.toml` as they stand in the files. Unknown fields are refused.
 
-use crate::author::{AuthorError, Rule};
-use crate::course::{Category, InterviewQuestion, Reading};
+use crate::course::{Category, Citation, InterviewQuestion};
+use crate::error::{AuthorError, LintRule};
 use indexmap::IndexMap;
 use serde::{Deserialize, de::DeserializeOwned};
 use trace::protocol::Submission;
@@ -29,7 +29,7 @@ pub struct TrackFile {
     pub comparisons: Vec<String>,
     /// Where to read on.
     #[serde(default)]
-    pub reading: Vec<Reading>,
+    pub reading: Vec<Citation>,
 }
 
 /// `task.toml`.
@@ -61,22 +61,22 @@ pub struct TaskFile {
     pub checks: IndexMap<String, String>,
     /// The sources its lesson rests on.
     #[serde(default)]
-    pub cites: Vec<Reading>,
+    pub cites: Vec<Citation>,
 }
 
 /// Reads one of them; the complaint names `path` and the line.
 pub fn parse<T: DeserializeOwned>(path: &str, text: &str) -> Result<T, AuthorError> {
     toml::from_str(text).map_err(|error| {
-        let error_at = error.span().map_or(0, |span| span.start);
+        let offset = error.span().map_or(0, |span| span.start);
         let message = error.message().replace('\n', " ");
         let fix = "the fields and their types are listed in tracks/README.md";
-        AuthorError::new(Rule::Fields, path, message, fix).at(line_of(text, error_at))
+        AuthorError::new(LintRule::Fields, path, message, fix).at_line(line_of(text, offset))
     })
 }
 
-fn line_of(text: &str, byte: usize) -> u32 {
-    let before = text.as_bytes().iter().take(byte).filter(|byte| **byte == b'\n').count();
-    u32::try_from(before + 1).unwrap_or(u32::MAX)
+fn line_of(text: &str, offset: usize) -> u32 {
+    let newlines = text.as_bytes().iter().take(offset).filter(|byte| **byte == b'\n').count();
+    u32::try_from(newlines + 1).unwrap_or(u32::MAX)
 }
 
 #[cfg(test)]
@@ -86,11 +86,11 @@ mod tests {
     const TRACK: &str = "title = \"T\"\nblurb = \"B\"\ncategory = \"real-systems\"\ntasks = [\"echo\"]\n";
 
     #[test]
-    fn an_unknown_field_is_refused_with_its_line() {
+    fn an_unknown_field_is_rejected_with_its_line() {
         assert_eq!(parse::<TrackFile>("t", TRACK).unwrap().category, Category::RealSystems);
         let error =
             parse::<TrackFile>("tracks/x/track.toml", &format!("{TRACK}titel = \"x\"\n")).unwrap_err();
-        assert_eq!((error.rule, error.line), (Rule::Fields, Some(5)));
+        assert_eq!((error.rule, error.line), (LintRule::Fields, Some(5)));
         assert!(error.to_string().starts_with("tracks/x/track.toml:5: unknown field `titel`"), "{error}");
     }
 

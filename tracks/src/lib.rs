@@ -12,7 +12,7 @@ mod signature;
 pub mod source;
 
 #[cfg(not(target_arch = "wasm32"))]
-mod author;
+mod error;
 #[cfg(not(target_arch = "wasm32"))]
 mod folder;
 #[cfg(not(target_arch = "wasm32"))]
@@ -22,12 +22,12 @@ mod lint;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod prose;
 
+pub use course::{Category, Citation, Course, InterviewQuestion, Mistake, Task, TaskCard, Track, TrackCard};
 #[cfg(not(target_arch = "wasm32"))]
-pub use author::{AuthorError, Rule};
-pub use course::{Category, Course, InterviewQuestion, Mistake, Reading, Task, TaskCard, Track, TrackCard};
+pub use error::{AuthorError, LintRule};
 #[cfg(not(target_arch = "wasm32"))]
-pub use folder::{Survey, read_course, read_track, survey};
+pub use folder::{CourseScan, read_course, read_track, scan_course};
 #[cfg(not(target_arch = "wasm32"))]
-pub use lint::{ACTIVITY, HINTS, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug};
+pub use lint::{ACTIVITY, HINT_COUNT, LESSON_WORDS_MAX, MISTAKES_MIN, PLACEHOLDER, is_slug};
 pub use pack::{INDEX_NAME, PackError, decode, encode, pack_name};
-pub use signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE, likely};
+pub use signature::{FailureSignature, MUTANTS_FILE, SIGNATURES_FILE, likely_mistakes};

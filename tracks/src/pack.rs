@@ -8,7 +8,7 @@ use std::fmt;
 pub const INDEX_NAME: &str = "course.pack";
 
 /// Grows when the shape of what is packed changes.
-const FORMAT: u8 = 3;
+const FORMAT_VERSION: u8 = 3;
 
 /// The file name of a track's pack.
 #[must_use]
@@ -20,16 +20,16 @@ pub fn pack_name(track: &str) -> String {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PackError {
     /// Made by another version of the playground.
-    Format,
+    WrongVersion,
     /// Cut short or damaged.
-    Damaged,
+    Corrupt,
 }
 
 impl fmt::Display for PackError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::Format => "this pack was made by another version of the playground: reload the page",
-            Self::Damaged => "this pack did not arrive whole: reload the page",
+            Self::WrongVersion => "this pack was made by another version of the playground: reload the page",
+            Self::Corrupt => "this pack did not arrive whole: reload the page",
         })
     }
 }
@@ -41,7 +41,7 @@ impl std::error::Error for PackError {}
 /// # Panics
 /// Never: what is packed is plain data, which postcard always encodes.
 pub fn encode<T: Serialize>(content: &T) -> Vec<u8> {
-    let mut bytes = vec![FORMAT];
+    let mut bytes = vec![FORMAT_VERSION];
     bytes.extend(postcard::to_allocvec(content).expect("plain data"));
     bytes
 }
@@ -52,8 +52,8 @@ pub fn encode<T: Serialize>(content: &T) -> Vec<u8> {
 /// When the bytes are of another format, or not whole.
 pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, PackError> {
     match bytes.split_first() {
-        Some((&FORMAT, content)) => postcard::from_bytes(content).map_err(|_| PackError::Damaged),
-        _ => Err(PackError::Format),
+        Some((&FORMAT_VERSION, content)) => postcard::from_bytes(content).map_err(|_| PackError::Corrupt),
+        _ => Err(PackError::WrongVersion),
     }
 }
 
@@ -63,14 +63,14 @@ mod tests {
     use crate::Course;
 
     #[test]
-    fn a_pack_opens_to_what_was_packed() {
+    fn a_pack_survives_a_round_trip() {
         let course = Course::default();
         assert_eq!(decode::<Course>(&encode(&course)), Ok(course));
     }
 
     #[test]
-    fn foreign_and_damaged_packs_are_told_apart() {
-        assert_eq!(decode::<Course>(&[9, 0]), Err(PackError::Format));
-        assert_eq!(decode::<Course>(&[FORMAT, 200]), Err(PackError::Damaged));
+    fn a_wrong_version_and_corrupt_data_give_different_errors() {
+        assert_eq!(decode::<Course>(&[9, 0]), Err(PackError::WrongVersion));
+        assert_eq!(decode::<Course>(&[FORMAT_VERSION, 200]), Err(PackError::Corrupt));
     }
 }

@@ -32,11 +32,11 @@ pub enum Advice {
     /// A sentence is long.
     LongSentence {
         /// The file and the line, or the hint, check or mistake.
-        place: String,
+        location: String,
         /// How many words it has.
         words: usize,
         /// Its first words.
-        begins: String,
+        first_words: String,
     },
     /// The lesson never mentions a concept of `task.toml`.
     ConceptNotMentioned(String),
@@ -52,8 +52,11 @@ impl fmt::Display for Advice {
                 "lesson.md has {words} words, and {LESSON_WORDS_ADVISED} are enough. Split the task, or move details \
                  into a fold-out (<details>)."
             ),
-            Self::LongSentence { place, words, begins } => {
-                write!(f, "{place}: the sentence that begins with \"{begins}\" has {words} words. Split it.")
+            Self::LongSentence { location, words, first_words } => {
+                write!(
+                    f,
+                    "{location}: the sentence that begins with \"{first_words}\" has {words} words. Split it."
+                )
             }
             Self::ConceptNotMentioned(concept) => write!(
                 f,
@@ -72,27 +75,28 @@ impl fmt::Display for Advice {
 /// Everything that can be advised on a task's texts.
 #[must_use]
 pub fn advice(task: &Task) -> Vec<Advice> {
-    let mut found = Vec::new();
+    let mut all_advice = Vec::new();
     let words = words_outside_of_folds(&task.lesson);
     if words > LESSON_WORDS_ADVISED {
-        found.push(Advice::LongLesson { words });
+        all_advice.push(Advice::LongLesson { words });
     }
-    found.extend(long_sentences(&task.lesson, |line| format!("lesson.md:{line}")));
+    all_advice.extend(long_sentences(&task.lesson, |line| format!("lesson.md:{line}")));
     for (number, hint) in (1..).zip(&task.hints) {
-        found.extend(long_sentences(hint, |_| format!("task.toml, hint {number}")));
+        all_advice.extend(long_sentences(hint, |_| format!("task.toml, hint {number}")));
     }
     for (check, description) in &task.checks {
-        found.extend(long_sentences(description, |_| format!("task.toml, check {check}")));
+        all_advice.extend(long_sentences(description, |_| format!("task.toml, check {check}")));
     }
     for mistake in &task.mistakes {
-        found.extend(long_sentences(&mistake.why, |_| format!("mistakes/{}.py:2", mistake.slug)));
+        all_advice
+            .extend(long_sentences(&mistake.explanation, |_| format!("mistakes/{}.py:2", mistake.slug)));
     }
-    let lesson = plain_words(&task.lesson);
-    let concepts = task.concepts.iter().filter(|concept| !contains(&lesson, &plain_words(concept)));
-    found.extend(concepts.cloned().map(Advice::ConceptNotMentioned));
+    let lesson = normalized_words(&task.lesson);
+    let concepts = task.concepts.iter().filter(|concept| !contains(&lesson, &normalized_words(concept)));
+    all_advice.extend(concepts.cloned().map(Advice::ConceptNotMentioned));
     let checks = task.checks.iter().filter(|(_, description)| repeats(&lesson, description));
-    found.extend(checks.map(|(check, _)| Advice::CheckRepeated(check.clone())));
-    found
+    all_advice.extend(checks.map(|(check, _)| Advice::CheckRepeated(check.clone())));
+    all_advice
 }
 
 fn words_outside_of_folds(lesson: &str) -> usize {
@@ -104,12 +108,12 @@ fn words_outside_of_folds(lesson: &str) -> usize {
 
 // ---- sentences ---------------------------------------------------------------------------------
 
-fn long_sentences(text: &str, place: impl Fn(u32) -> String) -> Vec<Advice> {
+fn long_sentences(text: &str, location: impl Fn(u32) -> String) -> Vec<Advice> {
     let is_long = |sentence: &Sentence| sentence.words.len() > SENTENCE_WORDS_ADVISED;
     let advice = |sentence: Sentence| Advice::LongSentence {
-        place: place(sentence.line),
+        location: location(sentence.line),
         words: sentence.words.len(),
-        begins: sentence.words[..QUOTED_WORDS].join(" "),
+        first_words: sentence.words[..QUOTED_WORDS].join(" "),
     };
     sentences(text).into_iter().filter(is_long).map(advice).collect()
 }
@@ -123,35 +127,35 @@ struct Sentence {
 
 /// The sentences of a Markdown text. Headings, tables and blocks of code have none.
 fn sentences(markdown: &str) -> Vec<Sentence> {
-    let mut found = vec![Sentence::default()];
-    for (line, text) in (1..).zip(running_text(markdown)) {
+    let mut sentences = vec![Sentence::default()];
+    for (line, text) in (1..).zip(prose_lines(markdown)) {
         if text.trim().is_empty() || is_list_item(&text) {
-            found.push(Sentence::default());
+            sentences.push(Sentence::default());
         }
         for word in text.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)) {
-            let Some(sentence) = found.last_mut() else { continue };
+            let Some(sentence) = sentences.last_mut() else { continue };
             if sentence.words.is_empty() {
                 sentence.line = line;
             }
             sentence.words.push(word.to_owned());
             if word.trim_end_matches(['*', '_', '"', '\'', ')', ']']).ends_with(['.', '?', '!']) {
-                found.push(Sentence::default());
+                sentences.push(Sentence::default());
             }
         }
     }
-    found
+    sentences
 }
 
 fn is_list_item(line: &str) -> bool {
     let line = line.trim_start();
-    let behind_number = line.trim_start_matches(|letter: char| letter.is_ascii_digit());
+    let after_number = line.trim_start_matches(|character: char| character.is_ascii_digit());
     line.starts_with("- ")
         || line.starts_with("* ")
-        || (behind_number.len() < line.len() && behind_number.starts_with(". "))
+        || (after_number.len() < line.len() && after_number.starts_with(". "))
 }
 
 /// The lines of a Markdown text, blank where there is no running text. A piece of code counts as one word.
-fn running_text(markdown: &str) -> Vec<String> {
+fn prose_lines(markdown: &str) -> Vec<String> {
     let (mut in_block, mut in_code) = (false, false);
     let mut lines = Vec::new();
     for line in markdown.lines() {
@@ -181,7 +185,7 @@ fn without_tags(line: &str) -> String {
             .split_once('>')
             .filter(|_| part.starts_with(|first: char| first == '/' || first.is_alphabetic()))
         {
-            Some((_, behind)) => text.push_str(behind),
+            Some((_, rest)) => text.push_str(rest),
             None => text.extend(["<", part]),
         }
     }
@@ -191,8 +195,8 @@ fn without_tags(line: &str) -> String {
 // ---- repetitions -------------------------------------------------------------------------------
 
 /// The words of a text without markup, case, hyphens and the plural's `s`.
-fn plain_words(text: &str) -> Vec<String> {
-    let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+fn normalized_words(text: &str) -> Vec<String> {
+    let words = text.split(|character: char| !character.is_alphanumeric()).filter(|word| !word.is_empty());
     let singular = |word: String| {
         word.strip_suffix('s').filter(|stem| stem.len() > 2).map_or(word.clone(), str::to_owned)
     };
@@ -204,7 +208,7 @@ fn contains(text: &[String], words: &[String]) -> bool {
 }
 
 fn repeats(lesson: &[String], description: &str) -> bool {
-    let words = plain_words(description);
+    let words = normalized_words(description);
     words.len() >= REPEATED_WORDS_MIN
         && words.windows(words.len().min(REPEATED_WORDS)).any(|part| contains(lesson, part))
 }
@@ -213,7 +217,7 @@ fn repeats(lesson: &[String], description: &str) -> bool {
 mod tests {
     use super::*;
 
-    fn of_lesson(lesson: &str) -> Vec<Advice> {
+    fn lesson_advice(lesson: &str) -> Vec<Advice> {
         advice(&Task { lesson: lesson.to_owned(), ..Task::default() })
     }
 
@@ -222,58 +226,61 @@ mod tests {
         format!("One {}end.", "more ".repeat(words - 2))
     }
 
-    fn long(place: &str, words: usize) -> Advice {
+    fn long_sentence(location: &str, words: usize) -> Advice {
         Advice::LongSentence {
-            place: place.to_owned(),
+            location: location.to_owned(),
             words,
-            begins: "One more more more more more".to_owned(),
+            first_words: "One more more more more more".to_owned(),
         }
     }
 
     #[test]
-    fn a_long_lesson_is_named_with_its_length() {
+    fn a_long_lesson_is_reported_with_its_length() {
         let lesson = "One two. ".repeat(250);
-        assert_eq!(of_lesson(&lesson), []);
-        assert_eq!(of_lesson(&format!("{lesson} Three.")), [Advice::LongLesson { words: 501 }]);
+        assert_eq!(lesson_advice(&lesson), []);
+        assert_eq!(lesson_advice(&format!("{lesson} Three.")), [Advice::LongLesson { words: 501 }]);
     }
 
     #[test]
     fn a_fold_out_does_not_count_as_part_of_the_lesson() {
         let lesson = "One two. ".repeat(250);
         let folded = format!("{lesson}<details><summary>Why?</summary>\n\n{lesson}\n</details>");
-        assert_eq!(of_lesson(&folded), []);
+        assert_eq!(lesson_advice(&folded), []);
     }
 
     #[test]
-    fn a_long_sentence_is_named_with_its_line() {
+    fn a_long_sentence_is_reported_with_its_line() {
         let (short, too_long) = (sentence(30), sentence(31));
-        assert_eq!(of_lesson(&format!("# Title\n\n{short} {short}\n")), []);
-        assert_eq!(of_lesson(&format!("# Title\n\n{short}\n{too_long}\n")), [long("lesson.md:4", 31)]);
+        assert_eq!(lesson_advice(&format!("# Title\n\n{short} {short}\n")), []);
+        assert_eq!(
+            lesson_advice(&format!("# Title\n\n{short}\n{too_long}\n")),
+            [long_sentence("lesson.md:4", 31)]
+        );
     }
 
     #[test]
-    fn a_sentence_goes_on_over_lines_and_ends_with_its_paragraph_or_list_item() {
+    fn a_sentence_spans_lines_but_not_paragraphs_or_list_items() {
         let half = sentence(20).replace('.', "");
-        assert_eq!(of_lesson(&format!("{half}\n{half}\n")), [long("lesson.md:1", 40)]);
-        for apart in ["\n\n", "\n- ", "\n12. ", "\n```\nx\n```\n", "\n| a | b |\n"] {
-            assert_eq!(of_lesson(&format!("{half}{apart}{half}\n")), [], "{apart:?}");
+        assert_eq!(lesson_advice(&format!("{half}\n{half}\n")), [long_sentence("lesson.md:1", 40)]);
+        for separator in ["\n\n", "\n- ", "\n12. ", "\n```\nx\n```\n", "\n| a | b |\n"] {
+            assert_eq!(lesson_advice(&format!("{half}{separator}{half}\n")), [], "{separator:?}");
         }
     }
 
     #[test]
     fn code_counts_as_one_word() {
         let code = "`send(a, b, c, d, e, f)`";
-        assert_eq!(of_lesson(&format!("{} {code} {code}", sentence(28).replace('.', ""))), []);
+        assert_eq!(lesson_advice(&format!("{} {code} {code}", sentence(28).replace('.', ""))), []);
         let over_two_lines = "`{\"type\": 1,\n\"a\": 2}`";
-        assert_eq!(of_lesson(&format!("{} {over_two_lines}", sentence(28).replace('.', ""))), []);
+        assert_eq!(lesson_advice(&format!("{} {over_two_lines}", sentence(28).replace('.', ""))), []);
     }
 
     #[test]
-    fn hints_checks_and_mistakes_are_read_too() {
+    fn hints_checks_and_mistakes_are_checked_too() {
         let mistake = crate::Mistake {
             slug: "late".to_owned(),
-            fails: "c".to_owned(),
-            why: sentence(33),
+            failing_check: "c".to_owned(),
+            explanation: sentence(33),
             program: String::new(),
             signatures: Vec::new(),
         };
@@ -283,8 +290,8 @@ mod tests {
             mistakes: vec![mistake],
             ..Task::default()
         };
-        let places = [("task.toml, hint 2", 31), ("task.toml, check c", 32), ("mistakes/late.py:2", 33)];
-        assert_eq!(advice(&task), places.map(|(place, words)| long(place, words)));
+        let locations = [("task.toml, hint 2", 31), ("task.toml, check c", 32), ("mistakes/late.py:2", 33)];
+        assert_eq!(advice(&task), locations.map(|(location, words)| long_sentence(location, words)));
     }
 
     #[test]
@@ -296,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn a_check_that_the_lesson_repeats_is_named() {
+    fn a_check_that_the_lesson_repeats_is_reported() {
         let check = |name: &str, description: &str| (name.to_owned(), description.to_owned());
         let lesson =
             "Each value comes back equal. Every node answers within a second of any request, always.";

@@ -17,10 +17,10 @@ pub const SIGNATURES_FILE: &str = "seen.toml";
 pub const MUTANTS_FILE: &str = "mutants.toml";
 
 /// Hexadecimal digits of a digest that are kept: enough to tell a task's sentences apart.
-const DIGITS: usize = 8;
+const DIGEST_DIGITS: usize = 8;
 
 /// Sentences that are offered at once at the most.
-const OFFERED_MAX: usize = 3;
+const SUGGESTIONS_MAX: usize = 3;
 
 /// A check that failed, and how.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -33,38 +33,45 @@ pub struct FailureSignature {
     /// The check.
     pub check: String,
     /// The digest of its sentence's shape.
-    pub shape: String,
+    #[serde(rename = "shape")]
+    pub template_digest: String,
     /// The digest of its sentence.
-    pub words: String,
+    #[serde(rename = "words")]
+    pub message_digest: String,
 }
 
 impl FailureSignature {
     /// Everything that failed in a run; what nobody could tell is left out.
     #[must_use]
-    pub fn all(report: &ScenarioReport) -> Vec<Self> {
-        let failed = |check: &trace::CheckReport| match &check.outcome {
+    pub fn from_report(report: &ScenarioReport) -> Vec<Self> {
+        let signature = |check: &trace::CheckReport| match &check.outcome {
             Outcome::Fail { reason, .. } => Some(Self {
                 scenario: report.scenario.clone(),
                 seed: report.seed,
                 check: check.name.clone(),
-                shape: digest(&shape(reason)),
-                words: digest(reason),
+                template_digest: digest(&message_template(reason)),
+                message_digest: digest(reason),
             }),
             Outcome::Pass | Outcome::Unknown { .. } => None,
         };
-        report.checks.iter().filter_map(failed).collect()
+        report.checks.iter().filter_map(signature).collect()
     }
 
-    fn read(line: &str) -> Option<Self> {
+    fn parse(line: &str) -> Option<Self> {
         let mut parts = line.split(' ').map(str::to_owned);
         let (scenario, seed) = (parts.next()?, parts.next()?.parse().ok()?);
-        let signature =
-            Self { scenario, seed, check: parts.next()?, shape: parts.next()?, words: parts.next()? };
+        let signature = Self {
+            scenario,
+            seed,
+            check: parts.next()?,
+            template_digest: parts.next()?,
+            message_digest: parts.next()?,
+        };
         parts.next().is_none().then_some(signature)
     }
 
-    fn alike(&self) -> (&str, &str, &str) {
-        (&self.scenario, &self.check, &self.shape)
+    fn similarity_key(&self) -> (&str, &str, &str) {
+        (&self.scenario, &self.check, &self.template_digest)
     }
 }
 
@@ -73,7 +80,11 @@ impl From<FailureSignature> for String {
     fn from(signature: FailureSignature) -> Self {
         format!(
             "{} {} {} {} {}",
-            signature.scenario, signature.seed, signature.check, signature.shape, signature.words
+            signature.scenario,
+            signature.seed,
+            signature.check,
+            signature.template_digest,
+            signature.message_digest
         )
     }
 }
@@ -82,7 +93,7 @@ impl TryFrom<String> for FailureSignature {
     type Error = String;
 
     fn try_from(line: String) -> Result<Self, String> {
-        Self::read(&line)
+        Self::parse(&line)
             .ok_or_else(|| format!("{line:?} is not a scenario, a seed, a check and two digests"))
     }
 }
@@ -90,42 +101,42 @@ impl TryFrom<String> for FailureSignature {
 /// The mistakes whose failures look like these, most alike first: each fails its own check, in the same scenario and
 /// in a sentence of the same shape.
 #[must_use]
-pub fn likely<'a>(task: &'a Task, failures: &[FailureSignature]) -> Vec<&'a Mistake> {
+pub fn likely_mistakes<'a>(task: &'a Task, failures: &[FailureSignature]) -> Vec<&'a Mistake> {
     let mut ranked: Vec<_> =
-        task.mistakes.iter().filter_map(|mistake| Some((likeness(mistake, failures)?, mistake))).collect();
+        task.mistakes.iter().filter_map(|mistake| Some((similarity(mistake, failures)?, mistake))).collect();
     ranked.sort_by(|(a, _), (b, _)| b.cmp(a));
-    ranked.into_iter().take(OFFERED_MAX).map(|(_, mistake)| mistake).collect()
+    ranked.into_iter().take(SUGGESTIONS_MAX).map(|(_, mistake)| mistake).collect()
 }
 
 /// How much a mistake's failures are like these: first how many are the same to the word, then the share, in
 /// thousandths, of those alike among all that either has. `None` when its own check did not fail alike.
-fn likeness(mistake: &Mistake, failures: &[FailureSignature]) -> Option<(usize, usize)> {
-    let recorded: BTreeSet<_> = mistake.signatures.iter().map(FailureSignature::alike).collect();
-    let here: BTreeSet<_> = failures.iter().map(FailureSignature::alike).collect();
-    let shared: Vec<_> = recorded.intersection(&here).collect();
-    if !shared.iter().any(|(_, check, _)| *check == mistake.fails) {
+fn similarity(mistake: &Mistake, failures: &[FailureSignature]) -> Option<(usize, usize)> {
+    let recorded: BTreeSet<_> = mistake.signatures.iter().map(FailureSignature::similarity_key).collect();
+    let observed: BTreeSet<_> = failures.iter().map(FailureSignature::similarity_key).collect();
+    let shared: Vec<_> = recorded.intersection(&observed).collect();
+    if !shared.iter().any(|(_, check, _)| *check == mistake.failing_check) {
         return None;
     }
-    let same = failures.iter().filter(|failure| mistake.signatures.contains(failure)).count();
-    Some((same, 1_000 * shared.len() / recorded.union(&here).count().max(1)))
+    let exact_matches = failures.iter().filter(|failure| mistake.signatures.contains(failure)).count();
+    Some((exact_matches, 1_000 * shared.len() / recorded.union(&observed).count().max(1)))
 }
 
 fn digest(text: &str) -> String {
-    Digest::of_text(text).to_string().chars().take(DIGITS).collect()
+    Digest::of_text(text).to_string().chars().take(DIGEST_DIGITS).collect()
 }
 
 /// A sentence without what differs from run to run: numbers become `#`, and a list of like things one of them.
-fn shape(message: &str) -> String {
-    let mut shape = String::with_capacity(message.len());
-    for letter in message.chars() {
-        let is_number = letter.is_ascii_digit() || (letter == '.' && shape.ends_with('#'));
+fn message_template(message: &str) -> String {
+    let mut template = String::with_capacity(message.len());
+    for character in message.chars() {
+        let is_number = character.is_ascii_digit() || (character == '.' && template.ends_with('#'));
         if !is_number {
-            shape.push(letter);
-        } else if !shape.ends_with('#') {
-            shape.push('#');
+            template.push(character);
+        } else if !template.ends_with('#') {
+            template.push('#');
         }
     }
-    let mut parts: Vec<&str> = shape.split(", ").collect();
+    let mut parts: Vec<&str> = template.split(", ").collect();
     parts.dedup();
     parts.join(", ")
 }
@@ -136,12 +147,18 @@ mod tests {
 
     fn signature(scenario: &str, check: &str, message: &str) -> FailureSignature {
         let (scenario, check) = (scenario.to_owned(), check.to_owned());
-        FailureSignature { scenario, seed: 1, check, shape: digest(&shape(message)), words: digest(message) }
+        FailureSignature {
+            scenario,
+            seed: 1,
+            check,
+            template_digest: digest(&message_template(message)),
+            message_digest: digest(message),
+        }
     }
 
-    fn mistake(slug: &str, fails: &str, signatures: Vec<FailureSignature>) -> Mistake {
-        let (slug, fails) = (slug.to_owned(), fails.to_owned());
-        Mistake { slug, fails, why: String::new(), program: String::new(), signatures }
+    fn mistake(slug: &str, failing_check: &str, signatures: Vec<FailureSignature>) -> Mistake {
+        let (slug, failing_check) = (slug.to_owned(), failing_check.to_owned());
+        Mistake { slug, failing_check, explanation: String::new(), program: String::new(), signatures }
     }
 
     fn task(mistakes: Vec<Mistake>) -> Task {
@@ -149,18 +166,18 @@ mod tests {
     }
 
     fn slugs<'a>(task: &'a Task, failures: &[FailureSignature]) -> Vec<&'a str> {
-        likely(task, failures).into_iter().map(|mistake| mistake.slug.as_str()).collect()
+        likely_mistakes(task, failures).into_iter().map(|mistake| mistake.slug.as_str()).collect()
     }
 
     #[test]
-    fn numbers_and_the_lengths_of_lists_do_not_count() {
-        assert_eq!(shape("n3 was told 12.5 ms late, n4 too"), "n# was told # ms late, n# too");
-        assert_eq!(shape("without n1, n2, n3"), shape("without n7, n9"));
-        assert_ne!(shape("too late"), shape("too early"));
+    fn a_template_ignores_numbers_and_list_lengths() {
+        assert_eq!(message_template("n3 was told 12.5 ms late, n4 too"), "n# was told # ms late, n# too");
+        assert_eq!(message_template("without n1, n2, n3"), message_template("without n7, n9"));
+        assert_ne!(message_template("too late"), message_template("too early"));
     }
 
     #[test]
-    fn a_line_is_read_as_it_was_written() {
+    fn a_signature_survives_a_round_trip_through_text() {
         let original = signature("lossy", "answered", "no");
         assert_eq!(FailureSignature::try_from(String::from(original.clone())), Ok(original));
         for invalid in ["", "lossy x answered a b", "lossy 1 answered a", "lossy 1 answered a b c"] {
@@ -169,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn the_mistake_that_fails_alike_is_offered_first_and_no_other_check_s() {
+    fn mistakes_are_ranked_by_similarity_and_must_fail_their_own_check() {
         let late = || signature("calm", "in-time", "took 30 ms");
         let task = task(vec![
             mistake("other-check", "answered", vec![late()]),
@@ -182,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn of_two_alike_the_one_in_the_very_words_is_first() {
+    fn an_exact_message_ranks_above_a_matching_template() {
         let failures = |message: &str| vec![signature("calm", "in-time", message)];
         let task = task(vec![
             mistake("one", "in-time", failures("took 30 ms")),

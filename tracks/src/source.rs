@@ -6,7 +6,7 @@ use std::ops::Range;
 
 /// An import from the course's library.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Import {
+pub struct LibraryImport {
     /// The line, from 1.
     pub line: u32,
     /// The module, `None` when the line is of a form that cannot be resolved.
@@ -16,10 +16,10 @@ pub struct Import {
 /// The names of the top-level functions, in order.
 #[must_use]
 pub fn functions(source: &str) -> Vec<&str> {
-    source.lines().filter_map(function).collect()
+    source.lines().filter_map(function_name).collect()
 }
 
-fn function(line: &str) -> Option<&str> {
+fn function_name(line: &str) -> Option<&str> {
     let definition = line.strip_prefix("async ").unwrap_or(line).trim_start();
     let name = definition.strip_prefix("def ").filter(|_| !line.starts_with(' '))?;
     name.split('(').next().map(str::trim)
@@ -27,12 +27,12 @@ fn function(line: &str) -> Option<&str> {
 
 /// The lines of a top-level function, decorators included; empty when there is none of this name.
 #[must_use]
-pub fn definition(source: &str, name: &str) -> Range<usize> {
+pub fn function_lines(source: &str, name: &str) -> Range<usize> {
     let lines: Vec<&str> = source.lines().collect();
-    let Some(def) = lines.iter().rposition(|line| function(line) == Some(name)) else { return 0..0 };
+    let Some(def) = lines.iter().rposition(|line| function_name(line) == Some(name)) else { return 0..0 };
     let decorators = lines[..def].iter().rev().take_while(|line| line.starts_with('@')).count();
-    let belongs = |line: &&&str| line.is_empty() || line.starts_with([' ', '\t', ')', ']', '}', '#']);
-    let body = lines[def + 1..].iter().take_while(belongs).count();
+    let may_be_in_body = |line: &&&str| line.is_empty() || line.starts_with([' ', '\t', ')', ']', '}', '#']);
+    let body = lines[def + 1..].iter().take_while(may_be_in_body).count();
     let body = &lines[def + 1..def + 1 + body];
     // Blank lines and comments at the margin are not part of it when nothing of its body follows.
     let last =
@@ -43,17 +43,17 @@ pub fn definition(source: &str, name: &str) -> Range<usize> {
 /// The text of a top-level function, decorators included.
 #[must_use]
 pub fn function_text(source: &str, name: &str) -> Option<String> {
-    let range = definition(source, name);
+    let range = function_lines(source, name);
     let lines: Vec<&str> = source.lines().skip(range.start).take(range.len()).collect();
     (!lines.is_empty()).then(|| lines.join("\n") + "\n")
 }
 
 /// The source without these top-level functions and the blank lines behind them.
 #[must_use]
-pub fn without(source: &str, names: &[&str]) -> String {
+pub fn without_functions(source: &str, names: &[&str]) -> String {
     let mut lines: Vec<&str> = source.lines().collect();
     for name in names {
-        let range = definition(&lines.join("\n"), name);
+        let range = function_lines(&lines.join("\n"), name);
         let blank = lines[range.end..].iter().take_while(|line| line.is_empty()).count();
         if !range.is_empty() {
             lines.drain(range.start..range.end + blank);
@@ -67,22 +67,22 @@ pub fn without(source: &str, names: &[&str]) -> String {
 /// What a source uses of the course's library, in order: modules that it imports, and programs that it gives to nodes by
 /// their files, `cluster(programs={"n2": "lib/worker.py"})`.
 #[must_use]
-pub fn imports(source: &str) -> Vec<Import> {
+pub fn imports(source: &str) -> Vec<LibraryImport> {
     let numbered = (1..).zip(source.lines().map(str::trim));
-    let used = |(line, text)| {
-        let programs = programs(text).map(|name| Some(name.to_owned()));
-        import(text).into_iter().chain(programs).map(move |module| Import { line, module })
+    let line_imports = |(line, text)| {
+        let programs = program_names(text).map(|name| Some(name.to_owned()));
+        parse_import(text).into_iter().chain(programs).map(move |module| LibraryImport { line, module })
     };
-    numbered.flat_map(used).collect()
+    numbered.flat_map(line_imports).collect()
 }
 
 /// The names in texts such as `"lib/worker.py"`.
-fn programs(line: &str) -> impl Iterator<Item = &str> {
+fn program_names(line: &str) -> impl Iterator<Item = &str> {
     line.split(['"', '\'']).filter_map(|text| text.strip_prefix("lib/")?.strip_suffix(".py"))
 }
 
 /// `None`: no import from `lib`. `Some(None)`: one that cannot be resolved.
-fn import(line: &str) -> Option<Option<String>> {
+fn parse_import(line: &str) -> Option<Option<String>> {
     let mut words = line.split_whitespace();
     match (words.next()?, words.next()?) {
         ("from", module) if module.starts_with("lib.") => {
@@ -97,14 +97,14 @@ fn import(line: &str) -> Option<Option<String>> {
 /// The code without its leading comments, trailing blanks and blank lines: what is compared to find
 /// copies.
 #[must_use]
-pub fn code(source: &str) -> String {
+pub fn normalized_code(source: &str) -> String {
     let lines = source.lines().map(str::trim_end).filter(|line| !line.is_empty());
     lines.skip_while(|line| line.starts_with('#')).collect::<Vec<_>>().join("\n")
 }
 
 /// The text behind `# <field>:` on one line, from 1.
 #[must_use]
-pub fn header<'a>(source: &'a str, line: usize, field: &str) -> Option<&'a str> {
+pub fn header_field<'a>(source: &'a str, line: usize, field: &str) -> Option<&'a str> {
     let comment = source.lines().nth(line.checked_sub(1)?)?.strip_prefix('#')?.trim_start();
     let text = comment.strip_prefix(field)?.trim_start().strip_prefix(':')?.trim();
     (!text.is_empty()).then_some(text)
@@ -130,7 +130,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn finds_top_level_functions_of_both_kinds_only() {
+    fn finds_only_top_level_functions_both_sync_and_async() {
         let source = "def a(x):\n    def inner(): pass\nasync def b ():\n    pass\ndefault = 1\n";
         assert_eq!(functions(source), ["a", "b"]);
     }
@@ -138,45 +138,45 @@ mod tests {
     const SOURCE: &str = "x = 1\n\n\n@node.on(\"a\")\n@node.on(\"b\")\ndef a(\n    msg,\n):\n    if msg:\n\n        pass\n\n\n# About b.\ndef b():\n    pass\n";
 
     #[test]
-    fn a_function_is_taken_out_with_its_decorators() {
-        assert_eq!(definition(SOURCE, "a"), 3..11);
+    fn a_function_is_removed_with_its_decorators() {
+        assert_eq!(function_lines(SOURCE, "a"), 3..11);
         assert_eq!(function_text(SOURCE, "b").as_deref(), Some("def b():\n    pass\n"));
         assert_eq!(function_text(SOURCE, "c"), None);
-        assert_eq!(without(SOURCE, &["a", "c"]), "x = 1\n\n\n# About b.\ndef b():\n    pass\n");
-        assert_eq!(without("def b():\n    pass\n", &["b"]), "");
+        assert_eq!(without_functions(SOURCE, &["a", "c"]), "x = 1\n\n\n# About b.\ndef b():\n    pass\n");
+        assert_eq!(without_functions("def b():\n    pass\n", &["b"]), "");
     }
 
     #[test]
-    fn tells_resolvable_imports_from_others() {
+    fn distinguishes_resolvable_imports_from_others() {
         let source = "from sim import node\nfrom lib.load import steady\n  from lib.a.b import c\nimport lib.load\nfrom library import x\n";
-        let found: Vec<_> = imports(source).into_iter().map(|import| (import.line, import.module)).collect();
-        assert_eq!(found, [(2, Some("load".to_owned())), (3, None), (4, None)]);
+        let actual: Vec<_> = imports(source).into_iter().map(|import| (import.line, import.module)).collect();
+        assert_eq!(actual, [(2, Some("load".to_owned())), (3, None), (4, None)]);
     }
 
     #[test]
-    fn a_program_that_a_node_is_given_belongs_to_the_task() {
+    fn a_library_program_of_a_node_counts_as_an_import() {
         let source = "join(program='lib/a.py')\ncluster(programs={\"n2\": \"lib/b.py\", \"n3\": \"echo\"})\n";
-        let found: Vec<_> = imports(source).into_iter().map(|import| (import.line, import.module)).collect();
-        assert_eq!(found, [(1, Some("a".to_owned())), (2, Some("b".to_owned()))]);
+        let actual: Vec<_> = imports(source).into_iter().map(|import| (import.line, import.module)).collect();
+        assert_eq!(actual, [(1, Some("a".to_owned())), (2, Some("b".to_owned()))]);
     }
 
     #[test]
     fn a_header_is_a_comment_with_its_field() {
         let source = "# fails: echoed\n#why : Because.\n";
-        assert_eq!(header(source, 1, "fails"), Some("echoed"));
-        assert_eq!(header(source, 2, "why"), Some("Because."));
-        assert_eq!(header(source, 2, "fails"), None);
-        assert_eq!(header("fails: x", 1, "fails"), None);
+        assert_eq!(header_field(source, 1, "fails"), Some("echoed"));
+        assert_eq!(header_field(source, 2, "why"), Some("Because."));
+        assert_eq!(header_field(source, 2, "fails"), None);
+        assert_eq!(header_field("fails: x", 1, "fails"), None);
     }
 
     #[test]
     fn comments_above_and_blank_lines_make_no_difference() {
-        assert_eq!(code("# a\n\n# b\nx = 1  \n\ny = 2\n"), code("x = 1\ny = 2"));
-        assert_ne!(code("x = 1 # a"), code("x = 1"));
+        assert_eq!(normalized_code("# a\n\n# b\nx = 1  \n\ny = 2\n"), normalized_code("x = 1\ny = 2"));
+        assert_ne!(normalized_code("x = 1 # a"), normalized_code("x = 1"));
     }
 
     #[test]
-    fn finds_the_types_a_program_answers() {
+    fn finds_the_message_types_that_a_program_handles() {
         assert_eq!(
             handled_types("@node.on(\"a\")\n@node.on('b')\nnode.on(name)\n@node.on(\"a\")"),
             ["a", "b"]

@@ -1,7 +1,7 @@
 //! Reading and writing files with complaints that name them.
 
 use std::path::Path;
-use tracks::{Survey, Task};
+use tracks::{CourseScan, Task};
 
 /// The text of a file.
 ///
@@ -25,9 +25,9 @@ pub fn write(path: &Path, bytes: impl AsRef<[u8]>) -> Result<(), String> {
 ///
 /// # Errors
 /// When there is no such folder.
-pub fn survey(root: &Path) -> Result<Survey, String> {
+pub fn survey(root: &Path) -> Result<CourseScan, String> {
     if root.is_dir() {
-        Ok(tracks::survey(root))
+        Ok(tracks::scan_course(root))
     } else {
         Err(format!("{}: there is no such folder; name the course's with --root", root.display()))
     }
@@ -37,13 +37,13 @@ pub fn survey(root: &Path) -> Result<Survey, String> {
 ///
 /// # Errors
 /// With the tasks there are, and what is wrong with the files of the one that was asked for.
-pub fn task(survey: &Survey, id: &str) -> Result<Task, String> {
+pub fn task(survey: &CourseScan, id: &str) -> Result<Task, String> {
     let tasks = || survey.tracks.iter().flat_map(|track| &track.tasks);
     let found = tasks().find(|task| task.id == id).cloned();
     found.ok_or_else(|| no_such_task(survey, id, &tasks().map(|task| task.id.as_str()).collect::<Vec<_>>()))
 }
 
-fn no_such_task(survey: &Survey, id: &str, known: &[&str]) -> String {
+fn no_such_task(survey: &CourseScan, id: &str, known: &[&str]) -> String {
     let folder = format!("/{id}/");
     let broken: Vec<String> =
         survey.errors.iter().filter(|error| error.path.contains(&folder)).map(ToString::to_string).collect();

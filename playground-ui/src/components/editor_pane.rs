@@ -66,13 +66,13 @@ fn on_given_event(props: &EditorPaneProps, given: &str) -> Callback<EditorEvent>
     Callback::from(move |event| match event {
         EditorEvent::EditFunction(name) => {
             let program = &props.controller.state.draft.text;
-            let existing = source::definition(program, &name);
+            let existing = source::function_lines(program, &name);
             let line = if existing.is_empty() {
                 let copy = source::function_text(&given, &name).unwrap_or_default();
                 let before = program.trim_end();
                 let text = if before.is_empty() { copy } else { format!("{before}\n\n\n{copy}") };
                 props.editor.replace(&text);
-                source::definition(&text, &name).start
+                source::function_lines(&text, &name).start
             } else {
                 existing.start
             };

@@ -32,8 +32,10 @@ pub fn FunctionList(props: &FunctionListProps) -> Html {
             Callback::from(move |_: MouseEvent| dispatch.dispatch(TaskAction::ToggleReference(name.clone())))
         };
         let on_click = {
-            let (editor, line) =
-                (props.editor.clone(), source::definition(&props.controller.state.draft.text, name).start);
+            let (editor, line) = (
+                props.editor.clone(),
+                source::function_lines(&props.controller.state.draft.text, name).start,
+            );
             Callback::from(move |_: MouseEvent| editor.go_to(u32::try_from(line + 1).unwrap_or(1)))
         };
         html! {

@@ -48,9 +48,9 @@ pub fn Lesson(props: &LessonProps) -> Html {
             <div key="text" class="prose">{ (*text).clone() }</div>
             <Hints key="hints" task={Rc::clone(task)} controller={props.controller.clone()} editor={props.editor.clone()} />
             <SolutionSection key="solution" task={Rc::clone(task)} controller={props.controller.clone()} editor={props.editor.clone()} />
-            <section key="sources" class="lesson-part" aria-label={say::SOURCES} hidden={task.cites.is_empty()}>
+            <section key="sources" class="lesson-part" aria-label={say::SOURCES} hidden={task.citations.is_empty()}>
                 <h2>{ say::SOURCES }</h2>
-                <SourceList list={task.cites.clone()} />
+                <SourceList list={task.citations.clone()} />
             </section>
         </article>
     }

@@ -4,7 +4,7 @@
 use crate::pages::task::{RunResults, RunStatus, SharedReport};
 use crate::strings::task::similar_mistakes as say;
 use std::rc::Rc;
-use tracks::{FailureSignature, Task, likely};
+use tracks::{FailureSignature, Task, likely_mistakes};
 use yew::prelude::*;
 
 /// What the offer needs.
@@ -21,8 +21,11 @@ pub struct SimilarMistakesProps {
 pub fn SimilarMistakes(props: &SimilarMistakesProps) -> Html {
     let explanations = use_memo((Rc::clone(&props.task), failed_reports(&props.runs)), |(task, failed)| {
         let failures: Vec<FailureSignature> =
-            failed.iter().flat_map(|report| FailureSignature::all(report)).collect();
-        likely(task, &failures).into_iter().map(|mistake| mistake.why.clone()).collect::<Vec<String>>()
+            failed.iter().flat_map(|report| FailureSignature::from_report(report)).collect();
+        likely_mistakes(task, &failures)
+            .into_iter()
+            .map(|mistake| mistake.explanation.clone())
+            .collect::<Vec<String>>()
     });
     if explanations.is_empty() {
         return Html::default();

@@ -1,19 +1,19 @@
 //! A list of sources: those with a lasting address are links.
 
-use tracks::Reading;
+use tracks::Citation;
 use yew::prelude::*;
 
 /// Which sources.
 #[derive(Properties, PartialEq)]
 pub struct SourceListProps {
     /// In their order.
-    pub list: Vec<Reading>,
+    pub list: Vec<Citation>,
 }
 
 /// The list.
 #[component]
 pub fn SourceList(props: &SourceListProps) -> Html {
-    let source = |reading: &Reading| {
+    let source = |reading: &Citation| {
         let has_url = reading.url.starts_with("https://") || reading.url.starts_with("http://");
         html! {
             <li key={reading.title.clone()}>

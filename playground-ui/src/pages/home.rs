@@ -120,7 +120,7 @@ fn TrackRow(props: &TrackRowProps) -> Html {
             <header class="track-head">
                 <h3><Link<Route> to={Route::track(&track.slug)}>{ track.title.clone() }</Link<Route>></h3>
                 <p class="track-progress figure">{ say::progress(solved, track.tasks.len()) }</p>
-                <p class="track-blurb">{ track.blurb.clone() }</p>
+                <p class="track-blurb">{ track.summary.clone() }</p>
             </header>
             <ol class="tasks">
                 { for track.tasks.iter().zip(progress).enumerate().map(|(index, (task, progress))| html! {

@@ -9,7 +9,7 @@ use crate::route::Route;
 use crate::store::TaskProgress;
 use crate::strings::{common, home, not_found, task, track as say};
 use std::rc::Rc;
-use tracks::{InterviewQuestion, Reading, TaskCard, Track};
+use tracks::{Citation, InterviewQuestion, TaskCard, Track};
 use yew::prelude::*;
 use yew_router::prelude::Link;
 
@@ -66,7 +66,7 @@ fn TrackContent(props: &TrackContentProps) -> Html {
             <main key="main" class="home track-page" id="content">
                 <p class="track-category"><Link<Route> to={Route::Home}>{ home::category(track.card.category) }</Link<Route>></p>
                 <h1 id={HEADING_ID} tabindex="-1">{ track.card.title.clone() }</h1>
-                <p class="lead">{ track.card.blurb.clone() }</p>
+                <p class="lead">{ track.card.summary.clone() }</p>
                 <p class="quiet">{ say::size(track.card.tasks.len(), minutes) }</p>
                 <ol class="tasks" data-test="track-tasks">
                     { for track.card.tasks.iter().enumerate().map(|(index, card)| html! {
@@ -117,7 +117,7 @@ fn questions(questions: &[InterviewQuestion]) -> Html {
     }
 }
 
-fn reading(reading: &[Reading]) -> Html {
+fn reading(reading: &[Citation]) -> Html {
     if reading.is_empty() {
         return Html::default();
     }

@@ -24,7 +24,7 @@ use std::io::IsTerminal as _;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use trace::protocol::{NodePrograms, ScenarioInfo, TaskSpec};
-use tracks::{AuthorError, Survey, Task};
+use tracks::{AuthorError, CourseScan, Task};
 use verdict::{TaskVerdict, Verdict, task_verdict};
 
 pub use selection::Shard;
@@ -98,7 +98,7 @@ pub fn verify(options: &VerifyOptions) -> Result<Verdict, String> {
 
 /// The selected tasks with their scenarios, or with the problem that keeps these from being loaded.
 fn prepare<'a>(
-    survey: &'a Survey,
+    survey: &'a CourseScan,
     options: &VerifyOptions,
 ) -> Result<Vec<(Subject<'a>, Option<Problem>)>, String> {
     let tasks = chosen(survey, options)?;
@@ -221,7 +221,11 @@ impl Progress {
 }
 
 /// Adds each complaint about a file to the task that it belongs to. The others belong to the course.
-fn complaints(survey: &Survey, options: &VerifyOptions, verdicts: &mut [TaskVerdict]) -> Vec<AuthorError> {
+fn complaints(
+    survey: &CourseScan,
+    options: &VerifyOptions,
+    verdicts: &mut [TaskVerdict],
+) -> Vec<AuthorError> {
     let ours = |error: &&AuthorError| options.only.as_ref().is_none_or(|only| belongs(error, only));
     let mut course = Vec::new();
     for error in survey.errors.iter().filter(ours) {
@@ -235,6 +239,6 @@ fn complaints(survey: &Survey, options: &VerifyOptions, verdicts: &mut [TaskVerd
 }
 
 /// Whether a complaint is about a task that another machine proves.
-fn is_read(survey: &Survey, error: &AuthorError) -> bool {
+fn is_read(survey: &CourseScan, error: &AuthorError) -> bool {
     survey.tracks.iter().flat_map(|track| &track.tasks).any(|task| belongs(error, &task.id))
 }

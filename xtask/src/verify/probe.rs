@@ -275,7 +275,7 @@ impl Probe<'_> {
         }
         let seeds = self.subject.seeds.max(MISTAKE_SEEDS_MIN);
         let mut scenarios: Vec<&ScenarioInfo> = self.subject.scenarios.iter().collect();
-        scenarios.retain(|scenario| scenario.checks.contains(&mistake.fails));
+        scenarios.retain(|scenario| scenario.checks.contains(&mistake.failing_check));
         let (mut instead, mut stopped) = (BTreeSet::new(), None);
         for seed in 1..=seeds {
             for scenario in std::mem::take(&mut scenarios) {
@@ -284,8 +284,8 @@ impl Probe<'_> {
                     Ok(report) if self.stops(&file, &report, false) => return,
                     Ok(report) => report,
                 };
-                if let Some(message) = failure(&report, &mistake.fails) {
-                    let (check, scenario) = (mistake.fails.clone(), scenario.name.clone());
+                if let Some(message) = failure(&report, &mistake.failing_check) {
+                    let (check, scenario) = (mistake.failing_check.clone(), scenario.name.clone());
                     self.complain_about(mistake, MistakeProblem::NotRecorded { check, scenario, seed });
                     return self.caught(mistake, message);
                 }
@@ -298,31 +298,32 @@ impl Probe<'_> {
                 }
             }
         }
-        let (check, instead) = (mistake.fails.clone(), instead.into_iter().collect());
+        let (check, instead) = (mistake.failing_check.clone(), instead.into_iter().collect());
         self.complain_about(mistake, MistakeProblem::Survives { check, seeds, instead, stopped });
     }
 
     /// Whether a mistake fails as `seen.toml` says: one run instead of a search.
     fn fails_as_recorded(&mut self, file: &str, mistake: &Mistake) -> bool {
-        let Some(signature) = mistake.signatures.iter().find(|signature| signature.check == mistake.fails)
+        let Some(signature) =
+            mistake.signatures.iter().find(|signature| signature.check == mistake.failing_check)
         else {
             return false;
         };
         let judged = self.run_mistake(file, mistake, &signature.scenario, signature.seed);
         let Ok(report) = judged else { return false };
-        if !FailureSignature::all(&report).contains(signature) {
+        if !FailureSignature::from_report(&report).contains(signature) {
             return false;
         }
         if !self.stops(file, &report, false) {
-            self.caught(mistake, failure(&report, &mistake.fails).unwrap_or_default());
+            self.caught(mistake, failure(&report, &mistake.failing_check).unwrap_or_default());
         }
         true
     }
 
     fn caught(&mut self, mistake: &Mistake, message: &str) {
-        self.finding.caught = Some(mistake.fails.clone());
+        self.finding.caught = Some(mistake.failing_check.clone());
         if message.trim().is_empty() {
-            self.complain_about(mistake, MistakeProblem::NoMessage { check: mistake.fails.clone() });
+            self.complain_about(mistake, MistakeProblem::NoMessage { check: mistake.failing_check.clone() });
         }
     }
 

@@ -3,7 +3,7 @@
 use crate::verify::{VerifyOptions, changed};
 use std::path::Path;
 use trace::Digest;
-use tracks::{AuthorError, Survey, Task};
+use tracks::{AuthorError, CourseScan, Task};
 
 /// One part of the work when several machines share it: every `of`-th task, beginning with the `index`-th.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -42,7 +42,7 @@ impl Shard {
 ///
 /// # Errors
 /// If no track or task has the name that was given.
-pub fn chosen<'a>(survey: &'a Survey, options: &VerifyOptions) -> Result<Vec<&'a Task>, String> {
+pub fn chosen<'a>(survey: &'a CourseScan, options: &VerifyOptions) -> Result<Vec<&'a Task>, String> {
     let mut tasks: Vec<&Task> = survey.tracks.iter().flat_map(|track| &track.tasks).collect();
     if let Some(only) = &options.only {
         let named = |task: &&Task| task.id == *only || task.id.starts_with(&format!("{only}/"));
@@ -74,7 +74,7 @@ pub fn belongs(error: &AuthorError, id: &str) -> bool {
 
 /// Which tasks are in every sample: those that changed since the last release, and those whose files have problems. When
 /// git can't tell what changed, every task may have.
-fn must_be_proven<'a>(survey: &'a Survey, root: &Path) -> impl Fn(&Task) -> bool + use<'a> {
+fn must_be_proven<'a>(survey: &'a CourseScan, root: &Path) -> impl Fn(&Task) -> bool + use<'a> {
     let files = changed::last_release(root).and_then(|release| changed::changed_since(root, &release));
     move |task| {
         let is_changed = files.as_ref().map_or(true, |files| changed::touches(files, task));

@@ -11,7 +11,7 @@ use crate::verify::problem::{MistakeProblem, Problem, Unexplained};
 use std::fmt::Write as _;
 use std::path::Path;
 use trace::protocol::ScenarioInfo;
-use tracks::{FailureSignature, Mistake, SIGNATURES_FILE, Task, likely};
+use tracks::{FailureSignature, Mistake, SIGNATURES_FILE, Task, likely_mistakes};
 
 /// How many seeds a press of Run on the page tries in every scenario.
 pub const SEEDS_A_RUN: u64 = 3;
@@ -26,16 +26,16 @@ const HEAD: &str = "\
 pub fn collect(subject: &Subject<'_>, mistake: &Mistake) -> Vec<FailureSignature> {
     let failed = |scenario: &ScenarioInfo, seed| {
         let judged = judging::run(&subject.mistakes, &mistake.program, &scenario.name, seed);
-        judged.ok().filter(|report| !report.passed()).map(|report| FailureSignature::all(&report))
+        judged.ok().filter(|report| !report.passed()).map(|report| FailureSignature::from_report(&report))
     };
     let first = |scenario| (1..=SEEDS_A_RUN).find_map(|seed| failed(scenario, seed));
     let mut signatures: Vec<FailureSignature> =
         subject.scenarios.iter().filter_map(first).flatten().collect();
-    let is_own = |signature: &FailureSignature| signature.check == mistake.fails;
+    let is_own = |signature: &FailureSignature| signature.check == mistake.failing_check;
     if !signatures.iter().any(is_own) {
         let runs =
             (1..=MISTAKE_SEEDS_MIN).flat_map(|seed| subject.scenarios.iter().map(move |of| (of, seed)));
-        let relevant_runs = runs.filter(|(scenario, _)| scenario.checks.contains(&mistake.fails));
+        let relevant_runs = runs.filter(|(scenario, _)| scenario.checks.contains(&mistake.failing_check));
         let mut failures = relevant_runs.filter_map(|(scenario, seed)| failed(scenario, seed));
         signatures.extend(failures.find(|failures| failures.iter().any(is_own)).unwrap_or_default());
     }
@@ -49,16 +49,16 @@ pub fn unexplained(task: &Task, mistake: &Mistake) -> Option<Problem> {
     let own = mistake
         .signatures
         .iter()
-        .filter(|signature| signature.check == mistake.fails)
+        .filter(|signature| signature.check == mistake.failing_check)
         .min_by_key(|signature| signature.seed)?;
     let shown = first_failures(&mistake.signatures);
-    let explained = likely(task, &shown);
+    let explained = likely_mistakes(task, &shown);
     if explained.iter().any(|other| other.slug == mistake.slug) {
         return None;
     }
     let (scenario, seed) = (own.scenario.clone(), own.seed);
     let before: Vec<&FailureSignature> = shown.iter().filter(|other| other.scenario == scenario).collect();
-    let because = if shown.iter().any(|signature| signature.check == mistake.fails) {
+    let because = if shown.iter().any(|signature| signature.check == mistake.failing_check) {
         Unexplained::LooksLike(explained.into_iter().map(|other| other.slug.clone()).collect())
     } else if let Some(first) = before.first() {
         let checks = before.iter().map(|other| other.check.clone()).collect();

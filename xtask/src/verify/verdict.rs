@@ -142,7 +142,7 @@ fn check_names(subject: &Subject<'_>) -> Vec<Problem> {
     for (check, _) in &task.checks {
         if !used.contains(check.as_str()) {
             problems.push(Problem::Check(check.clone(), CheckProblem::Unused));
-        } else if !task.mistakes.iter().any(|mistake| mistake.fails == *check) {
+        } else if !task.mistakes.iter().any(|mistake| mistake.failing_check == *check) {
             problems.push(Problem::Check(check.clone(), CheckProblem::NeverFails));
         }
     }

@@ -10,7 +10,7 @@ pub struct AuthorError {
     /// The line, from 1, where one is to blame.
     pub line: Option<u32>,
     /// The rule that is broken.
-    pub rule: Rule,
+    pub rule: LintRule,
     /// What is wrong.
     pub message: String,
     /// What to do about it.
@@ -20,7 +20,7 @@ pub struct AuthorError {
 impl AuthorError {
     /// A complaint about a whole file or folder.
     pub fn new(
-        rule: Rule,
+        rule: LintRule,
         path: impl Into<String>,
         message: impl Into<String>,
         fix: impl Into<String>,
@@ -30,7 +30,7 @@ impl AuthorError {
 
     /// The same complaint about one line.
     #[must_use]
-    pub const fn at(mut self, line: u32) -> Self {
+    pub const fn at_line(mut self, line: u32) -> Self {
         self.line = Some(line);
         self
     }
@@ -49,21 +49,21 @@ impl fmt::Display for AuthorError {
 
 /// What the files of a course must keep to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Rule {
+pub enum LintRule {
     /// Every file is text that can be read.
-    Readable,
+    UnreadableFile,
     /// Every file that a task is made of is there.
-    Complete,
+    MissingFile,
     /// No file is empty or longer than a file may be.
-    Sized,
+    FileSize,
     /// Every file and folder belongs to something.
-    Claimed,
+    UnexpectedFile,
     /// `track.toml` and `task.toml` have the fields they must have, and no others.
     Fields,
     /// Names are kebab-case; a track's begins with its number.
-    Named,
+    Naming,
     /// `track.toml` and the folders beside it name the same tasks.
-    Listed,
+    TaskList,
     /// 3 to 5 hints.
     Hints,
     /// Steps are top-level functions of starter and solution.
@@ -75,11 +75,11 @@ pub enum Rule {
     /// At least 3 mistakes.
     Mistakes,
     /// A mistake says which check it fails, and why.
-    Header,
+    MistakeHeader,
     /// No program is a copy of another.
-    Distinct,
+    DuplicateProgram,
     /// What scenarios import from `lib` is there.
     Imports,
     /// No placeholder of `new` is left.
-    Written,
+    Placeholder,
 }
