@@ -7,7 +7,7 @@ mod course;
 use course::{Course, TASK};
 use trace::protocol::NodePrograms;
 use tracks::LintRule;
-use xtask::verify::problem::{CheckProblem, MistakeProblem, Problem, Unexplained};
+use xtask::verify::problem::{CheckProblem, MistakeProblem, NoExplanationCause, Problem};
 
 #[test]
 fn the_sound_canary_passes_without_problems_or_advice() {
@@ -199,8 +199,8 @@ fn a_mistake_that_survives_is_refused_with_what_it_fails_instead() {
     let wanted = MistakeProblem::Survives {
         check: "recovers".to_owned(),
         seeds: 10,
-        instead: vec!["doubled".to_owned()],
-        stopped: None,
+        failed_instead: vec!["doubled".to_owned()],
+        fatal_error: None,
     };
     assert_eq!(course.problems(1), [Problem::Mistake("squared".to_owned(), wanted)]);
 }
@@ -219,7 +219,10 @@ fn a_mistake_that_fails_another_check_on_an_earlier_seed_is_refused_with_that_ch
     let others_first = |problem: &Problem| {
         matches!(
             problem,
-            Problem::Mistake(_, MistakeProblem::NotExplained(Unexplained::FailsOthersFirst { seed: 1, .. }))
+            Problem::Mistake(
+                _,
+                MistakeProblem::NotExplained(NoExplanationCause::FailsOthersFirst { seed: 1, .. })
+            )
         )
     };
     assert!(problems.iter().any(others_first), "{problems:?}");
@@ -238,7 +241,7 @@ fn a_mistake_that_looks_like_three_others_is_refused_with_their_names() {
     }
     course.bless();
     let problems = course.problems(1);
-    let [Problem::Mistake(slug, MistakeProblem::NotExplained(Unexplained::LooksLike(others)))] =
+    let [Problem::Mistake(slug, MistakeProblem::NotExplained(NoExplanationCause::LooksLike(others)))] =
         problems.as_slice()
     else {
         panic!("{problems:?}");
@@ -286,7 +289,7 @@ fn sources_that_cannot_be_loaded_are_named_with_their_line() {
         course.damage(file, |text| format!("{text}\ndef broken(:\n    pass\n"));
         let problems = course.problems(1);
         let place = format!("{TASK}/{file}:");
-        let named = |problem: &Problem| matches!(problem, Problem::Unloadable { place: at, .. } if at.starts_with(&place));
+        let named = |problem: &Problem| matches!(problem, Problem::LoadFailure { location: at, .. } if at.starts_with(&place));
         assert!(problems.iter().any(named), "{file}: {problems:?}");
     }
 }

@@ -21,10 +21,9 @@ fn programs_of_the_first_release_still_pass() {
     assert!(jobs.len() >= 31, "{} runs are fewer than one for each draft", jobs.len());
     let failures = in_parallel(&jobs, |(spec, program, scenario)| {
         let report = run(spec, program, scenario, 1).map_err(|why| format!("{why:?}"));
-        let why =
-            report.and_then(
-                |report| if report.passed() { Ok(()) } else { Err(xtask::report::why_failed(&report)) },
-            );
+        let why = report.and_then(|report| {
+            if report.passed() { Ok(()) } else { Err(xtask::report::failure_reason(&report)) }
+        });
         why.err().map(|why| format!("{}, {scenario}: {why}", spec.task))
     });
     let failures: Vec<String> = failures.into_iter().flatten().collect();

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use tracks::PLACEHOLDER;
 use xtask::verify::problem::Problem;
-use xtask::verify::verdict::Verdict;
+use xtask::verify::results::CourseReport;
 use xtask::verify::{VerifyOptions, verify};
 
 /// The only task of the course.
@@ -98,7 +98,7 @@ async def only():
     }
 
     /// What `verify` finds.
-    pub fn verdict(&self, seeds: u32) -> Verdict {
+    pub fn verdict(&self, seeds: u32) -> CourseReport {
         verify(&self.options(seeds)).unwrap()
     }
 

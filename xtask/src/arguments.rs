@@ -43,7 +43,7 @@ Commands that read the course take --root DIR (default: tracks).";
 
 /// A command with its options.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Command {
+pub enum DevCommand {
     /// Print the help text.
     Help,
     /// Prove tasks.
@@ -57,7 +57,7 @@ pub enum Command {
         /// The folder of the course.
         root: PathBuf,
         /// The folder to write to.
-        into: PathBuf,
+        output_folder: PathBuf,
     },
     /// Print digests.
     Digests {
@@ -90,7 +90,7 @@ pub enum Command {
 /// The options and words of any command. [`COMMANDS`] says which command takes which.
 #[derive(Default)]
 struct ParsedOptions {
-    words: Vec<String>,
+    positional: Vec<String>,
     root: Option<PathBuf>,
     json_file: Option<PathBuf>,
     table: Option<PathBuf>,
@@ -129,36 +129,38 @@ const COMMANDS: [(&str, &[&str], std::ops::RangeInclusive<usize>); 8] = [
 ///
 /// # Errors
 /// With a message about what is wrong with it.
-pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Command, String> {
+pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<DevCommand, String> {
     let mut arguments = arguments.into_iter();
-    let Some(name) = arguments.next() else { return Ok(Command::Help) };
+    let Some(name) = arguments.next() else { return Ok(DevCommand::Help) };
     let name = name.to_string_lossy().into_owned();
     if ["help", "-h", "--help"].contains(&name.as_str()) {
-        return Ok(Command::Help);
+        return Ok(DevCommand::Help);
     }
-    let Some((_, options, words)) = COMMANDS.iter().find(|(known, ..)| *known == name) else {
+    let Some((_, options, arity)) = COMMANDS.iter().find(|(known, ..)| *known == name) else {
         return Err(format!("There is no command {name:?}."));
     };
-    let Some(parsed) = read(&name, options, arguments).map_err(|error| format!("{name}: {error}"))? else {
-        return Ok(Command::Help);
+    let Some(parsed) =
+        parse_options(&name, options, arguments).map_err(|error| format!("{name}: {error}"))?
+    else {
+        return Ok(DevCommand::Help);
     };
-    if !words.contains(&parsed.words.len()) {
-        return Err(format!("{name} takes {}, not {}.", amount(words), parsed.words.len()));
+    if !arity.contains(&parsed.positional.len()) {
+        return Err(format!("{name} takes {}, not {}.", describe_arity(arity), parsed.positional.len()));
     }
-    Ok(command(&name, parsed))
+    Ok(build_command(&name, parsed))
 }
 
 /// How many words a command takes: `1 argument`, `0 to 1 arguments`.
-fn amount(words: &std::ops::RangeInclusive<usize>) -> String {
-    match (words.start(), words.end()) {
+fn describe_arity(arity: &std::ops::RangeInclusive<usize>) -> String {
+    match (arity.start(), arity.end()) {
         (1, 1) => "1 argument".to_owned(),
-        (least, most) if least == most => format!("{most} arguments"),
-        (least, most) => format!("{least} to {most} arguments"),
+        (min, max) if min == max => format!("{max} arguments"),
+        (min, max) => format!("{min} to {max} arguments"),
     }
 }
 
 /// `None` with `--help`.
-fn read(
+fn parse_options(
     name: &str,
     options: &[&str],
     arguments: impl Iterator<Item = OsString>,
@@ -167,7 +169,7 @@ fn read(
     let mut parser = Parser::from_args(arguments);
     while let Some(argument) = parser.next()? {
         match argument {
-            Value(word) => parsed.words.push(word.string()?),
+            Value(value) => parsed.positional.push(value.string()?),
             Short('h') | Long("help") => return Ok(None),
             Long(option) if options.contains(&option) => {
                 let option = option.to_owned();
@@ -190,7 +192,7 @@ impl ParsedOptions {
             "json" => self.json_file = Some(parser.value()?.into()),
             "table" => self.table = Some(parser.value()?.into()),
             "root" => self.root = Some(parser.value()?.into()),
-            "seeds" => self.seeds = Some(parser.value()?.parse_with(positive)?),
+            "seeds" => self.seeds = Some(parser.value()?.parse_with(parse_positive)?),
             "seed" => self.seed = Some(parser.value()?.parse()?),
             "count" => self.count = Some(parser.value()?.parse()?),
             "sample" => self.sample = Some(parser.value()?.parse()?),
@@ -204,20 +206,20 @@ impl ParsedOptions {
     }
 }
 
-fn positive(text: &str) -> Result<u32, String> {
+fn parse_positive(text: &str) -> Result<u32, String> {
     text.parse().ok().filter(|number| *number > 0).ok_or_else(|| "write a number from 1 on".to_owned())
 }
 
-fn command(name: &str, parsed: ParsedOptions) -> Command {
+fn build_command(name: &str, parsed: ParsedOptions) -> DevCommand {
     let root = parsed.root.unwrap_or_else(|| PathBuf::from("tracks"));
-    let mut words = parsed.words.into_iter();
-    let mut word = || words.next().unwrap_or_default();
+    let mut positional = parsed.positional.into_iter();
+    let mut next_positional = || positional.next().unwrap_or_default();
     match name {
-        "verify" => Command::Verify(VerifyOptions {
+        "verify" => DevCommand::Verify(VerifyOptions {
             root,
-            only: Some(word())
-                .filter(|word| !word.is_empty())
-                .map(|word| word.trim_end_matches('/').to_owned()),
+            filter: Some(next_positional())
+                .filter(|id| !id.is_empty())
+                .map(|id| id.trim_end_matches('/').to_owned()),
             sample: parsed.sample,
             shard: parsed.shard.unwrap_or_default(),
             seeds: parsed.seeds,
@@ -227,25 +229,28 @@ fn command(name: &str, parsed: ParsedOptions) -> Command {
             json: parsed.json_file,
             table: parsed.table,
         }),
-        "run" => Command::Run(RunOptions {
+        "run" => DevCommand::Run(RunOptions {
             root,
-            task: word(),
-            program: word().into(),
+            task: next_positional(),
+            program: next_positional().into(),
             seed: parsed.seed.unwrap_or(1),
             scenario: parsed.scenario,
             trace: parsed.trace,
             record: parsed.record,
             replay: parsed.replay,
         }),
-        "mutate" => Command::Mutate(MutateOptions { root, only: word().trim_end_matches('/').to_owned() }),
-        "new" => Command::New { root, id: word() },
-        "pack" => Command::Pack { root, into: word().into() },
-        "digests" => Command::Digests { root, count: parsed.count.unwrap_or(100), json: parsed.json },
+        "mutate" => DevCommand::Mutate(MutateOptions {
+            root,
+            filter: next_positional().trim_end_matches('/').to_owned(),
+        }),
+        "new" => DevCommand::New { root, id: next_positional() },
+        "pack" => DevCommand::Pack { root, output_folder: next_positional().into() },
+        "digests" => DevCommand::Digests { root, count: parsed.count.unwrap_or(100), json: parsed.json },
         "tidy" => {
-            let folder = word();
-            Command::Tidy { root: if folder.is_empty() { ".".into() } else { folder.into() } }
+            let folder = next_positional();
+            DevCommand::Tidy { root: if folder.is_empty() { ".".into() } else { folder.into() } }
         }
-        _ => Command::Bench { json: parsed.json_file },
+        _ => DevCommand::Bench { json: parsed.json_file },
     }
 }
 
@@ -253,17 +258,17 @@ fn command(name: &str, parsed: ParsedOptions) -> Command {
 mod tests {
     use super::*;
 
-    fn parse_line(line: &str) -> Result<Command, String> {
+    fn parse_line(line: &str) -> Result<DevCommand, String> {
         parse(line.split_whitespace().map(OsString::from))
     }
 
     #[test]
-    fn options_may_stand_before_and_behind_words() {
-        let wanted = VerifyOptions {
+    fn options_can_come_before_and_after_positional_arguments() {
+        let expected = VerifyOptions {
             root: "t".into(),
-            only: Some("01-messages/echo".to_owned()),
+            filter: Some("01-messages/echo".to_owned()),
             sample: Some(40),
-            shard: Shard { index: 2, of: 3 },
+            shard: Shard { index: 2, count: 3 },
             seeds: Some(20),
             changed: true,
             solutions: false,
@@ -272,11 +277,11 @@ mod tests {
             table: None,
         };
         let line = "verify --seeds 20 01-messages/echo/ --sample 40 --shard 2/3 --changed --bless --json out.json --root=t";
-        assert_eq!(parse_line(line), Ok(Command::Verify(wanted)));
+        assert_eq!(parse_line(line), Ok(DevCommand::Verify(expected)));
     }
 
     #[test]
-    fn every_command_is_understood_at_its_shortest() {
+    fn every_command_parses_with_minimal_arguments() {
         for line in [
             "verify",
             "verify --solutions",
@@ -298,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_understood_is_named() {
+    fn invalid_arguments_are_named_in_the_error() {
         let cases = [
             ("prove", "There is no command \"prove\"."),
             ("run a/b", "run takes 2 arguments, not 1."),

@@ -10,7 +10,7 @@ use tracks::Task;
 
 /// One run by its digest.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Row {
+pub struct DigestRow {
     /// `<track>/<task>`.
     pub task: String,
     /// The scenario.
@@ -26,8 +26,8 @@ pub struct Row {
 /// # Errors
 /// When there is no course, or a solution cannot be run.
 pub fn command(root: &Path, count: usize, json: bool) -> Result<bool, String> {
-    let survey = files::survey(root)?;
-    let tasks: Vec<&Task> = survey.tracks.iter().flat_map(|track| &track.tasks).collect();
+    let scan = files::scan_course(root)?;
+    let tasks: Vec<&Task> = scan.tracks.iter().flat_map(|track| &track.tasks).collect();
     let rows = rows(&tasks, count)?;
     if json {
         println!("{}", serde_json::to_string_pretty(&rows).map_err(|error| error.to_string())?);
@@ -37,7 +37,7 @@ pub fn command(root: &Path, count: usize, json: bool) -> Result<bool, String> {
     Ok(true)
 }
 
-fn cells(row: &Row) -> Vec<String> {
+fn cells(row: &DigestRow) -> Vec<String> {
     vec![row.task.clone(), row.scenario.clone(), row.seed.to_string(), row.digest.clone()]
 }
 
@@ -45,13 +45,13 @@ fn cells(row: &Row) -> Vec<String> {
 ///
 /// # Errors
 /// When a solution cannot be run.
-pub fn rows(tasks: &[&Task], count: usize) -> Result<Vec<Row>, String> {
+pub fn rows(tasks: &[&Task], count: usize) -> Result<Vec<DigestRow>, String> {
     let mut scenarios: Vec<(&Task, TaskSpec, String)> = Vec::new();
     for task in tasks {
         let spec = task.spec();
-        let listed =
+        let task_scenarios =
             list(&spec).map_err(|_| format!("{}/scenarios.py cannot be loaded: verify it", task.id))?;
-        scenarios.extend(listed.into_iter().map(|scenario| (*task, spec.clone(), scenario.name)));
+        scenarios.extend(task_scenarios.into_iter().map(|scenario| (*task, spec.clone(), scenario.name)));
     }
     if scenarios.is_empty() {
         return Err("there is no task that could be run".to_owned());
@@ -64,8 +64,13 @@ pub fn rows(tasks: &[&Task], count: usize) -> Result<Vec<Row>, String> {
         .collect()
 }
 
-fn row(task: &Task, spec: &TaskSpec, scenario: &str, seed: u64) -> Result<Row, String> {
+fn row(task: &Task, spec: &TaskSpec, scenario: &str, seed: u64) -> Result<DigestRow, String> {
     let report = run(spec, &task.solution, scenario, seed)
         .map_err(|_| format!("{}/solution.py cannot be loaded: verify it", task.id))?;
-    Ok(Row { task: task.id.clone(), scenario: scenario.to_owned(), seed, digest: report.digest.to_string() })
+    Ok(DigestRow {
+        task: task.id.clone(),
+        scenario: scenario.to_owned(),
+        seed,
+        digest: report.digest.to_string(),
+    })
 }

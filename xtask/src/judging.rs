@@ -16,17 +16,17 @@ use trace::{Diagnostic, Origin, ScenarioReport, Severity};
 const STACK_BYTES: usize = 256 * 1024 * 1024;
 
 /// The longest that a run may take, in units of what it may compute.
-const PATIENCE_MAX: u32 = 50;
+const TIME_FACTOR_MAX: u32 = 50;
 
 /// Held together by runs that are judged side by side, and alone by one that needs the memory for itself.
-static SIDE_BY_SIDE: RwLock<()> = RwLock::new(());
+static MEMORY_LOCK: RwLock<()> = RwLock::new(());
 
 /// The scenarios of a task.
 ///
 /// # Errors
 /// When they cannot be loaded.
 pub fn list(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, Vec<Diagnostic>> {
-    guarded(|| judge::list(spec))
+    run_guarded(|| judge::list(spec))
 }
 
 /// Judges a program under one scenario and seed.
@@ -39,7 +39,7 @@ pub fn run(
     scenario: &str,
     seed: u64,
 ) -> Result<ScenarioReport, Vec<Diagnostic>> {
-    guarded(|| judge::run(spec, program, scenario, seed))
+    run_guarded(|| judge::run(spec, program, scenario, seed))
 }
 
 /// As [`run`], and the storm that the program met.
@@ -52,7 +52,7 @@ pub fn record(
     scenario: &str,
     seed: u64,
 ) -> Result<(ScenarioReport, RecordedRun), Vec<Diagnostic>> {
-    guarded(|| judge::record(spec, program, scenario, seed))
+    run_guarded(|| judge::record(spec, program, scenario, seed))
 }
 
 /// Judges a program in a storm that was kept.
@@ -64,53 +64,57 @@ pub fn replay(
     program: &str,
     recorded: &RecordedRun,
 ) -> Result<ScenarioReport, Vec<Diagnostic>> {
-    guarded(|| judge::replay(spec, program, recorded))
+    run_guarded(|| judge::replay(spec, program, recorded))
 }
 
-fn guarded<T>(judge: impl Fn() -> Result<T, Vec<Diagnostic>>) -> Result<T, Vec<Diagnostic>> {
-    let judge = || catch_unwind(AssertUnwindSafe(&judge)).unwrap_or_else(|panic| Err(vec![our_bug(&panic)]));
-    fairly(|patience| python::with_time_factor(patience, judge))
+fn run_guarded<T>(judge: impl Fn() -> Result<T, Vec<Diagnostic>>) -> Result<T, Vec<Diagnostic>> {
+    let judge =
+        || catch_unwind(AssertUnwindSafe(&judge)).unwrap_or_else(|panic| Err(vec![panic_diagnostic(&panic)]));
+    retry_on_contention(|time_factor| python::with_time_factor(time_factor, judge))
 }
 
 /// Judges again where a limit stopped a run that might not have reached it by itself: with more time if the run had to wait
 /// for a core, and alone if others used memory beside it.
-fn fairly<T>(judge: impl Fn(u32) -> (T, Option<ExceededLimit>)) -> T {
-    let mut patience = 1;
+fn retry_on_contention<T>(judge: impl Fn(u32) -> (T, Option<ExceededLimit>)) -> T {
+    let mut time_factor = 1;
     loop {
-        let (clock, watch) = (CpuClock::start(), Stopwatch::start());
-        let (judged, exhausted) = {
-            let _others = SIDE_BY_SIDE.read();
-            judge(patience)
+        let (clock, stopwatch) = (CpuClock::start(), Stopwatch::start());
+        let (result, exhausted) = {
+            let _shared = MEMORY_LOCK.read();
+            judge(time_factor)
         };
         match exhausted {
-            None => return judged,
-            Some(ExceededLimit::Memory) => return alone(|| judge(patience).0).unwrap_or(judged),
-            Some(ExceededLimit::Time) => match more_patience(patience, clock.elapsed(), watch.elapsed()) {
-                Some(more) => patience = more,
-                None => return judged,
-            },
+            None => return result,
+            Some(ExceededLimit::Memory) => return run_exclusively(|| judge(time_factor).0).unwrap_or(result),
+            Some(ExceededLimit::Time) => {
+                match next_time_factor(time_factor, clock.elapsed(), stopwatch.elapsed()) {
+                    Some(larger) => time_factor = larger,
+                    None => return result,
+                }
+            }
         }
     }
 }
 
 /// How much more patience a run needs that was stopped by its time limit; `None` if it computed for long enough.
-fn more_patience(patience: u32, computed: Duration, took: Duration) -> Option<u32> {
-    let slowdown = took.as_secs_f64() / computed.as_secs_f64().max(0.001);
+fn next_time_factor(time_factor: u32, cpu_time: Duration, wall_time: Duration) -> Option<u32> {
+    let slowdown = wall_time.as_secs_f64() / cpu_time.as_secs_f64().max(0.001);
     // On a free core, too, a run waits a little.
-    let is_fair = slowdown <= 1.1 * f64::from(patience);
-    (!is_fair && patience < PATIENCE_MAX).then(|| (slowdown.ceil() as u32 + 1).min(PATIENCE_MAX))
+    let had_enough_time = slowdown <= 1.1 * f64::from(time_factor);
+    (!had_enough_time && time_factor < TIME_FACTOR_MAX)
+        .then(|| (slowdown.ceil() as u32 + 1).min(TIME_FACTOR_MAX))
 }
 
 /// Judges while no other run does, with the memory that a run has on the page. `None` if there are no others.
-fn alone<T>(judge: impl FnOnce() -> T) -> Option<T> {
-    let _nobody = SIDE_BY_SIDE.write();
+fn run_exclusively<T>(judge: impl FnOnce() -> T) -> Option<T> {
+    let _exclusive = MEMORY_LOCK.write();
     let runs = python::set_parallel_runs(1);
-    let judged = (runs > 1).then(judge);
+    let result = (runs > 1).then(judge);
     python::set_parallel_runs(runs);
-    judged
+    result
 }
 
-fn our_bug(panic: &Box<dyn std::any::Any + Send>) -> Diagnostic {
+fn panic_diagnostic(panic: &Box<dyn std::any::Any + Send>) -> Diagnostic {
     let text = panic.downcast_ref::<String>().map(String::as_str);
     let text = text.or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("no message");
     Diagnostic {
@@ -159,26 +163,30 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_run_that_waited_for_a_core_is_judged_again_with_more_time() {
+    fn a_run_that_waited_for_a_core_is_retried_with_more_time() {
         let ms = |ms| Duration::from_millis(ms);
-        assert_eq!(more_patience(1, ms(2_900), ms(3_000)), None, "it computed all the time");
-        assert_eq!(more_patience(1, ms(1_000), ms(3_000)), Some(4));
-        assert_eq!(more_patience(4, ms(4_000), ms(12_000)), None, "it had three times as long, and one more");
-        assert_eq!(more_patience(1, ms(1), ms(3_000)), Some(PATIENCE_MAX));
-        assert_eq!(more_patience(PATIENCE_MAX, ms(1), ms(3_000)), None);
-        let judged = fairly(|patience| {
+        assert_eq!(next_time_factor(1, ms(2_900), ms(3_000)), None, "it computed all the time");
+        assert_eq!(next_time_factor(1, ms(1_000), ms(3_000)), Some(4));
+        assert_eq!(
+            next_time_factor(4, ms(4_000), ms(12_000)),
+            None,
+            "it had three times as long, and one more"
+        );
+        assert_eq!(next_time_factor(1, ms(1), ms(3_000)), Some(TIME_FACTOR_MAX));
+        assert_eq!(next_time_factor(TIME_FACTOR_MAX, ms(1), ms(3_000)), None);
+        let result = retry_on_contention(|time_factor| {
             std::thread::sleep(ms(50));
-            (patience, (patience == 1).then_some(ExceededLimit::Time))
+            (time_factor, (time_factor == 1).then_some(ExceededLimit::Time))
         });
-        assert!(judged > 1);
+        assert!(result > 1);
     }
 
     #[test]
-    fn a_run_without_memory_is_judged_again_while_no_other_runs() {
+    fn a_run_that_ran_out_of_memory_is_retried_exclusively() {
         let running = AtomicUsize::new(0);
-        let beside = in_parallel(&[true, false, false, false], |is_large| {
+        let concurrent_runs = in_parallel(&[true, false, false, false], |is_large| {
             let attempts = AtomicUsize::new(0);
-            fairly(|_| {
+            retry_on_contention(|_| {
                 let is_first = attempts.fetch_add(1, Ordering::Relaxed) == 0;
                 let others = running.fetch_add(1, Ordering::SeqCst);
                 std::thread::sleep(Duration::from_millis(50));
@@ -186,7 +194,7 @@ mod tests {
                 (others, (*is_large && is_first).then_some(ExceededLimit::Memory))
             })
         });
-        assert_eq!(beside[0], 0);
+        assert_eq!(concurrent_runs[0], 0);
     }
 
     #[test]
@@ -196,13 +204,13 @@ mod tests {
     }
 
     #[test]
-    fn judge_and_course_call_the_check_of_every_scenario_the_same() {
+    fn judge_and_tracks_use_the_same_name_for_the_activity_check() {
         assert_eq!(judge::ACTIVITY, tracks::ACTIVITY);
     }
 
     #[test]
-    fn a_panic_is_told_as_ours() {
-        let diagnostics = guarded::<()>(|| panic!("the queue is empty")).unwrap_err();
+    fn a_panic_is_reported_as_a_bug_in_netsplit() {
+        let diagnostics = run_guarded::<()>(|| panic!("the queue is empty")).unwrap_err();
         assert_eq!(
             (diagnostics[0].origin, diagnostics[0].message.as_str()),
             (Origin::Playground, "a bug of the playground: the queue is empty")

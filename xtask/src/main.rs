@@ -2,7 +2,7 @@
 //! rightly.
 
 use std::process::ExitCode;
-use xtask::arguments::{Command, USAGE, parse};
+use xtask::arguments::{DevCommand, USAGE, parse};
 use xtask::{bench, digests, mutate, new, pack, run, tidy, verify};
 
 /// Counts what is allocated, so that a program that takes memory without end is stopped and told.
@@ -20,7 +20,7 @@ fn main() -> ExitCode {
             return ExitCode::from(2);
         }
     };
-    match carry_out(&command) {
+    match execute(&command) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::from(1),
         Err(message) => {
@@ -31,19 +31,19 @@ fn main() -> ExitCode {
 }
 
 /// Whether all was well; `Err` when the command could not even begin.
-fn carry_out(command: &Command) -> Result<bool, String> {
+fn execute(command: &DevCommand) -> Result<bool, String> {
     match command {
-        Command::Help => {
+        DevCommand::Help => {
             println!("{USAGE}");
             Ok(true)
         }
-        Command::Verify(options) => verify::command(options),
-        Command::Run(options) => run::command(options),
-        Command::Mutate(options) => mutate::command(options),
-        Command::Pack { root, into } => pack::command(root, into),
-        Command::Digests { root, count, json } => digests::command(root, *count, *json),
-        Command::New { root, id } => new::command(root, id),
-        Command::Tidy { root } => tidy::command(root),
-        Command::Bench { json } => bench::command(json.as_deref()),
+        DevCommand::Verify(options) => verify::command(options),
+        DevCommand::Run(options) => run::command(options),
+        DevCommand::Mutate(options) => mutate::command(options),
+        DevCommand::Pack { root, output_folder } => pack::command(root, output_folder),
+        DevCommand::Digests { root, count, json } => digests::command(root, *count, *json),
+        DevCommand::New { root, id } => new::command(root, id),
+        DevCommand::Tidy { root } => tidy::command(root),
+        DevCommand::Bench { json } => bench::command(json.as_deref()),
     }
 }

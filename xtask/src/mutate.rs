@@ -33,7 +33,7 @@ pub struct MutateOptions {
     /// The folder of the course.
     pub root: PathBuf,
     /// A track or a task.
-    pub only: String,
+    pub filter: String,
 }
 
 /// What a mutant did in the scenarios.
@@ -42,7 +42,7 @@ enum MutantOutcome {
     /// It failed.
     Caught,
     /// It did the same as the solution.
-    Same,
+    SameTraces,
     /// It did something else, and passed.
     Survived,
 }
@@ -52,122 +52,130 @@ enum MutantOutcome {
 /// # Errors
 /// If there is no such task, or its scenarios can't be loaded.
 pub fn command(options: &MutateOptions) -> Result<bool, String> {
-    let survey = files::survey(&options.root)?;
-    let prefix = format!("{}/", options.only);
-    let tasks = survey.tracks.iter().flat_map(|track| &track.tasks);
+    let scan = files::scan_course(&options.root)?;
+    let prefix = format!("{}/", options.filter);
+    let tasks = scan.tracks.iter().flat_map(|track| &track.tasks);
     let tasks: Vec<&Task> =
-        tasks.filter(|task| task.id == options.only || task.id.starts_with(&prefix)).collect();
+        tasks.filter(|task| task.id == options.filter || task.id.starts_with(&prefix)).collect();
     if tasks.is_empty() {
-        return Err(format!("There is no track or task called {:?}.", options.only));
+        return Err(format!("There is no track or task called {:?}.", options.filter));
     }
     let heading = ["task", "mutants", "same as solution", "caught", "allowed", "survived", "caught %"];
     let mut rows = vec![heading.map(str::to_owned).to_vec()];
-    let mut all_is_well = true;
+    let mut all_passed = true;
     for task in tasks {
-        let (row, is_well) = of_task(&options.root, task)?;
+        let (row, passed) = test_task(&options.root, task)?;
         rows.push(row);
-        all_is_well &= is_well;
+        all_passed &= passed;
     }
     print!("{}", table(&rows));
-    Ok(all_is_well)
+    Ok(all_passed)
 }
 
-fn of_task(root: &Path, task: &Task) -> Result<(Vec<String>, bool), String> {
-    let explained = explained(root, task)?;
+fn test_task(root: &Path, task: &Task) -> Result<(Vec<String>, bool), String> {
+    let explanations = read_explanations(root, task)?;
     let spec = task.spec();
-    let runs = runs(&spec)?;
-    let solution: Vec<Option<Digest>> =
-        in_parallel(&runs, |(scenario, seed)| digest(&spec, &task.solution, scenario, *seed).ok());
-    let all = mutants_of(task);
-    let outcomes = in_parallel(&all, |mutant| run_mutant(&spec, mutant, &runs, &solution));
-    let count = |outcome| outcomes.iter().filter(|one| **one == outcome).count();
-    let survivors = || all.iter().zip(&outcomes).filter(|(_, outcome)| **outcome == MutantOutcome::Survived);
-    let open: Vec<_> =
-        survivors().map(|(mutant, _)| mutant).filter(|one| !explained.contains_key(&place(one))).collect();
-    for mutant in &open {
+    let runs = scenario_seeds(&spec)?;
+    let solution_digests: Vec<Option<Digest>> =
+        in_parallel(&runs, |(scenario, seed)| passing_digest(&spec, &task.solution, scenario, *seed).ok());
+    let task_mutants = mutants_of(task);
+    let outcomes = in_parallel(&task_mutants, |mutant| run_mutant(&spec, mutant, &runs, &solution_digests));
+    let count = |outcome| outcomes.iter().filter(|other| **other == outcome).count();
+    let survivors =
+        || task_mutants.iter().zip(&outcomes).filter(|(_, outcome)| **outcome == MutantOutcome::Survived);
+    let unexplained: Vec<_> = survivors()
+        .map(|(mutant, _)| mutant)
+        .filter(|mutant| !explanations.contains_key(&mutant_key(mutant)))
+        .collect();
+    for mutant in &unexplained {
         println!(
             "{}: no scenario notices this change of line {}: \"{}\"",
             task.id,
             mutant.line,
-            place(mutant)
+            mutant_key(mutant)
         );
     }
-    for place in stale(&explained, survivors().map(|(mutant, _)| mutant)) {
+    for key in stale_keys(&explanations, survivors().map(|(mutant, _)| mutant)) {
         println!(
-            "{}: {MUTANTS_FILE} explains a mutant that doesn't survive. Remove the line of \"{place}\".",
+            "{}: {MUTANTS_FILE} explains a mutant that doesn't survive. Remove the line of \"{key}\".",
             task.id
         );
     }
-    let equivalent = survivors()
-        .filter(|(mutant, _)| explained.get(&place(mutant)).is_some_and(|why| why.starts_with(EQUIVALENT)));
+    let equivalent = survivors().filter(|(mutant, _)| {
+        explanations.get(&mutant_key(mutant)).is_some_and(|explanation| explanation.starts_with(EQUIVALENT))
+    });
     let (caught, equivalent) = (count(MutantOutcome::Caught), equivalent.count());
     let survived = count(MutantOutcome::Survived) - equivalent;
     let percent = 100 * caught / (caught + survived).max(1);
     let row = [
         task.id.clone(),
-        all.len().to_string(),
-        (count(MutantOutcome::Same) + equivalent).to_string(),
+        task_mutants.len().to_string(),
+        (count(MutantOutcome::SameTraces) + equivalent).to_string(),
         caught.to_string(),
-        (survived - open.len()).to_string(),
-        open.len().to_string(),
+        (survived - unexplained.len()).to_string(),
+        unexplained.len().to_string(),
         percent.to_string(),
     ];
-    Ok((row.to_vec(), open.is_empty() && percent >= CAUGHT_PERCENT_MIN))
+    Ok((row.to_vec(), unexplained.is_empty() && percent >= CAUGHT_PERCENT_MIN))
 }
 
 /// The explanations of the task's `mutants.toml`, by place.
-fn explained(root: &Path, task: &Task) -> Result<IndexMap<String, String>, String> {
+fn read_explanations(root: &Path, task: &Task) -> Result<IndexMap<String, String>, String> {
     let path = root.join(&task.id).join(MUTANTS_FILE);
     if !path.is_file() {
         return Ok(IndexMap::new());
     }
-    let read: IndexMap<String, String> = toml::from_str(&files::read(&path)?)
-        .map_err(|why| format!("{}: {}", path.display(), why.message()))?;
-    let odd = read.iter().find(|(_, why)| !why.starts_with(EQUIVALENT) && !why.starts_with(ALLOWED));
-    match odd {
-        Some((place, _)) => Err(format!(
-            "{}: the explanation of \"{place}\" must begin with {EQUIVALENT:?} or {ALLOWED:?}.",
+    let explanations: IndexMap<String, String> = toml::from_str(&files::read(&path)?)
+        .map_err(|error| format!("{}: {}", path.display(), error.message()))?;
+    let invalid = explanations
+        .iter()
+        .find(|(_, explanation)| !explanation.starts_with(EQUIVALENT) && !explanation.starts_with(ALLOWED));
+    match invalid {
+        Some((key, _)) => Err(format!(
+            "{}: the explanation of \"{key}\" must begin with {EQUIVALENT:?} or {ALLOWED:?}.",
             path.display()
         )),
-        None => Ok(read),
+        None => Ok(explanations),
     }
 }
 
 /// The places that are explained although no mutant survives there.
-fn stale<'a>(
-    explained: &IndexMap<String, String>,
+fn stale_keys<'a>(
+    explanations: &IndexMap<String, String>,
     survivors: impl Iterator<Item = &'a Mutant>,
 ) -> Vec<String> {
-    let living: Vec<String> = survivors.map(place).collect();
-    explained.keys().filter(|place| !living.contains(place)).cloned().collect()
+    let surviving_keys: Vec<String> = survivors.map(mutant_key).collect();
+    explanations.keys().filter(|key| !surviving_keys.contains(key)).cloned().collect()
 }
 
 /// The name of a mutant: its function and its change.
-fn place(mutant: &Mutant) -> String {
-    let one_line: Vec<&str> = mutant.description.split_whitespace().collect();
-    format!("{}: {}", mutant.function, one_line.join(" "))
+fn mutant_key(mutant: &Mutant) -> String {
+    let words: Vec<&str> = mutant.description.split_whitespace().collect();
+    format!("{}: {}", mutant.function, words.join(" "))
 }
 
 /// The mutants of what the learner writes: the steps, and functions that only the solution has.
 fn mutants_of(task: &Task) -> Vec<Mutant> {
-    let scaffold = function_names(&task.starter).unwrap_or_default();
-    let written = function_names(&task.solution).unwrap_or_default();
-    let is_learners = |name: &&str| {
-        task.functions.iter().any(|function| function == name) || !scaffold.iter().any(|own| own == name)
+    let starter_functions = function_names(&task.starter).unwrap_or_default();
+    let solution_functions = function_names(&task.solution).unwrap_or_default();
+    let is_learner_function = |name: &&str| {
+        task.functions.iter().any(|function| function == name)
+            || !starter_functions.iter().any(|function| function == name)
     };
-    let learners: Vec<&str> = written.iter().map(String::as_str).filter(is_learners).collect();
-    mutants(&task.solution, &learners)
+    let learner_functions: Vec<&str> =
+        solution_functions.iter().map(String::as_str).filter(is_learner_function).collect();
+    mutants(&task.solution, &learner_functions)
 }
 
-fn runs(spec: &TaskSpec) -> Result<Vec<(String, u64)>, String> {
+fn scenario_seeds(spec: &TaskSpec) -> Result<Vec<(String, u64)>, String> {
     let scenarios =
-        list(spec).map_err(|why| why.first().map(|why| why.message.clone()).unwrap_or_default())?;
-    let each = |seed| scenarios.iter().map(move |scenario| (scenario.name.clone(), seed));
-    Ok((1..=SEEDS).flat_map(each).collect())
+        list(spec).map_err(|error| error.first().map(|error| error.message.clone()).unwrap_or_default())?;
+    let with_seed = |seed| scenarios.iter().map(move |scenario| (scenario.name.clone(), seed));
+    Ok((1..=SEEDS).flat_map(with_seed).collect())
 }
 
 /// The digest of a run that passed.
-fn digest(spec: &TaskSpec, program: &str, scenario: &str, seed: u64) -> Result<Digest, ()> {
+fn passing_digest(spec: &TaskSpec, program: &str, scenario: &str, seed: u64) -> Result<Digest, ()> {
     let report = run(spec, program, scenario, seed).map_err(|_| ())?;
     if report.passed() { Ok(report.digest) } else { Err(()) }
 }
@@ -176,13 +184,13 @@ fn run_mutant(
     spec: &TaskSpec,
     mutant: &Mutant,
     runs: &[(String, u64)],
-    solution: &[Option<Digest>],
+    solution_digests: &[Option<Digest>],
 ) -> MutantOutcome {
-    let mut outcome = MutantOutcome::Same;
-    for ((scenario, seed), right) in runs.iter().zip(solution) {
-        match digest(spec, &mutant.source, scenario, *seed) {
+    let mut outcome = MutantOutcome::SameTraces;
+    for ((scenario, seed), expected) in runs.iter().zip(solution_digests) {
+        match passing_digest(spec, &mutant.source, scenario, *seed) {
             Err(()) => return MutantOutcome::Caught,
-            Ok(digest) if Some(digest) != *right => outcome = MutantOutcome::Survived,
+            Ok(digest) if Some(digest) != *expected => outcome = MutantOutcome::Survived,
             Ok(_) => {}
         }
     }
@@ -193,19 +201,25 @@ fn run_mutant(
 mod tests {
     use super::*;
 
-    fn mutant(function: &str, what: &str) -> Mutant {
-        Mutant { line: 1, function: function.to_owned(), description: what.to_owned(), source: String::new() }
+    fn mutant(function: &str, description: &str) -> Mutant {
+        Mutant {
+            line: 1,
+            function: function.to_owned(),
+            description: description.to_owned(),
+            source: String::new(),
+        }
     }
 
     #[test]
-    fn a_place_is_one_line() {
-        assert_eq!(place(&mutant("call", "without `send(\n    a,\n)`")), "call: without `send( a, )`");
+    fn a_mutant_key_is_one_line() {
+        assert_eq!(mutant_key(&mutant("call", "without `send(\n    a,\n)`")), "call: without `send( a, )`");
     }
 
     #[test]
-    fn what_is_explained_and_does_not_survive_is_named() {
-        let explained = [("call: a", ""), ("call: b", "")].map(|(key, why)| (key.to_owned(), why.to_owned()));
-        let explained = IndexMap::from(explained);
-        assert_eq!(stale(&explained, [mutant("call", "a")].iter()), ["call: b"]);
+    fn an_explanation_without_a_surviving_mutant_is_stale() {
+        let explanations = [("call: a", ""), ("call: b", "")]
+            .map(|(key, explanation)| (key.to_owned(), explanation.to_owned()));
+        let explanations = IndexMap::from(explanations);
+        assert_eq!(stale_keys(&explanations, [mutant("call", "a")].iter()), ["call: b"]);
     }
 }

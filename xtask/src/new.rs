@@ -97,13 +97,14 @@ pub fn command(root: &Path, id: &str) -> Result<bool, String> {
     if folder.exists() {
         return Err(format!("{} exists already. Choose another name.", folder.display()));
     }
-    let list = root.join(track).join("track.toml");
-    let listed = listed(&files::read(&list)?, task)
-        .ok_or_else(|| format!("{} has no list `tasks = [...]`. Add one and try again.", list.display()))?;
+    let track_file = root.join(track).join("track.toml");
+    let updated = append_task(&files::read(&track_file)?, task).ok_or_else(|| {
+        format!("{} has no list `tasks = [...]`. Add one and try again.", track_file.display())
+    })?;
     for (name, text) in files_of_task(task) {
         files::write(&folder.join(name), text)?;
     }
-    files::write(&list, listed)?;
+    files::write(&track_file, updated)?;
     println!("Created {}. Replace every {PLACEHOLDER:?}, then run ./dev verify {id}", folder.display());
     Ok(true)
 }
@@ -131,13 +132,13 @@ fn mistake(line: &str) -> String {
 }
 
 /// The text of `track.toml` with the task at the end of its list.
-fn listed(text: &str, task: &str) -> Option<String> {
+fn append_task(text: &str, task: &str) -> Option<String> {
     let start = text.lines().position(|line| line.starts_with("tasks") && line.contains('['))?;
     let from: usize = text.split_inclusive('\n').take(start).map(str::len).sum();
     let end = from + text[from..].find(']')?;
     let items = text[from..end].trim_end();
     let comma = if items.ends_with(['[', ',']) { "" } else { "," };
-    let gap = if items.contains('\n') {
+    let separator = if items.contains('\n') {
         "\n    "
     } else if items.ends_with('[') {
         ""
@@ -145,23 +146,23 @@ fn listed(text: &str, task: &str) -> Option<String> {
         " "
     };
     let close = if items.contains('\n') { ",\n" } else { "" };
-    Some(format!("{}{items}{comma}{gap}\"{task}\"{close}{}", &text[..from], &text[end..]))
+    Some(format!("{}{items}{comma}{separator}\"{task}\"{close}{}", &text[..from], &text[end..]))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::listed;
+    use super::append_task;
 
     #[test]
-    fn a_task_is_added_behind_the_others_however_the_list_is_written() {
+    fn a_task_is_appended_to_a_list_of_any_layout() {
         let cases = [
             ("tasks = []\n", "tasks = [\"x\"]\n"),
             ("a = 1\ntasks = [\"a\"]\nb = []\n", "a = 1\ntasks = [\"a\", \"x\"]\nb = []\n"),
             ("tasks = [\n    \"a\",\n]\n", "tasks = [\n    \"a\",\n    \"x\",\n]\n"),
         ];
         for (before, after) in cases {
-            assert_eq!(listed(before, "x").as_deref(), Some(after));
+            assert_eq!(append_task(before, "x").as_deref(), Some(after));
         }
-        assert_eq!(listed("title = \"x\"\n", "x"), None);
+        assert_eq!(append_task("title = \"x\"\n", "x"), None);
     }
 }

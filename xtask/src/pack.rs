@@ -11,30 +11,30 @@ use tracks::{Course, INDEX_NAME, Track, encode, pack_name};
 ///
 /// # Errors
 /// When there is no course, or the folder cannot be written.
-pub fn command(root: &Path, into: &Path) -> Result<bool, String> {
-    let survey = files::survey(root)?;
-    for error in &survey.errors {
+pub fn command(root: &Path, output_folder: &Path) -> Result<bool, String> {
+    let scan = files::scan_course(root)?;
+    for error in &scan.errors {
         eprintln!("{error}");
     }
-    let course = Course { tracks: survey.tracks.iter().map(|track| track.card.clone()).collect() };
-    let mut bytes = write(into, INDEX_NAME, &encode(&course))?;
-    for track in survey.tracks {
+    let course = Course { tracks: scan.tracks.iter().map(|track| track.card.clone()).collect() };
+    let mut bytes = write(output_folder, INDEX_NAME, &encode(&course))?;
+    for track in scan.tracks {
         let name = pack_name(&track.card.slug);
-        bytes += write(into, &name, &encode(&for_the_page(track)))?;
+        bytes += write(output_folder, &name, &encode(&without_mistake_programs(track)))?;
     }
     println!("packed {} tracks, {bytes} bytes", course.tracks.len());
     Ok(true)
 }
 
 /// A track without what the page has no use for: of wrong programs it shows the sentence, and never the program.
-fn for_the_page(mut track: Track) -> Track {
+fn without_mistake_programs(mut track: Track) -> Track {
     for mistake in track.tasks.iter_mut().flat_map(|task| &mut task.mistakes) {
         mistake.program.clear();
     }
     track
 }
 
-fn write(into: &Path, name: &str, bytes: &[u8]) -> Result<usize, String> {
-    files::write(&into.join(name), bytes)?;
+fn write(output_folder: &Path, name: &str, bytes: &[u8]) -> Result<usize, String> {
+    files::write(&output_folder.join(name), bytes)?;
     Ok(bytes.len())
 }

@@ -8,14 +8,14 @@ use trace::{
 };
 
 /// The most events that are printed for one check.
-const WITNESS_MAX: usize = 12;
+const WITNESS_EVENTS_MAX: usize = 12;
 
 /// A whole report.
 #[must_use]
 pub fn format_report(report: &ScenarioReport) -> String {
     let mut out = String::new();
     let _ = writeln!(out, "{}: {}", report.scenario, report.title);
-    let _ = writeln!(out, "  seed {}, {}", report.seed, statistics(&report.statistics));
+    let _ = writeln!(out, "  seed {}, {}", report.seed, format_statistics(&report.statistics));
     for check in &report.checks {
         write_check(&mut out, &report.trace, check);
     }
@@ -26,8 +26,8 @@ pub fn format_report(report: &ScenarioReport) -> String {
     out
 }
 
-fn statistics(numbers: &Statistics) -> String {
-    let Statistics { duration, events, sent, delivered, dropped, operations, succeeded } = numbers;
+fn format_statistics(statistics: &Statistics) -> String {
+    let Statistics { duration, events, sent, delivered, dropped, operations, succeeded } = statistics;
     format!(
         "{duration} simulated, {events} events, {sent} messages sent, {delivered} delivered, {dropped} dropped, \
          {succeeded} of {operations} operations succeeded"
@@ -40,16 +40,16 @@ fn write_check(out: &mut String, trace: &Trace, check: &CheckReport) {
         Outcome::Pass => {
             let _ = writeln!(out, "  pass  {name}");
         }
-        Outcome::Unknown { reason: why } => {
-            let _ = writeln!(out, "  ?     {name}: undecided: {why}");
+        Outcome::Unknown { reason } => {
+            let _ = writeln!(out, "  ?     {name}: undecided: {reason}");
         }
         Outcome::Fail { witness, reason } => {
             let _ = writeln!(out, "  FAIL  {name}: {reason}");
-            for event in witness.iter().take(WITNESS_MAX) {
+            for event in witness.iter().take(WITNESS_EVENTS_MAX) {
                 let _ = writeln!(out, "          {}", event_line(trace, *event));
             }
-            if witness.len() > WITNESS_MAX {
-                let _ = writeln!(out, "          and {} more", witness.len() - WITNESS_MAX);
+            if witness.len() > WITNESS_EVENTS_MAX {
+                let _ = writeln!(out, "          and {} more", witness.len() - WITNESS_EVENTS_MAX);
             }
         }
     }
@@ -57,15 +57,15 @@ fn write_check(out: &mut String, trace: &Trace, check: &CheckReport) {
 
 /// A diagnostic with its frames; names of processes come from the trace.
 pub fn write_diagnostic(out: &mut String, diagnostic: &Diagnostic, trace: Option<&Trace>) {
-    let word = match diagnostic.severity {
+    let severity = match diagnostic.severity {
         Severity::Note => "note",
         Severity::Error => "error",
         Severity::Fatal => "fatal",
     };
     let process = diagnostic.process.zip(trace).and_then(|(id, trace)| trace.processes.get(id.index()));
-    let who = process.map(|info| format!(" in {}", info.name)).unwrap_or_default();
+    let in_process = process.map(|info| format!(" in {}", info.name)).unwrap_or_default();
     let times = if diagnostic.count > 1 { format!(", {} times", diagnostic.count) } else { String::new() };
-    let _ = writeln!(out, "  {word}{who}{times}: {}", diagnostic.message);
+    let _ = writeln!(out, "  {severity}{in_process}{times}: {}", diagnostic.message);
     for frame in &diagnostic.frames {
         let _ = writeln!(out, "          {}", frame_line(diagnostic.origin, frame));
     }
@@ -101,17 +101,17 @@ pub fn transcript(trace: &Trace) -> String {
 
 /// Why a run failed, on one line.
 #[must_use]
-pub fn why_failed(report: &ScenarioReport) -> String {
+pub fn failure_reason(report: &ScenarioReport) -> String {
     let describe_check = |check: &CheckReport| match &check.outcome {
         Outcome::Pass => None,
         Outcome::Fail { reason, .. } => Some(format!("{}: {reason}", check.name)),
-        Outcome::Unknown { reason: why } => Some(format!("{} is undecided: {why}", check.name)),
+        Outcome::Unknown { reason } => Some(format!("{} is undecided: {reason}", check.name)),
     };
     let fatal = report.diagnostics.iter().find(|diagnostic| diagnostic.severity == Severity::Fatal);
     let fatal = fatal.map(diagnostic_line);
     // A fatal error is also why some checks are undecided, so it comes first.
-    let failed = |check: &&CheckReport| matches!(check.outcome, Outcome::Fail { .. });
-    let first_failed = report.checks.iter().find(failed).and_then(describe_check);
+    let has_failed = |check: &&CheckReport| matches!(check.outcome, Outcome::Fail { .. });
+    let first_failed = report.checks.iter().find(has_failed).and_then(describe_check);
     first_failed
         .or(fatal)
         .or_else(|| report.checks.iter().find_map(describe_check))
@@ -172,7 +172,7 @@ mod tests {
     #[test]
     fn a_report_has_messages_events_and_lines() {
         let text = format_report(&report());
-        let wanted = "calm: Nothing goes wrong
+        let expected = "calm: Nothing goes wrong
   seed 7, 0 ms simulated, 0 events, 0 messages sent, 0 delivered, 0 dropped, 0 of 0 operations succeeded
   ?     activity: undecided: never asked
   FAIL  echoed: got 5
@@ -182,11 +182,11 @@ mod tests {
           program line 3 in f: x[0]
           Look at the length first.
 ";
-        assert!(text.starts_with(wanted), "{text}");
+        assert!(text.starts_with(expected), "{text}");
     }
 
     #[test]
-    fn a_check_that_failed_is_the_reason_before_one_that_is_undecided() {
-        assert_eq!(why_failed(&report()), "echoed: got 5");
+    fn a_failed_check_takes_priority_over_an_undecided_one() {
+        assert_eq!(failure_reason(&report()), "echoed: got 5");
     }
 }

@@ -31,8 +31,8 @@ pub struct RunOptions {
 /// # Errors
 /// If there is no such task, program or scenario.
 pub fn command(options: &RunOptions) -> Result<bool, String> {
-    let survey = files::survey(&options.root)?;
-    let task = files::task(&survey, &options.task)?;
+    let scan = files::scan_course(&options.root)?;
+    let task = files::find_task(&scan, &options.task)?;
     // A mistake holds only what differs from the solution.
     let is_mistake = options.program.parent().is_some_and(|folder| folder.ends_with("mistakes"));
     let spec = if is_mistake { task.spec_for_mistakes() } else { task.spec() };
@@ -40,14 +40,14 @@ pub fn command(options: &RunOptions) -> Result<bool, String> {
     if let Some(file) = &options.replay {
         return replay_run(&spec, &program, file, options.trace);
     }
-    let (spec, scenarios) = chosen(spec, options.scenario.as_deref())?;
+    let (spec, scenarios) = select_scenarios(spec, options.scenario.as_deref())?;
     if let Some(file) = &options.record {
         return match scenarios.as_slice() {
-            [only] => record_run(&spec, &program, &only.name, options, file),
+            [scenario] => record_run(&spec, &program, &scenario.name, options, file),
             _ => Err("--record keeps the choices of one run. Name its scenario with --scenario.".to_owned()),
         };
     }
-    let passed = alone(|| judge_all(&spec, &program, &scenarios, options));
+    let passed = on_judge_thread(|| run_scenarios(&spec, &program, &scenarios, options));
     println!("{} passed, {} failed", passed, scenarios.len() - passed);
     Ok(passed == scenarios.len())
 }
@@ -59,8 +59,8 @@ fn record_run(
     options: &RunOptions,
     file: &Path,
 ) -> Result<bool, String> {
-    let (report, recorded) = alone(|| judging::record(spec, program, scenario, options.seed))
-        .map_err(|why| format_diagnostics(&why))?;
+    let (report, recorded) = on_judge_thread(|| judging::record(spec, program, scenario, options.seed))
+        .map_err(|errors| format_diagnostics(&errors))?;
     files::write(file, recorded.to_json())?;
     println!("{}", format_run(&report, options.trace));
     println!(
@@ -83,13 +83,13 @@ fn replay_run(spec: &TaskSpec, program: &str, file: &Path, trace: bool) -> Resul
     }
     let spec =
         if recorded.sources.is_none() { release1::spec(spec) } else { None }.unwrap_or_else(|| spec.clone());
-    let report =
-        alone(|| judging::replay(&spec, program, &recorded)).map_err(|why| format_diagnostics(&why))?;
+    let report = on_judge_thread(|| judging::replay(&spec, program, &recorded))
+        .map_err(|errors| format_diagnostics(&errors))?;
     println!("{}", format_run(&report, trace));
-    let same = report.digest.to_string() == recorded.trace;
+    let is_identical = report.digest.to_string() == recorded.trace;
     println!(
         "{}",
-        if same {
+        if is_identical {
             "This run is the same as the recorded one."
         } else {
             "This run differs from the recorded one: the program or the simulator has changed."
@@ -104,46 +104,47 @@ fn format_run(report: &ScenarioReport, trace: bool) -> String {
 }
 
 /// Does one job on a thread with the stack that programs need.
-fn alone<T: Send>(work: impl Fn() -> T + Sync) -> T {
-    let done = judging::in_parallel(&[()], |()| work());
-    done.into_iter().next().expect("one job gives one result")
+fn on_judge_thread<T: Send>(work: impl Fn() -> T + Sync) -> T {
+    let results = judging::in_parallel(&[()], |()| work());
+    results.into_iter().next().expect("one job gives one result")
 }
 
 /// The scenarios to run with the task that they belong to: that of the first release for one that has gone since.
-fn chosen(spec: TaskSpec, only: Option<&str>) -> Result<(TaskSpec, Vec<ScenarioInfo>), String> {
-    let scenarios = list(&spec)?;
-    let Some(only) = only else { return Ok((spec, scenarios)) };
+fn select_scenarios(spec: TaskSpec, name: Option<&str>) -> Result<(TaskSpec, Vec<ScenarioInfo>), String> {
+    let scenarios = list_scenarios(&spec)?;
+    let Some(name) = name else { return Ok((spec, scenarios)) };
     let names: Vec<String> = scenarios.iter().map(|scenario| scenario.name.clone()).collect();
-    let named = |scenarios: Vec<ScenarioInfo>| {
-        scenarios.into_iter().find(|scenario| scenario.name == only).map(|scenario| vec![scenario])
+    let find_by_name = |scenarios: Vec<ScenarioInfo>| {
+        scenarios.into_iter().find(|scenario| scenario.name == name).map(|scenario| vec![scenario])
     };
-    if let Some(found) = named(scenarios) {
+    if let Some(found) = find_by_name(scenarios) {
         return Ok((spec, found));
     }
-    if let Some(old) = release1::spec(&spec)
-        && let Some(found) = named(list(&old)?)
+    if let Some(old_spec) = release1::spec(&spec)
+        && let Some(found) = find_by_name(list_scenarios(&old_spec)?)
     {
-        println!("{only} is a scenario of the first release; the task now has {}", names.join(", "));
-        return Ok((old, found));
+        println!("{name} is a scenario of the first release; the task now has {}", names.join(", "));
+        return Ok((old_spec, found));
     }
-    Err(format!("There is no scenario called {only:?}. The scenarios are {}.", names.join(", ")))
+    Err(format!("There is no scenario called {name:?}. The scenarios are {}.", names.join(", ")))
 }
 
-fn list(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, String> {
-    judging::list(spec).map_err(|why| format!("scenarios.py can't be loaded:\n{}", format_diagnostics(&why)))
+fn list_scenarios(spec: &TaskSpec) -> Result<Vec<ScenarioInfo>, String> {
+    judging::list(spec)
+        .map_err(|errors| format!("scenarios.py can't be loaded:\n{}", format_diagnostics(&errors)))
 }
 
 /// Runs the program in each scenario, and tells how many it passed.
-fn judge_all(spec: &TaskSpec, program: &str, scenarios: &[ScenarioInfo], options: &RunOptions) -> usize {
+fn run_scenarios(spec: &TaskSpec, program: &str, scenarios: &[ScenarioInfo], options: &RunOptions) -> usize {
     let mut passed = 0;
     for scenario in scenarios {
         match judging::run(spec, program, &scenario.name, options.seed) {
-            Ok(judged) => {
-                println!("{}", format_run(&judged, options.trace));
-                passed += usize::from(judged.passed());
+            Ok(report) => {
+                println!("{}", format_run(&report, options.trace));
+                passed += usize::from(report.passed());
             }
-            Err(why) => {
-                println!("The program can't be run in {}:\n{}", scenario.name, format_diagnostics(&why));
+            Err(errors) => {
+                println!("The program can't be run in {}:\n{}", scenario.name, format_diagnostics(&errors));
                 return passed;
             }
         }

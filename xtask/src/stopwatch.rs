@@ -55,7 +55,7 @@ fn thread_time() -> Duration {
 
 /// A duration as a person reads it: `1.2 s`, `340 ms`.
 #[must_use]
-pub fn words(duration: Duration) -> String {
+pub fn format_duration(duration: Duration) -> String {
     if duration.as_millis() < 1_000 {
         format!("{} ms", duration.as_millis())
     } else {
@@ -69,9 +69,9 @@ mod tests {
 
     #[test]
     fn waiting_costs_no_cpu_time() {
-        let (clock, watch) = (CpuClock::start(), Stopwatch::start());
+        let (clock, stopwatch) = (CpuClock::start(), Stopwatch::start());
         std::thread::sleep(Duration::from_millis(200));
-        assert!(watch.elapsed() >= Duration::from_millis(200));
+        assert!(stopwatch.elapsed() >= Duration::from_millis(200));
         assert!(clock.elapsed() < Duration::from_millis(100), "{:?}", clock.elapsed());
     }
 }

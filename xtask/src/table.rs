@@ -26,7 +26,7 @@ mod tests {
     use super::table;
 
     #[test]
-    fn the_first_column_leans_left_and_the_others_right() {
+    fn the_first_column_is_left_aligned_and_the_others_are_right_aligned() {
         let rows = [["task", "runs"], ["a/b", "100"]].map(|row| row.map(str::to_owned).to_vec());
         assert_eq!(table(&rows), "task  runs\na/b    100\n");
     }

@@ -26,7 +26,7 @@ pub const USAGE: &str = "\
 
 /// What was said.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Command {
+pub enum HistoriesCommand {
     /// What may be said, and by what may be judged?
     Help,
     /// By what may be judged?
@@ -65,59 +65,59 @@ const BENCH_USAGE: &str = "bench needs one folder: that of the published histori
 ///
 /// # Errors
 /// With a sentence on what cannot be understood.
-pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Command, String> {
+pub fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<HistoriesCommand, String> {
     let mut parser = Parser::from_args(arguments);
     let to_message = |error: lexopt::Error| error.to_string();
     match parser.next().map_err(to_message)? {
         Some(Word(word)) if word == "check" => parse_check(&mut parser).map_err(to_message),
         Some(Word(word)) if word == "bench" => {
             let folder = parser.value().map_err(|_| BENCH_USAGE.to_owned())?;
-            let more = parser.next().map_err(to_message)?;
-            more.map_or(Ok(Command::Bench(folder.into())), |_| Err(BENCH_USAGE.to_owned()))
+            let extra = parser.next().map_err(to_message)?;
+            extra.map_or(Ok(HistoriesCommand::Bench(folder.into())), |_| Err(BENCH_USAGE.to_owned()))
         }
-        None | Some(Short('h') | Long("help")) => Ok(Command::Help),
+        None | Some(Short('h') | Long("help")) => Ok(HistoriesCommand::Help),
         Some(other) => Err(format!("{}; the commands are `check` and `bench`", other.unexpected())),
     }
 }
 
-fn parse_check(parser: &mut Parser) -> Result<Command, lexopt::Error> {
+fn parse_check(parser: &mut Parser) -> Result<HistoriesCommand, lexopt::Error> {
     let mut arguments = CheckArguments::default();
     let mut words = Vec::new();
     while let Some(argument) = parser.next()? {
         match argument {
             Word(word) => words.push(word),
-            Short('h') | Long("help") => return Ok(Command::Help),
-            Long("list") => return Ok(Command::List),
+            Short('h') | Long("help") => return Ok(HistoriesCommand::Help),
+            Long("list") => return Ok(HistoriesCommand::List),
             Long("long") => arguments.long = true,
             Long("wasm") => arguments.wasm = true,
             Long("json") => arguments.json = Some(parser.value()?.into()),
             Long("format") => arguments.format = Some(parser.value()?.parse_with(Format::by_name)?),
-            Long("set") => arguments.options.push(parser.value()?.parse_with(option)?),
+            Long("set") => arguments.options.push(parser.value()?.parse_with(parse_option)?),
             Long("budget") => {
                 let budget: u32 = parser.value()?.parse()?;
                 arguments.options.push(("budget".to_owned(), Value::Int(i64::from(budget))));
             }
             Long(other) => {
-                let near = nearest(other, OPTIONS);
-                return Err(format!("there is no option --{other}; did you mean --{near}?").into());
+                let suggestion = nearest(other, OPTIONS);
+                return Err(format!("there is no option --{other}; did you mean --{suggestion}?").into());
             }
             other => return Err(other.unexpected()),
         }
     }
     let mut words = words.into_iter();
     arguments.check = match words.next() {
-        None => return Ok(Command::Help),
+        None => return Ok(HistoriesCommand::Help),
         Some(word) => word.string()?,
     };
     arguments.files = words.map(PathBuf::from).collect();
     if arguments.files.is_empty() {
         return Err(format!("`{}` needs at least one file", arguments.check).into());
     }
-    Ok(Command::Check(arguments))
+    Ok(HistoriesCommand::Check(arguments))
 }
 
 /// `name=json`; what is no JSON is a text.
-fn option(text: &str) -> Result<(String, Value), String> {
+fn parse_option(text: &str) -> Result<(String, Value), String> {
     let (name, json) = text
         .split_once('=')
         .ok_or_else(|| format!("--set needs NAME=JSON, such as model=\"queue\", not {text}"))?;
@@ -128,15 +128,15 @@ fn option(text: &str) -> Result<(String, Value), String> {
 mod tests {
     use super::*;
 
-    fn parse_line(words: &str) -> Result<Command, String> {
+    fn parse_line(words: &str) -> Result<HistoriesCommand, String> {
         parse(words.split_whitespace().map(OsString::from))
     }
 
     #[test]
-    fn everything_that_may_be_said_is_understood() {
+    fn every_option_is_parsed() {
         let words = "check kv a.edn --format edn --set absent=\"\" b.edn --budget 5 --long --wasm --json out.json \
                      --set model=queue";
-        let wanted = CheckArguments {
+        let expected = CheckArguments {
             check: "kv".to_owned(),
             files: vec!["a.edn".into(), "b.edn".into()],
             format: Some(Format::Jepsen),
@@ -149,16 +149,16 @@ mod tests {
             wasm: true,
             json: Some("out.json".into()),
         };
-        assert_eq!(parse_line(words), Ok(Command::Check(wanted)));
-        assert_eq!(parse_line("bench data"), Ok(Command::Bench("data".into())));
+        assert_eq!(parse_line(words), Ok(HistoriesCommand::Check(expected)));
+        assert_eq!(parse_line("bench data"), Ok(HistoriesCommand::Bench("data".into())));
         for words in ["", "check", "--help", "check kv --help", "check -h"] {
-            assert_eq!(parse_line(words), Ok(Command::Help), "{words}");
+            assert_eq!(parse_line(words), Ok(HistoriesCommand::Help), "{words}");
         }
-        assert_eq!(parse_line("check --list"), Ok(Command::List));
+        assert_eq!(parse_line("check --list"), Ok(HistoriesCommand::List));
     }
 
     #[test]
-    fn what_is_not_understood_is_answered_with_what_would_be() {
+    fn an_invalid_command_line_gets_a_helpful_error() {
         let table = [
             ("check kv", "`kv` needs at least one file"),
             ("check kv a --formt x", "there is no option --formt; did you mean --format?"),

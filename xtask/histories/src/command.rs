@@ -1,9 +1,9 @@
 //! What is printed for what was asked, and the exit code.
 
-use crate::arguments::{CheckArguments, Command, USAGE, parse};
-use crate::judging::by_name;
-use crate::request::{Request, Wants};
-use crate::{Checks, Clock, Line, Outcome, SelectedCheck, bench, listed, node};
+use crate::arguments::{CheckArguments, HistoriesCommand, USAGE, parse};
+use crate::judging::judge_by_name;
+use crate::request::{CheckRequest, RequestMode};
+use crate::{CaseReport, CaseVerdict, CheckFamilies, SelectedCheck, WallClock, bench, list_checks, node};
 use std::ffi::OsString;
 use std::fmt::Write;
 use std::fs;
@@ -21,9 +21,9 @@ const NOT_JUDGED: u8 = 2;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CommandOutput {
     /// For standard output.
-    pub out: String,
+    pub stdout: String,
     /// For standard error.
-    pub err: String,
+    pub stderr: String,
     /// The exit code.
     pub code: u8,
 }
@@ -32,120 +32,133 @@ pub struct CommandOutput {
 #[must_use]
 pub fn run(
     arguments: impl IntoIterator<Item = OsString>,
-    checks: Checks<'_>,
-    clock: Clock<'_>,
+    checks: CheckFamilies<'_>,
+    clock: WallClock<'_>,
 ) -> CommandOutput {
-    let out = |out: String| CommandOutput { out, err: String::new(), code: ALL_PASS };
-    let err = |err: String| CommandOutput { out: String::new(), err, code: NOT_JUDGED };
+    let out = |stdout: String| CommandOutput { stdout, stderr: String::new(), code: ALL_PASS };
+    let err = |stderr: String| CommandOutput { stdout: String::new(), stderr, code: NOT_JUDGED };
     match parse(arguments) {
         Err(message) => err(format!("{message}\nRun ./dev check --help for the usage.\n")),
-        Ok(Command::Help) => out(format!("{USAGE}\n\n{}\n", listed(checks))),
-        Ok(Command::List) => out(format!("{}\n", listed(checks))),
-        Ok(Command::Bench(folder)) => match bench::rows(&folder, checks, clock) {
+        Ok(HistoriesCommand::Help) => out(format!("{USAGE}\n\n{}\n", list_checks(checks))),
+        Ok(HistoriesCommand::List) => out(format!("{}\n", list_checks(checks))),
+        Ok(HistoriesCommand::Bench(folder)) => match bench::rows(&folder, checks, clock) {
             Ok(rows) => out(format!("{}\n", rows.to_json())),
             Err(message) => err(format!("{message}\n")),
         },
-        Ok(Command::Check(arguments)) => match lines(&arguments, checks, clock) {
-            Ok(lines) => render(&arguments, &lines),
+        Ok(HistoriesCommand::Check(arguments)) => match check_files(&arguments, checks, clock) {
+            Ok(reports) => render(&arguments, &reports),
             Err(message) => err(format!("{message}\n")),
         },
     }
 }
 
 /// A file as it is named in a line.
-fn name(path: &Path) -> String {
+fn display_name(path: &Path) -> String {
     path.to_string_lossy().into_owned()
 }
 
-fn lines(arguments: &CheckArguments, checks: Checks<'_>, clock: Clock<'_>) -> Result<Vec<Line>, String> {
+fn check_files(
+    arguments: &CheckArguments,
+    checks: CheckFamilies<'_>,
+    clock: WallClock<'_>,
+) -> Result<Vec<CaseReport>, String> {
     // What is wrong with the question is said once, not for each file.
-    SelectedCheck::read(checks, &arguments.check, &arguments.options)?;
-    if arguments.wasm { in_wasm(arguments) } else { Ok(natively(arguments, checks, clock)) }
+    SelectedCheck::resolve(checks, &arguments.check, &arguments.options)?;
+    if arguments.wasm { check_in_wasm(arguments) } else { Ok(check_natively(arguments, checks, clock)) }
 }
 
-fn natively(arguments: &CheckArguments, checks: Checks<'_>, clock: Clock<'_>) -> Vec<Line> {
-    let judged = |path: &PathBuf| match fs::read(path) {
-        Ok(bytes) => by_name(
+fn check_natively(
+    arguments: &CheckArguments,
+    checks: CheckFamilies<'_>,
+    clock: WallClock<'_>,
+) -> Vec<CaseReport> {
+    let check_file = |path: &PathBuf| match fs::read(path) {
+        Ok(bytes) => judge_by_name(
             checks,
             &arguments.check,
             &arguments.options,
-            (arguments.format, &name(path), &bytes),
+            (arguments.format, &display_name(path), &bytes),
             clock,
         ),
-        Err(why) => vec![unreadable(path, &why)],
+        Err(error) => vec![unreadable(path, &error)],
     };
-    arguments.files.iter().flat_map(judged).collect()
+    arguments.files.iter().flat_map(check_file).collect()
 }
 
-fn unreadable(path: &Path, why: &std::io::Error) -> Line {
-    Line::error(&name(path), format!("can't read this file: {why}"))
+fn unreadable(path: &Path, error: &std::io::Error) -> CaseReport {
+    CaseReport::error(&display_name(path), format!("can't read this file: {error}"))
 }
 
-fn in_wasm(arguments: &CheckArguments) -> Result<Vec<Line>, String> {
+fn check_in_wasm(arguments: &CheckArguments) -> Result<Vec<CaseReport>, String> {
     let request = |path: &PathBuf| {
         let (check, options) = (arguments.check.clone(), arguments.options.clone());
-        let request =
-            Request { check, options, format: arguments.format, name: name(path), wants: Wants::Lines };
+        let request = CheckRequest {
+            check,
+            options,
+            format: arguments.format,
+            name: display_name(path),
+            mode: RequestMode::Reports,
+        };
         (Some(path.clone()), request)
     };
     // Node is asked of those that can be read; of the others the line is made here.
-    let closed = |path: &PathBuf| fs::File::open(path).err().map(|why| unreadable(path, &why));
-    let files: Vec<(&PathBuf, Option<Line>)> =
-        arguments.files.iter().map(|path| (path, closed(path))).collect();
-    let open = files.iter().filter(|(_, closed)| closed.is_none());
-    let requests: Vec<_> = open.map(|(path, _)| request(path)).collect();
+    let open_error = |path: &PathBuf| fs::File::open(path).err().map(|error| unreadable(path, &error));
+    let files: Vec<(&PathBuf, Option<CaseReport>)> =
+        arguments.files.iter().map(|path| (path, open_error(path))).collect();
+    let readable = files.iter().filter(|(_, open_error)| open_error.is_none());
+    let requests: Vec<_> = readable.map(|(path, _)| request(path)).collect();
     let mut responses = node::send_requests(&node::build()?, &requests)?.into_iter();
-    let mut lines = Vec::new();
-    for (_, closed) in files {
-        match closed {
-            Some(line) => lines.push(line),
-            None => lines.extend(read_lines(&responses.next().unwrap_or(Value::Null))?),
+    let mut reports = Vec::new();
+    for (_, open_error) in files {
+        match open_error {
+            Some(report) => reports.push(report),
+            None => reports.extend(parse_reports(&responses.next().unwrap_or(Value::Null))?),
         }
     }
-    Ok(lines)
+    Ok(reports)
 }
 
 /// Lines as an answer has them.
 ///
 /// # Errors
 /// When it is no such answer.
-pub fn read_lines(response: &Value) -> Result<Vec<Line>, String> {
-    let lines = match response {
-        Value::List(lines) => lines.iter().map(Line::from_value).collect(),
+pub fn parse_reports(response: &Value) -> Result<Vec<CaseReport>, String> {
+    let reports = match response {
+        Value::List(reports) => reports.iter().map(CaseReport::from_value).collect(),
         _ => None,
     };
-    lines.ok_or_else(|| format!("unexpected response from Node: {response}"))
+    reports.ok_or_else(|| format!("unexpected response from Node: {response}"))
 }
 
-fn render(arguments: &CheckArguments, lines: &[Line]) -> CommandOutput {
-    let mut out = String::new();
-    for line in lines {
-        print(&mut out, line, arguments.long);
+fn render(arguments: &CheckArguments, reports: &[CaseReport]) -> CommandOutput {
+    let mut stdout = String::new();
+    for report in reports {
+        print(&mut stdout, report, arguments.long);
     }
-    let code = lines.iter().map(|line| code(line.verdict)).max().unwrap_or(NOT_JUDGED);
+    let code = reports.iter().map(|report| exit_code(report.verdict)).max().unwrap_or(NOT_JUDGED);
     if let Some(path) = &arguments.json {
-        let all = Value::List(lines.iter().map(Line::as_value).collect());
-        if let Err(why) = fs::write(path, all.to_json()) {
+        let all = Value::List(reports.iter().map(CaseReport::as_value).collect());
+        if let Err(error) = fs::write(path, all.to_json()) {
             return CommandOutput {
-                out,
-                err: format!("can't write {}: {why}\n", path.display()),
+                stdout,
+                stderr: format!("can't write {}: {error}\n", path.display()),
                 code: NOT_JUDGED,
             };
         }
     }
-    CommandOutput { out, err: String::new(), code }
+    CommandOutput { stdout, stderr: String::new(), code }
 }
 
-const fn code(verdict: Outcome) -> u8 {
+const fn exit_code(verdict: CaseVerdict) -> u8 {
     match verdict {
-        Outcome::Pass => ALL_PASS,
-        Outcome::Fail => SOME_FAIL,
-        Outcome::Unknown | Outcome::Error => NOT_JUDGED,
+        CaseVerdict::Pass => ALL_PASS,
+        CaseVerdict::Fail => SOME_FAIL,
+        CaseVerdict::Unknown | CaseVerdict::Error => NOT_JUDGED,
     }
 }
 
-fn print(out: &mut String, line: &Line, long: bool) {
-    let Line { file, case, verdict, operations, reason, ms, .. } = line;
+fn print(out: &mut String, report: &CaseReport, long: bool) {
+    let CaseReport { file, case, verdict, operations, reason, ms, .. } = report;
     let case = if case.is_empty() { String::new() } else { format!(":{case}") };
     let written = write!(out, "{:<8}{ms:>10.2} ms{operations:>8} ops  {file}{case}", verdict.name());
     written.expect("a text takes whatever is written to it");

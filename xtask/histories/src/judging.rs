@@ -1,13 +1,13 @@
 //! A file in, a line for each case in it out.
 
-use crate::{Checks, Clock, SelectedCheck};
+use crate::{CheckFamilies, SelectedCheck, WallClock};
 use checkers::formats::{Format, HistoryCase, decode_utf8};
 use checkers::{Check, CheckError, FAMILIES, Verdict};
 use trace::Value;
 
 /// What came of a case.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Outcome {
+pub enum CaseVerdict {
     /// It held.
     Pass,
     /// It did not.
@@ -18,7 +18,7 @@ pub enum Outcome {
     Error,
 }
 
-impl Outcome {
+impl CaseVerdict {
     const ALL: [Self; 4] = [Self::Pass, Self::Fail, Self::Unknown, Self::Error];
 
     /// Its name.
@@ -35,13 +35,13 @@ impl Outcome {
 
 /// What is said of one case of a file.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Line {
+pub struct CaseReport {
     /// The file, as it was named.
     pub file: String,
     /// The case in it: its line and its name; empty when the file is the case.
     pub case: String,
     /// What came of it.
-    pub verdict: Outcome,
+    pub verdict: CaseVerdict,
     /// How many operations it has.
     pub operations: u64,
     /// Why it did not hold, cannot be said or cannot be judged; empty when it held.
@@ -49,7 +49,7 @@ pub struct Line {
     /// What the check gave besides, `valid` first; null when it could not be judged.
     pub results: Value,
     /// What shows the verdict: witness, anomalies and picture; null when it could not be judged.
-    pub shown: Value,
+    pub explanation: Value,
     /// How long judging took, in milliseconds, reading apart.
     pub ms: f64,
 }
@@ -63,107 +63,113 @@ pub fn judge(
     format: Option<Format>,
     name: &str,
     bytes: &[u8],
-) -> Vec<Line> {
-    by_name(FAMILIES, check, options, (format, name, bytes), &|| 0.0)
+) -> Vec<CaseReport> {
+    judge_by_name(FAMILIES, check, options, (format, name, bytes), &|| 0.0)
 }
 
 /// The same, of whatever checks there are, and timed.
-pub(crate) fn by_name(
-    checks: Checks<'_>,
+pub(crate) fn judge_by_name(
+    checks: CheckFamilies<'_>,
     check: &str,
     options: &[(String, Value)],
     (format, name, bytes): (Option<Format>, &str, &[u8]),
-    clock: Clock<'_>,
-) -> Vec<Line> {
-    match SelectedCheck::read(checks, check, options) {
-        Ok(SelectedCheck { check, options }) => judge_by(check, &options, (format, name, bytes), clock),
-        Err(reason) => vec![Line::error(name, reason)],
+    clock: WallClock<'_>,
+) -> Vec<CaseReport> {
+    match SelectedCheck::resolve(checks, check, options) {
+        Ok(SelectedCheck { check, options }) => judge_with(check, &options, (format, name, bytes), clock),
+        Err(reason) => vec![CaseReport::error(name, reason)],
     }
 }
 
 /// Judges every case of a file by a check that is at hand.
 #[must_use]
-pub fn judge_by(
+pub fn judge_with(
     check: &Check,
     options: &[(String, Value)],
     (format, name, bytes): (Option<Format>, &str, &[u8]),
-    clock: Clock<'_>,
-) -> Vec<Line> {
-    let cases = match cases(format, name, bytes) {
+    clock: WallClock<'_>,
+) -> Vec<CaseReport> {
+    let cases = match read_cases(format, name, bytes) {
         Ok(cases) => cases,
-        Err(reason) => return vec![Line::error(name, reason)],
+        Err(reason) => return vec![CaseReport::error(name, reason)],
     };
-    let lines = bytes.iter().filter(|byte| **byte == b'\n').count() + 1;
-    cases.iter().map(|case| judge_case(check, options, (name, lines), case, clock)).collect()
+    let line_count = bytes.iter().filter(|byte| **byte == b'\n').count() + 1;
+    cases.iter().map(|case| judge_case(check, options, (name, line_count), case, clock)).collect()
 }
 
 /// The cases of a file.
 ///
 /// # Errors
 /// Why it cannot be read, and as what.
-pub(crate) fn cases(format: Option<Format>, name: &str, bytes: &[u8]) -> Result<Vec<HistoryCase>, String> {
-    let text = decode_utf8(bytes).map_err(|why| why.to_string())?;
-    let taken = format.unwrap_or_else(|| Format::detect(name, text));
-    let how = if format.is_none() { "detected format" } else { "format" };
-    taken.read(text).map_err(|why| format!("{why} ({how}: {})", taken.name()))
+pub(crate) fn read_cases(
+    format: Option<Format>,
+    name: &str,
+    bytes: &[u8],
+) -> Result<Vec<HistoryCase>, String> {
+    let text = decode_utf8(bytes).map_err(|error| error.to_string())?;
+    let chosen = format.unwrap_or_else(|| Format::detect(name, text));
+    let label = if format.is_none() { "detected format" } else { "format" };
+    chosen.read(text).map_err(|error| format!("{error} ({label}: {})", chosen.name()))
 }
 
 /// What is set for a case: what it brings itself, then what was asked. What it brings is meant for the checks that take
 /// it; another takes none of it.
-pub(crate) fn settings(
+pub(crate) fn merge_settings(
     check: &Check,
     case: &HistoryCase,
     overrides: &[(String, Value)],
 ) -> Vec<(String, Value)> {
     let accepts = |name: &str| check.all_settings().iter().any(|setting| setting.name == name);
-    let is_meant = case.options.iter().any(|(name, _)| accepts(name));
-    let brought =
-        case.options.iter().filter(|(name, _)| is_meant && overrides.iter().all(|(set, _)| set != name));
-    brought.chain(overrides).cloned().collect()
+    let applies = case.options.iter().any(|(name, _)| accepts(name));
+    let from_case =
+        case.options.iter().filter(|(name, _)| applies && overrides.iter().all(|(set, _)| set != name));
+    from_case.chain(overrides).cloned().collect()
 }
 
 fn judge_case(
     check: &Check,
     options: &[(String, Value)],
-    (file, lines): (&str, usize),
+    (file, line_count): (&str, usize),
     case: &HistoryCase,
-    clock: Clock<'_>,
-) -> Line {
-    let settings = settings(check, case, options);
-    let begun = clock();
-    let judged = check.judge(&case.evidence, &settings);
-    let ms = clock() - begun;
-    let (results, shown) = judged
+    clock: WallClock<'_>,
+) -> CaseReport {
+    let settings = merge_settings(check, case, options);
+    let start = clock();
+    let result = check.judge(&case.evidence, &settings);
+    let ms = clock() - start;
+    let (results, explanation) = result
         .as_ref()
         .map_or((Value::Null, Value::Null), |finding| (finding.as_value(), finding.explanation_value()));
-    let (verdict, reason) = match judged.map(|finding| finding.verdict) {
-        Ok(Verdict::Pass) => (Outcome::Pass, String::new()),
-        Ok(Verdict::Fail(failure)) => (Outcome::Fail, failure.reason),
-        Ok(Verdict::Unknown { reason: why }) => (Outcome::Unknown, why),
-        Err(CheckError::Settings(reason)) => (Outcome::Error, reason),
-        Err(CheckError::Evidence(why)) => {
-            let is_line = |place: u32| case.name.is_empty() && (1..=lines).contains(&(place as usize));
-            let word = |place: u32| if is_line(place) { "line" } else { "operation" };
-            let place = why.location.map_or(String::new(), |mark| format!("{} {}: ", word(mark.0), mark.0));
-            (Outcome::Error, format!("{place}{}", why.message))
+    let (verdict, reason) = match result.map(|finding| finding.verdict) {
+        Ok(Verdict::Pass) => (CaseVerdict::Pass, String::new()),
+        Ok(Verdict::Fail(failure)) => (CaseVerdict::Fail, failure.reason),
+        Ok(Verdict::Unknown { reason }) => (CaseVerdict::Unknown, reason),
+        Err(CheckError::Settings(reason)) => (CaseVerdict::Error, reason),
+        Err(CheckError::Evidence(error)) => {
+            let is_line =
+                |position: u32| case.name.is_empty() && (1..=line_count).contains(&(position as usize));
+            let unit = |position: u32| if is_line(position) { "line" } else { "operation" };
+            let position =
+                error.location.map_or(String::new(), |mark| format!("{} {}: ", unit(mark.0), mark.0));
+            (CaseVerdict::Error, format!("{position}{}", error.message))
         }
     };
     let name = if case.name.is_empty() { String::new() } else { format!("{} {}", case.line, case.name) };
     let operations = case.evidence.history.operations.len() as u64;
-    Line { file: file.to_owned(), case: name, verdict, operations, reason, results, shown, ms }
+    CaseReport { file: file.to_owned(), case: name, verdict, operations, reason, results, explanation, ms }
 }
 
-impl Line {
+impl CaseReport {
     /// A file that could not be judged at all.
     pub(crate) fn error(file: &str, reason: impl Into<String>) -> Self {
         Self {
             file: file.to_owned(),
             case: String::new(),
-            verdict: Outcome::Error,
+            verdict: CaseVerdict::Error,
             operations: 0,
             reason: reason.into(),
             results: Value::Null,
-            shown: Value::Null,
+            explanation: Value::Null,
             ms: 0.0,
         }
     }
@@ -178,7 +184,7 @@ impl Line {
             ("operations", Value::Int(self.operations.cast_signed())),
             ("says", Value::text(self.reason.as_str())),
             ("results", self.results.clone()),
-            ("shown", self.shown.clone()),
+            ("shown", self.explanation.clone()),
             ("ms", Value::Float(self.ms)),
         ])
     }
@@ -191,11 +197,11 @@ impl Line {
         Some(Self {
             file: text("file")?,
             case: text("case")?,
-            verdict: Outcome::ALL.into_iter().find(|known| known.name() == verdict)?,
+            verdict: CaseVerdict::ALL.into_iter().find(|known| known.name() == verdict)?,
             operations: value.get("operations")?.as_int()?.cast_unsigned(),
             reason: text("says")?,
             results: value.get("results")?.clone(),
-            shown: value.get("shown")?.clone(),
+            explanation: value.get("shown")?.clone(),
             ms: match value.get("ms")? {
                 Value::Float(ms) => *ms,
                 other => other.as_int()? as f64,

@@ -1,4 +1,4 @@
-//! Judges histories that were recorded elsewhere: `./dev check`. A file in, a [`Line`] for each case in it out; the same
+//! Judges histories that were recorded elsewhere: `./dev check`. A file in, a [`CaseReport`] for each case in it out; the same
 //! natively and as bare wasm, which `node.mjs` runs in Node.
 //!
 //! Read [`judge`] for what is done, [`request`] for how both machines are asked, [`command`] for what is printed.
@@ -15,14 +15,14 @@ pub mod request;
 pub mod samples;
 mod selection;
 
-pub use judging::{Line, Outcome, judge, judge_by};
-pub use selection::{SelectedCheck, listed};
+pub use judging::{CaseReport, CaseVerdict, judge, judge_with};
+pub use selection::{SelectedCheck, list_checks};
 
 /// The checks that may be asked for, family by family.
-pub type Checks<'a> = &'a [checkers::Family];
+pub type CheckFamilies<'a> = &'a [checkers::Family];
 
 /// Milliseconds since some moment.
-pub type Clock<'a> = &'a dyn Fn() -> f64;
+pub type WallClock<'a> = &'a dyn Fn() -> f64;
 
 /// The same for whoever loads this as wasm: a buffer for what is asked, in which the answer is then left.
 #[cfg(target_arch = "wasm32")]

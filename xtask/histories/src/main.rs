@@ -7,10 +7,10 @@ use std::process::ExitCode;
 use std::time::Instant;
 
 fn main() -> ExitCode {
-    let begun = Instant::now();
-    let clock = || begun.elapsed().as_secs_f64() * 1_000.0;
+    let start = Instant::now();
+    let clock = || start.elapsed().as_secs_f64() * 1_000.0;
     let output = histories::command::run(std::env::args_os().skip(1), checkers::FAMILIES, &clock);
-    print!("{}", output.out);
-    eprint!("{}", output.err);
+    print!("{}", output.stdout);
+    eprint!("{}", output.stderr);
     ExitCode::from(output.code)
 }

@@ -1,12 +1,12 @@
 //! The same in wasm: builds it, and hands requests to Node.
 
-use crate::request::Request;
+use crate::request::CheckRequest;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use trace::Value;
 
-const HERE: &str = env!("CARGO_MANIFEST_DIR");
+const CRATE_DIR: &str = env!("CARGO_MANIFEST_DIR");
 
 /// Builds the wasm with the profile of the page's worker.
 ///
@@ -14,7 +14,7 @@ const HERE: &str = env!("CARGO_MANIFEST_DIR");
 /// What the compiler says.
 pub fn build() -> Result<PathBuf, String> {
     let target = std::env::var_os("CARGO_TARGET_DIR");
-    let target = target.map_or_else(|| Path::new(HERE).join("../../target"), PathBuf::from);
+    let target = target.map_or_else(|| Path::new(CRATE_DIR).join("../../target"), PathBuf::from);
     build_in(&target, "worker")
 }
 
@@ -28,7 +28,7 @@ pub fn build_in(target: &Path, profile: &str) -> Result<PathBuf, String> {
     build.args(["--target", "wasm32-unknown-unknown", "--profile", profile]);
     // Flags of the native build are not for wasm, and would hide those of `.cargo/config.toml`.
     build.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
-    build.env("CARGO_TARGET_DIR", target).current_dir(HERE);
+    build.env("CARGO_TARGET_DIR", target).current_dir(CRATE_DIR);
     run_command(&mut build, "")?;
     let folder = if profile == "dev" { "debug" } else { profile };
     Ok(target.join("wasm32-unknown-unknown").join(folder).join("histories.wasm"))
@@ -38,7 +38,10 @@ pub fn build_in(target: &Path, profile: &str) -> Result<PathBuf, String> {
 ///
 /// # Errors
 /// When Node cannot be run, or an answer cannot be read.
-pub fn send_requests(wasm: &Path, requests: &[(Option<PathBuf>, Request)]) -> Result<Vec<Value>, String> {
+pub fn send_requests(
+    wasm: &Path,
+    requests: &[(Option<PathBuf>, CheckRequest)],
+) -> Result<Vec<Value>, String> {
     let mut input = String::new();
     for (path, request) in requests {
         let path = path.as_ref().map_or(Value::Null, |path| Value::text(path.to_string_lossy()));
@@ -46,28 +49,28 @@ pub fn send_requests(wasm: &Path, requests: &[(Option<PathBuf>, Request)]) -> Re
         input.push('\n');
     }
     let mut node = Command::new("node");
-    node.arg(Path::new(HERE).join("node.mjs")).arg(wasm);
+    node.arg(Path::new(CRATE_DIR).join("node.mjs")).arg(wasm);
     let output = run_command(&mut node, &input)?;
     let responses: Vec<&str> = output.lines().collect();
     if responses.len() != requests.len() {
         return Err(format!("Node responded to only {} of {} requests", responses.len(), requests.len()));
     }
     let parse = |json: &&str| {
-        Value::from_json(json).map_err(|why| format!("unexpected response from Node: {why}: {json}"))
+        Value::from_json(json).map_err(|error| format!("unexpected response from Node: {error}: {json}"))
     };
     responses.iter().map(parse).collect()
 }
 
 fn run_command(command: &mut Command, input: &str) -> Result<String, String> {
     let name = command.get_program().to_string_lossy().into_owned();
-    let cannot = |error: std::io::Error| format!("can't run {name}: {error}");
+    let run_error = |error: std::io::Error| format!("can't run {name}: {error}");
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = command.spawn().map_err(cannot)?;
+    let mut child = command.spawn().map_err(run_error)?;
     // All of it is read before anything is answered, so neither waits for the other.
     let written = child.stdin.take().map_or(Ok(()), |mut pipe| pipe.write_all(input.as_bytes()));
-    let output = child.wait_with_output().map_err(cannot)?;
+    let output = child.wait_with_output().map_err(run_error)?;
     if output.status.success() {
-        written.map_err(cannot)?;
+        written.map_err(run_error)?;
         return Ok(String::from_utf8_lossy(&output.stdout).into_owned());
     }
     Err(format!("{name} says:\n{}", String::from_utf8_lossy(&output.stderr)))

@@ -1,15 +1,15 @@
 //! How both machines are asked: one request as JSON, the bytes of a file, one answer as JSON. The bin answers natively,
 //! `node.mjs` hands the same over to the wasm.
 
-use crate::judging::{by_name, cases, settings};
-use crate::{Checks, Clock, SelectedCheck, samples};
+use crate::judging::{judge_by_name, merge_settings, read_cases};
+use crate::{CheckFamilies, SelectedCheck, WallClock, samples};
 use checkers::formats::{Format, HistoryCase};
 use checkers::{Evidence, Verdict};
 use trace::Value;
 
 /// Something that is asked of a file, or of a sample that is made.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Request {
+pub struct CheckRequest {
     /// By what it is judged.
     pub check: String,
     /// What is set about it.
@@ -19,16 +19,16 @@ pub struct Request {
     /// The file, as it was named.
     pub name: String,
     /// What is wanted.
-    pub wants: Wants,
+    pub mode: RequestMode,
 }
 
 /// What is wanted.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Wants {
-    /// [`crate::Line`]s, as a list.
-    Lines,
+pub enum RequestMode {
+    /// [`crate::CaseReport`]s, as a list.
+    Reports,
     /// The shortest time of so many rounds, of a file of one case: `operations`, `verdict`, `ms`.
-    Time {
+    Benchmark {
         /// How many.
         rounds: u32,
         /// The kind of sample and its operations, when it is made and no file.
@@ -36,7 +36,7 @@ pub enum Wants {
     },
 }
 
-impl Request {
+impl CheckRequest {
     /// As JSON.
     #[must_use]
     pub fn to_json(&self) -> String {
@@ -47,7 +47,7 @@ impl Request {
             ("format", self.format.map_or(Value::Null, |format| text(format.name()))),
             ("name", text(&self.name)),
         ];
-        if let Wants::Time { rounds, sample } = &self.wants {
+        if let RequestMode::Benchmark { rounds, sample } = &self.mode {
             fields.push(("rounds", Value::Int(i64::from(*rounds))));
             if let Some((kind, operations)) = sample {
                 fields.extend([("sample", text(kind)), ("operations", Value::Int(i64::from(*operations)))]);
@@ -58,63 +58,68 @@ impl Request {
 
     /// From such JSON.
     fn from_json(json: &str) -> Result<Self, String> {
-        let fields = Value::from_json(json).map_err(|why| why.to_string())?;
+        let fields = Value::from_json(json).map_err(|error| error.to_string())?;
         let text = |name: &str| fields.get(name).and_then(Value::as_text).map(str::to_owned);
         let number =
             |name: &str| fields.get(name).and_then(Value::as_int).and_then(|int| u32::try_from(int).ok());
-        let wants = match number("rounds") {
-            None => Wants::Lines,
-            Some(rounds) => Wants::Time { rounds, sample: text("sample").zip(number("operations")) },
+        let mode = match number("rounds") {
+            None => RequestMode::Reports,
+            Some(rounds) => {
+                RequestMode::Benchmark { rounds, sample: text("sample").zip(number("operations")) }
+            }
         };
         let options = match fields.get("options") {
             Some(Value::Map(options)) => options.clone(),
             _ => Vec::new(),
         };
         let format = text("format").map(|name| Format::by_name(&name)).transpose()?;
-        let named = |name: &str| text(name).ok_or_else(|| format!("a request needs a `{name}`"));
-        Ok(Self { check: named("check")?, options, format, name: named("name")?, wants })
+        let required = |name: &str| text(name).ok_or_else(|| format!("a request needs a `{name}`"));
+        Ok(Self { check: required("check")?, options, format, name: required("name")?, mode })
     }
 }
 
 /// Answers a request about a file; what is no request is answered by `{"error": ...}`.
 #[must_use]
-pub fn respond(request: &[u8], file: &[u8], checks: Checks<'_>, clock: Clock<'_>) -> String {
-    let request = str::from_utf8(request).map_err(|why| why.to_string()).and_then(Request::from_json);
-    let result = request.and_then(|request| match &request.wants {
-        Wants::Lines => {
-            let of = (request.format, request.name.as_str(), file);
-            let lines = by_name(checks, &request.check, &request.options, of, clock);
-            Ok(Value::List(lines.iter().map(crate::Line::as_value).collect()))
+pub fn respond(request: &[u8], file: &[u8], checks: CheckFamilies<'_>, clock: WallClock<'_>) -> String {
+    let request =
+        str::from_utf8(request).map_err(|error| error.to_string()).and_then(CheckRequest::from_json);
+    let result = request.and_then(|request| match &request.mode {
+        RequestMode::Reports => {
+            let input = (request.format, request.name.as_str(), file);
+            let reports = judge_by_name(checks, &request.check, &request.options, input, clock);
+            Ok(Value::List(reports.iter().map(crate::CaseReport::as_value).collect()))
         }
-        Wants::Time { rounds, sample } => timed(&request, (*rounds, sample.as_ref()), file, checks, clock),
+        RequestMode::Benchmark { rounds, sample } => {
+            benchmark(&request, (*rounds, sample.as_ref()), file, checks, clock)
+        }
     });
     let response = result.unwrap_or_else(|message| Value::map([("error", Value::text(message))]));
     response.to_json()
 }
 
-fn timed(
-    request: &Request,
+fn benchmark(
+    request: &CheckRequest,
     (rounds, sample): (u32, Option<&(String, u32)>),
     file: &[u8],
-    checks: Checks<'_>,
-    clock: Clock<'_>,
+    checks: CheckFamilies<'_>,
+    clock: WallClock<'_>,
 ) -> Result<Value, String> {
-    let SelectedCheck { check, options } = SelectedCheck::read(checks, &request.check, &request.options)?;
+    let SelectedCheck { check, options } = SelectedCheck::resolve(checks, &request.check, &request.options)?;
     let case = match sample {
-        None => cases(request.format, &request.name, file)?.into_iter().next(),
+        None => read_cases(request.format, &request.name, file)?.into_iter().next(),
         Some((kind, operations)) => {
             let evidence = Evidence { history: samples::by_name(kind, *operations)?, ..Evidence::default() };
             Some(HistoryCase { name: String::new(), line: 1, options: Vec::new(), evidence, expected: None })
         }
     };
     let case = case.ok_or("the file contains no history")?;
-    let settings = settings(check, &case, &options);
+    let settings = merge_settings(check, &case, &options);
     let mut ms = f64::INFINITY;
     let mut verdict = "";
     for _ in 0..rounds.max(1) {
-        let begun = clock();
-        let finding = check.judge(&case.evidence, &settings).map_err(|why| format!("{why:?}"))?;
-        ms = ms.min(clock() - begun);
+        let start = clock();
+        let finding = check.judge(&case.evidence, &settings).map_err(|error| format!("{error:?}"))?;
+        ms = ms.min(clock() - start);
         verdict = match finding.verdict {
             Verdict::Pass => "pass",
             Verdict::Fail(_) => "fail",

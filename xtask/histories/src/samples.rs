@@ -12,7 +12,7 @@ const KEYS: u64 = 8;
 /// Appends to a key.
 const APPENDS_MAX: usize = 16;
 /// Parts of a transaction.
-const PARTS_MAX: u64 = 4;
+const TXN_LENGTH_MAX: u64 = 4;
 
 /// A history of so many operations on a `queue`, a `stack`, or lists in transactions (`list-append`).
 ///
@@ -20,9 +20,9 @@ const PARTS_MAX: u64 = 4;
 /// When there is no such sample.
 pub fn by_name(kind: &str, operations: u32) -> Result<History, String> {
     match kind {
-        "queue" => Ok(made(&mut Pile::new(true), operations)),
-        "stack" => Ok(made(&mut Pile::new(false), operations)),
-        "list-append" => Ok(made(&mut Lists::default(), operations)),
+        "queue" => Ok(generate(&mut QueueOrStack::new(true), operations)),
+        "stack" => Ok(generate(&mut QueueOrStack::new(false), operations)),
+        "list-append" => Ok(generate(&mut AppendLists::default(), operations)),
         _ => Err(format!("there is no sample \"{kind}\": queue, stack, list-append")),
     }
 }
@@ -41,107 +41,107 @@ impl Dice {
 }
 
 /// Something that clients use.
-trait Object {
+trait SequentialObject {
     /// What to ask next.
-    fn next_request(&mut self, dice: &mut Dice) -> (&'static str, Vec<(String, Value)>);
+    fn next_request(&mut self, rng: &mut Dice) -> (&'static str, Vec<(String, Value)>);
     /// Carries it out, all at once.
-    fn take(&mut self, operation: &Operation) -> Value;
+    fn apply(&mut self, operation: &Operation) -> Value;
 }
 
 /// Where a client is.
 #[derive(Clone, Copy)]
-enum Client {
+enum SampleClient {
     Idle,
     /// It called this operation.
-    Called(usize),
+    Invoked(usize),
     /// Its operation happened.
-    Done(usize),
+    Applied(usize),
 }
 
 /// Lets clients take turns by chance: each calls, later it happens, later it returns.
-fn made(object: &mut impl Object, operations: u32) -> History {
-    let mut dice = Dice(1);
-    let mut clients = [Client::Idle; CLIENTS as usize];
+fn generate(object: &mut impl SequentialObject, operations: u32) -> History {
+    let mut rng = Dice(1);
+    let mut clients = [SampleClient::Idle; CLIENTS as usize];
     let mut history = History {
         processes: (1..=CLIENTS).map(|number| format!("c{number}")).collect(),
         operations: Vec::new(),
         is_timed: true,
     };
-    let mut open = 0;
-    for turn in 1.. {
-        let process = u32::try_from(dice.below(u64::from(CLIENTS))).unwrap_or_default();
+    let mut in_flight = 0;
+    for tick in 1.. {
+        let process = u32::try_from(rng.below(u64::from(CLIENTS))).unwrap_or_default();
         let client = &mut clients[process as usize];
-        let made = history.operations.len();
+        let count = history.operations.len();
         match *client {
-            Client::Idle if made < operations as usize => {
-                history.operations.push(called(object.next_request(&mut dice), process, turn));
-                *client = Client::Called(made);
-                open += 1;
+            SampleClient::Idle if count < operations as usize => {
+                history.operations.push(invocation(object.next_request(&mut rng), process, tick));
+                *client = SampleClient::Invoked(count);
+                in_flight += 1;
             }
-            Client::Idle if open == 0 => break,
-            Client::Idle => {}
-            Client::Called(index) => {
-                let output = object.take(&history.operations[index]);
+            SampleClient::Idle if in_flight == 0 => break,
+            SampleClient::Idle => {}
+            SampleClient::Invoked(index) => {
+                let output = object.apply(&history.operations[index]);
                 history.operations[index].completion = Completion::Ok(output);
-                *client = Client::Done(index);
+                *client = SampleClient::Applied(index);
             }
-            Client::Done(index) => {
-                history.operations[index].returned = Some(Location(turn));
-                history.operations[index].returned_at = Some(Time::from_ms(u64::from(turn)));
-                *client = Client::Idle;
-                open -= 1;
+            SampleClient::Applied(index) => {
+                history.operations[index].returned = Some(Location(tick));
+                history.operations[index].returned_at = Some(Time::from_ms(u64::from(tick)));
+                *client = SampleClient::Idle;
+                in_flight -= 1;
             }
         }
     }
     history
 }
 
-fn called((f, fields): (&str, Vec<(String, Value)>), process: u32, turn: u32) -> Operation {
-    let named = ("type".to_owned(), Value::text(f));
+fn invocation((f, fields): (&str, Vec<(String, Value)>), process: u32, tick: u32) -> Operation {
+    let type_field = ("type".to_owned(), Value::text(f));
     Operation {
         node: None,
         process,
         function: f.to_owned(),
-        input: Value::Map([named].into_iter().chain(fields).collect()),
+        input: Value::Map([type_field].into_iter().chain(fields).collect()),
         completion: Completion::Info,
-        called: Location(turn),
+        called: Location(tick),
         returned: None,
-        called_at: Time::from_ms(u64::from(turn)),
+        called_at: Time::from_ms(u64::from(tick)),
         returned_at: None,
         is_final: false,
     }
 }
 
 /// A queue or a stack of numbers, each of which is put on it once. It is never empty when something is taken.
-struct Pile {
+struct QueueOrStack {
     is_queue: bool,
     items: VecDeque<i64>,
-    next: i64,
+    last_value: i64,
     /// What lies on it when all that was asked has happened.
-    spare: i64,
+    unclaimed: i64,
 }
 
-impl Pile {
+impl QueueOrStack {
     const fn new(is_queue: bool) -> Self {
-        Self { is_queue, items: VecDeque::new(), next: 0, spare: 0 }
+        Self { is_queue, items: VecDeque::new(), last_value: 0, unclaimed: 0 }
     }
 }
 
-impl Object for Pile {
-    fn next_request(&mut self, dice: &mut Dice) -> (&'static str, Vec<(String, Value)>) {
-        if self.spare > 0 && dice.below(2) == 0 {
-            self.spare -= 1;
+impl SequentialObject for QueueOrStack {
+    fn next_request(&mut self, rng: &mut Dice) -> (&'static str, Vec<(String, Value)>) {
+        if self.unclaimed > 0 && rng.below(2) == 0 {
+            self.unclaimed -= 1;
             return (if self.is_queue { "dequeue" } else { "pop" }, Vec::new());
         }
-        self.next += 1;
-        let field = ("value".to_owned(), Value::Int(self.next));
+        self.last_value += 1;
+        let field = ("value".to_owned(), Value::Int(self.last_value));
         (if self.is_queue { "enqueue" } else { "push" }, vec![field])
     }
 
-    fn take(&mut self, operation: &Operation) -> Value {
+    fn apply(&mut self, operation: &Operation) -> Value {
         if let Some(value) = operation.argument("value").and_then(Value::as_int) {
             self.items.push_back(value);
-            self.spare += 1;
+            self.unclaimed += 1;
             return Value::Null;
         }
         let item = if self.is_queue { self.items.pop_front() } else { self.items.pop_back() };
@@ -151,41 +151,42 @@ impl Object for Pile {
 
 /// Lists by key, read and appended to by transactions.
 #[derive(Default)]
-struct Lists {
+struct AppendLists {
     lists: BTreeMap<i64, Vec<Value>>,
     /// Appends to each key that were asked for.
     append_counts: BTreeMap<i64, usize>,
     /// The first key in use.
-    first: i64,
-    next: i64,
+    first_key: i64,
+    last_value: i64,
 }
 
-impl Lists {
-    fn random_micro_operation(&mut self, dice: &mut Dice) -> Value {
-        let key = self.first + dice.below(KEYS).cast_signed();
+impl AppendLists {
+    fn random_micro_operation(&mut self, rng: &mut Dice) -> Value {
+        let key = self.first_key + rng.below(KEYS).cast_signed();
         let appends = self.append_counts.entry(key).or_default();
-        if *appends == APPENDS_MAX || dice.below(2) == 0 {
+        if *appends == APPENDS_MAX || rng.below(2) == 0 {
             return Value::List(vec![Value::text("r"), Value::Int(key), Value::Null]);
         }
         *appends += 1;
-        self.next += 1;
-        while self.append_counts.get(&self.first) == Some(&APPENDS_MAX) {
-            self.first += 1;
+        self.last_value += 1;
+        while self.append_counts.get(&self.first_key) == Some(&APPENDS_MAX) {
+            self.first_key += 1;
         }
-        Value::List(vec![Value::text("append"), Value::Int(key), Value::Int(self.next)])
+        Value::List(vec![Value::text("append"), Value::Int(key), Value::Int(self.last_value)])
     }
 }
 
-impl Object for Lists {
-    fn next_request(&mut self, dice: &mut Dice) -> (&'static str, Vec<(String, Value)>) {
-        let parts = (0..=dice.below(PARTS_MAX)).map(|_| self.random_micro_operation(dice)).collect();
-        ("txn", vec![("txn".to_owned(), Value::List(parts))])
+impl SequentialObject for AppendLists {
+    fn next_request(&mut self, rng: &mut Dice) -> (&'static str, Vec<(String, Value)>) {
+        let micro_operations =
+            (0..=rng.below(TXN_LENGTH_MAX)).map(|_| self.random_micro_operation(rng)).collect();
+        ("txn", vec![("txn".to_owned(), Value::List(micro_operations))])
     }
 
-    fn take(&mut self, operation: &Operation) -> Value {
-        let Some(Value::List(parts)) = operation.argument("txn") else { return Value::Null };
+    fn apply(&mut self, operation: &Operation) -> Value {
+        let Some(Value::List(micro_operations)) = operation.argument("txn") else { return Value::Null };
         let mut output = Vec::new();
-        for micro_operation in parts {
+        for micro_operation in micro_operations {
             let Value::List(micro_operation) = micro_operation else { continue };
             let [name, Value::Int(key), value] = micro_operation.as_slice() else { continue };
             let list = self.lists.entry(*key).or_default();
@@ -204,7 +205,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn clients_overlap_and_everything_returns() {
+    fn operations_overlap_and_all_complete() {
         for (kind, count) in [("queue", 2_000), ("stack", 510), ("list-append", 1_000)] {
             let history = by_name(kind, count).unwrap();
             assert_eq!((history.operations.len(), history.processes.len()), (count as usize, 10), "{kind}");
@@ -220,19 +221,19 @@ mod tests {
     }
 
     #[test]
-    fn what_is_taken_from_a_queue_was_put_there_once() {
+    fn no_value_is_dequeued_twice() {
         let history = by_name("queue", 3_000).unwrap();
-        let mut taken: Vec<i64> = history
+        let mut dequeued: Vec<i64> = history
             .operations
             .iter()
             .filter(|operation| operation.function == "dequeue")
             .map(|operation| operation.output().unwrap().get("value").unwrap().as_int().unwrap())
             .collect();
-        let count = taken.len();
+        let count = dequeued.len();
         assert!(count > 1_000, "{count} were taken");
-        taken.sort_unstable();
-        taken.dedup();
-        assert_eq!(taken.len(), count);
+        dequeued.sort_unstable();
+        dequeued.dedup();
+        assert_eq!(dequeued.len(), count);
     }
 
     #[test]
@@ -241,10 +242,10 @@ mod tests {
         let mut longest: BTreeMap<String, Vec<Value>> = BTreeMap::new();
         let mut reads = 0;
         for operation in &history.operations {
-            let Some(Value::List(parts)) = operation.output().unwrap().get("txn") else {
+            let Some(Value::List(micro_operations)) = operation.output().unwrap().get("txn") else {
                 panic!("a transaction")
             };
-            for micro_operation in parts {
+            for micro_operation in micro_operations {
                 let Value::List(micro_operation) = micro_operation else { panic!("a part") };
                 let Value::List(read) = &micro_operation[2] else { continue };
                 let known = longest.entry(micro_operation[1].to_json()).or_default();

@@ -17,7 +17,7 @@ const MODELS: Setting = Setting { name: "models", value_type: SettingType::Words
 const ANOMALIES: Setting =
     Setting { name: "anomalies", value_type: SettingType::Words, description: "Anomalies." };
 
-const fn made_up(
+const fn fake_check(
     name: &'static str,
     settings: &'static [Setting],
     run: fn(&Evidence, &Settings) -> Result<Finding, MalformedEvidence>,
@@ -53,29 +53,29 @@ fn registers(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malfor
             _ => return Err(operation.unknown_function(&["read", "write", "cas"])),
         }
     }
-    let found =
+    let finding =
         if history.operations.len() == 1 { Finding::unknown("One is too few") } else { Finding::pass() };
-    Ok(found.with("model", Value::text(settings.choice("model"))))
+    Ok(finding.with("model", Value::text(settings.choice("model"))))
 }
 
 /// No element is read that nobody appended; which models were set is a result.
 fn lists(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
     let appends = evidence.history.operations.iter().filter(|operation| !operation.is_failed());
     let appends = appends.filter(|operation| operation.input.to_json().contains("append")).count();
-    let found = if appends == 0 {
+    let finding = if appends == 0 {
         Finding::fail("Nobody appended.", Vec::new())
     } else {
         Finding::new(Verdict::Pass)
     };
-    Ok(found.with("models", settings.value("models").clone()))
+    Ok(finding.with("models", settings.value("models").clone()))
 }
 
 const CHECKS: &[Family] = &[Family {
     name: "Made up",
     description: "",
     checks: &[
-        made_up("linearizable", &[MODEL], registers),
-        made_up("list_append", &[MODELS, ANOMALIES], lists),
+        fake_check("linearizable", &[MODEL], registers),
+        fake_check("list_append", &[MODELS, ANOMALIES], lists),
     ],
 }];
 
@@ -93,11 +93,11 @@ fn check(words: &str) -> CommandOutput {
 
 /// What is printed, the folder apart.
 fn printed(output: &CommandOutput) -> String {
-    output.out.replace(&format!("{}/", folder().display()), "")
+    output.stdout.replace(&format!("{}/", folder().display()), "")
 }
 
 #[test]
-fn every_format_is_judged_in_a_line_a_case() {
+fn every_format_prints_one_line_per_case() {
     let table = [
         ("cas-register etcd.log", "pass          0.00 ms       6 ops  etcd.log\n", 0),
         (
@@ -144,18 +144,18 @@ fn every_format_is_judged_in_a_line_a_case() {
             2,
         ),
     ];
-    for (words, wanted, code) in table {
+    for (words, expected, code) in table {
         let output = check(words);
         assert_eq!(
-            (printed(&output).as_str(), output.err.as_str(), output.code),
-            (wanted, "", code),
+            (printed(&output).as_str(), output.stderr.as_str(), output.code),
+            (expected, "", code),
             "{words}"
         );
     }
 }
 
 #[test]
-fn what_a_case_brings_is_set_unless_something_else_is_asked() {
+fn options_of_a_case_apply_unless_the_user_overrides_them() {
     let results = |words: &str| {
         let path =
             std::env::temp_dir().join(format!("netsplit-histories-{}-{}", std::process::id(), words.len()));
@@ -164,7 +164,7 @@ fn what_a_case_brings_is_set_unless_something_else_is_asked() {
         words.push(path.clone().into_os_string());
         words.push(folder().join("cases.jsonl").into_os_string());
         let output = run(words, CHECKS, &|| 0.0);
-        assert_eq!(output.err, "");
+        assert_eq!(output.stderr, "");
         let lines = Value::from_json(&fs::read_to_string(&path).unwrap()).unwrap();
         fs::remove_file(path).unwrap();
         let Value::List(lines) = lines else { panic!("a list of lines") };
@@ -176,13 +176,13 @@ fn what_a_case_brings_is_set_unless_something_else_is_asked() {
 }
 
 #[test]
-fn what_a_case_brings_for_another_check_is_left_out() {
+fn options_of_a_case_for_another_check_are_ignored() {
     let output = check("register cases.jsonl");
-    assert!(output.out.contains("operation 0: unknown function `txn`"), "{}", output.out);
+    assert!(output.stdout.contains("operation 0: unknown function `txn`"), "{}", output.stdout);
 }
 
 #[test]
-fn what_is_asked_wrongly_is_answered_once() {
+fn an_invalid_argument_is_reported_once() {
     let table = [
         (
             "list-apend etcd.log etcd.log",
@@ -195,34 +195,34 @@ fn what_is_asked_wrongly_is_answered_once() {
     ];
     for (words, expected) in table {
         let output = check(words);
-        assert!(output.err.contains(expected), "{words}: {}", output.err);
-        assert_eq!((output.out.as_str(), output.code), ("", 2), "{words}");
+        assert!(output.stderr.contains(expected), "{words}: {}", output.stderr);
+        assert_eq!((output.stdout.as_str(), output.code), ("", 2), "{words}");
     }
     let output = check("register etcd.log --set modle=3");
-    assert!(output.out.contains("has no option \"modle\"; did you mean \"model\"?"), "{}", output.out);
+    assert!(output.stdout.contains("has no option \"modle\"; did you mean \"model\"?"), "{}", output.stdout);
 }
 
 #[test]
-fn help_lists_all_that_can_be_asked_for() {
+fn help_lists_checks_models_and_formats() {
     let help = check("--help");
     assert_eq!(help.code, 0);
     for word in
         ["Exit code", "Made up: linearizable, list_append", "register, cas-register", "jepsen", "awdit"]
     {
-        assert!(help.out.contains(word), "{word}: {}", help.out);
+        assert!(help.stdout.contains(word), "{word}: {}", help.stdout);
     }
 }
 
 #[test]
-fn a_file_of_one_operation_is_unknown_which_is_no_pass() {
+fn an_unknown_verdict_has_exit_code_2() {
     let path = std::env::temp_dir().join(format!("netsplit-histories-{}.txt", std::process::id()));
     fs::write(&path, "c1 calls read\nc1 ok {\"value\": 3}\n").unwrap();
     let output = run(["check".into(), "register".into(), path.clone().into_os_string()], CHECKS, &|| 0.0);
     fs::remove_file(path).unwrap();
     assert!(
-        output.out.starts_with("unknown ") && output.out.ends_with(": One is too few\n"),
+        output.stdout.starts_with("unknown ") && output.stdout.ends_with(": One is too few\n"),
         "{}",
-        output.out
+        output.stdout
     );
     assert_eq!(output.code, 2);
 }

@@ -2,9 +2,9 @@
 //! same sources; where Node is missing the test fails, for nothing was shown.
 
 use checkers::formats::Format;
-use histories::command::read_lines;
-use histories::request::{Request, Wants};
-use histories::{Line, judge, node};
+use histories::command::parse_reports;
+use histories::request::{CheckRequest, RequestMode};
+use histories::{CaseReport, judge, node};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -17,7 +17,7 @@ fn files() -> Vec<PathBuf> {
 }
 
 /// What is asked: each check of each file, and what no check is called.
-fn requests() -> Vec<(Option<PathBuf>, Request)> {
+fn requests() -> Vec<(Option<PathBuf>, CheckRequest)> {
     let names = checkers::all_checks().map(|check| check.name);
     let names: Vec<&str> = names.chain(["cas-register", "no-such-check"]).collect();
     let mut requests = Vec::new();
@@ -25,7 +25,8 @@ fn requests() -> Vec<(Option<PathBuf>, Request)> {
         let name = file.file_name().unwrap().to_string_lossy().into_owned();
         for (check, format) in names.iter().zip([None, Some(Format::Jepsen), None].into_iter().cycle()) {
             let (check, name) = ((*check).to_owned(), name.clone());
-            let request = Request { check, options: Vec::new(), format, name, wants: Wants::Lines };
+            let request =
+                CheckRequest { check, options: Vec::new(), format, name, mode: RequestMode::Reports };
             requests.push((Some(file.clone()), request));
         }
     }
@@ -33,7 +34,7 @@ fn requests() -> Vec<(Option<PathBuf>, Request)> {
 }
 
 #[test]
-fn the_same_lines_come_out_natively_and_in_node() {
+fn reports_are_the_same_natively_and_in_node() {
     // A folder of its own: the one of this test run may be locked.
     let wasm = node::build_in(&Path::new(env!("CARGO_TARGET_TMPDIR")).join("histories-wasm"), "dev").unwrap();
     let requests = requests();
@@ -41,7 +42,8 @@ fn the_same_lines_come_out_natively_and_in_node() {
     for ((path, request), response) in requests.iter().zip(&responses) {
         let bytes = fs::read(path.as_ref().unwrap()).unwrap();
         let natively = judge(&request.check, &request.options, request.format, &request.name, &bytes);
-        let in_node = read_lines(response).unwrap().into_iter().map(|line| Line { ms: 0.0, ..line });
-        assert_eq!(in_node.collect::<Vec<Line>>(), natively, "{} of {}", request.check, request.name);
+        let in_node =
+            parse_reports(response).unwrap().into_iter().map(|report| CaseReport { ms: 0.0, ..report });
+        assert_eq!(in_node.collect::<Vec<CaseReport>>(), natively, "{} of {}", request.check, request.name);
     }
 }

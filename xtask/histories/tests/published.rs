@@ -3,14 +3,14 @@
 //! shown, and the tests say so.
 
 use checkers::formats::{Format, HistoryCase};
-use histories::{Line, Outcome, judge};
+use histories::{CaseReport, CaseVerdict, judge};
 use std::fs;
 use std::path::{Path, PathBuf};
 use trace::Value;
 
 fn data(folder: &str) -> Option<PathBuf> {
-    let beside = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data");
-    let data = std::env::var_os("PEER_DATA").map_or_else(beside, PathBuf::from).join(folder);
+    let default_folder = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/data");
+    let data = std::env::var_os("PEER_DATA").map_or_else(default_folder, PathBuf::from).join(folder);
     if !data.is_dir() {
         eprintln!("not shown: there is no folder {}", data.display());
         return None;
@@ -19,7 +19,7 @@ fn data(folder: &str) -> Option<PathBuf> {
 }
 
 fn read(path: &Path) -> (String, Vec<u8>) {
-    let bytes = fs::read(path).unwrap_or_else(|why| panic!("{}: {why}", path.display()));
+    let bytes = fs::read(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
     (path.file_name().unwrap().to_string_lossy().into_owned(), bytes)
 }
 
@@ -29,8 +29,8 @@ fn rows(path: &Path) -> Vec<Vec<String>> {
     text.lines().skip(1).map(|line| line.split('\t').map(str::to_owned).collect()).collect()
 }
 
-fn verdict(is_valid: bool) -> Outcome {
-    if is_valid { Outcome::Pass } else { Outcome::Fail }
+fn verdict(is_valid: bool) -> CaseVerdict {
+    if is_valid { CaseVerdict::Pass } else { CaseVerdict::Fail }
 }
 
 #[test]
@@ -38,35 +38,36 @@ fn the_linearizability_files_have_the_published_verdicts() {
     let Some(folder) = data("linearizability") else { return };
     let rows = rows(&folder.join("expected.tsv"));
     assert!(rows.len() > 50, "{} files", rows.len());
-    let (mut good, mut bad) = (0, 0);
+    let (mut valid, mut invalid) = (0, 0);
     for row in rows {
         let [file, model, _, is_valid] = row.as_slice() else { panic!("{row:?}") };
         let model = model.trim_start_matches('"').split([',', ' ']).next().unwrap();
         let (name, bytes) = read(&folder.join(file));
-        let lines = judge(model, &[], None, &name, &bytes);
-        let [Line { verdict: found, reason, .. }] = lines.as_slice() else { panic!("{lines:?}") };
-        assert_eq!(*found, verdict(is_valid == "true"), "{file}: {reason}");
-        if is_valid == "true" { good += 1 } else { bad += 1 }
+        let reports = judge(model, &[], None, &name, &bytes);
+        let [CaseReport { verdict: actual, reason, .. }] = reports.as_slice() else { panic!("{reports:?}") };
+        assert_eq!(*actual, verdict(is_valid == "true"), "{file}: {reason}");
+        if is_valid == "true" { valid += 1 } else { invalid += 1 }
     }
-    assert!(good > 10 && bad > 10, "{good} good, {bad} bad");
+    assert!(valid > 10 && invalid > 10, "{valid} good, {invalid} bad");
 }
 
 #[test]
-fn the_linearizability_files_are_read_whole() {
+fn the_linearizability_files_are_read_completely() {
     let Some(folder) = data("linearizability") else { return };
     for row in rows(&folder.join("expected.tsv")) {
         let (name, bytes) = read(&folder.join(&row[0]));
         let text = String::from_utf8(bytes).unwrap();
         let format = Format::detect(&name, &text);
-        let cases = format.read(&text).unwrap_or_else(|why| panic!("{name}: {why}"));
+        let cases = format.read(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
         let [HistoryCase { evidence, .. }] = cases.as_slice() else { panic!("{name} is one case") };
-        let count = |what: &str| text.matches(what).count();
+        let count = |pattern: &str| text.matches(pattern).count();
         let operations = &evidence.history.operations;
         assert_eq!(operations.len(), count(":invoke"), "{name}");
         assert_eq!(operations.iter().filter(|operation| operation.is_ok()).count(), count(":ok"), "{name}");
         let failed = operations.iter().filter(|operation| operation.is_failed()).count();
-        let late = text.lines().filter(|line| line.contains(":fail") && line.contains(":timed-out")).count();
-        assert_eq!(failed + late, count(":fail"), "{name}");
+        let timed_out =
+            text.lines().filter(|line| line.contains(":fail") && line.contains(":timed-out")).count();
+        assert_eq!(failed + timed_out, count(":fail"), "{name}");
     }
 }
 
@@ -78,17 +79,19 @@ fn the_isolation_files_have_the_published_verdicts() {
     for (check, column) in [("read_committed", 1), ("read_atomic", 2), ("causal", 3)] {
         for row in &rows {
             let (name, bytes) = read(&folder.join(&row[0]));
-            let lines = judge(check, &[], Some(Format::Awdit), &name, &bytes);
-            let [Line { verdict: found, reason, .. }] = lines.as_slice() else { panic!("{lines:?}") };
-            assert_eq!(*found, verdict(row[column] == "true"), "{check} of {name}: {reason}");
+            let reports = judge(check, &[], Some(Format::Awdit), &name, &bytes);
+            let [CaseReport { verdict: actual, reason, .. }] = reports.as_slice() else {
+                panic!("{reports:?}")
+            };
+            assert_eq!(*actual, verdict(row[column] == "true"), "{check} of {name}: {reason}");
         }
     }
 }
 
 /// The published names of anomalies that a verdict gives, `anomaly-types` and `not` in Elle's words.
 fn names(results: Option<&Value>, fields: [&str; 2]) -> Vec<String> {
-    let found = results.and_then(|results| fields.iter().find_map(|field| results.get(field)));
-    let Some(Value::List(names)) = found else { return Vec::new() };
+    let list = results.and_then(|results| fields.iter().find_map(|field| results.get(field)));
+    let Some(Value::List(names)) = list else { return Vec::new() };
     let mut names: Vec<String> = names.iter().filter_map(Value::as_text).map(str::to_owned).collect();
     names.sort();
     names
@@ -105,18 +108,18 @@ fn the_transaction_cases_have_the_published_verdicts() {
         let (name, bytes) = read(&folder.join(file));
         let cases = Format::Elle.read(&String::from_utf8(bytes.clone()).unwrap()).unwrap();
         assert!(cases.len() > 10, "{name}: {} cases", cases.len());
-        let lines = judge(check, options, None, &name, &bytes);
-        assert_eq!(lines.len(), cases.len());
-        for (line, case) in lines.iter().zip(&cases) {
+        let reports = judge(check, options, None, &name, &bytes);
+        assert_eq!(reports.len(), cases.len());
+        for (report, case) in reports.iter().zip(&cases) {
             let expected = case.expected.as_ref();
-            let wanted = match expected.and_then(|expected| expected.get("valid?")) {
+            let published = match expected.and_then(|expected| expected.get("valid?")) {
                 Some(Value::Bool(is_valid)) => verdict(*is_valid),
-                _ => Outcome::Unknown,
+                _ => CaseVerdict::Unknown,
             };
-            assert_eq!(line.verdict, wanted, "{name}:{}: {}", line.case, line.reason);
+            assert_eq!(report.verdict, published, "{name}:{}: {}", report.case, report.reason);
             for fields in [["anomaly-types", "anomaly_types"], ["not", "not"]] {
-                let (found, wanted) = (names(Some(&line.results), fields), names(expected, fields));
-                assert_eq!(found, wanted, "{name}:{}: {} {}", line.case, fields[0], line.reason);
+                let (actual, published) = (names(Some(&report.results), fields), names(expected, fields));
+                assert_eq!(actual, published, "{name}:{}: {} {}", report.case, fields[0], report.reason);
             }
         }
     }

@@ -15,21 +15,21 @@ use trace::{Payload, ProcessId, ProcessKind, Time, Value};
 /// Nodes that share the messages among them.
 const NODES: u32 = 16;
 /// How long a message travels.
-const HOP: Time = Time::from_ms(1);
+const HOP_LATENCY: Time = Time::from_ms(1);
 
 /// Passes every message on to the next node.
 #[derive(Clone)]
-struct Relay {
+struct RingNode {
     next: ProcessId,
-    first: u32,
+    initial_messages: u32,
     payload: Arc<Payload>,
 }
 
-impl Process for Relay {
+impl Process for RingNode {
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
         let send = |payload: &Arc<Payload>| Effect::Send { to: self.next, payload: Arc::clone(payload) };
         match input {
-            Input::Start => context.effects.extend((0..self.first).map(|_| send(&self.payload))),
+            Input::Start => context.effects.extend((0..self.initial_messages).map(|_| send(&self.payload))),
             Input::Message(delivery) => context.effects.push(send(delivery.payload)),
             _ => {}
         }
@@ -43,19 +43,19 @@ impl Process for Relay {
 }
 
 /// Makes a ring of relays and lets it run.
-struct Ring {
+struct RingBenchmark {
     pending: u32,
 }
 
-impl Director for Ring {
+impl Director for RingBenchmark {
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
         if matches!(input, DirectorInput::Start) {
-            world.set_latency(Latency::Constant(HOP));
+            world.set_latency(Latency::Constant(HOP_LATENCY));
             for node in 0..NODES {
                 let next = ProcessId((node + 1) % NODES);
                 let payload = Arc::new(Payload::Body(Value::Null));
-                let relay = Relay { next, first: self.pending / NODES, payload };
-                world.join(&format!("n{}", node + 1), ProcessKind::Node, Some(Box::new(relay)));
+                let ring_node = RingNode { next, initial_messages: self.pending / NODES, payload };
+                world.join(&format!("n{}", node + 1), ProcessKind::Node, Some(Box::new(ring_node)));
             }
         }
         true
@@ -69,7 +69,7 @@ pub fn engine(pending: u32, deliveries: u32) -> u64 {
     let limits = Limits { events_max: u64::MAX, time_max: Time(u64::MAX), ..Limits::default() };
     let mut world = World::new(Box::new(Random { seed: 1 }), limits);
     world.keep_events(false);
-    let mut engine = Engine::new(world, Ring { pending });
+    let mut engine = Engine::new(world, RingBenchmark { pending });
     // A delivery and its sending are an event each in the count of a run.
     engine.run_to(u64::from(deliveries) * 2);
     engine.world.recorder().statistics.delivered
@@ -80,12 +80,12 @@ pub fn engine(pending: u32, deliveries: u32) -> u64 {
 #[must_use]
 pub fn bare_heap(pending: u32, deliveries: u32) -> u64 {
     let mut heap: QuaternaryHeap<Reverse<(Time, u32, u32)>> =
-        (0..pending).map(|slot| Reverse((HOP, slot, slot))).collect();
+        (0..pending).map(|slot| Reverse((HOP_LATENCY, slot, slot))).collect();
     let mut sequence = pending;
     let mut done = 0;
     for _ in 0..deliveries {
         let Some(Reverse((at, _, slot))) = heap.pop() else { break };
-        heap.push(black_box(Reverse((at + HOP, sequence, slot))));
+        heap.push(black_box(Reverse((at + HOP_LATENCY, sequence, slot))));
         sequence = sequence.wrapping_add(1);
         done += 1;
     }
@@ -112,7 +112,7 @@ mod exports {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn both_kernels_do_as_much_as_they_are_asked() {
+    fn both_kernels_perform_the_requested_number_of_deliveries() {
         for pending in [16, 256] {
             let arrived = super::engine(pending, 10_000);
             assert!((9_000..=10_100).contains(&arrived), "{arrived}");

@@ -8,25 +8,26 @@ use std::time::Instant;
 
 fn main() {
     let numbers: Vec<u32> = std::env::args().skip(1).filter_map(|word| word.parse().ok()).collect();
-    let [deliveries, rounds, pendings @ ..] = numbers.as_slice() else {
+    let [deliveries, rounds, pending_counts @ ..] = numbers.as_slice() else {
         eprintln!("netsplit-kernels <deliveries> <rounds> <pending> ...");
         std::process::exit(2);
     };
-    let rows: Vec<String> = pendings.iter().map(|pending| row(*pending, *deliveries, *rounds)).collect();
+    let rows: Vec<String> =
+        pending_counts.iter().map(|pending| row(*pending, *deliveries, *rounds)).collect();
     println!("[{}]", rows.join(", "));
 }
 
 fn row(pending: u32, deliveries: u32, rounds: u32) -> String {
     let (mut engine, mut bare_heap) = (f64::INFINITY, f64::INFINITY);
     for _ in 0..rounds {
-        engine = engine.min(nanoseconds(|| kernels::engine(pending, deliveries)));
-        bare_heap = bare_heap.min(nanoseconds(|| kernels::bare_heap(pending, deliveries)));
+        engine = engine.min(ns_per_delivery(|| kernels::engine(pending, deliveries)));
+        bare_heap = bare_heap.min(ns_per_delivery(|| kernels::bare_heap(pending, deliveries)));
     }
     format!(r#"{{"pending": {pending}, "engine": {engine}, "bare_heap": {bare_heap}}}"#)
 }
 
-fn nanoseconds(kernel: impl FnOnce() -> u64) -> f64 {
+fn ns_per_delivery(kernel: impl FnOnce() -> u64) -> f64 {
     let start = Instant::now();
-    let done = kernel();
-    start.elapsed().as_nanos() as f64 / done as f64
+    let deliveries = kernel();
+    start.elapsed().as_nanos() as f64 / deliveries as f64
 }

@@ -3,7 +3,7 @@
 //! holds a request for a worker, postcard: two nodes in Python that throw a message to and fro, for
 //! Python steps a second.
 
-use crate::bench::{Row, python};
+use crate::bench::{BenchRow, python};
 use crate::files;
 use std::path::Path;
 use std::process::Command;
@@ -15,7 +15,7 @@ const SITE: &str = "dist/index.html";
 const SCRIPT: &str = "tests/browser/bench.mjs";
 
 /// Its rows; none when there is no such script here.
-pub fn rows() -> Result<Vec<Row>, String> {
+pub fn rows() -> Result<Vec<BenchRow>, String> {
     if !Path::new(SCRIPT).is_file() {
         eprintln!("{SCRIPT} is not here: nothing is measured in a browser");
         return Ok(Vec::new());
@@ -25,14 +25,14 @@ pub fn rows() -> Result<Vec<Row>, String> {
             .to_owned());
     }
     let folder = std::env::temp_dir().join(format!("netsplit-bench-{}", std::process::id()));
-    let rally = postcard::to_allocvec(&python::request()).map_err(|error| error.to_string())?;
-    files::write(&folder.join("rally.postcard"), rally)?;
+    let request = postcard::to_allocvec(&python::request()).map_err(|error| error.to_string())?;
+    files::write(&folder.join("rally.postcard"), request)?;
     let rows = run_script(&folder);
     let _ = std::fs::remove_dir_all(&folder);
     rows
 }
 
-fn run_script(folder: &Path) -> Result<Vec<Row>, String> {
+fn run_script(folder: &Path) -> Result<Vec<BenchRow>, String> {
     let out = folder.join("rows.json");
     let status = Command::new("node").arg(SCRIPT).arg(&out).arg(folder.join("rally.postcard")).status();
     let status = status.map_err(|error| format!("{SCRIPT} needs node, which cannot be run: {error}"))?;

@@ -2,7 +2,7 @@
 //! bare heap that any simulator needs, with as many events pending. Both are built with the profile of
 //! the page's worker, so that they differ in the machine only.
 
-use crate::bench::{Beside, Row};
+use crate::bench::{Baseline, BenchRow};
 use serde::Deserialize;
 use std::path::PathBuf;
 use std::process::Command;
@@ -15,44 +15,44 @@ const DELIVERIES: u32 = 200_000;
 /// some run undisturbed.
 const ROUNDS: u32 = 25;
 /// How often the floor the engine may take.
-const BUDGET: f64 = 2.0;
+const SLOWDOWN_MAX: f64 = 2.0;
 
 const PACKAGE: [&str; 5] = ["--quiet", "-p", "netsplit-kernels", "--profile", "worker"];
 
 /// Nanoseconds a delivery.
 #[derive(Debug, Clone, Copy, Deserialize)]
-struct Measured {
+struct EngineTiming {
     pending: u32,
     engine: f64,
     bare_heap: f64,
 }
 
 /// A row for each number of pending events, natively and in wasm.
-pub fn rows() -> Result<Vec<Row>, String> {
-    let mut rows: Vec<Row> = native()?.into_iter().map(|measured| row("native", measured)).collect();
-    rows.extend(wasm()?.into_iter().map(|measured| row("wasm", measured)));
+pub fn rows() -> Result<Vec<BenchRow>, String> {
+    let mut rows: Vec<BenchRow> = measure_native()?.into_iter().map(|timing| row("native", timing)).collect();
+    rows.extend(measure_wasm()?.into_iter().map(|timing| row("wasm", timing)));
     Ok(rows)
 }
 
-fn row(place: &str, measured: Measured) -> Row {
-    let Measured { pending, engine, bare_heap } = measured;
-    Row {
-        name: format!("engine, {place}, {pending} pending"),
+fn row(platform: &str, timing: EngineTiming) -> BenchRow {
+    let EngineTiming { pending, engine, bare_heap } = timing;
+    BenchRow {
+        name: format!("engine, {platform}, {pending} pending"),
         value: engine,
         unit: "ns/event".to_owned(),
-        beside: Some(Beside { name: "bare heap".to_owned(), value: bare_heap }),
-        budget: Some(format!("{BUDGET} x the heap")),
-        met: Some(engine <= BUDGET * bare_heap),
+        baseline: Some(Baseline { name: "bare heap".to_owned(), value: bare_heap }),
+        budget: Some(format!("{SLOWDOWN_MAX} x the heap")),
+        within_budget: Some(engine <= SLOWDOWN_MAX * bare_heap),
     }
 }
 
-fn native() -> Result<Vec<Measured>, String> {
+fn measure_native() -> Result<Vec<EngineTiming>, String> {
     let mut timer = Command::new("cargo");
-    timer.arg("run").args(PACKAGE).arg("--").args(numbers());
-    measured(&mut timer)
+    timer.arg("run").args(PACKAGE).arg("--").args(timer_arguments());
+    run_timer(&mut timer)
 }
 
-fn wasm() -> Result<Vec<Measured>, String> {
+fn measure_wasm() -> Result<Vec<EngineTiming>, String> {
     let mut build = Command::new("cargo");
     build.arg("rustc").args(PACKAGE).args([
         "--target",
@@ -64,16 +64,16 @@ fn wasm() -> Result<Vec<Measured>, String> {
     capture_stdout(&mut build)?;
     let mut timer = Command::new("node");
     timer.arg("xtask/kernels/time.mjs");
-    timer.arg(target().join("wasm32-unknown-unknown/worker/kernels.wasm")).args(numbers());
-    measured(&mut timer)
+    timer.arg(target_folder().join("wasm32-unknown-unknown/worker/kernels.wasm")).args(timer_arguments());
+    run_timer(&mut timer)
 }
 
 /// What both timers are told: deliveries, rounds, and how many are pending.
-fn numbers() -> impl Iterator<Item = String> {
+fn timer_arguments() -> impl Iterator<Item = String> {
     [DELIVERIES, ROUNDS].into_iter().chain(PENDING).map(|number| number.to_string())
 }
 
-fn measured(timer: &mut Command) -> Result<Vec<Measured>, String> {
+fn run_timer(timer: &mut Command) -> Result<Vec<EngineTiming>, String> {
     let text = capture_stdout(timer)?;
     serde_json::from_str(&text).map_err(|error| format!("the kernels' times cannot be read: {error}: {text}"))
 }
@@ -90,6 +90,6 @@ pub fn capture_stdout(command: &mut Command) -> Result<String, String> {
 }
 
 /// Where everything is built.
-pub fn target() -> PathBuf {
+pub fn target_folder() -> PathBuf {
     std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| PathBuf::from("target"), PathBuf::from)
 }

@@ -3,14 +3,14 @@
 //! one shared core (843 ms for 102 etcd histories, half of which are ours; 2.0 ms for c10-ok; 100 to 160 thousand
 //! transactions a second).
 
-use crate::bench::{Beside, Row};
+use crate::bench::{Baseline, BenchRow};
 use serde::Deserialize;
 use std::path::PathBuf;
 use std::process::Command;
 
 /// What one history took.
 #[derive(Debug, Clone, Deserialize)]
-struct Measured {
+struct CheckerTiming {
     name: String,
     operations: u32,
     verdict: String,
@@ -26,78 +26,86 @@ const PUBLISHED_MS_MAX: [f64; 2] = [80.0, 200.0];
 const SINGLE_MS_MAX: [(&str, f64); 3] = [("c10-ok.txt", 1.0), ("stack", 5.0), ("queue", 10.0)];
 
 /// Transactions a second, natively.
-const TRANSACTIONS_MIN: f64 = 500_000.0;
+const TRANSACTIONS_PER_SECOND_MIN: f64 = 500_000.0;
 
 /// Rows for the sum of the published histories, for each of them and for made ones, for transactions.
 ///
 /// # Errors
 /// When they cannot be measured, or a verdict is wrong.
-pub fn rows() -> Result<Vec<Row>, String> {
-    let measured = measure()?;
-    let is_wrong = |one: &&Measured| one.expected != one.verdict;
-    if let Some(one) = measured.iter().find(is_wrong) {
-        return Err(format!("{} is judged {}, not {}", one.name, one.verdict, one.expected));
+pub fn rows() -> Result<Vec<BenchRow>, String> {
+    let timings = measure()?;
+    let is_wrong = |timing: &&CheckerTiming| timing.expected != timing.verdict;
+    if let Some(timing) = timings.iter().find(is_wrong) {
+        return Err(format!("{} is judged {}, not {}", timing.name, timing.verdict, timing.expected));
     }
-    let mut rows = published(&measured);
-    let most = |one: &Measured| {
-        SINGLE_MS_MAX.iter().find(|(name, _)| one.name.ends_with(name)).map(|(_, most)| *most)
+    let mut rows = published_rows(&timings);
+    let budget_ms = |timing: &CheckerTiming| {
+        SINGLE_MS_MAX.iter().find(|(name, _)| timing.name.ends_with(name)).map(|(_, budget_ms)| *budget_ms)
     };
-    let singles = measured.iter().filter(|one| is_published(one) || most(one).is_some());
-    rows.extend(singles.map(|one| milliseconds(one, most(one))));
-    rows.extend(measured.iter().filter(|one| one.name.ends_with("list-append")).flat_map(transactions));
+    let singles = timings.iter().filter(|timing| is_published(timing) || budget_ms(timing).is_some());
+    rows.extend(singles.map(|timing| history_row(timing, budget_ms(timing))));
+    rows.extend(
+        timings.iter().filter(|timing| timing.name.ends_with("list-append")).flat_map(transaction_row),
+    );
     Ok(rows)
 }
 
 /// What one history took, natively or in wasm.
-type Took = fn(&Measured) -> Option<f64>;
+type PlatformTime = fn(&CheckerTiming) -> Option<f64>;
 
-fn published(measured: &[Measured]) -> Vec<Row> {
-    let known: Vec<&Measured> = measured.iter().filter(|one| is_published(one)).collect();
-    let sum = |of: Took| known.iter().filter_map(|one| of(one)).sum::<f64>();
-    let worst = |of: Took| known.iter().filter_map(|one| of(one)).fold(0.0, f64::max);
-    let places: [(&str, Took); 2] = [("native", |one| one.native_ms), ("wasm", |one| one.wasm_ms)];
-    let row = |((place, of), most): ((&str, Took), f64)| Row {
-        name: format!("{} published histories, {place}", known.len()),
-        value: sum(of),
+fn published_rows(timings: &[CheckerTiming]) -> Vec<BenchRow> {
+    let histories: Vec<&CheckerTiming> = timings.iter().filter(|timing| is_published(timing)).collect();
+    let sum = |time_ms: PlatformTime| histories.iter().filter_map(|timing| time_ms(timing)).sum::<f64>();
+    let worst =
+        |time_ms: PlatformTime| histories.iter().filter_map(|timing| time_ms(timing)).fold(0.0, f64::max);
+    let platforms: [(&str, PlatformTime); 2] =
+        [("native", |timing| timing.native_ms), ("wasm", |timing| timing.wasm_ms)];
+    let row = |((platform, time_ms), budget_ms): ((&str, PlatformTime), f64)| BenchRow {
+        name: format!("{} published histories, {platform}", histories.len()),
+        value: sum(time_ms),
         unit: "ms".to_owned(),
-        beside: Some(Beside { name: "worst".to_owned(), value: worst(of) }),
-        budget: Some(format!("{most} ms")),
-        met: Some(sum(of) <= most),
+        baseline: Some(Baseline { name: "worst".to_owned(), value: worst(time_ms) }),
+        budget: Some(format!("{budget_ms} ms")),
+        within_budget: Some(sum(time_ms) <= budget_ms),
     };
-    if known.is_empty() { Vec::new() } else { places.into_iter().zip(PUBLISHED_MS_MAX).map(row).collect() }
+    if histories.is_empty() {
+        Vec::new()
+    } else {
+        platforms.into_iter().zip(PUBLISHED_MS_MAX).map(row).collect()
+    }
 }
 
-fn milliseconds(one: &Measured, most: Option<f64>) -> Row {
-    let native = one.native_ms.unwrap_or(f64::INFINITY);
-    Row {
-        name: one.name.clone(),
+fn history_row(timing: &CheckerTiming, budget_ms: Option<f64>) -> BenchRow {
+    let native = timing.native_ms.unwrap_or(f64::INFINITY);
+    BenchRow {
+        name: timing.name.clone(),
         value: native,
         unit: "ms".to_owned(),
-        beside: one.wasm_ms.map(|value| Beside { name: "wasm".to_owned(), value }),
-        budget: most.map(|most| format!("{most} ms natively")),
-        met: most.map(|most| native <= most),
+        baseline: timing.wasm_ms.map(|value| Baseline { name: "wasm".to_owned(), value }),
+        budget: budget_ms.map(|budget_ms| format!("{budget_ms} ms natively")),
+        within_budget: budget_ms.map(|budget_ms| native <= budget_ms),
     }
 }
 
 /// Whether it is a file of the published ones.
-fn is_published(one: &Measured) -> bool {
-    one.name.contains('.')
+fn is_published(timing: &CheckerTiming) -> bool {
+    timing.name.contains('.')
 }
 
-fn transactions(one: &Measured) -> Option<Row> {
-    let rate = |ms: f64| f64::from(one.operations) / ms * 1_000.0;
-    let native = rate(one.native_ms?);
-    Some(Row {
-        name: format!("list-append, {} transactions", one.operations),
+fn transaction_row(timing: &CheckerTiming) -> Option<BenchRow> {
+    let rate = |ms: f64| f64::from(timing.operations) / ms * 1_000.0;
+    let native = rate(timing.native_ms?);
+    Some(BenchRow {
+        name: format!("list-append, {} transactions", timing.operations),
         value: native,
         unit: "txns/s".to_owned(),
-        beside: one.wasm_ms.map(|ms| Beside { name: "wasm".to_owned(), value: rate(ms) }),
-        budget: Some(format!("{TRANSACTIONS_MIN} natively")),
-        met: Some(native >= TRANSACTIONS_MIN),
+        baseline: timing.wasm_ms.map(|ms| Baseline { name: "wasm".to_owned(), value: rate(ms) }),
+        budget: Some(format!("{TRANSACTIONS_PER_SECOND_MIN} natively")),
+        within_budget: Some(native >= TRANSACTIONS_PER_SECOND_MIN),
     })
 }
 
-fn measure() -> Result<Vec<Measured>, String> {
+fn measure() -> Result<Vec<CheckerTiming>, String> {
     let folder = std::env::var_os("PEER_DATA").map_or_else(|| PathBuf::from("../shared/data"), PathBuf::from);
     let mut bench = Command::new("cargo");
     bench.args(["run", "--quiet", "-p", "netsplit-histories", "--release", "--", "bench"]).arg(folder);

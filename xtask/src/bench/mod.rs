@@ -18,7 +18,7 @@ use std::path::Path;
 /// One measured number.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Row {
+pub struct BenchRow {
     /// What was measured.
     pub name: String,
     /// How much.
@@ -27,19 +27,21 @@ pub struct Row {
     pub unit: String,
     /// What it is weighed against, measured in the same run and in the same unit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub beside: Option<Beside>,
+    #[serde(rename = "beside")]
+    pub baseline: Option<Baseline>,
     /// What it may be at the most (or at the least), in words.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub budget: Option<String>,
     /// Whether it keeps to the budget.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub met: Option<bool>,
+    #[serde(rename = "met")]
+    pub within_budget: Option<bool>,
 }
 
 /// A floor or a peer.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Beside {
+pub struct Baseline {
     /// What it is.
     pub name: String,
     /// Its value.
@@ -62,34 +64,38 @@ pub fn command(json: Option<&Path>) -> Result<bool, String> {
     if let Some(path) = json {
         files::write(path, serde_json::to_string_pretty(&rows).map_err(|error| error.to_string())? + "\n")?;
     }
-    print!("{}", text(&rows));
-    let missed = rows.iter().filter(|row| row.met == Some(false)).count();
-    println!("{} budgets kept, {missed} missed", rows.iter().filter(|row| row.met == Some(true)).count());
+    print!("{}", format_table(&rows));
+    let missed = rows.iter().filter(|row| row.within_budget == Some(false)).count();
+    println!(
+        "{} budgets kept, {missed} missed",
+        rows.iter().filter(|row| row.within_budget == Some(true)).count()
+    );
     peers.and(browser).map(|_| missed == 0)
 }
 
-fn text(rows: &[Row]) -> String {
+fn format_table(rows: &[BenchRow]) -> String {
     let heading = ["measured", "value", "unit", "beside", "budget", "kept"];
     let mut lines = vec![heading.map(str::to_owned).to_vec()];
     lines.extend(rows.iter().map(cells));
     table(&lines)
 }
 
-fn cells(row: &Row) -> Vec<String> {
-    let beside = row.beside.as_ref().map(|beside| format!("{} {}", beside.name, number(beside.value)));
-    let kept = row.met.map_or("", |met| if met { "yes" } else { "NO" });
+fn cells(row: &BenchRow) -> Vec<String> {
+    let baseline =
+        row.baseline.as_ref().map(|baseline| format!("{} {}", baseline.name, format_number(baseline.value)));
+    let status = row.within_budget.map_or("", |within_budget| if within_budget { "yes" } else { "NO" });
     vec![
         row.name.clone(),
-        number(row.value),
+        format_number(row.value),
         row.unit.clone(),
-        beside.unwrap_or_default(),
+        baseline.unwrap_or_default(),
         row.budget.clone().unwrap_or_default(),
-        kept.to_owned(),
+        status.to_owned(),
     ]
 }
 
 /// Three digits that matter.
-fn number(value: f64) -> String {
+fn format_number(value: f64) -> String {
     if value >= 100.0 {
         format!("{value:.0}")
     } else if value >= 10.0 {
@@ -104,11 +110,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rows_of_the_browser_are_read_and_told() {
+    fn rows_from_the_browser_are_parsed_and_formatted() {
         let text = r#"[{"name": "page", "value": 512.25, "unit": "KB", "budget": "600 at the most", "met": true},
             {"name": "engine", "value": 55, "unit": "ns", "beside": {"name": "bare heap", "value": 30.5}}]"#;
-        let rows: Vec<Row> = serde_json::from_str(text).unwrap();
-        let output = super::text(&rows);
+        let rows: Vec<BenchRow> = serde_json::from_str(text).unwrap();
+        let output = super::format_table(&rows);
         assert!(output.contains("512    KB"), "{output}");
         assert!(output.contains("bare heap 30.5"), "{output}");
     }

@@ -4,8 +4,8 @@
 //!
 //! A peer that cannot be built (without a network, say) is left out with a note; the rest is measured.
 
-use crate::bench::engine::target;
-use crate::bench::{Beside, Row};
+use crate::bench::engine::target_folder;
+use crate::bench::{Baseline, BenchRow};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::path::{Path, PathBuf};
@@ -21,16 +21,17 @@ const ROUNDS: usize = 5;
 
 /// A run of the broadcast, as the programs tell it.
 #[derive(Debug, Clone, PartialEq, Deserialize)]
-struct Run {
+struct BroadcastThroughput {
     name: String,
     /// Messages between nodes for a second of wall time.
-    messages_a_second: f64,
+    #[serde(rename = "messages_a_second")]
+    messages_per_second: f64,
 }
 
 /// Each of our runs beside each of theirs, then what only ours tells.
-pub fn rows() -> Result<Vec<Row>, String> {
-    let Some(ours) = built(OURS, "") else { return Ok(Vec::new()) };
-    let peers = PEERS.iter().filter_map(|(name, flags)| built(name, flags));
+pub fn rows() -> Result<Vec<BenchRow>, String> {
+    let Some(ours) = build_program(OURS, "") else { return Ok(Vec::new()) };
+    let peers = PEERS.iter().filter_map(|(name, flags)| build_program(name, flags));
     let programs: Vec<PathBuf> = std::iter::once(ours.clone()).chain(peers).collect();
     let mut fastest = vec![Vec::new(); programs.len()];
     for _ in 0..ROUNDS {
@@ -38,44 +39,44 @@ pub fn rows() -> Result<Vec<Row>, String> {
             keep_fastest(fastest, run_benchmark(program, "broadcast")?);
         }
     }
-    let mut rows = beside(&fastest[0], &fastest[1..].concat());
-    for measure in ["gossip", "memory"] {
-        rows.extend(run_benchmark::<Vec<Row>>(&ours, measure)?);
+    let mut rows = comparison_rows(&fastest[0], &fastest[1..].concat());
+    for benchmark in ["gossip", "memory"] {
+        rows.extend(run_benchmark::<Vec<BenchRow>>(&ours, benchmark)?);
     }
     Ok(rows)
 }
 
 /// The program's file; `None`, with a note, when it cannot be built.
-fn built(name: &str, flags: &str) -> Option<PathBuf> {
-    let folder = target().join(format!("peers-{name}"));
+fn build_program(name: &str, flags: &str) -> Option<PathBuf> {
+    let folder = target_folder().join(format!("peers-{name}"));
     let package = format!("netsplit-peer-{name}");
     let mut build = Command::new("cargo");
     build.args(["build", "--quiet", "--locked", "--release", "--manifest-path", MANIFEST, "-p", &package]);
     build.arg("--target-dir").arg(&folder).env("RUSTFLAGS", flags);
     match capture_stdout(&mut build) {
         Ok(_) => Some(folder.join("release").join(package)),
-        Err(why) => {
-            eprintln!("{name} is not measured in the broadcast, as it cannot be built: {why}");
+        Err(error) => {
+            eprintln!("{name} is not measured in the broadcast, as it cannot be built: {error}");
             None
         }
     }
 }
 
 /// A program tells the same runs in the same order each time.
-fn keep_fastest(fastest: &mut Vec<Run>, runs: Vec<Run>) {
+fn keep_fastest(fastest: &mut Vec<BroadcastThroughput>, runs: Vec<BroadcastThroughput>) {
     if fastest.is_empty() {
         *fastest = runs;
         return;
     }
     for (fastest, run) in fastest.iter_mut().zip(runs) {
-        if run.messages_a_second > fastest.messages_a_second {
+        if run.messages_per_second > fastest.messages_per_second {
             *fastest = run;
         }
     }
 }
 
 /// A row for each pair; without peers a row for each of ours.
-fn beside(ours: &[Run], peers: &[Run]) -> Vec<Row> {
+fn comparison_rows(ours: &[BroadcastThroughput], peers: &[BroadcastThroughput]) -> Vec<BenchRow> {
     let mut rows = Vec::new();
     for run in ours {
         if peers.is_empty() {
@@ -86,25 +87,25 @@ fn beside(ours: &[Run], peers: &[Run]) -> Vec<Row> {
     rows
 }
 
-fn row(run: &Run, peer: Option<&Run>) -> Row {
-    Row {
+fn row(run: &BroadcastThroughput, peer: Option<&BroadcastThroughput>) -> BenchRow {
+    BenchRow {
         name: format!("25-node broadcast, {}", run.name),
-        value: run.messages_a_second,
+        value: run.messages_per_second,
         unit: "msgs/s".to_owned(),
-        beside: peer.map(|peer| Beside { name: peer.name.clone(), value: peer.messages_a_second }),
+        baseline: peer.map(|peer| Baseline { name: peer.name.clone(), value: peer.messages_per_second }),
         budget: None,
-        met: None,
+        within_budget: None,
     }
 }
 
-fn run_benchmark<T: DeserializeOwned>(program: &Path, measure: &str) -> Result<T, String> {
+fn run_benchmark<T: DeserializeOwned>(program: &Path, benchmark: &str) -> Result<T, String> {
     let mut command = Command::new(program);
     // Memory once taken is kept, as in a browser's worker: glibc would give it back after each round, and the
     // next would pay the system for every page anew.
-    command.arg(measure).env("MALLOC_TRIM_THRESHOLD_", "4294967296");
+    command.arg(benchmark).env("MALLOC_TRIM_THRESHOLD_", "4294967296");
     let text = capture_stdout(&mut command)?;
     serde_json::from_str(&text)
-        .map_err(|error| format!("{} {measure}: cannot be read: {error}: {text}", program.display()))
+        .map_err(|error| format!("{} {benchmark}: cannot be read: {error}: {text}", program.display()))
 }
 
 fn capture_stdout(command: &mut Command) -> Result<String, String> {
@@ -121,8 +122,8 @@ fn capture_stdout(command: &mut Command) -> Result<String, String> {
 mod tests {
     use super::*;
 
-    fn run(name: &str, messages_a_second: f64) -> Run {
-        Run { name: name.to_owned(), messages_a_second }
+    fn run(name: &str, messages_per_second: f64) -> BroadcastThroughput {
+        BroadcastThroughput { name: name.to_owned(), messages_per_second }
     }
 
     #[test]
@@ -134,10 +135,12 @@ mod tests {
     }
 
     #[test]
-    fn every_run_of_ours_stands_beside_every_peer_and_alone_without_any() {
+    fn each_run_gets_one_row_per_peer_or_a_single_row_without_peers() {
         let ours = [run("off", 3.0), run("on", 2.0)];
-        let pair = |row: Row| (row.value, row.beside.map(|peer| peer.value));
-        let values = |peers: &[Run]| -> Vec<_> { beside(&ours, peers).into_iter().map(pair).collect() };
+        let pair = |row: BenchRow| (row.value, row.baseline.map(|peer| peer.value));
+        let values = |peers: &[BroadcastThroughput]| -> Vec<_> {
+            comparison_rows(&ours, peers).into_iter().map(pair).collect()
+        };
         let peers = [run("turmoil", 0.5), run("madsim", 0.75)];
         let pairs = [(3.0, Some(0.5)), (3.0, Some(0.75)), (2.0, Some(0.5)), (2.0, Some(0.75))];
         assert_eq!(values(&peers), pairs);

@@ -1,12 +1,12 @@
 //! Python steps a second: two nodes in Python that throw a message to and fro.
 
-use crate::bench::Row;
+use crate::bench::BenchRow;
 use crate::judging;
 use crate::stopwatch::Stopwatch;
 use trace::protocol::{Request, TaskSpec};
 
 /// What the page must reach in one worker.
-const BUDGET: f64 = 30_000.0;
+const HANDLERS_PER_SECOND_MIN: f64 = 30_000.0;
 /// Runs; the fastest counts.
 const ROUNDS: usize = 3;
 
@@ -36,19 +36,19 @@ async def rally():
 "#;
 
 /// The rally's steps a second.
-pub fn row() -> Result<Row, String> {
+pub fn row() -> Result<BenchRow, String> {
     let best = judging::in_parallel(&[()], |()| {
         let rounds = (0..ROUNDS).map(|_| handlers_per_second());
         rounds.collect::<Result<Vec<f64>, String>>().map(|rounds| rounds.into_iter().fold(0.0, f64::max))
     });
     let value = best.into_iter().next().unwrap_or_else(|| Err("nothing was measured".to_owned()))?;
-    Ok(Row {
+    Ok(BenchRow {
         name: "Python steps, native".to_owned(),
         value,
         unit: "steps/s".to_owned(),
-        beside: None,
-        budget: Some(format!("{BUDGET} or more, in wasm")),
-        met: None,
+        baseline: None,
+        budget: Some(format!("{HANDLERS_PER_SECOND_MIN} or more, in wasm")),
+        within_budget: None,
     })
 }
 
@@ -63,15 +63,15 @@ pub fn request() -> Request {
 
 fn handlers_per_second() -> Result<f64, String> {
     let spec = spec();
-    let watch = Stopwatch::start();
-    let report = judging::run(&spec, PROGRAM, "rally", 1).map_err(|why| {
-        let message = why.first().map(|first| first.message.clone()).unwrap_or_default();
+    let stopwatch = Stopwatch::start();
+    let report = judging::run(&spec, PROGRAM, "rally", 1).map_err(|errors| {
+        let message = errors.first().map(|first| first.message.clone()).unwrap_or_default();
         format!("the rally cannot be loaded: {message}")
     })?;
-    let seconds = watch.elapsed().as_secs_f64();
+    let seconds = stopwatch.elapsed().as_secs_f64();
     if report.passed() {
         Ok(report.statistics.delivered as f64 / seconds)
     } else {
-        Err(format!("the rally failed: {}", crate::report::why_failed(&report)))
+        Err(format!("the rally failed: {}", crate::report::failure_reason(&report)))
     }
 }

@@ -8,16 +8,16 @@ use serde::Deserialize;
 use std::collections::BTreeMap;
 use trace::protocol::TaskSpec;
 
-const PACKED: &[u8] = include_bytes!("scenarios.json.z");
+const ARCHIVE: &[u8] = include_bytes!("scenarios.json.z");
 
 #[derive(Deserialize)]
-struct Release {
+struct ReleaseArchive {
     library: BTreeMap<String, String>,
-    tasks: BTreeMap<String, OldTask>,
+    tasks: BTreeMap<String, ArchivedTask>,
 }
 
 #[derive(Deserialize)]
-struct OldTask {
+struct ArchivedTask {
     scenarios: String,
     library: Vec<String>,
 }
@@ -28,8 +28,8 @@ struct OldTask {
 /// Never: the packed text is part of this program, and a test reads it.
 #[must_use]
 pub fn spec(spec: &TaskSpec) -> Option<TaskSpec> {
-    let json = miniz_oxide::inflate::decompress_to_vec_zlib(PACKED).expect("it was packed whole");
-    let release: Release = serde_json::from_slice(&json).expect("it is JSON of this shape");
+    let json = miniz_oxide::inflate::decompress_to_vec_zlib(ARCHIVE).expect("it was packed whole");
+    let release: ReleaseArchive = serde_json::from_slice(&json).expect("it is JSON of this shape");
     let task = release.tasks.get(&spec.task)?;
     let library = task.library.iter().map(|name| (name.clone(), release.library[name].clone())).collect();
     Some(TaskSpec { scenarios: task.scenarios.clone(), library, ..spec.clone() })
@@ -42,10 +42,10 @@ mod tests {
 
     #[test]
     fn every_task_of_the_first_release_has_its_scenarios() {
-        let of = |task: &str| spec(&TaskSpec { task: task.to_owned(), ..TaskSpec::default() });
-        let flood = of("03-gossip/flood").expect("a task of the first release");
+        let spec_of = |task: &str| spec(&TaskSpec { task: task.to_owned(), ..TaskSpec::default() });
+        let flood = spec_of("03-gossip/flood").expect("a task of the first release");
         assert!(flood.scenarios.contains("async def hundred_values()"));
         assert!(flood.library.iter().any(|(name, text)| name == "spread" && text.contains("LINKS")));
-        assert!(of("07-consensus/vote").is_none());
+        assert!(spec_of("07-consensus/vote").is_none());
     }
 }

@@ -1,9 +1,9 @@
 //! Rules about files of any language.
 
-use crate::tidy::{Rule, Untidy};
+use crate::tidy::{StyleRule, StyleViolation};
 
 /// A file's name and text.
-pub struct Source<'a> {
+pub struct RepositoryFile<'a> {
     /// From the repository's root.
     pub path: &'a str,
     /// All of it.
@@ -14,27 +14,27 @@ pub struct Source<'a> {
 const LINES_MAX: usize = 800;
 
 /// Endings of files that are written by hand and read as code.
-const CODE: [&str; 6] = ["rs", "mjs", "js", "ts", "css", "py"];
+const CODE_EXTENSIONS: [&str; 6] = ["rs", "mjs", "js", "ts", "css", "py"];
 
 /// Endings of files that are looked through for what should stand in no file.
-const TEXTS: [&str; 7] = ["md", "toml", "html", "json", "yml", "yaml", "sh"];
+const TEXT_EXTENSIONS: [&str; 7] = ["md", "toml", "html", "json", "yml", "yaml", "sh"];
 
 /// Files that a tool writes.
-const MADE: [&str; 2] = ["Cargo.lock", "package-lock.json"];
+const GENERATED_FILES: [&str; 2] = ["Cargo.lock", "package-lock.json"];
 
 /// Where somebody's folders lie. Spelled in two parts, so that this file does not find itself.
 const MACHINE_FOLDERS: [(&str, &str); 5] =
     [("/ho", "me/"), ("/Use", "rs/"), ("/ro", "ot/"), ("/wo", "rk/"), ("C:", "\\Users\\")];
 
 /// Words of what is left to do, in two parts likewise.
-const LEFT_OVERS: [(&str, &str); 2] = [("TO", "DO"), ("FIX", "ME")];
+const WORK_MARKERS: [(&str, &str); 2] = [("TO", "DO"), ("FIX", "ME")];
 
-impl Source<'_> {
+impl RepositoryFile<'_> {
     fn extension(&self) -> &str {
         let name = self.path.rsplit('/').next().unwrap_or(self.path);
         // A script without an ending begins with how it is run.
-        let scripted = if self.text.starts_with("#!") { "sh" } else { "" };
-        name.rsplit_once('.').map_or(scripted, |(_, extension)| extension)
+        let fallback = if self.text.starts_with("#!") { "sh" } else { "" };
+        name.rsplit_once('.').map_or(fallback, |(_, extension)| extension)
     }
 
     /// The lines with their numbers, from 1.
@@ -43,36 +43,36 @@ impl Source<'_> {
     }
 
     /// A complaint about a line.
-    pub fn untidy(&self, line: usize, rule: Rule, message: impl Into<String>) -> Untidy {
-        Untidy { path: self.path.to_owned(), line, rule, message: message.into() }
+    pub fn violation(&self, line: usize, rule: StyleRule, message: impl Into<String>) -> StyleViolation {
+        StyleViolation { path: self.path.to_owned(), line, rule, message: message.into() }
     }
 }
 
 /// All of them.
-pub fn check(source: &Source<'_>) -> Vec<Untidy> {
-    let is_code = CODE.contains(&source.extension());
-    if MADE.contains(&source.path) || !(is_code || TEXTS.contains(&source.extension())) {
+pub fn check(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
+    let is_code = CODE_EXTENSIONS.contains(&source.extension());
+    if GENERATED_FILES.contains(&source.path) || !(is_code || TEXT_EXTENSIONS.contains(&source.extension())) {
         return Vec::new();
     }
-    let mut found = Vec::new();
+    let mut violations = Vec::new();
     if is_code {
-        found.extend(header(source));
-        found.extend(length(source));
+        violations.extend(check_header(source));
+        violations.extend(check_length(source));
     }
     for (number, line) in source.lines() {
-        found.extend(machine_path(source, number, line));
-        found.extend(left_over(source, number, line));
+        violations.extend(check_machine_path(source, number, line));
+        violations.extend(check_work_marker(source, number, line));
     }
-    found
+    violations
 }
 
 /// What a learner or a mistaken learner writes begins as learners begin.
-fn is_learners(path: &str) -> bool {
+fn is_learner_code(path: &str) -> bool {
     ["/starter.py", "/solution.py"].iter().any(|name| path.ends_with(name)) || path.contains("/mistakes/")
 }
 
-fn header(source: &Source<'_>) -> Option<Untidy> {
-    if is_learners(source.path) {
+fn check_header(source: &RepositoryFile<'_>) -> Option<StyleViolation> {
+    if is_learner_code(source.path) {
         return None;
     }
     let mut lines = source.text.lines().skip_while(|line| line.starts_with("#!"));
@@ -81,35 +81,36 @@ fn header(source: &Source<'_>) -> Option<Untidy> {
     let is_comment = starts.iter().any(|start| first.starts_with(start));
     let message =
         "no word on what this file is; begin it with a comment that says what it is and why it exists";
-    (!is_comment).then(|| source.untidy(1, Rule::Header, message))
+    (!is_comment).then(|| source.violation(1, StyleRule::Header, message))
 }
 
-fn length(source: &Source<'_>) -> Option<Untidy> {
+fn check_length(source: &RepositoryFile<'_>) -> Option<StyleViolation> {
     let lines = source.text.lines().count();
     let message = format!("{lines} lines are more than {LINES_MAX}; find the seam and split the file");
-    (lines > LINES_MAX).then(|| source.untidy(lines, Rule::File, message))
+    (lines > LINES_MAX).then(|| source.violation(lines, StyleRule::FileLength, message))
 }
 
-fn machine_path(source: &Source<'_>, number: usize, line: &str) -> Option<Untidy> {
+fn check_machine_path(source: &RepositoryFile<'_>, number: usize, line: &str) -> Option<StyleViolation> {
     let folders = MACHINE_FOLDERS.map(|(a, b)| [a, b].concat());
-    let folder = folders.iter().find(|folder| names_a_folder(line, folder))?;
+    let folder = folders.iter().find(|folder| has_absolute_path(line, folder))?;
     let message = format!("{folder} is a folder of one machine; name it relative to the repository");
-    Some(source.untidy(number, Rule::MachinePath, message))
+    Some(source.violation(number, StyleRule::MachinePath, message))
 }
 
 /// Whether the line names it from the root on: not as the middle of a longer path or an address.
-fn names_a_folder(line: &str, folder: &str) -> bool {
+fn has_absolute_path(line: &str, folder: &str) -> bool {
     let before = |at: usize| line[..at].chars().next_back();
-    let is_path_character = |letter: char| letter.is_alphanumeric() || "._-~}/".contains(letter);
+    let is_path_character = |character: char| character.is_alphanumeric() || "._-~}/".contains(character);
     line.match_indices(folder).any(|(at, _)| !before(at).is_some_and(is_path_character))
 }
 
-fn left_over(source: &Source<'_>, number: usize, line: &str) -> Option<Untidy> {
-    let words = LEFT_OVERS.map(|(a, b)| [a, b].concat());
+fn check_work_marker(source: &RepositoryFile<'_>, number: usize, line: &str) -> Option<StyleViolation> {
+    let words = WORK_MARKERS.map(|(a, b)| [a, b].concat());
     let is_word = |word: &String| {
-        line.split(|letter: char| !letter.is_alphanumeric() && letter != '_').any(|part| part == word)
+        line.split(|character: char| !character.is_alphanumeric() && character != '_')
+            .any(|part| part == word)
     };
     let word = words.iter().find(|word| is_word(word))?;
     let message = format!("{word} is left over; do it, or open an issue and take the note out");
-    Some(source.untidy(number, Rule::LeftOver, message))
+    Some(source.violation(number, StyleRule::WorkMarker, message))
 }

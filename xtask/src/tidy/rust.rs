@@ -1,19 +1,19 @@
 //! Rules about Rust. Functions are found by their indentation, as rustfmt leaves it: a function ends
 //! where a closing brace stands as far in as its first line.
 
-use crate::tidy::rules::Source;
-use crate::tidy::{Rule, Untidy};
+use crate::tidy::rules::RepositoryFile;
+use crate::tidy::{StyleRule, StyleViolation};
 
 /// The longest function, in lines.
 const FUNCTION_LINES_MAX: usize = 70;
 
 /// All of them.
-pub fn check(source: &Source<'_>) -> Vec<Untidy> {
-    let mut found = functions(source);
+pub fn check(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
+    let mut violations = check_function_lengths(source);
     if !is_test_file(source.path) {
-        found.extend(unwraps(source));
+        violations.extend(check_unwraps(source));
     }
-    found
+    violations
 }
 
 fn is_test_file(path: &str) -> bool {
@@ -27,7 +27,7 @@ fn indentation(line: &str) -> usize {
     line.len() - line.trim_start().len()
 }
 
-fn begins_function(line: &str) -> bool {
+fn is_function_start(line: &str) -> bool {
     let words = line.trim_start();
     let is_modifier = |word: &&str| {
         ["pub", "const", "async", "unsafe", "extern"].contains(word) || word.starts_with("pub(")
@@ -35,47 +35,49 @@ fn begins_function(line: &str) -> bool {
     words.split(' ').find(|word| !is_modifier(word)) == Some("fn")
 }
 
-fn functions(source: &Source<'_>) -> Vec<Untidy> {
+fn check_function_lengths(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
     let lines: Vec<(usize, &str)> = source.lines().collect();
-    let mut found = Vec::new();
-    for (index, (number, line)) in lines.iter().enumerate().filter(|(_, (_, line))| begins_function(line)) {
-        let closes = |other: &&(usize, &str)| {
+    let mut violations = Vec::new();
+    for (index, (number, line)) in lines.iter().enumerate().filter(|(_, (_, line))| is_function_start(line)) {
+        let is_closing_brace = |other: &&(usize, &str)| {
             indentation(other.1) == indentation(line) && other.1.trim_start().starts_with('}')
         };
         let is_one_line = line.trim_end().ends_with(['}', ';']);
-        let Some((end, _)) = lines[index..].iter().find(closes).filter(|_| !is_one_line) else { continue };
+        let Some((end, _)) = lines[index..].iter().find(is_closing_brace).filter(|_| !is_one_line) else {
+            continue;
+        };
         let length = end - number + 1;
         if length > FUNCTION_LINES_MAX {
             let message = format!(
                 "a function of {length} lines is more than {FUNCTION_LINES_MAX}; name its parts and split it"
             );
-            found.push(source.untidy(*number, Rule::Function, message));
+            violations.push(source.violation(*number, StyleRule::FunctionLength, message));
         }
     }
-    found
+    violations
 }
 
-fn unwraps(source: &Source<'_>) -> Vec<Untidy> {
+fn check_unwraps(source: &RepositoryFile<'_>) -> Vec<StyleViolation> {
     // Spelled in two parts, so that this file does not find itself.
     let unwrap = [".unwrap", "()"].concat();
-    let mut tests_until: Option<usize> = None;
-    let mut awaits_tests = false;
-    let mut found = Vec::new();
+    let mut test_indentation: Option<usize> = None;
+    let mut after_cfg_test = false;
+    let mut violations = Vec::new();
     for (number, line) in source.lines() {
-        if let Some(depth) = tests_until {
+        if let Some(depth) = test_indentation {
             if indentation(line) == depth && line.trim_start().starts_with('}') {
-                tests_until = None;
+                test_indentation = None;
             }
         } else if line.trim_start().starts_with("#[cfg(test)]") {
-            awaits_tests = true;
-        } else if awaits_tests && !line.trim_start().starts_with("#[") {
-            awaits_tests = false;
-            tests_until = line.trim_end().ends_with('{').then(|| indentation(line));
+            after_cfg_test = true;
+        } else if after_cfg_test && !line.trim_start().starts_with("#[") {
+            after_cfg_test = false;
+            test_indentation = line.trim_end().ends_with('{').then(|| indentation(line));
         } else if line.contains(&unwrap) && !line.trim_start().starts_with("//") {
             let message =
                 "unwrap tells nobody what was wrong; give an error, or `expect` with why it cannot happen";
-            found.push(source.untidy(number, Rule::Unwrap, message));
+            violations.push(source.violation(number, StyleRule::Unwrap, message));
         }
     }
-    found
+    violations
 }

@@ -5,7 +5,7 @@ use std::process::Command;
 use tracks::Task;
 
 /// The page that keeps the last proof of the whole course. `:/` begins at the top of the repository.
-const PROOF: &str = ":/docs/verified.md";
+const VERIFIED_PAGE: &str = ":/docs/verified.md";
 
 /// The files that differ from the last commit, new ones included, relative to `root`. In a checkout without differences,
 /// as a server has it, those that the last commit changed.
@@ -29,8 +29,8 @@ pub fn changed_files(root: &Path) -> Result<Vec<String>, String> {
 /// If there is neither, or git can't tell.
 pub fn last_release(root: &Path) -> Result<String, String> {
     let tag = git(root, &["describe", "--tags", "--abbrev=0"]);
-    let found = tag.or_else(|_| git(root, &["log", "-1", "--format=%h", "--", PROOF]))?;
-    found.into_iter().next().ok_or_else(|| "there is no release yet".to_owned())
+    let lines = tag.or_else(|_| git(root, &["log", "-1", "--format=%h", "--", VERIFIED_PAGE]))?;
+    lines.into_iter().next().ok_or_else(|| "there is no release yet".to_owned())
 }
 
 /// The files that differ from a commit, new ones included, relative to `root`.
@@ -47,7 +47,7 @@ pub fn changed_since(root: &Path, commit: &str) -> Result<Vec<String>, String> {
 ///
 /// # Errors
 /// As [`changed_files`].
-pub fn commit(root: &Path) -> Result<String, String> {
+pub fn head_commit(root: &Path) -> Result<String, String> {
     Ok(git(root, &["rev-parse", "HEAD"])?.concat())
 }
 
@@ -63,7 +63,7 @@ fn git(root: &Path, arguments: &[&str]) -> Result<Vec<String>, String> {
 
 /// Whether a change of these files touches a task: its own folder, or a module of `lib` that it imports.
 #[must_use]
-pub fn touches(files: &[String], task: &Task) -> bool {
+pub fn affects(files: &[String], task: &Task) -> bool {
     let folder = format!("{}/", task.id);
     let imports = |file: &String| task.library.iter().any(|(name, _)| *file == format!("lib/{name}.py"));
     files.iter().any(|file| file.starts_with(&folder) || imports(file))

@@ -1,12 +1,12 @@
 //! What an author reads about a problem: what is wrong, where, and what to do.
 
-use crate::verify::problem::{CheckProblem, MistakeProblem, Problem, Unexplained};
-use crate::verify::signatures::SEEDS_A_RUN;
+use crate::verify::problem::{CheckProblem, MistakeProblem, NoExplanationCause, Problem};
+use crate::verify::signatures::SEEDS_PER_RUN;
 use trace::protocol::NodePrograms;
 use tracks::SIGNATURES_FILE;
 
 /// The most seeds that a message lists.
-const SEEDS_LISTED: usize = 5;
+const LISTED_SEEDS_MAX: usize = 5;
 
 const TOO_EASY: &str = "No scenario tests a distributed system under difficult conditions. At least one must run several \
     processes or crash one, with faults or varying latency. For example: cluster(nodes=3, \
@@ -27,7 +27,9 @@ impl Problem {
     pub fn message(&self, task: &str) -> String {
         match self {
             Self::Files(error) => error.to_string(),
-            Self::Unloadable { place, message } => format!("{place} can't be loaded. {}", sentence(message)),
+            Self::LoadFailure { location, message } => {
+                format!("{location} can't be loaded. {}", sentence(message))
+            }
             Self::NoScenario => {
                 "scenarios.py has no scenario. Write a function under @scenario(\"...\").".to_owned()
             }
@@ -52,28 +54,28 @@ impl Problem {
             Self::StarterPasses => STARTER_PASSES.to_owned(),
             Self::StarterUnexplained => STARTER_UNEXPLAINED.to_owned(),
             Self::SolutionFails { scenario, seeds, reason } => {
-                let (on_seeds, reason) = (numbers(seeds), sentence(reason));
+                let (on_seeds, reason) = (format_seeds(seeds), sentence(reason));
                 let run = run_command(task, scenario, seeds);
                 format!(
                     "solution.py fails the scenario {scenario} on {on_seeds}. {reason} To see the run: {run}"
                 )
             }
             Self::SolutionRaises { scenario, line, seeds, message } => {
-                let place = line.map(|line| format!(", line {line},")).unwrap_or_default();
-                let (on_seeds, message) = (numbers(seeds), sentence(message));
+                let location = line.map(|line| format!(", line {line},")).unwrap_or_default();
+                let (on_seeds, message) = (format_seeds(seeds), sentence(message));
                 format!(
-                    "solution.py{place} raises an error in the scenario {scenario} on {on_seeds}, although every check \
+                    "solution.py{location} raises an error in the scenario {scenario} on {on_seeds}, although every check \
                      passes. {message} Correct the program, or catch the error."
                 )
             }
-            Self::Diverges { scenario, seed } => format!(
+            Self::Nondeterministic { scenario, seed } => format!(
                 "solution.py ran twice in the scenario {scenario} on seed {seed}, and the two traces differ. This is a \
                  bug in Netsplit. Please report it with the task's name."
             ),
             Self::ModuleFails { node_programs, scenario, seed, reason } => {
-                let (who, reason) = (who_runs(node_programs), sentence(reason));
+                let (programs, reason) = (describe_programs(node_programs), sentence(reason));
                 format!(
-                    "The scenario {scenario} fails on seed {seed} when {who}. {reason} Correct the module, or remove it \
+                    "The scenario {scenario} fails on seed {seed} when {programs}. {reason} Correct the module, or remove it \
                      from `modules` in task.toml."
                 )
             }
@@ -104,14 +106,14 @@ impl CheckProblem {
 impl MistakeProblem {
     fn message(&self, task: &str, file: &str) -> String {
         match self {
-            Self::Survives { check, seeds, instead, stopped } => {
-                let happened = match stopped {
+            Self::Survives { check, seeds, failed_instead, fatal_error } => {
+                let outcome = match fatal_error {
                     Some(reason) => format!("A run stopped early: {}", sentence(reason)),
-                    None if instead.is_empty() => "It passes every check.".to_owned(),
-                    None => format!("It fails {} instead.", list(instead)),
+                    None if failed_instead.is_empty() => "It passes every check.".to_owned(),
+                    None => format!("It fails {} instead.", join_with_and(failed_instead)),
                 };
                 format!(
-                    "{file} doesn't fail the check {check} on seeds 1 to {seeds}. {happened} Make the check stricter, add \
+                    "{file} doesn't fail the check {check} on seeds 1 to {seeds}. {outcome} Make the check stricter, add \
                      faults to the scenario, or name another check on line 1."
                 )
             }
@@ -123,36 +125,36 @@ impl MistakeProblem {
                 "{file} fails the check {check}, but the check has no message. Pass it a sentence with the values that it \
                  compared."
             ),
-            Self::NotExplained(because) => format!(
+            Self::NotExplained(cause) => format!(
                 "A learner who writes {file} and presses Run once doesn't see the explanation on its line 2. {}",
-                because.message()
+                cause.message()
             ),
         }
     }
 }
 
-impl Unexplained {
+impl NoExplanationCause {
     fn message(&self) -> String {
         match self {
             Self::FailsLater { scenario, seed } => format!(
-                "Run tries seeds 1 to {SEEDS_A_RUN}, and the program first fails its check on seed {seed} of {scenario}. \
+                "Run tries seeds 1 to {SEEDS_PER_RUN}, and the program first fails its check on seed {seed} of {scenario}. \
                  Let the scenario test this case on every seed."
             ),
             Self::FailsOthersFirst { scenario, seed, checks } => format!(
                 "Run stops the scenario {scenario} at seed {seed}, where the program fails {}. Name that check on line 1, \
                  or let the scenario test this mistake's own check earlier.",
-                list(checks)
+                join_with_and(checks)
             ),
             Self::LooksLike(others) => format!(
                 "Its failures look like those of {}, and the page shows only these. Let the check's message say what \
                  differs, or keep only one of the mistakes.",
-                list(others)
+                join_with_and(others)
             ),
         }
     }
 }
 
-fn who_runs(node_programs: &NodePrograms) -> String {
+fn describe_programs(node_programs: &NodePrograms) -> String {
     match node_programs {
         NodePrograms::Learner => "all nodes run solution.py".to_owned(),
         NodePrograms::Module(module) => format!("all nodes run the module {module}"),
@@ -175,7 +177,7 @@ fn sentence(message: &str) -> String {
 }
 
 /// `a`, `a and b`, `a, b and c`.
-fn list(names: &[String]) -> String {
+fn join_with_and(names: &[String]) -> String {
     match names {
         [] => String::new(),
         [only] => only.clone(),
@@ -184,12 +186,12 @@ fn list(names: &[String]) -> String {
 }
 
 /// `seed 3`, `seeds 3, 4, 7, 8, 9 and 12 more`.
-fn numbers(seeds: &[u64]) -> String {
-    let mut shown: Vec<String> = seeds.iter().take(SEEDS_LISTED).map(u64::to_string).collect();
-    if seeds.len() > SEEDS_LISTED {
-        shown.push(format!("{} more", seeds.len() - SEEDS_LISTED));
+fn format_seeds(seeds: &[u64]) -> String {
+    let mut shown: Vec<String> = seeds.iter().take(LISTED_SEEDS_MAX).map(u64::to_string).collect();
+    if seeds.len() > LISTED_SEEDS_MAX {
+        shown.push(format!("{} more", seeds.len() - LISTED_SEEDS_MAX));
     }
-    format!("{} {}", if seeds.len() == 1 { "seed" } else { "seeds" }, list(&shown))
+    format!("{} {}", if seeds.len() == 1 { "seed" } else { "seeds" }, join_with_and(&shown))
 }
 
 #[cfg(test)]
@@ -197,7 +199,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_failing_solution_is_told_with_a_command_that_shows_the_run() {
+    fn a_failing_solution_is_reported_with_a_command_that_reproduces_it() {
         let (scenario, reason) = ("lossy".to_owned(), "answered: n2 never responded".to_owned());
         let problem = Problem::SolutionFails { scenario, seeds: vec![2, 4, 5, 6, 8, 9, 11], reason };
         assert_eq!(
@@ -208,24 +210,25 @@ mod tests {
     }
 
     #[test]
-    fn a_mistake_that_survives_is_told_with_what_happened_instead() {
+    fn a_surviving_mistake_is_reported_with_its_actual_outcome() {
         let message_suffix = |instead: &[&str], stopped: Option<&str>| {
-            let instead = instead.iter().map(|check| (*check).to_owned()).collect();
-            let stopped = stopped.map(str::to_owned);
-            let problem = MistakeProblem::Survives { check: "cost".to_owned(), seeds: 10, instead, stopped };
+            let failed_instead = instead.iter().map(|check| (*check).to_owned()).collect();
+            let fatal_error = stopped.map(str::to_owned);
+            let problem =
+                MistakeProblem::Survives { check: "cost".to_owned(), seeds: 10, failed_instead, fatal_error };
             let message = Problem::Mistake("late".to_owned(), problem).message("a/b");
             message
                 .strip_prefix("mistakes/late.py doesn't fail the check cost on seeds 1 to 10. ")
                 .map(str::to_owned)
         };
-        let begins = |instead: &[&str], stopped, begins: &str| {
+        let starts_with = |instead: &[&str], stopped, starts_with: &str| {
             assert!(
-                message_suffix(instead, stopped).is_some_and(|message| message.starts_with(begins)),
-                "{begins}"
+                message_suffix(instead, stopped).is_some_and(|message| message.starts_with(starts_with)),
+                "{starts_with}"
             );
         };
-        begins(&[], None, "It passes every check. ");
-        begins(&["a", "b"], None, "It fails a and b instead. ");
-        begins(&["a"], Some("n1 used up its memory"), "A run stopped early: n1 used up its memory. ");
+        starts_with(&[], None, "It passes every check. ");
+        starts_with(&["a", "b"], None, "It fails a and b instead. ");
+        starts_with(&["a"], Some("n1 used up its memory"), "A run stopped early: n1 used up its memory. ");
     }
 }

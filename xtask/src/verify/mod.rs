@@ -1,31 +1,31 @@
 //! Proves that tasks are sound: programs that should fail do so, the solution passes, and every mistake fails its check.
 //! The rules are in the course's README.
 //!
-//! [`selection`] says which tasks. All cores share the questions about them ([`probe`]), [`verdict`] turns the answers into
+//! [`selection`] says which tasks. All cores share the questions about them ([`probe`]), [`results`] turns the answers into
 //! the problems of each task, and [`summary`] prints them.
 
 pub mod changed;
-pub mod facts;
+pub mod coverage;
 pub mod messages;
 pub mod probe;
 pub mod problem;
+pub mod results;
 pub mod selection;
 pub mod signatures;
 pub mod stub;
 pub mod summary;
-pub mod verdict;
 
 use crate::files;
 use crate::judging::{in_parallel, list};
-use probe::{Finding, Subject, TaskProbe};
+use probe::{ProbeResult, TaskContext, TaskProbe};
 use problem::Problem;
-use selection::{belongs, chosen};
+use results::{CourseReport, TaskReport, task_report};
+use selection::{belongs_to, select_tasks};
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use trace::protocol::{NodePrograms, ScenarioInfo, TaskSpec};
 use tracks::{AuthorError, CourseScan, Task};
-use verdict::{TaskVerdict, Verdict, task_verdict};
 
 pub use selection::Shard;
 
@@ -46,7 +46,7 @@ pub struct VerifyOptions {
     /// The folder of the course.
     pub root: PathBuf,
     /// A track or a task; the whole course when `None`.
-    pub only: Option<String>,
+    pub filter: Option<String>,
     /// How many unchanged tasks to draw; all of them when `None`.
     pub sample: Option<usize>,
     /// Which machine's share of the tasks.
@@ -73,172 +73,180 @@ pub fn command(options: &VerifyOptions) -> Result<bool, String> {
     if options.bless {
         bless(options)?;
     }
-    let verdict = verify(options)?;
+    let report = verify(options)?;
     if let Some(path) = &options.json {
-        files::write(path, summary::json(&verdict))?;
+        files::write(path, summary::json(&report))?;
     }
     if let Some(path) = &options.table {
-        files::write(path, summary::page(&verdict))?;
+        files::write(path, summary::markdown(&report))?;
     }
-    print!("{}", summary::text(&verdict));
-    Ok(verdict.failed() == 0)
+    print!("{}", summary::text(&report));
+    Ok(report.failed() == 0)
 }
 
 /// Proves the tasks that the options select.
 ///
 /// # Errors
 /// If there is no such course or task, or git can't tell what changed.
-pub fn verify(options: &VerifyOptions) -> Result<Verdict, String> {
-    let survey = files::survey(&options.root)?;
-    let prepared = prepare(&survey, options)?;
-    let mut verdicts = run_probes(&prepared);
-    let course = complaints(&survey, options, &mut verdicts);
-    Ok(Verdict { course, tasks: verdicts })
+pub fn verify(options: &VerifyOptions) -> Result<CourseReport, String> {
+    let scan = files::scan_course(&options.root)?;
+    let prepared = prepare(&scan, options)?;
+    let mut reports = run_probes(&prepared);
+    let course_errors = assign_file_errors(&scan, options, &mut reports);
+    Ok(CourseReport { course_errors, tasks: reports })
 }
 
 /// The selected tasks with their scenarios, or with the problem that keeps these from being loaded.
 fn prepare<'a>(
-    survey: &'a CourseScan,
+    scan: &'a CourseScan,
     options: &VerifyOptions,
-) -> Result<Vec<(Subject<'a>, Option<Problem>)>, String> {
-    let tasks = chosen(survey, options)?;
-    let seeds = seeds_of(&tasks, options)?;
-    let exams: Vec<TaskSpec> = tasks.iter().map(|task| task.spec()).collect();
-    let listed = in_parallel(&exams, list);
+) -> Result<Vec<(TaskContext<'a>, Option<Problem>)>, String> {
+    let tasks = select_tasks(scan, options)?;
+    let seeds = seed_counts(&tasks, options)?;
+    let specs: Vec<TaskSpec> = tasks.iter().map(|task| task.spec()).collect();
+    let scenarios = in_parallel(&specs, list);
     let mut prepared = Vec::new();
-    for (((task, spec), seeds), listed) in tasks.iter().zip(exams).zip(seeds).zip(listed) {
-        let problem = listed.as_ref().err().map(|why| probe::unloadable(task, "scenarios.py", why));
-        let subject = Subject {
+    for (((task, spec), seeds), scenarios) in tasks.iter().zip(specs).zip(seeds).zip(scenarios) {
+        let problem =
+            scenarios.as_ref().err().map(|errors| probe::load_failure(task, "scenarios.py", errors));
+        let context = TaskContext {
             task,
             spec,
-            mistakes: task.spec_for_mistakes(),
-            scenarios: listed.unwrap_or_default(),
+            mistake_spec: task.spec_for_mistakes(),
+            scenarios: scenarios.unwrap_or_default(),
             seeds: u64::from(seeds),
-            is_solution_alone: options.solutions,
-            scenario_stops: AtomicBool::new(false),
+            is_solution_only: options.solutions,
+            is_aborted: AtomicBool::new(false),
         };
-        prepared.push((subject, problem));
+        prepared.push((context, problem));
     }
     Ok(prepared)
 }
 
 /// Runs every mistake and records beside them how each fails.
 fn bless(options: &VerifyOptions) -> Result<(), String> {
-    let survey = files::survey(&options.root)?;
-    let prepared = prepare(&survey, options)?;
-    in_parallel(&prepared, |(subject, _)| probe::run_probe(subject, &TaskProbe::Empty));
+    let scan = files::scan_course(&options.root)?;
+    let prepared = prepare(&scan, options)?;
+    in_parallel(&prepared, |(context, _)| probe::run_probe(context, &TaskProbe::Empty));
     let jobs: Vec<_> = prepared
         .iter()
-        .filter(|(subject, _)| !subject.scenario_stops.load(Ordering::Relaxed))
-        .flat_map(|(subject, _)| subject.task.mistakes.iter().map(move |mistake| (subject, mistake)))
+        .filter(|(context, _)| !context.is_aborted.load(Ordering::Relaxed))
+        .flat_map(|(context, _)| context.task.mistakes.iter().map(move |mistake| (context, mistake)))
         .collect();
-    let found = in_parallel(&jobs, |(subject, mistake)| signatures::collect(subject, mistake));
-    for (subject, _) in prepared.iter().filter(|(subject, _)| !subject.scenario_stops.load(Ordering::Relaxed))
-    {
-        let mine = jobs.iter().zip(&found).filter(|((of, _), _)| of.task.id == subject.task.id);
-        let mine: Vec<_> =
-            mine.map(|((_, mistake), signatures)| (mistake.slug.clone(), signatures.clone())).collect();
-        signatures::write(&options.root, subject.task, &mine)?;
+    let signatures = in_parallel(&jobs, |(context, mistake)| signatures::collect(context, mistake));
+    for (context, _) in prepared.iter().filter(|(context, _)| !context.is_aborted.load(Ordering::Relaxed)) {
+        let task_signatures = jobs
+            .iter()
+            .zip(&signatures)
+            .filter(|((job_context, _), _)| job_context.task.id == context.task.id);
+        let task_signatures: Vec<_> = task_signatures
+            .map(|((_, mistake), signatures)| (mistake.slug.clone(), signatures.clone()))
+            .collect();
+        signatures::write(&options.root, context.task, &task_signatures)?;
     }
     Ok(())
 }
 
-fn seeds_of(tasks: &[&Task], options: &VerifyOptions) -> Result<Vec<u32>, String> {
-    let usual = options.seeds.unwrap_or(SEEDS);
+fn seed_counts(tasks: &[&Task], options: &VerifyOptions) -> Result<Vec<u32>, String> {
+    let default_seeds = options.seeds.unwrap_or(SEEDS);
     if !options.changed {
-        return Ok(vec![usual; tasks.len()]);
+        return Ok(vec![default_seeds; tasks.len()]);
     }
     let files = changed::changed_files(&options.root)?;
-    let more = usual.max(SEEDS_CHANGED);
-    Ok(tasks.iter().map(|task| if changed::touches(&files, task) { more } else { usual }).collect())
+    let changed_seeds = default_seeds.max(SEEDS_CHANGED);
+    Ok(tasks
+        .iter()
+        .map(|task| if changed::affects(&files, task) { changed_seeds } else { default_seeds })
+        .collect())
 }
 
-fn probes<'a>(subject: &'a Subject<'a>) -> Vec<TaskProbe<'a>> {
+fn probes<'a>(context: &'a TaskContext<'a>) -> Vec<TaskProbe<'a>> {
     let runs =
-        (1..=subject.seeds).flat_map(|seed| subject.scenarios.iter().map(move |scenario| (seed, scenario)));
+        (1..=context.seeds).flat_map(|seed| context.scenarios.iter().map(move |scenario| (seed, scenario)));
     let solution = runs.map(|(seed, scenario)| TaskProbe::Solution { scenario: &scenario.name, seed });
-    if subject.is_solution_alone {
+    if context.is_solution_only {
         return solution.collect();
     }
     // The first two find scenarios that never end, and no other question is worth asking then.
     let mut probes = vec![TaskProbe::Empty, TaskProbe::Starter];
     probes.extend(solution);
     probes.extend(stub::STUBS.map(TaskProbe::Stub));
-    probes.extend(subject.task.mistakes.iter().map(TaskProbe::Mistake));
-    for module in &subject.task.modules {
+    probes.extend(context.task.mistakes.iter().map(TaskProbe::Mistake));
+    for module in &context.task.modules {
         for node_programs in [NodePrograms::Module(module.clone()), NodePrograms::Mixed(module.clone())] {
-            let beside = |scenario: &'a ScenarioInfo| TaskProbe::Beside {
+            let module_probe = |scenario: &'a ScenarioInfo| TaskProbe::Module {
                 node_programs: node_programs.clone(),
                 scenario: &scenario.name,
-                seeds: subject.seeds.div_ceil(MODULE_SEEDS_DIVISOR).min(MODULE_SEEDS_MAX),
+                seeds: context.seeds.div_ceil(MODULE_SEEDS_DIVISOR).min(MODULE_SEEDS_MAX),
             };
-            probes.extend(subject.scenarios.iter().map(beside));
+            probes.extend(context.scenarios.iter().map(module_probe));
         }
     }
     probes
 }
 
-fn run_probes(prepared: &[(Subject<'_>, Option<Problem>)]) -> Vec<TaskVerdict> {
+fn run_probes(prepared: &[(TaskContext<'_>, Option<Problem>)]) -> Vec<TaskReport> {
     let mut jobs = Vec::new();
-    for (index, (subject, _)) in prepared.iter().enumerate() {
-        if !subject.scenarios.is_empty() {
-            jobs.extend(probes(subject).into_iter().map(|probe| (index, probe)));
+    for (index, (context, _)) in prepared.iter().enumerate() {
+        if !context.scenarios.is_empty() {
+            jobs.extend(probes(context).into_iter().map(|probe| (index, probe)));
         }
     }
-    let progress = Progress::of(jobs.len());
-    let findings = in_parallel(&jobs, |(index, probe)| {
-        let finding = probe::run_probe(&prepared[*index].0, probe);
+    let progress = ProgressLine::new(jobs.len());
+    let results = in_parallel(&jobs, |(index, probe)| {
+        let result = probe::run_probe(&prepared[*index].0, probe);
         progress.advance();
-        finding
+        result
     });
-    let mut of_task: Vec<Vec<Finding>> = prepared.iter().map(|_| Vec::new()).collect();
-    for ((index, _), finding) in jobs.iter().zip(findings) {
-        of_task[*index].push(finding);
+    let mut results_by_task: Vec<Vec<ProbeResult>> = prepared.iter().map(|_| Vec::new()).collect();
+    for ((index, _), result) in jobs.iter().zip(results) {
+        results_by_task[*index].push(result);
     }
-    let parts = prepared.iter().zip(of_task);
-    parts.map(|((subject, problem), findings)| task_verdict(subject, problem.clone(), findings)).collect()
+    let parts = prepared.iter().zip(results_by_task);
+    parts.map(|((context, problem), results)| task_report(context, problem.clone(), results)).collect()
 }
 
 /// How many questions are answered, shown while somebody watches a terminal.
-struct Progress {
+struct ProgressLine {
     done: AtomicUsize,
-    of: usize,
+    total: usize,
     is_shown: bool,
 }
 
-impl Progress {
-    fn of(jobs: usize) -> Self {
-        Self { done: AtomicUsize::new(0), of: jobs, is_shown: std::io::stderr().is_terminal() }
+impl ProgressLine {
+    fn new(jobs: usize) -> Self {
+        Self { done: AtomicUsize::new(0), total: jobs, is_shown: std::io::stderr().is_terminal() }
     }
 
     fn advance(&self) {
         let done = self.done.fetch_add(1, Ordering::Relaxed) + 1;
         if self.is_shown {
-            let end = if done == self.of { "\n" } else { "" };
-            eprint!("\r{done} of {} steps done{end}", self.of);
+            let end = if done == self.total { "\n" } else { "" };
+            eprint!("\r{done} of {} steps done{end}", self.total);
         }
     }
 }
 
 /// Adds each complaint about a file to the task that it belongs to. The others belong to the course.
-fn complaints(
-    survey: &CourseScan,
+fn assign_file_errors(
+    scan: &CourseScan,
     options: &VerifyOptions,
-    verdicts: &mut [TaskVerdict],
+    reports: &mut [TaskReport],
 ) -> Vec<AuthorError> {
-    let ours = |error: &&AuthorError| options.only.as_ref().is_none_or(|only| belongs(error, only));
-    let mut course = Vec::new();
-    for error in survey.errors.iter().filter(ours) {
-        match verdicts.iter_mut().find(|verdict| belongs(error, &verdict.id)) {
-            Some(verdict) => verdict.problems.insert(0, Problem::Files(error.clone())),
-            None if is_read(survey, error) => {}
-            None => course.push(error.clone()),
+    let is_selected =
+        |error: &&AuthorError| options.filter.as_ref().is_none_or(|filter| belongs_to(error, filter));
+    let mut course_errors = Vec::new();
+    for error in scan.errors.iter().filter(is_selected) {
+        match reports.iter_mut().find(|report| belongs_to(error, &report.id)) {
+            Some(report) => report.problems.insert(0, Problem::Files(error.clone())),
+            None if is_in_loaded_task(scan, error) => {}
+            None => course_errors.push(error.clone()),
         }
     }
-    course
+    course_errors
 }
 
 /// Whether a complaint is about a task that another machine proves.
-fn is_read(survey: &CourseScan, error: &AuthorError) -> bool {
-    survey.tracks.iter().flat_map(|track| &track.tasks).any(|task| belongs(error, &task.id))
+fn is_in_loaded_task(scan: &CourseScan, error: &AuthorError) -> bool {
+    scan.tracks.iter().flat_map(|track| &track.tasks).any(|task| belongs_to(error, &task.id))
 }

@@ -1,6 +1,6 @@
 //! What keeps a task from being sound: a closed list. What an author reads about each stands in `messages`.
 
-use crate::verify::stub::Stub;
+use crate::verify::stub::StubProgram;
 use trace::protocol::NodePrograms;
 use tracks::AuthorError;
 
@@ -10,9 +10,9 @@ pub enum Problem {
     /// A file of the task breaks a rule.
     Files(AuthorError),
     /// A source can't be loaded.
-    Unloadable {
+    LoadFailure {
         /// The file and line.
-        place: String,
+        location: String,
         /// Why.
         message: String,
     },
@@ -38,7 +38,7 @@ pub enum Problem {
     /// The empty program passes.
     EmptyPasses,
     /// A program that knows nothing about the task passes.
-    StubPasses(Stub),
+    StubPasses(StubProgram),
     /// The starter passes.
     StarterPasses,
     /// The starter fails, but no check of the task tells the learner why.
@@ -64,7 +64,7 @@ pub enum Problem {
         message: String,
     },
     /// The same seed gave two different traces.
-    Diverges {
+    Nondeterministic {
         /// The scenario.
         scenario: String,
         /// The seed.
@@ -108,9 +108,9 @@ pub enum MistakeProblem {
         /// How many seeds were tried.
         seeds: u64,
         /// The checks that it failed instead.
-        instead: Vec<String>,
+        failed_instead: Vec<String>,
         /// What stopped a run before the check was decided.
-        stopped: Option<String>,
+        fatal_error: Option<String>,
     },
     /// `seen.toml` doesn't say that it fails its check here.
     NotRecorded {
@@ -127,12 +127,12 @@ pub enum MistakeProblem {
         check: String,
     },
     /// A learner who makes it and presses Run once wouldn't see its explanation.
-    NotExplained(Unexplained),
+    NotExplained(NoExplanationCause),
 }
 
 /// Why the page wouldn't explain a mistake after one press of Run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Unexplained {
+pub enum NoExplanationCause {
     /// It fails its check only on seeds that the page doesn't try at once.
     FailsLater {
         /// The scenario.

@@ -11,12 +11,12 @@ pub struct Shard {
     /// Which part, from 1.
     pub index: usize,
     /// The number of parts.
-    pub of: usize,
+    pub count: usize,
 }
 
 impl Default for Shard {
     fn default() -> Self {
-        Self { index: 1, of: 1 }
+        Self { index: 1, count: 1 }
     }
 }
 
@@ -28,13 +28,13 @@ impl Shard {
     pub fn parse(text: &str) -> Result<Self, String> {
         let numbers = text.split_once('/').and_then(|(i, n)| Some((i.parse().ok()?, n.parse().ok()?)));
         match numbers {
-            Some((index, of)) if (1..=of).contains(&index) => Ok(Self { index, of }),
+            Some((index, count)) if (1..=count).contains(&index) => Ok(Self { index, count }),
             _ => Err("write i/n, with i from 1 to n".to_owned()),
         }
     }
 
     const fn contains(self, position: usize) -> bool {
-        position % self.of == self.index - 1
+        position % self.count == self.index - 1
     }
 }
 
@@ -42,31 +42,31 @@ impl Shard {
 ///
 /// # Errors
 /// If no track or task has the name that was given.
-pub fn chosen<'a>(survey: &'a CourseScan, options: &VerifyOptions) -> Result<Vec<&'a Task>, String> {
-    let mut tasks: Vec<&Task> = survey.tracks.iter().flat_map(|track| &track.tasks).collect();
-    if let Some(only) = &options.only {
-        let named = |task: &&Task| task.id == *only || task.id.starts_with(&format!("{only}/"));
-        if !tasks.iter().any(named) && !survey.errors.iter().any(|error| belongs(error, only)) {
-            let tracks: Vec<&str> = survey.tracks.iter().map(|track| track.card.slug.as_str()).collect();
+pub fn select_tasks<'a>(scan: &'a CourseScan, options: &VerifyOptions) -> Result<Vec<&'a Task>, String> {
+    let mut tasks: Vec<&Task> = scan.tracks.iter().flat_map(|track| &track.tasks).collect();
+    if let Some(filter) = &options.filter {
+        let matches_filter = |task: &&Task| task.id == *filter || task.id.starts_with(&format!("{filter}/"));
+        if !tasks.iter().any(matches_filter) && !scan.errors.iter().any(|error| belongs_to(error, filter)) {
+            let tracks: Vec<&str> = scan.tracks.iter().map(|track| track.card.slug.as_str()).collect();
             return Err(format!(
-                "There is no track or task called {only:?}. The tracks are {}.",
+                "There is no track or task called {filter:?}. The tracks are {}.",
                 tracks.join(", ")
             ));
         }
-        tasks.retain(named);
+        tasks.retain(matches_filter);
     }
     if let Some(size) = options.sample {
-        let commit = changed::commit(&options.root).unwrap_or_default();
-        let must = must_be_proven(survey, &options.root);
-        tasks = sample(tasks, size, &commit, must);
+        let commit = changed::head_commit(&options.root).unwrap_or_default();
+        let is_required = required_tasks(scan, &options.root);
+        tasks = sample(tasks, size, &commit, is_required);
     }
-    let mine = tasks.into_iter().enumerate().filter(|(position, _)| options.shard.contains(*position));
-    Ok(mine.map(|(_, task)| task).collect())
+    let in_shard = tasks.into_iter().enumerate().filter(|(position, _)| options.shard.contains(*position));
+    Ok(in_shard.map(|(_, task)| task).collect())
 }
 
 /// Whether a complaint is about a track or a task, or about something in it.
 #[must_use]
-pub fn belongs(error: &AuthorError, id: &str) -> bool {
+pub fn belongs_to(error: &AuthorError, id: &str) -> bool {
     error.path.split_once('/').is_some_and(|(_, path)| {
         path.strip_prefix(id).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     })
@@ -74,11 +74,11 @@ pub fn belongs(error: &AuthorError, id: &str) -> bool {
 
 /// Which tasks are in every sample: those that changed since the last release, and those whose files have problems. When
 /// git can't tell what changed, every task may have.
-fn must_be_proven<'a>(survey: &'a CourseScan, root: &Path) -> impl Fn(&Task) -> bool + use<'a> {
+fn required_tasks<'a>(scan: &'a CourseScan, root: &Path) -> impl Fn(&Task) -> bool + use<'a> {
     let files = changed::last_release(root).and_then(|release| changed::changed_since(root, &release));
     move |task| {
-        let is_changed = files.as_ref().map_or(true, |files| changed::touches(files, task));
-        is_changed || survey.errors.iter().any(|error| belongs(error, &task.id))
+        let is_changed = files.as_ref().map_or(true, |files| changed::affects(files, task));
+        is_changed || scan.errors.iter().any(|error| belongs_to(error, &task.id))
     }
 }
 
@@ -88,9 +88,9 @@ fn sample<'a>(
     tasks: Vec<&'a Task>,
     size: usize,
     commit: &str,
-    must: impl Fn(&Task) -> bool,
+    is_required: impl Fn(&Task) -> bool,
 ) -> Vec<&'a Task> {
-    let mut others: Vec<&Task> = tasks.iter().copied().filter(|task| !must(task)).collect();
+    let mut others: Vec<&Task> = tasks.iter().copied().filter(|task| !is_required(task)).collect();
     others.sort_by_cached_key(|task| Digest::of_text(&format!("{commit} {}", task.id)).to_string());
     let is_left_out = |task: &Task| others.iter().skip(size).any(|other| other.id == task.id);
     tasks.into_iter().filter(|task| !is_left_out(task)).collect()
@@ -101,16 +101,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn shards_share_the_tasks_out() {
-        let shards = [1, 2, 3].map(|index| Shard { index, of: 3 });
+    fn every_task_belongs_to_exactly_one_shard() {
+        let shards = [1, 2, 3].map(|index| Shard { index, count: 3 });
         for position in 0..10 {
             assert_eq!(shards.iter().filter(|shard| shard.contains(position)).count(), 1);
         }
     }
 
     #[test]
-    fn a_shard_is_one_of_some() {
-        assert_eq!(Shard::parse("2/3"), Ok(Shard { index: 2, of: 3 }));
+    fn a_shard_index_must_be_between_one_and_the_count() {
+        assert_eq!(Shard::parse("2/3"), Ok(Shard { index: 2, count: 3 }));
         for invalid in ["0/3", "4/3", "1", "a/b", "1/0"] {
             assert!(Shard::parse(invalid).is_err(), "{invalid}");
         }
@@ -121,30 +121,30 @@ mod tests {
     }
 
     #[test]
-    fn a_sample_has_what_must_be_proven_and_so_many_others_in_the_order_of_the_course() {
+    fn a_sample_has_all_required_tasks_and_some_others_in_course_order() {
         let course: Vec<Task> = (0..40).map(|number| task(&format!("01-a/t{number:02}"))).collect();
-        let must = |task: &Task| task.id.ends_with('7');
+        let is_required = |task: &Task| task.id.ends_with('7');
         let ids = |size, commit: &str| {
-            let drawn = sample(course.iter().collect(), size, commit, must);
-            drawn.into_iter().map(|task| task.id.clone()).collect::<Vec<_>>()
+            let sampled = sample(course.iter().collect(), size, commit, is_required);
+            sampled.into_iter().map(|task| task.id.clone()).collect::<Vec<_>>()
         };
-        let drawn = ids(5, "one");
-        assert_eq!((drawn.len(), drawn.iter().filter(|id| id.ends_with('7')).count()), (9, 4));
-        assert!(drawn.is_sorted());
-        assert_eq!(drawn, ids(5, "one"), "the same commit draws the same tasks");
-        assert_ne!(drawn, ids(5, "two"));
+        let sampled = ids(5, "one");
+        assert_eq!((sampled.len(), sampled.iter().filter(|id| id.ends_with('7')).count()), (9, 4));
+        assert!(sampled.is_sorted());
+        assert_eq!(sampled, ids(5, "one"), "the same commit draws the same tasks");
+        assert_ne!(sampled, ids(5, "two"));
         assert_eq!(ids(100, "one").len(), 40);
     }
 
     #[test]
-    fn every_task_is_drawn_sooner_or_later() {
+    fn every_task_is_eventually_sampled() {
         let course: Vec<Task> = (0..40).map(|number| task(&format!("01-a/t{number}"))).collect();
-        let mut never: Vec<&Task> = course.iter().collect();
+        let mut never_sampled: Vec<&Task> = course.iter().collect();
         for commit in 0..100 {
-            let drawn = sample(course.iter().collect(), 8, &commit.to_string(), |_| false);
-            never.retain(|task| !drawn.iter().any(|other| other.id == task.id));
+            let sampled = sample(course.iter().collect(), 8, &commit.to_string(), |_| false);
+            never_sampled.retain(|task| !sampled.iter().any(|other| other.id == task.id));
         }
         // One in five is drawn each time, so a task stays out of 100 samples once in 5 billion.
-        assert_eq!(never, Vec::<&Task>::new());
+        assert_eq!(never_sampled, Vec::<&Task>::new());
     }
 }

@@ -6,74 +6,76 @@
 use crate::files;
 use crate::judging;
 use crate::verify::MISTAKE_SEEDS_MIN;
-use crate::verify::probe::Subject;
-use crate::verify::problem::{MistakeProblem, Problem, Unexplained};
+use crate::verify::probe::TaskContext;
+use crate::verify::problem::{MistakeProblem, NoExplanationCause, Problem};
 use std::fmt::Write as _;
 use std::path::Path;
 use trace::protocol::ScenarioInfo;
 use tracks::{FailureSignature, Mistake, SIGNATURES_FILE, Task, likely_mistakes};
 
 /// How many seeds a press of Run on the page tries in every scenario.
-pub const SEEDS_A_RUN: u64 = 3;
+pub const SEEDS_PER_RUN: u64 = 3;
 
-const HEAD: &str = "\
+const FILE_HEADER: &str = "\
 # How each mistake fails: scenario, seed, check, and digests of the sentence's shape and of its words.
 # Written by `./dev verify <task> --bless`; verify says when it no longer holds.
 ";
 
 /// What one press of Run shows of a mistake. When its own check isn't among that, also the first run that fails it.
 #[must_use]
-pub fn collect(subject: &Subject<'_>, mistake: &Mistake) -> Vec<FailureSignature> {
-    let failed = |scenario: &ScenarioInfo, seed| {
-        let judged = judging::run(&subject.mistakes, &mistake.program, &scenario.name, seed);
-        judged.ok().filter(|report| !report.passed()).map(|report| FailureSignature::from_report(&report))
+pub fn collect(context: &TaskContext<'_>, mistake: &Mistake) -> Vec<FailureSignature> {
+    let failures_in = |scenario: &ScenarioInfo, seed| {
+        let result = judging::run(&context.mistake_spec, &mistake.program, &scenario.name, seed);
+        result.ok().filter(|report| !report.passed()).map(|report| FailureSignature::from_report(&report))
     };
-    let first = |scenario| (1..=SEEDS_A_RUN).find_map(|seed| failed(scenario, seed));
+    let first_failure = |scenario| (1..=SEEDS_PER_RUN).find_map(|seed| failures_in(scenario, seed));
     let mut signatures: Vec<FailureSignature> =
-        subject.scenarios.iter().filter_map(first).flatten().collect();
-    let is_own = |signature: &FailureSignature| signature.check == mistake.failing_check;
-    if !signatures.iter().any(is_own) {
-        let runs =
-            (1..=MISTAKE_SEEDS_MIN).flat_map(|seed| subject.scenarios.iter().map(move |of| (of, seed)));
+        context.scenarios.iter().filter_map(first_failure).flatten().collect();
+    let is_expected = |signature: &FailureSignature| signature.check == mistake.failing_check;
+    if !signatures.iter().any(is_expected) {
+        let runs = (1..=MISTAKE_SEEDS_MIN)
+            .flat_map(|seed| context.scenarios.iter().map(move |scenario| (scenario, seed)));
         let relevant_runs = runs.filter(|(scenario, _)| scenario.checks.contains(&mistake.failing_check));
-        let mut failures = relevant_runs.filter_map(|(scenario, seed)| failed(scenario, seed));
-        signatures.extend(failures.find(|failures| failures.iter().any(is_own)).unwrap_or_default());
+        let mut failures = relevant_runs.filter_map(|(scenario, seed)| failures_in(scenario, seed));
+        signatures.extend(failures.find(|failures| failures.iter().any(is_expected)).unwrap_or_default());
     }
     signatures
 }
 
 /// Why a learner who makes this mistake and presses Run once wouldn't see its explanation, if that is so.
 #[must_use]
-pub fn unexplained(task: &Task, mistake: &Mistake) -> Option<Problem> {
+pub fn check_explanation(task: &Task, mistake: &Mistake) -> Option<Problem> {
     // Without a record there is another problem to solve first.
-    let own = mistake
+    let expected = mistake
         .signatures
         .iter()
         .filter(|signature| signature.check == mistake.failing_check)
         .min_by_key(|signature| signature.seed)?;
     let shown = first_failures(&mistake.signatures);
-    let explained = likely_mistakes(task, &shown);
-    if explained.iter().any(|other| other.slug == mistake.slug) {
+    let suggested = likely_mistakes(task, &shown);
+    if suggested.iter().any(|other| other.slug == mistake.slug) {
         return None;
     }
-    let (scenario, seed) = (own.scenario.clone(), own.seed);
-    let before: Vec<&FailureSignature> = shown.iter().filter(|other| other.scenario == scenario).collect();
-    let because = if shown.iter().any(|signature| signature.check == mistake.failing_check) {
-        Unexplained::LooksLike(explained.into_iter().map(|other| other.slug.clone()).collect())
-    } else if let Some(first) = before.first() {
-        let checks = before.iter().map(|other| other.check.clone()).collect();
-        Unexplained::FailsOthersFirst { scenario, seed: first.seed, checks }
+    let (scenario, seed) = (expected.scenario.clone(), expected.seed);
+    let earlier: Vec<&FailureSignature> = shown.iter().filter(|other| other.scenario == scenario).collect();
+    let cause = if shown.iter().any(|signature| signature.check == mistake.failing_check) {
+        NoExplanationCause::LooksLike(suggested.into_iter().map(|other| other.slug.clone()).collect())
+    } else if let Some(first) = earlier.first() {
+        let checks = earlier.iter().map(|other| other.check.clone()).collect();
+        NoExplanationCause::FailsOthersFirst { scenario, seed: first.seed, checks }
     } else {
-        Unexplained::FailsLater { scenario, seed }
+        NoExplanationCause::FailsLater { scenario, seed }
     };
-    Some(Problem::Mistake(mistake.slug.clone(), MistakeProblem::NotExplained(because)))
+    Some(Problem::Mistake(mistake.slug.clone(), MistakeProblem::NotExplained(cause)))
 }
 
 /// What one press of Run shows: a scenario ends at the first seed that fails.
 fn first_failures(signatures: &[FailureSignature]) -> Vec<FailureSignature> {
-    let is_first = |one: &&FailureSignature| {
-        one.seed <= SEEDS_A_RUN
-            && !signatures.iter().any(|other| other.scenario == one.scenario && other.seed < one.seed)
+    let is_first = |signature: &&FailureSignature| {
+        signature.seed <= SEEDS_PER_RUN
+            && !signatures
+                .iter()
+                .any(|other| other.scenario == signature.scenario && other.seed < signature.seed)
     };
     signatures.iter().filter(is_first).cloned().collect()
 }
@@ -83,7 +85,7 @@ fn first_failures(signatures: &[FailureSignature]) -> Vec<FailureSignature> {
 /// # Errors
 /// When the file cannot be written.
 pub fn write(root: &Path, task: &Task, by_mistake: &[(String, Vec<FailureSignature>)]) -> Result<(), String> {
-    let mut text = HEAD.to_owned();
+    let mut text = FILE_HEADER.to_owned();
     for (slug, signatures) in by_mistake {
         // Writing to a String cannot fail.
         let _ = write!(text, "\n{slug} = [\n");

@@ -4,7 +4,7 @@ use tracks::{Task, source};
 
 /// A program that knows nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Stub {
+pub enum StubProgram {
     /// Responds to `init`, in a handler.
     InitHandler,
     /// Responds to `init`, and reads messages as text.
@@ -16,7 +16,8 @@ pub enum Stub {
 }
 
 /// All of them.
-pub const STUBS: [Stub; 4] = [Stub::InitHandler, Stub::InitRaw, Stub::EchoHandlers, Stub::EchoRaw];
+pub const STUBS: [StubProgram; 4] =
+    [StubProgram::InitHandler, StubProgram::InitRaw, StubProgram::EchoHandlers, StubProgram::EchoRaw];
 
 const INIT_HANDLER: &str = r#"
 from sim import node, reply
@@ -79,7 +80,7 @@ def answer(msg):
     reply(msg, body)
 "#;
 
-impl Stub {
+impl StubProgram {
     /// What the program does, as the subject of a sentence.
     #[must_use]
     pub const fn description(self) -> &'static str {
@@ -100,8 +101,8 @@ impl Stub {
             Self::EchoRaw => Some(ECHO_RAW.to_owned()),
             Self::EchoHandlers => {
                 let texts: Vec<&str> = task.given.iter().map(|file| file.text.as_str()).collect();
-                let all = texts.join("\n") + &task.solution;
-                let types = source::handled_types(&all);
+                let full_source = texts.join("\n") + &task.solution;
+                let types = source::handled_types(&full_source);
                 (!types.is_empty()).then(|| echo_handlers(&types))
             }
         }

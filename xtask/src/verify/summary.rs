@@ -2,28 +2,28 @@
 
 use crate::stopwatch;
 use crate::table::table;
-use crate::verify::verdict::{TaskVerdict, Verdict};
+use crate::verify::results::{CourseReport, TaskReport};
 use serde::Serialize;
 use std::fmt::Write as _;
 use std::time::Duration;
 
 /// For a terminal. The last line is for scripts: `N passed, M failed`.
 #[must_use]
-pub fn text(verdict: &Verdict) -> String {
+pub fn text(report: &CourseReport) -> String {
     let mut out = String::new();
-    let course = verdict.course.iter().map(ToString::to_string).collect::<Vec<_>>();
-    list(&mut out, "The course's own files have problems:", &course);
-    for task in &verdict.tasks {
-        list(&mut out, &format!("{} has problems:", task.id), &problems(task));
+    let course = report.course_errors.iter().map(ToString::to_string).collect::<Vec<_>>();
+    write_list(&mut out, "The course's own files have problems:", &course);
+    for task in &report.tasks {
+        write_list(&mut out, &format!("{} has problems:", task.id), &problems(task));
     }
-    for task in &verdict.tasks {
+    for task in &report.tasks {
         let heading = format!("{} could read more easily (this is advice, and no failure):", task.id);
-        list(&mut out, &heading, &advice(task));
+        write_list(&mut out, &heading, &advice(task));
     }
-    out + &results(verdict)
+    out + &results_table(report)
 }
 
-fn list(out: &mut String, heading: &str, items: &[String]) {
+fn write_list(out: &mut String, heading: &str, items: &[String]) {
     if items.is_empty() {
         return;
     }
@@ -34,48 +34,49 @@ fn list(out: &mut String, heading: &str, items: &[String]) {
     out.push('\n');
 }
 
-fn problems(task: &TaskVerdict) -> Vec<String> {
+fn problems(task: &TaskReport) -> Vec<String> {
     task.problems.iter().map(|problem| problem.message(&task.id)).collect()
 }
 
-fn advice(task: &TaskVerdict) -> Vec<String> {
+fn advice(task: &TaskReport) -> Vec<String> {
     task.advice.iter().map(ToString::to_string).collect()
 }
 
-fn results(verdict: &Verdict) -> String {
+fn results_table(report: &CourseReport) -> String {
     let heading = ["task", "scenarios", "seeds", "mistakes", "runs", "CPU time", "slowest run", "problems"];
     let mut rows = vec![heading.map(str::to_owned).to_vec()];
-    rows.extend(verdict.tasks.iter().map(row));
-    let spent: Duration = verdict.tasks.iter().map(|task| task.spent).sum();
-    let runs: u32 = verdict.tasks.iter().map(|task| task.runs).sum();
-    let each = spent / u32::try_from(verdict.tasks.len()).unwrap_or(u32::MAX).max(1);
+    rows.extend(report.tasks.iter().map(row));
+    let cpu_time: Duration = report.tasks.iter().map(|task| task.cpu_time).sum();
+    let runs: u32 = report.tasks.iter().map(|task| task.runs).sum();
+    let per_task = cpu_time / u32::try_from(report.tasks.len()).unwrap_or(u32::MAX).max(1);
     format!(
         "{}{runs} runs took {} of CPU time, {} per task\n{} passed, {} failed\n",
         table(&rows),
-        stopwatch::words(spent),
-        stopwatch::words(each),
-        verdict.passed(),
-        verdict.failed()
+        stopwatch::format_duration(cpu_time),
+        stopwatch::format_duration(per_task),
+        report.passed(),
+        report.failed()
     )
 }
 
-fn row(task: &TaskVerdict) -> Vec<String> {
+fn row(task: &TaskReport) -> Vec<String> {
     let slowest = task.slowest.as_ref();
-    let slowest = slowest.map(|run| format!("{} {} seed {}", stopwatch::words(run.took), run.what, run.seed));
+    let slowest = slowest
+        .map(|run| format!("{} {} seed {}", stopwatch::format_duration(run.cpu_time), run.label, run.seed));
     vec![
         task.id.clone(),
         task.scenarios.to_string(),
         task.seeds.to_string(),
         format!("{}/{}", task.caught, task.mistakes),
         task.runs.to_string(),
-        stopwatch::words(task.spent),
+        stopwatch::format_duration(task.cpu_time),
         slowest.unwrap_or_default(),
         task.problems.len().to_string(),
     ]
 }
 
 #[derive(Serialize)]
-struct JsonVerdict {
+struct JsonCourseReport {
     passed: usize,
     failed: usize,
     course: Vec<String>,
@@ -105,29 +106,29 @@ struct JsonRun {
 
 /// A page that keeps the results of the last proof.
 #[must_use]
-pub fn page(verdict: &Verdict) -> String {
-    let seeds: Vec<u64> = verdict.tasks.iter().map(|task| task.seeds).collect();
+pub fn markdown(report: &CourseReport) -> String {
+    let seeds: Vec<u64> = report.tasks.iter().map(|task| task.seeds).collect();
     let seeds = seeds.iter().min().copied().unwrap_or_default();
     format!(
         "# What has been proven\n\nThis is what `./dev verify --seeds {seeds} --table docs/verified.md` printed when it last \
          ran. CPU time is the sum over all cores of that machine.\n\n```\n{}```\n",
-        results(verdict)
+        results_table(report)
     )
 }
 
 /// For a script. `seconds` are of CPU time.
 #[must_use]
-pub fn json(verdict: &Verdict) -> String {
-    let verdict = JsonVerdict {
-        passed: verdict.passed(),
-        failed: verdict.failed(),
-        course: verdict.course.iter().map(ToString::to_string).collect(),
-        tasks: verdict.tasks.iter().map(json_task).collect(),
+pub fn json(report: &CourseReport) -> String {
+    let report = JsonCourseReport {
+        passed: report.passed(),
+        failed: report.failed(),
+        course: report.course_errors.iter().map(ToString::to_string).collect(),
+        tasks: report.tasks.iter().map(json_task).collect(),
     };
-    serde_json::to_string_pretty(&verdict).unwrap_or_default() + "\n"
+    serde_json::to_string_pretty(&report).unwrap_or_default() + "\n"
 }
 
-fn json_task(task: &TaskVerdict) -> JsonTask {
+fn json_task(task: &TaskReport) -> JsonTask {
     let slowest = task.slowest.clone();
     JsonTask {
         task: task.id.clone(),
@@ -136,11 +137,11 @@ fn json_task(task: &TaskVerdict) -> JsonTask {
         mistakes: task.mistakes,
         caught: task.caught,
         runs: task.runs,
-        seconds: task.spent.as_secs_f64(),
+        seconds: task.cpu_time.as_secs_f64(),
         slowest: slowest.map(|run| JsonRun {
-            run: run.what,
+            run: run.label,
             seed: run.seed,
-            seconds: run.took.as_secs_f64(),
+            seconds: run.cpu_time.as_secs_f64(),
         }),
         problems: problems(task),
         advice: advice(task),

@@ -8,7 +8,7 @@ use trace::{
 
 /// What happened in the solution's run of a scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Facts {
+pub struct ScenarioCoverage {
     /// At least two processes besides clients ran, or one crashed.
     pub is_distributed: bool,
     /// Something went wrong in the network, on a machine or with a clock.
@@ -18,13 +18,13 @@ pub struct Facts {
     /// Messages took different times to arrive.
     pub latency_varies: bool,
     /// The scenario called `heal` and then checked the nodes.
-    pub recovers: bool,
+    pub checks_recovery: bool,
 }
 
-impl Facts {
+impl ScenarioCoverage {
     /// Reads them from a report.
     #[must_use]
-    pub fn of(report: &ScenarioReport) -> Self {
+    pub fn from_report(report: &ScenarioReport) -> Self {
         let trace = &report.trace;
         let has = |kind: fn(&EventKind) -> bool| trace.events.iter().any(|event| kind(&event.kind));
         let servers = trace.processes.iter().filter(|process| process.kind != ProcessKind::Client).count();
@@ -39,7 +39,7 @@ impl Facts {
             }),
             needs_recovery: has(|kind| matches!(kind, EventKind::FaultStart { kind, .. } if is_outage(kind))),
             latency_varies: latency_varies(trace),
-            recovers: has(|kind| matches!(kind, EventKind::Phase(Phase::Recover))),
+            checks_recovery: has(|kind| matches!(kind, EventKind::Phase(Phase::Recover))),
         }
     }
 
@@ -80,25 +80,25 @@ fn latency_varies(trace: &Trace) -> bool {
     let kind = |process: ProcessId| trace.processes.get(process.index()).map(|info| info.kind);
     let with_client =
         |from: ProcessId, to: ProcessId| [kind(from), kind(to)].contains(&Some(ProcessKind::Client));
-    let mut under_way = BTreeMap::new();
-    let mut first_spans: BTreeMap<bool, Time> = BTreeMap::new();
+    let mut in_flight = BTreeMap::new();
+    let mut first_latencies: BTreeMap<bool, Time> = BTreeMap::new();
     for event in &trace.events {
         let arrived = match event.kind {
             EventKind::Send { message, from, to, .. } => {
-                under_way.insert(Sent::Message(message), (with_client(from, to), event.at));
+                in_flight.insert(TransferId::Message(message), (with_client(from, to), event.at));
                 continue;
             }
             EventKind::Stream { connection, detail: StreamEvent::Connect { from, to } } => {
-                under_way.insert(Sent::Connect(connection), (with_client(from, to), event.at));
+                in_flight.insert(TransferId::Connect(connection), (with_client(from, to), event.at));
                 continue;
             }
-            EventKind::Deliver { message, copy: 0, .. } => Sent::Message(message),
-            EventKind::Stream { connection, detail: StreamEvent::Accept } => Sent::Connect(connection),
+            EventKind::Deliver { message, copy: 0, .. } => TransferId::Message(message),
+            EventKind::Stream { connection, detail: StreamEvent::Accept } => TransferId::Connect(connection),
             _ => continue,
         };
-        let Some((with_client, sent_at)) = under_way.remove(&arrived) else { continue };
-        let span = event.at.since(sent_at);
-        if *first_spans.entry(with_client).or_insert(span) != span {
+        let Some((with_client, sent_at)) = in_flight.remove(&arrived) else { continue };
+        let latency = event.at.since(sent_at);
+        if *first_latencies.entry(with_client).or_insert(latency) != latency {
             return true;
         }
     }
@@ -107,7 +107,7 @@ fn latency_varies(trace: &Trace) -> bool {
 
 /// Something on its way to a process.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Sent {
+enum TransferId {
     Message(MessageId),
     Connect(ConnectionId),
 }

@@ -1,7 +1,7 @@
 //! From the answers about a task to its verdict: which problems the author gets to read.
 
-use crate::verify::facts::Facts;
-use crate::verify::probe::{Finding, Slowest, Subject};
+use crate::verify::coverage::ScenarioCoverage;
+use crate::verify::probe::{ProbeResult, TaskContext, TimedRun};
 use crate::verify::problem::{CheckProblem, Problem};
 use crate::verify::signatures;
 use std::collections::BTreeSet;
@@ -12,14 +12,14 @@ use tracks::{ACTIVITY, AuthorError};
 
 /// What was found in a course, or in the part of it that was asked for.
 #[derive(Debug)]
-pub struct Verdict {
+pub struct CourseReport {
     /// What is wrong with files that belong to no task that could be read.
-    pub course: Vec<AuthorError>,
+    pub course_errors: Vec<AuthorError>,
     /// The tasks, in order.
-    pub tasks: Vec<TaskVerdict>,
+    pub tasks: Vec<TaskReport>,
 }
 
-impl Verdict {
+impl CourseReport {
     /// How many tasks are sound; the course's own files count as one more.
     #[must_use]
     pub fn passed(&self) -> usize {
@@ -30,13 +30,13 @@ impl Verdict {
     #[must_use]
     pub fn failed(&self) -> usize {
         let tasks = self.tasks.iter().filter(|task| !task.problems.is_empty()).count();
-        tasks + usize::from(!self.course.is_empty())
+        tasks + usize::from(!self.course_errors.is_empty())
     }
 }
 
 /// What was found about a task.
 #[derive(Debug)]
-pub struct TaskVerdict {
+pub struct TaskReport {
     /// `<track>/<task>`.
     pub id: String,
     /// How many scenarios it has.
@@ -50,9 +50,9 @@ pub struct TaskVerdict {
     /// How many runs it took to know.
     pub runs: u32,
     /// The most expensive of them.
-    pub slowest: Option<Slowest>,
+    pub slowest: Option<TimedRun>,
     /// CPU time of all of them.
-    pub spent: Duration,
+    pub cpu_time: Duration,
     /// What the author has to correct. Without any, the task is sound.
     pub problems: Vec<Problem>,
     /// What the author may want to rewrite.
@@ -60,39 +60,39 @@ pub struct TaskVerdict {
 }
 
 /// Puts together what was found about a task.
-pub fn task_verdict(
-    subject: &Subject<'_>,
-    unloadable: Option<Problem>,
-    findings: Vec<Finding>,
-) -> TaskVerdict {
-    let task = subject.task;
-    TaskVerdict {
+pub fn task_report(
+    context: &TaskContext<'_>,
+    load_failure: Option<Problem>,
+    results: Vec<ProbeResult>,
+) -> TaskReport {
+    let task = context.task;
+    TaskReport {
         id: task.id.clone(),
-        scenarios: subject.scenarios.len(),
-        seeds: subject.seeds,
-        mistakes: if subject.is_solution_alone { 0 } else { task.mistakes.len() },
-        caught: findings.iter().filter(|finding| finding.caught.is_some()).count(),
-        runs: findings.iter().map(|finding| finding.runs).sum(),
-        slowest: findings.iter().filter_map(|finding| finding.slowest.clone()).max(),
-        spent: findings.iter().map(|finding| finding.spent).sum(),
+        scenarios: context.scenarios.len(),
+        seeds: context.seeds,
+        mistakes: if context.is_solution_only { 0 } else { task.mistakes.len() },
+        caught: results.iter().filter(|result| result.caught_by.is_some()).count(),
+        runs: results.iter().map(|result| result.runs).sum(),
+        slowest: results.iter().filter_map(|result| result.slowest.clone()).max(),
+        cpu_time: results.iter().map(|result| result.cpu_time).sum(),
         advice: advice(task),
-        problems: match unloadable {
+        problems: match load_failure {
             Some(problem) => vec![problem],
-            None if subject.scenarios.is_empty() => vec![Problem::NoScenario],
-            None => problems(subject, findings),
+            None if context.scenarios.is_empty() => vec![Problem::NoScenario],
+            None => collect_problems(context, results),
         },
     }
 }
 
-fn problems(subject: &Subject<'_>, findings: Vec<Finding>) -> Vec<Problem> {
-    let task = subject.task;
-    let mut problems = check_names(subject);
-    problems.extend(conditions(subject, &findings));
-    problems.extend(task.mistakes.iter().filter_map(|mistake| signatures::unexplained(task, mistake)));
-    for problem in findings.into_iter().flat_map(|finding| finding.problems) {
-        add(&mut problems, problem);
+fn collect_problems(context: &TaskContext<'_>, results: Vec<ProbeResult>) -> Vec<Problem> {
+    let task = context.task;
+    let mut problems = check_name_problems(context);
+    problems.extend(coverage_problems(context, &results));
+    problems.extend(task.mistakes.iter().filter_map(|mistake| signatures::check_explanation(task, mistake)));
+    for problem in results.into_iter().flat_map(|result| result.problems) {
+        merge_problem(&mut problems, problem);
     }
-    if subject.scenario_stops.load(Ordering::Relaxed) {
+    if context.is_aborted.load(Ordering::Relaxed) {
         // Most questions were skipped, so any other problem may be a consequence of this one.
         problems.retain(|problem| matches!(problem, Problem::ScenarioStops { .. }));
     }
@@ -100,25 +100,25 @@ fn problems(subject: &Subject<'_>, findings: Vec<Finding>) -> Vec<Problem> {
 }
 
 /// Adds a problem. The same one on more seeds, or with another program, is reported once.
-fn add(problems: &mut Vec<Problem>, problem: Problem) {
-    for known in problems.iter_mut() {
-        match (known, &problem) {
+fn merge_problem(problems: &mut Vec<Problem>, problem: Problem) {
+    for existing in problems.iter_mut() {
+        match (existing, &problem) {
             (
                 Problem::SolutionFails { scenario, seeds, .. },
-                Problem::SolutionFails { scenario: same, seeds: more, .. },
-            ) if scenario == same => return seeds.extend(more),
+                Problem::SolutionFails { scenario: new_scenario, seeds: new_seeds, .. },
+            ) if scenario == new_scenario => return seeds.extend(new_seeds),
             (
                 Problem::SolutionRaises { scenario, line, seeds, .. },
-                Problem::SolutionRaises { scenario: same, line: same_line, seeds: more, .. },
-            ) if (&*scenario, &*line) == (same, same_line) => {
-                seeds.extend(more);
+                Problem::SolutionRaises { scenario: new_scenario, line: new_line, seeds: new_seeds, .. },
+            ) if (&*scenario, &*line) == (new_scenario, new_line) => {
+                seeds.extend(new_seeds);
                 return seeds.dedup();
             }
             (
                 Problem::ScenarioStops { scenario, line, .. },
-                Problem::ScenarioStops { scenario: same, line: same_line, .. },
-            ) if (&*scenario, &*line) == (same, same_line) => return,
-            (known, problem) if known == problem => return,
+                Problem::ScenarioStops { scenario: new_scenario, line: new_line, .. },
+            ) if (&*scenario, &*line) == (new_scenario, new_line) => return,
+            (existing, problem) if existing == problem => return,
             _ => {}
         }
     }
@@ -126,11 +126,11 @@ fn add(problems: &mut Vec<Problem>, problem: Problem) {
 }
 
 /// Every check must be in `task.toml`, in a scenario, and on the first line of a mistake.
-fn check_names(subject: &Subject<'_>) -> Vec<Problem> {
-    let task = subject.task;
+fn check_name_problems(context: &TaskContext<'_>) -> Vec<Problem> {
+    let task = context.task;
     let mut problems = Vec::new();
     let mut used = BTreeSet::new();
-    for scenario in &subject.scenarios {
+    for scenario in &context.scenarios {
         for check in scenario.checks.iter().filter(|check| *check != ACTIVITY) {
             let is_described = task.checks.iter().any(|(name, _)| name == check);
             if used.insert(check.as_str()) && !is_described {
@@ -150,23 +150,26 @@ fn check_names(subject: &Subject<'_>) -> Vec<Problem> {
 }
 
 /// Some scenario must test a distributed system under difficult conditions, and nodes that fail must recover in one.
-fn conditions(subject: &Subject<'_>, findings: &[Finding]) -> Vec<Problem> {
-    let facts: Vec<Facts> = findings.iter().filter_map(|finding| finding.facts).collect();
-    let any = |predicate: fn(&Facts) -> bool| facts.iter().any(predicate);
+fn coverage_problems(context: &TaskContext<'_>, results: &[ProbeResult]) -> Vec<Problem> {
+    let coverage: Vec<ScenarioCoverage> = results.iter().filter_map(|result| result.coverage).collect();
+    let any = |predicate: fn(&ScenarioCoverage) -> bool| coverage.iter().any(predicate);
     let mut problems = Vec::new();
-    let is_difficult =
-        |facts: &Facts| facts.is_difficult() || (facts.is_distributed && skews_clocks(subject));
-    if !facts.is_empty() && !facts.iter().any(is_difficult) {
+    let is_difficult = |coverage: &ScenarioCoverage| {
+        coverage.is_difficult() || (coverage.is_distributed && skews_clocks(context))
+    };
+    if !coverage.is_empty() && !coverage.iter().any(is_difficult) {
         problems.push(Problem::TooEasy);
     }
-    if any(|facts| facts.needs_recovery) && !any(|facts| facts.needs_recovery && facts.recovers) {
+    if any(|coverage| coverage.needs_recovery)
+        && !any(|coverage| coverage.needs_recovery && coverage.checks_recovery)
+    {
         problems.push(Problem::NeverRecovers);
     }
     problems
 }
 
 /// A clock that is wrong from the beginning leaves no event in the trace.
-fn skews_clocks(subject: &Subject<'_>) -> bool {
-    let library = subject.task.library.iter().map(|(_, text)| text);
-    library.chain([&subject.task.scenarios]).any(|text| text.contains("clock.skew("))
+fn skews_clocks(context: &TaskContext<'_>) -> bool {
+    let library = context.task.library.iter().map(|(_, text)| text);
+    library.chain([&context.task.scenarios]).any(|text| text.contains("clock.skew("))
 }
