@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
 
 /// Each crate of ours with those of ours that it may use: what is not here is forbidden.
-const ARROWS: [(&str, &[&str]); 17] = [
+const ALLOWED_DEPENDENCIES: [(&str, &[&str]); 17] = [
     ("trace", &[]),
     ("crypto", &[]),
     ("engine", &["trace"]),
@@ -26,49 +26,49 @@ const ARROWS: [(&str, &[&str]); 17] = [
 ];
 
 /// Crates of the browser, by how their names begin: whoever runs natively too names none of them.
-const BROWSER: [&str; 7] =
+const BROWSER_PREFIXES: [&str; 7] =
     ["getrandom", "gloo", "js-sys", "serde-wasm-bindgen", "wasm-bindgen", "web-sys", "yew"];
 /// Who may.
-const KNOWS_THE_BROWSER: [&str; 2] = ["playground-ui", "worker"];
+const BROWSER_CRATES: [&str; 2] = ["playground-ui", "worker"];
 
 /// The interpreter, and the one crate that names it.
-const INTERPRETER: [&str; 2] = ["monty", "ruff"];
-const KNOWS_PYTHON: &str = "python";
+const INTERPRETER_PREFIXES: [&str; 2] = ["monty", "ruff"];
+const INTERPRETER_CRATE: &str = "python";
 /// Its allocator can be installed by whoever is an executable, and by nobody else.
 const ALLOCATOR: &str = "monty-alloc";
 const EXECUTABLES: [&str; 2] = ["worker", "xtask"];
 
 /// Crates of ours and what each names, development apart.
-type Graph = BTreeMap<String, BTreeSet<String>>;
+type CrateGraph = BTreeMap<String, BTreeSet<String>>;
 
 /// Every arrow that the design forbids, in words.
-fn forbidden(graph: &Graph) -> Vec<String> {
-    let allowed: BTreeMap<&str, &[&str]> = ARROWS.into_iter().collect();
-    let mut found = Vec::new();
+fn violations(graph: &CrateGraph) -> Vec<String> {
+    let allowed: BTreeMap<&str, &[&str]> = ALLOWED_DEPENDENCIES.into_iter().collect();
+    let mut messages = Vec::new();
     for (name, dependencies) in graph {
         let Some(allowed) = allowed.get(name.as_str()) else {
-            found.push(format!("{name} has no place in the design"));
+            messages.push(format!("{name} has no place in the design"));
             continue;
         };
         for dependency in dependencies {
-            let is_ours = graph.contains_key(dependency);
-            if is_ours && !allowed.contains(&dependency.as_str()) {
-                found.push(format!("{name} may not use {dependency}"));
+            let is_in_workspace = graph.contains_key(dependency);
+            if is_in_workspace && !allowed.contains(&dependency.as_str()) {
+                messages.push(format!("{name} may not use {dependency}"));
             }
-            let begins = |names: &[&str]| names.iter().any(|name| dependency.starts_with(name));
-            if begins(&BROWSER) && !KNOWS_THE_BROWSER.contains(&name.as_str()) {
-                found.push(format!("{name} may not know the browser ({dependency})"));
+            let has_prefix = |names: &[&str]| names.iter().any(|name| dependency.starts_with(name));
+            if has_prefix(&BROWSER_PREFIXES) && !BROWSER_CRATES.contains(&name.as_str()) {
+                messages.push(format!("{name} may not know the browser ({dependency})"));
             }
-            let installs = dependency == ALLOCATOR && EXECUTABLES.contains(&name.as_str());
-            if begins(&INTERPRETER) && name != KNOWS_PYTHON && !installs {
-                found.push(format!("{name} may not know the interpreter ({dependency})"));
+            let installs_allocator = dependency == ALLOCATOR && EXECUTABLES.contains(&name.as_str());
+            if has_prefix(&INTERPRETER_PREFIXES) && name != INTERPRETER_CRATE && !installs_allocator {
+                messages.push(format!("{name} may not know the interpreter ({dependency})"));
             }
         }
     }
-    found
+    messages
 }
 
-fn graph() -> Graph {
+fn workspace_graph() -> CrateGraph {
     let output = Command::new(env!("CARGO"))
         .args(["metadata", "--no-deps", "--format-version", "1", "--offline"])
         .current_dir(env!("CARGO_MANIFEST_DIR"))
@@ -80,25 +80,25 @@ fn graph() -> Graph {
 }
 
 fn package(package: &serde_json::Value) -> (String, BTreeSet<String>) {
-    let is_used = |dependency: &&serde_json::Value| dependency["kind"] != "dev";
-    let dependencies = package["dependencies"].as_array().unwrap().iter().filter(is_used);
-    let names = dependencies.map(|dependency| short(dependency["name"].as_str().unwrap()));
-    (short(package["name"].as_str().unwrap()), names.collect())
+    let is_not_dev = |dependency: &&serde_json::Value| dependency["kind"] != "dev";
+    let dependencies = package["dependencies"].as_array().unwrap().iter().filter(is_not_dev);
+    let names = dependencies.map(|dependency| short_name(dependency["name"].as_str().unwrap()));
+    (short_name(package["name"].as_str().unwrap()), names.collect())
 }
 
-fn short(name: &str) -> String {
+fn short_name(name: &str) -> String {
     name.strip_prefix("netsplit-").unwrap_or(name).to_owned()
 }
 
 #[test]
-fn arrows_point_down_only() {
-    let graph = graph();
+fn crates_have_only_allowed_dependencies() {
+    let graph = workspace_graph();
     assert!(graph.len() > 5, "cargo metadata tells of {} crates only", graph.len());
-    assert_eq!(forbidden(&graph), Vec::<String>::new());
+    assert_eq!(violations(&graph), Vec::<String>::new());
 }
 
 #[test]
-fn an_arrow_that_points_up_is_seen() {
+fn a_forbidden_dependency_is_reported() {
     let cases = [
         ("trace", "engine", "trace may not use engine"),
         ("playground-ui", "judge", "playground-ui may not use judge"),
@@ -110,14 +110,15 @@ fn an_arrow_that_points_up_is_seen() {
         ("judge", "ruff_python_parser", "judge may not know the interpreter (ruff_python_parser)"),
     ];
     for (from, to, message) in cases {
-        let mut graph: Graph = ARROWS.iter().map(|(name, _)| ((*name).to_owned(), BTreeSet::new())).collect();
+        let mut graph: CrateGraph =
+            ALLOWED_DEPENDENCIES.iter().map(|(name, _)| ((*name).to_owned(), BTreeSet::new())).collect();
         graph.get_mut(from).unwrap().insert(to.to_owned());
-        assert_eq!(forbidden(&graph), [message.to_owned()]);
+        assert_eq!(violations(&graph), [message.to_owned()]);
     }
 }
 
 #[test]
-fn a_crate_without_a_place_is_seen() {
-    let graph = Graph::from([("stowaway".to_owned(), BTreeSet::new())]);
-    assert_eq!(forbidden(&graph), ["stowaway has no place in the design"]);
+fn an_unlisted_crate_is_reported() {
+    let graph = CrateGraph::from([("stowaway".to_owned(), BTreeSet::new())]);
+    assert_eq!(violations(&graph), ["stowaway has no place in the design"]);
 }

@@ -8,8 +8,8 @@ use xtask::judging::{in_parallel, list, run};
 #[test]
 fn programs_of_the_first_release_still_pass() {
     let tests = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let survey = tracks::scan_course(&tests.join("../tracks"));
-    let tasks = survey.tracks.iter().flat_map(|track| &track.tasks);
+    let course = tracks::scan_course(&tests.join("../tracks"));
+    let tasks = course.tracks.iter().flat_map(|track| &track.tasks);
     let mut jobs = Vec::new();
     for task in tasks {
         let draft = tests.join("drafts").join(format!("{}.py", task.id));
@@ -20,24 +20,24 @@ fn programs_of_the_first_release_still_pass() {
     }
     assert!(jobs.len() >= 31, "{} runs are fewer than one for each draft", jobs.len());
     let failures = in_parallel(&jobs, |(spec, program, scenario)| {
-        let report = run(spec, program, scenario, 1).map_err(|why| format!("{why:?}"));
-        let why = report.and_then(|report| {
+        let report = run(spec, program, scenario, 1).map_err(|errors| format!("{errors:?}"));
+        let result = report.and_then(|report| {
             if report.passed() { Ok(()) } else { Err(xtask::report::failure_reason(&report)) }
         });
-        why.err().map(|why| format!("{}, {scenario}: {why}", spec.task))
+        result.err().map(|reason| format!("{}, {scenario}: {reason}", spec.task))
     });
     let failures: Vec<String> = failures.into_iter().flatten().collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
-fn a_run_that_the_first_release_recorded_replays_to_the_byte() {
+fn a_recorded_run_of_the_first_release_replays_with_the_same_digest() {
     let tests = Path::new(env!("CARGO_MANIFEST_DIR"));
     let recorded = fs::read_to_string(tests.join("recorded/call.json")).unwrap();
     let recorded = judge::RecordedRun::from_json(&recorded).unwrap();
     let program = fs::read_to_string(tests.join("drafts/01-messages/call.py")).unwrap();
-    let survey = tracks::scan_course(&tests.join("../tracks"));
-    let mut tasks = survey.tracks.iter().flat_map(|track| &track.tasks);
+    let course = tracks::scan_course(&tests.join("../tracks"));
+    let mut tasks = course.tracks.iter().flat_map(|track| &track.tasks);
     let task = tasks.find(|task| task.id == recorded.task).unwrap();
     let spec = xtask::release1::spec(&task.spec()).unwrap();
     let report = judge::replay(&spec, &program, &recorded).unwrap();

@@ -11,23 +11,26 @@ use xtask::verify::{VerifyOptions, verify};
 pub const TASK: &str = "01-canary/double";
 
 /// A copy that is deleted when the test is over.
-pub struct Course(PathBuf);
+pub struct CanaryCourse(PathBuf);
 
-impl Course {
+impl CanaryCourse {
     /// The course as it is, without problems.
-    pub fn sound(test: &str) -> Self {
-        let into = std::env::temp_dir().join(format!("netsplit-canary-{}-{test}", std::process::id()));
-        copy(&Path::new(env!("CARGO_MANIFEST_DIR")).join("canary/01-canary"), &into.join("01-canary"));
-        Self(into)
+    pub fn valid(test: &str) -> Self {
+        let destination = std::env::temp_dir().join(format!("netsplit-canary-{}-{test}", std::process::id()));
+        copy_folder(
+            &Path::new(env!("CARGO_MANIFEST_DIR")).join("canary/01-canary"),
+            &destination.join("01-canary"),
+        );
+        Self(destination)
     }
 
     /// Gives the course the library of the real one.
     pub fn copy_library(&self) {
-        copy(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks/lib"), &self.0.join("lib"));
+        copy_folder(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../tracks/lib"), &self.0.join("lib"));
     }
 
     /// Changes a file of the task, or creates it.
-    pub fn damage(&self, file: &str, change: impl Fn(&str) -> String) {
+    pub fn edit(&self, file: &str, change: impl Fn(&str) -> String) {
         let path = self.0.join(TASK).join(file);
         let before = fs::read_to_string(&path).unwrap_or_default();
         let after = change(&before);
@@ -63,7 +66,7 @@ async def only():
 ",
             nodes = if cluster.contains("nodes=1") { 1 } else { 2 },
         );
-        self.damage("scenarios.py", |_| text.clone());
+        self.edit("scenarios.py", |_| text.clone());
     }
 
     /// Writes a mistake that responds with this value.
@@ -72,11 +75,11 @@ async def only():
             "# fails: {fails}\n# why: The value is wrong.\nfrom sim import node, reply\n\n\n@node.on(\"double\")\ndef double(msg):\n    \
              reply(msg, {{\"type\": \"double_ok\", \"value\": {value}}})\n"
         );
-        self.damage(&format!("mistakes/{slug}.py"), |_| program.clone());
+        self.edit(&format!("mistakes/{slug}.py"), |_| program.clone());
     }
 
     /// Creates a task, as `./dev new` does.
-    pub fn create(&self, id: &str) -> Result<bool, String> {
+    pub fn create_task(&self, id: &str) -> Result<bool, String> {
         xtask::new::command(&self.0, id)
     }
 
@@ -98,19 +101,19 @@ async def only():
     }
 
     /// What `verify` finds.
-    pub fn verdict(&self, seeds: u32) -> CourseReport {
+    pub fn verify(&self, seeds: u32) -> CourseReport {
         verify(&self.options(seeds)).unwrap()
     }
 
     /// The task's problems. There must be some, and none in the course's own files.
     pub fn problems(&self, seeds: u32) -> Vec<Problem> {
-        let verdict = self.verdict(seeds);
+        let report = self.verify(seeds);
         assert_eq!(
-            (verdict.passed(), verdict.failed()),
+            (report.passed(), report.failed()),
             (1, 1),
             "the task fails, the course's own files are sound"
         );
-        verdict.tasks.into_iter().flat_map(|task| task.problems).collect()
+        report.tasks.into_iter().flat_map(|task| task.problems).collect()
     }
 
     fn options(&self, seeds: u32) -> VerifyOptions {
@@ -118,18 +121,18 @@ async def only():
     }
 }
 
-impl Drop for Course {
+impl Drop for CanaryCourse {
     fn drop(&mut self) {
         let _ = fs::remove_dir_all(&self.0);
     }
 }
 
-fn copy(from: &Path, into: &Path) {
-    fs::create_dir_all(into).unwrap();
-    for entry in fs::read_dir(from).unwrap().map(Result::unwrap) {
-        let target = into.join(entry.file_name());
+fn copy_folder(source: &Path, destination: &Path) {
+    fs::create_dir_all(destination).unwrap();
+    for entry in fs::read_dir(source).unwrap().map(Result::unwrap) {
+        let target = destination.join(entry.file_name());
         if entry.path().is_dir() {
-            copy(&entry.path(), &target);
+            copy_folder(&entry.path(), &target);
         } else {
             fs::copy(entry.path(), target).unwrap();
         }

@@ -7,29 +7,29 @@ mod support;
 use engine::{CrashMode, LinkScope, Probability};
 use support::dice::Dice;
 use support::observer::observe;
-use support::plan::{Plan, TimedFault, What};
-use support::play::play;
+use support::plan::{PlannedFault, ScenarioPlan, TimedFault};
+use support::run::run_plan;
 use trace::{EventKind, ProcessId, StreamEvent, Time};
 
 /// Random runs of each kind of trouble.
 const RUNS: u64 = 1_000;
 
 /// A plan in which something acts from the beginning that connections must survive, or not.
-fn plan(seed: u64, fault: What, until: Time) -> Plan {
-    let mut plan = Plan::random(seed);
+fn plan(seed: u64, fault: PlannedFault, until: Time) -> ScenarioPlan {
+    let mut plan = ScenarioPlan::random(seed);
     plan.ends_at = None;
-    plan.faults.insert(0, TimedFault { from: Time::ZERO, until: Some(until), what: fault });
-    plan.processes.iter_mut().for_each(|(_, spec)| spec.skills.accepts = true);
+    plan.faults.insert(0, TimedFault { from: Time::ZERO, until: Some(until), fault });
+    plan.processes.iter_mut().for_each(|(_, spec)| spec.capabilities.accepts_connections = true);
     plan
 }
 
 /// Bytes written, bytes read, directions read to their end, resets.
-fn totals(make_fault: impl Fn(&mut Dice, &Plan) -> (What, Time)) -> [u64; 4] {
+fn totals(make_fault: impl Fn(&mut Dice, &ScenarioPlan) -> (PlannedFault, Time)) -> [u64; 4] {
     let mut totals = [0; 4];
     for seed in 0..RUNS {
-        let (fault, until) = make_fault(&mut Dice::new(seed), &Plan::random(seed));
+        let (fault, until) = make_fault(&mut Dice::new(seed), &ScenarioPlan::random(seed));
         let plan = plan(seed, fault, until);
-        let result = play(&plan);
+        let result = run_plan(&plan);
         let violations = observe(&plan, &result);
         assert!(violations.is_empty(), "seed {seed}: {violations:?}");
         totals[0] += result.flows.iter().map(|flow| flow[0]).sum::<u64>();
@@ -53,32 +53,32 @@ fn assert_coverage([written, read, ended, reset]: [u64; 4], label: &str) {
 
 #[test]
 fn read_bytes_are_a_prefix_of_written_bytes_under_loss() {
-    let loss = |rng: &mut Dice, _: &Plan| {
+    let loss = |rng: &mut Dice, _: &ScenarioPlan| {
         let probability = Probability { numerator: 1 + rng.below(2) as u32, denominator: 3 };
-        (What::Loss(probability, LinkScope::All), Time::from_ms(1_000))
+        (PlannedFault::Loss(probability, LinkScope::All), Time::from_ms(1_000))
     };
     assert_coverage(totals(loss), "loss");
 }
 
 #[test]
 fn read_bytes_are_a_prefix_of_written_bytes_under_cuts() {
-    let cut = |rng: &mut Dice, plan: &Plan| {
+    let cut = |rng: &mut Dice, plan: &ScenarioPlan| {
         let processes: Vec<ProcessId> = (0..).map(ProcessId).take(plan.processes.len()).collect();
         let links = (0..4).map(|_| (*rng.pick(&processes), *rng.pick(&processes))).collect();
         let (on, off) = (Time(1 + rng.below(2_000)), Time(1 + rng.below(2_000)));
-        (What::Flapping(links, on, off), Time::from_ms(1_000))
+        (PlannedFault::Flapping(links, on, off), Time::from_ms(1_000))
     };
     assert_coverage(totals(cut), "cuts");
 }
 
 #[test]
 fn read_bytes_are_a_prefix_of_written_bytes_under_crashes() {
-    let kill = |rng: &mut Dice, _: &Plan| {
+    let kill = |rng: &mut Dice, _: &ScenarioPlan| {
         let trigger = engine::Trigger::Delivered { from: None, to: Some(ProcessId(0)), kind: None };
         let mode = CrashMode { erases_disk: false, silent: rng.once_in(2) };
-        let options = support::plan::Manner { crash_mode: mode, ..Default::default() };
+        let options = support::plan::TriggerOptions { crash_mode: mode, ..Default::default() };
         let nth = 1 + rng.below(4) as u32;
-        (What::CrashAtTrigger(ProcessId(0), trigger, nth, options), Time::from_ms(2 + rng.below(10)))
+        (PlannedFault::CrashAtTrigger(ProcessId(0), trigger, nth, options), Time::from_ms(2 + rng.below(10)))
     };
     assert_coverage(totals(kill), "deaths");
 }

@@ -5,8 +5,8 @@ mod support;
 
 use std::collections::BTreeMap;
 use support::observer::observe;
-use support::plan::Plan;
-use support::play::{Played, play};
+use support::plan::ScenarioPlan;
+use support::run::{PlanRun, run_plan};
 use trace::{DropReason, Event, EventId, EventKind, FaultKind, Payload, StreamEvent};
 
 /// Runs of the big test; `NETSPLIT_RUNS` makes it more, for a long night.
@@ -20,11 +20,11 @@ fn runs() -> u64 {
 fn ten_thousand_random_runs_satisfy_the_invariants() {
     let mut counts = BTreeMap::new();
     for seed in 0..runs() {
-        let plan = Plan::random(seed);
-        let result = play(&plan);
+        let plan = ScenarioPlan::random(seed);
+        let result = run_plan(&plan);
         let violations = observe(&plan, &result);
         assert!(violations.is_empty(), "seed {seed}: {violations:?}\n{}", transcript(&result));
-        assert_eq!(result.digest, play(&plan).digest, "seed {seed}: the same run twice");
+        assert_eq!(result.digest, run_plan(&plan).digest, "seed {seed}: the same run twice");
         result.trace.events.iter().for_each(|event| *counts.entry(event_name(event)).or_insert(0) += 1);
     }
     // What never happened was never put to the test.
@@ -37,11 +37,11 @@ fn ten_thousand_random_runs_satisfy_the_invariants() {
 #[test]
 fn different_seeds_give_different_runs() {
     let digests: std::collections::BTreeSet<_> =
-        (0..200).map(|seed| play(&Plan::random(seed)).digest).collect();
+        (0..200).map(|seed| run_plan(&ScenarioPlan::random(seed)).digest).collect();
     assert!(digests.len() > 190, "{} of 200 runs differ", digests.len());
 }
 
-fn transcript(result: &Played) -> String {
+fn transcript(result: &PlanRun) -> String {
     let line = |(index, event): (u32, &Event)| {
         let cause = event.cause.map(|cause| format!(" by {}", cause.0)).unwrap_or_default();
         format!("{index}{cause}  {}  {}\n", event.at, trace::describe(&result.trace, EventId(index)))

@@ -8,8 +8,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use support::mutations;
 use support::observer::{RunFacts, TraceInvariant, observe, observe_trace};
-use support::plan::{Law, Plan, ProcessPlan};
-use support::play::{Played, play};
+use support::plan::{NetworkSetting, ProcessPlan, ScenarioPlan};
+use support::run::{PlanRun, run_plan};
 use support::trace_edit::{event_id, find, inserted, moved, receiver, removed, replaced, send_index};
 use trace::{DropReason, EventKind, FaultId, FaultKind, MessageId, Payload, Phase, ProcessId, Time, Trace};
 
@@ -105,27 +105,30 @@ const MUTATIONS: &[(&str, TraceInvariant, Mutation)] = &[
 const TRACES: usize = 20;
 
 /// Random scenarios under steady latencies and with quick disks, so that early and late mean something.
-fn valid_runs() -> impl Iterator<Item = (Plan, Played)> {
+fn valid_runs() -> impl Iterator<Item = (ScenarioPlan, PlanRun)> {
     let constant = |ms| Latency::Constant(Time::from_ms(ms));
-    let rules = vec![(Time::ZERO, Law::Inside(constant(2))), (Time::ZERO, Law::Clients(constant(1)))];
+    let rules = vec![
+        (Time::ZERO, NetworkSetting::NodeLatency(constant(2))),
+        (Time::ZERO, NetworkSetting::ClientLatency(constant(1))),
+    ];
     let runs = (0..).map(move |seed| {
-        let mut plan = Plan { laws: rules.clone(), ..Plan::random(seed) };
+        let mut plan = ScenarioPlan { network_settings: rules.clone(), ..ScenarioPlan::random(seed) };
         for (_, spec) in &mut plan.processes {
             spec.disk = ProcessPlan::plain(spec.kind).disk;
         }
-        let result = play(&plan);
+        let result = run_plan(&plan);
         (plan, result)
     });
     runs.filter(|(plan, result)| observe(plan, result).is_empty())
 }
 
-fn violated_rules(plan: &Plan, result: &Played, trace: &Trace) -> BTreeSet<TraceInvariant> {
+fn violated_rules(plan: &ScenarioPlan, result: &PlanRun, trace: &Trace) -> BTreeSet<TraceInvariant> {
     observe_trace(trace, &RunFacts::new(plan, result)).into_iter().map(|violation| violation.rule).collect()
 }
 
 #[test]
 fn every_mutation_violates_the_expected_invariant() {
-    let runs: Vec<(Plan, Played)> = valid_runs().take(4_000).collect();
+    let runs: Vec<(ScenarioPlan, PlanRun)> = valid_runs().take(4_000).collect();
     for (name, rule, mutation) in MUTATIONS {
         let broken = runs.iter().filter_map(|(plan, result)| Some((plan, result, mutation(&result.trace)?)));
         let mut tried = 0;

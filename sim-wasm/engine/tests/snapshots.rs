@@ -11,28 +11,28 @@ use engine::{
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use support::dice::Dice;
-use support::plan::Plan;
-use support::play::{Played, engine, finished, play};
+use support::plan::ScenarioPlan;
+use support::run::{PlanRun, engine, finish, run_plan};
 use trace::{Digest, Payload, ProcessId, ProcessKind, Statistics, Time, Value};
 
 /// Random runs of each test.
 const RUNS: u64 = 1_000;
 
 /// What is left of a run from where it stands.
-fn run_to_end(mut run: Engine<scenes::PlanDirector>) -> Played {
+fn run_to_end(mut run: Engine<scenes::PlanDirector>) -> PlanRun {
     let reason = run.run();
-    finished(run, reason, Vec::new())
+    finish(run, reason, Vec::new())
 }
 
-fn is_same(one: &Played, other: &Played) -> bool {
-    (one.digest, &one.statistics, &one.ended, one.now, &one.flows)
-        == (other.digest, &other.statistics, &other.ended, other.now, &other.flows)
+fn is_same(one: &PlanRun, other: &PlanRun) -> bool {
+    (one.digest, &one.statistics, &one.stop_reason, one.now, &one.flows)
+        == (other.digest, &other.statistics, &other.stop_reason, other.now, &other.flows)
 }
 
 /// A plan's run, stopped at a random event that comes before its end; `None` when that is too short.
 fn pause_at_random(
-    plan: &Plan,
-    baseline: &Played,
+    plan: &ScenarioPlan,
+    baseline: &PlanRun,
     rng: &mut Dice,
 ) -> Option<(Engine<scenes::PlanDirector>, u64)> {
     let at = rng.below(baseline.statistics.events.max(1));
@@ -44,8 +44,8 @@ fn pause_at_random(
 fn a_fork_at_a_random_event_ends_like_the_original() {
     let mut forked = 0;
     for seed in 0..RUNS {
-        let plan = Plan::random(seed);
-        let baseline = play(&plan);
+        let plan = ScenarioPlan::random(seed);
+        let baseline = run_plan(&plan);
         let mut rng = Dice::new(!seed);
         let Some((run, at)) = pause_at_random(&plan, &baseline, &mut rng) else { continue };
         let fork = run.fork().expect("everybody here can be copied");
@@ -59,8 +59,8 @@ fn a_fork_at_a_random_event_ends_like_the_original() {
 #[test]
 fn forks_are_independent() {
     for seed in 0..RUNS {
-        let plan = Plan::random(seed);
-        let baseline = play(&plan);
+        let plan = ScenarioPlan::random(seed);
+        let baseline = run_plan(&plan);
         let mut rng = Dice::new(seed ^ 0x5555);
         let Some((mut run, at)) = pause_at_random(&plan, &baseline, &mut rng) else { continue };
         let (mut one, two) = (run.fork().expect("it can be copied"), run.fork().expect("as above"));
@@ -77,7 +77,7 @@ fn forks_are_independent() {
         let reason = run.run_to(at + 20);
         assert!(is_same(&run_to_end(two), &baseline), "seed {seed}: the second copy at {at}");
         let run =
-            if reason == StopReason::Paused { run_to_end(run) } else { finished(run, reason, Vec::new()) };
+            if reason == StopReason::Paused { run_to_end(run) } else { finish(run, reason, Vec::new()) };
         assert!(is_same(&run, &baseline), "seed {seed}: the run that was copied at {at}");
         assert!(is_same(&run_to_end(three), &baseline), "seed {seed}: the copy of a copy at {at}");
     }
@@ -87,8 +87,8 @@ fn forks_are_independent() {
 fn a_fork_that_loses_program_state_is_detected() {
     let mut detected = 0;
     for seed in 0..200 {
-        let plan = Plan { forgetful: true, ..Plan::random(seed) };
-        let baseline = play(&plan);
+        let plan = ScenarioPlan { has_fork_bug: true, ..ScenarioPlan::random(seed) };
+        let baseline = run_plan(&plan);
         // Early: what is forgotten is still of use.
         let mut run = engine(&plan);
         run.run_to(baseline.statistics.events / 4);
@@ -109,8 +109,8 @@ fn fingerprint<D: Director>(engine: &Engine<D>) -> (Digest, Statistics, Time) {
 #[test]
 fn snapshots_restore_any_point_of_a_run() {
     for seed in 0..RUNS / 2 {
-        let plan = Plan::random(seed);
-        let baseline = play(&plan);
+        let plan = ScenarioPlan::random(seed);
+        let baseline = run_plan(&plan);
         let mut rng = Dice::new(seed);
         let mut snapshots = Snapshots::new(engine(&plan), 1 + rng.below(40));
         for _ in 0..4 {
@@ -124,7 +124,7 @@ fn snapshots_restore_any_point_of_a_run() {
             assert!(!is_paused || is_same(&run_to_end(restored), &baseline), "seed {seed}: from {at} on");
         }
         let (reason, last) = snapshots.run_to_end().expect("it can be copied");
-        assert_eq!((reason, fingerprint(last).0), (baseline.ended, baseline.digest), "seed {seed}");
+        assert_eq!((reason, fingerprint(last).0), (baseline.stop_reason, baseline.digest), "seed {seed}");
     }
 }
 

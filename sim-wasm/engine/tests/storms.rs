@@ -5,8 +5,8 @@ mod support;
 
 use engine::{Choice, Chooser, Random, RecordedChoices, Replay};
 use support::dice::Dice;
-use support::plan::Plan;
-use support::play::{Played, play, play_with};
+use support::plan::ScenarioPlan;
+use support::run::{PlanRun, run_plan, run_plan_with};
 
 /// Random runs.
 const RUNS: u64 = 1_000;
@@ -20,16 +20,16 @@ fn record(seed: u64, choices: &[Choice]) -> RecordedChoices {
     RecordedChoices { seed: fallback_seed(seed), choices: choices.to_vec() }
 }
 
-fn replay(plan: &Plan, chooser: impl Chooser + Clone + 'static) -> Played {
-    play_with(plan, chooser)
+fn replay(plan: &ScenarioPlan, chooser: impl Chooser + Clone + 'static) -> PlanRun {
+    run_plan_with(plan, chooser)
 }
 
 #[test]
 fn serialized_choices_reproduce_the_trace() {
     let mut total = 0;
     for seed in 0..RUNS {
-        let plan = Plan::random(seed);
-        let result = play(&plan);
+        let plan = ScenarioPlan::random(seed);
+        let result = run_plan(&plan);
         let recorded = record(seed, &result.choices);
         let text = serde_json::to_string(&recorded).expect("a storm is plain data");
         let bytes = postcard::to_allocvec(&recorded).expect("as above");
@@ -58,8 +58,8 @@ fn serialized_choices_reproduce_the_trace() {
 fn count_detected(mutate: impl Fn(&mut Vec<Choice>, usize, Random) -> bool) -> (u32, u32) {
     let (mut detected, mut tried) = (0, 0);
     for seed in 0..RUNS {
-        let plan = Plan::random(seed);
-        let result = play(&plan);
+        let plan = ScenarioPlan::random(seed);
+        let result = run_plan(&plan);
         let mut choices = result.choices.clone();
         let candidates: Vec<usize> = (0..choices.len()).filter(|at| choices[*at].options > 1).collect();
         if candidates.is_empty() {

@@ -1,8 +1,8 @@
 //! A director that does each act of a plan at its time.
 
-use crate::chatter::Chatter;
-use crate::plan::{Law, Plan, TimedFault, What};
-use crate::talks::Talks;
+use crate::connections::CheckedConnections;
+use crate::plan::{NetworkSetting, PlannedFault, ScenarioPlan, TimedFault};
+use crate::random_process::RandomProcess;
 use engine::{Director, DirectorInput, LinkRules, Notice, Socket, StreamRules, TriggerAction, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,179 +10,201 @@ use trace::{FaultId, OpId, OpOutcome, Payload, Phase, ProcessId, ProcessKind, Ti
 
 /// What a director does at a moment; numbers are places in the plan's lists.
 #[derive(Debug, Clone, Copy)]
-enum Act {
+enum PlanAction {
     Join(usize),
-    Decree(Law),
-    Begin(usize),
-    End(usize),
+    Configure(NetworkSetting),
+    StartFault(usize),
+    EndFault(usize),
     Request(usize),
     Heal,
-    Over,
+    Stop,
 }
 
 /// Every third question comes with a connection.
-const CALLS: usize = 3;
+const CONNECTION_INTERVAL: usize = 3;
 
 /// The token of a moment that was waited for.
-const WAITED: u64 = u64::MAX;
+const TRIGGER_TOKEN: u64 = u64::MAX;
 
 /// The director.
 #[derive(Debug, Clone)]
 pub struct PlanDirector {
-    plan: Arc<Plan>,
-    acts: Vec<(Time, Act)>,
+    plan: Arc<ScenarioPlan>,
+    actions: Vec<(Time, PlanAction)>,
     cuts: BTreeMap<usize, FaultId>,
     pending_operations: BTreeMap<ProcessId, Vec<OpId>>,
-    talks: Talks,
-    pub(crate) begun: BTreeMap<usize, usize>,
+    connections: CheckedConnections,
+    pub(crate) fault_starts: BTreeMap<usize, usize>,
 }
 
 impl PlanDirector {
     /// A director who has not begun.
     #[must_use]
-    pub fn new(plan: &Plan) -> Self {
-        let mut acts: Vec<(Time, Act)> = Vec::new();
-        acts.extend(plan.processes.iter().enumerate().map(|(index, (at, _))| (*at, Act::Join(index))));
-        acts.extend(plan.laws.iter().map(|(at, law)| (*at, Act::Decree(*law))));
+    pub fn new(plan: &ScenarioPlan) -> Self {
+        let mut actions: Vec<(Time, PlanAction)> = Vec::new();
+        actions
+            .extend(plan.processes.iter().enumerate().map(|(index, (at, _))| (*at, PlanAction::Join(index))));
+        actions
+            .extend(plan.network_settings.iter().map(|(at, setting)| (*at, PlanAction::Configure(*setting))));
         for (index, span) in plan.faults.iter().enumerate() {
-            acts.push((span.from, Act::Begin(index)));
-            acts.extend(span.until.map(|until| (until, Act::End(index))));
+            actions.push((span.from, PlanAction::StartFault(index)));
+            actions.extend(span.until.map(|until| (until, PlanAction::EndFault(index))));
         }
-        acts.extend(plan.requests.iter().enumerate().map(|(index, (at, ..))| (*at, Act::Request(index))));
-        acts.extend(plan.heals_at.map(|at| (at, Act::Heal)));
-        acts.extend(plan.ends_at.map(|at| (at, Act::Over)));
-        let (cuts, pending_operations, begun) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
-        Self { plan: Arc::new(plan.clone()), acts, cuts, pending_operations, talks: Talks::new(), begun }
+        actions.extend(
+            plan.requests.iter().enumerate().map(|(index, (at, ..))| (*at, PlanAction::Request(index))),
+        );
+        actions.extend(plan.heals_at.map(|at| (at, PlanAction::Heal)));
+        actions.extend(plan.ends_at.map(|at| (at, PlanAction::Stop)));
+        let (cuts, pending_operations, fault_starts) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+        Self {
+            plan: Arc::new(plan.clone()),
+            actions,
+            cuts,
+            pending_operations,
+            connections: CheckedConnections::new(),
+            fault_starts,
+        }
     }
 
     /// Does what is due at the start, and asks to be called for the rest.
-    fn open(&mut self, world: &mut World) {
-        for token in 0..self.acts.len() {
-            let (at, act) = self.acts[token];
-            if at == Time::ZERO && matches!(act, Act::Join(_) | Act::Decree(_)) {
-                self.act(act, world);
+    fn start(&mut self, world: &mut World) {
+        for token in 0..self.actions.len() {
+            let (at, action) = self.actions[token];
+            if at == Time::ZERO && matches!(action, PlanAction::Join(_) | PlanAction::Configure(_)) {
+                self.perform(action, world);
             } else {
                 world.schedule_wakeup(at, token as u64);
             }
         }
     }
 
-    fn act(&mut self, act: Act, world: &mut World) {
-        match act {
-            Act::Join(index) => self.join(index, world),
-            Act::Decree(law) => decree(law, world),
-            Act::Begin(index) => self.begin(index, world),
-            Act::End(index) => self.end(index, world),
-            Act::Request(index) => self.send_request(index, world),
-            Act::Heal => {
+    fn perform(&mut self, perform: PlanAction, world: &mut World) {
+        match perform {
+            PlanAction::Join(index) => self.join(index, world),
+            PlanAction::Configure(setting) => configure(setting, world),
+            PlanAction::StartFault(index) => self.start_fault(index, world),
+            PlanAction::EndFault(index) => self.end_fault(index, world),
+            PlanAction::Request(index) => self.send_request(index, world),
+            PlanAction::Heal => {
                 world.heal();
                 world.set_phase(Phase::Heal);
             }
-            Act::Over => {}
+            PlanAction::Stop => {}
         }
     }
 
     fn join(&self, index: usize, world: &mut World) {
         let (_, process) = self.plan.processes[index];
         let is_client = process.kind == ProcessKind::Client;
-        let program: Option<Box<dyn engine::Process>> =
-            if is_client { None } else { Some(Box::new(Chatter::new(process.skills, self.plan.forgetful))) };
-        if let Some(old) = process.instead_of {
+        let program: Option<Box<dyn engine::Process>> = if is_client {
+            None
+        } else {
+            Some(Box::new(RandomProcess::new(process.capabilities, self.plan.has_fork_bug)))
+        };
+        if let Some(old) = process.replaces {
             world.leave(old);
         }
-        let name = process.instead_of.map_or(index, ProcessId::index);
+        let name = process.replaces.map_or(index, ProcessId::index);
         world.set_disk_rules(process.disk);
         let id = world.join(&format!("p{name}"), process.kind, program);
         let id = id.expect("names are new, or free again, and processes few");
         world.set_cores(id, process.cores);
-        world.skew_clock(id, process.skew);
+        world.skew_clock(id, process.clock_skew_us);
     }
 
-    fn begin(&mut self, index: usize, world: &mut World) {
-        self.begun.insert(index, world.recorder().log.len());
+    fn start_fault(&mut self, index: usize, world: &mut World) {
+        self.fault_starts.insert(index, world.recorder().log.len());
         let plan = Arc::clone(&self.plan);
-        let TimedFault { what, .. } = &plan.faults[index];
+        let TimedFault { fault, .. } = &plan.faults[index];
         // Some of those concerned may not have joined yet.
-        if !concerned(what).iter().all(|process| world.state(*process).is_some()) {
+        if !required_processes(fault).iter().all(|process| world.state(*process).is_some()) {
             return;
         }
-        let cut = match what {
-            What::Cut(links) => world.cut(links.clone()),
-            What::Partition(shape) => {
+        let cut = match fault {
+            PlannedFault::Cut(links) => world.cut(links.clone()),
+            PlannedFault::Partition(shape) => {
                 let links = world.partition_links(*shape);
                 world.cut(links)
             }
-            What::Flapping(links, on, off) => world.cut_flapping(links.clone(), *on, *off),
-            _ => return self.strike(what, world),
+            PlannedFault::Flapping(links, on, off) => world.cut_flapping(links.clone(), *on, *off),
+            _ => return self.inject(fault, world),
         };
         self.cuts.insert(index, cut);
     }
 
-    fn strike(&self, what: &What, world: &mut World) {
-        match *what {
-            What::Loss(chance, scope) => world.set_loss(Some((chance, scope))),
-            What::Duplication(chance, scope) => world.set_duplication(Some((chance, scope))),
-            What::Corruption(chance, scope) => world.set_corruption(Some((chance, scope))),
-            What::Falsification(chance, scope) => world.set_falsification(Some((chance, scope))),
-            What::Reordering(chance, scope, by) => world.set_reordering(Some((chance, scope)), by),
-            What::Tap(from, to, by) => {
+    fn inject(&self, fault: &PlannedFault, world: &mut World) {
+        match *fault {
+            PlannedFault::Loss(probability, scope) => world.set_loss(Some((probability, scope))),
+            PlannedFault::Duplication(probability, scope) => {
+                world.set_duplication(Some((probability, scope)))
+            }
+            PlannedFault::Corruption(probability, scope) => world.set_corruption(Some((probability, scope))),
+            PlannedFault::Falsification(probability, scope) => {
+                world.set_falsification(Some((probability, scope)))
+            }
+            PlannedFault::Reordering(probability, scope, by) => {
+                world.set_reordering(Some((probability, scope)), by)
+            }
+            PlannedFault::Tap(from, to, by) => {
                 world.tap(from, to, by);
             }
-            What::Middle(from, to, by) => {
+            PlannedFault::Interception(from, to, by) => {
                 world.intercept_link(from, to, by);
             }
-            What::Unauthenticated => world.set_authenticated(false),
-            What::Byzantine(process, rules) => world.set_byzantine(process, Some(rules)),
-            What::Down(process, crash_mode) => world.kill_with(process, crash_mode),
-            What::Paused(process) => world.pause(process),
-            What::CrashAtDisk(process, op, nth, after, crash_mode) => {
+            PlannedFault::Unauthenticated => world.set_authenticated(false),
+            PlannedFault::Byzantine(process, rules) => world.set_byzantine(process, Some(rules)),
+            PlannedFault::Down(process, crash_mode) => world.kill_with(process, crash_mode),
+            PlannedFault::Paused(process) => world.pause(process),
+            PlannedFault::CrashAtDisk(process, op, nth, after, crash_mode) => {
                 world.kill_at_disk(process, (op, None), nth, after, crash_mode);
             }
-            What::CrashAtTrigger(process, ref trigger, nth, manner) => {
-                let then = TriggerAction::Kill(process, manner.crash_mode);
-                world.add_trigger(trigger.clone(), nth, manner.different, manner.before, then);
+            PlannedFault::CrashAtTrigger(process, ref trigger, nth, options) => {
+                let action = TriggerAction::Kill(process, options.crash_mode);
+                world.add_trigger(trigger.clone(), nth, options.distinct_receivers, options.before, action);
             }
-            What::Waits(ref trigger, nth, manner) => {
+            PlannedFault::WaitFor(ref trigger, nth, options) => {
                 world.add_trigger(
                     trigger.clone(),
                     nth,
-                    manner.different,
-                    manner.before,
-                    TriggerAction::Wakeup(WAITED),
+                    options.distinct_receivers,
+                    options.before,
+                    TriggerAction::Wakeup(TRIGGER_TOKEN),
                 );
             }
-            What::Install(process, skills) => {
-                world.install(process, Box::new(Chatter::new(skills, self.plan.forgetful)));
+            PlannedFault::Install(process, capabilities) => {
+                world.install(process, Box::new(RandomProcess::new(capabilities, self.plan.has_fork_bug)));
             }
-            What::Leaves(process) => world.leave(process),
-            ref machine => strike_machine(machine, world),
+            PlannedFault::Leave(process) => world.leave(process),
+            ref hardware_fault => inject_hardware_fault(hardware_fault, world),
         }
     }
 
-    fn end(&self, index: usize, world: &mut World) {
-        let what = &self.plan.faults[index].what;
+    fn end_fault(&self, index: usize, world: &mut World) {
+        let fault = &self.plan.faults[index].fault;
         if let Some(cut) = self.cuts.get(&index) {
             return world.heal_fault(*cut);
         }
-        if !concerned(what).iter().all(|process| world.state(*process).is_some()) {
+        if !required_processes(fault).iter().all(|process| world.state(*process).is_some()) {
             return;
         }
-        match *what {
-            What::Loss(..) => world.set_loss(None),
-            What::Duplication(..) => world.set_duplication(None),
-            What::Corruption(..) => world.set_corruption(None),
-            What::Falsification(..) => world.set_falsification(None),
-            What::Reordering(..) => world.set_reordering(None, Time::ZERO),
-            What::Unauthenticated => world.set_authenticated(true),
-            What::Byzantine(process, _) => world.set_byzantine(process, None),
-            What::Down(process, _) | What::CrashAtDisk(process, ..) | What::CrashAtTrigger(process, ..) => {
+        match *fault {
+            PlannedFault::Loss(..) => world.set_loss(None),
+            PlannedFault::Duplication(..) => world.set_duplication(None),
+            PlannedFault::Corruption(..) => world.set_corruption(None),
+            PlannedFault::Falsification(..) => world.set_falsification(None),
+            PlannedFault::Reordering(..) => world.set_reordering(None, Time::ZERO),
+            PlannedFault::Unauthenticated => world.set_authenticated(true),
+            PlannedFault::Byzantine(process, _) => world.set_byzantine(process, None),
+            PlannedFault::Down(process, _)
+            | PlannedFault::CrashAtDisk(process, ..)
+            | PlannedFault::CrashAtTrigger(process, ..) => {
                 world.restart(process);
             }
-            What::Paused(process) => world.resume(process),
-            What::Drift(process, _) => world.set_drift(process, 0),
-            What::Slow(process, _) => world.set_speed(process, 100),
-            What::Full(process) => world.set_disk_full(process, false),
-            What::Unreadable(process, file) => {
+            PlannedFault::Paused(process) => world.resume(process),
+            PlannedFault::ClockDrift(process, _) => world.set_drift(process, 0),
+            PlannedFault::Slow(process, _) => world.set_speed(process, 100),
+            PlannedFault::DiskFull(process) => world.set_disk_full(process, false),
+            PlannedFault::Unreadable(process, file) => {
                 world.set_unreadable(process, file, false);
             }
             _ => {}
@@ -191,42 +213,42 @@ impl PlanDirector {
 
     fn send_request(&mut self, index: usize, world: &mut World) {
         let (_, client, node) = self.plan.requests[index];
-        let running = world.state(client) == Some(engine::ProcessState::Running);
-        if !running || world.state(node).is_none() {
+        let is_running = world.state(client) == Some(engine::ProcessState::Running);
+        if !is_running || world.state(node).is_none() {
             return;
         }
         let body = Arc::new(Payload::Body(Value::map([("type", Value::text("ask"))])));
         let (op, _) = world.invoke(client, node, Arc::clone(&body));
         world.send(client, node, body);
         self.pending_operations.entry(client).or_default().push(op);
-        if index.is_multiple_of(CALLS) {
+        if index.is_multiple_of(CONNECTION_INTERVAL) {
             let rules = StreamRules { send_buffer: 20, receive_buffer: 10, chunk_min: 1, chunk_max: 6 };
             let socket = world.with_streams(|streams| streams.connect(client, node, rules));
-            self.talks.begin(socket);
+            self.connections.insert(socket);
         }
     }
 
     /// Takes whatever reaches a client for the answer to its oldest question.
     fn on_response(&mut self, client: ProcessId, payload: &Arc<Payload>, world: &mut World) {
-        let open = self.pending_operations.entry(client).or_default();
-        if !open.is_empty() {
-            world.complete(open.remove(0), OpOutcome::Ok(Arc::clone(payload)));
+        let pending = self.pending_operations.entry(client).or_default();
+        if !pending.is_empty() {
+            world.complete(pending.remove(0), OpOutcome::Ok(Arc::clone(payload)));
         }
     }
 
-    fn hears(&mut self, socket: Socket, notice: Notice, world: &mut World) {
-        let talks = &mut self.talks;
+    fn on_notice(&mut self, socket: Socket, notice: Notice, world: &mut World) {
+        let connections = &mut self.connections;
         let result = world.with_streams(|streams| match notice {
-            Notice::Opened => talks.write(socket, 30, streams),
-            Notice::Writable => talks.end(socket, streams),
-            Notice::Readable => talks.read(socket, 8, streams),
+            Notice::Opened => connections.write(socket, 30, streams),
+            Notice::Writable => connections.end(socket, streams),
+            Notice::Readable => connections.read(socket, 8, streams),
             Notice::Refused | Notice::Reset | Notice::Accepted => {
-                talks.forget(socket);
+                connections.remove(socket);
                 Ok(())
             }
         });
-        if let Err(what) = result {
-            world.record_violation("connections", what);
+        if let Err(message) = result {
+            world.record_violation("connections", message);
         }
     }
 }
@@ -234,23 +256,23 @@ impl PlanDirector {
 impl Director for PlanDirector {
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
         match input {
-            DirectorInput::Start => self.open(world),
-            DirectorInput::Time { token: WAITED } => {
+            DirectorInput::Start => self.start(world),
+            DirectorInput::Time { token: TRIGGER_TOKEN } => {
                 if !self.plan.requests.is_empty() {
                     self.send_request(0, world);
                 }
             }
             DirectorInput::Time { token } => {
-                let (_, act) = self.acts[token as usize];
-                self.act(act, world);
-                return !matches!(act, Act::Over);
+                let (_, action) = self.actions[token as usize];
+                self.perform(action, world);
+                return !matches!(action, PlanAction::Stop);
             }
             // What a client only reads along, or takes in the middle, answers nothing.
             DirectorInput::Message { client, to, payload, .. } if to == client => {
                 self.on_response(client, payload, world)
             }
             DirectorInput::Message { .. } => {}
-            DirectorInput::Stream { socket, notice, .. } => self.hears(socket, notice, world),
+            DirectorInput::Stream { socket, notice, .. } => self.on_notice(socket, notice, world),
         }
         true
     }
@@ -261,69 +283,75 @@ impl Director for PlanDirector {
 }
 
 /// What a law changes of a link's rules.
-type Change = Box<dyn FnOnce(&mut LinkRules)>;
+type LinkUpdate = Box<dyn FnOnce(&mut LinkRules)>;
 
-fn decree(law: Law, world: &mut World) {
-    let (from, to, change): (_, _, Change) = match law {
-        Law::Inside(latency) => return world.set_latency(latency),
-        Law::Clients(latency) => return world.set_client_latency(latency),
-        Law::Uplink(process, bandwidth) => return world.set_uplink(process, bandwidth),
-        Law::Link(from, to, latency) => return world.set_link_latency(from, to, latency),
-        Law::Loss(from, to, loss) => (from, to, Box::new(move |rules| rules.loss = loss)),
-        Law::Bandwidth(from, to, bandwidth, queue_bytes) => {
+fn configure(setting: NetworkSetting, world: &mut World) {
+    let (from, to, change): (_, _, LinkUpdate) = match setting {
+        NetworkSetting::NodeLatency(latency) => return world.set_latency(latency),
+        NetworkSetting::ClientLatency(latency) => return world.set_client_latency(latency),
+        NetworkSetting::Uplink(process, bandwidth) => return world.set_uplink(process, bandwidth),
+        NetworkSetting::LinkLatency(from, to, latency) => return world.set_link_latency(from, to, latency),
+        NetworkSetting::Loss(from, to, loss) => (from, to, Box::new(move |rules| rules.loss = loss)),
+        NetworkSetting::Bandwidth(from, to, bandwidth, queue_bytes) => {
             (from, to, Box::new(move |rules| (rules.bandwidth, rules.queue_bytes) = (bandwidth, queue_bytes)))
         }
-        Law::Ordered(from, to, ordered) => (from, to, Box::new(move |rules| rules.ordered = ordered)),
-        Law::Reliable(from, to, reliable) => (from, to, Box::new(move |rules| rules.reliable = reliable)),
-        Law::Streams(from, to, stream) => (from, to, Box::new(move |rules| rules.stream = Some(stream))),
+        NetworkSetting::Ordered(from, to, ordered) => {
+            (from, to, Box::new(move |rules| rules.ordered = ordered))
+        }
+        NetworkSetting::Reliable(from, to, reliable) => {
+            (from, to, Box::new(move |rules| rules.reliable = reliable))
+        }
+        NetworkSetting::Streams(from, to, stream) => {
+            (from, to, Box::new(move |rules| rules.stream = Some(stream)))
+        }
     };
     world.set_link(from, to, change);
 }
 
 /// Those who must be there.
-fn concerned(what: &What) -> Vec<ProcessId> {
-    match *what {
-        What::Tap(from, to, by) | What::Middle(from, to, by) => vec![from, to, by],
-        What::Byzantine(process, _)
-        | What::Down(process, _)
-        | What::Paused(process)
-        | What::CrashAtDisk(process, ..)
-        | What::CrashAtTrigger(process, ..)
-        | What::Install(process, _)
-        | What::Leaves(process)
-        | What::Jump(process, _)
-        | What::Smear(process, ..)
-        | What::Drift(process, _)
-        | What::Slow(process, _)
-        | What::Crash(process, _)
-        | What::Full(process)
-        | What::Unreadable(process, _)
-        | What::Rot(process, ..)
-        | What::SyncFails(process, _)
-        | What::Misdirected(process, _)
-        | What::Erased(process) => vec![process],
+fn required_processes(fault: &PlannedFault) -> Vec<ProcessId> {
+    match *fault {
+        PlannedFault::Tap(from, to, by) | PlannedFault::Interception(from, to, by) => vec![from, to, by],
+        PlannedFault::Byzantine(process, _)
+        | PlannedFault::Down(process, _)
+        | PlannedFault::Paused(process)
+        | PlannedFault::CrashAtDisk(process, ..)
+        | PlannedFault::CrashAtTrigger(process, ..)
+        | PlannedFault::Install(process, _)
+        | PlannedFault::Leave(process)
+        | PlannedFault::ClockJump(process, _)
+        | PlannedFault::ClockSmear(process, ..)
+        | PlannedFault::ClockDrift(process, _)
+        | PlannedFault::Slow(process, _)
+        | PlannedFault::DiskCrashPolicy(process, _)
+        | PlannedFault::DiskFull(process)
+        | PlannedFault::Unreadable(process, _)
+        | PlannedFault::BitRot(process, ..)
+        | PlannedFault::SyncFails(process, _)
+        | PlannedFault::Misdirected(process, _)
+        | PlannedFault::Erased(process) => vec![process],
         _ => Vec::new(),
     }
 }
 
 /// What is done to a process's machine.
-fn strike_machine(what: &What, world: &mut World) {
-    match *what {
-        What::Jump(process, by) => world.jump_clock(process, by),
-        What::Smear(process, by, over) => world.smear_clock(process, by, over),
-        What::Drift(process, ppm) => world.set_drift(process, ppm),
-        What::Slow(process, percent) => world.set_speed(process, percent),
-        What::Crash(process, crash) => world.set_crash_policy(process, crash),
-        What::Full(process) => world.set_disk_full(process, true),
-        What::Unreadable(process, file) => {
+fn inject_hardware_fault(fault: &PlannedFault, world: &mut World) {
+    match *fault {
+        PlannedFault::ClockJump(process, by) => world.jump_clock(process, by),
+        PlannedFault::ClockSmear(process, by, over) => world.smear_clock(process, by, over),
+        PlannedFault::ClockDrift(process, ppm) => world.set_drift(process, ppm),
+        PlannedFault::Slow(process, percent) => world.set_speed(process, percent),
+        PlannedFault::DiskCrashPolicy(process, crash) => world.set_crash_policy(process, crash),
+        PlannedFault::DiskFull(process) => world.set_disk_full(process, true),
+        PlannedFault::Unreadable(process, file) => {
             world.set_unreadable(process, file, true);
         }
-        What::Rot(process, file, at) => {
+        PlannedFault::BitRot(process, file, at) => {
             world.flip_bit(process, file, at, 3);
         }
-        What::SyncFails(process, file) => world.fail_next_sync(process, file),
-        What::Misdirected(process, sectors) => world.misdirect_next_write(process, sectors),
-        What::Erased(process) => world.erase_disk(process),
+        PlannedFault::SyncFails(process, file) => world.fail_next_sync(process, file),
+        PlannedFault::Misdirected(process, sectors) => world.misdirect_next_write(process, sectors),
+        PlannedFault::Erased(process) => world.erase_disk(process),
         _ => {}
     }
 }

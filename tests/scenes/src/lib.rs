@@ -1,18 +1,18 @@
 //! Scenarios made by chance and processes that fill them, for whoever tests the engine: a whole run is
 //! a function of one seed, the same natively and as wasm.
 
-mod chance;
-mod chatter;
-mod deeds;
+mod actions;
+mod connections;
 pub mod dice;
 mod director;
 pub mod plan;
-pub mod play;
 mod random_faults;
-mod talks;
+mod random_plan;
+mod random_process;
+pub mod run;
 
-pub use chatter::{BROKEN, Chatter};
 pub use director::PlanDirector;
+pub use random_process::{RandomProcess, VIOLATION_PREFIX};
 
 /// The files that processes use.
 pub const FILES: [&str; 3] = ["log", "a", "b"];
@@ -20,7 +20,7 @@ pub const FILES: [&str; 3] = ["log", "a", "b"];
 /// The digest of the run that belongs to a seed, as two words.
 #[must_use]
 pub fn digest(seed: u64) -> [u64; 2] {
-    let bytes = play::play(&plan::Plan::random(seed)).digest.0;
+    let bytes = run::run_plan(&plan::ScenarioPlan::random(seed)).digest.0;
     let (high, low) = bytes.split_at(8);
     [high, low].map(|half| half.iter().fold(0, |word, byte| (word << 8) | u64::from(*byte)))
 }

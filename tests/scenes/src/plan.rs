@@ -9,13 +9,13 @@ use trace::{DiskOp, ProcessId, ProcessKind, Time};
 
 /// A whole scenario.
 #[derive(Debug, Clone, Default)]
-pub struct Plan {
+pub struct ScenarioPlan {
     /// Of the run's choices.
     pub seed: u64,
     /// Who takes part, and when they join: in this order, so a place here is a [`ProcessId`].
     pub processes: Vec<(Time, ProcessPlan)>,
     /// What links are like, from when on; in order of time.
-    pub laws: Vec<(Time, Law)>,
+    pub network_settings: Vec<(Time, NetworkSetting)>,
     /// What goes wrong.
     pub faults: Vec<TimedFault>,
     /// A client asks a node.
@@ -25,7 +25,7 @@ pub struct Plan {
     /// When the director is done; without it the run goes on until nothing is left to happen.
     pub ends_at: Option<Time>,
     /// Whether programs lose something when they are copied: to show that a test notices.
-    pub forgetful: bool,
+    pub has_fork_bug: bool,
 }
 
 /// One process of a scenario.
@@ -34,28 +34,28 @@ pub struct ProcessPlan {
     /// What it is.
     pub kind: ProcessKind,
     /// What its program can do.
-    pub skills: Skills,
+    pub capabilities: Capabilities,
     /// Who leaves the moment that it joins, and whose name it takes.
-    pub instead_of: Option<ProcessId>,
+    pub replaces: Option<ProcessId>,
     /// Its disk.
     pub disk: DiskRules,
     /// How many cores it has.
     pub cores: usize,
     /// How far its wall clock is ahead at first, in microseconds.
-    pub skew: i64,
+    pub clock_skew_us: i64,
 }
 
 /// What a program can do, besides the common.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Skills {
+pub struct Capabilities {
     /// It reads undecoded text.
     pub reads_text: bool,
     /// It takes connections.
-    pub accepts: bool,
+    pub accepts_connections: bool,
     /// It uses its disk.
-    pub stores: bool,
+    pub uses_disk: bool,
     /// It asks for connections and sends in other names: what the plain one does not.
-    pub bold: bool,
+    pub forges_senders: bool,
 }
 
 impl ProcessPlan {
@@ -63,25 +63,25 @@ impl ProcessPlan {
     #[must_use]
     pub fn plain(kind: ProcessKind) -> Self {
         let disk = DiskRules { capacity: 4_096, sector: 16, page: 64, ..DiskRules::default() };
-        Self { kind, skills: Skills::default(), instead_of: None, disk, cores: 1, skew: 0 }
+        Self { kind, capabilities: Capabilities::default(), replaces: None, disk, cores: 1, clock_skew_us: 0 }
     }
 
     /// Whether its disk makes it wait.
     #[must_use]
-    pub fn stalls(&self) -> bool {
+    pub fn has_blocking_disk(&self) -> bool {
         self.disk.read_time.max(self.disk.write_time) > Time::ZERO
     }
 }
 
 /// A law of travel. Each replaces the one of its kind for the same link or process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Law {
+pub enum NetworkSetting {
     /// How long copies travel between members of the cluster, and to and from services.
-    Inside(Latency),
+    NodeLatency(Latency),
     /// The same to and from clients.
-    Clients(Latency),
+    ClientLatency(Latency),
     /// The same on one directed link, whatever the others say.
-    Link(ProcessId, ProcessId, Latency),
+    LinkLatency(ProcessId, ProcessId, Latency),
     /// How many copies a link loses by itself.
     Loss(ProcessId, ProcessId, Option<Probability>),
     /// How much a link carries, and how many bytes may wait for it.
@@ -104,12 +104,12 @@ pub struct TimedFault {
     /// When it ends; what happens at once has no end, and what kills has one when the dead rise.
     pub until: Option<Time>,
     /// What it does.
-    pub what: What,
+    pub fault: PlannedFault,
 }
 
 /// What a fault does.
 #[derive(Debug, Clone)]
-pub enum What {
+pub enum PlannedFault {
     /// Copies are lost.
     Loss(Probability, LinkScope),
     /// Messages are sent twice.
@@ -129,7 +129,7 @@ pub enum What {
     /// A link is read along: by whom.
     Tap(ProcessId, ProcessId, ProcessId),
     /// Somebody stands in the middle of a link: who.
-    Middle(ProcessId, ProcessId, ProcessId),
+    Interception(ProcessId, ProcessId, ProcessId),
     /// Receivers do not know who sent what.
     Unauthenticated,
     /// A process lies.
@@ -141,29 +141,29 @@ pub enum What {
     /// A process dies at its n-th operation of a kind, just after it or before.
     CrashAtDisk(ProcessId, Option<DiskOp>, u32, bool, CrashMode),
     /// A process dies at the n-th moment of a kind; different receivers only, before it or after.
-    CrashAtTrigger(ProcessId, Trigger, u32, Manner),
+    CrashAtTrigger(ProcessId, Trigger, u32, TriggerOptions),
     /// The director is called at such a moment.
-    Waits(Trigger, u32, Manner),
+    WaitFor(Trigger, u32, TriggerOptions),
     /// A process gets another program for its next life.
-    Install(ProcessId, Skills),
+    Install(ProcessId, Capabilities),
     /// A process leaves.
-    Leaves(ProcessId),
+    Leave(ProcessId),
     /// A wall clock jumps.
-    Jump(ProcessId, i64),
+    ClockJump(ProcessId, i64),
     /// A wall clock is moved a little at a time.
-    Smear(ProcessId, i64, Time),
+    ClockSmear(ProcessId, i64, Time),
     /// Clocks drift.
-    Drift(ProcessId, i32),
+    ClockDrift(ProcessId, i32),
     /// A process computes at so many percent.
     Slow(ProcessId, u32),
     /// A disk's contents in a crash from now on.
-    Crash(ProcessId, CrashPolicy),
+    DiskCrashPolicy(ProcessId, CrashPolicy),
     /// A disk is full.
-    Full(ProcessId),
+    DiskFull(ProcessId),
     /// A file cannot be read.
     Unreadable(ProcessId, &'static str),
     /// A bit turns over: of which file, which byte.
-    Rot(ProcessId, &'static str, usize),
+    BitRot(ProcessId, &'static str, usize),
     /// The next sync of a file fails.
     SyncFails(ProcessId, &'static str),
     /// The next write lands so many sectors away.
@@ -174,16 +174,16 @@ pub enum What {
 
 /// How a moment is waited for.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Manner {
+pub struct TriggerOptions {
     /// Whether a receiver counts once.
-    pub different: bool,
+    pub distinct_receivers: bool,
     /// Whether what comes of it comes before it.
     pub before: bool,
     /// How a process dies of it.
     pub crash_mode: CrashMode,
 }
 
-impl Plan {
+impl ScenarioPlan {
     /// The same scenario without one of its faults.
     #[must_use]
     pub fn without(&self, index: usize) -> Self {

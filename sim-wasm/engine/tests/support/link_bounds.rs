@@ -3,11 +3,11 @@
 //! ways, since either may have come first.
 
 use engine::Latency;
-use scenes::plan::Law;
+use scenes::plan::NetworkSetting;
 use trace::{ProcessId, Time};
 
 /// The laws of a run, in the order in which they are laid down; each replaces the one of its kind.
-pub type RuleSchedule = [(Time, Law)];
+pub type RuleSchedule = [(Time, NetworkSetting)];
 
 /// What holds for a copy that is sent at an instant.
 #[derive(Debug, Clone, Copy)]
@@ -41,27 +41,27 @@ pub fn link_bounds(
     let link = (from, to);
     let (latency_min, latency_max) = latency_range(rules, link, has_client, sent);
     let bandwidths = possible_values(rules, sent, None, |rule| match rule {
-        Law::Bandwidth(a, b, bandwidth, _) if (a, b) == link => Some(bandwidth),
+        NetworkSetting::Bandwidth(a, b, bandwidth, _) if (a, b) == link => Some(bandwidth),
         _ => None,
     });
     let uplinks = possible_values(rules, sent, None, |rule| match rule {
-        Law::Uplink(process, bandwidth) if process == from => Some(bandwidth),
+        NetworkSetting::Uplink(process, bandwidth) if process == from => Some(bandwidth),
         _ => None,
     });
     let queue_sizes = possible_values(rules, sent, None, |rule| match rule {
-        Law::Bandwidth(a, b, _, bytes) if (a, b) == link => Some(bytes),
+        NetworkSetting::Bandwidth(a, b, _, bytes) if (a, b) == link => Some(bytes),
         _ => None,
     });
     let losses = possible_values(rules, sent, None, |rule| match rule {
-        Law::Loss(a, b, loss) if (a, b) == link => Some(loss),
+        NetworkSetting::Loss(a, b, loss) if (a, b) == link => Some(loss),
         _ => None,
     });
     let orders = possible_values(rules, sent, false, |rule| match rule {
-        Law::Ordered(a, b, ordered) if (a, b) == link => Some(ordered),
+        NetworkSetting::Ordered(a, b, ordered) if (a, b) == link => Some(ordered),
         _ => None,
     });
     let reliabilities = possible_values(rules, sent, false, |rule| match rule {
-        Law::Reliable(a, b, reliable) if (a, b) == link => Some(reliable),
+        NetworkSetting::Reliable(a, b, reliable) if (a, b) == link => Some(reliable),
         _ => None,
     });
     LinkBounds {
@@ -84,12 +84,12 @@ fn latency_range(
     sent: Time,
 ) -> (Time, Time) {
     let per_link = possible_values(rules, sent, None, |rule| match rule {
-        Law::Link(a, b, latency) if (a, b) == link => Some(Some(latency)),
+        NetworkSetting::LinkLatency(a, b, latency) if (a, b) == link => Some(Some(latency)),
         _ => None,
     });
     let general = possible_values(rules, sent, None, |rule| match rule {
-        Law::Clients(latency) if has_client => Some(Some(latency)),
-        Law::Inside(latency) if !has_client => Some(Some(latency)),
+        NetworkSetting::ClientLatency(latency) if has_client => Some(Some(latency)),
+        NetworkSetting::NodeLatency(latency) if !has_client => Some(Some(latency)),
         _ => None,
     });
     let fallback = if per_link.contains(&None) { general } else { Vec::new() };
@@ -104,7 +104,7 @@ fn possible_values<T: Copy>(
     rules: &RuleSchedule,
     at: Time,
     initial: T,
-    select: impl Fn(Law) -> Option<T>,
+    select: impl Fn(NetworkSetting) -> Option<T>,
 ) -> Vec<T> {
     let mut values = vec![initial];
     for (set_at, rule) in rules.iter().filter_map(|(set_at, rule)| Some((*set_at, select(*rule)?))) {

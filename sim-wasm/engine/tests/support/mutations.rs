@@ -1,7 +1,7 @@
 //! More ways to break a good trace: order, names, disks, connections, what programs are promised.
 
 use super::trace_edit::{find, inserted, receiver, replaced, send_index};
-use scenes::BROKEN;
+use scenes::VIOLATION_PREFIX;
 use trace::{
     ConnectionId, DiskOp, EventId, EventKind, FaultKind, ProcessId, ProcessKind, StreamEvent, Trace,
 };
@@ -202,7 +202,7 @@ pub fn program_error(trace: &Trace, text: &str) -> Option<Trace> {
     let at = find(trace, |kind| matches!(kind, EventKind::Log { .. }))?;
     let EventKind::Log { process, .. } = trace.events[at].kind else { return None };
     let drifts = has_fault(trace, |kind| matches!(kind, FaultKind::ClockDrift { .. }));
-    let message = format!("{BROKEN}{text}");
+    let message = format!("{VIOLATION_PREFIX}{text}");
     (!drifts).then(|| replaced(trace, at, EventKind::ProgramError { process, message, line: None }))
 }
 

@@ -1,6 +1,6 @@
 //! Which faults act, as the trace tells it.
 
-use scenes::plan::{Plan, What};
+use scenes::plan::{PlannedFault, ScenarioPlan};
 use trace::{FaultId, FaultKind, ProcessId, Time};
 
 /// One fault.
@@ -21,9 +21,9 @@ pub struct FaultTracker {
 
 impl FaultTracker {
     /// A fault begins; tells whether its id is the next one.
-    pub fn start(&mut self, plan: &Plan, fault: FaultId, kind: &FaultKind, since: Time) -> bool {
-        let flap_periods = plan.faults.iter().find_map(|planned| match (&planned.what, kind) {
-            (What::Flapping(links, on, off), FaultKind::Cut { links: cut }) => {
+    pub fn start(&mut self, plan: &ScenarioPlan, fault: FaultId, kind: &FaultKind, since: Time) -> bool {
+        let flap_periods = plan.faults.iter().find_map(|planned| match (&planned.fault, kind) {
+            (PlannedFault::Flapping(links, on, off), FaultKind::Cut { links: cut }) => {
                 (planned.from == since && links.iter().eq(cut)).then_some((*on, *off))
             }
             _ => None,

@@ -83,7 +83,7 @@ impl TraceObserver<'_> {
             self.eavesdroppers.insert(self.index, by);
         }
         let has_client = self.processes.is_client(link.0) || self.processes.is_client(link.1);
-        let bounds = link_bounds(&self.facts.plan.laws, link.0, link.1, has_client, event.at);
+        let bounds = link_bounds(&self.facts.plan.network_settings, link.0, link.1, has_client, event.at);
         let deadline = self.update_deadline(event.at, link, &bounds);
         let unreliable = bounds.may_be_unreliable;
         self.network.messages.push(ObservedMessage {
@@ -247,7 +247,8 @@ impl TraceObserver<'_> {
         let vanished = |sent: &ObservedMessage| {
             let to = sent.link.1;
             let in_flight = sent.deadline.is_none_or(|deadline| deadline >= now);
-            let may_block = self.facts.plan.processes.get(to.index()).is_some_and(|(_, spec)| spec.stalls());
+            let may_block =
+                self.facts.plan.processes.get(to.index()).is_some_and(|(_, spec)| spec.has_blocking_disk());
             let is_pending = !idle && (in_flight || may_block || self.processes.was_unblocked(to, now));
             let open = sent.settled.iter().filter(|settled| !**settled).count();
             if is_pending || self.processes.is_paused(to) { 0 } else { open }

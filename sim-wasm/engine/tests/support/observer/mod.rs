@@ -10,14 +10,14 @@ mod syncs;
 
 pub use invariant::{TraceInvariant, TraceViolation};
 
-use super::plan::Plan;
-use super::play::Played;
+use super::plan::ScenarioPlan;
+use super::run::PlanRun;
 use connections::ConnectionTracker;
 use engine::StopReason;
 use faults::FaultTracker;
 use messages::MessageTracker;
 use processes::ProcessTracker;
-use scenes::BROKEN;
+use scenes::VIOLATION_PREFIX;
 use std::collections::BTreeMap;
 use syncs::SyncTracker;
 use trace::{
@@ -28,7 +28,7 @@ use trace::{
 /// What is known of a run besides its trace.
 #[derive(Debug, Clone)]
 pub struct RunFacts<'a> {
-    pub plan: &'a Plan,
+    pub plan: &'a ScenarioPlan,
     /// Whether it ended because nothing was left to happen.
     pub idle: bool,
     /// The instant at which it ended.
@@ -40,14 +40,14 @@ pub struct RunFacts<'a> {
 
 impl<'a> RunFacts<'a> {
     /// What is known of a run that was played.
-    pub fn new(plan: &'a Plan, result: &'a Played) -> Self {
-        let idle = result.ended == StopReason::Idle;
+    pub fn new(plan: &'a ScenarioPlan, result: &'a PlanRun) -> Self {
+        let idle = result.stop_reason == StopReason::Idle;
         Self { plan, idle, now: result.now, statistics: &result.statistics, flows: &result.flows }
     }
 }
 
 /// Every breach in a run that was played.
-pub fn observe(plan: &Plan, result: &Played) -> Vec<TraceViolation> {
+pub fn observe(plan: &ScenarioPlan, result: &PlanRun) -> Vec<TraceViolation> {
     observe_trace(&result.trace, &RunFacts::new(plan, result))
 }
 
@@ -149,8 +149,8 @@ impl<'a> TraceObserver<'a> {
             }
             EventKind::ProgramError { process, message, .. } => {
                 self.check_effect(*process, on_event);
-                let is_valid =
-                    !message.starts_with(BROKEN) || self.is_explained_by_drift(*process, message, on_event);
+                let is_valid = !message.starts_with(VIOLATION_PREFIX)
+                    || self.is_explained_by_drift(*process, message, on_event);
                 self.require(is_valid, TraceInvariant::BrokenGuarantee);
             }
             EventKind::Log { process, .. } | EventKind::Metric { process, .. } => {

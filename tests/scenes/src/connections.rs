@@ -5,60 +5,64 @@ use engine::{ReadResult, Side, Socket, Streams};
 use std::collections::BTreeMap;
 
 /// The last byte of a direction; no other is like it.
-const LAST: u8 = 255;
+const END_MARKER: u8 = 255;
 
 /// One end of a connection.
 #[derive(Debug, Clone, Copy, Default)]
-struct Talk {
-    wrote: u64,
+struct CheckedEndpoint {
+    written: u64,
     read: u64,
     /// Whether it wrote, or read, the last byte.
-    closed: bool,
-    complete: bool,
+    is_closed: bool,
+    is_complete: bool,
 }
 
 /// All that a process uses.
 #[derive(Debug, Clone, Default)]
-pub struct Talks {
-    talks: BTreeMap<Socket, Talk>,
+pub struct CheckedConnections {
+    endpoints: BTreeMap<Socket, CheckedEndpoint>,
 }
 
 /// What is wrong, in words; a connection that is no more is not.
 type StreamCheck = Result<(), &'static str>;
 
-impl Talks {
+impl CheckedConnections {
     /// None.
     pub const fn new() -> Self {
-        Self { talks: BTreeMap::new() }
+        Self { endpoints: BTreeMap::new() }
     }
 
     /// Those in use.
     pub fn sockets(&self) -> Vec<Socket> {
-        self.talks.keys().copied().collect()
+        self.endpoints.keys().copied().collect()
     }
 
     /// Takes up a connection.
-    pub fn begin(&mut self, socket: Socket) {
-        self.talks.insert(socket, Talk::default());
+    pub fn insert(&mut self, socket: Socket) {
+        self.endpoints.insert(socket, CheckedEndpoint::default());
     }
 
     /// Puts a connection aside.
-    pub fn forget(&mut self, socket: Socket) {
-        self.talks.remove(&socket);
+    pub fn remove(&mut self, socket: Socket) {
+        self.endpoints.remove(&socket);
     }
 
     /// Writes up to so many bytes.
     pub fn write(&mut self, socket: Socket, amount: usize, streams: &mut Streams) -> StreamCheck {
-        let Some(talk) = self.talks.get_mut(&socket).filter(|talk| !talk.closed) else { return Ok(()) };
-        let bytes: Vec<u8> =
-            (talk.wrote..).take(amount).map(|at| byte(socket.connection.0, socket.side, at)).collect();
-        let room = streams.free_space(socket);
-        let Ok(taken) = streams.write(socket, &bytes) else {
-            self.forget(socket);
+        let Some(endpoint) = self.endpoints.get_mut(&socket).filter(|endpoint| !endpoint.is_closed) else {
             return Ok(());
         };
-        talk.wrote += taken as u64;
-        if taken == room.min(amount) {
+        let bytes: Vec<u8> = (endpoint.written..)
+            .take(amount)
+            .map(|offset| expected_byte(socket.connection.0, socket.side, offset))
+            .collect();
+        let room = streams.free_space(socket);
+        let Ok(accepted) = streams.write(socket, &bytes) else {
+            self.remove(socket);
+            return Ok(());
+        };
+        endpoint.written += accepted as u64;
+        if accepted == room.min(amount) {
             Ok(())
         } else {
             Err("a write took another part than there was room for")
@@ -67,9 +71,11 @@ impl Talks {
 
     /// Writes the last byte, if there is room, and ends.
     pub fn end(&mut self, socket: Socket, streams: &mut Streams) -> StreamCheck {
-        let Some(talk) = self.talks.get_mut(&socket).filter(|talk| !talk.closed) else { return Ok(()) };
-        if streams.write(socket, &[LAST]) == Ok(1) {
-            (talk.wrote, talk.closed) = (talk.wrote + 1, true);
+        let Some(endpoint) = self.endpoints.get_mut(&socket).filter(|endpoint| !endpoint.is_closed) else {
+            return Ok(());
+        };
+        if streams.write(socket, &[END_MARKER]) == Ok(1) {
+            (endpoint.written, endpoint.is_closed) = (endpoint.written + 1, true);
             streams.shutdown(socket).map_err(|_| "what could be written to could not be ended")?;
         }
         Ok(())
@@ -77,21 +83,21 @@ impl Talks {
 
     /// Breaks it off.
     pub fn reset(&mut self, socket: Socket, streams: &mut Streams) -> StreamCheck {
-        self.forget(socket);
+        self.remove(socket);
         let _ = streams.reset(socket);
         Ok(())
     }
 
     /// Reads up to so many bytes and tests each.
     pub fn read(&mut self, socket: Socket, amount: usize, streams: &mut Streams) -> StreamCheck {
-        let Some(talk) = self.talks.get_mut(&socket) else { return Ok(()) };
+        let Some(endpoint) = self.endpoints.get_mut(&socket) else { return Ok(()) };
         match streams.read(socket, amount) {
             Ok(ReadResult::Bytes(bytes)) => {
-                bytes.into_iter().try_for_each(|byte| talk.check_byte(byte, socket))
+                bytes.into_iter().try_for_each(|byte| endpoint.check_byte(byte, socket))
             }
             Ok(ReadResult::End) => {
                 let written = streams.flow(socket.connection, socket.side.other()).map(|flow| flow.written);
-                if talk.complete && written == Some(talk.read) {
+                if endpoint.is_complete && written == Some(endpoint.read) {
                     Ok(())
                 } else {
                     Err("a connection ended before everything was read")
@@ -99,27 +105,31 @@ impl Talks {
             }
             Ok(ReadResult::WouldBlock) => Ok(()),
             Err(_) => {
-                self.forget(socket);
+                self.remove(socket);
                 Ok(())
             }
         }
     }
 }
 
-impl Talk {
-    fn check_byte(&mut self, read: u8, socket: Socket) -> StreamCheck {
-        if self.complete {
+impl CheckedEndpoint {
+    fn check_byte(&mut self, actual: u8, socket: Socket) -> StreamCheck {
+        if self.is_complete {
             return Err("a connection gave a byte behind the last one");
         }
-        let expected = byte(socket.connection.0, socket.side.other(), self.read);
-        (self.read, self.complete) = (self.read + 1, read == LAST);
-        if read == LAST || read == expected { Ok(()) } else { Err("a connection gave a wrong byte") }
+        let expected = expected_byte(socket.connection.0, socket.side.other(), self.read);
+        (self.read, self.is_complete) = (self.read + 1, actual == END_MARKER);
+        if actual == END_MARKER || actual == expected {
+            Ok(())
+        } else {
+            Err("a connection gave a wrong byte")
+        }
     }
 }
 
 /// What stands at a place of what a side writes.
-fn byte(connection: u32, side: Side, at: u64) -> u8 {
-    ((u64::from(connection) * 31 + side.index() as u64 * 17 + at * 7) % u64::from(LAST)) as u8
+fn expected_byte(connection: u32, side: Side, offset: u64) -> u8 {
+    ((u64::from(connection) * 31 + side.index() as u64 * 17 + offset * 7) % u64::from(END_MARKER)) as u8
 }
 
 #[cfg(test)]
@@ -129,19 +139,21 @@ mod tests {
 
     const SOCKET: Socket = Socket { connection: ConnectionId(3), side: Side::Initiator };
 
-    fn expected(at: u64) -> u8 {
-        byte(3, Side::Responder, at)
+    fn expected(offset: u64) -> u8 {
+        expected_byte(3, Side::Responder, offset)
     }
 
     #[test]
-    fn bytes_that_are_missing_doubled_or_too_many_are_noticed() {
+    fn missing_duplicated_and_extra_bytes_are_detected() {
         let read = |bytes: &[u8]| {
-            let mut talk = Talk::default();
-            bytes.iter().try_for_each(|byte| talk.check_byte(*byte, SOCKET))
+            let mut endpoint = CheckedEndpoint::default();
+            bytes.iter().try_for_each(|byte| endpoint.check_byte(*byte, SOCKET))
         };
         let [a, b, c] = [0, 1, 2].map(expected);
-        assert_eq!(read(&[a, b, c, LAST]), Ok(()));
-        for wrong in [&[a, c][..], &[a, a], &[b], &[a, b, 0, c], &[a, LAST, b], &[LAST, LAST]] {
+        assert_eq!(read(&[a, b, c, END_MARKER]), Ok(()));
+        for wrong in
+            [&[a, c][..], &[a, a], &[b], &[a, b, 0, c], &[a, END_MARKER, b], &[END_MARKER, END_MARKER]]
+        {
             assert!(read(wrong).is_err(), "{wrong:?}");
         }
     }

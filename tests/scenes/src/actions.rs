@@ -1,0 +1,165 @@
+//! What a chatterer does of its own accord.
+
+use crate::FILES;
+use crate::random_process::{RandomProcess, diagnostic, report_violation};
+use engine::{Context, Effect, Notice, Socket, StreamRules};
+use std::sync::Arc;
+use trace::{Payload, ProcessId, Time, Value};
+
+/// The grid on which timers fall; the same as that of the director's acts, so that they often meet.
+const GRID: Time = Time(500);
+
+/// Tokens below this are timers' own; those of work come behind.
+pub const TIMERS: u64 = 3;
+
+/// Small buffers, so that few bytes fill them.
+const RULES: StreamRules = StreamRules { send_buffer: 16, receive_buffer: 12, chunk_min: 1, chunk_max: 8 };
+
+impl RandomProcess {
+    pub(crate) fn random_action(&mut self, context: &mut Context<'_>) {
+        match self.rng.below(24) {
+            0..=7 => self.send(context),
+            8 => {
+                let to = self.random_process(context);
+                context.effects.push(Effect::Send { to, payload: text("no JSON at all") });
+            }
+            9 | 10 => self.set_timer(context),
+            11 => {
+                let token = self.rng.below(TIMERS);
+                self.timers.remove(&token);
+                context.effects.push(Effect::CancelTimer { token });
+            }
+            12..=15 if self.capabilities.uses_disk => self.use_disk(context),
+            16 => context.effects.push(Effect::Log("a line".to_owned())),
+            17 => {
+                let value = Value::Int(i64::from(self.actions_left));
+                context.effects.push(Effect::Metric { name: "deeds".to_owned(), value });
+            }
+            18 => context.effects.push(Effect::ProgramError(diagnostic("a complaint"))),
+            19 if self.rng.once_in(3) => context.effects.push(Effect::Crash(diagnostic("a crash"))),
+            19 if self.rng.once_in(3) => context.effects.push(Effect::Exit),
+            20 => {
+                let (token, cost) = (TIMERS + self.rng.below(3), Time(GRID.0 * self.rng.below(6)));
+                context.effects.push(Effect::Work { token, cost });
+            }
+            21 | 22 if self.capabilities.forges_senders => self.send_forged(context),
+            _ => self.use_random_connection(context),
+        }
+    }
+
+    fn set_timer(&mut self, context: &mut Context<'_>) {
+        let (token, after) = (self.rng.below(TIMERS), Time(GRID.0 * self.rng.below(8)));
+        self.timers.insert(token, context.now + after);
+        context.effects.push(Effect::SetTimer { token, after });
+    }
+
+    fn send(&mut self, context: &mut Context<'_>) {
+        let text = format!("{} says {}", context.me.0, self.actions_left);
+        let signature = context.signer.sign(context.me, &text);
+        let body = Value::map([
+            ("type", Value::text(if self.rng.once_in(2) { "chat" } else { "talk" })),
+            ("who", Value::Int(i64::from(context.me.0))),
+            ("mark", Value::Int(signature as i64)),
+            ("text", Value::text(&text)),
+        ]);
+        let to = self.random_process(context);
+        context.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(body)) });
+    }
+
+    /// Anybody, itself included; sometimes it leaves the choice to the run.
+    fn random_process(&mut self, context: &mut Context<'_>) -> ProcessId {
+        let count = context.directory.names().len() as u64;
+        ProcessId(if self.rng.once_in(4) { context.choose(count) } else { self.rng.below(count) } as u32)
+    }
+
+    /// Sends in another's name, whether it may or not.
+    fn send_forged(&mut self, context: &mut Context<'_>) {
+        let (from, to) = (self.random_process(context), self.random_process(context));
+        let body = Value::map([("type", Value::text("chat")), ("text", Value::text("it was not me"))]);
+        context.effects.push(Effect::SendAs { from, to, payload: Arc::new(Payload::Body(body)) });
+    }
+
+    // ---- the disk ------------------------------------------------------------------------------
+
+    fn use_disk(&mut self, context: &mut Context<'_>) {
+        let (file, other) = (self.random_file(), self.random_file());
+        let data = vec![b'a' + self.actions_left as u8; 1 + self.rng.below(20) as usize];
+        let offset = self.rng.below(40) as usize;
+        let (disk, effects) = (&mut *context.disk, &mut *context.effects);
+        let result = match self.rng.below(15) {
+            0..=2 => disk.append(file, &data, effects),
+            3 => disk.write(file, &data, effects),
+            4 => disk.write_at(file, &data, offset, effects),
+            5 => disk.read(file, effects).map(|_| ()),
+            6 => disk.read_at(file, offset, 5, effects).map(|_| ()),
+            7 => disk.truncate(file, offset, effects),
+            8 => disk.rename(file, other, effects),
+            9 => disk.delete(file, effects),
+            _ => {
+                disk.sync(file, self.rng.below(3), effects);
+                Ok(())
+            }
+        };
+        if let Err(error) = result {
+            effects.push(Effect::Log(error.to_string()));
+        }
+    }
+
+    /// Mostly the first.
+    fn random_file(&mut self) -> &'static str {
+        if self.rng.once_in(2) { FILES[0] } else { self.rng.pick(&FILES) }
+    }
+
+    // ---- connections ---------------------------------------------------------------------------
+
+    /// Uses a connection, or asks for one.
+    fn use_random_connection(&mut self, context: &mut Context<'_>) {
+        let open = self.connections.sockets();
+        if open.is_empty() || self.rng.once_in(4) {
+            let to = self.random_process(context);
+            let socket = context.streams.connect(context.me, to, RULES);
+            self.connections.insert(socket);
+            return self.use_connection(socket, context);
+        }
+        let socket = *self.rng.pick(&open);
+        self.use_connection(socket, context);
+    }
+
+    fn use_connection(&mut self, socket: Socket, context: &mut Context<'_>) {
+        let amount = 1 + self.rng.below(12) as usize;
+        let result = match self.rng.below(8) {
+            0..=3 => self.connections.write(socket, amount, context.streams),
+            4 => self.connections.end(socket, context.streams),
+            5 if self.rng.once_in(3) => self.connections.reset(socket, context.streams),
+            _ => self.connections.read(socket, amount, context.streams),
+        };
+        if let Err(message) = result {
+            report_violation(context, message);
+        }
+    }
+
+    pub(crate) fn on_notice(&mut self, socket: Socket, notice: Notice, context: &mut Context<'_>) {
+        let amount = 1 + self.rng.below(12) as usize;
+        let streams = &mut *context.streams;
+        let result = match notice {
+            Notice::Accepted => {
+                self.connections.insert(socket);
+                self.connections.write(socket, amount, streams)
+            }
+            Notice::Opened | Notice::Writable if self.rng.once_in(3) => self.connections.end(socket, streams),
+            Notice::Opened | Notice::Writable => self.connections.write(socket, amount, streams),
+            Notice::Readable => self.connections.read(socket, amount, streams),
+            Notice::Refused | Notice::Reset => {
+                self.connections.remove(socket);
+                Ok(())
+            }
+        };
+        if let Err(message) = result {
+            report_violation(context, message);
+        }
+    }
+}
+
+fn text(text: &str) -> Arc<Payload> {
+    Arc::new(Payload::Text(text.to_owned()))
+}

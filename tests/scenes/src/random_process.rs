@@ -1,0 +1,147 @@
+//! A process that does, by chance, everything a process may do. Each life does a limited number of
+//! things, so that runs stay small. It tells when the world breaks its word: a timer that comes early, a
+//! clock that goes back, a byte that nobody wrote, a mark that nobody made.
+
+use crate::connections::CheckedConnections;
+use crate::dice::Dice;
+use crate::plan::Capabilities;
+use engine::{Context, Delivery, Effect, Input, Process};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use trace::{Diagnostic, Origin, Payload, ProcessId, Severity, Time, Value};
+
+/// How a complaint about the world itself begins.
+pub const VIOLATION_PREFIX: &str = "broken: ";
+
+/// Things that one life does.
+const ACTIONS_MAX: u32 = 20;
+
+/// The program.
+#[derive(Debug, Clone)]
+pub struct RandomProcess {
+    pub(crate) rng: Dice,
+    pub(crate) actions_left: u32,
+    pub(crate) capabilities: Capabilities,
+    /// When each timer is due, by its own clock.
+    pub(crate) timers: BTreeMap<u64, Time>,
+    pub(crate) connections: CheckedConnections,
+    last_time: Time,
+    has_fork_bug: bool,
+}
+
+impl RandomProcess {
+    /// A program that has not begun. A `forgetful` one loses something when it is copied.
+    #[must_use]
+    pub const fn new(capabilities: Capabilities, has_fork_bug: bool) -> Self {
+        Self {
+            rng: Dice::new(0),
+            actions_left: 0,
+            capabilities,
+            timers: BTreeMap::new(),
+            connections: CheckedConnections::new(),
+            last_time: Time::ZERO,
+            has_fork_bug,
+        }
+    }
+
+    fn start(&mut self, context: &Context<'_>) {
+        *self = Self::new(self.capabilities, self.has_fork_bug);
+        (self.rng, self.actions_left) = (Dice::new(context.seed), ACTIONS_MAX);
+    }
+
+    fn check_clock(&mut self, context: &mut Context<'_>) {
+        if context.now < self.last_time {
+            report_violation(context, "the clock went back");
+        }
+        self.last_time = context.now;
+    }
+
+    fn check_timer(&mut self, token: u64, context: &mut Context<'_>) {
+        if token >= crate::actions::TIMERS {
+            return;
+        }
+        match self.timers.remove(&token) {
+            Some(due) if due > context.now => report_violation(context, "a timer came early"),
+            Some(_) => {}
+            None => report_violation(context, "a timer came that was not set"),
+        }
+    }
+
+    fn check_signature(delivery: Delivery<'_>, context: &mut Context<'_>) {
+        let Payload::Body(body) = &**delivery.payload else { return };
+        let number = |key| body.get(key).and_then(Value::as_int);
+        let (Some(signer), Some(signature)) = (number("who"), number("mark")) else { return };
+        let text = body.get("text").and_then(Value::as_text).unwrap_or_default();
+        let owner = ProcessId(u32::try_from(signer).unwrap_or(u32::MAX));
+        // Whoever could make another's mark would sign a text that the other never signs.
+        if context.signer.verify(owner, text, signature as u64)
+            && !text.starts_with(&format!("{signer} says "))
+        {
+            report_violation(context, "a mark that its owner did not make");
+        }
+    }
+
+    fn on_intercepted(&mut self, delivery: Delivery<'_>, to: ProcessId, context: &mut Context<'_>) {
+        if !self.rng.once_in(3) {
+            let payload = Arc::clone(delivery.payload);
+            context.effects.push(Effect::SendAs { from: delivery.from, to, payload });
+        }
+    }
+}
+
+impl Process for RandomProcess {
+    fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) {
+        if matches!(input, Input::Start) {
+            self.start(context);
+        }
+        self.check_clock(context);
+        match input {
+            Input::Timer { token } => self.check_timer(token, context),
+            Input::Message(delivery) => Self::check_signature(delivery, context),
+            Input::Intercepted { delivery, to } => self.on_intercepted(delivery, to, context),
+            Input::Stream { socket, notice } => self.on_notice(socket, notice, context),
+            _ => {}
+        }
+        let actions = (self.rng.below(4) as u32).min(self.actions_left);
+        self.actions_left -= actions;
+        (0..actions).for_each(|_| self.random_action(context));
+    }
+
+    fn on_crash(&mut self) {
+        self.actions_left = 0;
+    }
+
+    fn fork(&self) -> Option<Box<dyn Process>> {
+        let mut copy = self.clone();
+        if self.has_fork_bug {
+            copy.actions_left = 0;
+        }
+        Some(Box::new(copy))
+    }
+
+    fn reads_text(&self) -> bool {
+        self.capabilities.reads_text
+    }
+
+    fn accepts_connections(&self) -> bool {
+        self.capabilities.accepts_connections
+    }
+}
+
+/// Tells that the world broke its word.
+pub(crate) fn report_violation(context: &mut Context<'_>, message: &str) {
+    context.effects.push(Effect::ProgramError(diagnostic(&format!("{VIOLATION_PREFIX}{message}"))));
+}
+
+pub(crate) fn diagnostic(message: &str) -> Box<Diagnostic> {
+    Box::new(Diagnostic {
+        severity: Severity::Error,
+        origin: Origin::Program,
+        process: None,
+        event: None,
+        message: message.to_owned(),
+        advice: None,
+        frames: Vec::new(),
+        count: 1,
+    })
+}
