@@ -1,4 +1,4 @@
-//! A short name for the exact bytes of a trace.
+//! A short hash that identifies a trace or a text.
 
 use crate::Trace;
 use serde::{Deserialize, Serialize};
@@ -11,13 +11,12 @@ use std::fmt;
 pub struct Digest(pub [u8; 16]);
 
 impl Digest {
-    /// The digest of a text, such as a program's source: its SHA-256, the first 16 bytes.
+    /// Returns the first 16 bytes of the SHA-256 of a text, such as a program's source.
     #[must_use]
     pub fn of_text(text: &str) -> Self {
         Self::of_bytes(text.as_bytes())
     }
 
-    /// The digest of a whole trace.
     #[must_use]
     pub fn of(trace: &Trace) -> Self {
         let bytes =

@@ -1,32 +1,25 @@
-//! What a process can do to its disk.
+//! The operations that a process can perform on its disk.
 
 use serde::{Deserialize, Serialize};
 
-/// An operation on a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum DiskOp {
-    /// Bytes were added to the end.
     Append,
-    /// Bytes were written: the whole content, or at a place in it.
+    /// Replaces the whole content, or writes at an offset.
     Write,
-    /// Bytes were read.
     Read,
-    /// The file was cut off.
     Truncate,
-    /// The file got another name.
     Rename,
-    /// The file was deleted.
     Delete,
-    /// It was asked that what the file holds survive a crash.
+    /// Starts to make the content durable, so that it survives a crash.
     Sync,
 }
 
 impl DiskOp {
-    /// All of them.
     pub const ALL: [Self; 7] =
         [Self::Append, Self::Write, Self::Read, Self::Truncate, Self::Rename, Self::Delete, Self::Sync];
 
-    /// As programs call it.
+    /// Returns the name under which programs call this operation.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {

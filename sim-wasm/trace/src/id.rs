@@ -1,4 +1,4 @@
-//! Ids: one newtype for each thing that is counted, so that no two can be mixed up.
+//! One newtype for each kind of ID, so that the compiler catches mix-ups.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,7 +9,6 @@ macro_rules! id {
         pub struct $name(pub u32);
 
         impl $name {
-            /// The id as a position in the list that it counts.
             #[must_use]
             pub const fn index(self) -> usize {
                 self.0 as usize
@@ -19,22 +18,22 @@ macro_rules! id {
 }
 
 id! {
-    /// A process of the run (node, client or service): its position in [`crate::Trace::processes`].
+    /// The index of a node, client or service in [`crate::Trace::processes`].
     ProcessId
 }
 id! {
-    /// An event of the run: its position in [`crate::Trace::events`].
+    /// The index of an event in [`crate::Trace::events`].
     EventId
 }
 id! {
-    /// A message put on the wire, in sending order. Copies made by the network share the id.
+    /// Messages are numbered in the order of sending. Copies that the network makes share the ID.
     MessageId
 }
 id! {
-    /// An operation that a client invoked, in order of invocation.
+    /// Operations of clients are numbered in the order of invocation.
     OpId
 }
 id! {
-    /// A connection of two processes, in order of asking for it.
+    /// Connections are numbered in the order of the attempts to connect.
     ConnectionId
 }

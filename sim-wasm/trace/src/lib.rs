@@ -1,11 +1,8 @@
-//! The shared nouns of Netsplit: ids, time, values, events, outcomes, reports, and the words the
-//! page and the simulation worker exchange.
+//! The shared types of Netsplit: IDs, time, values, events, outcomes, reports, and the messages between the
+//! page and the simulation worker.
 //!
-//! Everything that runs a cluster, judges it or draws it speaks in these types.
-//!
-//! Architecture Invariant: plain data with public fields and no behaviour beyond reading, ordering
-//! and encoding themselves (settings read what an author wrote, with a sentence for every mistake).
-//! Nothing here knows an engine, an interpreter, a browser or a task.
+//! Architecture Invariant: this crate holds plain data with public fields, and code to parse, compare, encode
+//! and describe it. It does not depend on an engine, an interpreter, a browser or a task.
 
 mod describe;
 mod digest;

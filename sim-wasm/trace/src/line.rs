@@ -1,9 +1,10 @@
-//! A message as it stands on the wire, for programs that read undecoded text and for whoever counts bytes.
+//! The wire format of a message. It is used to count bytes, and by programs that read undecoded text.
 
 use crate::{Payload, Value};
 
 impl Payload {
-    /// One line of JSON: `{"src": ..., "dest": ..., "body": ...}`; text as it is.
+    /// Returns one line of JSON: `{"src": ..., "dest": ..., "body": ...}`. A text payload is returned
+    /// unchanged.
     #[must_use]
     pub fn line(&self, src: &str, dest: &str) -> String {
         match self {

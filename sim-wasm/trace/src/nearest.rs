@@ -1,13 +1,13 @@
-//! The word that was probably meant.
+//! Finds the closest match for a misspelled name, for "did you mean" suggestions.
 
-/// The one of `words` that takes the fewest changes of single letters to become from `word`; the first
-/// among equals, nothing when there are no words.
+/// Returns the candidate with the smallest edit distance to `word`. The first one wins a tie. Without
+/// candidates, the result is empty.
 pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> &'a str {
     candidates.into_iter().min_by_key(|other| distance(word, other)).unwrap_or_default()
 }
 
-/// How many letters must be changed, added or dropped to make one word of the other: Levenshtein's distance,
-/// row by row.
+/// Returns the Levenshtein distance: the number of characters to replace, insert or delete to turn `a` into
+/// `b`.
 #[must_use]
 pub fn distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();

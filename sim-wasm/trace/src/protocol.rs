@@ -1,19 +1,19 @@
-//! What the page and the simulation worker say to each other, as postcard bytes.
+//! The messages between the page and the simulation worker, which are encoded with postcard.
 //!
-//! A worker answers requests in order. While it runs it posts [`Response::Progress`] and finished
-//! reports as they come, so that a page which terminates it loses nothing that was shown.
+//! A worker handles requests in order. It posts [`Response::Progress`] and each report as soon as they are
+//! ready. So the page keeps the finished results if it terminates the worker.
 
 use crate::{Diagnostic, ScenarioReport, Variable};
 use serde::{Deserialize, Serialize};
 
-/// What the worker needs of a task to judge a program for it: its sources, nothing for eyes.
+/// The parts of a task that the worker needs to judge a program. Lessons and hints are not included.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct TaskSpec {
-    /// `<track>/<task>`.
+    /// The task's path, `<track>/<task>`.
     pub task: String,
     /// The text of `scenarios.py`.
     pub scenarios: String,
-    /// Modules that scenarios may import: (name, text), from `tracks/lib`.
+    /// The name and source of each module from `tracks/lib` that scenarios may import.
     pub library: Vec<(String, String)>,
     /// The names of the task's checks, in the order shown.
     pub checks: Vec<String>,
@@ -21,9 +21,7 @@ pub struct TaskSpec {
     pub given: Vec<GivenFile>,
     /// Functions of the learner's program that are left out, so that those of `given` run in their place.
     pub replaced: Vec<String>,
-    /// What the learner hands in.
     pub submission: Submission,
-    /// Who plays nodes in the learner's stead.
     pub node_programs: NodePrograms,
 }
 
@@ -32,23 +30,22 @@ pub struct TaskSpec {
 pub struct GivenFile {
     /// The name that error messages and the page's tabs show: `push_sum.py`.
     pub name: String,
-    /// Its text.
     pub text: String,
 }
 
-/// What a learner hands in.
+/// The kind of code that a learner writes for a task.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Submission {
     /// The program of the nodes.
     #[default]
     Node,
-    /// A storm, for nodes that modules play.
+    /// A fault schedule that runs against prebuilt modules.
     #[serde(rename = "storm")]
     FaultSchedule,
 }
 
-/// Who plays nodes in the learner's stead: nobody, or a module by its name.
+/// Selects which nodes run the learner's program and which run a named module.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum NodePrograms {
     /// All nodes run the learner's program.
@@ -61,7 +58,7 @@ pub enum NodePrograms {
 }
 
 impl NodePrograms {
-    /// The module that plays a node, if one does.
+    /// Returns the module that `node` runs, or `None` if it runs the learner's program.
     #[must_use]
     pub fn module_for(&self, node: &str) -> Option<&str> {
         let is_even = node.bytes().last().is_some_and(|digit| digit.is_ascii_digit() && digit % 2 == 0);
@@ -73,125 +70,98 @@ impl NodePrograms {
     }
 }
 
-/// What the page asks.
+/// A message from the page to the worker. `program` is the learner's source, and scenarios are identified by
+/// name.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Request {
-    /// List the scenarios and what each claims, without running any. Answer: [`Response::Listed`].
-    List {
-        /// The task.
-        spec: TaskSpec,
-    },
-    /// Judge a program. Answers: [`Response::Progress`] and [`Response::Report`] for each scenario and
-    /// seed, then [`Response::Judged`].
+    /// Lists the scenarios and their checks without running them. The response is [`Response::Listed`].
+    List { spec: TaskSpec },
+    /// Judges a program. The responses are [`Response::Progress`] and [`Response::Report`] for each scenario
+    /// and seed, then [`Response::Judged`].
     Judge {
-        /// The task.
         spec: TaskSpec,
-        /// The learner's source.
         program: String,
-        /// The scenarios to run, by name; all of them when empty.
+        /// An empty list selects all scenarios.
         scenarios: Vec<String>,
         /// The first seed.
         seed: u64,
-        /// How many seeds from there for each scenario; a failing one ends its scenario.
+        /// The number of consecutive seeds per scenario. A scenario stops at its first failing seed.
         seeds: u32,
     },
-    /// Judge a program under one scenario and seed and tell the storm it met. Answers:
-    /// [`Response::Report`], [`Response::Storm`].
-    Record {
-        /// The task.
-        spec: TaskSpec,
-        /// The learner's source.
-        program: String,
-        /// The scenario, by name.
-        scenario: String,
-        /// The seed.
-        seed: u64,
-    },
-    /// Play a storm on a program. Answers: [`Response::Report`], [`Response::Judged`].
+    /// Judges one run and records its random choices. The responses are [`Response::Report`] and
+    /// [`Response::Recorded`].
+    Record { spec: TaskSpec, program: String, scenario: String, seed: u64 },
+    /// Replays a recorded run with a program. The responses are [`Response::Report`] and
+    /// [`Response::Judged`].
     Replay {
-        /// The task.
         spec: TaskSpec,
-        /// The learner's source.
         program: String,
-        /// The storm, as [`Response::Storm`] told it.
+        /// The text of an earlier [`Response::Recorded`].
         recorded_run: String,
     },
-    /// Read the top-level variables of every node just after an event of a run. Answer:
+    /// Reads the top-level variables of every node just after an event. The response is
     /// [`Response::Inspected`].
     Inspect {
-        /// The task.
         spec: TaskSpec,
-        /// The learner's source.
         program: String,
-        /// The scenario, by name.
         scenario: String,
-        /// The seed.
         seed: u64,
-        /// The event, as a position in the trace.
+        /// The index of the event in the trace.
         event: u32,
     },
 }
 
-/// What the worker answers.
+/// A message from the worker to the page.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum Response {
-    /// The worker is up; `build` must equal the page's own.
+    /// The worker has started. Its build ID must equal that of the page.
     Ready {
-        /// The build id.
         build: String,
     },
-    /// The scenarios of a task.
     Listed {
-        /// In the order of `scenarios.py`.
+        /// The order is that of `scenarios.py`.
         scenarios: Vec<ScenarioInfo>,
     },
     /// A run begins.
     Progress {
-        /// The scenario, by name.
         scenario: String,
-        /// Its seed.
         seed: u64,
-        /// Runs finished so far.
+        /// The number of runs finished so far.
         done: u32,
-        /// Runs to come at the most, finished ones included.
+        /// The maximum number of runs, including the finished ones.
         total: u32,
     },
-    /// A run is judged.
     Report(Box<ScenarioReport>),
-    /// A storm, as text that can be kept, shared and sent back.
+    /// A recorded run as text, which can be saved, shared and replayed.
     Recorded {
-        /// The text.
         text: String,
     },
-    /// The request is answered whole.
+    /// All runs of the request have finished.
     Judged {
         /// Whether every run passed.
         passed: bool,
     },
-    /// The program or the scenarios could not even be loaded.
+    /// The program or the scenarios could not be loaded.
     LoadFailed {
-        /// Why.
         diagnostics: Vec<Diagnostic>,
     },
-    /// The variables asked for: (node's name, its variables); a dead node has none.
     Inspected {
-        /// In the order of the cluster.
+        /// The name and variables of each node, in cluster order. A crashed node has no variables.
         nodes: Vec<(String, Vec<Variable>)>,
     },
-    /// A bug of the playground: the worker cannot go on and wants to be replaced.
+    /// The worker hit a bug in Netsplit and can't continue, so the page must replace it.
     InternalError {
-        /// What it knows.
         message: String,
     },
 }
 
-/// A scenario before it runs.
+/// The description of a scenario, which is available without running it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScenarioInfo {
-    /// Its function in `scenarios.py`.
+    /// The name of its function in `scenarios.py`.
     pub name: String,
-    /// The sentence that tells what happens in it.
+    /// A sentence that describes the scenario to learners.
     pub title: String,
-    /// The checks it claims.
+    /// The names of the checks that it declares.
     pub checks: Vec<String>,
 }

@@ -1,33 +1,28 @@
-//! What a run gives back to whoever asked for it.
+//! The report of a run: check outcomes, diagnostics, statistics and the trace.
 
 use crate::{CheckReport, Digest, EventId, ProcessId, Time, Trace, Value};
 use serde::{Deserialize, Serialize};
 
-/// One scenario under one seed, run and judged.
+/// The result of running one scenario with one seed.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct ScenarioReport {
     /// The scenario's name: its function in `scenarios.py`.
     pub scenario: String,
-    /// The sentence that tells a learner what happens in it.
+    /// A sentence that describes the scenario to learners.
     pub title: String,
-    /// The seed.
     pub seed: u64,
-    /// Every check that the scenario claims, in its order.
+    /// All checks that the scenario declares, in the order of declaration.
     pub checks: Vec<CheckReport>,
-    /// What went wrong in the program (or in the scenario), each once, with a count.
+    /// Problems in the program or the scenario. Repeated problems are merged and counted.
     pub diagnostics: Vec<Diagnostic>,
-    /// Numbers of the run.
     pub statistics: Statistics,
-    /// What the scenario measured to be seen: what a program costs, and what that buys.
     pub figures: Vec<Figure>,
-    /// Everything that happened.
     pub trace: Trace,
-    /// The trace's digest.
     pub digest: Digest,
 }
 
 impl ScenarioReport {
-    /// Whether every check held and nothing broke the run off.
+    /// Returns whether all checks passed and no fatal error aborted the run.
     #[must_use]
     pub fn passed(&self) -> bool {
         !self.checks.is_empty()
@@ -36,107 +31,100 @@ impl ScenarioReport {
     }
 }
 
-/// Something that a scenario measured, to be seen beside the same of other runs.
+/// A measurement that a scenario reports, so that learners can compare runs.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Figure {
-    /// What it is: `messages an operation`.
+    /// A label such as `messages per operation`.
     pub name: String,
-    /// How much.
     pub value: f64,
-    /// Of what: `ms`; empty when the name says it.
+    /// A unit such as `ms`. It is empty if the name implies the unit.
     pub unit: String,
-    /// The most that the task allows, if it does.
+    /// The highest value that the task accepts, if there is a limit.
     pub at_most: Option<f64>,
 }
 
-/// Numbers of a run, each counted from its trace.
+/// Totals of a run, computed from its trace.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Statistics {
     /// Simulated time from the first event to the last.
     pub duration: Time,
-    /// Events of the trace.
     pub events: u64,
-    /// Messages sent, copies not counted.
+    /// The number of messages sent, without duplicates made by the network.
     pub sent: u64,
-    /// Copies delivered.
+    /// The number of copies delivered.
     pub delivered: u64,
-    /// Copies that never arrived, for any reason.
+    /// The number of copies that never arrived, for any reason.
     pub dropped: u64,
-    /// Operations that clients began.
+    /// The number of operations that clients invoked.
     pub operations: u64,
-    /// Operations answered without an error.
+    /// The number of operations that completed without an error.
     pub succeeded: u64,
 }
 
-/// How bad a diagnostic is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Severity {
-    /// Worth knowing; the run is as valid as without it.
+    /// The diagnostic is informational and does not affect the result.
     Note,
-    /// A step went wrong; its process went on.
+    /// A handler failed, but its process continued.
     Error,
-    /// The run could not go on.
+    /// The run was aborted.
     Fatal,
 }
 
-/// Whose a diagnostic is.
+/// The code that caused a diagnostic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Origin {
-    /// The learner's program; lines are the learner's own.
+    /// The learner's program. Line numbers refer to its source.
     Program,
-    /// The task's `scenarios.py`: an author's mistake.
+    /// The task's `scenarios.py`, so the task's author must fix it.
     Scenario,
-    /// The playground itself: a bug of ours, to be reported with the seed.
+    /// A bug in Netsplit itself, which should be reported with the seed.
     Playground,
 }
 
-/// Something that went wrong, told to the one who can mend it.
+/// An error or a note, written for the person who can fix its cause.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Diagnostic {
-    /// How bad.
     pub severity: Severity,
-    /// Whose.
     pub origin: Origin,
-    /// The process it happened in, where one did.
+    /// The process in which it occurred, if any.
     pub process: Option<ProcessId>,
-    /// The event at which it was first seen.
+    /// The event of the first occurrence.
     pub event: Option<EventId>,
-    /// What happened, in a sentence.
     pub message: String,
-    /// What to do about it, where that is known.
+    /// A suggested fix, if one is known.
     pub advice: Option<String>,
-    /// Where, innermost last, in the source of whoever is to blame. Empty when no line is to blame.
+    /// The stack trace in the source of `origin`, innermost frame last. It is empty if no line is known.
     pub frames: Vec<TracebackFrame>,
-    /// How often it happened in the run.
+    /// The number of occurrences in the run.
     pub count: u32,
 }
 
 impl Diagnostic {
-    /// The line to mark in the author's own source, from 1: the innermost that does not lie in given code.
+    /// Returns the line to highlight, counted from 1: the innermost one that is not in given code.
     #[must_use]
     pub fn line(&self) -> Option<u32> {
         self.own_frame().map(|frame| frame.line)
     }
 
-    /// The innermost frame of the author's own source.
+    /// Returns the innermost frame that is not in given code.
     #[must_use]
     pub fn own_frame(&self) -> Option<&TracebackFrame> {
         self.frames.iter().rfind(|frame| frame.file.is_none())
     }
 }
 
-/// A place in a source.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TracebackFrame {
     /// The file of given code that the line belongs to; `None` for the author's own source.
     pub file: Option<String>,
-    /// The line, from 1.
+    /// Lines are counted from 1.
     pub line: u32,
-    /// The first column concerned, from 1.
+    /// The first affected column, counted from 1.
     pub column: u32,
-    /// The column behind the last one concerned; equal to `column` when unknown.
+    /// The column after the last affected one. It equals `column` if the end is unknown.
     pub column_end: u32,
-    /// The function around it; `None` at the top level.
+    /// The enclosing function, or `None` at the top level.
     pub function: Option<String>,
     /// The line's text, without its indentation.
     pub code: String,
@@ -145,8 +133,7 @@ pub struct TracebackFrame {
 /// A top-level variable of a node's program, as the inspector shows it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Variable {
-    /// Its name.
     pub name: String,
-    /// Its value, or its `repr` as text where it is not JSON.
+    /// A value that is not JSON is replaced with the text of its `repr`.
     pub value: Value,
 }

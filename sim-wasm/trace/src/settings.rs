@@ -1,61 +1,50 @@
-//! What an author may set about a thing that is known by name (a workload, a check): tables from which
-//! documentation is made, and the reading of what was written, with a sentence for every mistake.
+//! Named options of workloads, checks and modules. The same tables validate an author's input and generate
+//! the documentation.
 
 use crate::{Value, nearest};
 use std::collections::BTreeMap;
 
-/// Something that may be set.
+/// The declaration of one option.
 #[derive(Debug, Clone, Copy)]
 pub struct Setting {
-    /// Its name.
     pub name: &'static str,
-    /// What it takes, and what it is when nothing is said.
     pub value_type: SettingType,
-    /// What it means, with its unit.
+    /// The text for the documentation, which includes the unit.
     pub description: &'static str,
 }
 
-/// What a setting takes.
+/// The values that a setting accepts, and its default.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SettingType {
-    /// A whole number.
+    /// An integer in `min..=max`.
     Count {
-        /// When nothing is said.
         default: u64,
-        /// The least.
         min: u64,
-        /// The most.
         max: u64,
     },
-    /// One of some words.
+    /// One of a fixed set of strings.
     Choice {
-        /// When nothing is said.
         default: &'static str,
-        /// The words.
         choices: &'static [&'static str],
     },
-    /// Yes or no.
     Flag {
-        /// When nothing is said.
         default: bool,
     },
-    /// Any word, such as the name of a field.
+    /// Any string, such as the name of a field.
     Word {
-        /// When nothing is said.
         default: &'static str,
     },
-    /// A number from 0 up, whole or not; nothing when nothing is said.
+    /// A non-negative integer or float. By default there is no limit.
     Limit,
-    /// A list of words; empty when nothing is said.
+    /// A list of strings, empty by default.
     Words,
-    /// Words by word: `{"put": "write"}`; empty when nothing is said.
+    /// A map from strings to strings, such as `{"put": "write"}`, empty by default.
     NameMap,
-    /// Any value; null when nothing is said.
+    /// Any value, null by default.
     Any,
 }
 
 impl SettingType {
-    /// What it is when nothing is said.
     #[must_use]
     pub fn default(&self) -> Value {
         match self {
@@ -100,7 +89,7 @@ impl SettingType {
     }
 }
 
-/// A whole number that may be set.
+/// Declares an integer setting.
 #[must_use]
 pub const fn count(
     name: &'static str,
@@ -111,15 +100,16 @@ pub const fn count(
     Setting { name, value_type: SettingType::Count { default, min, max }, description }
 }
 
-/// What was set about one thing, defaults where nothing was.
+/// The validated values of all settings of one table, with defaults filled in. The getters panic if a name is
+/// not in the table.
 #[derive(Debug, Clone)]
 pub struct Settings(BTreeMap<&'static str, Value>);
 
 impl Settings {
-    /// Reads what an author wrote about `whose`: `workload "echo"`.
+    /// Validates `options` against `table`. Error messages start with `subject`, such as `workload "echo"`.
     ///
     /// # Errors
-    /// A sentence that names what is wrong, and what was probably meant.
+    /// Returns a message that names the unknown or invalid option and suggests a correction.
     pub fn read(subject: &str, table: &[Setting], options: &[(String, Value)]) -> Result<Self, String> {
         let mut settings: BTreeMap<_, _> =
             table.iter().map(|setting| (setting.name, setting.value_type.default())).collect();
@@ -135,38 +125,33 @@ impl Settings {
         Ok(Self(settings))
     }
 
-    /// What was set, as it was written.
     #[must_use]
     pub fn value(&self, name: &str) -> &Value {
-        self.0.get(name).expect("only settings of its own table are asked for")
+        self.0.get(name).expect("callers read only settings of their own table")
     }
 
-    /// A whole number, by its name in its own table.
     #[must_use]
     pub fn count(&self, name: &str) -> u64 {
         let int = self.value(name).as_int();
-        int.and_then(|int| u64::try_from(int).ok()).expect("the table says that it is a count")
+        int.and_then(|int| u64::try_from(int).ok()).expect("the table declares this setting as a count")
     }
 
-    /// One of some words, by its name in its own table.
     #[must_use]
     pub fn choice(&self, name: &str) -> &str {
-        self.value(name).as_text().expect("the table says that it is a word")
+        self.value(name).as_text().expect("the table declares this setting as a string")
     }
 
-    /// Any word, by its name in its own table.
     #[must_use]
     pub fn word(&self, name: &str) -> &str {
         self.choice(name)
     }
 
-    /// Yes or no, by its name in its own table.
     #[must_use]
     pub fn flag(&self, name: &str) -> bool {
         matches!(self.value(name), Value::Bool(true))
     }
 
-    /// A number from 0 up, if one was set.
+    /// Returns `None` if no limit was set.
     #[must_use]
     pub fn limit(&self, name: &str) -> Option<f64> {
         match self.value(name) {
@@ -176,7 +161,6 @@ impl Settings {
         }
     }
 
-    /// A list of words, by its name in its own table.
     #[must_use]
     pub fn words(&self, name: &str) -> Vec<&str> {
         match self.value(name) {
@@ -185,7 +169,6 @@ impl Settings {
         }
     }
 
-    /// Words by word, by its name in its own table.
     #[must_use]
     pub fn names(&self, name: &str) -> Vec<(&str, &str)> {
         match self.value(name) {

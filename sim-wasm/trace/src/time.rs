@@ -1,31 +1,30 @@
-//! Simulated time: whole microseconds since the run began. Instants and spans share the type, as
-//! they share the arithmetic; nothing here ever reads a wall clock.
+//! Simulated time in whole microseconds since the start of the run. Instants and durations share one type,
+//! because they share the arithmetic. Nothing here reads a wall clock.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::ops::{Add, Sub};
 
-/// An instant or a span of simulated time, in microseconds.
+/// An instant or a duration of simulated time, in microseconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
 pub struct Time(pub u64);
 
 impl Time {
-    /// The beginning of a run, and the empty span.
     pub const ZERO: Self = Self(0);
 
-    /// A span of whole milliseconds, the unit in which learners and authors write.
+    /// Converts from milliseconds, the unit that learners and authors use.
     #[must_use]
     pub const fn from_ms(ms: u64) -> Self {
         Self(ms.saturating_mul(1_000))
     }
 
-    /// Whole milliseconds, rounded down.
+    /// Returns whole milliseconds, rounded down.
     #[must_use]
     pub const fn as_ms(self) -> u64 {
         self.0 / 1_000
     }
 
-    /// The span from `earlier` to `self`, zero when `earlier` is later.
+    /// Returns the duration from `earlier` to `self`, or zero if `earlier` is later.
     #[must_use]
     pub const fn since(self, earlier: Self) -> Self {
         Self(self.0.saturating_sub(earlier.0))
@@ -47,7 +46,7 @@ impl Sub for Time {
 }
 
 impl fmt::Display for Time {
-    /// Milliseconds with the microseconds that are not zero: `12.5 ms`.
+    /// Writes milliseconds without trailing zeros, such as `12.5 ms`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (ms, micros) = (self.0 / 1_000, self.0 % 1_000);
         if micros == 0 {

@@ -1,29 +1,25 @@
-//! What a message holds: JSON, with integers kept apart from floats and maps in the order in which
-//! they were written. Equality ignores the order of keys, as JSON does.
+//! The content of messages: JSON values that distinguish integers from floats and keep maps in insertion
+//! order. Equality ignores the order of keys, as JSON does.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// A JSON value. Floats are carried by their bits, so that equal values have equal encodings.
+/// A JSON value. Floats are compared by their bits, so that equal values have equal encodings.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub enum Value {
-    /// `null`, Python's `None`.
+    /// JSON's `null`, which is Python's `None`.
     Null,
-    /// `true` or `false`.
     Bool(bool),
-    /// A whole number of at most 64 bits.
     Int(i64),
-    /// A finite number with a fraction.
+    /// The number is always finite.
     Float(f64),
-    /// Text.
     Text(String),
-    /// A list.
     List(Vec<Value>),
-    /// A map with text keys, in the order in which it was written; a key stands in it once.
+    /// The keys are unique and in insertion order.
     Map(Vec<(String, Value)>),
 }
 
-/// Why a text or a tree is not a [`Value`], in words for the learner.
+/// A message for the learner that explains why some input is not a [`Value`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ValueError(pub String);
 
@@ -36,15 +32,14 @@ impl fmt::Display for ValueError {
 impl std::error::Error for ValueError {}
 
 impl Value {
-    /// Deepest nesting a value may have; the same for messages, views and links.
+    /// The nesting limit, which is the same for messages, views and links.
     pub const DEPTH_MAX: usize = 64;
 
-    /// Text from anything that can become it.
     pub fn text(text: impl Into<String>) -> Self {
         Self::Text(text.into())
     }
 
-    /// A map from pairs; later pairs of a repeated key win.
+    /// Builds a map. If a key is repeated, its last value wins.
     pub fn map<K: Into<String>>(pairs: impl IntoIterator<Item = (K, Self)>) -> Self {
         let mut map: Vec<(String, Self)> = Vec::new();
         for (key, value) in pairs {
@@ -57,7 +52,7 @@ impl Value {
         Self::Map(map)
     }
 
-    /// The value under `key`, if this is a map that has it.
+    /// Returns `None` if the key is missing or this value is not a map.
     #[must_use]
     pub fn get(&self, key: &str) -> Option<&Self> {
         match self {
@@ -66,7 +61,6 @@ impl Value {
         }
     }
 
-    /// The text, if this is text.
     #[must_use]
     pub fn as_text(&self) -> Option<&str> {
         match self {
@@ -75,7 +69,6 @@ impl Value {
         }
     }
 
-    /// The integer, if this is one.
     #[must_use]
     pub const fn as_int(&self) -> Option<i64> {
         match self {
@@ -84,11 +77,10 @@ impl Value {
         }
     }
 
-    /// Reads one JSON text.
+    /// Parses one JSON text.
     ///
     /// # Errors
-    /// When the text is not JSON, nests deeper than [`Self::DEPTH_MAX`], or holds a number beyond 64
-    /// bits.
+    /// Fails if the text is not JSON, nests deeper than [`Self::DEPTH_MAX`], or has a number beyond 64 bits.
     pub fn from_json(text: &str) -> Result<Self, ValueError> {
         let tree: serde_json::Value =
             serde_json::from_str(text).map_err(|error| ValueError(error.to_string()))?;
@@ -122,13 +114,13 @@ impl Value {
             return Ok(Self::Int(int));
         }
         match number.as_f64() {
-            // serde_json reads a whole number beyond 64 bits as the nearest float: refuse it instead.
+            // serde_json rounds an integer beyond 64 bits to a float. We reject it instead.
             Some(float) if number.is_f64() && float.abs() < 9.2e18 => Ok(Self::Float(float)),
             _ => Err(ValueError(format!("the number {number} does not fit in 64 bits"))),
         }
     }
 
-    /// One line of JSON, keys in their order, as Python's `json.dumps` spaces it.
+    /// Returns one line of JSON with keys in insertion order, spaced like Python's `json.dumps`.
     #[must_use]
     pub fn to_json(&self) -> String {
         let mut text = String::new();
@@ -164,7 +156,7 @@ impl Value {
         }
     }
 
-    /// How many values this one is made of, itself included: a measure of its size.
+    /// Returns the number of nested values, including this one.
     #[must_use]
     pub fn count(&self) -> usize {
         match self {
@@ -174,7 +166,7 @@ impl Value {
         }
     }
 
-    /// About how many bytes it takes to keep this one, counted alike on every machine: its text, and 32 for each value.
+    /// Returns the approximate memory use in bytes. The estimate is the same on every platform.
     #[must_use]
     pub fn footprint(&self) -> usize {
         const BYTES_PER_VALUE: usize = 32;

@@ -3,7 +3,7 @@
 
 use crate::DiskOp;
 
-/// What a process does to a file.
+/// Returns a phrase without a subject, such as `deletes log`.
 pub fn describe_operation(op: DiskOp, file: &str, bytes: u64) -> String {
     let bytes = byte_count(bytes);
     match op {
@@ -17,7 +17,6 @@ pub fn describe_operation(op: DiskOp, file: &str, bytes: u64) -> String {
     }
 }
 
-/// How a sync ended.
 pub fn describe_sync(process: &str, file: &str, ok: bool) -> String {
     if ok {
         format!("{process} synced {file}: its content now survives a crash")
@@ -26,7 +25,6 @@ pub fn describe_sync(process: &str, file: &str, ok: bool) -> String {
     }
 }
 
-/// `1 byte`, `12 bytes`.
 pub fn byte_count(bytes: u64) -> String {
     if bytes == 1 { "1 byte".to_owned() } else { format!("{bytes} bytes") }
 }

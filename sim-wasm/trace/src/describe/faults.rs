@@ -4,14 +4,13 @@ use super::EventText;
 use crate::{DiskFault, EventKind, FaultId, FaultKind, ProcessId, Time};
 
 impl EventText<'_> {
-    /// The start of a fault. A fault that happens once, such as a clock jump, has no "starts".
+    /// A fault that happens once, such as a clock jump, is described without "starts".
     pub(super) fn fault_start(&self, kind: &FaultKind) -> String {
         let prefix = if is_instant(kind) { "fault" } else { "fault starts" };
         format!("{prefix}: {}", self.fault(kind))
     }
 
-    /// The end of a fault. The effect of a fault that happens once remains, so the text must not sound as if it were
-    /// undone.
+    /// The effect of a fault that happens once remains, so the text must not sound as if it were undone.
     pub(super) fn fault_end(&self, fault: FaultId) -> String {
         let kind = self.trace.events.iter().find_map(|event| match &event.kind {
             EventKind::FaultStart { fault: started, kind } if *started == fault => Some(kind),
@@ -75,7 +74,7 @@ impl EventText<'_> {
         }
     }
 
-    /// `n1 | n2` where both ways are cut, `n1 ⇸ n2` where one is.
+    /// Writes `n1 | n2` if both directions are cut, and `n1 ⇸ n2` if only one is.
     fn links(&self, links: &[(ProcessId, ProcessId)]) -> String {
         let is_symmetric = |(from, to): &(ProcessId, ProcessId)| links.contains(&(*to, *from));
         let shown = links.iter().filter(|link| link.0 < link.1 || !is_symmetric(link));
@@ -87,7 +86,7 @@ impl EventText<'_> {
     }
 }
 
-/// Whether a fault of this kind happens once instead of lasting for some time.
+/// Returns whether a fault of this kind happens once instead of lasting for some time.
 const fn is_instant(kind: &FaultKind) -> bool {
     match kind {
         FaultKind::ClockJump { .. } | FaultKind::ClockSmear { .. } => true,
@@ -126,7 +125,7 @@ fn disk_fault(name: &str, fault: &DiskFault) -> String {
     }
 }
 
-/// By how much a clock moves: `1.5 ms ahead`.
+/// Returns a phrase such as `1.5 ms ahead`.
 fn clock_offset(offset_us: i64) -> String {
     format!("{} {}", Time(offset_us.unsigned_abs()), if offset_us < 0 { "back" } else { "ahead" })
 }

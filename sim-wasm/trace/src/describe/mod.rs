@@ -12,17 +12,17 @@ use crate::{
     Value,
 };
 
-/// The longest sentence, in characters; the rest is cut off.
+/// Longer sentences are truncated.
 const CHARS_MAX: usize = 240;
 
-/// The sentence for an event; empty if the trace has no such event.
+/// Returns the sentence for an event, or an empty string if the trace has no such event.
 #[must_use]
 pub fn describe(trace: &Trace, event: EventId) -> String {
     let Some(found) = trace.events.get(event.index()) else { return String::new() };
     truncate(EventText { trace, event }.sentence(found))
 }
 
-/// The content of a message as the sentences show it: its type, then its other fields.
+/// Returns the content of a message as sentences show it: its type, then its other fields.
 #[must_use]
 pub fn describe_payload(payload: &Payload) -> String {
     truncate(payload_text(payload))
@@ -97,7 +97,8 @@ impl EventText<'_> {
         format!("{} → {}: {}", self.name(from), self.name(to), payload_text(payload))
     }
 
-    /// The sending of a message: the event's cause, as a rule, or else some event before it.
+    /// Finds the sender, receiver and payload of a message. The send is usually the event's cause, so that is
+    /// tried first.
     fn find_send(&self, message: MessageId, event: &Event) -> Option<(ProcessId, ProcessId, &Payload)> {
         let cause = event.cause.and_then(|cause| self.trace.events.get(cause.index()));
         let earlier = self.trace.events[..self.event.index()].iter().rev();
@@ -187,7 +188,7 @@ const fn describe_phase(phase: Phase) -> &'static str {
     }
 }
 
-/// An error code of Maelstrom's protocol with its meaning, if it has one.
+/// Formats an error code of Maelstrom's protocol with its meaning, if it has one.
 fn describe_error(code: i64) -> String {
     let meaning = match code {
         0 => "timeout",

@@ -5,12 +5,11 @@ use super::disk::byte_count;
 use crate::{ConnectionId, EventKind, ProcessId, StreamEvent};
 use std::fmt::Write as _;
 
-/// How much of the received data is shown: characters of text, or bytes of other data.
+/// Received text is truncated to this many characters. Other data is truncated to `BYTES_SHOWN` bytes.
 const CHARS_SHOWN: usize = 120;
 const BYTES_SHOWN: usize = 16;
 
 impl EventText<'_> {
-    /// What happened to a connection.
     pub(super) fn stream(&self, connection: ConnectionId, detail: &StreamEvent) -> String {
         let number = connection.0;
         match detail {
@@ -48,8 +47,8 @@ impl EventText<'_> {
         }
     }
 
-    /// The processes that a connection was opened from and to. The search goes backwards, because the response to
-    /// an attempt follows soon after it.
+    /// Returns the initiator and the responder. The search goes backwards, because the response to an attempt
+    /// follows soon after it.
     fn endpoints(&self, connection: ConnectionId) -> Option<(ProcessId, ProcessId)> {
         self.trace.events[..self.event.index()].iter().rev().find_map(|event| match &event.kind {
             EventKind::Stream { connection: id, detail: StreamEvent::Connect { from, to } }
@@ -62,7 +61,7 @@ impl EventText<'_> {
     }
 }
 
-/// Bytes as quoted text if they are text, otherwise in hexadecimal.
+/// Formats bytes as quoted text if they are printable, and otherwise in hexadecimal.
 fn content(data: &[u8]) -> String {
     let is_printable = |character: char| !character.is_control() || matches!(character, '\t' | '\n' | '\r');
     match std::str::from_utf8(data) {

@@ -94,7 +94,6 @@ fn an_error_code_comes_with_its_meaning() {
     assert!(refused(1234).contains(", code 1234: "), "{}", refused(1234));
 }
 
-/// What one event of `n1` is told as.
 fn describe_one(kind: EventKind) -> String {
     describe_all(vec![kind]).remove(0)
 }
@@ -141,7 +140,7 @@ fn a_finished_sync_explains_durability() {
     assert_eq!(synced(false), "n1 could not sync log: a crash may lose its latest changes");
 }
 
-/// What happens to connection 4, which `n1` asks `n2` for first.
+/// Describes events of connection 4, after an attempt of `n1` to connect to `n2`.
 fn describe_connection(details: Vec<StreamEvent>) -> Vec<String> {
     let connect = StreamEvent::Connect { from: N1, to: N2 };
     let events = std::iter::once(connect).chain(details);
@@ -192,7 +191,7 @@ fn received_bytes_are_shown_as_text_or_in_hexadecimal() {
     assert!(arrive(&[b'x'; 1_000]).ends_with("x\"…"));
 }
 
-/// A fault from its beginning to its end.
+/// Describes the start and the end of a fault.
 fn describe_fault(kind: FaultKind) -> [String; 2] {
     let fault = FaultId(0);
     let sentences = describe_all(vec![EventKind::FaultStart { fault, kind }, EventKind::FaultEnd { fault }]);
