@@ -1,5 +1,5 @@
-//! What a byzantine process does to what it sends: it says other things to others, keeps silent,
-//! repeats what it heard, borrows names where nobody checks them. It cannot make another's mark.
+//! Byzantine behaviour: omitting, altering and replaying messages, and forging senders. A Byzantine process
+//! can't forge signatures.
 
 use crate::chooser::{Draw, DrawKind};
 use crate::falsify::falsify;
@@ -9,20 +9,19 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use trace::{FaultId, Payload, ProcessId};
 
-/// How often a liar does what; never where `None`.
+/// The probability of each behaviour per message. `None` means never.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct ByzantineRules {
-    /// It does not send what it should.
+    /// The process omits the message.
     pub silent: Option<Probability>,
-    /// It changes a value, another one for each receiver.
+    /// The process changes a value, independently for each receiver.
     pub equivocate: Option<Probability>,
-    /// It sends something that it heard before along with it.
+    /// The process also sends a message that it received earlier.
     pub replay: Option<Probability>,
-    /// It sends in another node's name, where senders are not authenticated.
+    /// The process uses another node as the sender, if authentication is off.
     pub forge: Option<Probability>,
 }
 
-/// A process that may lie.
 #[derive(Debug, Clone)]
 pub(crate) struct ByzantineState {
     pub fault: FaultId,
@@ -30,7 +29,7 @@ pub(crate) struct ByzantineState {
     received: VecDeque<(ProcessId, Arc<Payload>)>,
 }
 
-/// Messages that a liar remembers.
+/// The number of received messages that are kept for replaying.
 const RECEIVED_MAX: usize = 32;
 
 impl ByzantineState {
@@ -46,11 +45,11 @@ impl ByzantineState {
     }
 }
 
-/// A message as a liar sends it: in whose name, and what.
+/// The claimed sender and the payload.
 type ByzantineMessage = (ProcessId, Arc<Payload>);
 
 impl World {
-    /// What a liar sends instead of a message of its own.
+    /// Returns the messages that a Byzantine process sends in place of `payload`.
     pub(crate) fn byzantine_messages(
         &mut self,
         from: ProcessId,

@@ -1,56 +1,57 @@
-//! Every choice of a run goes through one [`Chooser`]: random by seed, replayed from a list, or (for
-//! exhaustive search) enumerated. A draw is keyed by what it decides, not by when it is made, so
-//! that taking one fault out of a run leaves every other draw as it was.
+//! The source of randomness. Every choice of a run goes through one [`Chooser`], which can be seeded, replay
+//! a list, or enumerate for an exhaustive search. A draw is keyed by its purpose, not by its time. Removing
+//! one fault from a run therefore leaves all other draws unchanged.
 
 use serde::{Deserialize, Serialize};
 use siphasher::sip::SipHasher13;
 use std::collections::BTreeMap;
 use std::hash::Hasher;
 
-/// What a draw decides. The numbers are part of the trace format: never reuse one.
+/// The purpose of a draw. The numbers are part of the trace format, so never reuse one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum DrawKind {
-    /// How long a copy travels; `who` is the link.
+    /// The latency of a message copy. The subject is the link.
     Latency = 1,
-    /// Whether a copy is lost; `who` is the link.
+    /// Whether a copy is lost. The subject is the link.
     Loss = 2,
-    /// Whether the network makes a second copy; `who` is the link.
+    /// Whether a message is duplicated. The subject is the link.
     Duplicate = 3,
-    /// Whether a copy is damaged; `who` is the link.
+    /// Whether a copy is corrupted. The subject is the link.
     Corrupt = 4,
-    /// How a copy is damaged; `who` is the link.
+    /// The position and kind of a corruption. The subject is the link.
     Damage = 5,
-    /// The seed of a process's own random numbers; `who` is the process, `count` its life.
+    /// The seed of a process's own generator. The subject is the process, the sequence number its
+    /// incarnation.
     ProcessSeed = 6,
-    /// A choice that a director makes; `who` is 0.
+    /// A choice of the director. The subject is 0.
     Director = 7,
-    /// A choice that a process makes; `who` is the process.
+    /// A choice of a process, which is the subject.
     Process = 8,
-    /// A choice of a workload; `who` is the workload.
+    /// A choice of a workload, which is the subject.
     Workload = 9,
-    /// Whether a copy is held back; `who` is the link.
+    /// Whether a copy gets an extra delay. The subject is the link.
     Reorder = 10,
-    /// How long it is; `who` is the link.
+    /// The length of that extra delay. The subject is the link.
     #[serde(rename = "HeldBack")]
     ReorderDelay = 11,
-    /// Whether a value in a copy is changed; `who` is the link.
+    /// Whether a value in a copy is changed. The subject is the link.
     Falsify = 12,
-    /// Which, and into what; `who` is the link.
+    /// The value to change and its replacement. The subject is the link.
     #[serde(rename = "Falsehood")]
     FalsifiedValue = 13,
-    /// Whether a copy is lost by the link's own loss; `who` is the link.
+    /// Whether a copy is lost under the loss rate of its link, which is the subject.
     LinkLoss = 14,
-    /// How a process's disk comes out of a crash; `who` is the process.
+    /// The content of a disk after a crash. The subject is the process.
     Crash = 15,
-    /// How many bytes a piece of a connection has; `who` is the link of its caller.
+    /// The size of a segment. The subject is the link from initiator to responder.
     Chunk = 16,
-    /// How long a piece of a connection travels; `who` is the link of its caller.
+    /// The latency of a segment. The subject is the link from initiator to responder.
     Segment = 17,
-    /// Whether a piece of a connection is lost and sent again; `who` is the link of its caller.
+    /// Whether a segment is lost. The subject is the link from initiator to responder.
     SegmentLoss = 18,
-    /// Who is on which side of a partition; `who` is the partition.
+    /// The assignment of nodes to sides. The subject is the number of the partition.
     Partition = 19,
-    /// What a liar does with what it should send; `who` is the link.
+    /// The way in which a Byzantine process alters a message. The subject is the link.
     #[serde(rename = "Lie")]
     Byzantine = 20,
     /// The key of the run's ideal signatures.
@@ -61,30 +62,28 @@ pub enum DrawKind {
 /// The key of one draw.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Draw {
-    /// What it decides.
     #[serde(rename = "stream")]
     pub kind: DrawKind,
-    /// For whom: a process, or a link (sender in the high half).
+    /// Usually a process, or a link with the sender in the high 32 bits.
     #[serde(rename = "who")]
     pub subject: u64,
-    /// The how-manieth of its kind for them.
+    /// The sequence number of this draw within its kind and subject.
     #[serde(rename = "count")]
     pub sequence: u64,
 }
 
 /// Makes the choices of a run.
 pub trait Chooser: Send {
-    /// One of `options` equally likely numbers, `0..options`; `options` is at least 1.
+    /// Returns a uniformly distributed number in `0..options`. `options` must be at least 1.
     fn choose(&mut self, draw: Draw, options: u64) -> u64;
 
-    /// A second one that goes on as this one would.
+    /// Returns an independent copy that makes the same future choices.
     fn fork(&self) -> Box<dyn Chooser>;
 }
 
-/// Choices by seed: a keyed hash (`SipHash` 1-3) of the draw, so no draw depends on another.
+/// A seeded chooser. Each choice is a keyed hash (`SipHash` 1-3) of the draw, so no draw depends on another.
 #[derive(Debug, Clone, Copy)]
 pub struct Random {
-    /// The seed of the run.
     pub seed: u64,
 }
 
@@ -99,11 +98,11 @@ impl Random {
 }
 
 impl Chooser for Random {
-    /// Lemire's method: multiply, and draw again in the sliver where the result would be uneven.
+    /// Uses Lemire's method: multiplies, and rejects the few values that would bias the result.
     fn choose(&mut self, draw: Draw, options: u64) -> u64 {
-        debug_assert!(options > 0, "a choice needs something to choose from");
+        debug_assert!(options > 0, "a choice needs at least one option");
         let mut product = u128::from(self.hash(draw, 0)) * u128::from(options);
-        // The division is dear and hardly ever needed.
+        // The division is expensive and rarely needed.
         if (product as u64) < options {
             let threshold = options.wrapping_neg() % options;
             let mut attempts = 1..;
@@ -121,41 +120,37 @@ impl Chooser for Random {
     }
 }
 
-/// One choice that was made.
+/// A recorded draw and its result.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choice {
-    /// What for.
     pub draw: Draw,
-    /// Out of how many.
     pub options: u64,
-    /// Which.
+    /// A number in `0..options`.
     pub chosen: u64,
 }
 
-/// Notes every choice of another chooser.
+/// Records every choice of another chooser.
 #[derive(Debug)]
 pub struct Recording<C> {
-    /// Who chooses.
     pub chooser: C,
-    /// What was chosen, in order.
     pub choices: std::sync::mpsc::Sender<Choice>,
 }
 
 impl<C: Chooser + Clone + 'static> Chooser for Recording<C> {
     fn choose(&mut self, draw: Draw, options: u64) -> u64 {
         let chosen = self.chooser.choose(draw, options);
-        // A listener that has gone away wants no more notes.
+        // Sending fails only if the receiver was dropped, and then the choices aren't needed.
         let _ = self.choices.send(Choice { draw, options, chosen });
         chosen
     }
 
-    /// The fork is not listened to: its choices are not part of the run.
+    /// A fork doesn't record, because its choices are not part of the original run.
     fn fork(&self) -> Box<dyn Chooser> {
         Box::new(self.chooser.clone())
     }
 }
 
-/// Makes the choices of a list again, by key; a draw that is not on it falls back to a seed.
+/// Replays recorded choices by key. A draw that wasn't recorded falls back to a seed.
 #[derive(Debug, Clone)]
 pub struct Replay {
     choices: BTreeMap<Draw, u64>,
@@ -163,7 +158,6 @@ pub struct Replay {
 }
 
 impl Replay {
-    /// A chooser that repeats `choices`, and `fallback`'s where they say nothing.
     #[must_use]
     pub fn new(choices: &[Choice], fallback: Random) -> Self {
         Self { choices: choices.iter().map(|choice| (choice.draw, choice.chosen)).collect(), fallback }
@@ -208,7 +202,7 @@ mod tests {
         let mut random = Random { seed: 3 };
         let mut counts = [0_u32; 7];
         (0..70_000).for_each(|count| counts[random.choose(draw(count), 7) as usize] += 1);
-        // 10,000 each, standard deviation 93: five of them either way.
+        // Each count has mean 10,000 and standard deviation 93. The bounds are five deviations.
         assert!(counts.iter().all(|n| (9_535..=10_465).contains(n)), "{counts:?}");
     }
 

@@ -1,28 +1,26 @@
-//! A process's clocks. Both run at its own rate: the monotonic one, which times its sleeps, and the
-//! wall clock, which can be set, jump and be smeared besides. True time is the world's alone.
+//! The two clocks of a process, which drift at the same rate. The monotonic clock drives timers. The wall
+//! clock can also be skewed, jump or be smeared. A process can't read true time.
 
 use trace::Time;
 
-/// Parts of a million.
 const MILLION: i128 = 1_000_000;
 
-/// The clocks of one process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Clock {
-    /// Where in true time the present rate began ...
+    /// The true time at which the drift rate last changed.
     rate_set_at: Time,
-    /// ... and what the monotonic clock showed then.
+    /// The reading of the monotonic clock at `rate_set_at`.
     monotonic_base: Time,
-    /// How many parts in a million it runs fast.
+    /// The drift in parts per million. A positive value makes the clocks run fast.
     ppm: i32,
-    /// How far, in microseconds, the wall clock is ahead of the scenario's date plus the monotonic one.
+    /// The microseconds that the wall clock adds to the epoch and the monotonic reading.
     wall_offset: i64,
     smear: Option<Smear>,
-    /// How far from true time the wall clock is at the most, as its owner is told.
+    /// The bound on the wall clock's error that is reported to the process.
     pub uncertainty: Time,
 }
 
-/// A shift of the wall clock that happens a little at a time.
+/// A gradual shift of the wall clock by `offset` microseconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Smear {
     start: Time,
@@ -31,7 +29,6 @@ struct Smear {
 }
 
 impl Smear {
-    /// How much of it has happened.
     fn offset_at(self, now: Time) -> i64 {
         let elapsed = now.since(self.start).0.min(self.duration.0);
         let total = self.duration.0.max(1);
@@ -40,10 +37,10 @@ impl Smear {
 }
 
 impl Clock {
-    /// The slowest that a clock runs: one that stands still would make its timers wait for ever.
+    /// The lowest drift rate. With a stopped clock, timers would never fire.
     pub const PPM_MIN: i32 = -999_999;
 
-    /// A true clock.
+    /// Creates a clock without drift or offset.
     pub const fn new() -> Self {
         Self {
             rate_set_at: Time::ZERO,
@@ -55,7 +52,7 @@ impl Clock {
         }
     }
 
-    /// What the monotonic clock shows; it never goes back.
+    /// Reads the monotonic clock at the true time `now`.
     pub fn monotonic(&self, now: Time) -> Time {
         let elapsed = now.since(self.rate_set_at);
         if self.ppm == 0 {
@@ -65,14 +62,14 @@ impl Clock {
         self.monotonic_base + Time(u64::try_from(local).unwrap_or(u64::MAX))
     }
 
-    /// What the wall clock shows, in microseconds since 1970, in a world whose run began at `epoch`.
+    /// Reads the wall clock, in microseconds since 1970. The run started at `epoch`.
     pub fn wall(&self, now: Time, epoch: Time) -> Time {
         let smeared = self.smear.map_or(0, |smear| smear.offset_at(now));
         let shift = self.wall_offset.saturating_add(smeared);
         Time((epoch + self.monotonic(now)).0.saturating_add_signed(shift))
     }
 
-    /// How long, in true time, until the monotonic clock has moved by `span`: never less.
+    /// Converts a duration on the monotonic clock to true time, rounding up.
     pub fn true_duration(&self, span: Time) -> Time {
         if self.ppm == 0 {
             return span;
@@ -82,19 +79,18 @@ impl Clock {
         Time(u64::try_from(needed).unwrap_or(u64::MAX))
     }
 
-    /// Lets both clocks run fast (or slow) from now on.
     pub fn set_drift(&mut self, now: Time, ppm: i32) {
         self.monotonic_base = self.monotonic(now);
         self.rate_set_at = now;
         self.ppm = ppm;
     }
 
-    /// Moves the wall clock at once.
     pub const fn jump(&mut self, offset: i64) {
         self.wall_offset = self.wall_offset.saturating_add(offset);
     }
 
-    /// Moves the wall clock evenly over a while. An earlier smear stops where it is.
+    /// Shifts the wall clock linearly over `duration`. An unfinished earlier smear stops at its current
+    /// offset.
     pub fn smear(&mut self, now: Time, offset: i64, duration: Time) {
         self.wall_offset =
             self.wall_offset.saturating_add(self.smear.map_or(0, |smear| smear.offset_at(now)));
@@ -120,7 +116,7 @@ mod tests {
         let later = SECOND + SECOND;
         assert_eq!(clock.monotonic(later), Time(2_000_200));
         assert_eq!(clock.wall(later, EPOCH), EPOCH + Time(2_000_200));
-        // A second of its own is over a little before a true one is.
+        // A second on a fast clock is shorter than a true second.
         assert_eq!(clock.true_duration(SECOND), Time(999_801));
         assert!(clock.monotonic(SECOND + clock.true_duration(SECOND)) >= SECOND + SECOND);
         clock.set_drift(later, -500_000);

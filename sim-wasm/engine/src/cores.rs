@@ -1,23 +1,23 @@
-//! A process's cores: `work` takes one of them for a while, and what finds none free waits. This is
-//! what makes queues and load real.
+//! The CPU model. `work` occupies a core for a given time and queues when all cores are busy, so load causes
+//! delays.
 
 use trace::Time;
 
-/// The cores of one process.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Cores {
     free_at: Vec<Time>,
-    /// Percent of full speed.
+    /// The speed as a percentage of full speed, at least 1.
     percent: u32,
 }
 
 impl Cores {
-    /// So many cores at full speed; at least one.
+    /// Creates at least one core, at full speed.
     pub fn new(cores: usize) -> Self {
         Self { free_at: vec![Time::ZERO; cores.max(1)], percent: 100 }
     }
 
-    /// Gives work of this cost, at full speed, to the core that is free first; tells when it is done.
+    /// Assigns work to the core that is free first and returns its finish time. `cost` is its duration at
+    /// full speed.
     pub fn schedule(&mut self, now: Time, cost: Time) -> Time {
         let cost = Time(cost.0.saturating_mul(100) / u64::from(self.percent));
         let earliest = self.free_at.iter_mut().min().expect("there is at least one core");
@@ -25,12 +25,12 @@ impl Cores {
         *earliest
     }
 
-    /// Sets the speed of what is booked from now on.
+    /// Sets the speed for future work. Scheduled work keeps its finish time.
     pub const fn set_percent(&mut self, percent: u32) {
         self.percent = if percent == 0 { 1 } else { percent };
     }
 
-    /// Forgets what was booked, as a crash does.
+    /// Discards all scheduled work, for a crash.
     pub fn clear(&mut self) {
         self.free_at.fill(Time::ZERO);
     }

@@ -1,46 +1,37 @@
-//! What a director reacts to, and the same while it waits for its turn.
+//! The inputs of a director, in borrowed and owned form.
 
 use crate::stream::{Notice, Socket};
 use std::sync::Arc;
 use trace::{EventId, MessageId, Payload, ProcessId};
 
-/// What a director reacts to.
 #[derive(Debug, Clone, Copy)]
 pub enum DirectorInput<'a> {
-    /// The run begins.
     Start,
-    /// A time that it asked for has come, or a moment that it waited for.
+    /// A scheduled wakeup is due, or a trigger fired.
     Time {
-        /// As it was asked.
+        /// The token that the director passed when it scheduled the wakeup or added the trigger.
         token: u64,
     },
-    /// A message reached one of its clients.
+    /// A message reached one of the director's clients.
     Message {
-        /// The client.
         client: ProcessId,
-        /// The sender.
         from: ProcessId,
-        /// Whom it was meant for: the client, unless that one reads along or stands in the middle.
+        /// The addressee. It differs from `client` if the client taps or intercepts the link.
         to: ProcessId,
-        /// The message.
         message: MessageId,
-        /// What it says.
         payload: &'a Arc<Payload>,
-        /// The delivery.
+        /// The delivery event in the trace.
         event: EventId,
     },
-    /// Something happened to a connection of one of its clients.
+    /// A connection of one of the director's clients changed.
     Stream {
-        /// The client.
         client: ProcessId,
-        /// Its end of the connection.
         socket: Socket,
-        /// What.
         notice: Notice,
     },
 }
 
-/// A cue that owns what it tells.
+/// Owns its payload, so that the director can mutate the world while it handles the input.
 #[derive(Debug)]
 pub(crate) enum OwnedDirectorInput {
     Time {

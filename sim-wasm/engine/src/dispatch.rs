@@ -1,5 +1,4 @@
-//! What happens when a planned event's time has come: starts, timers, syncs, and whoever is held up
-//! meanwhile.
+//! Dispatches due events and runs handlers. Events for a paused or blocked process wait in its inbox.
 
 use crate::director_input::OwnedDirectorInput;
 use crate::process::Input;
@@ -8,11 +7,11 @@ use crate::triggers::Occurrence;
 use crate::world::{ProcessState, World};
 use trace::{EventId, EventKind, ProcessId, Time};
 
-/// What fills the memory when it is no messages.
+/// The message about the memory limit uses this text if views take more space than messages.
 const VIEW_CHANGES: &str = "changes in the nodes' views, which watch() keeps";
 
 impl World {
-    /// Which limit of the run has been reached, in a sentence.
+    /// Returns a message for the learner if the run has reached a limit.
     pub(crate) fn limit_reached(&self) -> Option<String> {
         let limits = &self.limits;
         if self.recorder.statistics.events >= limits.events_max {
@@ -36,13 +35,13 @@ impl World {
             .then(|| format!("the run was ended after {} of simulated time", limits.time_max))
     }
 
-    /// Counts a message of so many bytes that is kept until the end of the run.
+    /// Counts a message towards the memory limit, because the trace retains it until the run ends.
     pub(crate) const fn count_retained_bytes(&mut self, bytes: usize) {
         const FREE_BYTES: usize = 1024;
         self.retained_bytes += bytes.saturating_sub(FREE_BYTES);
     }
 
-    /// Makes one planned event happen; gives the director its cue when it concerns one.
+    /// Handles a due event. Returns an input if the event concerns the director.
     pub(crate) fn dispatch(&mut self, scheduled: ScheduledEvent) -> Option<OwnedDirectorInput> {
         match scheduled {
             ScheduledEvent::Arrive(arrival) => return self.on_message_arrival(arrival),
@@ -58,7 +57,7 @@ impl World {
             ScheduledEvent::Start { process, incarnation } => self.on_start(process, incarnation),
             ScheduledEvent::Effects(deferred) => self.apply_deferred_effects(*deferred),
             ScheduledEvent::Synced(sync) => self.finished_sync(*sync),
-            // Only ever in an inbox.
+            // This variant only occurs in inboxes.
             ScheduledEvent::SyncResult { .. } => {}
             ScheduledEvent::Segment(piece) => self.on_segment_arrival(*piece),
             ScheduledEvent::Flap { fault } => self.toggle_cut(fault),
@@ -129,7 +128,7 @@ impl World {
         if entry.incarnation != finished_sync.incarnation || !entry.is_alive() {
             return;
         }
-        // What the disk does goes on while its process stands still; only the news of it waits.
+        // A sync finishes even while its process is paused. The process is notified when it resumes.
         let ok = entry.drive.disk_mut().end_sync(finished_sync.ticket);
         let file = finished_sync.file.clone();
         self.recorder.cause = Some(finished_sync.requested_by);
@@ -148,7 +147,7 @@ impl World {
         }
         entry.blocked_until = Time::ZERO;
         if entry.state == ProcessState::Paused {
-            // Its disk is done, but it cannot go on; nothing comes before the rest of its step.
+            // The rest of the interrupted handler must come before any other event in the inbox.
             entry.inbox.push_front(ScheduledEvent::Effects(Box::new(apply_deferred_effects)));
             return;
         }
@@ -159,15 +158,14 @@ impl World {
         self.record_view(process, event);
     }
 
-    // ---- held up -------------------------------------------------------------------------------
+    // ---- the inbox -----------------------------------------------------------------------------
 
-    /// Keeps an event for a process that cannot handle it yet.
     pub(crate) fn enqueue(&mut self, process: ProcessId, scheduled: ScheduledEvent) {
         self.processes[process.index()].inbox.push_back(scheduled);
         self.schedule_inbox_poll(process);
     }
 
-    /// Sees to it that a process looks at what waits for it, as soon as it can.
+    /// Ensures that a running process polls its inbox as soon as it is unblocked.
     pub(crate) fn schedule_inbox_poll(&mut self, process: ProcessId) {
         let entry = &mut self.processes[process.index()];
         if entry.poll_scheduled || entry.state != ProcessState::Running || entry.inbox.is_empty() {
@@ -178,7 +176,7 @@ impl World {
         self.queue.push(at, ScheduledEvent::PollInbox { process, incarnation });
     }
 
-    /// A process handles the first thing that waited for it.
+    /// Handles the oldest event in the inbox.
     fn poll_inbox(&mut self, process: ProcessId, incarnation: u32) -> Option<OwnedDirectorInput> {
         let entry = &mut self.processes[process.index()];
         if entry.incarnation != incarnation {
@@ -213,8 +211,8 @@ impl World {
         input
     }
 
-    /// Lets a process handle an input and carries out what it wants: at once, or when its disk has done
-    /// what the step asked of it.
+    /// Runs a handler and applies its effects. If its disk operations take time, the effects are deferred
+    /// until they finish.
     pub(crate) fn handle(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
         if self.views.is_enabled() {
             self.run_handler_and_record_view(process, input, event);
@@ -223,11 +221,11 @@ impl World {
         }
     }
 
-    /// Apart from the other, which every step of every run comes by.
+    /// This is a separate function to keep view recording out of the hot path.
     #[cold]
     fn run_handler_and_record_view(&mut self, process: ProcessId, input: Input<'_>, event: EventId) {
         self.run_handler(process, input, event);
-        // A step that its disk holds up is over later.
+        // The view of a blocked process is recorded with its deferred effects.
         if self.processes[process.index()].blocked_until <= self.now {
             self.record_view(process, event);
         }

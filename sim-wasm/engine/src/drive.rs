@@ -1,5 +1,5 @@
-//! A process's disk as the process reaches it: every operation is told to the world as an effect, in
-//! order with what the process sends, and the process's death may be planned for one of them.
+//! The interface between a process and its disk. Each operation is reported as an effect, in order with the
+//! process's messages. A crash can be injected before or after any operation.
 
 use crate::disk::{Disk, DiskError};
 use crate::process::Effect;
@@ -7,34 +7,32 @@ use crate::triggers::CrashMode;
 use std::collections::VecDeque;
 use trace::{DiskOp, Time};
 
-/// A planned death at an operation on the disk.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct DiskCrashPoint {
-    /// At which operations; at any when `None`.
+    /// `None` matches any operation.
     op: Option<DiskOp>,
-    /// On which file; on any when `None`.
+    /// `None` matches any file.
     file: Option<String>,
-    /// How many of them are still let through.
+    /// The number of matching operations until the crash.
     remaining: u32,
-    /// Whether the operation itself is still done.
+    /// Whether the operation completes before the crash.
     after: bool,
     mode: CrashMode,
 }
 
-/// A disk and whoever waits for its operations.
+/// A disk with its pending crash points.
 #[derive(Debug, Clone)]
 pub struct Drive {
     disk: Disk,
     crash_points: Vec<DiskCrashPoint>,
     halted: bool,
-    /// Whether its process may die in the middle of the step that it is at.
+    /// This is set while a handler runs that a trigger may crash partway through.
     keeps_undo_log: bool,
-    /// The disk before each operation of that step that the world does not know of yet, oldest first.
+    /// The disk before each operation whose effect hasn't been applied yet, oldest first.
     undo_log: VecDeque<Disk>,
 }
 
 impl Drive {
-    /// A drive for a disk.
     #[must_use]
     pub const fn new(disk: Disk) -> Self {
         Self {
@@ -46,18 +44,17 @@ impl Drive {
         }
     }
 
-    /// The disk itself, for those who only look.
+    /// Gives read access without cost or trace events.
     #[must_use]
     pub const fn disk(&self) -> &Disk {
         &self.disk
     }
 
-    /// The disk itself, for the world's faults.
     pub(crate) const fn disk_mut(&mut self) -> &mut Disk {
         &mut self.disk
     }
 
-    /// Plans the process's death at its `nth` operation of a kind from now on, just after (or before) it.
+    /// Schedules a crash just before or after the `nth` matching operation from now.
     pub(crate) fn add_crash_point(
         &mut self,
         op: Option<DiskOp>,
@@ -69,30 +66,27 @@ impl Drive {
         self.crash_points.push(DiskCrashPoint { op, file, remaining: nth.max(1), after, mode });
     }
 
-    /// Forgets every planned death.
     pub(crate) fn clear_crash_points(&mut self) {
         self.crash_points.clear();
     }
 
-    /// A step begins. Its operations act at once and what else it wants does not: where its process may die
-    /// in between, what stands behind that place in the step must be taken back.
+    /// Disk operations take place immediately, but other effects are applied after the handler returns. If
+    /// one of those can cause a crash, the disk operations that follow it must be undoable.
     pub(crate) fn begin_handler(&mut self, may_crash: bool) {
         self.keeps_undo_log = may_crash;
         self.undo_log.clear();
     }
 
-    /// The step has said all that it wants.
     pub(crate) const fn end_handler(&mut self) {
         self.keeps_undo_log = false;
     }
 
-    /// The world has come to the next operation of a step.
+    /// Drops the oldest undo entry, because the effect of its operation has been applied.
     pub(crate) fn commit_operation(&mut self) {
         self.undo_log.pop_front();
     }
 
-    /// The process is dead: the disk comes out of it as its rules and `choose` say.
-    /// Operations that the world has not come to were never done.
+    /// Undoes the uncommitted operations, then applies the disk's crash policy.
     pub(crate) fn crash(&mut self, choose: &mut dyn FnMut(u64) -> u64) {
         self.halted = false;
         if let Some(earlier) = self.undo_log.pop_front() {
@@ -102,20 +96,14 @@ impl Drive {
         self.disk.crash(choose);
     }
 
-    /// Reads a whole file.
-    ///
-    /// # Errors
-    /// When it is not there or cannot be read.
+    /// Reads a whole file. Fails if it is missing or unreadable.
     pub fn read(&mut self, name: &str, effects: &mut Vec<Effect>) -> Result<Vec<u8>, DiskError> {
         self.operate(DiskOp::Read, name, effects, |disk| {
             disk.read(name).map(|content| (content.to_vec(), content.len() as u64))
         })
     }
 
-    /// Reads up to `length` bytes from a place in a file; fewer at its end.
-    ///
-    /// # Errors
-    /// When it is not there or cannot be read.
+    /// Reads up to `length` bytes from `offset`. Fails if the file is missing or unreadable.
     pub fn read_at(
         &mut self,
         name: &str,
@@ -128,28 +116,19 @@ impl Drive {
         })
     }
 
-    /// Adds to the end of a file, which is made if need be.
-    ///
-    /// # Errors
-    /// When it does not fit.
+    /// Creates the file if needed. Fails if the disk is full.
     pub fn append(&mut self, name: &str, data: &[u8], effects: &mut Vec<Effect>) -> Result<(), DiskError> {
         let bytes = data.len() as u64;
         self.operate(DiskOp::Append, name, effects, |disk| disk.append(name, data).map(|()| ((), bytes)))
     }
 
-    /// Replaces a file's content; the file is made if need be.
-    ///
-    /// # Errors
-    /// When it does not fit.
+    /// Replaces a file's content, and creates the file if needed. Fails if the disk is full.
     pub fn write(&mut self, name: &str, data: &[u8], effects: &mut Vec<Effect>) -> Result<(), DiskError> {
         let bytes = data.len() as u64;
         self.operate(DiskOp::Write, name, effects, |disk| disk.write(name, data).map(|()| ((), bytes)))
     }
 
-    /// Writes at a place in a file, which is made and filled with zeros up to there if need be.
-    ///
-    /// # Errors
-    /// When it does not fit.
+    /// Creates the file and pads it with zeros up to `offset` if needed. Fails if the disk is full.
     pub fn write_at(
         &mut self,
         name: &str,
@@ -163,10 +142,7 @@ impl Drive {
         })
     }
 
-    /// Cuts a file off.
-    ///
-    /// # Errors
-    /// When it is not there.
+    /// Fails if the file is missing.
     pub fn truncate(
         &mut self,
         name: &str,
@@ -179,23 +155,17 @@ impl Drive {
         })
     }
 
-    /// Gives a file another name, in the place of the file that had it.
-    ///
-    /// # Errors
-    /// When it is not there.
+    /// Replaces any file named `to`. Fails if `from` is missing.
     pub fn rename(&mut self, from: &str, to: &str, effects: &mut Vec<Effect>) -> Result<(), DiskError> {
         self.operate(DiskOp::Rename, from, effects, |disk| disk.rename(from, to).map(|()| ((), 0)))
     }
 
-    /// Deletes a file.
-    ///
-    /// # Errors
-    /// When it is not there.
+    /// Fails if the file is missing.
     pub fn delete(&mut self, name: &str, effects: &mut Vec<Effect>) -> Result<(), DiskError> {
         self.operate(DiskOp::Delete, name, effects, |disk| disk.delete(name).map(|()| ((), 0)))
     }
 
-    /// Asks that what a file holds now survive a crash; answered by [`crate::Input::Synced`].
+    /// Starts to make the file's current content durable. The result arrives as [`crate::Input::Synced`].
     pub fn sync(&mut self, name: &str, token: u64, effects: &mut Vec<Effect>) {
         let before = self.due_crash(DiskOp::Sync, name, false);
         if self.halt_if(before, effects) {
@@ -226,7 +196,7 @@ impl Drive {
         Ok(result)
     }
 
-    /// The planned death that is due at this operation.
+    /// Counts the operation for each matching crash point, and returns the first crash that is due.
     fn due_crash(&mut self, op: DiskOp, name: &str, after: bool) -> Option<CrashMode> {
         let matches = |point: &&mut DiskCrashPoint| {
             point.after == after
@@ -242,7 +212,7 @@ impl Drive {
         due
     }
 
-    /// From a planned death on, the disk changes no more; tells whether it does not.
+    /// Freezes the disk if a crash is due. Returns whether the disk is frozen.
     fn halt_if(&mut self, due: Option<CrashMode>, effects: &mut Vec<Effect>) -> bool {
         if let Some(mode) = due.filter(|_| !self.halted) {
             self.halted = true;
@@ -252,7 +222,7 @@ impl Drive {
         self.halted
     }
 
-    /// How long the operations since the last call took.
+    /// Returns the total duration of the operations since the last call.
     pub(crate) fn take_cost(&mut self) -> Time {
         self.disk.take_cost()
     }

@@ -1,4 +1,4 @@
-//! Carrying out what a process wants.
+//! Applies the effects that a handler returned: messages, timers, disk operations and log lines.
 
 use crate::process::Effect;
 use crate::scheduled::{PendingSync, ScheduledEvent};
@@ -8,7 +8,7 @@ use std::sync::Arc;
 use trace::{Diagnostic, DiskOp, EventId, EventKind, Origin, Payload, ProcessId, Severity, Time};
 
 impl World {
-    /// Carries out what one step wants, in order, until its process dies of it.
+    /// Applies the effects of one handler call in order.
     pub(crate) fn apply_effects(&mut self, process: ProcessId, event: EventId, effects: &mut Vec<Effect>) {
         let limit = self.limits.effects_per_handler_max;
         if effects.len() > limit {
@@ -22,7 +22,7 @@ impl World {
         }
         for effect in effects.drain(..) {
             self.apply_effect(process, event, effect);
-            // The dead do nothing more.
+            // Discard the effects that follow a crash.
             if self.aborted || !self.processes[process.index()].is_alive() {
                 break;
             }
@@ -66,7 +66,7 @@ impl World {
         }
     }
 
-    // ---- time ----------------------------------------------------------------------------------
+    // ---- timers --------------------------------------------------------------------------------
 
     fn set_timer(&mut self, process: ProcessId, token: u64, at: Time, set_by: EventId) {
         self.cancel_timer(process, token);
@@ -80,7 +80,7 @@ impl World {
         if let Some(handle) = entry.timers.remove(&token) {
             self.queue.cancel(handle);
         } else if !entry.inbox.is_empty() {
-            // It came while its process was held up, and has not been handled yet.
+            // The timer may have fired while the process was paused or blocked, and still wait in the inbox.
             let is_cancelled = |scheduled: &ScheduledEvent| matches!(scheduled, ScheduledEvent::Timer { token: other, .. } if *other == token);
             entry.inbox.retain(|scheduled| !is_cancelled(scheduled));
         }
@@ -124,7 +124,7 @@ impl World {
             return;
         }
         for (sender, payload) in self.byzantine_messages(from, to, payload) {
-            // One of its lies may be the moment of its death.
+            // Each of these messages can fire a trigger that crashes the sender.
             if self.processes[process.index()].is_alive() {
                 self.transmit(sender, to, payload, from != process);
             }
@@ -143,7 +143,7 @@ impl World {
 
     // ---- the disk ------------------------------------------------------------------------------
 
-    /// Plans the end of a sync: a disk does one after the other.
+    /// Schedules the completion of a sync. A disk performs one sync at a time.
     fn start_sync(&mut self, process: ProcessId, token: u64, file: String, requested_by: EventId) {
         self.record_disk_operation(process, DiskOp::Sync, file.clone(), 0);
         if !self.processes[process.index()].is_alive() {
@@ -170,7 +170,7 @@ impl World {
         }
     }
 
-    // ---- words ---------------------------------------------------------------------------------
+    // ---- logs and diagnostics ------------------------------------------------------------------
 
     fn log_line(&mut self, process: ProcessId, event: EventId, mut text: String) {
         let limits = self.limits;
@@ -205,7 +205,6 @@ impl World {
     }
 }
 
-/// A diagnostic of the engine about a program.
 const fn program_diagnostic(severity: Severity, message: String, advice: Option<String>) -> Diagnostic {
     Diagnostic {
         severity,

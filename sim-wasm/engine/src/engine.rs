@@ -1,18 +1,18 @@
-//! How a run moves: the next planned event is taken, handled by whom it concerns, and its effects
-//! are carried out, until the director is done, nothing is left to happen, or a limit is reached.
+//! The event loop. It dispatches scheduled events in order until the director finishes, the queue is empty,
+//! or a limit is reached.
 
 use crate::director_input::DirectorInput;
 use crate::world::World;
 
-/// Who sets the scene: makes the cluster, acts as its clients, brings trouble, judges.
+/// Drives a scenario: creates the cluster, acts as its clients, injects faults and evaluates checks.
 pub trait Director: Send {
-    /// Reacts to what it waits for. Returns whether it wants to go on.
+    /// Handles one input and returns whether the run should continue.
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool;
 
-    /// The run ended before it wanted to: its last chance to tell what it knows of the reason.
+    /// Lets the director add diagnostics when the run stops before the director has finished.
     fn on_early_stop(&mut self, _reason: &StopReason, _world: &mut World) {}
 
-    /// A second one that goes on as this one would; `None` when it cannot be copied.
+    /// Returns an independent copy in the same state, or `None` if the director can't be copied.
     fn fork(&self) -> Option<Self>
     where
         Self: Sized,
@@ -21,49 +21,43 @@ pub trait Director: Send {
     }
 }
 
-/// Why a run ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum StopReason {
-    /// The director was done.
+    /// The director finished.
     Done,
-    /// Nothing was left to happen, yet the director still waited.
+    /// The simulation ran out of events while the director was still waiting.
     Idle,
-    /// It went on to the event it was asked to go to.
+    /// The run reached the event count given to [`Engine::run_to`], and can continue.
     Paused,
-    /// A limit of the run was reached; the sentence says which.
+    /// A limit was reached. The text describes it for the learner.
     Limit(String),
-    /// A process could not be stopped in an orderly way; a diagnostic says why.
+    /// A process could not be stopped cleanly. A diagnostic gives the cause.
     Aborted,
 }
 
-/// A world and who directs it.
+/// A simulation run: a world and its director.
 pub struct Engine<D> {
-    /// What there is.
     pub world: World,
-    /// Who directs.
     pub director: D,
     started: bool,
 }
 
 impl<D: Director> Engine<D> {
-    /// A run that has not begun.
     pub const fn new(world: World, director: D) -> Self {
         Self { world, director, started: false }
     }
 
-    /// A second run in the same state, whatever happens to either; `None` when a program or the director
-    /// cannot be copied.
+    /// Returns an independent copy of the run, or `None` if a program or the director can't be copied.
     pub fn fork(&self) -> Option<Self> {
         Some(Self { world: self.world.fork()?, director: self.director.fork()?, started: self.started })
     }
 
-    /// Runs to the end.
     pub fn run(&mut self) -> StopReason {
         self.run_to(u64::MAX)
     }
 
-    /// Runs until `events` events are noted, or to the end. May stop a little later: an event is
-    /// handled whole.
+    /// Runs until the trace has `events` events or the run ends. It can overshoot, because one step may
+    /// record several events.
     pub fn run_to(&mut self, events: u64) -> StopReason {
         if !self.started {
             self.started = true;
@@ -84,7 +78,7 @@ impl<D: Director> Engine<D> {
         }
     }
 
-    /// Handles one planned event; tells when it was the last.
+    /// Dispatches one scheduled event. Returns `Some` if the run stops.
     fn step(&mut self) -> Option<StopReason> {
         if let Some(limit) = self.world.limit_reached() {
             return Some(StopReason::Limit(limit));
@@ -95,7 +89,7 @@ impl<D: Director> Engine<D> {
             Some(input) => self.director.handle(input.borrow(), &mut self.world),
             None => true,
         };
-        // Moments that were waited for come before time goes on.
+        // The director handles fired triggers before time advances.
         while let Some(token) = self.world.due_wakeups.pop_front() {
             continues = continues && self.director.handle(DirectorInput::Time { token }, &mut self.world);
         }

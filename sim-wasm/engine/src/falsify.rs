@@ -1,10 +1,9 @@
-//! A body with one value in it changed: what a wire does that no checksum guards, and what a liar says.
+//! Changes one value in a message body. This models undetected corruption and Byzantine equivocation.
 
 use trace::Value;
 
-/// The same body with one leaf changed; never its `type`, its `msg_id` or what it answers, without which
-/// it would not be taken for what it is. `None` when it has no other leaf. `choose(options)` gives one
-/// of `0..options`.
+/// Returns a copy of `body` with one leaf changed, or `None` if it has only envelope fields.
+/// `choose(options)` must return a number in `0..options`.
 pub fn falsify(body: &Value, choose: &mut dyn FnMut(u64) -> u64) -> Option<Value> {
     let mut copy = body.clone();
     let mut leaves = Vec::new();
@@ -17,7 +16,7 @@ pub fn falsify(body: &Value, choose: &mut dyn FnMut(u64) -> u64) -> Option<Value
     Some(copy)
 }
 
-/// Keys whose values are left alone.
+/// These fields never change, because the receiver needs them to route the message.
 const ENVELOPE_KEYS: [&str; 6] = ["type", "msg_id", "in_reply_to", "src", "dest", "id"];
 
 fn collect_leaves<'a>(value: &'a mut Value, leaves: &mut Vec<&'a mut Value>) {
@@ -42,7 +41,7 @@ fn mutate_leaf(leaf: &mut Value, choose: &mut dyn FnMut(u64) -> u64) {
     };
 }
 
-/// Another letter in one place; a letter where there was none.
+/// Replaces one character, or adds one to an empty string.
 fn mutate_text(text: &str, choose: &mut dyn FnMut(u64) -> u64) -> String {
     let mut letters: Vec<char> = text.chars().collect();
     if letters.is_empty() {
@@ -70,7 +69,7 @@ mod tests {
                 state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(99);
                 (state >> 33) % options
             });
-            let other = other.expect("there is something to change");
+            let other = other.expect("the body has fields outside the envelope");
             assert_ne!(other, body);
             assert_eq!((other.get("type"), other.get("msg_id")), (body.get("type"), body.get("msg_id")));
             seen.insert(other.to_json());

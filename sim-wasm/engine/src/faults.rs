@@ -1,4 +1,4 @@
-//! What a director may do to the network and to the cluster's lives: cut, lose, kill, pause, heal.
+//! Fault injection for the network and for processes: loss, partitions, crashes, pauses and healing.
 
 use crate::byzantine::{ByzantineRules, ByzantineState};
 use crate::chooser::{Draw, DrawKind};
@@ -13,32 +13,31 @@ use trace::{EventKind, FaultId, FaultKind, ProcessId, Time};
 impl World {
     // ---- the network ---------------------------------------------------------------------------
 
-    /// How long copies travel between members of the cluster from now on.
+    /// Sets the default latency between nodes and services.
     pub const fn set_latency(&mut self, latency: Latency) {
         self.network.latency = latency;
     }
 
-    /// How long copies travel to and from clients from now on.
+    /// Sets the default latency to and from clients.
     pub const fn set_client_latency(&mut self, latency: Latency) {
         self.network.client_latency = latency;
     }
 
-    /// Gives one directed link rules of its own from now on, or changes them.
+    /// Changes the rules of one directed link.
     pub fn set_link(&mut self, from: ProcessId, to: ProcessId, change: impl FnOnce(&mut LinkRules)) {
         self.network.set_link(from, to, change);
     }
 
-    /// How long copies travel over one directed link from now on.
     pub fn set_link_latency(&mut self, from: ProcessId, to: ProcessId, latency: Latency) {
         self.set_link(from, to, |rules| rules.latency = Some(latency));
     }
 
-    /// Bounds what a process sends to everybody together; `None` sets it free.
+    /// Limits the total outgoing bandwidth of a process. `None` removes the limit.
     pub fn set_uplink(&mut self, process: ProcessId, bandwidth: Option<Bandwidth>) {
         self.network.set_uplink(process, bandwidth);
     }
 
-    /// Loses copies by chance from now on; `None` ends it.
+    /// Drops messages at random. `None` ends the fault.
     pub fn set_loss(&mut self, fault: Option<(Probability, LinkScope)>) {
         let old = self.network.loss.take();
         self.network.loss = self.replace_rule(old, fault, Time::ZERO, |numerator, denominator| {
@@ -46,29 +45,29 @@ impl World {
         });
     }
 
-    /// Sends messages twice by chance from now on; `None` ends it.
+    /// Duplicates messages at random. `None` ends the fault.
     pub fn set_duplication(&mut self, fault: Option<(Probability, LinkScope)>) {
         let old = self.network.duplication.take();
         let kind = |numerator, denominator| FaultKind::Duplication { numerator, denominator };
         self.network.duplication = self.replace_rule(old, fault, Time::ZERO, kind);
     }
 
-    /// Damages copies by chance from now on, so that whoever reads whole messages never sees them;
-    /// `None` ends it.
+    /// Corrupts messages at random. Only processes that read raw text receive those messages. `None` ends the
+    /// fault.
     pub fn set_corruption(&mut self, fault: Option<(Probability, LinkScope)>) {
         let old = self.network.corruption.take();
         let kind = |numerator, denominator| FaultKind::Corruption { numerator, denominator };
         self.network.corruption = self.replace_rule(old, fault, Time::ZERO, kind);
     }
 
-    /// Changes a value in copies by chance from now on, and nothing tells the receiver; `None` ends it.
+    /// Changes a value in random messages, undetectably for the receiver. `None` ends the fault.
     pub fn set_falsification(&mut self, fault: Option<(Probability, LinkScope)>) {
         let old = self.network.falsification.take();
         let kind = |numerator, denominator| FaultKind::Falsification { numerator, denominator };
         self.network.falsification = self.replace_rule(old, fault, Time::ZERO, kind);
     }
 
-    /// Holds copies back by chance from now on, each up to `by`; `None` ends it.
+    /// Delays random messages by up to `delay_max`. `None` ends the fault.
     pub fn set_reordering(&mut self, fault: Option<(Probability, LinkScope)>, delay_max: Time) {
         let old = self.network.reordering.take();
         let kind = |numerator, denominator| FaultKind::Reordering { numerator, denominator, delay_max };
@@ -99,9 +98,9 @@ impl World {
         fault
     }
 
-    /// Cuts directed links for a while, again and again, until [`World::heal_fault`]: `on`, then not for `off`.
+    /// Alternately cuts directed links for `on` and restores them for `off`, until [`World::heal_fault`].
     pub fn cut_flapping(&mut self, links: Links, on: Time, off: Time) -> FaultId {
-        // Else it would turn over for ever at one instant.
+        // With periods of zero, the cut would toggle forever without time advancing.
         let (on, off) = (on.max(Time(1)), off.max(Time(1)));
         let fault = self.cut(links);
         if let Some(cut) = self.network.cuts.get_mut(&fault) {
@@ -111,8 +110,7 @@ impl World {
         fault
     }
 
-    /// The links that a partition of a shape cuts now, among the members of the cluster; who is on which
-    /// side is chosen.
+    /// Assigns the current nodes to random sides of a partition, and returns the links to cut.
     pub fn partition_links(&mut self, shape: PartitionShape) -> Links {
         self.partition_count += 1;
         let (subject, mut sequence) = (self.partition_count, 0);
@@ -124,7 +122,6 @@ impl World {
         })
     }
 
-    /// A flapping cut turns over.
     pub(crate) fn toggle_cut(&mut self, fault: FaultId) {
         let Some(cut) = self.network.cuts.get(&fault) else { return };
         let (Some((on, off)), active) = (cut.flap_periods, !cut.active) else { return };
@@ -132,7 +129,7 @@ impl World {
         self.queue.push(self.now + if active { on } else { off }, ScheduledEvent::Flap { fault });
     }
 
-    /// Mends what a cut has cut, or ends that somebody reads along or stands in the middle.
+    /// Ends a cut, a tap or an interception.
     pub fn heal_fault(&mut self, fault: FaultId) {
         self.network.set_cut_active(fault, false);
         let mut removed = self.network.cuts.remove(&fault).is_some();
@@ -146,7 +143,7 @@ impl World {
         }
     }
 
-    /// Lets somebody read along what goes over a directed link, until [`World::heal_fault`].
+    /// Gives `by` a copy of every message on a directed link, until [`World::heal_fault`].
     pub fn tap(&mut self, from: ProcessId, to: ProcessId, by: ProcessId) -> FaultId {
         let fault = self.start_fault(FaultKind::Tap { from, to, by });
         if let Some(old) = self.network.taps.insert((from, to), Eavesdropper { fault, by }) {
@@ -155,8 +152,7 @@ impl World {
         fault
     }
 
-    /// Puts somebody in the middle of a directed link, until [`World::heal_fault`]: what goes over it comes to that one
-    /// instead.
+    /// Redirects every message on a directed link to `by` (a man in the middle), until [`World::heal_fault`].
     pub fn intercept_link(&mut self, from: ProcessId, to: ProcessId, by: ProcessId) -> FaultId {
         let fault = self.start_fault(FaultKind::Interception { from, to, by });
         if let Some(old) = self.network.interceptors.insert((from, to), Eavesdropper { fault, by }) {
@@ -165,7 +161,7 @@ impl World {
         fault
     }
 
-    /// Whether receivers know who sent what. They do at first.
+    /// Turns sender authentication on or off. It is on by default.
     pub fn set_authenticated(&mut self, authenticated: bool) {
         match (authenticated, self.network.unauthenticated) {
             (true, Some(fault)) => {
@@ -179,7 +175,7 @@ impl World {
         }
     }
 
-    /// Ends every fault of the network: chances, what links lose, cuts, and whoever reads along.
+    /// Ends all random network faults, per-link loss, cuts, taps and interceptions.
     pub fn heal_network(&mut self) {
         self.set_loss(None);
         self.set_duplication(None);
@@ -196,14 +192,13 @@ impl World {
             .for_each(|eavesdropper| self.end_fault(eavesdropper.fault));
     }
 
-    // ---- lives ---------------------------------------------------------------------------------
+    // ---- processes -----------------------------------------------------------------------------
 
-    /// Kills a process: its memory and timers are gone; its disk comes out of it as its rules say.
+    /// Crashes a process. It loses its memory and timers, and its disk's crash policy applies.
     pub fn kill(&mut self, process: ProcessId) {
         self.kill_with(process, CrashMode::default());
     }
 
-    /// Kills a process in a certain way.
     pub fn kill_with(&mut self, process: ProcessId, mode: CrashMode) {
         let state = self.processes[process.index()].state;
         if matches!(state, ProcessState::Dead | ProcessState::Removed) {
@@ -219,7 +214,7 @@ impl World {
         }
     }
 
-    /// A process ends by itself.
+    /// Ends a process at its own request, which doesn't count as a fault.
     pub(crate) fn exit(&mut self, process: ProcessId) {
         self.recorder.record(self.now, || EventKind::Exit { process });
         self.end_incarnation(process, false);
@@ -250,7 +245,7 @@ impl World {
         if let Some(program) = &mut entry.program {
             program.on_crash();
         }
-        // Copies that waited for it find it dead.
+        // Messages in the inbox arrive again, so that the trace records them as dropped.
         for scheduled in std::mem::take(&mut self.processes[process.index()].inbox) {
             if matches!(scheduled, ScheduledEvent::Arrive(_)) {
                 self.queue.push(self.now, scheduled);
@@ -262,7 +257,7 @@ impl World {
         self.record_view(process, event);
     }
 
-    /// Starts a process that is dead again, as soon as time goes on.
+    /// Schedules a new incarnation of a process that has crashed or exited.
     pub fn restart(&mut self, process: ProcessId) {
         let entry = &mut self.processes[process.index()];
         if entry.state != ProcessState::Dead {
@@ -277,7 +272,7 @@ impl World {
         self.queue.push(self.now, ScheduledEvent::Start { process, incarnation });
     }
 
-    /// Makes a process stand still; one that has not begun, as soon as it has.
+    /// Pauses a process. One that is still starting pauses right after its start handler.
     pub fn pause(&mut self, process: ProcessId) {
         let entry = &mut self.processes[process.index()];
         entry.pauses_at_start |= entry.state == ProcessState::Starting;
@@ -291,7 +286,7 @@ impl World {
         entry.fault = Some(fault);
     }
 
-    /// Lets a paused process go on: what waited comes at once, in order.
+    /// Resumes a paused process, which then handles its inbox in order.
     pub fn resume(&mut self, process: ProcessId) {
         let entry = &mut self.processes[process.index()];
         entry.pauses_at_start = false;
@@ -306,7 +301,7 @@ impl World {
         self.schedule_inbox_poll(process);
     }
 
-    /// Lets a process lie from now on; `None` makes it honest again.
+    /// Makes a process Byzantine. `None` makes it honest again.
     pub fn set_byzantine(&mut self, process: ProcessId, rules: Option<ByzantineRules>) {
         if let Some(byzantine) = self.processes[process.index()].byzantine.take() {
             self.end_fault(byzantine.fault);
@@ -317,14 +312,14 @@ impl World {
         }
     }
 
-    /// Ends every fault: the network is whole, everybody runs at full speed, every disk works, no death
-    /// is planned. Liars stay liars, and a clock stays where it was set.
+    /// Ends network and hardware faults, cancels pending crashes, and resumes or restarts all processes.
+    /// Byzantine processes stay Byzantine, and clocks keep their offsets.
     pub fn heal(&mut self) {
         self.heal_network();
         self.set_authenticated(true);
         self.cancel_pending_crashes();
         for index in 0..self.processes.len() {
-            let process = ProcessId(u32::try_from(index).expect("processes are few"));
+            let process = ProcessId(u32::try_from(index).expect("the number of processes is limited"));
             self.heal_hardware(process);
             self.resume(process);
             self.restart(process);

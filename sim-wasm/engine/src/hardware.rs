@@ -1,4 +1,4 @@
-//! What a director may do to a process's machine: its clock, its cores, its disk.
+//! Configuration and fault injection for the hardware of a process: its clock, CPU cores and disk.
 
 use crate::clock::Clock;
 use crate::cores::Cores;
@@ -10,27 +10,26 @@ use trace::{DiskFault, DiskOp, FaultKind, ProcessId, Time};
 impl World {
     // ---- the clock -----------------------------------------------------------------------------
 
-    /// Moves a process's wall clock at once, by so many microseconds.
+    /// Shifts the wall clock of a process by `by` microseconds.
     pub fn jump_clock(&mut self, process: ProcessId, offset_us: i64) {
         self.processes[process.index()].clock.jump(offset_us);
         self.record_instant_fault(FaultKind::ClockJump { process, offset_us });
     }
 
-    /// Sets how far a process's wall clock is off at the beginning, without a word: not a fault that
-    /// happens, but one that was there.
+    /// Gives the wall clock an initial offset in microseconds. The trace doesn't record this as a fault.
     pub fn skew_clock(&mut self, process: ProcessId, by: i64) {
         self.processes[process.index()].clock.jump(by);
     }
 
-    /// Moves a process's wall clock evenly over a while.
+    /// Shifts the wall clock by `by` microseconds, linearly over the duration `over`.
     pub fn smear_clock(&mut self, process: ProcessId, offset_us: i64, duration: Time) {
         let now = self.now;
         self.processes[process.index()].clock.smear(now, offset_us, duration);
         self.record_instant_fault(FaultKind::ClockSmear { process, offset_us, duration });
     }
 
-    /// Lets a process's clocks and timers run fast (or slow) by parts in a million; 0 ends it. Timers that
-    /// are set already keep their time. No clock stands still or runs back: -999,999 is the slowest.
+    /// Sets the drift in parts per million, at least -999,999 so that clocks always advance. 0 ends the
+    /// fault. Pending timers keep their deadlines.
     pub fn set_drift(&mut self, process: ProcessId, ppm: i32) {
         let (now, ppm) = (self.now, ppm.max(Clock::PPM_MIN));
         self.end_hardware_fault(process, "drift");
@@ -40,20 +39,19 @@ impl World {
         }
     }
 
-    /// Tells a process how far from true time its wall clock is at the most. Whether that holds is for
-    /// whoever sets the clock.
+    /// Sets the bound on the wall clock's error that the process sees. The engine doesn't enforce it.
     pub fn set_uncertainty(&mut self, process: ProcessId, uncertainty: Time) {
         self.processes[process.index()].clock.uncertainty = uncertainty;
     }
 
     // ---- the cores -----------------------------------------------------------------------------
 
-    /// How many cores a process has. What they were doing is forgotten.
+    /// Replaces the cores of a process with idle ones.
     pub fn set_cores(&mut self, process: ProcessId, cores: usize) {
         self.processes[process.index()].cores = Cores::new(cores);
     }
 
-    /// Lets a process compute at this many percent of its speed; 100 ends it.
+    /// Sets the CPU speed as a percentage of full speed. 100 ends the fault.
     pub fn set_speed(&mut self, process: ProcessId, percent: u32) {
         self.end_hardware_fault(process, "speed");
         self.processes[process.index()].cores.set_percent(percent);
@@ -64,28 +62,26 @@ impl World {
 
     // ---- the disk ------------------------------------------------------------------------------
 
-    /// What the disks of processes that join from now on are like.
+    /// Sets the disk rules for processes that join later.
     pub const fn set_disk_rules(&mut self, rules: DiskRules) {
         self.disk_rules = rules;
     }
 
-    /// What disks are like that join from now on.
+    /// Returns the disk rules for processes that join later.
     #[must_use]
     pub const fn disk_rules(&self) -> DiskRules {
         self.disk_rules
     }
 
-    /// Changes what the disk of a process is like.
     pub fn change_disk(&mut self, process: ProcessId, change: impl FnOnce(&mut DiskRules)) {
         change(self.processes[process.index()].drive.disk_mut().rules_mut());
     }
 
-    /// What becomes of a process's unsynced writes when it crashes.
     pub fn set_crash_policy(&mut self, process: ProcessId, policy: CrashPolicy) {
         self.change_disk(process, |rules| rules.crash = policy);
     }
 
-    /// Leaves no room on a process's disk, or as much as there is by its rules.
+    /// Sets the capacity of a disk to zero, or restores it.
     pub fn set_disk_full(&mut self, process: ProcessId, full: bool) {
         self.end_hardware_fault(process, "full");
         let entry = &mut self.processes[process.index()];
@@ -99,7 +95,7 @@ impl World {
         }
     }
 
-    /// Makes a file unreadable, or readable again. Tells whether there is such a file.
+    /// Makes a file unreadable, or readable again. Returns whether the file exists.
     pub fn set_unreadable(&mut self, process: ProcessId, file: &str, unreadable: bool) -> bool {
         let name = format!("unreadable {file}");
         self.end_hardware_fault(process, &name);
@@ -112,7 +108,7 @@ impl World {
         exists
     }
 
-    /// Turns one bit of a file over. Tells whether there was such a place.
+    /// Simulates bit rot. Returns whether the file has a byte at `offset`.
     pub fn flip_bit(&mut self, process: ProcessId, file: &str, offset: usize, bit: u8) -> bool {
         let exists = self.processes[process.index()].drive.disk_mut().flip_bit(file, offset, bit).is_ok();
         if exists {
@@ -122,27 +118,26 @@ impl World {
         exists
     }
 
-    /// Lets the next sync of a file fail: what it covered is lost.
+    /// Makes the next sync of a file fail, which loses the writes that it covers.
     pub fn fail_next_sync(&mut self, process: ProcessId, file: &str) {
         self.processes[process.index()].drive.disk_mut().fail_next_sync(file);
         let detail = DiskFault::SyncFails { file: file.to_owned() };
         self.record_instant_fault(FaultKind::Disk { process, detail });
     }
 
-    /// Lets the next write land so many sectors further on (or back) in its file.
+    /// Shifts the next write by `sectors` within its file.
     pub fn misdirect_next_write(&mut self, process: ProcessId, sectors: i64) {
         self.processes[process.index()].drive.disk_mut().misdirect_next_write(sectors);
         self.record_instant_fault(FaultKind::Disk { process, detail: DiskFault::Misdirected });
     }
 
-    /// Empties a process's disk.
     pub fn erase_disk(&mut self, process: ProcessId) {
         self.processes[process.index()].drive.disk_mut().erase();
         self.record_instant_fault(FaultKind::Disk { process, detail: DiskFault::Erased });
     }
 
-    /// Plans a process's death at its `nth` operation of a kind from now on (any when `None`), on one file
-    /// (any when `None`), just after it (or before), in the middle of its step.
+    /// Crashes a process within its handler, just before or after its `nth` matching disk operation from now.
+    /// `None` matches any operation or file.
     pub fn kill_at_disk(
         &mut self,
         process: ProcessId,
@@ -154,7 +149,7 @@ impl World {
         self.processes[process.index()].drive.add_crash_point(op, file, nth, after, mode);
     }
 
-    // ---- beginning and ending ------------------------------------------------------------------
+    // ---- active faults -------------------------------------------------------------------------
 
     fn start_hardware_fault(&mut self, process: ProcessId, name: &str, kind: FaultKind) {
         let fault = self.start_fault(kind);
@@ -167,7 +162,6 @@ impl World {
         }
     }
 
-    /// Ends whatever is wrong with a process's machine.
     pub(crate) fn heal_hardware(&mut self, process: ProcessId) {
         let names: Vec<String> = self.processes[process.index()].hardware_faults.keys().cloned().collect();
         for name in names {
@@ -184,7 +178,6 @@ impl World {
         }
     }
 
-    /// A fault that happens at once and is over.
     fn record_instant_fault(&mut self, kind: FaultKind) {
         let fault = self.start_fault(kind);
         self.end_fault(fault);

@@ -1,22 +1,19 @@
-//! How long a copy travels. Integers only: an exponential drawn with the platform's logarithm would
-//! differ between machines in the last digit, and so would the order of a run.
+//! Latency distributions, computed with integers only. The platform's logarithm can differ between machines
+//! in the last digit, which would change the order of events.
 
 use crate::chooser::{Chooser, Draw};
 use trace::Time;
 
-/// A distribution of travelling times.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Latency {
-    /// Always the same.
     Constant(Time),
-    /// Evenly from the first to the second, both included.
+    /// Both bounds are inclusive.
     Uniform(Time, Time),
-    /// Exponential with this mean: mostly short, now and then very long, so that messages overtake.
+    /// The value is the mean. The long tail lets messages overtake each other.
     Exponential(Time),
 }
 
 impl Latency {
-    /// Draws one travelling time.
     pub fn sample(self, chooser: &mut dyn Chooser, draw: Draw) -> Time {
         match self {
             Self::Constant(time) => time,
@@ -38,15 +35,15 @@ fn exponential(mean: u64, uniform: u32) -> u64 {
     (scaled >> 64) as u64
 }
 
-/// The binary logarithm of `x` (1 to 2^32) in 32 fractional bits, by repeated squaring of the mantissa.
-/// Without a branch: which way it would go is as random as the draw.
+/// Returns the binary logarithm of `x` (1 to 2^32) in 32 fractional bits, by repeatedly squaring the
+/// mantissa. It has no branches, because random inputs would defeat branch prediction.
 fn log2(x: u64) -> u64 {
     let integer_part = u64::from(x.ilog2());
     let mut mantissa = x << (63 - integer_part);
     let mut fraction = 0;
     for _ in 0..32 {
         let (high, low) = square(mantissa);
-        // A mantissa lies in [1, 2), its square in [1, 4); from 2 on the square is halved, and a bit set.
+        // The mantissa is in [1, 2) and its square in [1, 4). A square of 2 or more is halved and sets a bit.
         let halved = high >> 63;
         let shift = 1 - halved;
         mantissa = (high << shift) | ((low >> 63) & shift);
@@ -65,7 +62,8 @@ const fn square(x: u64) -> (u64, u64) {
 #[cfg(target_arch = "wasm32")]
 use square_by_halves as square;
 
-/// The same for wasm, which has no wide multiplication and would call a function for it.
+/// Computes the square from 32-bit halves. WebAssembly has no wide multiplication and would call a function
+/// for it.
 #[cfg(any(test, target_arch = "wasm32"))]
 const fn square_by_halves(x: u64) -> (u64, u64) {
     let (high, low) = (x >> 32, x & 0xffff_ffff);
@@ -101,7 +99,7 @@ mod tests {
 
     #[test]
     fn the_logarithm_matches_the_reference_bit_for_bit() {
-        // As it was first written, one wide word a step.
+        // Recorded traces depend on the exact results of this simpler version.
         let reference = |x: u64| {
             let integer_part = u64::from(x.ilog2());
             let mut mantissa = u128::from(x) << (63 - integer_part);
@@ -135,7 +133,7 @@ mod tests {
             .collect();
         samples.sort_unstable();
         let average = samples.iter().sum::<u64>() / 20_000;
-        // 20 ms with a standard error of 0.14 ms; the median is 20 ln 2 = 13.86 ms.
+        // The mean is 20 ms with a standard error of 0.14 ms. The median is 20 ln 2 = 13.86 ms.
         assert!((19_300..=20_700).contains(&average), "{average}");
         assert!((13_300..=14_400).contains(&samples[10_000]), "{}", samples[10_000]);
     }

@@ -1,13 +1,12 @@
-//! A deterministic discrete-event simulator of a cluster: one queue of events, virtual time in
-//! microseconds, processes that take inputs and return effects, and one [`Chooser`] through which
-//! every choice of a run goes.
+//! A deterministic discrete-event simulator of a cluster. It has one event queue and virtual time in
+//! microseconds. Processes take inputs and return effects, and one [`Chooser`] makes every random choice.
 //!
-//! Read [`World`] for what there is, [`Engine`] for how it moves, [`Process`] for the line between
-//! the simulator and what runs in it.
+//! Start with [`World`] for the state, [`Engine`] for the event loop, and [`Process`] for the interface of
+//! simulated programs.
 //!
-//! Architecture Invariant: no wall clock, no thread, no platform float and no unordered map takes
-//! part in a run; the same programs, director and choices give the same trace bytes everywhere. The
-//! engine knows no language, no task and no check.
+//! Architecture Invariant: a run uses no wall clock, thread, platform float function or unordered map. The
+//! same programs, director and choices give the same trace bytes everywhere. The engine is independent of
+//! programming languages, tasks and checks.
 
 mod byzantine;
 mod chooser;

@@ -1,35 +1,33 @@
-//! The named maxima of a run. They count events, messages and sizes, never wall time, so that a
-//! verdict that rests on one is the same on every machine.
+//! The resource limits of a run. They count events, messages and bytes but never real time, so verdicts are
+//! the same on every machine.
 
 use trace::Time;
 
-/// What a run may use. Each has a sentence for the learner where it is enforced.
+/// The code that enforces a limit also provides its message for the learner.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Limits {
-    /// Events handled in a run.
+    /// Trace events per run.
     pub events_max: u64,
-    /// Simulated time of a run.
+    /// Simulated time per run.
     pub time_max: Time,
-    /// Events planned at once: messages in flight and timers.
+    /// Events in the queue at one time, such as messages in flight and timers.
     pub pending_max: usize,
-    /// Effects of one step.
     pub effects_per_handler_max: usize,
-    /// Values a message is made of, nested ones counted.
+    /// Values per message, including nested ones.
     pub message_values_max: usize,
-    /// Bytes of text in a message that is text.
+    /// Bytes per raw text message.
     pub message_bytes_max: usize,
-    /// Bytes of all messages that the processes of a run send, each without its first kilobyte as small ones are limited
-    /// by their number, and of the changes in their views that the run keeps.
+    /// Total bytes of messages and recorded view changes per run. The first kilobyte of each message is free,
+    /// because `events_max` already bounds small messages.
     pub retained_bytes_max: usize,
-    /// Lines said (`log`, `print`) in a run.
+    /// Lines from `log` and `print` per run.
     pub lines_max: u32,
-    /// Bytes of one line said; the rest is cut.
+    /// Longer log lines are truncated.
     pub line_bytes_max: usize,
-    /// Different diagnostics kept of a run.
+    /// Distinct diagnostics per run.
     pub diagnostics_max: usize,
-    /// Processes of a run.
     pub processes_max: usize,
-    /// Bytes on one process's disk.
+    /// Bytes per disk.
     pub disk_bytes_max: usize,
 }
 

@@ -1,13 +1,12 @@
-//! The events of a run, in pieces that copies of the run share: what has happened does not change any
-//! more, so a copy of a long run costs no more than its last piece.
+//! An append-only event log. Forks of a run share its full chunks, so a fork copies the events of the last
+//! chunk only.
 
 use std::sync::Arc;
 use trace::{Event, EventId};
 
-/// Events in a piece: some 80 kB, which allocators hand out again without asking the system.
+/// Events per chunk. A chunk takes about 80 kB, which allocators reuse without a system call.
 const CHUNK_LEN: usize = 1_024;
 
-/// Events, in order.
 #[derive(Debug, Clone, Default)]
 pub struct EventLog {
     full: Vec<Arc<Vec<Event>>>,
@@ -15,7 +14,6 @@ pub struct EventLog {
 }
 
 impl EventLog {
-    /// Adds an event.
     pub(crate) fn push(&mut self, event: Event) {
         if self.last.len() == CHUNK_LEN {
             let full = std::mem::replace(&mut self.last, Vec::with_capacity(CHUNK_LEN));
@@ -24,19 +22,16 @@ impl EventLog {
         self.last.push(event);
     }
 
-    /// How many there are.
     #[must_use]
     pub fn len(&self) -> usize {
         self.full.len() * CHUNK_LEN + self.last.len()
     }
 
-    /// Whether there are none.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// One of them.
     #[must_use]
     pub fn get(&self, event: EventId) -> Option<&Event> {
         let (chunk, index) = (event.index() / CHUNK_LEN, event.index() % CHUNK_LEN);
@@ -47,7 +42,6 @@ impl EventLog {
             .filter(|_| chunk <= self.full.len())
     }
 
-    /// All of them, in order, from the one at `start` on.
     pub fn iter_from(&self, start: usize) -> impl Iterator<Item = &Event> {
         let first_chunk = start / CHUNK_LEN;
         let skipped = first_chunk.min(self.full.len());
@@ -55,12 +49,10 @@ impl EventLog {
         chunks.flatten().skip(start - skipped * CHUNK_LEN)
     }
 
-    /// All of them, in order.
     pub fn iter(&self) -> impl Iterator<Item = &Event> {
         self.iter_from(0)
     }
 
-    /// All of them as one list.
     pub(crate) fn into_events(self) -> Vec<Event> {
         let mut events = Vec::with_capacity(self.len());
         for full in self.full {

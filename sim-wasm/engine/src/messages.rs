@@ -1,4 +1,4 @@
-//! Messages: sending, copying, arriving, reading along, standing in the middle.
+//! Sends and delivers messages, including duplicates, taps and interceptions.
 
 use crate::director_input::OwnedDirectorInput;
 use crate::network::{MessageKey, Transit, link_key};
@@ -10,18 +10,17 @@ use std::sync::Arc;
 use trace::{DropReason, EventId, EventKind, MessageId, Payload, ProcessId, ProcessKind};
 
 impl World {
-    /// Puts a message on the wire.
     pub fn send(&mut self, from: ProcessId, to: ProcessId, payload: Arc<Payload>) -> MessageId {
         self.transmit(from, to, payload, false)
     }
 
-    /// Sends a message on past whoever stands in the middle of its link; `None` when nobody does.
+    /// Sends a message past the interceptor of its link. Returns `None` if the link has no interceptor.
     pub fn forward(&mut self, from: ProcessId, to: ProcessId, payload: Arc<Payload>) -> Option<MessageId> {
         let is_intercepted = self.network.interceptors.contains_key(&(from, to));
         is_intercepted.then(|| self.transmit(from, to, payload, true))
     }
 
-    /// As [`World::send`]; what is forwarded passes whoever stands in the middle of the link.
+    /// Records a send and schedules its arrival. A `forwarded` message bypasses taps and interceptors.
     pub(crate) fn transmit(
         &mut self,
         from: ProcessId,
@@ -65,7 +64,6 @@ impl World {
         message
     }
 
-    /// Sends every copy that the network makes of a message on its way.
     fn schedule_copies(
         &mut self,
         key: MessageKey,
@@ -118,7 +116,7 @@ impl World {
         self.queue.push(at, ScheduledEvent::Arrive(arrival));
     }
 
-    /// A copy is where it should arrive: what keeps it from doing so is found out here.
+    /// Delivers, queues or drops a copy. Cuts and crashes are checked here, not when it is sent.
     pub(crate) fn on_message_arrival(&mut self, arrival: InFlightMessage) -> Option<OwnedDirectorInput> {
         let entry = &self.processes[arrival.to.index()];
         let reason = match arrival.outcome {
@@ -154,7 +152,7 @@ impl World {
         self.recorder.record(self.now, || EventKind::Drop { message, copy, reason })
     }
 
-    /// Hands a copy to its receiver, who can handle it now.
+    /// Delivers a copy. The receiver must be ready to handle it.
     pub(crate) fn deliver(&mut self, arrival: InFlightMessage) -> Option<OwnedDirectorInput> {
         let (from, to) = (arrival.from, arrival.to);
         if !self.triggers.is_empty() {
@@ -186,7 +184,7 @@ impl World {
         None
     }
 
-    // ---- third parties -------------------------------------------------------------------------
+    // ---- eavesdroppers -------------------------------------------------------------------------
 
     fn copy_to_tap(
         &mut self,
@@ -222,7 +220,6 @@ impl World {
         self.on_eavesdropped(EavesdroppedMessage { by, message, from, to, payload, event, intercepted: true })
     }
 
-    /// Gives a message to somebody whom it was not meant for, now or when that one can handle it.
     pub(crate) fn on_eavesdropped(
         &mut self,
         eavesdropped: EavesdroppedMessage,
@@ -254,7 +251,7 @@ impl World {
         None
     }
 
-    /// Whether a process may send in another's name.
+    /// Returns whether `process` may use `from` as the sender of a message.
     pub(crate) fn may_send_as(&self, process: ProcessId, from: ProcessId, to: ProcessId) -> bool {
         let is_intercepted =
             self.network.interceptors.get(&(from, to)).is_some_and(|interceptor| interceptor.by == process);
@@ -263,13 +260,12 @@ impl World {
         process == from || is_intercepted || can_forge
     }
 
-    /// A number for what a liar decides about one link.
     pub(crate) const fn lie_key(from: ProcessId, to: ProcessId) -> u64 {
         link_key(from, to)
     }
 }
 
-/// A message and somebody whom it was not meant for.
+/// A message for `to` that the process `by` has tapped or intercepted.
 #[derive(Debug, Clone)]
 pub(crate) struct EavesdroppedMessage {
     pub by: ProcessId,
@@ -278,6 +274,5 @@ pub(crate) struct EavesdroppedMessage {
     pub to: ProcessId,
     pub payload: Arc<Payload>,
     pub event: EventId,
-    /// Whether that one stands in the middle, and did not only read along.
     pub intercepted: bool,
 }

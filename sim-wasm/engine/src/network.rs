@@ -1,6 +1,6 @@
-//! The network: how long copies travel, and the faults that act on them. All choices about a copy
-//! are made when it is sent, keyed by the link and the message's number on it; cuts alone are tested
-//! when it should arrive.
+//! The network model: latency, bandwidth and faults. A message travels as one or more copies. All random
+//! choices about a copy are made when it is sent, keyed by its link and sequence number. Only cuts are
+//! checked on arrival.
 
 use crate::chooser::{Chooser, Draw, DrawKind};
 use crate::falsify::falsify;
@@ -10,35 +10,32 @@ use crate::stream::StreamRules;
 use std::collections::BTreeMap;
 use trace::{FaultId, Payload, ProcessId, Time, Value};
 
-/// So many in so many.
+/// A ratio of integers, so that results are the same on every platform.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Probability {
-    /// So many ...
     pub numerator: u32,
-    /// ... in so many; at least 1.
+    /// This must be at least 1.
     pub denominator: u32,
 }
 
-/// Which links a fault by chance acts on.
+/// The links that a random fault affects.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LinkScope {
-    /// Between members of the cluster; clients and services are spared.
+    /// Only links between nodes, not those of clients and services.
     Nodes,
-    /// Every link.
     All,
 }
 
-/// How much a link, or a process's way out, carries.
+/// The capacity of a link or of a process's uplink.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Bandwidth {
-    /// Bytes a millisecond; at least 1.
+    /// Bytes per millisecond, at least 1.
     Bytes(u64),
-    /// Messages a second, whatever their size; at least 1.
+    /// Messages of any size per second, at least 1.
     Messages(u64),
 }
 
 impl Bandwidth {
-    /// How long a message occupies it.
     fn transmission_time(self, bytes: u64) -> Time {
         match self {
             Self::Bytes(per_ms) => Time((bytes * 1_000).div_ceil(per_ms.max(1))),
@@ -47,36 +44,35 @@ impl Bandwidth {
     }
 }
 
-/// What a directed link has of its own. What is `None` is as everywhere.
+/// The settings of one directed link. `None` selects the network's default.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct LinkRules {
-    /// How long copies travel.
     pub latency: Option<Latency>,
-    /// How many are lost, besides the loss that acts everywhere.
+    /// This loss applies in addition to the network-wide loss.
     pub loss: Option<Probability>,
-    /// How much it carries; what comes faster waits.
+    /// Messages queue when they exceed the bandwidth.
     pub bandwidth: Option<Bandwidth>,
-    /// How many bytes may wait, where the bandwidth is in bytes; what comes beyond is dropped.
+    /// The queue size of a link with [`Bandwidth::Bytes`]. Messages that don't fit are dropped.
     pub queue_bytes: Option<u64>,
-    /// Whether copies arrive in the order of their sending.
+    /// Whether the link is FIFO.
     pub ordered: bool,
-    /// Whether delays are all that a fault may do to it: no loss, no copy, no damage.
+    /// Whether the link is exempt from network-wide loss, duplication and corruption. Delays still apply.
     pub reliable: bool,
-    /// The buffers and pieces of connections made over it.
+    /// The buffer and segment sizes of connections over this link.
     pub stream: Option<StreamRules>,
 }
 
-/// A fault by chance, while it acts.
+/// An active fault that affects each message with some probability.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct RandomFault {
     pub fault: FaultId,
     pub probability: Probability,
     pub scope: LinkScope,
-    /// What it needs to know besides; reordering: how long a copy is held back at the most.
+    /// The longest extra delay. Only reordering uses it.
     pub delay_max: Time,
 }
 
-/// Something that carries one message after the other.
+/// Sends one message at a time at a limited bandwidth.
 #[derive(Debug, Clone, Copy)]
 struct Transmitter {
     bandwidth: Bandwidth,
@@ -84,13 +80,12 @@ struct Transmitter {
 }
 
 impl Transmitter {
-    /// When a message that comes now has gone through.
+    /// Queues a message and returns the time at which its transmission ends.
     fn transmit(&mut self, now: Time, bytes: u64) -> Time {
         self.free_at = self.free_at.max(now) + self.bandwidth.transmission_time(bytes);
         self.free_at
     }
 
-    /// How many bytes wait.
     fn queued_bytes(&self, now: Time) -> u64 {
         match self.bandwidth {
             Bandwidth::Bytes(per_ms) => self.free_at.since(now).0 * per_ms / 1_000,
@@ -99,7 +94,7 @@ impl Transmitter {
     }
 }
 
-/// What a link with rules of its own remembers.
+/// The state of a link that has its own rules.
 #[derive(Debug, Clone, Default)]
 struct CustomLink {
     rules: LinkRules,
@@ -107,66 +102,58 @@ struct CustomLink {
     last_arrival: Time,
 }
 
-/// One directed link: what every message looks at.
+/// The state of one directed link. It is small because every message reads it.
 #[derive(Debug, Clone, Copy, Default)]
 struct LinkState {
-    /// Messages sent over it.
+    /// The number of messages sent so far.
     sent: u32,
-    /// Cuts that act on it.
+    /// The number of active cuts that include this link.
     cuts: u16,
-    /// Its place among the special ones, from 1; 0 for an ordinary link.
+    /// A 1-based index into `custom_links`, or 0 for a link with default rules.
     custom: u16,
 }
 
-/// A cut: its links, and whether it acts at the moment (a flapping one does now and then).
+/// A set of cut links. A flapping cut alternates between active and inactive.
 #[derive(Debug, Clone)]
 pub(crate) struct CutState {
     pub links: Links,
     pub active: bool,
-    /// How long it acts, and how long it then does not; `None` when it acts until mended.
+    /// The active and inactive durations, or `None` if the cut stays active until it is healed.
     pub flap_periods: Option<(Time, Time)>,
 }
 
-/// Who stands beside or in the middle of a link.
+/// A process that taps or intercepts a link.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Eavesdropper {
     pub fault: FaultId,
     pub by: ProcessId,
 }
 
-/// What the network does now.
 #[derive(Debug, Clone)]
 pub(crate) struct Network {
-    /// Between members of the cluster, and to and from services.
+    /// The default latency between nodes and services.
     pub latency: Latency,
-    /// To and from clients.
     pub client_latency: Latency,
-    /// Copies lost by chance.
     pub loss: Option<RandomFault>,
-    /// Messages sent twice by chance.
     pub duplication: Option<RandomFault>,
-    /// Copies damaged by chance, so that a checksum tells.
+    /// Corruption that a checksum would detect.
     pub corruption: Option<RandomFault>,
-    /// Copies in which a value is changed by chance, and nothing tells.
+    /// Changed values that the receiver can't detect.
     pub falsification: Option<RandomFault>,
-    /// Copies held back by chance.
     pub reordering: Option<RandomFault>,
-    /// Whether every receiver knows who sent what.
+    /// This is set while senders can be forged.
     pub unauthenticated: Option<FaultId>,
-    /// Directed links that somebody reads along.
     pub taps: BTreeMap<(ProcessId, ProcessId), Eavesdropper>,
-    /// Directed links that go to somebody in the middle.
     pub interceptors: BTreeMap<(ProcessId, ProcessId), Eavesdropper>,
-    /// Cuts by the fault that they are.
     pub cuts: BTreeMap<FaultId, CutState>,
     uplinks: BTreeMap<ProcessId, Transmitter>,
     links: Vec<LinkState>,
-    /// Processes that `links` has room for, a power of two: link (a, b) is at `a * stride + b`.
+    /// The row length of `links`, a power of two. Link (a, b) is at `a * stride + b`.
     stride: usize,
     custom_links: Vec<CustomLink>,
 }
 
-/// What the network decided about a copy when it was sent.
+/// The arrival time and loss of a copy, as decided when it is sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Transit {
     pub at: Time,
@@ -174,14 +161,12 @@ pub(crate) struct Transit {
     pub overflows: bool,
 }
 
-/// A message's place on its link: the key of every draw about it.
+/// A message's link and sequence number, which form the key of every draw about it.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct MessageKey {
     pub from: ProcessId,
     pub to: ProcessId,
-    /// Whether both ends are members of the cluster.
     pub between_nodes: bool,
-    /// Whether one end is a client.
     pub has_client: bool,
     pub sequence: u64,
     custom: usize,
@@ -215,13 +200,13 @@ impl MessageKey {
     }
 }
 
-/// A link as draws name it: the sender in the high half.
+/// Encodes a link as the subject of a draw, with the sender in the high 32 bits.
 pub(crate) const fn link_key(from: ProcessId, to: ProcessId) -> u64 {
     ((from.0 as u64) << 32) | to.0 as u64
 }
 
 impl Network {
-    /// Makes room for a process.
+    /// Resizes the link matrix for this number of processes.
     pub fn grow(&mut self, processes: usize) {
         let stride = processes.next_power_of_two();
         if stride <= self.stride {
@@ -234,13 +219,12 @@ impl Network {
         (self.links, self.stride) = (links, stride);
     }
 
-    /// A link; who is not there yet may be cut off already.
+    /// Grows the matrix if needed, because a cut can name a process that hasn't joined yet.
     fn link(&mut self, from: ProcessId, to: ProcessId) -> &mut LinkState {
         self.grow(from.index().max(to.index()) + 1);
         &mut self.links[from.index() * self.stride + to.index()]
     }
 
-    /// The place of the next message on its link.
     pub fn next_message_key(
         &mut self,
         from: ProcessId,
@@ -260,12 +244,11 @@ impl Network {
         }
     }
 
-    /// Gives a directed link rules of its own, or changes them.
     pub fn set_link(&mut self, from: ProcessId, to: ProcessId, change: impl FnOnce(&mut LinkRules)) {
         let count = self.custom_links.len();
         let link = self.link(from, to);
         if link.custom == 0 {
-            link.custom = u16::try_from(count + 1).expect("200 processes have fewer links");
+            link.custom = u16::try_from(count + 1).expect("200 processes have fewer than 2^16 links");
             self.custom_links.push(CustomLink::default());
         }
         let index = usize::from(self.link(from, to).custom) - 1;
@@ -275,7 +258,6 @@ impl Network {
         custom.transmitter = custom.rules.bandwidth.map(|bandwidth| Transmitter { bandwidth, free_at });
     }
 
-    /// The rules of a link.
     pub fn rules(&self, from: ProcessId, to: ProcessId) -> LinkRules {
         let custom = self.links.get(from.index() * self.stride + to.index()).map_or(0, |link| link.custom);
         self.custom(usize::from(custom)).map(|custom| custom.rules).unwrap_or_default()
@@ -285,7 +267,7 @@ impl Network {
         self.custom_links.get(index.wrapping_sub(1))
     }
 
-    /// Bounds what a process sends to everybody together; `None` sets it free.
+    /// Limits the total outgoing bandwidth of a process. `None` removes the limit.
     pub fn set_uplink(&mut self, process: ProcessId, bandwidth: Option<Bandwidth>) {
         match bandwidth {
             Some(bandwidth) => {
@@ -296,8 +278,8 @@ impl Network {
         };
     }
 
-    /// When the only copy of a message arrives, where no fault and no rule of its own acts on its link:
-    /// most links, most of the time. `None` where any does.
+    /// Returns the arrival time in the common case without random faults, link rules or uplinks. Otherwise
+    /// returns `None`.
     #[inline]
     pub fn fast_path_arrival(&self, key: MessageKey, now: Time, chooser: &mut dyn Chooser) -> Option<Time> {
         let has_random_faults = self.loss.is_some()
@@ -312,12 +294,12 @@ impl Network {
         Some(now + latency.sample(chooser, key.draw(DrawKind::Latency, 0)))
     }
 
-    /// How many copies of a message the network carries.
     pub fn copy_count(&self, key: MessageKey, chooser: &mut dyn Chooser) -> u32 {
         1 + u32::from(self.fault_occurs(self.duplication, key, DrawKind::Duplicate, 0, chooser))
     }
 
-    /// What becomes of one copy, cuts and deaths apart. `bytes` measures it, where that matters.
+    /// Decides the arrival time and loss of a copy, ignoring cuts and crashes. Calls `bytes` only if
+    /// bandwidth is limited.
     pub fn transit(
         &mut self,
         key: MessageKey,
@@ -347,8 +329,8 @@ impl Network {
         Transit { at, lost, overflows }
     }
 
-    /// When a message is on its link at last, behind what its sender and the link were given before; and
-    /// whether the link has no room for it.
+    /// Returns the time at which a message has passed the uplink and link queues, and whether the link's
+    /// queue overflowed.
     fn departure(
         &mut self,
         from: ProcessId,
@@ -373,8 +355,8 @@ impl Network {
         (transmitter.transmit(departs_at, size), false)
     }
 
-    /// When a piece of a connection is on its link at last. What finds no room waits: its sender would
-    /// send it again.
+    /// Returns the departure time of a segment. An overflow doesn't drop it, because its sender would
+    /// retransmit it.
     pub fn segment_departure(&mut self, from: ProcessId, to: ProcessId, now: Time, bytes: u64) -> Time {
         let custom = self.link(from, to).custom;
         self.departure(from, usize::from(custom), now, || bytes).0
@@ -389,7 +371,7 @@ impl Network {
             })
     }
 
-    /// What arrives instead of a copy, where a fault has changed it.
+    /// Returns the corrupted or falsified payload, or `None` if the copy is intact.
     pub fn altered_payload(
         &self,
         key: MessageKey,
@@ -440,17 +422,14 @@ impl Network {
 
     // ---- cuts ----------------------------------------------------------------------------------
 
-    /// Ends what links lose by themselves.
     pub fn end_link_losses(&mut self) {
         self.custom_links.iter_mut().for_each(|custom| custom.rules.loss = None);
     }
 
-    /// Whether a cut keeps copies from arriving over a link now.
     pub fn is_cut(&self, from: ProcessId, to: ProcessId) -> bool {
         self.links[from.index() * self.stride + to.index()].cuts > 0
     }
 
-    /// Lets a cut act, or not.
     pub fn set_cut_active(&mut self, fault: FaultId, active: bool) {
         let Some(cut) = self.cuts.get_mut(&fault).filter(|cut| cut.active != active) else { return };
         cut.active = active;
@@ -473,7 +452,7 @@ fn draw_bernoulli(
         < u64::from(probability.numerator)
 }
 
-/// Several choices about one copy: each has a number of its own behind the copy's.
+/// Returns a source for several draws about one copy. Each draw appends its own number to the copy's key.
 fn draws_for_copy(
     key: MessageKey,
     kind: DrawKind,
@@ -488,10 +467,10 @@ fn draws_for_copy(
     }
 }
 
-/// How many ways there are to damage a line: which byte, and what becomes of it.
+/// One draw from this range selects both the position and the kind of a corruption.
 const CORRUPTION_OPTIONS: u64 = 1 << 32;
 
-/// Damages a line as a bad wire would: one bit flipped in two of three, else cut short.
+/// Flips one bit with probability 2/3, and otherwise truncates the line.
 fn corrupt(line: &str, key: MessageKey, copy: u32, chooser: &mut dyn Chooser) -> String {
     let drawn = chooser.choose(key.draw(DrawKind::Damage, copy), CORRUPTION_OPTIONS) as usize;
     let (mode, index) = (drawn % 24, drawn / 24 % line.len().max(1));

@@ -1,5 +1,5 @@
-//! Shapes in which a cluster comes apart: which directed links each cuts. Who is on which side is
-//! chosen.
+//! Computes the directed links that each shape of network partition cuts. Nodes are assigned to sides at
+//! random.
 
 use std::collections::BTreeSet;
 use trace::ProcessId;
@@ -7,29 +7,27 @@ use trace::ProcessId;
 /// Directed links: (from, to).
 pub type Links = BTreeSet<(ProcessId, ProcessId)>;
 
-/// How a cluster comes apart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PartitionShape {
-    /// One node against the rest.
+    /// Isolates one node.
     One,
-    /// As many as can be without being a majority, against the rest.
+    /// Isolates the largest possible minority.
     Minority,
-    /// Up to a third of the nodes against the rest.
+    /// Isolates up to a third of the nodes.
     MinorityThird,
-    /// A bare majority against the rest: as `Minority` for an odd number of nodes.
+    /// Isolates the smallest possible majority. With an odd number of nodes, this equals `Minority`.
     Majority,
-    /// Two halves.
     Halves,
-    /// Every node still reaches a majority, no two the same one: a ring in which each sees its nearest.
+    /// Each node reaches only its nearest neighbours on a ring, so each sees a different majority.
     Ring,
     /// Two halves that do not reach each other, and one node that reaches both.
     Bridge,
-    /// Some nodes cannot send to the rest, but hear them.
+    /// A minority can receive from the other nodes but can't send to them.
     OneWay,
 }
 
 impl PartitionShape {
-    /// Each with the name that scenarios use and a sentence.
+    /// Every shape, with its name in scenarios and its description.
     pub const ALL: [(&'static str, Self, &'static str); 8] = [
         ("one", Self::One, "one node against the rest"),
         ("minority", Self::Minority, "the largest minority against the rest"),
@@ -41,7 +39,7 @@ impl PartitionShape {
         ("one-way", Self::OneWay, "a minority that hears the rest and cannot be heard"),
     ];
 
-    /// The links it cuts among `nodes`; `choose(options)` gives one of `0..options`.
+    /// Returns the links to cut. `choose(options)` must return a number in `0..options`.
     pub fn links(self, nodes: &[ProcessId], choose: &mut dyn FnMut(u64) -> u64) -> Links {
         let nodes = shuffled(nodes, choose);
         let count = nodes.len();
@@ -63,7 +61,7 @@ impl PartitionShape {
     }
 }
 
-/// All links, both ways, between groups that are to be apart; within a group none.
+/// Returns all links between different groups, in both directions.
 #[must_use]
 pub fn links_between(groups: &[Vec<ProcessId>]) -> Links {
     let mut links = Links::new();
@@ -75,7 +73,7 @@ pub fn links_between(groups: &[Vec<ProcessId>]) -> Links {
     links
 }
 
-/// Every link among `nodes` but these, both ways: what is left is the given graph.
+/// Returns all links among `nodes` except those in `kept` and their reverses.
 #[must_use]
 pub fn links_except(nodes: &[ProcessId], kept: &Links) -> Links {
     let pairs = nodes.iter().flat_map(|from| nodes.iter().map(move |to| (*from, *to)));
@@ -84,13 +82,13 @@ pub fn links_except(nodes: &[ProcessId], kept: &Links) -> Links {
         .collect()
 }
 
-/// The first `few` against the others, both ways.
+/// Returns the links between the first `count` nodes and the others.
 fn split(nodes: &[ProcessId], count: usize) -> Links {
     let (one, other) = nodes.split_at(count.min(nodes.len()));
     links_between(&[one.to_vec(), other.to_vec()])
 }
 
-/// Cuts whoever is farther away on the ring than a majority needs.
+/// Cuts links between nodes that are farther apart on the ring than a majority requires.
 fn ring(nodes: &[ProcessId]) -> Links {
     let count = nodes.len();
     let radius = (count / 2).div_ceil(2);
@@ -102,7 +100,7 @@ fn ring(nodes: &[ProcessId]) -> Links {
     pairs.filter(|(a, b)| is_far(*a, *b)).map(|(a, b)| (nodes[a], nodes[b])).collect()
 }
 
-/// Fisher and Yates.
+/// Uses the Fisher-Yates shuffle.
 fn shuffled(nodes: &[ProcessId], choose: &mut dyn FnMut(u64) -> u64) -> Vec<ProcessId> {
     let mut nodes = nodes.to_vec();
     for last in (1..nodes.len()).rev() {
@@ -127,7 +125,7 @@ mod tests {
         })
     }
 
-    /// Whom each node still reaches, itself included.
+    /// Returns the nodes that each node still reaches, including itself.
     fn reachable(links: &Links, count: u32) -> Vec<BTreeSet<ProcessId>> {
         let reaches =
             |from: ProcessId| nodes(count).into_iter().filter(move |to| !links.contains(&(from, *to)));
@@ -162,7 +160,7 @@ mod tests {
                 assert_eq!(different.len(), reached.len(), "{count}");
             }
         }
-        // Five nodes: each sees itself and two more, as Maelstrom's ring.
+        // Each of five nodes reaches itself and two others, as in Maelstrom's ring.
         assert_eq!(sizes(PartitionShape::Ring, 5), [3; 5]);
     }
 

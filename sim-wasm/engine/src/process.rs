@@ -1,5 +1,5 @@
-//! The line between the simulator and what runs in it: inputs go in, effects come out. A process
-//! never does anything by itself; it says what should happen, and the [`crate::World`] makes it so.
+//! The interface between the simulator and simulated programs. A process receives inputs and returns effects,
+//! and the [`crate::World`] applies them.
 
 use crate::chooser::{Chooser, Draw, DrawKind};
 use crate::drive::Drive;
@@ -11,210 +11,169 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{Diagnostic, DiskOp, MessageId, Payload, ProcessId, Time, Value, Variable};
 
-/// A program in the cluster: a learner's script, a module in Rust, a client's stub.
+/// A simulated program, such as a learner's script, a Rust module or a client stub.
 pub trait Process: Send {
-    /// Takes one input and answers with effects, in order, through `context`.
+    /// Handles one input and appends the resulting effects to `context.effects`.
     fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>);
 
-    /// The process was killed: all that it holds in memory is gone. `Input::Start` comes next, or
-    /// nothing.
+    /// Discards all in-memory state. The next input, if any, is `Input::Start`.
     fn on_crash(&mut self);
 
-    /// A second one in the same state: whatever happens to either, the other does not notice. `None`
-    /// when the program cannot be copied; then a run with it cannot be taken up from its middle.
+    /// Returns an independent copy in the same state. `None` means that runs with this program can't be
+    /// snapshotted.
     fn fork(&self) -> Option<Box<dyn Process>>;
 
-    /// Whether it reads undecoded text. Others never see a damaged message.
+    /// Returns whether the process reads raw text. Only such processes receive corrupted messages.
     fn reads_text(&self) -> bool {
         false
     }
 
-    /// Whether it takes connections that others ask for.
     fn accepts_connections(&self) -> bool {
         false
     }
 
-    /// Its variables, for the inspector. Must not change how the run goes on.
+    /// Returns the variables for the inspector. This must not affect the run.
     fn variables(&mut self, _context: &mut Context<'_>) -> Vec<Variable> {
         Vec::new()
     }
 
-    /// The value of a view that its checks may look at, `None` when it offers none.
+    /// Returns the state that the process exposes to checks, if any.
     fn view(&mut self, _context: &mut Context<'_>) -> Option<Value> {
         None
     }
 
-    /// These fields of its view (all, when none is named), or how they changed since the last look. It is looked at after
-    /// each thing that it handles: whoever has a large view had better tell what changed.
+    /// Returns the named fields of the view (all if none is named), or their changes since the last call.
+    /// This runs after every handler, so a process with a large view should return only changes.
     fn view_update(&mut self, _fields: &[String], context: &mut Context<'_>) -> ViewUpdate {
         ViewUpdate::Whole(self.view(context))
     }
 }
 
-/// What happens to a process.
 #[derive(Debug, Clone, Copy)]
 pub enum Input<'a> {
-    /// It begins to run, with empty memory.
+    /// The process starts with empty memory.
     Start,
-    /// A message arrived.
     Message(Delivery<'a>),
-    /// It stands in the middle of a link: a message that `delivery.from` sent to somebody else came to it
-    /// instead. Nothing goes on unless it sends it on.
+    /// The process intercepted a message for `to`. The message is lost unless the process forwards it.
     Intercepted {
-        /// What was sent.
         delivery: Delivery<'a>,
-        /// To whom.
         to: ProcessId,
     },
-    /// It reads along on a link: a message on its way to somebody else.
+    /// The process taps a link and gets a copy of a message for `to`.
     Tapped {
-        /// What was sent.
         delivery: Delivery<'a>,
-        /// To whom.
         to: ProcessId,
     },
-    /// A timer that it set has come, or work that it asked for is done.
+    /// A timer fired, or [`Effect::Work`] finished.
     Timer {
-        /// As it was set.
         token: u64,
     },
-    /// A sync that it asked for came to its end.
+    /// A sync finished.
     Synced {
-        /// As it was asked.
         token: u64,
-        /// Whether what it covered is durable; if not, it is lost.
+        /// Whether the covered writes are durable. If not, they are lost.
         ok: bool,
     },
-    /// Something happened to a connection of its own.
+    /// One of the process's connections changed.
     Stream {
-        /// Its end of the connection.
         socket: Socket,
-        /// What.
         notice: Notice,
     },
 }
 
-/// A message at its receiver.
+/// A received message.
 #[derive(Debug, Clone, Copy)]
 pub struct Delivery<'a> {
-    /// The sender.
     pub from: ProcessId,
-    /// The message's id; copies share it.
+    /// Duplicates of a message share this ID.
     pub message: MessageId,
-    /// What arrived.
     pub payload: &'a Arc<Payload>,
 }
 
-/// What a process wants to happen.
+/// An action that a process requests from the simulator.
 #[derive(Debug, Clone)]
 pub enum Effect {
-    /// Put a message on the wire.
     Send {
-        /// To whom.
         to: ProcessId,
-        /// What.
         payload: Arc<Payload>,
     },
-    /// Put a message on the wire in another's name. Only a byzantine process may, where senders are not
-    /// authenticated, or on a link in the middle of which it stands.
+    /// Sends a message with a forged sender. This is allowed for the link's interceptor, and for a Byzantine
+    /// process while authentication is off.
     SendAs {
-        /// In whose name.
         from: ProcessId,
-        /// To whom.
         to: ProcessId,
-        /// What.
         payload: Arc<Payload>,
     },
-    /// Wake me after a while.
     SetTimer {
-        /// What to call it; a token in use is set anew.
+        /// A pending timer with the same token is replaced.
         token: u64,
-        /// How long, by its own clock.
+        /// The delay, measured on the process's own clock.
         after: Time,
     },
-    /// Occupy a core; answered by [`Input::Timer`] when the work is done.
+    /// Occupies a core. [`Input::Timer`] arrives when the work is done.
     Work {
-        /// What to call the answer; may not be a timer's.
+        /// This must differ from the tokens of pending timers.
         token: u64,
-        /// How long it takes at full speed.
+        /// The duration at full speed.
         cost: Time,
     },
-    /// Do not wake me after all.
     CancelTimer {
-        /// The timer.
         token: u64,
     },
-    /// Make what this file holds now survive a crash; answered by [`Input::Synced`].
+    /// Makes the file's current content durable. The result arrives as [`Input::Synced`].
     Sync {
-        /// The file.
         file: String,
-        /// What to call the answer.
         token: u64,
     },
-    /// It did something to its disk: made by [`Drive`], for the trace.
+    /// Records a disk operation in the trace. Only [`Drive`] creates this effect.
     Disk {
-        /// What.
         op: DiskOp,
-        /// To which file.
         file: String,
-        /// How many bytes it moved.
         bytes: u64,
     },
-    /// Its death was planned for this very operation: made by [`Drive`]; nothing behind it happens.
+    /// Crashes the process at a crash point and discards later effects. Only [`Drive`] creates this effect.
     Halt(CrashMode),
-    /// It ends by itself, in an orderly way.
+    /// Ends the process normally.
     Exit,
-    /// Show a line.
     Log(String),
-    /// Show a number.
     Metric {
-        /// Of what.
         name: String,
-        /// How much.
         value: Value,
     },
-    /// Something went wrong in the program; it goes on.
+    /// Reports an error. The process keeps running.
     ProgramError(Box<Diagnostic>),
-    /// The program cannot go on: the process stops as if killed.
+    /// Reports an error and crashes the process.
     Crash(Box<Diagnostic>),
-    /// The program cannot be stopped in an orderly way (it spins, or has used up its memory): the
-    /// run ends here.
+    /// Ends the whole run, because the program is in an endless loop or out of memory.
     Abort(Box<Diagnostic>),
 }
 
-/// What a process knows when it handles an input, and where its effects go.
+/// The environment of a process during one handler call.
 pub struct Context<'a> {
-    /// Who it is.
     pub me: ProcessId,
-    /// Which of its lives this is, from 1.
+    /// This starts at 1 and increases with every restart.
     pub incarnation: u32,
-    /// Time since it began to run, by its own clock; never goes back.
+    /// The time since this incarnation started, on the process's monotonic clock.
     pub now: Time,
-    /// Its wall clock, in microseconds since 1970: it may be wrong, drift and jump.
+    /// The wall clock in microseconds since 1970. It can be skewed, drift and jump.
     pub clock: Time,
-    /// How far from true time its wall clock is at the most, as it is told.
+    /// The reported bound on the wall clock's error.
     pub uncertainty: Time,
-    /// Where its own random numbers start in this life.
+    /// The seed for this incarnation's own random numbers. It is set only for [`Input::Start`].
     pub seed: u64,
-    /// Who else there is.
     pub directory: &'a Directory,
-    /// Its disk, as it sees it.
     pub disk: &'a mut Drive,
-    /// The connections of the run; it reaches its own ends by their sockets.
+    /// All connections of the run. A process refers to its own endpoints by socket.
     pub streams: &'a mut Streams,
-    /// Makes and tests ideal signatures.
     pub signer: Signer,
-    /// What it wants to happen, in order.
     pub effects: &'a mut Vec<Effect>,
-    /// Makes its choices.
     pub chooser: &'a mut dyn Chooser,
-    /// How many choices it has made in all its lives.
+    /// The number of choices that the process has made in all its incarnations.
     pub choices: &'a mut u64,
 }
 
 impl Context<'_> {
-    /// One of `options` equally likely numbers, `0..options`: a choice of the process's own that a
-    /// search may make otherwise.
+    /// Returns a uniform number in `0..options`. It comes from the run's chooser, so a search can vary it.
     pub fn choose(&mut self, options: u64) -> u64 {
         *self.choices += 1;
         let draw = Draw { kind: DrawKind::Process, subject: u64::from(self.me.0), sequence: *self.choices };
@@ -224,7 +183,7 @@ impl Context<'_> {
 
 impl std::fmt::Debug for Context<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Context of {:?} in its life {} at {}", self.me, self.incarnation, self.now)
+        write!(f, "Context of {:?} in incarnation {} at {}", self.me, self.incarnation, self.now)
     }
 }
 
@@ -233,14 +192,14 @@ impl std::fmt::Debug for Context<'_> {
 pub struct Directory {
     names: Vec<String>,
     ids: BTreeMap<String, ProcessId>,
-    /// The members of the cluster, in order of joining; who left is not among them.
+    /// The current members of the cluster, in the order in which they joined.
     pub nodes: Vec<ProcessId>,
-    /// For each process its neighbours, where the scenario gave it some.
+    /// The topology, for the processes whose neighbours the scenario has set.
     pub neighbours: BTreeMap<ProcessId, Vec<ProcessId>>,
 }
 
 impl Directory {
-    /// Adds a name; `None` when it is taken.
+    /// Returns `None` if the name is taken.
     pub fn add(&mut self, name: &str) -> Option<ProcessId> {
         let id = ProcessId(u32::try_from(self.names.len()).ok()?);
         if self.ids.contains_key(name) {
@@ -251,7 +210,7 @@ impl Directory {
         Some(id)
     }
 
-    /// Takes a process out: its name is free for another.
+    /// Removes a process from the cluster and frees its name.
     pub fn remove(&mut self, id: ProcessId) {
         self.nodes.retain(|node| *node != id);
         let name = self.name(id).to_owned();
@@ -260,25 +219,23 @@ impl Directory {
         }
     }
 
-    /// Who is called `name`.
     #[must_use]
     pub fn id(&self, name: &str) -> Option<ProcessId> {
         self.ids.get(name).copied()
     }
 
-    /// What `id` is called.
     #[must_use]
     pub fn name(&self, id: ProcessId) -> &str {
         self.names.get(id.index()).map_or("?", String::as_str)
     }
 
-    /// A message as one line of JSON on the wire: `{"src": ..., "dest": ..., "body": ...}`.
+    /// Encodes a message as one line of JSON: `{"src": ..., "dest": ..., "body": ...}`.
     #[must_use]
     pub fn line(&self, from: ProcessId, to: ProcessId, payload: &Payload) -> String {
         payload.line(self.name(from), self.name(to))
     }
 
-    /// Everybody's name, in order of joining.
+    /// Returns the names of all processes, in the order in which they joined.
     #[must_use]
     pub fn names(&self) -> &[String] {
         &self.names

@@ -1,25 +1,25 @@
-//! The event queue: by time, then by order of planning, so that what falls on the same instant comes in
-//! the order in which it was planned. Payloads wait in a slab; what is ordered has 16 bytes.
+//! The event queue, ordered by time and then by insertion. Events are stored in a slab, so the ordered
+//! entries take only 16 bytes.
 //!
-//! Most of what is planned comes later than everything planned before: links of constant latency, timers
-//! of the same length. Such events stand in a row whose end grows and whose beginning is taken; what
-//! would stand before the row's end drives those behind it into a heap. Each event enters the heap once at
-//! the most, so that this is never dearer than the heap alone. The heap has four children a node: it is
-//! half as deep, and 4,096 pending took 55 ns an event in wasm against 79 for the standard library's.
+//! With constant latencies and equal timeouts, most events are due after all earlier ones, so they go into a
+//! FIFO. An event that is due before the last one in the FIFO moves the later ones to the heap. Each event
+//! enters the heap at most once, so this needs no more heap operations than a heap alone.
+//!
+//! The 4-ary heap is half as deep as a binary one. With 4,096 pending events in WebAssembly, it took 55 ns
+//! per event, against 79 ns for the standard library's.
 
 use dary_heap::QuaternaryHeap;
 use std::cmp::Reverse;
 use std::collections::VecDeque;
 use trace::Time;
 
-/// Where a planned event waits, for taking it back.
+/// Identifies a scheduled event for cancellation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct EventHandle(u32);
 
-/// When, in which order of planning, and where the event waits.
+/// The due time, the insertion number and the slab index.
 type QueueEntry = (Time, u32, u32);
 
-/// Events by time, then by order of planning.
 #[derive(Debug, Clone)]
 pub struct EventQueue<T> {
     fifo: VecDeque<QueueEntry>,
@@ -44,10 +44,10 @@ impl<T> Default for EventQueue<T> {
 }
 
 impl<T> EventQueue<T> {
-    /// Plans an event.
+    /// Schedules an event.
     ///
     /// # Panics
-    /// After 4 billion events, which the limits of a run forbid.
+    /// Panics after 2^32 events, which the limits of a run prevent.
     pub fn push(&mut self, at: Time, event: T) -> EventHandle {
         let slot = if let Some(slot) = self.free.pop() {
             self.slab[slot as usize] = Some(event);
@@ -61,12 +61,11 @@ impl<T> EventQueue<T> {
             self.fifo.pop_back();
         }
         self.fifo.push_back((at, self.sequence, slot));
-        self.sequence = self.sequence.checked_add(1).expect("the limits end a run long before");
+        self.sequence = self.sequence.checked_add(1).expect("the limits end a run long before 2^32 events");
         self.len += 1;
         EventHandle(slot)
     }
 
-    /// The next event and its time.
     pub fn pop(&mut self) -> Option<(Time, T)> {
         while let Some((at, _, slot)) = self.pop_entry() {
             self.free.push(slot);
@@ -86,15 +85,13 @@ impl<T> EventQueue<T> {
         }
     }
 
-    /// Takes a planned event back. Its slot is not used again before its time has come, so a ticket
-    /// is good until then; the one who holds it must forget it when the event comes.
+    /// Cancels an event. The handle is valid only until the event is due, because its slot is then reused.
     pub fn cancel(&mut self, handle: EventHandle) {
         if self.slab[handle.0 as usize].take().is_some() {
             self.len -= 1;
         }
     }
 
-    /// How many events are planned.
     #[must_use]
     pub const fn len(&self) -> usize {
         self.len
@@ -125,7 +122,7 @@ mod tests {
             let at = Time((state >> 40) % if number % 3 == 0 { 5 } else { 1_000 } + number / 4);
             queue.push(at, number);
             scheduled.insert((at, number));
-            // As in a run: now and then one is taken, and nothing comes before what was taken.
+            // Pops are interleaved with pushes, as in a run.
             if number % 2 == 1 {
                 let popped = queue.pop().unwrap();
                 assert_eq!(Some(popped), scheduled.pop_first());

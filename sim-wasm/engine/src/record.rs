@@ -1,34 +1,30 @@
-//! Writes down what happens: the events, the diagnostics, the statistics.
+//! Records the events, diagnostics and statistics of a run.
 
 use crate::limits::Limits;
 use crate::log::EventLog;
 use trace::{Diagnostic, Event, EventId, EventKind, ProcessInfo, Statistics, Time, Trace};
 
-/// Takes the notes of a run.
 #[derive(Debug, Clone, Default)]
 pub struct Recorder {
-    /// Who took part, in order of joining.
+    /// All processes, in the order in which they joined.
     pub processes: Vec<ProcessInfo>,
-    /// What happened; empty when events are not kept.
+    /// This stays empty unless `keeps_events` is set.
     pub log: EventLog,
-    /// What went wrong, each kind once.
+    /// Equal diagnostics are merged and counted.
     pub diagnostics: Vec<Diagnostic>,
-    /// The run's numbers.
     pub statistics: Statistics,
-    /// The event being handled: the cause of those that come about meanwhile.
+    /// The event being handled. It becomes the cause of newly recorded events.
     pub(crate) cause: Option<EventId>,
-    /// Whether events are kept. Ids count on either way.
+    /// Whether events are stored. Event IDs advance either way.
     pub(crate) keeps_events: bool,
 }
 
-/// The notes of a run that is over.
+/// The output of a finished run.
 #[derive(Debug)]
 pub struct RunRecord {
-    /// Who took part and what happened.
     pub trace: Trace,
-    /// What went wrong, each kind once.
+    /// Equal diagnostics are merged and counted.
     pub diagnostics: Vec<Diagnostic>,
-    /// The run's numbers.
     pub statistics: Statistics,
 }
 
@@ -43,7 +39,6 @@ impl From<Recorder> for RunRecord {
 }
 
 impl Recorder {
-    /// A recorder that keeps everything.
     pub(crate) fn new() -> Self {
         Self { keeps_events: true, ..Self::default() }
     }
@@ -52,18 +47,17 @@ impl Recorder {
         self.processes.push(info);
     }
 
-    /// The last event that was noted.
     pub(crate) fn last_event(&self) -> EventId {
         EventId(u32::try_from(self.statistics.events.saturating_sub(1)).unwrap_or(u32::MAX))
     }
 
-    /// Notes an event, caused by the one being handled.
+    /// Records an event that the current one caused. Calls `kind` only if events are stored.
     pub(crate) fn record(&mut self, at: Time, kind: impl FnOnce() -> EventKind) -> EventId {
         let cause = self.cause;
         self.push(at, cause, kind)
     }
 
-    /// Notes something that the network did by itself.
+    /// Records a spontaneous event of the network.
     pub(crate) fn record_uncaused(&mut self, at: Time, kind: impl FnOnce() -> EventKind) -> EventId {
         self.push(at, None, kind)
     }
@@ -79,7 +73,7 @@ impl Recorder {
         id
     }
 
-    /// Notes a diagnostic, or counts it when the same is known.
+    /// Adds a diagnostic, or increments the count of an equal one.
     pub(crate) fn diagnose(&mut self, mut diagnostic: Diagnostic, limits: &Limits) {
         let is_same = |existing: &&mut Diagnostic| {
             existing.severity == diagnostic.severity

@@ -1,4 +1,4 @@
-//! What is planned to happen. The queue moves these about, so what is rare and large is boxed.
+//! The entries of the event queue. Rare, large variants are boxed, because the queue moves entries often.
 
 use crate::messages::EavesdroppedMessage;
 use crate::process::Effect;
@@ -6,36 +6,49 @@ use crate::stream::{Notice, Segment, Socket};
 use std::sync::Arc;
 use trace::{EventId, FaultId, MessageId, Payload, ProcessId};
 
-/// Something with a time.
 #[derive(Debug, Clone)]
 pub(crate) enum ScheduledEvent {
-    /// A process begins to run.
-    Start { process: ProcessId, incarnation: u32 },
-    /// A copy of a message should arrive.
+    Start {
+        process: ProcessId,
+        incarnation: u32,
+    },
     Arrive(InFlightMessage),
-    /// Somebody reads a message along.
+    /// A message reaches a process that taps or intercepts its link.
     Eavesdropped(Box<EavesdroppedMessage>),
-    /// A process's timer, or the end of its work.
-    Timer { process: ProcessId, incarnation: u32, token: u64, set_by: EventId },
-    /// A process that was held up looks at what waits for it.
-    PollInbox { process: ProcessId, incarnation: u32 },
-    /// What a process wanted while its disk kept it busy.
+    /// A timer fires, or CPU work finishes.
+    Timer {
+        process: ProcessId,
+        incarnation: u32,
+        token: u64,
+        set_by: EventId,
+    },
+    /// A process that was paused or blocked handles the next event in its inbox.
+    PollInbox {
+        process: ProcessId,
+        incarnation: u32,
+    },
+    /// The disk operations of a handler have finished, so its effects can be applied.
     Effects(Box<DeferredEffects>),
-    /// A sync comes to its end.
     Synced(Box<PendingSync>),
-    /// How a sync ended, for a process that could not hear of it at once.
-    SyncResult { token: u64, ok: bool, event: EventId },
-    /// A piece of a connection should arrive.
+    /// The result of a sync. It only occurs in the inbox of a process that was busy when the sync finished.
+    SyncResult {
+        token: u64,
+        ok: bool,
+        event: EventId,
+    },
     Segment(Box<InFlightSegment>),
-    /// A process hears of a connection of its own.
+    /// A process is notified about one of its connections.
     Notice(Box<PendingNotice>),
-    /// A flapping cut begins or ceases to act.
-    Flap { fault: FaultId },
+    /// A flapping cut becomes active or inactive.
+    Flap {
+        fault: FaultId,
+    },
     /// The director is called.
-    Wakeup { token: u64 },
+    Wakeup {
+        token: u64,
+    },
 }
 
-/// A copy on its way.
 #[derive(Debug, Clone)]
 pub(crate) struct InFlightMessage {
     pub message: MessageId,
@@ -43,26 +56,25 @@ pub(crate) struct InFlightMessage {
     pub to: ProcessId,
     pub payload: Arc<Payload>,
     pub sent: EventId,
-    /// The copy's number; a message has few.
+    /// The index of this copy among the duplicates of the message.
     pub copy: u16,
     pub altered: bool,
     pub outcome: DeliveryOutcome,
 }
 
-/// What was decided about a copy when it was sent.
+/// The outcome for a copy, as decided when it is sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum DeliveryOutcome {
-    /// It arrives, if nothing stands in its way by then.
+    /// The copy is delivered, unless a cut, an interceptor or a crash prevents it.
     Normal,
-    /// It is lost by chance.
     Lost,
-    /// Too much waited for its link.
+    /// The link's queue was full.
     Overflow,
-    /// It arrives even where somebody stands in the middle: that one sent it.
+    /// The link's interceptor sent the copy, so it isn't intercepted again.
     Forwarded,
 }
 
-/// What a process wanted, some time ago.
+/// The effects of a handler that is blocked on its disk.
 #[derive(Debug, Clone)]
 pub(crate) struct DeferredEffects {
     pub process: ProcessId,
@@ -71,7 +83,6 @@ pub(crate) struct DeferredEffects {
     pub effects: Vec<Effect>,
 }
 
-/// A sync under way.
 #[derive(Debug, Clone)]
 pub(crate) struct PendingSync {
     pub process: ProcessId,
@@ -82,17 +93,14 @@ pub(crate) struct PendingSync {
     pub requested_by: EventId,
 }
 
-/// A piece of a connection on its way.
 #[derive(Debug, Clone)]
 pub(crate) struct InFlightSegment {
     pub segment: Segment,
-    /// What it came of.
+    /// The event that caused the segment.
     pub sent: Option<EventId>,
-    /// How often it was sent before.
     pub retries: u32,
 }
 
-/// Something that a process hears of a connection.
 #[derive(Debug, Clone)]
 pub(crate) struct PendingNotice {
     pub process: ProcessId,

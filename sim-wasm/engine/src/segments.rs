@@ -1,5 +1,5 @@
-//! Connections on the network: the pieces that a [`crate::Streams`] wants to send travel as messages do,
-//! but what is lost or cut off is sent again, ever more slowly, until it is given up.
+//! Carries the segments of [`crate::Streams`] over the network. A segment that is lost or cut off is
+//! retransmitted with exponential backoff, until its connection times out.
 
 use crate::chooser::{Draw, DrawKind};
 use crate::director_input::OwnedDirectorInput;
@@ -10,16 +10,16 @@ use crate::stream::{ReceiverState, Segment, SegmentKind, Side, Socket, Streams};
 use crate::world::{ProcessState, World};
 use trace::{ConnectionId, EventKind, ProcessId, ProcessKind, StreamEvent, Time};
 
-/// How far apart pieces of one direction arrive at the least: a full one takes this long on a gigabit link.
+/// The minimum time between segments in one direction. A full segment takes this long on a gigabit link.
 const SEGMENT_GAP: Time = Time(12);
 
-/// How long until a piece that did not arrive is sent again; doubled each time.
+/// The delay before the first retransmission. It doubles with each retry.
 const RETRANSMISSION_TIMEOUT: Time = Time::from_ms(200);
 
-/// How often a piece is sent again before its connection is given up: after some 6 seconds.
+/// With this many retries, a connection times out after about 6 seconds.
 const RETRIES_MAX: u32 = 5;
 
-/// Tells the draw for a link's own loss from the one for the loss that acts everywhere.
+/// Separates the draw for per-link loss from the draw for network-wide loss.
 const LINK_LOSS_FLAG: u32 = 1 << 7;
 
 impl World {
@@ -30,7 +30,7 @@ impl World {
         result
     }
 
-    /// Sends what connections want to send, and tells processes what happened to theirs.
+    /// Sends all pending segments and schedules all pending notices.
     #[inline]
     pub(crate) fn flush_streams(&mut self) {
         if !self.streams.is_idle() {
@@ -81,7 +81,7 @@ impl World {
         self.queue.push(at, ScheduledEvent::Segment(Box::new(InFlightSegment { segment, sent, retries: 0 })));
     }
 
-    /// How long a piece travels: as a message over the same link would.
+    /// Draws from the same distribution as for a message on this link.
     fn segment_latency(&mut self, segment: &Segment, from: ProcessId, to: ProcessId, retries: u32) -> Time {
         let has_client = [from, to].iter().any(|end| self.processes[end.index()].kind == ProcessKind::Client);
         let rules = self.network.rules(from, to);
@@ -121,7 +121,6 @@ impl World {
         self.chooser.choose(draw, u64::from(probability.denominator)) < u64::from(probability.numerator)
     }
 
-    /// A piece is where it should arrive.
     pub(crate) fn on_segment_arrival(&mut self, on_segment_arrival: InFlightSegment) {
         let (from, to) = self.streams.route(&on_segment_arrival.segment);
         self.recorder.cause = on_segment_arrival.sent;
@@ -164,7 +163,7 @@ impl World {
     }
 
     fn retransmit(&mut self, in_flight: InFlightSegment) {
-        // Nobody sends again for an end that is over.
+        // A closed endpoint doesn't retransmit.
         let should_retransmit = self.streams.should_retransmit(&in_flight.segment);
         if should_retransmit && in_flight.retries < RETRIES_MAX {
             let wait = Time(RETRANSMISSION_TIMEOUT.0 << in_flight.retries);
@@ -183,9 +182,8 @@ impl World {
         self.flush_streams();
     }
 
-    // ---- hearing of it -------------------------------------------------------------------------
+    // ---- notices -------------------------------------------------------------------------------
 
-    /// A process hears of a connection, now or when it can.
     pub(crate) fn on_notice(&mut self, pending: PendingNotice) -> Option<OwnedDirectorInput> {
         let entry = &self.processes[pending.process.index()];
         if entry.incarnation != pending.incarnation || !entry.is_alive() {
@@ -211,8 +209,8 @@ impl World {
     }
 }
 
-/// Which connection it is for draws: the how-manieth over its link. Its own number counts those of everybody,
-/// and would change with whatever anybody else did.
+/// Identifies a connection in draws by its link and its sequence number on that link. A `ConnectionId` would
+/// not be stable, because it depends on the connections of all other processes.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct ConnectionKey {
     link: u64,
@@ -220,7 +218,7 @@ pub(crate) struct ConnectionKey {
 }
 
 impl ConnectionKey {
-    /// The key of a choice about a segment of one side.
+    /// Returns the key of a draw about one transmission of a segment.
     fn draw(self, kind: DrawKind, side: Side, segment: u64, retries: u32) -> Draw {
         let side = u64::from(side == Side::Responder);
         let sequence = (self.number << 41) | (side << 40) | (segment << 8) | u64::from(retries);

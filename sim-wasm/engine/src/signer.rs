@@ -1,11 +1,11 @@
-//! Ideal signatures: a mark that only its owner can make and everybody can test. No cryptography is
-//! simulated here; the keys live where no program can read them.
+//! Ideal signatures: only the owner can sign, and every process can verify. They need no real cryptography,
+//! because simulated programs can't read the key.
 
 use siphasher::sip::SipHasher13;
 use std::hash::Hasher;
 use trace::ProcessId;
 
-/// Makes and tests marks in one run.
+/// Creates and verifies the signatures of one run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Signer {
     key: u64,
@@ -16,7 +16,6 @@ impl Signer {
         Self { key }
     }
 
-    /// The mark of `process` on `text`.
     #[must_use]
     pub fn sign(self, process: ProcessId, text: &str) -> u64 {
         let mut hasher = SipHasher13::new_with_keys(self.key, u64::from(process.0));
@@ -24,7 +23,6 @@ impl Signer {
         hasher.finish()
     }
 
-    /// Whether this is the mark of `process` on `text`.
     #[must_use]
     pub fn verify(self, process: ProcessId, text: &str, signature: u64) -> bool {
         self.sign(process, text) == signature

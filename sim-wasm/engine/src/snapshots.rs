@@ -1,22 +1,20 @@
-//! A run with copies of it on the way, so that any moment of it is reached at the cost of the events
-//! since the copy before it.
+//! Periodic snapshots of a run. Seeking to an event only replays the events since the previous snapshot.
 
 use crate::engine::{Director, Engine, StopReason};
 
-/// Copies that are kept at the most; when there are more, every second one is given up.
+/// At this count, every second snapshot is dropped and the interval doubles.
 const SNAPSHOTS_MAX: usize = 32;
 
-/// A run and its copies.
 pub struct Snapshots<D> {
     interval: u64,
     snapshots: Vec<Engine<D>>,
     stop_reason: Option<StopReason>,
-    /// The run itself, as far as anybody has asked for it.
+    /// The original run. It advances only as far as callers have requested.
     live: Engine<D>,
 }
 
 impl<D: Director> Snapshots<D> {
-    /// Takes a run that has not begun, and a copy of it every so many events.
+    /// Wraps a run that hasn't started, and takes a snapshot every `interval` events.
     #[must_use]
     pub const fn new(engine: Engine<D>, interval: u64) -> Self {
         Self {
@@ -27,14 +25,12 @@ impl<D: Director> Snapshots<D> {
         }
     }
 
-    /// Runs to the end, if that has not been done; gives how the run ended and the run at its end, `None`
-    /// when it cannot be copied.
+    /// Returns the stop reason and the final state, or `None` if the run can't be forked.
     pub fn run_to_end(&mut self) -> Option<(StopReason, &Engine<D>)> {
         self.advance_to(u64::MAX)?;
         Some((self.stop_reason.clone()?, &self.live))
     }
 
-    /// Runs on until so many events have been noted, if that has not been done.
     fn advance_to(&mut self, events: u64) -> Option<()> {
         while self.stop_reason.is_none() && (self.snapshots.is_empty() || event_count(&self.live) < events) {
             self.take_snapshot()?;
@@ -44,8 +40,8 @@ impl<D: Director> Snapshots<D> {
         Some(())
     }
 
-    /// The run as it was when `events` events had been noted (or a few more: an event is handled
-    /// whole); `None` when it cannot be copied.
+    /// Returns a fork of the run after `events` events, or `None` if it can't be forked. It can overshoot
+    /// like [`Engine::run_to`].
     pub fn at(&mut self, events: u64) -> Option<Engine<D>> {
         self.advance_to(events)?;
         let before = self.snapshots.partition_point(|snapshot| event_count(snapshot) <= events);
@@ -54,7 +50,6 @@ impl<D: Director> Snapshots<D> {
         Some(engine)
     }
 
-    /// How many copies there are.
     #[must_use]
     pub const fn count(&self) -> usize {
         self.snapshots.len()
@@ -74,13 +69,12 @@ impl<D: Director> Snapshots<D> {
     }
 }
 
-/// How many events a run has noted.
 const fn event_count<D>(engine: &Engine<D>) -> u64 {
     engine.world.recorder().statistics.events
 }
 
 impl<D> std::fmt::Debug for Snapshots<D> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Tape with {} copies, one every {} events", self.snapshots.len(), self.interval)
+        write!(f, "{} snapshots, one every {} events", self.snapshots.len(), self.interval)
     }
 }

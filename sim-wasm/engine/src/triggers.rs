@@ -1,94 +1,73 @@
-//! Waiting for a moment of the run rather than for a time: the n-th message of a type, the k-th receiver
-//! that one reaches, a write to the disk. What comes of it happens there and then, in the middle of a
-//! step if need be.
+//! Triggers, which fire on an event such as the nth message of a type or a disk write. A trigger acts
+//! immediately, even between two effects of one handler.
 
 use crate::world::World;
 use std::collections::BTreeSet;
 use trace::{DiskOp, Payload, ProcessId, Value};
 
-/// What is waited for. What is `None` may be anything.
+/// An event pattern. A field that is `None` matches anything, and `kind` is the `type` of a message body.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Trigger {
-    /// A message is sent.
     Sent {
-        /// By whom.
         from: Option<ProcessId>,
-        /// To whom.
         to: Option<ProcessId>,
-        /// Of which type.
         kind: Option<String>,
     },
     /// A message has been handled by its receiver.
     Delivered {
-        /// Who sent it.
         from: Option<ProcessId>,
-        /// Who received it.
         to: Option<ProcessId>,
-        /// Of which type.
         kind: Option<String>,
     },
-    /// A process did something to its disk.
     Disk {
-        /// Who.
         process: Option<ProcessId>,
-        /// What.
         op: Option<DiskOp>,
-        /// To which file.
         file: Option<String>,
     },
-    /// A sync came to its end; the process has not heard of it yet.
+    /// A sync has finished, but the process hasn't been notified yet.
     Synced {
-        /// Whose.
         process: Option<ProcessId>,
-        /// Of which file.
         file: Option<String>,
     },
-    /// A process began a life.
+    /// A process started or restarted.
     Started {
-        /// Who.
         process: Option<ProcessId>,
     },
-    /// A process said a line that holds this text.
+    /// A process logged a line that contains `text`.
     Logged {
-        /// Who.
         process: Option<ProcessId>,
-        /// The text.
         text: String,
     },
 }
 
-/// What comes of a moment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TriggerAction {
-    /// The director is called, before time goes on.
+    /// Calls the director with this token before time advances.
     Wakeup(u64),
-    /// A process is killed, there and then.
+    /// Crashes the process immediately.
     Kill(ProcessId, CrashMode),
 }
 
-/// How a process dies.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct CrashMode {
-    /// Whether its disk is empty afterwards.
     pub erases_disk: bool,
-    /// Whether its connections hear nothing of it, as when the whole machine loses its power.
+    /// If set, peers get no connection reset, as in a power failure.
     pub silent: bool,
 }
 
-/// Somebody waits.
 #[derive(Debug, Clone)]
 pub(crate) struct ArmedTrigger {
     trigger: Trigger,
-    /// How many such moments are still let through.
+    /// The number of matches until the trigger fires.
     remaining: u32,
-    /// Whether only different receivers count, and who was counted.
+    /// The receivers counted so far, if each receiver counts only once.
     distinct_receivers: Option<BTreeSet<ProcessId>>,
-    /// Whether what comes of it comes before the message is sent.
+    /// Whether the trigger fires before the message is sent or delivered.
     before: bool,
     action: TriggerAction,
 }
 
-/// Something that happens, for those who wait for it.
+/// An event that is matched against the armed triggers.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Occurrence<'a> {
     Sent { from: ProcessId, to: ProcessId, payload: &'a Payload },
@@ -135,7 +114,7 @@ fn matches_type(kind: Option<&str>, payload: &Payload) -> bool {
 }
 
 impl ArmedTrigger {
-    /// Counts; tells whether its moment has come.
+    /// Counts a matching occurrence and returns whether the trigger fires.
     fn observe(&mut self, occurrence: Occurrence<'_>) -> bool {
         if !self.trigger.matches(occurrence) {
             return false;
@@ -152,8 +131,9 @@ impl ArmedTrigger {
 }
 
 impl World {
-    /// Waits for the `nth` moment of a kind from now on (at least the first), once. `different` counts
-    /// a receiver once; `before` lets what comes of a sending come just before it.
+    /// Adds a trigger that fires once, on the `nth` match from now (0 counts as 1). With
+    /// `distinct_receivers`, each receiver counts once. With `before`, it fires just before the message is
+    /// sent or delivered.
     pub fn add_trigger(
         &mut self,
         trigger: Trigger,
@@ -172,20 +152,18 @@ impl World {
         });
     }
 
-    /// Forgets every planned death and every moment waited for with it.
+    /// Removes all crash triggers and disk crash points.
     pub(crate) fn cancel_pending_crashes(&mut self) {
         self.triggers.retain(|armed| matches!(armed.action, TriggerAction::Wakeup(_)));
         self.processes.iter_mut().for_each(|entry| entry.drive.clear_crash_points());
     }
 
-    /// Whether a moment that is waited for kills this process.
     pub(crate) fn has_crash_trigger(&self, process: ProcessId) -> bool {
         self.triggers
             .iter()
             .any(|armed| matches!(armed.action, TriggerAction::Kill(target, _) if target == process))
     }
 
-    /// Lets those who waited for this act.
     pub(crate) fn fire_triggers(&mut self, fire_triggers: Occurrence<'_>, before: bool) {
         if self.triggers.is_empty() {
             return;

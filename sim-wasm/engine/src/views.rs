@@ -1,60 +1,50 @@
-//! Views that are written down as they change: what checks of a protocol's inside go by. A look every so
-//! many milliseconds would miss a leader who came and went between two of them.
+//! Records every change in the views of processes, for checks of a protocol's internal state. Periodic
+//! sampling would miss a leader that was elected and deposed between two samples.
 //!
-//! What stays the same is kept once: of a view only the fields that changed are written down, and of a list that grew
-//! only what is new. A log of a thousand entries would otherwise fill the memory with copies of itself.
+//! Views are delta-encoded: only changed fields and the new suffixes of lists are stored. Otherwise a long
+//! replicated log would be copied at every change.
 
 use crate::world::World;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{EventId, ProcessId, Time, Value};
 
-/// How a view changed at some moment.
+/// The view of a process at one time, stored as the difference from its previous view.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ViewSnapshot {
-    /// The event that the process had just handled, or the last one before its death.
+    /// The event that the process had just handled, or the last event before its crash.
     pub event: EventId,
-    /// When.
     pub at: Time,
-    /// Whose view it is.
     pub process: ProcessId,
-    /// What is different from before.
     pub change: ViewChange,
 }
 
-/// How a view differs from the one before.
 #[derive(Debug, Clone, PartialEq)]
 pub enum ViewChange {
-    /// There is none any more: the process is dead, or its view failed.
+    /// The process crashed, or its view function failed.
     Removed,
-    /// It is this now.
     Whole(Value),
-    /// Some fields of the map that it is are different.
+    /// The view is a map, and these fields changed.
     Fields(Vec<(String, FieldChange)>),
 }
 
-/// How a field of a view differs from before.
 #[derive(Debug, Clone, PartialEq)]
 pub enum FieldChange {
-    /// It is not there any more.
     Removed,
-    /// It is this now.
     Whole(Value),
-    /// It is a list whose first items stayed, with others behind them.
+    /// The field is a list that keeps its first `prefix_len` items, followed by `suffix`.
     Spliced {
-        /// How many stayed.
         prefix_len: usize,
-        /// What follows them now.
         suffix: Vec<Value>,
     },
 }
 
-/// What a process shows when it is looked at.
+/// The result of [`crate::Process::view_update`].
 #[derive(Debug, Clone, PartialEq)]
 pub enum ViewUpdate {
-    /// Its view; `None` when it has none.
+    /// The full view, or `None` if the process has none.
     Whole(Option<Value>),
-    /// What is different from the last look: all of the view at the first.
+    /// The changes since the previous update. The first update contains all fields.
     Fields(Vec<(String, FieldChange)>),
 }
 
@@ -63,13 +53,12 @@ pub enum ViewUpdate {
 pub struct CurrentViews(BTreeMap<ProcessId, Value>);
 
 impl CurrentViews {
-    /// The view of a process; `None` when it has none.
     #[must_use]
     pub fn get(&self, process: ProcessId) -> Option<&Value> {
         self.0.get(&process)
     }
 
-    /// Goes on to the next moment at which something changed.
+    /// Applies the next change. Snapshots must be applied in order.
     pub fn apply(&mut self, snapshot: &ViewSnapshot) {
         match &snapshot.change {
             ViewChange::Removed => drop(self.0.remove(&snapshot.process)),
@@ -96,19 +85,18 @@ fn apply_field_change(pairs: &mut Vec<(String, Value)>, name: &str, field: &Fiel
                 items.extend_from_slice(suffix);
             }
         }
-        // Only of a list that is there.
+        // A splice is only recorded for an existing list.
         (FieldChange::Spliced { .. }, None) => {}
     }
 }
 
-// ---- what is different -------------------------------------------------------------------------------
+// ---- differences ---------------------------------------------------------------------------
 
-/// How many items two lists have in common from their beginning.
 fn common_prefix_len(one: &[Value], other: &[Value]) -> usize {
     one.iter().zip(other).take_while(|(one, other)| one == other).count()
 }
 
-/// What is different about a field; `None` when nothing is.
+/// Returns `None` if the field is unchanged.
 fn diff_field(old: Option<&Value>, new: FieldChange) -> Option<FieldChange> {
     match (old, new) {
         (None, FieldChange::Removed) => None,
@@ -142,7 +130,7 @@ fn diff_fields(old: &Value, new: Vec<(String, FieldChange)>) -> Option<ViewChang
     (!changed.is_empty()).then_some(ViewChange::Fields(changed))
 }
 
-/// What is different about a view; `None` when nothing is.
+/// Returns `None` if the view is unchanged.
 fn diff_view(old: Option<&Value>, update: ViewUpdate) -> Option<ViewChange> {
     match (old, update) {
         (None, ViewUpdate::Whole(None)) => None,
@@ -169,7 +157,7 @@ fn diff_view(old: Option<&Value>, update: ViewUpdate) -> Option<ViewChange> {
 }
 
 impl ViewChange {
-    /// About how many bytes it takes to keep this.
+    /// Estimates the memory use in bytes.
     fn footprint(&self) -> usize {
         let field_footprint = |field: &FieldChange| match field {
             FieldChange::Removed => 0,
@@ -186,24 +174,21 @@ impl ViewChange {
     }
 }
 
-// ---- looking -----------------------------------------------------------------------------------------
+// ---- recording -----------------------------------------------------------------------------
 
-/// The views of those who are looked at.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ViewRecorder {
-    /// Whether anybody may be; and if only some, who.
+    /// `None` disables recording, and an empty list selects all processes.
     watched: Option<Vec<ProcessId>>,
-    /// The fields that are kept; all when none is named.
+    /// An empty list selects all fields.
     fields: Vec<String>,
-    /// In order of time.
     snapshots: Vec<Arc<ViewSnapshot>>,
     current: CurrentViews,
-    /// Bytes that this takes.
+    /// The estimated memory use of `snapshots`.
     pub(crate) bytes: usize,
 }
 
 impl ViewRecorder {
-    /// Whether anybody is looked at: hardly ever.
     pub(crate) const fn is_enabled(&self) -> bool {
         self.watched.is_some()
     }
@@ -212,7 +197,6 @@ impl ViewRecorder {
         self.watched.as_ref().is_some_and(|selected| selected.is_empty() || selected.contains(&process))
     }
 
-    /// Keeps what has changed.
     fn record(&mut self, (event, at, process): (EventId, Time, ProcessId), mut update: ViewUpdate) {
         if let (ViewUpdate::Whole(Some(Value::Map(pairs))), false) = (&mut update, self.fields.is_empty()) {
             pairs.retain(|(name, _)| self.fields.contains(name));
@@ -226,7 +210,7 @@ impl ViewRecorder {
     }
 }
 
-/// Adds to a choice of some things, in which none means all.
+/// Forms the union of two selections, where an empty list selects everything.
 fn extend_selection<T: Clone + PartialEq>(selection: &mut Vec<T>, additions: &[T]) {
     if additions.is_empty() {
         selection.clear();
@@ -237,8 +221,8 @@ fn extend_selection<T: Clone + PartialEq>(selection: &mut Vec<T>, additions: &[T
 }
 
 impl World {
-    /// From now on, writes down these fields of the views of these processes (all fields and everybody, when none is
-    /// named) whenever they have changed: after each thing that they handled, and when they die.
+    /// Starts to record view changes after every handler and crash. An empty list selects all processes or
+    /// all fields.
     pub fn record_views(&mut self, processes: &[ProcessId], fields: &[String]) {
         match &mut self.views.watched {
             None => (self.views.watched, self.views.fields) = (Some(processes.to_vec()), fields.to_vec()),
@@ -251,7 +235,7 @@ impl World {
         self.process_ids().into_iter().for_each(|process| self.record_view(process, event));
     }
 
-    /// Watches whoever took a process's place, if that one was watched.
+    /// Watches `new` if the process that it replaces was watched.
     pub fn watch_replacement(&mut self, old: ProcessId, new: ProcessId) {
         if let Some(existing) = &mut self.views.watched
             && existing.contains(&old)
@@ -260,12 +244,12 @@ impl World {
         }
     }
 
-    /// What was written down of views, in order of time.
+    /// Returns the recorded changes in chronological order.
     pub fn views(&self) -> impl Iterator<Item = &ViewSnapshot> {
         self.views.snapshots.iter().map(|snapshot| &**snapshot)
     }
 
-    /// Looks at whole views once more: a program that tells only what has changed may have overlooked something.
+    /// Reads all watched views in full, because a program's incremental updates may have missed a change.
     pub fn refresh_views(&mut self) {
         let event = self.recorder.last_event();
         for process in self.process_ids() {
@@ -276,7 +260,7 @@ impl World {
         }
     }
 
-    /// Writes down what changed in a process's view, if it is watched.
+    /// Records the change in a process's view, if the process is watched.
     pub(crate) fn record_view(&mut self, process: ProcessId, event: EventId) {
         if self.views.is_watched(process) {
             let fields = std::mem::take(&mut self.views.fields);
@@ -299,7 +283,7 @@ mod tests {
         Value::from_json(text).unwrap()
     }
 
-    /// The changes from view to view, and what they come to.
+    /// Returns the changes between the views, and asserts that applying them reproduces each view.
     fn changes(views: &[&str]) -> Vec<ViewChange> {
         let mut recorder = ViewRecorder::default();
         for view in views {

@@ -1,6 +1,5 @@
-//! The world: everything there is in a run, and who is in it. It moves only through
-//! [`crate::Engine`]; here nothing waits and nothing happens by itself. What a director may do to it is
-//! in `faults`, what goes over its wires in `wire`, what happens when a time has come in `run`.
+//! The complete state of a run. It advances only through [`crate::Engine`]. Other modules add methods to
+//! [`World`]: `faults` injects faults, `messages` sends and delivers, and `dispatch` handles due events.
 
 use crate::byzantine::ByzantineState;
 use crate::chooser::{Chooser, Draw, DrawKind};
@@ -26,85 +25,79 @@ use trace::{
     ProcessInfo, ProcessKind, Severity, Time, Variable,
 };
 
-/// Whether a process runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ProcessState {
-    /// It will, as soon as time goes on; until then nothing reaches it.
+    /// The start is scheduled. Until then, nothing is delivered to the process.
     Starting,
-    /// It does.
     Running,
-    /// It stands still; what arrives waits.
+    /// Inputs wait in the inbox until the process resumes.
     Paused,
-    /// It was killed, or ended by itself.
+    /// The process crashed or exited, and can be restarted.
     Dead,
-    /// It left the cluster for good.
+    /// The process left the cluster permanently.
     Removed,
 }
 
-/// One process.
+/// An entry of the process table.
 pub(crate) struct ProcessEntry {
     pub kind: ProcessKind,
     pub program: Option<Box<dyn Process>>,
-    /// What it runs from its next life on.
+    /// The program for the next incarnation.
     pub next_program: Option<Box<dyn Process>>,
     pub state: ProcessState,
     pub incarnation: u32,
-    /// What its monotonic clock showed when its life began.
+    /// The reading of the monotonic clock when this incarnation started.
     pub started_at: Time,
     pub timers: BTreeMap<u64, EventHandle>,
-    /// What reached it while it could not handle it, in order.
+    /// The events that arrived while the process was paused or blocked, oldest first.
     pub inbox: VecDeque<ScheduledEvent>,
-    /// Whether it is planned that it looks at that.
+    /// Whether a `PollInbox` event is in the queue.
     pub poll_scheduled: bool,
-    /// Whether it is to stand still as soon as it has begun.
     pub pauses_at_start: bool,
-    /// Whether it died without a word to its connections.
+    /// Whether the last crash left the peers without a connection reset.
     pub crashed_silently: bool,
-    /// Until when its own disk keeps it from handling anything; zero when it does not. Ended by the effects
-    /// of the step that waits, not by the time: others may come at the same instant.
+    /// The time at which the pending disk operations finish, or zero. The deferred effects reset it, so that
+    /// other events at the same instant can't overtake them.
     pub blocked_until: Time,
     pub clock: Clock,
     pub cores: Cores,
     pub drive: Drive,
-    /// How much its disk holds, while a fault says it is full.
+    /// The capacity to restore when a disk-full fault ends.
     pub saved_capacity: Option<usize>,
-    /// When its disk has done the syncs that it was asked for.
+    /// The time at which all pending syncs have finished.
     pub disk_free_at: Time,
-    /// The fault that keeps it from running.
+    /// The active crash or pause fault.
     pub fault: Option<FaultId>,
-    /// Faults of its clock, cores and disk that act until somebody ends them.
     pub hardware_faults: BTreeMap<String, FaultId>,
     pub byzantine: Option<ByzantineState>,
-    /// Messages that it sent as a liar, whichever fault made it one.
+    /// This counts across all Byzantine faults of the process, so that draw keys never repeat.
     pub byzantine_sends: u64,
     pub choices: u64,
     pub crashes: u64,
 }
 
 impl ProcessEntry {
-    /// Whether it has begun and not been killed.
     pub const fn is_alive(&self) -> bool {
         matches!(self.state, ProcessState::Running | ProcessState::Paused)
     }
 
-    /// Whether what reaches it must wait.
+    /// Returns whether the process is paused or blocked on its disk.
     pub fn is_suspended(&self) -> bool {
         self.state == ProcessState::Paused || self.blocked_until > Time::ZERO
     }
 }
 
-/// Everything there is in a run.
+/// The state of a simulation.
 pub struct World {
     pub(crate) now: Time,
     pub(crate) queue: EventQueue<ScheduledEvent>,
     pub(crate) processes: Vec<ProcessEntry>,
     pub(crate) network: Network,
     pub(crate) streams: Streams,
-    /// When the last piece of a connection arrives, by connection and sending side.
+    /// The latest scheduled arrival, by connection and sending side.
     pub(crate) last_segment_arrivals: BTreeMap<(ConnectionId, bool), Time>,
-    /// How many connections were asked for over each directed link ...
+    /// The number of connections initiated over each directed link.
     pub(crate) connection_counts: BTreeMap<(ProcessId, ProcessId), u64>,
-    /// ... and which of them a connection is: the key of every draw about it.
     pub(crate) connection_keys: BTreeMap<ConnectionId, ConnectionKey>,
     pub(crate) directory: Directory,
     pub(crate) recorder: Recorder,
@@ -117,7 +110,7 @@ pub struct World {
     pub(crate) retained_bytes: usize,
     pub(crate) triggers: Vec<ArmedTrigger>,
     pub(crate) views: ViewRecorder,
-    /// Cues that are due before time goes on.
+    /// The tokens of fired triggers, which the director handles before time advances.
     pub(crate) due_wakeups: VecDeque<u64>,
     pub(crate) chooser: Box<dyn Chooser>,
     pub(crate) phase: Phase,
@@ -131,7 +124,6 @@ pub struct World {
 }
 
 impl World {
-    /// An empty world in which `chooser` makes every choice.
     #[must_use]
     pub fn new(mut chooser: Box<dyn Chooser>, limits: Limits) -> Self {
         let key = chooser.choose(Draw { kind: DrawKind::SigningKey, subject: 0, sequence: 0 }, u64::MAX);
@@ -161,15 +153,15 @@ impl World {
             message_count: 0,
             partition_count: 0,
             signer: Signer::new(key),
-            // 2024-01-01 00:00 UTC: a date that a learner recognises as one.
+            // This is 2024-01-01 00:00 UTC, so that timestamps look realistic.
             epoch: Time(1_704_067_200_000_000),
             operation_count: 0,
             director_draws: 0,
         }
     }
 
-    /// A second world in the same state, whatever happens to either; `None` when a program cannot be
-    /// copied. What has been written down is shared.
+    /// Returns an independent copy, or `None` if a program can't be copied. Both worlds share the events
+    /// recorded so far.
     #[must_use]
     pub fn fork(&self) -> Option<Self> {
         Some(Self {
@@ -193,93 +185,84 @@ impl World {
 
     // ---- reading -------------------------------------------------------------------------------
 
-    /// Simulated time since the run began.
+    /// Returns the simulated time since the start of the run.
     #[must_use]
     pub const fn now(&self) -> Time {
         self.now
     }
 
-    /// The date at which the run began, as true wall clocks tell it.
+    /// Returns the true wall-clock time at the start of the run, in microseconds since 1970.
     #[must_use]
     pub const fn epoch(&self) -> Time {
         self.epoch
     }
 
-    /// Sets the date at which the run began: microseconds since 1970.
     pub const fn set_epoch(&mut self, epoch: Time) {
         self.epoch = epoch;
     }
 
-    /// The limits of the run.
     #[must_use]
     pub const fn limits(&self) -> &Limits {
         &self.limits
     }
 
-    /// Who is there.
     #[must_use]
     pub const fn directory(&self) -> &Directory {
         &self.directory
     }
 
-    /// What was written down so far.
     #[must_use]
     pub const fn recorder(&self) -> &Recorder {
         &self.recorder
     }
 
-    /// Turns the keeping of events off (for benches and searches) or on.
+    /// Sets whether events are stored. Benchmarks and searches turn this off.
     pub const fn keep_events(&mut self, keep: bool) {
         self.recorder.keeps_events = keep;
     }
 
-    /// Ends the world and hands its notes over.
     #[must_use]
     pub fn into_record(self) -> RunRecord {
         self.recorder.into()
     }
 
-    /// Whether a process runs; `None` when there is no such process.
     #[must_use]
     pub fn state(&self, process: ProcessId) -> Option<ProcessState> {
         self.processes.get(process.index()).map(|entry| entry.state)
     }
 
-    /// What a process is; `None` when there is no such process.
     #[must_use]
     pub fn kind(&self, process: ProcessId) -> Option<ProcessKind> {
         self.processes.get(process.index()).map(|entry| entry.kind)
     }
 
-    /// A process's disk; `None` when there is no such process.
     #[must_use]
     pub fn disk(&self, process: ProcessId) -> Option<&Disk> {
         self.processes.get(process.index()).map(|entry| entry.drive.disk())
     }
 
-    /// The connections of the run.
     #[must_use]
     pub const fn streams(&self) -> &Streams {
         &self.streams
     }
 
-    /// What the wall clock of a process shows, in microseconds since 1970.
+    /// Reads the wall clock of a process, in microseconds since 1970.
     #[must_use]
     pub fn wall_clock(&self, process: ProcessId) -> Option<Time> {
         self.processes.get(process.index()).map(|entry| entry.clock.wall(self.now, self.epoch))
     }
 
-    /// The variables of a process that is not dead.
+    /// Returns no variables unless the process is alive.
     pub fn variables(&mut self, process: ProcessId) -> Vec<Variable> {
         self.inspect(process, |program, context| program.variables(context)).unwrap_or_default()
     }
 
-    /// The view of a process that is not dead.
+    /// Returns `None` unless the process is alive and has a view.
     pub fn view(&mut self, process: ProcessId) -> Option<trace::Value> {
         self.inspect(process, |program, context| program.view(context)).flatten()
     }
 
-    /// Looks into a process. Whatever it wants to happen meanwhile does not, complaints apart.
+    /// Calls into a live process and discards all resulting effects except errors.
     pub(crate) fn inspect<T>(
         &mut self,
         process: ProcessId,
@@ -288,7 +271,7 @@ impl World {
         self.processes.get(process.index()).filter(|entry| entry.is_alive())?;
         let mut effects = Vec::new();
         let result = self.with_program(process, 0, &mut effects, call)?;
-        // A look costs the process nothing.
+        // Inspection takes no simulated time.
         self.processes[process.index()].drive.take_cost();
         for effect in effects {
             if let Effect::ProgramError(mut diagnostic) = effect {
@@ -299,7 +282,7 @@ impl World {
         Some(result)
     }
 
-    /// Calls a process's program in its surroundings; `None` when it has no program.
+    /// Calls the program of a process with its context. Returns `None` if it has no program.
     pub(crate) fn with_program<T>(
         &mut self,
         process: ProcessId,
@@ -327,16 +310,16 @@ impl World {
         Some(call(&mut **program, &mut context))
     }
 
-    /// Lets a process handle an input; what it wants is put into `effects`.
+    /// Runs a handler and collects its effects without applying them.
     pub(crate) fn call_handler(&mut self, process: ProcessId, input: Input<'_>, effects: &mut Vec<Effect>) {
         let seed = if matches!(input, Input::Start) { self.process_seed(process) } else { 0 };
         self.with_program(process, seed, effects, |program, context| program.handle(input, context));
     }
 
-    // ---- who is there --------------------------------------------------------------------------
+    // ---- membership ----------------------------------------------------------------------------
 
-    /// Adds a process. A node or service starts as soon as time goes on; a client only listens.
-    /// `None` when the name is taken or the run is full.
+    /// Adds a process and schedules its start. The inputs of a process without a program go to the director.
+    /// Returns `None` if the name is taken or the process limit is reached.
     pub fn join(
         &mut self,
         name: &str,
@@ -384,7 +367,7 @@ impl World {
         Some(id)
     }
 
-    /// Takes a process out for good: it is dead, and its name is free for another.
+    /// Stops a process permanently and frees its name.
     pub fn leave(&mut self, process: ProcessId) {
         if self.processes[process.index()].state == ProcessState::Removed {
             return;
@@ -398,19 +381,19 @@ impl World {
         self.directory.remove(process);
     }
 
-    /// Gives a process another program for its next life: another release on the disk it had.
+    /// Sets the program for the next incarnation, as in an upgrade. The disk is preserved.
     pub fn install(&mut self, process: ProcessId, program: Box<dyn Process>) {
         self.processes[process.index()].next_program = Some(program);
     }
 
-    /// Says who is next to whom; without it everybody is everybody's neighbour.
+    /// By default, all nodes are neighbours.
     pub fn set_neighbours(&mut self, process: ProcessId, neighbours: Vec<ProcessId>) {
         self.directory.neighbours.insert(process, neighbours);
     }
 
     // ---- operations ----------------------------------------------------------------------------
 
-    /// Notes that a client begins an operation.
+    /// Records the start of a client operation.
     pub fn invoke(&mut self, client: ProcessId, node: ProcessId, body: Arc<Payload>) -> (OpId, EventId) {
         let op = OpId(self.operation_count);
         self.operation_count += 1;
@@ -418,7 +401,7 @@ impl World {
         (op, self.recorder.record(self.now, || EventKind::Invoke { op, client, node, body }))
     }
 
-    /// Notes that an operation ended for its client.
+    /// Records the end of a client operation.
     pub fn complete(&mut self, op: OpId, outcome: OpOutcome) -> EventId {
         if matches!(outcome, OpOutcome::Ok(_)) {
             self.recorder.statistics.succeeded += 1;
@@ -428,24 +411,24 @@ impl World {
 
     // ---- time and choice -----------------------------------------------------------------------
 
-    /// Asks for a [`crate::Wakeup::Time`] after a while.
+    /// Schedules a [`crate::DirectorInput::Time`] with this token.
     pub fn schedule_wakeup(&mut self, after: Time, token: u64) {
         self.queue.push(self.now + after, ScheduledEvent::Wakeup { token });
     }
 
-    /// One of `options` equally likely numbers, `0..options`, under a key of the caller's.
+    /// Returns a uniform number in `0..options` for the caller's own key.
     pub fn draw(&mut self, draw: Draw, options: u64) -> u64 {
         self.chooser.choose(draw, options.max(1))
     }
 
-    /// A choice of the director's own.
+    /// Returns a uniform number in `0..options` from the director's sequence of draws.
     pub fn choose(&mut self, options: u64) -> u64 {
         self.director_draws += 1;
         let draw = Draw { kind: DrawKind::Director, subject: 0, sequence: self.director_draws };
         self.draw(draw, options)
     }
 
-    /// Where the random numbers of the present life of a process start.
+    /// Draws the seed for the current incarnation of a process.
     fn process_seed(&mut self, process: ProcessId) -> u64 {
         let incarnation = self.processes[process.index()].incarnation;
         let draw = Draw {
@@ -456,9 +439,8 @@ impl World {
         self.draw(draw, u64::MAX)
     }
 
-    // ---- notes ---------------------------------------------------------------------------------
+    // ---- recording -----------------------------------------------------------------------------
 
-    /// Enters another phase.
     pub fn set_phase(&mut self, phase: Phase) {
         if self.phase != phase {
             self.phase = phase;
@@ -466,18 +448,17 @@ impl World {
         }
     }
 
-    /// Marks the moment at which a check was first seen not to hold.
+    /// Records the point at which a check first failed.
     pub fn record_violation(&mut self, check: &str, reason: &str) -> EventId {
         self.recorder
             .record(self.now, || EventKind::Violation { check: check.to_owned(), reason: reason.to_owned() })
     }
 
-    /// Takes back what was told of the end of a run, for a director that knows its cause.
+    /// Lets a director replace the fatal diagnostics when it knows the real cause.
     pub fn clear_fatal_diagnostics(&mut self) {
         self.recorder.diagnostics.retain(|diagnostic| diagnostic.severity != Severity::Fatal);
     }
 
-    /// Notes a diagnostic that belongs to no process.
     pub fn diagnose(&mut self, diagnostic: Diagnostic) {
         let limits = self.limits;
         self.recorder.diagnose(diagnostic, &limits);
@@ -508,7 +489,7 @@ impl std::fmt::Debug for World {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(
             f,
-            "World at {} with {} processes, {} planned",
+            "World at {} with {} processes, {} scheduled events",
             self.now,
             self.processes.len(),
             self.queue.len()

@@ -1,6 +1,5 @@
-//! Connections in the world, under loss, cuts and deaths: what is read is a prefix of what was written,
-//! an end comes after everything, and no byte is made or doubled. The programs test each byte that they
-//! read (`scenes::BROKEN`), the observer counts.
+//! Tests connections in full runs with loss, cuts and crashes. The bytes read must be a prefix of the bytes
+//! written, and the FIN must come last. The programs verify each byte, and the observer verifies the counts.
 
 mod support;
 
@@ -11,10 +10,10 @@ use support::plan::{PlannedFault, ScenarioPlan, TimedFault};
 use support::run::run_plan;
 use trace::{EventKind, ProcessId, StreamEvent, Time};
 
-/// Random runs of each kind of trouble.
+/// The number of random runs per kind of fault.
 const RUNS: u64 = 1_000;
 
-/// A plan in which something acts from the beginning that connections must survive, or not.
+/// Returns a random plan in which `fault` is active from the start.
 fn plan(seed: u64, fault: PlannedFault, until: Time) -> ScenarioPlan {
     let mut plan = ScenarioPlan::random(seed);
     plan.ends_at = None;
@@ -23,7 +22,7 @@ fn plan(seed: u64, fault: PlannedFault, until: Time) -> ScenarioPlan {
     plan
 }
 
-/// Bytes written, bytes read, directions read to their end, resets.
+/// Returns the total numbers of bytes written, bytes read, FINs and resets.
 fn totals(make_fault: impl Fn(&mut Dice, &ScenarioPlan) -> (PlannedFault, Time)) -> [u64; 4] {
     let mut totals = [0; 4];
     for seed in 0..RUNS {
@@ -80,5 +79,5 @@ fn read_bytes_are_a_prefix_of_written_bytes_under_crashes() {
         let nth = 1 + rng.below(4) as u32;
         (PlannedFault::CrashAtTrigger(ProcessId(0), trigger, nth, options), Time::from_ms(2 + rng.below(10)))
     };
-    assert_coverage(totals(kill), "deaths");
+    assert_coverage(totals(kill), "crashes");
 }

@@ -1,5 +1,5 @@
-//! A disk against its dumb twin: many short stories by chance, of writes, syncs, faults and crashes.
-//! What the disk answers is what the twin answers, and what a crash leaves is what the twin allows.
+//! Compares the disk with a reference model on random sequences of writes, syncs, faults and crashes. Results
+//! must be equal, and the content after a crash must be one that the model allows.
 
 mod support;
 
@@ -9,7 +9,7 @@ use support::disk::bugs::{BUGS, DiskModelBug};
 use support::disk::fuzzer::{TearCounts, compare_with_model};
 use support::disk::torn_writes::{TEAR_OUTCOMES, TearOutcome, allowed_patterns, explain, matching_patterns};
 
-/// Stories told in each kind of crash; `NETSPLIT_RUNS` makes it more, for a long night.
+/// The number of sequences per crash policy. `NETSPLIT_RUNS` overrides it.
 const RUNS: u64 = 20_000;
 
 fn run_count() -> u64 {
@@ -28,12 +28,12 @@ fn compare_all(crash: CrashPolicy) -> TearCounts {
 
 #[test]
 fn the_lost_policy_matches_the_model() {
-    assert_eq!(compare_all(CrashPolicy::Lost), TearCounts::new(), "nothing tears");
+    assert_eq!(compare_all(CrashPolicy::Lost), TearCounts::new(), "no write is torn");
 }
 
 #[test]
 fn the_kept_policy_matches_the_model() {
-    assert_eq!(compare_all(CrashPolicy::Kept), TearCounts::new(), "nothing tears");
+    assert_eq!(compare_all(CrashPolicy::Kept), TearCounts::new(), "no write is torn");
 }
 
 #[test]
@@ -41,7 +41,7 @@ fn the_torn_policy_matches_the_model_and_produces_every_outcome() {
     let outcomes = compare_all(CrashPolicy::Torn);
     for outcome in TEAR_OUTCOMES {
         let count = outcomes.get(&outcome).copied().unwrap_or(0);
-        assert!(count >= run_count() / 50, "{outcome:?} came {count} times: {outcomes:?}");
+        assert!(count >= run_count() / 50, "{outcome:?} occurred {count} times: {outcomes:?}");
     }
 }
 
@@ -49,7 +49,7 @@ fn the_torn_policy_matches_the_model_and_produces_every_outcome() {
 fn every_bug_injected_into_the_model_is_detected() {
     for bug in BUGS {
         let found = (0..2_000).find(|seed| compare_with_model(*seed, CrashPolicy::Torn, bug).is_err());
-        assert!(found.is_some(), "{bug:?} is not noticed");
+        assert!(found.is_some(), "{bug:?} wasn't detected");
     }
 }
 
@@ -72,13 +72,13 @@ fn impossible_crash_results_are_rejected() {
     }
     let noise = explain(old, new, 4, b"aaaaBBBBCCcC").unwrap();
     assert_eq!(noise, [TearOutcome::SectorNew, TearOutcome::Noise].into());
-    // The sector in which the new end begins is not half of the one and half of the other.
+    // The sector in which the tail starts can't mix the two versions.
     assert!(explain(b"aaaabb", b"aaaaBBCC", 4, b"aaaaBBCC").is_some());
     assert_eq!(explain(b"aaaabb", b"aaaaBBCC", 4, b"aaaabbC"), None);
     assert_eq!(explain(b"aaaaBBCC", b"aaaabb", 4, b"aaaabbCC"), None);
 }
 
-/// Every list of answers that a crash can be given, one after the other; of many kinds of noise two.
+/// Enumerates every sequence of choices for a crash, but only two of the noise patterns.
 fn for_each_crash(disk: &Disk, mut visit: impl FnMut(&Disk)) {
     let mut choices: Vec<(u64, u64)> = Vec::new();
     loop {
@@ -101,7 +101,7 @@ fn for_each_crash(disk: &Disk, mut visit: impl FnMut(&Disk)) {
     }
 }
 
-/// A disk with one file, of which `old` is durable and `new` is not.
+/// Creates a disk with one file, where `old` is durable and `new` is unsynced.
 fn unsynced_disk(old: &[u8], new: &[u8], sector: usize) -> Disk {
     let mut disk = Disk::new(DiskRules { sector, crash: CrashPolicy::Torn, ..DiskRules::default() });
     disk.write("a", old).unwrap();
@@ -120,7 +120,7 @@ fn crashes_produce_exactly_the_allowed_results() {
             let allowed = allowed_patterns(&old, &new, sector);
             let mut reached = BTreeSet::new();
             for_each_crash(&unsynced_disk(&old, &new, sector), |disk| {
-                let surviving = disk.content("a").expect("the file is there");
+                let surviving = disk.content("a").expect("the file exists");
                 let seen: Vec<_> = matching_patterns(&allowed, surviving).cloned().collect();
                 assert!(!seen.is_empty(), "{old:?}, {new:?} became {surviving:?} with sectors of {sector}");
                 reached.extend(seen);

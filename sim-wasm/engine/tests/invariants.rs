@@ -1,5 +1,5 @@
-//! Ten thousand small runs made by chance hold the engine's invariants, as an observer reads them
-//! from the trace. That the observer can say no is shown in `observer.rs`.
+//! Checks the engine's invariants on the traces of ten thousand small random runs. `observer.rs` shows that
+//! the checks can fail.
 
 mod support;
 
@@ -9,7 +9,7 @@ use support::plan::ScenarioPlan;
 use support::run::{PlanRun, run_plan};
 use trace::{DropReason, Event, EventId, EventKind, FaultKind, Payload, StreamEvent};
 
-/// Runs of the big test; `NETSPLIT_RUNS` makes it more, for a long night.
+/// `NETSPLIT_RUNS` overrides this number.
 const RUNS: u64 = 10_000;
 
 fn runs() -> u64 {
@@ -24,10 +24,10 @@ fn ten_thousand_random_runs_satisfy_the_invariants() {
         let result = run_plan(&plan);
         let violations = observe(&plan, &result);
         assert!(violations.is_empty(), "seed {seed}: {violations:?}\n{}", transcript(&result));
-        assert_eq!(result.digest, run_plan(&plan).digest, "seed {seed}: the same run twice");
+        assert_eq!(result.digest, run_plan(&plan).digest, "seed {seed}: the run is not deterministic");
         result.trace.events.iter().for_each(|event| *counts.entry(event_name(event)).or_insert(0) += 1);
     }
-    // What never happened was never put to the test.
+    // The invariants only cover events that actually occur.
     for name in EVENT_NAMES {
         let count = counts.get(name).copied().unwrap_or(0);
         assert!(count >= 300, "{name} happened {count} times in {} runs", runs());
@@ -49,7 +49,7 @@ fn transcript(result: &PlanRun) -> String {
     (0..).zip(&result.trace.events).map(line).collect()
 }
 
-/// What a good mix of runs is made of.
+/// The kinds of events that the runs must cover.
 const EVENT_NAMES: [&str; 52] = [
     "start",
     "restart",
@@ -85,7 +85,7 @@ const EVENT_NAMES: [&str; 52] = [
     "bytes",
     "end of bytes",
     "reset",
-    "heard",
+    "notice",
     "invocation",
     "return",
     "fault",
@@ -101,8 +101,8 @@ const EVENT_NAMES: [&str; 52] = [
     "phase",
     "line",
     "number",
-    "complaint",
-    "forbidden name",
+    "program error",
+    "forged sender",
 ];
 
 fn event_name(event: &Event) -> &'static str {
@@ -134,8 +134,8 @@ fn event_name(event: &Event) -> &'static str {
         EventKind::Phase(_) => "phase",
         EventKind::Log { .. } => "line",
         EventKind::Metric { .. } => "number",
-        EventKind::ProgramError { message, .. } if message.contains("in the name of") => "forbidden name",
-        EventKind::ProgramError { .. } => "complaint",
+        EventKind::ProgramError { message, .. } if message.contains("in the name of") => "forged sender",
+        EventKind::ProgramError { .. } => "program error",
         EventKind::Violation { .. } => "violation",
     }
 }
@@ -159,7 +159,7 @@ const fn stream_event_name(event: &StreamEvent) -> &'static str {
         StreamEvent::Arrive { .. } => "bytes",
         StreamEvent::End { .. } => "end of bytes",
         StreamEvent::Reset { .. } => "reset",
-        StreamEvent::Handle { .. } => "heard",
+        StreamEvent::Handle { .. } => "notice",
     }
 }
 

@@ -1,5 +1,5 @@
-//! Draws are keyed by what they decide: taking one fault out of a run leaves every other draw as it
-//! was, and the choices of a run, noted, make the same run again.
+//! Tests keyed draws. Removing one fault leaves all other draws unchanged, and recorded choices reproduce
+//! their run.
 
 mod support;
 
@@ -10,7 +10,7 @@ use support::plan::{NetworkSetting, PlannedFault, ProcessPlan, ScenarioPlan, Tim
 use support::run::{PlanRun, run_plan, run_plan_with};
 use trace::{ProcessId, ProcessKind, Time};
 
-/// Runs looked at for each kind of fault.
+/// The number of runs per kind of fault.
 const RUNS: usize = 200;
 
 type IsKind = fn(&PlannedFault) -> bool;
@@ -27,13 +27,13 @@ const KINDS: [(&str, IsKind); 28] = [
     ("tap", |fault| matches!(fault, PlannedFault::Tap(..))),
     ("interception", |fault| matches!(fault, PlannedFault::Interception(..))),
     ("unchecked senders", |fault| matches!(fault, PlannedFault::Unauthenticated)),
-    ("lies", |fault| matches!(fault, PlannedFault::Byzantine(..))),
+    ("byzantine", |fault| matches!(fault, PlannedFault::Byzantine(..))),
     ("kill", |fault| matches!(fault, PlannedFault::Down(..))),
     ("pause", |fault| matches!(fault, PlannedFault::Paused(_))),
-    ("planned death", |fault| matches!(fault, PlannedFault::CrashAtTrigger(..))),
-    ("death at the disk", |fault| matches!(fault, PlannedFault::CrashAtDisk(..))),
-    ("awaited moment", |fault| matches!(fault, PlannedFault::WaitFor(..))),
-    ("other program", |fault| matches!(fault, PlannedFault::Install(..))),
+    ("crash trigger", |fault| matches!(fault, PlannedFault::CrashAtTrigger(..))),
+    ("disk crash point", |fault| matches!(fault, PlannedFault::CrashAtDisk(..))),
+    ("wakeup trigger", |fault| matches!(fault, PlannedFault::WaitFor(..))),
+    ("upgrade", |fault| matches!(fault, PlannedFault::Install(..))),
     ("leaving", |fault| matches!(fault, PlannedFault::Leave(_))),
     ("clock", |fault| {
         matches!(
@@ -51,25 +51,24 @@ const KINDS: [(&str, IsKind); 28] = [
     ("erasure", |fault| matches!(fault, PlannedFault::Erased(_))),
 ];
 
-/// Kinds that mostly wait in vain, or that no event tells of.
+/// These faults rarely fire, or leave no event in the trace.
 const RARELY_VISIBLE: [&str; 7] = [
-    "planned death",
-    "death at the disk",
-    "awaited moment",
-    "other program",
+    "crash trigger",
+    "disk crash point",
+    "wakeup trigger",
+    "upgrade",
     "crash rule",
     "unreadable file",
     "rot",
 ];
 
-/// Kinds that hardly ever change what is chosen.
 const RARELY_CHANGES_DRAWS: [&str; 7] =
     ["unchecked senders", "clock", "slowness", "full disk", "failing sync", "misdirection", "erasure"];
 
-/// Kinds that come before the others in the list, and of which a scenario has one at the most.
+/// The first entries of `KINDS` are the probabilistic network faults. A test plan keeps at most one of each.
 const RANDOM_FAULT_COUNT: usize = 5;
 
-/// Random scenarios that have one fault of a kind, and which one it is.
+/// Returns random plans with exactly one fault of a kind, and the index of that fault.
 fn plans_with(is_kind: IsKind) -> impl Iterator<Item = (ScenarioPlan, usize)> {
     (0..).map(|seed| with_traffic(with_fixed_distributions(ScenarioPlan::random(seed)))).filter_map(
         move |plan| {
@@ -80,11 +79,11 @@ fn plans_with(is_kind: IsKind) -> impl Iterator<Item = (ScenarioPlan, usize)> {
     )
 }
 
-/// A message that is sent at another time, for want of a fault, must not fall under another law of
-/// travel or other odds: it would have other options to draw from.
+/// Removing a fault can shift the time of a send. The distributions must stay constant, so that its draws
+/// keep the same options.
 fn with_fixed_distributions(mut plan: ScenarioPlan) -> ScenarioPlan {
     plan.network_settings.retain(|(at, _)| *at == Time::ZERO);
-    // The how-manieth partition it is tells who is on which side.
+    // The draws of a partition are keyed by its sequence number, so only one partition is kept too.
     let partition = KINDS.iter().filter(|(name, _)| *name == "partition");
     for (_, is_kind) in KINDS[..RANDOM_FAULT_COUNT].iter().chain(partition) {
         let mut count = 0;
@@ -96,7 +95,7 @@ fn with_fixed_distributions(mut plan: ScenarioPlan) -> ScenarioPlan {
     plan
 }
 
-/// A steady client on top, so that something is still going on after the fault.
+/// Adds regular requests, so that the run continues after the fault.
 fn with_traffic(mut plan: ScenarioPlan) -> ScenarioPlan {
     let client = plan.processes.iter().position(|(_, spec)| spec.kind == ProcessKind::Client);
     let client = ProcessId(client.expect("there is a client") as u32);
@@ -111,8 +110,8 @@ fn by_key(choices: &[Choice]) -> BTreeMap<Draw, (u64, u64)> {
     by_key
 }
 
-/// Streams in which the options may depend on what happened before: what a disk holds, how many bytes
-/// wait, what a liar heard, which values a message has, who is there.
+/// The options of these draws depend on state, such as disk content, buffered bytes, received messages or
+/// membership.
 const STATE_DEPENDENT: [DrawKind; 6] = [
     DrawKind::Crash,
     DrawKind::Chunk,
@@ -122,8 +121,7 @@ const STATE_DEPENDENT: [DrawKind; 6] = [
     DrawKind::Partition,
 ];
 
-/// How many draws two runs have in common; each must be the same in both, unless there was something else
-/// to choose from.
+/// Counts the keys that both runs draw, and asserts that equal options gave equal results.
 fn shared_draws(one: &PlanRun, other: &PlanRun, label: &str) -> usize {
     let (one, other) = (by_key(&one.choices), by_key(&other.choices));
     let shared: Vec<_> = one.iter().filter_map(|(key, drawn)| Some((key, drawn, other.get(key)?))).collect();
@@ -160,12 +158,11 @@ fn removing_a_fault_leaves_all_other_draws_unchanged() {
             !is_visible || RARELY_CHANGES_DRAWS.contains(&name) || shared_after_divergence > RUNS / 20;
         assert!(
             keeps_sharing,
-            "{name}: {shared_after_divergence} of {RUNS} runs share draws after they parted"
+            "{name}: {shared_after_divergence} of {RUNS} runs share draws after they diverged"
         );
     }
 }
 
-/// How many draws come in the same order in both runs, from the first.
 fn common_prefix_len(one: &PlanRun, other: &PlanRun) -> usize {
     one.choices.iter().zip(&other.choices).take_while(|(one, other)| one == other).count()
 }
@@ -181,7 +178,7 @@ fn replaying_the_choices_reproduces_the_run() {
     }
 }
 
-/// Clients that send at fixed times and answer nobody: what is sent depends on no fault.
+/// Clients send at fixed times and never respond, so the traffic doesn't depend on the fault.
 fn fixed_traffic_plan(seed: u64, fault: PlannedFault) -> ScenarioPlan {
     let mut rng = Dice::new(seed);
     let clients = [ProcessId(0), ProcessId(1), ProcessId(2)];
@@ -200,7 +197,7 @@ fn fixed_traffic_plan(seed: u64, fault: PlannedFault) -> ScenarioPlan {
     }
 }
 
-/// The streams of the draws that only the run with the fault makes.
+/// Returns the kinds of the draws that occur only with the fault.
 fn added_draw_kinds(fault: &PlannedFault) -> Vec<DrawKind> {
     let plan = fixed_traffic_plan(7, fault.clone());
     let (with, without) = (run_plan(&plan), run_plan(&plan.without(0)));
@@ -234,7 +231,7 @@ fn with_fixed_traffic_a_fault_only_adds_its_own_draws() {
         added_draw_kinds(&PlannedFault::Corruption(probability, LinkScope::All)),
         [DrawKind::Corrupt, DrawKind::Damage]
     );
-    // A second copy travels for a time of its own.
+    // A duplicate draws its own latency.
     assert_eq!(
         added_draw_kinds(&PlannedFault::Duplication(probability, LinkScope::All)),
         [DrawKind::Latency, DrawKind::Duplicate]

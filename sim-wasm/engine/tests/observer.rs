@@ -1,5 +1,5 @@
-//! The observer can say no: good traces are broken in one way each, and each breach is caught by the
-//! name of the rule that it breaks. Without this the ten thousand runs would prove nothing.
+//! Mutation tests for the observer. Each mutation corrupts a valid trace in one way, and the observer must
+//! report the matching invariant.
 
 mod support;
 
@@ -13,98 +13,100 @@ use support::run::{PlanRun, run_plan};
 use support::trace_edit::{event_id, find, inserted, moved, receiver, removed, replaced, send_index};
 use trace::{DropReason, EventKind, FaultId, FaultKind, MessageId, Payload, Phase, ProcessId, Time, Trace};
 
-/// Breaks a trace, if it has what it takes to be broken in this way.
+/// Corrupts a trace, or returns `None` if it lacks the necessary events.
 type Mutation = fn(&Trace) -> Option<Trace>;
 
 const MUTATIONS: &[(&str, TraceInvariant, Mutation)] = &[
-    ("the last event moves to the beginning of time", TraceInvariant::TimeGoesBack, last_at_zero),
+    ("the last event moves to time zero", TraceInvariant::TimeGoesBack, last_at_zero),
     ("an event causes itself", TraceInvariant::CauseAhead, own_cause),
     ("a message's number is left out", TraceInvariant::IdGap, message_gap),
     ("a fault's number is left out", TraceInvariant::IdGap, fault_gap),
-    ("an operation returns that nobody invoked", TraceInvariant::Unknown, unknown_return),
+    ("an operation returns without an invocation", TraceInvariant::Unknown, unknown_return),
     ("an operation returns twice", TraceInvariant::Twice, return_twice),
     ("a delivery comes before its sending", TraceInvariant::BeforeSending, before_sending),
     ("a delivery comes with its sending", TraceInvariant::TooEarly, too_early),
     ("a delivery comes at the very end", TraceInvariant::TooLate, too_late),
-    ("what a cut stopped is delivered", TraceInvariant::AcrossCut, |t| delivered_instead(t, DropReason::Cut)),
-    ("what a death stopped is delivered", TraceInvariant::ToDead, |t| {
+    ("a message dropped by a cut is delivered", TraceInvariant::AcrossCut, |t| {
+        delivered_instead(t, DropReason::Cut)
+    }),
+    ("a message for a crashed process is delivered", TraceInvariant::ToDead, |t| {
         delivered_instead(t, DropReason::ReceiverDown)
     }),
-    ("what waited for a paused process is delivered at once", TraceInvariant::ToPaused, to_paused),
+    ("a message for a paused process is delivered at once", TraceInvariant::ToPaused, to_paused),
     ("a delivery comes before its receiver starts", TraceInvariant::ToUnstarted, to_unstarted),
     ("a copy is delivered twice", TraceInvariant::Twice, deliver_twice),
     ("a delivery disappears", TraceInvariant::Vanished, missing_delivery),
-    ("a cut is called a loss", TraceInvariant::FalseReason, |t| {
+    ("a cut is reported as a loss", TraceInvariant::FalseReason, |t| {
         with_drop_reason(t, DropReason::Cut, DropReason::Loss)
     }),
-    ("a loss is called a cut", TraceInvariant::FalseReason, |t| {
+    ("a loss is reported as a cut", TraceInvariant::FalseReason, |t| {
         with_drop_reason(t, DropReason::Loss, DropReason::Cut)
     }),
-    ("a loss is called a death", TraceInvariant::FalseReason, |t| {
+    ("a loss is reported as a crash", TraceInvariant::FalseReason, |t| {
         with_drop_reason(t, DropReason::Loss, DropReason::ReceiverDown)
     }),
-    ("a death is called a cut", TraceInvariant::FalseReason, |t| {
+    ("a crash is reported as a cut", TraceInvariant::FalseReason, |t| {
         with_drop_reason(t, DropReason::ReceiverDown, DropReason::Cut)
     }),
-    ("a cut is called damage", TraceInvariant::FalseReason, |t| {
+    ("a cut is reported as damage", TraceInvariant::FalseReason, |t| {
         with_drop_reason(t, DropReason::Cut, DropReason::Corrupted)
     }),
-    ("a copy is altered while nothing damages", TraceInvariant::Altered, altered),
-    ("a copy is made while nothing duplicates", TraceInvariant::Copied, copied),
+    ("a copy is altered without a corruption fault", TraceInvariant::Altered, altered),
+    ("a copy is made without a duplication fault", TraceInvariant::Copied, copied),
     ("a delivery has another cause", TraceInvariant::WrongCause, wrong_cause),
     ("a process does something without an input", TraceInvariant::WrongCause, no_cause),
-    ("a killed process speaks", TraceInvariant::ByDead, by_dead),
-    ("a paused process speaks", TraceInvariant::ByPaused, by_paused),
-    ("a process speaks before it starts", TraceInvariant::ByUnstarted, by_unstarted),
-    ("a timer of a former life fires", TraceInvariant::StaleIncarnation, stale_timer),
-    ("a life begins twice", TraceInvariant::InvalidLifecycle, start_twice),
+    ("a killed process logs", TraceInvariant::ByDead, by_dead),
+    ("a paused process logs", TraceInvariant::ByPaused, by_paused),
+    ("a process logs before it starts", TraceInvariant::ByUnstarted, by_unstarted),
+    ("a timer of an earlier incarnation fires", TraceInvariant::StaleIncarnation, stale_timer),
+    ("an incarnation starts twice", TraceInvariant::InvalidLifecycle, start_twice),
     ("a fault ends twice", TraceInvariant::Unpaired, end_twice),
     ("a process is killed without a fault", TraceInvariant::Unpaired, kill_unexplained),
-    ("a process resumes that stood nowhere", TraceInvariant::Unpaired, resume_unexplained),
+    ("a process resumes without a pause", TraceInvariant::Unpaired, resume_unexplained),
     ("a run heals with a fault left", TraceInvariant::Unhealed, heal_early),
     ("an event is missing in the statistics", TraceInvariant::Miscounted, missing_event),
-    ("what somebody in the middle took is delivered", TraceInvariant::PastInterceptor, |t| {
+    ("an intercepted message is delivered", TraceInvariant::PastInterceptor, |t| {
         delivered_instead(t, DropReason::Intercepted)
     }),
-    ("a loss is called an overflow", TraceInvariant::FalseReason, |t| {
+    ("a loss is reported as an overflow", TraceInvariant::FalseReason, |t| {
         with_drop_reason(t, DropReason::Loss, DropReason::Overflow)
     }),
-    ("a loss is called an interception", TraceInvariant::FalseReason, |t| {
+    ("a loss is reported as an interception", TraceInvariant::FalseReason, |t| {
         with_drop_reason(t, DropReason::Loss, DropReason::Intercepted)
     }),
     ("two copies for one process change places", TraceInvariant::OutOfOrder, mutations::out_of_order),
-    ("an honest process sends in another's name", TraceInvariant::Forged, mutations::forged),
-    ("the rest of a step comes after the next step", TraceInvariant::Interleaved, mutations::interleaved),
+    ("an honest process forges the sender", TraceInvariant::Forged, mutations::forged),
+    ("the effects of two handlers interleave", TraceInvariant::Interleaved, mutations::interleaved),
     ("a sync ends twice", TraceInvariant::UnmatchedSync, mutations::synced_twice),
-    ("a sync ends that nobody asked for", TraceInvariant::UnmatchedSync, mutations::synced_without_start),
-    ("a sync of a former life ends", TraceInvariant::UnmatchedSync, mutations::synced_after_restart),
+    ("a sync ends without a start", TraceInvariant::UnmatchedSync, mutations::synced_without_start),
+    ("a sync of an earlier incarnation ends", TraceInvariant::UnmatchedSync, mutations::synced_after_restart),
     (
-        "somebody hears of another's connection",
+        "a third process gets a connection's notice",
         TraceInvariant::Unconnected,
         mutations::notice_to_third_process,
     ),
-    ("somebody dead accepts a connection", TraceInvariant::Unconnected, mutations::accepted_dead),
+    ("a crashed process accepts a connection", TraceInvariant::Unconnected, mutations::accepted_dead),
     ("a connection is accepted twice", TraceInvariant::Twice, mutations::accepted_twice),
     ("bytes arrive across a cut", TraceInvariant::AcrossCut, mutations::bytes_across_cut),
-    ("more bytes arrive than departed", TraceInvariant::InconsistentFlow, mutations::more_bytes),
-    ("bytes arrive on a connection of nobody", TraceInvariant::Unknown, mutations::bytes_unconnected),
+    ("more bytes arrive than were sent", TraceInvariant::InconsistentFlow, mutations::more_bytes),
+    ("bytes arrive on an unknown connection", TraceInvariant::Unknown, mutations::bytes_unconnected),
     ("a program finds its timer early", TraceInvariant::BrokenGuarantee, |t| {
         mutations::program_error(t, "a timer came early")
     }),
     ("a program reads a wrong byte", TraceInvariant::BrokenGuarantee, |t| {
         mutations::program_error(t, "a wrong byte")
     }),
-    ("a process that ended by itself speaks", TraceInvariant::ByDead, mutations::by_exited),
-    ("a process that left speaks", TraceInvariant::ByDead, mutations::by_removed),
+    ("a process that exited logs", TraceInvariant::ByDead, mutations::by_exited),
+    ("a process that left logs", TraceInvariant::ByDead, mutations::by_removed),
     ("a process leaves twice", TraceInvariant::InvalidLifecycle, mutations::leave_twice),
-    ("a process that left begins again", TraceInvariant::InvalidLifecycle, mutations::start_after_leave),
-    ("a process uses its disk after its death", TraceInvariant::ByDead, mutations::write_after_crash),
+    ("a process that left restarts", TraceInvariant::InvalidLifecycle, mutations::start_after_leave),
+    ("a process uses its disk after its crash", TraceInvariant::ByDead, mutations::write_after_crash),
 ];
 
-/// Traces on which each mutation is tried.
+/// The number of traces per mutation.
 const TRACES: usize = 20;
 
-/// Random scenarios under steady latencies and with quick disks, so that early and late mean something.
+/// Uses constant latencies and instant disks, so that the observer knows exact arrival times.
 fn valid_runs() -> impl Iterator<Item = (ScenarioPlan, PlanRun)> {
     let constant = |ms| Latency::Constant(Time::from_ms(ms));
     let rules = vec![
@@ -137,7 +139,7 @@ fn every_mutation_violates_the_expected_invariant() {
             assert!(broken.contains(rule), "{name}, seed {}: {broken:?}", plan.seed);
             tried += 1;
         }
-        assert_eq!(tried, TRACES, "{name}: too few runs have what it takes");
+        assert_eq!(tried, TRACES, "{name}: the mutation applies to too few runs");
     }
 }
 
@@ -147,7 +149,7 @@ fn every_invariant_has_a_mutation() {
     assert_eq!(broken, BTreeSet::from(TraceInvariant::ALL));
 }
 
-// ---- places --------------------------------------------------------------------------------------
+// ---- finding events ------------------------------------------------------------------------
 
 fn delivery(trace: &Trace) -> Option<(usize, MessageId)> {
     trace.events.iter().enumerate().find_map(|(at, event)| match event.kind {
@@ -171,13 +173,13 @@ fn has_fault(trace: &Trace, predicate: fn(&FaultKind) -> bool) -> bool {
     find(trace, |kind| matches!(kind, EventKind::FaultStart { kind, .. } if predicate(kind))).is_some()
 }
 
-/// Between being dead and having started there is a state of its own, which would blur a name.
+/// A restarting process is neither crashed nor started, so a different invariant could be reported.
 fn has_restart(trace: &Trace) -> bool {
     find(trace, |kind| matches!(kind, EventKind::Start { incarnation, .. } if *incarnation > 1)).is_some()
 }
 
 fn log_event(process: ProcessId) -> EventKind {
-    EventKind::Log { process, text: "I am not here".to_owned() }
+    EventKind::Log { process, text: "unexpected line".to_owned() }
 }
 
 // ---- mutations -----------------------------------------------------------------------------------
@@ -285,7 +287,7 @@ fn missing_delivery(trace: &Trace) -> Option<Trace> {
     (!reordered && end > sent + Time::from_ms(2)).then(|| removed(trace, at))
 }
 
-/// Only where the wrong name is not true as well.
+/// Applies only if the new reason can't also be true.
 fn with_drop_reason(trace: &Trace, from: DropReason, to: DropReason) -> Option<Trace> {
     let (at, message, copy) = drop_of(trace, from)?;
     let may_be_true = match to {

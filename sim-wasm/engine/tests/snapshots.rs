@@ -1,6 +1,5 @@
-//! A copy of a run, made in its middle, goes on as the run does: to the same bytes, whatever happens to
-//! the other; and a tape of copies gives any moment of a run as it was, at the cost of the events since the
-//! copy before it.
+//! Tests forks and snapshots. A fork produces the same trace as the original and is independent of it.
+//! Snapshots restore any point of a run cheaply.
 
 mod support;
 
@@ -15,10 +14,9 @@ use support::plan::ScenarioPlan;
 use support::run::{PlanRun, engine, finish, run_plan};
 use trace::{Digest, Payload, ProcessId, ProcessKind, Statistics, Time, Value};
 
-/// Random runs of each test.
+/// The number of random runs per test.
 const RUNS: u64 = 1_000;
 
-/// What is left of a run from where it stands.
 fn run_to_end(mut run: Engine<scenes::PlanDirector>) -> PlanRun {
     let reason = run.run();
     finish(run, reason, Vec::new())
@@ -29,7 +27,7 @@ fn is_same(one: &PlanRun, other: &PlanRun) -> bool {
         == (other.digest, &other.statistics, &other.stop_reason, other.now, &other.flows)
 }
 
-/// A plan's run, stopped at a random event that comes before its end; `None` when that is too short.
+/// Runs a plan up to a random event. Returns `None` if the run ends first.
 fn pause_at_random(
     plan: &ScenarioPlan,
     baseline: &PlanRun,
@@ -48,9 +46,9 @@ fn a_fork_at_a_random_event_ends_like_the_original() {
         let baseline = run_plan(&plan);
         let mut rng = Dice::new(!seed);
         let Some((run, at)) = pause_at_random(&plan, &baseline, &mut rng) else { continue };
-        let fork = run.fork().expect("everybody here can be copied");
-        assert!(is_same(&run_to_end(fork), &baseline), "seed {seed}: the copy at {at}");
-        assert!(is_same(&run_to_end(run), &baseline), "seed {seed}: the run that was copied at {at}");
+        let fork = run.fork().expect("test programs can be forked");
+        assert!(is_same(&run_to_end(fork), &baseline), "seed {seed}: the fork at {at}");
+        assert!(is_same(&run_to_end(run), &baseline), "seed {seed}: the original, forked at {at}");
         forked += 1;
     }
     assert!(forked > RUNS * 9 / 10, "{forked} of {RUNS} runs were long enough");
@@ -63,8 +61,11 @@ fn forks_are_independent() {
         let baseline = run_plan(&plan);
         let mut rng = Dice::new(seed ^ 0x5555);
         let Some((mut run, at)) = pause_at_random(&plan, &baseline, &mut rng) else { continue };
-        let (mut one, two) = (run.fork().expect("it can be copied"), run.fork().expect("as above"));
-        // One is ruined: whoever lives is killed, everything is cut off.
+        let (mut one, two) = (
+            run.fork().expect("test programs can be forked"),
+            run.fork().expect("test programs can be forked"),
+        );
+        // Faults in the first fork must not affect the others.
         for process in (0..plan.processes.len() as u32).map(ProcessId) {
             if one.world.state(process).is_some() {
                 one.world.kill(process);
@@ -72,14 +73,14 @@ fn forks_are_independent() {
             }
         }
         one.run_to(at + 50);
-        // Another goes on by steps, by turns with the first.
-        let three = two.fork().expect("as above");
+        // The original advances while the other forks are still paused.
+        let three = two.fork().expect("test programs can be forked");
         let reason = run.run_to(at + 20);
-        assert!(is_same(&run_to_end(two), &baseline), "seed {seed}: the second copy at {at}");
+        assert!(is_same(&run_to_end(two), &baseline), "seed {seed}: the second fork at {at}");
         let run =
             if reason == StopReason::Paused { run_to_end(run) } else { finish(run, reason, Vec::new()) };
-        assert!(is_same(&run, &baseline), "seed {seed}: the run that was copied at {at}");
-        assert!(is_same(&run_to_end(three), &baseline), "seed {seed}: the copy of a copy at {at}");
+        assert!(is_same(&run, &baseline), "seed {seed}: the original, forked at {at}");
+        assert!(is_same(&run_to_end(three), &baseline), "seed {seed}: the fork of a fork at {at}");
     }
 }
 
@@ -89,19 +90,18 @@ fn a_fork_that_loses_program_state_is_detected() {
     for seed in 0..200 {
         let plan = ScenarioPlan { has_fork_bug: true, ..ScenarioPlan::random(seed) };
         let baseline = run_plan(&plan);
-        // Early: what is forgotten is still of use.
+        // The fork is early, so that the lost state still matters.
         let mut run = engine(&plan);
         run.run_to(baseline.statistics.events / 4);
-        let fork = run.fork().expect("everybody here can be copied");
+        let fork = run.fork().expect("test programs can be forked");
         detected += u32::from(!is_same(&run_to_end(fork), &baseline));
-        assert!(is_same(&run_to_end(run), &baseline), "seed {seed}: the run itself forgets nothing");
+        assert!(is_same(&run_to_end(run), &baseline), "seed {seed}: the original keeps its state");
     }
     assert!(detected > 150, "{detected} of 200");
 }
 
-/// What a world says of itself.
 fn fingerprint<D: Director>(engine: &Engine<D>) -> (Digest, Statistics, Time) {
-    let world = engine.world.fork().expect("everybody here can be copied");
+    let world = engine.world.fork().expect("test programs can be forked");
     let (now, record) = (world.now(), world.into_record());
     (Digest::of(&record.trace), record.statistics, now)
 }
@@ -114,23 +114,23 @@ fn snapshots_restore_any_point_of_a_run() {
         let mut rng = Dice::new(seed);
         let mut snapshots = Snapshots::new(engine(&plan), 1 + rng.below(40));
         for _ in 0..4 {
-            // Behind the end there is nothing new.
+            // Seeking past the end gives the final state.
             let at = rng.below(baseline.statistics.events + 5);
             let mut run = engine(&plan);
             let reached = run.run_to(at);
-            let restored = snapshots.at(at).expect("it can be copied");
+            let restored = snapshots.at(at).expect("test programs can be forked");
             assert_eq!(fingerprint(&restored), fingerprint(&run), "seed {seed}: at {at}");
             let is_paused = reached == StopReason::Paused;
             assert!(!is_paused || is_same(&run_to_end(restored), &baseline), "seed {seed}: from {at} on");
         }
-        let (reason, last) = snapshots.run_to_end().expect("it can be copied");
+        let (reason, last) = snapshots.run_to_end().expect("test programs can be forked");
         assert_eq!((reason, fingerprint(last).0), (baseline.stop_reason, baseline.digest), "seed {seed}");
     }
 }
 
-// ---- what a moment costs -------------------------------------------------------------------------
+// ---- the cost of seeking -------------------------------------------------------------------
 
-/// Passes a message round for ever, and counts on a counter that all copies share.
+/// Forwards messages around a ring. All forks share the counter of handler calls.
 #[derive(Debug, Clone)]
 struct RingRelay {
     next: ProcessId,
@@ -178,22 +178,22 @@ fn seeking_replays_only_the_events_since_the_previous_snapshot() {
     let world = World::new(Box::new(Random { seed: 1 }), Limits::default());
     let mut snapshots = Snapshots::new(Engine::new(world, RingDirector(Arc::clone(&handled))), 100);
     let events = {
-        let (reason, run) = snapshots.run_to_end().expect("it can be copied");
+        let (reason, run) = snapshots.run_to_end().expect("test programs can be forked");
         assert_eq!(reason, StopReason::Done);
         run.world.recorder().statistics.events
     };
     let baseline = handled.load(Ordering::Relaxed);
-    assert!(events > 25_000 && snapshots.count() <= 32, "{events} events, {} copies", snapshots.count());
-    // Copies thin out evenly, so that none is farther from the next than this.
+    assert!(events > 25_000 && snapshots.count() <= 32, "{events} events, {} snapshots", snapshots.count());
+    // Snapshots are thinned evenly, so no gap exceeds twice the average.
     let gap_max = events.div_ceil(snapshots.count() as u64) * 2;
     let mut rng = Dice::new(3);
     for _ in 0..200 {
         let before = handled.load(Ordering::Relaxed);
         let at = rng.below(events);
-        let run = snapshots.at(at).expect("it can be copied");
+        let run = snapshots.at(at).expect("test programs can be forked");
         let cost = handled.load(Ordering::Relaxed) - before;
-        assert!(run.world.recorder().statistics.events.abs_diff(at) <= 4, "the moment is the one asked for");
-        // A relay handles one event of every two that are noted.
+        assert!(run.world.recorder().statistics.events.abs_diff(at) <= 4, "the seek missed its target");
+        // Each handler call records two events: a delivery and a send.
         assert!(cost <= gap_max / 2 + 4, "{cost} events handled for {at}, of {baseline}");
     }
 }

@@ -1,5 +1,5 @@
-//! A step is whole: what a process wanted happens before it turns to anything else, in its place in the
-//! order, and not while it stands still. Each test is a fault that random runs once found.
+//! Tests that handlers are atomic: their effects apply in order, before the next input, and never during a
+//! pause. Each test covers a bug that random runs found.
 
 use engine::{
     ByzantineRules, Choice, Context, CrashMode, Director, DirectorInput, DiskRules, Effect, Engine, Input,
@@ -8,7 +8,7 @@ use engine::{
 use std::sync::{Arc, mpsc};
 use trace::{EventId, Payload, ProcessId, ProcessKind, Time, Value};
 
-/// Does the same whatever comes.
+/// Calls one function with the name of each input.
 #[derive(Clone)]
 struct FnProcess(fn(&str, &mut Context<'_>));
 
@@ -31,7 +31,7 @@ impl Process for FnProcess {
     }
 }
 
-/// Sets the scene, then acts at each half millisecond, until the tenth.
+/// Calls its first closure at the start and its second every 0.5 ms, until 10 ms.
 struct TickDirector<S, A>(S, A);
 
 impl<S: FnMut(&mut World) + Send, A: FnMut(u64, &mut World) + Send> Director for TickDirector<S, A> {
@@ -49,7 +49,7 @@ impl<S: FnMut(&mut World) + Send, A: FnMut(u64, &mut World) + Send> Director for
     }
 }
 
-/// What happened, as `ms what`, and what was chosen.
+/// Returns the transcript and the choices of a run.
 fn run(
     setup: impl FnMut(&mut World) + Send,
     on_tick: impl FnMut(u64, &mut World) + Send,
@@ -70,7 +70,7 @@ fn line_index(lines: &[String], suffix: &str) -> usize {
     found.unwrap_or_else(|| panic!("{suffix:?} did not happen: {lines:#?}"))
 }
 
-/// One operation that takes a millisecond, then a word.
+/// The write blocks the handler for 1 ms on the disk of `slow_node`.
 fn write_then_log(name: &str, context: &mut Context<'_>) {
     context.disk.append("log", b"x", context.effects).expect("the disk has room");
     context.effects.push(Effect::Log(name.to_owned()));
@@ -78,12 +78,14 @@ fn write_then_log(name: &str, context: &mut Context<'_>) {
 
 fn slow_node(world: &mut World) -> ProcessId {
     world.set_disk_rules(DiskRules { write_time: Time::from_ms(1), ..DiskRules::default() });
-    world.join("n1", ProcessKind::Node, Some(Box::new(FnProcess(write_then_log)))).expect("a new name")
+    world
+        .join("n1", ProcessKind::Node, Some(Box::new(FnProcess(write_then_log))))
+        .expect("the name is unused")
 }
 
 fn client(world: &mut World) -> ProcessId {
     world.set_client_latency(Latency::Constant(Time::from_ms(1)));
-    world.join("c1", ProcessKind::Client, None).expect("a new name")
+    world.join("c1", ProcessKind::Client, None).expect("the name is unused")
 }
 
 fn body() -> Arc<Payload> {
@@ -94,7 +96,7 @@ fn body() -> Arc<Payload> {
 fn a_message_that_arrives_as_a_handler_unblocks_comes_after_its_effects() {
     let setup = |world: &mut World| {
         let (node, client) = (slow_node(world), client(world));
-        // Planned before the step begins, for the instant at which its disk is done.
+        // This is scheduled before the handler runs, and arrives exactly when its write finishes.
         world.send(client, node, body());
     };
     let (lines, _) = run(setup, |_, _| {});
@@ -126,7 +128,7 @@ fn an_interceptor_blocks_on_its_disk_like_any_process() {
     let setup = |world: &mut World| {
         let (node, client) = (slow_node(world), client(world));
         let idle = FnProcess(|_, _| {});
-        let other = world.join("n2", ProcessKind::Node, Some(Box::new(idle))).expect("a new name");
+        let other = world.join("n2", ProcessKind::Node, Some(Box::new(idle))).expect("the name is unused");
         world.set_client_latency(Latency::Constant(Time(500)));
         world.intercept_link(client, other, node);
         world.send(client, other, body());
@@ -150,7 +152,7 @@ fn the_event_that_triggers_a_crash_is_recorded_before_it() {
     for (trigger, suffix) in triggers {
         let setup = |world: &mut World| {
             let node = world.join("n1", ProcessKind::Node, Some(Box::new(writer.clone())));
-            let action = TriggerAction::Kill(node.expect("a new name"), CrashMode::default());
+            let action = TriggerAction::Kill(node.expect("the name is unused"), CrashMode::default());
             world.add_trigger(trigger.clone(), 1, false, false, action);
         };
         let (lines, _) = run(setup, |_, _| {});
@@ -168,7 +170,8 @@ fn an_installed_program_runs_from_the_next_incarnation() {
     let old = |_: &str, context: &mut Context<'_>| context.effects.push(Effect::Log("old".to_owned()));
     let new = |_: &str, context: &mut Context<'_>| context.effects.push(Effect::Log("new".to_owned()));
     let setup = move |world: &mut World| {
-        let node = world.join("n1", ProcessKind::Node, Some(Box::new(FnProcess(old)))).expect("a new name");
+        let node =
+            world.join("n1", ProcessKind::Node, Some(Box::new(FnProcess(old)))).expect("the name is unused");
         let client = client(world);
         world.send(client, node, body());
         world.install(node, Box::new(FnProcess(new)));
@@ -179,12 +182,13 @@ fn an_installed_program_runs_from_the_next_incarnation() {
         5 => world.restart(ProcessId(0)),
         _ => {}
     };
-    // Installed before it begins, it is what begins.
+    // A program that is installed before the first start runs immediately.
     let (lines, _) = run(setup, on_tick);
     assert!(lines[line_index(&lines, "n1 logs: new")].starts_with("0 ms"), "{lines:#?}");
-    // Installed while it runs, it waits.
+    // A program that is installed later waits for the restart.
     let setup = move |world: &mut World| {
-        let node = world.join("n1", ProcessKind::Node, Some(Box::new(FnProcess(old)))).expect("a new name");
+        let node =
+            world.join("n1", ProcessKind::Node, Some(Box::new(FnProcess(old)))).expect("the name is unused");
         let client = client(world);
         world.send(client, node, body());
     };
@@ -200,8 +204,10 @@ fn repeated_byzantine_faults_use_fresh_draw_keys() {
         context.effects.push(Effect::SetTimer { token: 1, after: Time(500) });
     });
     let setup = move |world: &mut World| {
-        world.join("n1", ProcessKind::Node, Some(Box::new(sender.clone()))).expect("a new name");
-        world.join("n2", ProcessKind::Node, Some(Box::new(FnProcess(|_, _| {})))).expect("a new name");
+        world.join("n1", ProcessKind::Node, Some(Box::new(sender.clone()))).expect("the name is unused");
+        world
+            .join("n2", ProcessKind::Node, Some(Box::new(FnProcess(|_, _| {}))))
+            .expect("the name is unused");
     };
     let on_tick = |tick: u64, world: &mut World| {
         let silent = Some(Probability { numerator: 1, denominator: 2 });

@@ -1,5 +1,4 @@
-//! The choices of a run, recorded, written down, read again and replayed, make the same bytes; and a choice
-//! that is missing or another one is noticed.
+//! Tests that recorded choices survive serialization and reproduce their trace, and that each choice matters.
 
 mod support;
 
@@ -8,10 +7,9 @@ use support::dice::Dice;
 use support::plan::ScenarioPlan;
 use support::run::{PlanRun, run_plan, run_plan_with};
 
-/// Random runs.
 const RUNS: u64 = 1_000;
 
-/// The seed that stands in for what nobody recorded; never the run's own.
+/// This differs from the run's seed, so that the fallback can't hide a missing choice.
 const fn fallback_seed(seed: u64) -> u64 {
     !seed
 }
@@ -31,10 +29,11 @@ fn serialized_choices_reproduce_the_trace() {
         let plan = ScenarioPlan::random(seed);
         let result = run_plan(&plan);
         let recorded = record(seed, &result.choices);
-        let text = serde_json::to_string(&recorded).expect("a storm is plain data");
-        let bytes = postcard::to_allocvec(&recorded).expect("as above");
-        let from_text: RecordedChoices = serde_json::from_str(&text).expect("it was written just now");
-        let from_bytes: RecordedChoices = postcard::from_bytes(&bytes).expect("as above");
+        let text = serde_json::to_string(&recorded).expect("choices serialize as JSON");
+        let bytes = postcard::to_allocvec(&recorded).expect("choices round-trip through postcard");
+        let from_text: RecordedChoices = serde_json::from_str(&text).expect("the JSON is valid");
+        let from_bytes: RecordedChoices =
+            postcard::from_bytes(&bytes).expect("choices round-trip through postcard");
         assert_eq!((&from_text, &from_bytes), (&recorded, &recorded), "seed {seed}");
         let replayed = replay(&plan, from_text.chooser());
         assert_eq!(
@@ -53,8 +52,8 @@ fn serialized_choices_reproduce_the_trace() {
     assert!(total > RUNS as usize * 20, "{total} choices in {RUNS} runs");
 }
 
-/// In how many runs, of those in which it makes another choice, a damaged list makes another run. Not in
-/// all: what is chosen for a copy that a cut stops later is never seen.
+/// Returns how many mutations changed the trace, and how many were tried. Some choices have no visible
+/// effect, for example if a cut later drops the message.
 fn count_detected(mutate: impl Fn(&mut Vec<Choice>, usize, Random) -> bool) -> (u32, u32) {
     let (mut detected, mut tried) = (0, 0);
     for seed in 0..RUNS {
@@ -90,7 +89,7 @@ fn a_missing_choice_changes_the_trace() {
 fn a_different_choice_changes_the_trace() {
     let (detected, tried) = count_detected(|choices, at, _| {
         let choice = &mut choices[at];
-        // Half of the options away.
+        // Rotate the choice by half of its range.
         let half = choice.options.div_ceil(2);
         choice.chosen = if choice.chosen < choice.options - half {
             choice.chosen + half

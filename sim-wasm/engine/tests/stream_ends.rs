@@ -1,5 +1,4 @@
-//! How connections come to an end: half-closes, resets, deaths with and without a word, and senders
-//! who give up.
+//! Tests how connections close: half-closes, resets, normal and silent crashes, and timeouts.
 
 mod stream;
 
@@ -9,7 +8,6 @@ use stream::fixtures::{
     take_segment_kinds, take_segments,
 };
 
-/// The one segment that departs now.
 fn take_only_segment(streams: &mut Streams) -> Segment {
     let [segment] = take_segments(streams).try_into().expect("one segment");
     segment
@@ -24,7 +22,7 @@ fn a_fin_follows_all_data_and_leaves_the_other_direction_open() {
     streams.shutdown(client).unwrap();
     assert_eq!(streams.write(client, b"g"), Err(StreamError::ShutDown));
     assert_eq!((streams.shutdown(client), streams.free_space(client)), (Ok(()), 0));
-    let [one, two, fin] = take_segments(&mut streams).try_into().expect("two of bytes, and the end");
+    let [one, two, fin] = take_segments(&mut streams).try_into().expect("two data segments and a FIN");
     assert_eq!((one.sequence, two.sequence, fin.sequence, &fin.kind), (1, 2, 3, &SegmentKind::Fin));
     [one, two, fin].into_iter().for_each(|segment| streams.receive(segment, LISTENING));
     assert_eq!(read_all(&mut streams, server), "abcdef");
@@ -58,13 +56,13 @@ fn a_connection_closes_after_both_fins_when_everything_is_read() {
     assert_eq!(
         (streams.open_count(CLIENT), streams.open_count(SERVER)),
         (1, 0),
-        "Anna has three bytes to read"
+        "the client has three bytes to read"
     );
     assert_eq!(read_all(&mut streams, client), "bye");
     assert_eq!((streams.open_count(CLIENT), streams.is_open(client)), (0, false));
     for socket in [client, server] {
         assert_eq!(streams.read(socket, 9), Ok(ReadResult::End));
-        assert_eq!(streams.read(socket, 9), Ok(ReadResult::End), "for ever");
+        assert_eq!(streams.read(socket, 9), Ok(ReadResult::End), "the end is reported again");
         assert_eq!(streams.write(socket, b"x"), Err(StreamError::ShutDown));
         assert_eq!(
             (streams.shutdown(socket), streams.reset(socket), streams.free_space(socket)),
@@ -104,7 +102,7 @@ fn a_reset_discards_unread_bytes_at_both_endpoints() {
     let reset = take_only_segment(&mut streams);
     assert_eq!((reset.sequence, &reset.kind), (2, &SegmentKind::Reset));
     assert_eq!(streams.read(client, 9), Err(StreamError::Reset));
-    assert_eq!(streams.read(server, 1), Ok(ReadResult::Bytes(bytes("l"))), "it has not arrived");
+    assert_eq!(streams.read(server, 1), Ok(ReadResult::Bytes(bytes("l"))), "the reset is in flight");
     streams.receive(reset, LISTENING);
     assert_eq!(take_notices(&mut streams), [(SERVER, Notice::Reset)]);
     assert_eq!(streams.read(server, 9), Err(StreamError::Reset));
@@ -128,7 +126,7 @@ fn a_reset_applies_immediately_and_discards_overtaken_data() {
     assert_eq!(
         (take_notices(&mut streams), take_segments(&mut streams)),
         (vec![], vec![]),
-        "Anna's end is gone as well"
+        "the client is closed too"
     );
 }
 
@@ -173,7 +171,7 @@ fn a_reset_before_the_syn_ack_is_sent_refuses_the_connection() {
     assert_eq!(take_notices(&mut streams), [(SERVER, Notice::Accepted), (CLIENT, Notice::Refused)]);
 }
 
-// ---- death -----------------------------------------------------------------------------------------
+// ---- crashes -------------------------------------------------------------------------------
 
 #[test]
 fn a_crash_resets_the_connections_of_the_process() {
@@ -210,11 +208,11 @@ fn a_silent_crash_is_detected_only_by_sending() {
         streams.receive(reset, LISTENING);
         assert_eq!(take_notices(&mut streams), [(CLIENT, Notice::Reset)]);
         streams.receive(second, receiver);
-        assert_eq!(take_segments(&mut streams), [], "there is nobody left to be told");
+        assert_eq!(take_segments(&mut streams), [], "a closed endpoint needs no second reset");
     }
 }
 
-/// Anna has filled Boris's buffer and waits for room to send ten bytes more.
+/// The client has filled the server's receive buffer and has ten more bytes to send.
 fn blocked_writer() -> (Streams, Socket, Socket) {
     let (mut streams, client, server) = connected(SMALL);
     streams.write(client, &[1; 10]).unwrap();
@@ -298,7 +296,7 @@ fn a_closed_endpoint_retransmits_only_resets_and_refusals() {
     assert!(streams.should_retransmit(&from_server) && streams.should_retransmit(&reset));
 }
 
-// ---- giving up -------------------------------------------------------------------------------------
+// ---- timeouts ------------------------------------------------------------------------------
 
 #[test]
 fn a_timeout_notifies_the_sender_and_leaves_the_peer_half_open() {
@@ -328,7 +326,7 @@ fn a_syn_timeout_resets_the_initiator() {
     assert_eq!(
         (take_notices(&mut streams), take_segments(&mut streams)),
         (vec![], vec![]),
-        "nobody asks any more"
+        "a late SYN is ignored"
     );
     assert_eq!(streams.read(client, 9), Err(StreamError::Reset));
 }
@@ -349,7 +347,7 @@ fn a_timeout_of_the_handshake_response_resets_the_initiator() {
     }
 }
 
-/// A connection of which Boris's end was reset, and the reset lost for good.
+/// The server resets the connection, but the reset times out.
 fn lost_reset(writes: bool) -> (Streams, Socket) {
     let (mut streams, client, server) = connected(SMALL);
     streams.reset(server).unwrap();

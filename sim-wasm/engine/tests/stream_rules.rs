@@ -1,5 +1,5 @@
-//! The rules of the stream transport, one by one: connecting, bytes, back-pressure and notices. How
-//! connections come to an end is in `stream_ends.rs`.
+//! Tests the stream transport: handshake, data transfer, backpressure and notices. `stream_close.rs` tests
+//! how connections close.
 
 mod stream;
 
@@ -144,7 +144,7 @@ fn bytes_keep_their_order_but_not_write_boundaries() {
     for word in ["ab", "cde", "f"] {
         streams.write(client, word.as_bytes()).unwrap();
     }
-    let [first, second] = take_segments(&mut streams).try_into().expect("six bytes in fours");
+    let [first, second] = take_segments(&mut streams).try_into().expect("six bytes need two segments");
     assert_eq!(
         (&first.kind, &second.kind),
         (&SegmentKind::Data(bytes("abcd")), &SegmentKind::Data(bytes("ef")))
@@ -169,7 +169,7 @@ fn each_segment_size_is_drawn_with_its_own_key() {
     while let Some(Segment { kind: SegmentKind::Data(bytes), .. }) = streams.next_segment(&mut choose) {
         sizes.push(bytes.len());
     }
-    // Three to six: the second of four sizes, thrice; two bytes are left, and nothing to choose.
+    // Choice 1 among the sizes 3 to 6 is 4. The last two bytes need no choice.
     assert_eq!(sizes, [4, 4, 4, 2]);
     let key = |sequence| (client.connection, Side::Initiator, sequence, 4);
     assert_eq!(draws, [key(1), key(2), key(3)]);
@@ -180,7 +180,7 @@ fn an_out_of_range_choice_selects_the_largest_size() {
     let rules = StreamRules { chunk_min: 3, chunk_max: 6, ..StreamRules::default() };
     let (mut streams, client, _) = connected(rules);
     streams.write(client, &[7; 9]).unwrap();
-    let segment = streams.next_segment(&mut |_, _, _, _| u64::MAX).expect("bytes wait");
+    let segment = streams.next_segment(&mut |_, _, _, _| u64::MAX).expect("bytes are buffered");
     assert_eq!(segment.kind, SegmentKind::Data(vec![7; 6]));
 }
 
@@ -189,7 +189,8 @@ fn segments_are_reassembled_and_duplicates_are_dropped() {
     let (mut streams, client, server) = connected(SMALL);
     streams.write(client, b"abcdefghij").unwrap();
     streams.shutdown(client).unwrap();
-    let [one, two, three, fin] = take_segments(&mut streams).try_into().expect("three of bytes, and the end");
+    let [one, two, three, fin] =
+        take_segments(&mut streams).try_into().expect("three data segments and a FIN");
     for segment in [&fin, &three, &two, &three] {
         streams.receive(segment.clone(), LISTENING);
         assert_eq!(streams.read(server, 99), Ok(ReadResult::WouldBlock));
@@ -200,7 +201,7 @@ fn segments_are_reassembled_and_duplicates_are_dropped() {
     }
     assert_eq!(streams.read(server, 99), Ok(ReadResult::Bytes(bytes("abcdefghij"))));
     assert_eq!(streams.read(server, 99), Ok(ReadResult::End));
-    let flow = streams.flow(client.connection, Side::Initiator).expect("it is there");
+    let flow = streams.flow(client.connection, Side::Initiator).expect("the connection exists");
     assert_eq!((flow.written, flow.sent, flow.delivered, flow.read), (10, 10, 10, 10));
 }
 
@@ -211,7 +212,7 @@ fn a_slow_reader_blocks_the_writer() {
     let (mut streams, client, server) = connected(SMALL);
     assert_eq!((streams.write(client, &[1; 25]), streams.free_space(client)), (Ok(10), 0));
     deliver_all(&mut streams);
-    // Ten lie unread, ten more fit into the send buffer, and that is all.
+    // Ten bytes are unread, and only ten more fit into the send buffer.
     assert_eq!(streams.write(client, &[2; 25]), Ok(10));
     deliver_all(&mut streams);
     assert_eq!(streams.write(client, &[3; 25]), Ok(0));
@@ -231,7 +232,7 @@ fn bytes_in_flight_count_against_the_window() {
     streams.write(client, &[2; 5]).unwrap();
     assert_eq!(take_segments(&mut streams), []);
     in_flight.into_iter().for_each(|segment| streams.receive(segment, LISTENING));
-    assert_eq!(take_segments(&mut streams), [], "what has arrived is not yet read");
+    assert_eq!(take_segments(&mut streams), [], "unread bytes still fill the window");
     streams.read(server, 10).unwrap();
     assert_eq!(
         take_segment_kinds(&mut streams),
@@ -250,7 +251,7 @@ fn writable_is_issued_only_after_a_partial_write() {
     assert_eq!(take_notices(&mut streams), [(CLIENT, Notice::Writable)]);
     assert_eq!(streams.write(client, &[1; 2]), Ok(2));
     streams.set_rules(client.connection, StreamRules { send_buffer: 20, ..SMALL });
-    assert_eq!(take_notices(&mut streams), [], "the last write took all");
+    assert_eq!(take_notices(&mut streams), [], "the last write was complete");
 }
 
 #[test]
@@ -270,7 +271,7 @@ fn new_rules_apply_to_unsent_bytes() {
     );
     streams.set_rules(client.connection, StreamRules { receive_buffer: 1, ..SMALL });
     streams.read(server, 10).unwrap();
-    assert_eq!(take_segments(&mut streams), [], "seven are on the way, more than would fit now");
+    assert_eq!(take_segments(&mut streams), [], "seven bytes in flight exceed the new window");
 }
 
 #[test]
@@ -284,7 +285,7 @@ fn a_size_of_zero_counts_as_one() {
 
 // ---- notices ---------------------------------------------------------------------------------------
 
-/// Writes a word at Anna's end and brings it to Boris; what Boris is told then.
+/// Delivers one byte from the client and returns the server's notices.
 fn send_byte(streams: &mut Streams, client: Socket) -> Vec<Notice> {
     streams.write(client, b"x").unwrap();
     deliver_all(streams);
@@ -294,17 +295,17 @@ fn send_byte(streams: &mut Streams, client: Socket) -> Vec<Notice> {
 #[test]
 fn readable_is_issued_once_between_two_reads() {
     let (mut streams, client, server) = connected(SMALL);
-    assert_eq!(send_byte(&mut streams, client), [Notice::Readable], "he has never read");
-    assert_eq!(send_byte(&mut streams, client), [], "he has been told");
+    assert_eq!(send_byte(&mut streams, client), [Notice::Readable], "the first arrival");
+    assert_eq!(send_byte(&mut streams, client), [], "the reader was already notified");
     assert_eq!(streams.read(server, 1), Ok(ReadResult::Bytes(bytes("x"))));
-    assert_eq!(take_notices(&mut streams), [], "what a read leaves behind is not told again");
-    assert_eq!(send_byte(&mut streams, client), [Notice::Readable], "this is new");
+    assert_eq!(take_notices(&mut streams), [], "leftover bytes cause no notice");
+    assert_eq!(send_byte(&mut streams, client), [Notice::Readable], "an arrival after a read");
     assert_eq!(read_all(&mut streams, server), "xx");
     assert_eq!(streams.read(server, 1), Ok(ReadResult::WouldBlock));
-    assert_eq!(send_byte(&mut streams, client), [Notice::Readable], "he waits");
+    assert_eq!(send_byte(&mut streams, client), [Notice::Readable], "an arrival after an empty read");
     streams.shutdown(client).unwrap();
     deliver_all(&mut streams);
-    assert_eq!(take_notices(&mut streams), [], "he has been told");
+    assert_eq!(take_notices(&mut streams), [], "the reader was already notified");
     read_all(&mut streams, server);
     assert_eq!(streams.read(server, 1), Ok(ReadResult::End));
 }
@@ -322,7 +323,7 @@ fn a_fin_makes_the_socket_readable() {
 fn an_out_of_order_segment_causes_no_notice() {
     let (mut streams, client, server) = connected(SMALL);
     streams.write(client, b"abcdefgh").unwrap();
-    let [first, second] = take_segments(&mut streams).try_into().expect("twice four bytes");
+    let [first, second] = take_segments(&mut streams).try_into().expect("two segments");
     streams.receive(second, LISTENING);
     assert_eq!(take_notices(&mut streams), []);
     streams.receive(first, LISTENING);

@@ -1,5 +1,5 @@
-//! Twenty thousand random storms hold the rules of the stream transport, as its twin reads them from
-//! their logs. That the twin can say no is shown in `stream_twin_says_no.rs`.
+//! Checks the logs of twenty thousand random runs of the stream transport against a reference model.
+//! `stream_model_mutations.rs` shows that the model detects errors.
 
 mod stream;
 
@@ -9,7 +9,7 @@ use stream::fuzzer::random_log;
 use stream::log::StreamLogEntry;
 use stream::model::check_log;
 
-/// Runs of the big test; `NETSPLIT_RUNS` makes it more, for a long night.
+/// `NETSPLIT_RUNS` overrides this number.
 const RUNS: u64 = 20_000;
 
 fn runs() -> u64 {
@@ -25,7 +25,7 @@ fn twenty_thousand_random_runs_match_the_model() {
         assert!(violations.is_empty(), "seed {seed}: {violations:#?}\n{}", format_log(&log));
         log.iter().for_each(|entry| *counts.entry(entry_name(entry)).or_insert(0) += 1);
     }
-    // What never happened was never put to the test.
+    // The model only covers entries that actually occur.
     for name in ENTRY_NAMES {
         let count = counts.get(name).copied().unwrap_or(0);
         assert!(count >= runs() / 40, "{name} happened {count} times in {} runs", runs());
@@ -44,7 +44,7 @@ fn format_log(log: &[StreamLogEntry]) -> String {
     log.iter().enumerate().map(|(index, entry)| format!("{index:>4}  {entry:?}\n")).collect()
 }
 
-/// What a good mix of storms is made of.
+/// The kinds of entries that the runs must cover.
 const ENTRY_NAMES: [&str; 29] = [
     "connecting",
     "a whole write",
@@ -54,21 +54,21 @@ const ENTRY_NAMES: [&str; 29] = [
     "a read of nothing",
     "a read of the end",
     "a failed read",
-    "an end",
-    "a failed end",
+    "a shutdown",
+    "a failed shutdown",
     "a reset",
     "new rules",
-    "a death",
-    "a silent death",
-    "a question departs",
-    "a yes departs",
-    "a no departs",
-    "bytes depart",
-    "an end departs",
-    "a reset departs",
+    "a crash",
+    "a silent crash",
+    "a SYN",
+    "a SYN-ACK",
+    "a refusal",
+    "a data segment",
+    "a FIN",
+    "a reset segment",
     "an arrival",
-    "an arrival at nobody",
-    "giving up",
+    "an arrival at a crashed process",
+    "a timeout",
     "Accepted",
     "Opened",
     "Refused",
@@ -89,29 +89,29 @@ fn entry_name(entry: &StreamLogEntry) -> &'static str {
         StreamLogEntry::Read { result: Ok(ReadResult::WouldBlock), .. } => "a read of nothing",
         StreamLogEntry::Read { result: Ok(ReadResult::End), .. } => "a read of the end",
         StreamLogEntry::Read { result: Err(_), .. } => "a failed read",
-        StreamLogEntry::Shutdown { result: Ok(()), .. } => "an end",
-        StreamLogEntry::Shutdown { result: Err(_), .. } => "a failed end",
+        StreamLogEntry::Shutdown { result: Ok(()), .. } => "a shutdown",
+        StreamLogEntry::Shutdown { result: Err(_), .. } => "a failed shutdown",
         StreamLogEntry::Reset { .. } => "a reset",
         StreamLogEntry::SetRules { .. } => "new rules",
-        StreamLogEntry::Crash { silent: false, .. } => "a death",
-        StreamLogEntry::Crash { silent: true, .. } => "a silent death",
+        StreamLogEntry::Crash { silent: false, .. } => "a crash",
+        StreamLogEntry::Crash { silent: true, .. } => "a silent crash",
         StreamLogEntry::Send(segment) => segment_name(&segment.kind),
         StreamLogEntry::Receive { receiver: ReceiverState::Up { .. }, .. } => "an arrival",
-        StreamLogEntry::Receive { receiver: ReceiverState::Down, .. } => "an arrival at nobody",
-        StreamLogEntry::Timeout { .. } => "giving up",
+        StreamLogEntry::Receive { receiver: ReceiverState::Down, .. } => "an arrival at a crashed process",
+        StreamLogEntry::Timeout { .. } => "a timeout",
         StreamLogEntry::Notify { notice, .. } => notice_name(*notice),
-        StreamLogEntry::Flushed { .. } | StreamLogEntry::Finished { .. } => "rest",
+        StreamLogEntry::Flushed { .. } | StreamLogEntry::Finished { .. } => "idle",
     }
 }
 
 const fn segment_name(kind: &SegmentKind) -> &'static str {
     match kind {
-        SegmentKind::Syn => "a question departs",
-        SegmentKind::SynAck => "a yes departs",
-        SegmentKind::Refused => "a no departs",
-        SegmentKind::Data(_) => "bytes depart",
-        SegmentKind::Fin => "an end departs",
-        SegmentKind::Reset => "a reset departs",
+        SegmentKind::Syn => "a SYN",
+        SegmentKind::SynAck => "a SYN-ACK",
+        SegmentKind::Refused => "a refusal",
+        SegmentKind::Data(_) => "a data segment",
+        SegmentKind::Fin => "a FIN",
+        SegmentKind::Reset => "a reset segment",
     }
 }
 

@@ -1,5 +1,5 @@
-//! The twin can say no: good logs are broken in one way each, and each breach is caught by the name of
-//! the rule that it breaks. Without this the twenty thousand storms would prove nothing.
+//! Mutation tests for the reference model of streams. Each mutation corrupts a valid log in one way, and the
+//! model must report the matching rule.
 
 mod stream;
 
@@ -8,15 +8,15 @@ use stream::fuzzer::random_log;
 use stream::log::StreamLogEntry;
 use stream::model::{StreamInvariant, check_log};
 
-/// Breaks the log at an entry, if it can be broken there in this way.
+/// Returns the replacement for an entry, or `None` if the mutation doesn't apply to it.
 type LogMutation = fn(&StreamLogEntry) -> Option<Vec<StreamLogEntry>>;
 
 const MUTATIONS: &[(&str, &[StreamInvariant], LogMutation)] = &[
-    ("a byte that is read is another", &[StreamInvariant::Altered], |e| read_instead(e, other_byte)),
+    ("a read returns a wrong byte", &[StreamInvariant::Altered], |e| read_instead(e, other_byte)),
     ("a byte is read twice", &[StreamInvariant::ReadLength], |e| read_instead(e, first_twice)),
-    ("a byte is read and not given", &[StreamInvariant::ReadLength], |e| read_instead(e, without_last)),
+    ("a read loses a byte", &[StreamInvariant::ReadLength], |e| read_instead(e, without_last)),
     ("bytes are read twice", &[StreamInvariant::ReadLength, StreamInvariant::Altered], read_twice),
-    ("bytes that wait are not found", &[StreamInvariant::ReadLength], |e| {
+    ("a read misses buffered bytes", &[StreamInvariant::ReadLength], |e| {
         read_bytes_as(e, ReadResult::WouldBlock)
     }),
     ("the end is read before the bytes", &[StreamInvariant::EarlyFin], |e| read_bytes_as(e, ReadResult::End)),
@@ -27,61 +27,65 @@ const MUTATIONS: &[(&str, &[StreamInvariant], LogMutation)] = &[
         read_as(e, &ReadResult::End, ReadResult::WouldBlock)
     }),
     ("a broken connection can be read", &[StreamInvariant::WrongResult], read_broken),
-    ("a reset is called a refusal", &[StreamInvariant::WrongResult], wrong_error),
-    ("a connection that stands cannot be written to", &[StreamInvariant::WrongResult], write_fails),
+    ("a reset is reported as a refusal", &[StreamInvariant::WrongResult], wrong_error),
+    ("an open connection cannot be written to", &[StreamInvariant::WrongResult], write_fails),
     ("a broken connection can be written to", &[StreamInvariant::WrongResult], write_broken),
     ("a write takes one byte too many", &[StreamInvariant::WriteLength], write_more),
     ("a write takes one byte too few", &[StreamInvariant::WriteLength], write_less),
-    ("a broken connection can be ended", &[StreamInvariant::WrongResult], shutdown_broken),
+    ("a broken connection can be shut down", &[StreamInvariant::WrongResult], shutdown_broken),
     ("a segment carries other bytes", &[StreamInvariant::Altered], |e| mutate_data(e, other_byte)),
     (
-        "a segment's first byte departs twice",
+        "a segment's first byte is sent twice",
         &[StreamInvariant::Altered, StreamInvariant::Overflow, StreamInvariant::SegmentSize],
         |e| mutate_data(e, first_twice),
     ),
     ("a segment carries nothing", &[StreamInvariant::SegmentSize], |e| mutate_data(e, |_| Some(Vec::new()))),
     ("a segment is numbered as the one before", &[StreamInvariant::Numbering], renumbered),
-    ("a segment departs twice", &[StreamInvariant::Numbering], send_twice),
+    ("a segment is sent twice", &[StreamInvariant::Numbering], send_twice),
     (
-        "bytes do not depart",
+        "bytes are not sent",
         &[StreamInvariant::MissingSegment, StreamInvariant::Numbering, StreamInvariant::SpuriousNotice],
         |e| omit_segment(e, |kind| matches!(kind, SegmentKind::Data(_))),
     ),
-    ("an end does not depart", &[StreamInvariant::MissingSegment], |e| {
+    ("a FIN is not sent", &[StreamInvariant::MissingSegment], |e| {
         omit_segment(e, |kind| *kind == SegmentKind::Fin)
     }),
-    ("a reset does not depart", &[StreamInvariant::MissingSegment, StreamInvariant::Numbering], |e| {
+    ("a reset is not sent", &[StreamInvariant::MissingSegment, StreamInvariant::Numbering], |e| {
         omit_segment(e, |kind| *kind == SegmentKind::Reset)
     }),
-    ("a yes does not depart", &[StreamInvariant::MissingSegment], |e| {
+    ("a SYN-ACK is not sent", &[StreamInvariant::MissingSegment], |e| {
         omit_segment(e, |kind| *kind == SegmentKind::SynAck)
     }),
-    ("a reset departs instead of bytes", &[StreamInvariant::SpuriousSegment], |e| {
+    ("a reset is sent instead of bytes", &[StreamInvariant::SpuriousSegment], |e| {
         send_instead(e, SegmentKind::Reset)
     }),
-    ("an end departs instead of bytes", &[StreamInvariant::EarlyFin], |e| send_instead(e, SegmentKind::Fin)),
-    ("bytes depart for which there is no room", &[StreamInvariant::Overflow], no_room_to_read),
+    ("a FIN is sent instead of bytes", &[StreamInvariant::EarlyFin], |e| send_instead(e, SegmentKind::Fin)),
+    ("a segment exceeds the window", &[StreamInvariant::Overflow], no_room_to_read),
     ("a segment is too large", &[StreamInvariant::SegmentSize], no_large_segments),
-    ("a write takes what there is no room for", &[StreamInvariant::WriteLength], no_room_to_write),
-    ("a reader is not told", &[StreamInvariant::LostWakeUp], |e| omit_notice(e, Notice::Readable)),
-    ("a writer is not told", &[StreamInvariant::LostWakeUp], |e| omit_notice(e, Notice::Writable)),
-    ("a caller is not told of a yes", &[StreamInvariant::MissingNotice], |e| omit_notice(e, Notice::Opened)),
-    ("a caller is not told of a no", &[StreamInvariant::MissingNotice], |e| omit_notice(e, Notice::Refused)),
-    ("an answerer is not told", &[StreamInvariant::MissingNotice], |e| omit_notice(e, Notice::Accepted)),
-    ("nobody is told of a reset", &[StreamInvariant::MissingNotice], |e| omit_notice(e, Notice::Reset)),
-    ("a reader is told twice", &[StreamInvariant::SpuriousNotice], |e| notify_twice(e, Notice::Readable)),
-    ("a writer is told twice", &[StreamInvariant::SpuriousNotice], |e| notify_twice(e, Notice::Writable)),
-    ("a reset is told twice", &[StreamInvariant::SpuriousNotice], |e| notify_twice(e, Notice::Reset)),
-    ("a notice goes to somebody else", &[StreamInvariant::SpuriousNotice], misdirected),
-    ("an open end is not counted", &[StreamInvariant::Miscounted], one_less_open),
+    ("a write exceeds the send buffer", &[StreamInvariant::WriteLength], no_room_to_write),
+    ("a reader is not notified", &[StreamInvariant::LostWakeUp], |e| omit_notice(e, Notice::Readable)),
+    ("a writer is not notified", &[StreamInvariant::LostWakeUp], |e| omit_notice(e, Notice::Writable)),
+    ("an initiator is not notified of a SYN-ACK", &[StreamInvariant::MissingNotice], |e| {
+        omit_notice(e, Notice::Opened)
+    }),
+    ("an initiator is not notified of a refusal", &[StreamInvariant::MissingNotice], |e| {
+        omit_notice(e, Notice::Refused)
+    }),
+    ("a responder is not notified", &[StreamInvariant::MissingNotice], |e| omit_notice(e, Notice::Accepted)),
+    ("a reset notice is missing", &[StreamInvariant::MissingNotice], |e| omit_notice(e, Notice::Reset)),
+    ("a reader is notified twice", &[StreamInvariant::SpuriousNotice], |e| notify_twice(e, Notice::Readable)),
+    ("a writer is notified twice", &[StreamInvariant::SpuriousNotice], |e| notify_twice(e, Notice::Writable)),
+    ("a reset notice is repeated", &[StreamInvariant::SpuriousNotice], |e| notify_twice(e, Notice::Reset)),
+    ("a notice goes to the wrong process", &[StreamInvariant::SpuriousNotice], misdirected),
+    ("an open endpoint is not counted", &[StreamInvariant::Miscounted], one_less_open),
     ("a byte is not counted", &[StreamInvariant::Miscounted], one_less_written),
 ];
 
-/// The same, for breaches that another rule may name, or that change nothing in some places: what arrives
-/// may have come before, an end may be the second, and a single byte may be as many as asked for.
+/// These mutations can violate another rule first, or be harmless. For example, an arrival or a shutdown can
+/// be a duplicate, and one byte can be a valid size.
 const SUBTLE: &[(&str, &[StreamInvariant], LogMutation)] = &[
     ("a segment is too small", &[StreamInvariant::SegmentSize], |e| mutate_data(e, first_of_many)),
-    ("nobody said that this was the end", &[StreamInvariant::EarlyFin], |e| {
+    ("a FIN is sent without a shutdown", &[StreamInvariant::EarlyFin], |e| {
         omit(e, |e| matches!(e, StreamLogEntry::Shutdown { .. }))
     }),
     ("an arrival has not happened", &[StreamInvariant::SpuriousNotice, StreamInvariant::ReadLength], |e| {
@@ -89,12 +93,12 @@ const SUBTLE: &[(&str, &[StreamInvariant], LogMutation)] = &[
     }),
 ];
 
-/// Logs in which each mutation is tried, ...
+/// The number of logs per mutation.
 const LOGS: u64 = 40;
-/// ... and places in each.
+/// The number of mutated positions per log.
 const POSITIONS: usize = 6;
 
-/// How often a mutation was tried, refused, and refused by the name that it deserves.
+/// Counts the mutants that were tried, rejected, and rejected with an expected rule.
 #[derive(Debug, Default)]
 struct DetectionCounts {
     tried: usize,
@@ -115,7 +119,7 @@ fn count(rules: &[StreamInvariant], mutation: LogMutation) -> DetectionCounts {
     count
 }
 
-/// The log broken at one of the entries where it can be, and at others all over it.
+/// Returns copies of the log with one mutation each, at evenly spread positions.
 fn mutants(log: &[StreamLogEntry], mutation: LogMutation) -> impl Iterator<Item = Vec<StreamLogEntry>> {
     let candidates: Vec<_> =
         log.iter().enumerate().filter_map(|(index, entry)| Some((index, mutation(entry)?))).collect();
@@ -155,7 +159,7 @@ fn a_run_that_stops_with_unread_bytes_is_rejected() {
             matches!(entry, StreamLogEntry::Read { result: Ok(ReadResult::Bytes(_)), .. })
         };
         let last_read = log.iter().rposition(reads_bytes).unwrap_or(0);
-        let last = log.last().expect("a log ends with quiet");
+        let last = log.last().expect("a log is never empty");
         let settled = |index: &usize| matches!(log[*index], StreamLogEntry::Flushed { .. });
         for index in (0..last_read).filter(settled).step_by(10) {
             let violations = check_log(&[&log[..=index], std::slice::from_ref(last)].concat());
@@ -168,7 +172,7 @@ fn a_run_that_stops_with_unread_bytes_is_rejected() {
                 usize::from(violations.iter().any(|violation| violation.rule == StreamInvariant::Hanging));
         }
     }
-    assert!(stopped >= 100 && hanging * 2 >= stopped, "{stopped} runs, {hanging} with an end in the dark");
+    assert!(stopped >= 100 && hanging * 2 >= stopped, "{stopped} runs, {hanging} with a hanging endpoint");
 }
 
 fn is_fault_free(log: &[StreamLogEntry]) -> bool {
@@ -275,7 +279,7 @@ fn shutdown_broken(entry: &StreamLogEntry) -> Option<Vec<StreamLogEntry>> {
     Some(vec![StreamLogEntry::Shutdown { socket: *socket, result: Ok(()) }])
 }
 
-/// Other rules than those in force, just before an entry of more than one byte.
+/// Inserts a rule change before a write or segment of more than one byte.
 fn with_rules(entry: &StreamLogEntry, change: fn(&mut StreamRules)) -> Option<Vec<StreamLogEntry>> {
     let connection = match entry {
         StreamLogEntry::Send(Segment { connection, kind: SegmentKind::Data(bytes), .. })
@@ -341,7 +345,6 @@ fn send_twice(entry: &StreamLogEntry) -> Option<Vec<StreamLogEntry>> {
     matches!(entry, StreamLogEntry::Send(_)).then(|| vec![entry.clone(), entry.clone()])
 }
 
-/// The segment stays at home, and nothing else is changed.
 fn omit_segment(entry: &StreamLogEntry, filter: fn(&SegmentKind) -> bool) -> Option<Vec<StreamLogEntry>> {
     omit(entry, |_| matches!(entry, StreamLogEntry::Send(segment) if filter(&segment.kind)))
 }

@@ -1,8 +1,8 @@
-//! One text scenario a fault: `tests/golden/engine/`. Each has a program that keeps its promise without
-//! the fault and breaks it with it, and the transcripts of both runs.
+//! Golden tests with one scenario per fault, in `tests/golden/engine/`. Each file has a claim that holds
+//! without the fault and fails with it, and the transcripts of both runs.
 //!
-//! `BLESS=1 cargo test -p netsplit-engine --test transcripts` writes the transcripts anew; the
-//! difference is then read like any other change. What shows nothing is not written.
+//! `BLESS=1 cargo test -p netsplit-engine --test transcripts` regenerates the transcripts, except for
+//! scenarios whose fault has no effect. Review the differences like any other change.
 
 mod support;
 
@@ -13,7 +13,7 @@ use support::golden::{GoldenRuns, render_file, run_both, split_file};
 use support::script::GoldenScript;
 use trace::{DiskFault, DropReason, EventKind, FaultKind};
 
-/// Every fault that the world has; each has a file of its name.
+/// Each fault has a golden file with this name.
 const FAULTS: &[&str] = &[
     "clock-drift-wall",
     "clock-drift",
@@ -107,7 +107,6 @@ fn read(name: &str) -> String {
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/// Where two transcripts part.
 fn first_difference(expected: &str, actual: &str) -> String {
     let mut pairs = expected.lines().zip(actual.lines()).enumerate();
     match pairs.find(|(_, (expected, actual))| expected != actual) {
@@ -118,13 +117,13 @@ fn first_difference(expected: &str, actual: &str) -> String {
     }
 }
 
-/// What is wrong with a file, if anything.
+/// Returns an error message if the golden file is invalid or out of date.
 fn check_file(name: &str) -> Option<String> {
     let text = read(name);
     let (script, without, with) = split_file(&text);
     let actual = match run_both(script) {
         Ok(actual) => actual,
-        Err(reason) => return Some(format!("{name} shows nothing: {reason}")),
+        Err(reason) => return Some(format!("{name} is not a valid scenario: {reason}")),
     };
     let rendered = render_file(script, &actual);
     if rendered == text {
@@ -137,7 +136,7 @@ fn check_file(name: &str) -> Option<String> {
     }
     let runs = [("without", without, &actual.without), ("with", with, &actual.with)];
     let mismatch = runs.into_iter().find(|(_, expected, actual)| expected != actual)?;
-    Some(format!("{name} {} goes another way, {}", mismatch.0, first_difference(mismatch.1, mismatch.2)))
+    Some(format!("{name} {} the fault differs at {}", mismatch.0, first_difference(mismatch.1, mismatch.2)))
 }
 
 #[test]
@@ -148,13 +147,13 @@ fn every_fault_matches_its_golden_transcripts() {
 
 #[test]
 fn every_fault_has_a_file_that_starts_with_a_comment() {
-    let entries = std::fs::read_dir(folder()).expect("the folder is there");
+    let entries = std::fs::read_dir(folder()).expect("the folder exists");
     let names = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap());
     let found: BTreeSet<String> = names.collect();
     let expected: BTreeSet<String> = FAULTS.iter().map(|name| format!("{name}.txt")).collect();
     assert_eq!(found, expected);
     for name in FAULTS {
-        assert!(read(name).starts_with("# "), "{name} begins with what its program relies on");
+        assert!(read(name).starts_with("# "), "{name} must start with a comment on its program's assumption");
     }
 }
 
@@ -165,7 +164,7 @@ fn every_claim_is_broken_by_some_fault() {
     assert_eq!(used, CLAIM_PATTERNS.iter().copied().collect());
 }
 
-/// What a trace calls a fault; closed, so that a new kind must be named, and then shown.
+/// The inner matches are exhaustive, so a new kind of fault needs a name here and then a scenario.
 const fn fault_name(kind: &EventKind) -> Option<&'static str> {
     Some(match kind {
         EventKind::FaultStart { kind, .. } => match kind {
@@ -208,34 +207,35 @@ const fn fault_name(kind: &EventKind) -> Option<&'static str> {
     })
 }
 
-/// How many names [`fault_name`] has.
+/// The number of distinct results of [`fault_name`].
 const FAULT_NAME_COUNT: usize = 22 + 6 + 2;
 
 #[test]
 fn every_kind_of_fault_occurs_in_a_run_that_breaks_a_claim() {
-    let broken =
-        FAULTS.iter().map(|fault| run_both(split_file(&read(fault)).0).expect("it shows something").broken);
+    let broken = FAULTS
+        .iter()
+        .map(|fault| run_both(split_file(&read(fault)).0).expect("the scenario is valid").broken);
     let seen: BTreeSet<&str> = broken
         .flat_map(|trace| trace.events.iter().filter_map(|event| fault_name(&event.kind)).collect::<Vec<_>>())
         .collect();
     assert_eq!(seen.len(), FAULT_NAME_COUNT, "{seen:?}");
 }
 
-// ---- the harness can say no ----------------------------------------------------------------------
+// ---- tests of the harness ------------------------------------------------------------------
 
-/// A clerk that is asked twice; the rest is to be added.
+/// A scenario with one request. Each test appends a claim and a fault.
 const BASE_SCRIPT: &str = "nodes n1\nclients c1\nat 10 c1 asks n1 echo\nat 30 end\n";
 
 fn rejection(extra: &str) -> String {
     run_both(&format!("{BASE_SCRIPT}{extra}"))
         .map(|actual: GoldenRuns| actual.with)
-        .expect_err("it is refused")
+        .expect_err("the scenario is invalid")
 }
 
 #[test]
 fn a_fault_that_fires_and_matters_is_accepted() {
     let extra = "claim every question is answered\nshows lost:\n! at 5 lose 1/1";
-    let actual = run_both(&format!("{BASE_SCRIPT}{extra}")).expect("it is accepted");
+    let actual = run_both(&format!("{BASE_SCRIPT}{extra}")).expect("the scenario is valid");
     assert!(actual.without.ends_with("holds: every question is answered\n"), "{}", actual.without);
     assert!(
         actual.with.contains("broken: every question is answered: n1 never answers echo"),
@@ -282,26 +282,26 @@ fn a_vacuous_claim_is_refused() {
 #[test]
 fn a_scenario_without_expected_text_is_refused() {
     let error = rejection("claim every question is answered\n! at 5 lose 1/1");
-    assert_eq!(error, "no words are named that tell the runs apart");
+    assert_eq!(error, "the scenario has no `shows` or `misses` line");
 }
 
 #[test]
 fn expected_text_must_distinguish_the_runs() {
     let claim = "claim every question is answered\n! at 5 lose 1/1\nshows ";
-    assert_eq!(rejection(&format!("{claim}n1 starts")), "\"n1 starts\" is not what tells the runs apart");
-    assert_eq!(rejection(&format!("{claim}a dragon")), "\"a dragon\" is not what tells the runs apart");
+    assert_eq!(rejection(&format!("{claim}n1 starts")), "\"n1 starts\" doesn't distinguish the runs");
+    assert_eq!(rejection(&format!("{claim}a dragon")), "\"a dragon\" doesn't distinguish the runs");
 }
 
 #[test]
 fn a_fix_must_make_a_broken_claim_hold() {
     let extra = "claim every question is answered\ncure\nshows lost:\nlink c1 > n1 loses 1/1\n\
                 ! link c1 > n1 loses 0/1";
-    let actual = run_both(&format!("{BASE_SCRIPT}{extra}")).expect("it is accepted");
+    let actual = run_both(&format!("{BASE_SCRIPT}{extra}")).expect("the scenario is valid");
     assert!(actual.without.contains("broken: ") && actual.with.contains("holds: "), "{actual:?}");
 }
 
 #[test]
-#[should_panic(expected = "nobody can claim")]
+#[should_panic(expected = "unknown claim")]
 fn an_unknown_claim_panics() {
     let _ = run_both(&format!("{BASE_SCRIPT}claim all is well\n! at 5 lose 1/1"));
 }

@@ -1,4 +1,4 @@
-//! Views are written down whenever they change, and looking changes nothing.
+//! Tests that views are recorded at every change, without affecting the run.
 
 use engine::{
     Context, CurrentViews, Director, DirectorInput, Effect, Engine, Input, Limits, Process, Random, World,
@@ -6,7 +6,7 @@ use engine::{
 use std::sync::Arc;
 use trace::{Digest, Payload, ProcessId, ProcessKind, Time, Value};
 
-/// Counts messages, and shows how many pairs of them it has.
+/// Its view is half its message count, so only every second message changes it.
 #[derive(Clone, Default)]
 struct PairCounter(i64);
 
@@ -37,7 +37,7 @@ impl Process for PairCounter {
     }
 }
 
-/// Two of them, of which the second dies at 10 ms and is back at 20.
+/// Runs two nodes. The second crashes at 10 ms and restarts at 20 ms.
 struct ViewDirector {
     watched: Option<Vec<ProcessId>>,
 }

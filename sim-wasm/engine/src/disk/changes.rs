@@ -1,26 +1,24 @@
-//! What was changed in a file since its last sync began: only where, until a sync covers it, and then with
-//! the bytes. So a sync costs what was written since, not what the file holds.
+//! Tracks the changes to a file since its last sync began. A sync copies only the dirty ranges, so its cost
+//! doesn't depend on the file's size.
 
 use std::collections::BTreeMap;
 
-/// Which parts of a file were written, and how short it was meanwhile.
 #[derive(Debug, Clone, Default)]
 pub(super) struct DirtyRanges {
-    /// The shortest that it was cut to, when it was cut.
+    /// The shortest length to which the file was truncated, if any.
     truncated_to: Option<usize>,
-    /// The written parts, from their first byte to behind their last; no two touch.
+    /// Maps the start of each written range to its exclusive end. Ranges never touch or overlap.
     written: BTreeMap<usize, usize>,
 }
 
 impl DirtyRanges {
-    /// The whole file was written anew, with `length` bytes.
+    /// Marks a file of `length` bytes as completely rewritten.
     pub fn whole(length: usize) -> Self {
         let mut changes = Self { truncated_to: Some(0), written: BTreeMap::new() };
         changes.mark_written(0, length);
         changes
     }
 
-    /// The bytes from `start` to before `end` were written.
     pub fn mark_written(&mut self, mut start: usize, mut end: usize) {
         if start >= end {
             return;
@@ -35,7 +33,6 @@ impl DirtyRanges {
         self.written.insert(start, end);
     }
 
-    /// The file was cut to `length`, shorter than it was.
     pub fn truncate(&mut self, length: usize) {
         self.truncated_to = Some(self.truncated_to.map_or(length, |truncated_to| truncated_to.min(length)));
         self.written.split_off(&length);
@@ -45,7 +42,7 @@ impl DirtyRanges {
         }
     }
 
-    /// The changes with their bytes, as `content` holds them now; none when there are none.
+    /// Clears the ranges and returns them with their bytes from `content`. Returns `None` if nothing changed.
     pub fn take_patch(&mut self, content: &[u8]) -> Option<FilePatch> {
         let Self { truncated_to, written } = std::mem::take(self);
         let extents: Vec<(usize, Vec<u8>)> =
@@ -54,7 +51,7 @@ impl DirtyRanges {
     }
 }
 
-/// Changes with their bytes: what turns a file as it was into the file as it then was.
+/// The difference between two versions of a file.
 #[derive(Debug, Clone)]
 pub(super) struct FilePatch {
     truncated_to: Option<usize>,
@@ -62,7 +59,7 @@ pub(super) struct FilePatch {
 }
 
 impl FilePatch {
-    /// Makes the changes. Where the file is too short for them, zeros fill the gap.
+    /// Applies the patch, and fills any gap with zeros.
     pub fn apply(&self, bytes: &mut Vec<u8>) {
         if let Some(truncated_to) = self.truncated_to {
             bytes.truncate(truncated_to);
@@ -76,7 +73,6 @@ impl FilePatch {
         }
     }
 
-    /// Adds them to other changes, without the bytes.
     pub fn merge_into(&self, changes: &mut DirtyRanges) {
         if let Some(truncated_to) = self.truncated_to {
             changes.truncate(truncated_to);
@@ -84,7 +80,7 @@ impl FilePatch {
         self.extents.iter().for_each(|(start, extent)| changes.mark_written(*start, start + extent.len()));
     }
 
-    /// Flips bits of a byte, where it is among what was written.
+    /// Flips bits of the byte at `offset`, if the patch contains it.
     pub fn flip(&mut self, offset: usize, bits: u8) {
         for (start, extent) in &mut self.extents {
             if let Some(byte) = offset.checked_sub(*start).and_then(|index| extent.get_mut(index)) {

@@ -1,9 +1,8 @@
-//! What a crash leaves of a disk.
+//! Computes the content of a disk after a crash, including torn writes.
 //!
-//! A file that tears has two versions: the durable bytes, and the unsynced content. Where both have
-//! bytes, each sector is of the one or of the other. Behind the shorter one there is a tail, and what
-//! becomes of it is chosen first: it decides about the sector in which it begins, too, since a sector is
-//! never written by half.
+//! A torn file mixes its durable and its unsynced version. Where both have bytes, each sector comes from one
+//! of them. The part beyond the shorter version is the tail. The tail is chosen first and also decides the
+//! sector in which it starts, because sector writes are atomic.
 
 use super::file::Inode;
 use super::{CrashPolicy, Disk};
@@ -13,17 +12,16 @@ use std::hash::Hasher;
 /// Chooses one of `0..options`.
 type Choose<'a> = &'a mut dyn FnMut(u64) -> u64;
 
-/// How many kinds of noise there are. Few, so that a search can go through them.
+/// The number of noise patterns. It is small so that a search can enumerate them.
 const NOISE_SEEDS: u64 = 256;
 
 impl Disk {
-    /// The process crashed, or the machine did. What becomes of the contents is told by
-    /// [`crate::DiskRules::crash`]; afterwards all that is there is durable, no sync is under way, no
-    /// cost is open, and the disk is no longer frozen. Faults that wait for their moment still do.
+    /// Applies the policy [`crate::DiskRules::crash`]. Afterwards all content is durable, no sync or cost is
+    /// pending, and the disk is unfrozen. Faults that haven't fired yet stay armed.
     ///
-    /// `choose(options)` gives one of `0..options`. Only [`CrashPolicy::Torn`] asks, and only about files with
-    /// unsynced changes, in the order of their names. If it is always answered 0, nothing unsynced
-    /// survives, as in [`CrashPolicy::Lost`]. Contents that come back may take more than the capacity.
+    /// `choose(options)` must return a number in `0..options`. Only [`CrashPolicy::Torn`] calls it, for the
+    /// files with unsynced changes in name order. Always returning 0 gives the result of
+    /// [`CrashPolicy::Lost`]. Restored content may exceed the capacity.
     pub fn crash(&mut self, choose: &mut dyn FnMut(u64) -> u64) {
         let (policy, sector) = (self.rules.crash, self.rules.sector.max(1));
         self.files.change_each(|file| {
@@ -43,17 +41,15 @@ fn surviving_content(file: &Inode, policy: CrashPolicy, sector: usize, choose: C
     }
 }
 
-/// One of the two versions of a sector.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum SectorVersion {
     Old,
     New,
 }
 
-/// What is behind the bytes that both versions have.
 struct TornTail {
     bytes: Vec<u8>,
-    /// What the sector is in which the tail begins, where the tail leaves no choice.
+    /// The version of the sector in which the tail starts, if the tail determines it.
     boundary: Option<SectorVersion>,
 }
 
@@ -84,7 +80,7 @@ fn choose_version(choose: Choose<'_>) -> SectorVersion {
     if choose(2) == 0 { SectorVersion::Old } else { SectorVersion::New }
 }
 
-/// The file was cut short, and it may come back.
+/// An unsynced truncation either persists or is undone.
 fn truncated_tail(removed: &[u8], choose: Choose<'_>) -> TornTail {
     match choose_version(choose) {
         SectorVersion::Old => TornTail { bytes: removed.to_vec(), boundary: Some(SectorVersion::Old) },
@@ -92,7 +88,7 @@ fn truncated_tail(removed: &[u8], choose: Choose<'_>) -> TornTail {
     }
 }
 
-/// The file grew: a part of what is new has arrived, and behind it may be what never was there.
+/// A prefix of the appended bytes persists, possibly followed by zeros or noise.
 fn appended_tail(new: &[u8], old_length: usize, sector: usize, choose: Choose<'_>) -> TornTail {
     let lengths = PossibleLengths { from: old_length, to: new.len(), sector };
     let persisted = lengths.get(if lengths.count() > 1 { choose(lengths.count()) } else { 0 });
@@ -110,7 +106,7 @@ fn appended_tail(new: &[u8], old_length: usize, sector: usize, choose: Choose<'_
     TornTail { bytes, boundary }
 }
 
-/// Where a file may end: at the one length, at the other, and at each border of sectors in between.
+/// A torn file can end at `from`, at `to`, or at any sector boundary between them.
 #[derive(Debug, Clone, Copy)]
 struct PossibleLengths {
     from: usize,
@@ -126,7 +122,7 @@ impl PossibleLengths {
         (2 + (self.to - 1) / self.sector - self.from / self.sector) as u64
     }
 
-    /// The `index`th end, from 0, the shortest first.
+    /// Returns the length at `index`, in ascending order.
     fn get(self, index: u64) -> usize {
         match index {
             0 => self.from,
@@ -135,7 +131,7 @@ impl PossibleLengths {
     }
 }
 
-/// What stands where bytes were expected that never arrived.
+/// The content that replaces appended bytes that didn't persist.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Filler {
     None,
@@ -161,7 +157,7 @@ impl Filler {
     }
 }
 
-/// Bytes without a pattern, the same for the same `kind`.
+/// Returns pseudorandom bytes that depend only on `seed`.
 fn noise(seed: u64, count: usize) -> Vec<u8> {
     let word = |index: u64| {
         let mut hasher = SipHasher13::new_with_keys(seed, index);

@@ -1,21 +1,17 @@
-//! Why a disk refuses, in words for the learner.
+//! Disk errors and their messages for learners.
 
 use std::fmt;
 
-/// Why a disk refuses. Nothing was changed.
+/// A failed operation leaves the disk unchanged.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DiskError {
-    /// There is no such file.
     Missing(String),
-    /// What should be written does not fit.
     Full,
-    /// The file is there, and reading it fails.
+    /// The file exists but has bad sectors.
     Unreadable(String),
-    /// The file has no such byte. Only faults name bytes, so no program meets this.
+    /// The file has no byte at this offset. Only fault injection can cause this error.
     OutOfRange {
-        /// The file.
         file: String,
-        /// The place, from 0.
         offset: usize,
     },
 }

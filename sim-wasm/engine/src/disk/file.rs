@@ -1,31 +1,25 @@
-//! One file: what its process sees, what is durable, and the changes that lead from the one to the
-//! other.
+//! One file: its visible content, its durable content, and the changes between the two.
 
 use super::changes::{DirtyRanges, FilePatch};
 use std::collections::VecDeque;
 
-/// A file without its name.
-///
-/// Invariant: the patches of `covered`, in order, and then the changes of `open` turn `durable` into
-/// `content`. What is durable is thus always the content of some moment, and a sync that ends late
-/// finds its patches made already.
+/// Invariant: applying the `pending` patches in order and then `dirty` turns `durable` into `content`. So
+/// `durable` is always an earlier version of the content, even if syncs finish out of order.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Inode {
     content: Vec<u8>,
     durable: Vec<u8>,
-    /// Changes that a sync covers, oldest first, each with its number.
+    /// The numbered patches of unfinished syncs, oldest first.
     pending: VecDeque<(u64, FilePatch)>,
     /// Changes since the last sync began.
     dirty: DirtyRanges,
-    /// The number of the last patch.
     last_patch: u64,
-    /// Grows when the syncs under way become void.
+    /// Incrementing this invalidates all pending syncs.
     generation: u64,
-    /// Whether reading it fails.
     pub unreadable: bool,
 }
 
-/// A moment of a file: what a sync that began then covers.
+/// The version of a file that a sync covers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct SyncPoint {
     patch: u64,
@@ -33,22 +27,19 @@ pub(super) struct SyncPoint {
 }
 
 impl Inode {
-    /// What its process sees.
     pub fn content(&self) -> &[u8] {
         &self.content
     }
 
-    /// What certainly survives.
     pub fn durable(&self) -> &[u8] {
         &self.durable
     }
 
-    /// How long its process sees it.
     pub const fn len(&self) -> usize {
         self.content.len()
     }
 
-    /// Makes it `length` long at least, with zeros.
+    /// Pads the file with zeros to at least `length` bytes.
     pub fn extend(&mut self, length: usize) {
         if length > self.content.len() {
             self.dirty.mark_written(self.content.len(), length);
@@ -56,14 +47,13 @@ impl Inode {
         }
     }
 
-    /// Writes over bytes that are there.
+    /// The range must be inside the file.
     pub fn overwrite(&mut self, offset: usize, data: &[u8]) {
         let end = offset + data.len();
         self.content[offset..end].copy_from_slice(data);
         self.dirty.mark_written(offset, end);
     }
 
-    /// Cuts it off after `length` bytes; a shorter file stays as it is.
     pub fn truncate(&mut self, length: usize) {
         if length < self.content.len() {
             self.dirty.truncate(length);
@@ -71,7 +61,6 @@ impl Inode {
         }
     }
 
-    /// A sync begins: it covers what the file holds now.
     pub fn begin_sync(&mut self) -> SyncPoint {
         if let Some(patch) = self.dirty.take_patch(&self.content) {
             self.last_patch += 1;
@@ -80,21 +69,19 @@ impl Inode {
         SyncPoint { patch: self.last_patch, generation: self.generation }
     }
 
-    /// Whether a sync that began at `moment` can still end.
     pub const fn is_pending(&self, sync_point: SyncPoint) -> bool {
         self.generation == sync_point.generation
     }
 
-    /// What the file held at `moment` becomes durable, unless later contents already are.
+    /// Makes the version at `sync_point` durable, unless a later one already is.
     pub fn commit(&mut self, sync_point: SyncPoint) {
         while let Some((_, patch)) = self.pending.pop_front_if(|(number, _)| *number <= sync_point.patch) {
             patch.apply(&mut self.durable);
         }
     }
 
-    /// Undoes the changes before `moment` that are not durable. Of those after it all stays that is
-    /// still to be seen: the file is as short as it became, and what was written stands where it stood.
-    /// Syncs under way are void: what they cover is no more.
+    /// Undoes the non-durable changes before `sync_point` and invalidates all pending syncs. Later
+    /// truncations stay, and later writes keep their offsets.
     pub fn roll_back(&mut self, sync_point: SyncPoint) {
         self.begin_sync();
         let mut later_changes = DirtyRanges::default();
@@ -104,14 +91,14 @@ impl Inode {
         if let Some(patch) = later_changes.take_patch(&self.content) {
             patch.apply(&mut content);
         }
-        // All of it counts as written: where there is a gap now, zeros were.
+        // The whole file is dirty, because gaps may have been filled with zeros.
         self.dirty = DirtyRanges::whole(content.len());
         self.content = content;
         self.pending.clear();
         self.generation += 1;
     }
 
-    /// A crash left these bytes.
+    /// Sets both the visible and the durable content, after a crash.
     pub fn reset_to(&mut self, bytes: Vec<u8>) {
         self.durable.clone_from(&bytes);
         self.content = bytes;
@@ -120,8 +107,8 @@ impl Inode {
         self.generation += 1;
     }
 
-    /// Flips bits of a byte in all that is kept of it; `false` when there is no such byte, neither seen
-    /// nor durable.
+    /// Flips bits of a byte in every version. Returns `false` if neither the visible nor the durable content
+    /// has that byte.
     pub fn flip(&mut self, offset: usize, bits: u8) -> bool {
         if offset >= self.content.len().max(self.durable.len()) {
             return false;

@@ -1,42 +1,36 @@
-//! The files of a disk by name. Names and files are apart, as a directory and its inodes are: what is
-//! under way for a file follows it to another name, and ends when another file gets its name.
+//! Maps file names to inodes. A pending sync refers to the inode, so it follows a rename and fails if the
+//! file is replaced.
 
 use super::error::DiskError;
 use super::file::Inode;
 use std::collections::BTreeMap;
 
-/// A file, whatever it is called. No two files of a disk ever share one.
+/// An inode number. A disk never reuses one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct FileId(u64);
 
-/// All files of a disk.
 #[derive(Debug, Clone, Default)]
 pub(super) struct FileTable {
     names: BTreeMap<String, FileId>,
     files: BTreeMap<FileId, Inode>,
-    /// How many files there ever were.
     last_id: u64,
-    /// Bytes of all contents together.
+    /// The total size of all files in bytes.
     used: usize,
 }
 
 impl FileTable {
-    /// Bytes of all contents together.
     pub const fn used(&self) -> usize {
         self.used
     }
 
-    /// The file of a name.
     pub fn get(&self, name: &str) -> Result<&Inode, DiskError> {
         self.id(name).and_then(|id| self.files.get(&id)).ok_or_else(|| DiskError::Missing(name.to_owned()))
     }
 
-    /// Which file has a name.
     pub fn id(&self, name: &str) -> Option<FileId> {
         self.names.get(name).copied()
     }
 
-    /// Which file has a name; it is made when there is none.
     pub fn id_or_create(&mut self, name: &str) -> FileId {
         if let Some(id) = self.id(name) {
             return id;
@@ -48,7 +42,7 @@ impl FileTable {
         id
     }
 
-    /// Changes a file, whatever it is called now; `None` when it is gone.
+    /// Changes a file and updates the total size. Returns `None` if the file was deleted.
     pub fn change<T>(&mut self, id: FileId, change: impl FnOnce(&mut Inode) -> T) -> Option<T> {
         let file = self.files.get_mut(&id)?;
         let before = file.len();
@@ -57,7 +51,6 @@ impl FileTable {
         Some(result)
     }
 
-    /// Changes the file of a name.
     pub fn change_named<T>(
         &mut self,
         name: &str,
@@ -76,7 +69,7 @@ impl FileTable {
         }
     }
 
-    /// Gives a file another name; the file that had it is gone.
+    /// Replaces any file named `to`.
     pub fn rename(&mut self, from: &str, to: &str) -> Result<(), DiskError> {
         let id = self.names.remove(from).ok_or_else(|| DiskError::Missing(from.to_owned()))?;
         let replaced = self.names.insert(to.to_owned(), id);
@@ -84,7 +77,6 @@ impl FileTable {
         Ok(())
     }
 
-    /// Deletes a file.
     pub fn delete(&mut self, name: &str) -> Result<(), DiskError> {
         let id = self.names.remove(name).ok_or_else(|| DiskError::Missing(name.to_owned()))?;
         self.remove(Some(id));
@@ -96,12 +88,10 @@ impl FileTable {
         self.used -= removed.map_or(0, |file| file.len());
     }
 
-    /// Deletes all.
     pub fn clear(&mut self) {
         *self = Self { last_id: self.last_id, ..Self::default() };
     }
 
-    /// All names, sorted.
     pub fn names(&self) -> impl Iterator<Item = &str> {
         self.names.keys().map(String::as_str)
     }

@@ -1,24 +1,20 @@
-//! What operations cost and how many there were.
+//! Counts disk operations and adds up their duration.
 
 use std::collections::BTreeMap;
 use trace::Time;
 
-/// How much was done. Only what succeeded counts.
+/// Only successful operations are counted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct DiskCounters {
-    /// Reads, of the whole or of a part.
     pub reads: u64,
-    /// Changes: appends, writes of the whole or of a part, truncations, renames, deletions.
+    /// This includes appends, truncations, renames and deletions.
     pub writes: u64,
-    /// Syncs begun.
+    /// A sync is counted when it begins.
     pub syncs: u64,
-    /// Bytes that the reads gave.
     pub bytes_read: u64,
-    /// Bytes that the changes were given to write.
     pub bytes_written: u64,
 }
 
-/// Counts, and adds up what the operations cost since somebody last asked.
 #[derive(Debug, Clone, Default)]
 pub(super) struct DiskMeter {
     cost: Time,
@@ -27,7 +23,6 @@ pub(super) struct DiskMeter {
 }
 
 impl DiskMeter {
-    /// A read that gave so many bytes.
     pub fn count_read(&mut self, name: &str, bytes: usize, cost: Time) {
         self.cost = self.cost + cost;
         self.count(name, |counters| {
@@ -36,7 +31,6 @@ impl DiskMeter {
         });
     }
 
-    /// A change that was given so many bytes.
     pub fn count_write(&mut self, name: &str, bytes: usize, cost: Time) {
         self.cost = self.cost + cost;
         self.count(name, |counters| {
@@ -45,7 +39,6 @@ impl DiskMeter {
         });
     }
 
-    /// A sync that began.
     pub fn count_sync(&mut self, name: &str) {
         self.count(name, |counters| counters.syncs += 1);
     }
@@ -59,23 +52,21 @@ impl DiskMeter {
         }
     }
 
-    /// What was done under one name.
     pub fn counters(&self, name: &str) -> DiskCounters {
         self.by_name.get(name).copied().unwrap_or_default()
     }
 
-    /// What was done at all.
     pub const fn totals(&self) -> DiskCounters {
         self.totals
     }
 
-    /// The cost so far; from now on it is counted from zero.
+    /// Returns the accumulated duration and resets it to zero.
     pub fn take_cost(&mut self) -> Time {
         std::mem::take(&mut self.cost)
     }
 }
 
-/// What `bytes` cost at `time` for every page that is begun.
+/// Returns the time to transfer `bytes`, rounded up to whole pages.
 pub(super) fn cost(bytes: usize, page: usize, page_time: Time) -> Time {
     Time((bytes.div_ceil(page.max(1)) as u64).saturating_mul(page_time.0))
 }

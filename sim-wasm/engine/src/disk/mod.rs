@@ -1,12 +1,12 @@
-//! A process's disk: files of bytes. What was synced survives a crash; what becomes of the rest is told
-//! by the disk's rules and by whoever makes the choices.
+//! A simulated file system. Synced content survives a crash. The crash policy and the chooser decide how much
+//! unsynced content survives.
 //!
-//! Creating, renaming and deleting files is durable at once and in order, as on a file system that
-//! journals its directory. Contents become durable by a sync alone. So a file that was written, not
-//! synced, and renamed over another can be empty after a crash.
+//! Creating, renaming and deleting files is durable immediately and in order, as with metadata journaling.
+//! Content becomes durable only through a sync. So an unsynced file that was renamed over another can be
+//! empty after a crash.
 //!
-//! Architecture Invariant: pure data. A disk knows no world and no time; it adds up what its operations
-//! cost and leaves it to others to let the time pass.
+//! Architecture Invariant: a disk is plain data without access to the world or the time. It adds up the cost
+//! of its operations, and the caller lets that time pass.
 
 mod changes;
 mod crash;
@@ -30,26 +30,24 @@ use meter::{DiskMeter, cost};
 use std::collections::BTreeSet;
 use trace::Time;
 
-/// The files of one process. Names are text, contents bytes; places and lengths count bytes from 0.
+/// The files of one process. Offsets and lengths are in bytes.
 ///
-/// Reads and changes cost what the rules say and are counted; syncs are counted; `exists`, `size` and
-/// `list` are free, and so is what only a director sees. What is refused costs nothing and is not
-/// counted.
+/// Reads and writes take time and are counted. Syncs are only counted. `exists`, `size`, `list`, inspection
+/// by a director and failed operations are free and not counted.
 #[derive(Debug, Clone)]
 pub struct Disk {
     rules: DiskRules,
     files: FileTable,
     meter: DiskMeter,
-    /// Names under which the next sync fails.
+    /// The file names whose next sync fails.
     failing_syncs: BTreeSet<String>,
-    /// By how many sectors the next write lands elsewhere.
+    /// The number of sectors by which the next write is shifted.
     misdirection: Option<i64>,
     frozen: bool,
 }
 
-/// What a process does with its files.
+/// The operations of a process.
 impl Disk {
-    /// An empty disk.
     #[must_use]
     pub fn new(rules: DiskRules) -> Self {
         Self {
@@ -62,18 +60,12 @@ impl Disk {
         }
     }
 
-    /// The whole content of a file.
-    ///
-    /// # Errors
-    /// When there is no such file, or it cannot be read.
+    /// Reads a whole file. Fails if it is missing or unreadable.
     pub fn read(&mut self, name: &str) -> Result<&[u8], DiskError> {
         self.read_at(name, 0, usize::MAX)
     }
 
-    /// Up to `length` bytes of a file from `at` on: fewer at its end, none behind it.
-    ///
-    /// # Errors
-    /// When there is no such file, or it cannot be read.
+    /// Reads up to `length` bytes from `offset`. Fails if the file is missing or unreadable.
     pub fn read_at(&mut self, name: &str, offset: usize, length: usize) -> Result<&[u8], DiskError> {
         let file = self.files.get(name)?;
         if file.unreadable {
@@ -88,20 +80,13 @@ impl Disk {
         Ok(read)
     }
 
-    /// Adds to the end of a file, which is made if need be.
-    ///
-    /// # Errors
-    /// When it does not fit.
+    /// Creates the file if needed. Fails if the disk is full.
     pub fn append(&mut self, name: &str, data: &[u8]) -> Result<(), DiskError> {
         let end = self.files.get(name).map_or(0, |file| file.len());
         self.write_at(name, data, end)
     }
 
-    /// Replaces the whole content of a file, which is made if need be. A crash may come in the middle
-    /// of it.
-    ///
-    /// # Errors
-    /// When it does not fit.
+    /// Replaces a file's content, not atomically, and creates the file if needed. Fails if the disk is full.
     pub fn write(&mut self, name: &str, data: &[u8]) -> Result<(), DiskError> {
         if self.frozen {
             return Ok(());
@@ -117,11 +102,8 @@ impl Disk {
         Ok(())
     }
 
-    /// Writes over a part of a file, which is made if need be. It grows when the part lies behind its
-    /// end, and zeros fill the gap; writing nothing changes nothing.
-    ///
-    /// # Errors
-    /// When it does not fit.
+    /// Overwrites part of a file, which is created and padded with zeros if needed. An empty write doesn't
+    /// extend it. Fails if the disk is full.
     pub fn write_at(&mut self, name: &str, data: &[u8], offset: usize) -> Result<(), DiskError> {
         if self.frozen {
             return Ok(());
@@ -140,50 +122,37 @@ impl Disk {
         Ok(())
     }
 
-    /// Cuts a file off after `length` bytes; a shorter one stays as it is.
-    ///
-    /// # Errors
-    /// When there is no such file.
+    /// Shortens a file to at most `length` bytes. Fails if it is missing.
     pub fn truncate(&mut self, name: &str, length: usize) -> Result<(), DiskError> {
         self.change(name, |files| files.change_named(name, |file| file.truncate(length)))
     }
 
-    /// Gives a file another name, replacing the file that had it. Counted under the old name.
-    ///
-    /// # Errors
-    /// When there is no such file.
+    /// Replaces any file named `to`, and is counted under the old name. Fails if `from` is missing.
     pub fn rename(&mut self, from: &str, to: &str) -> Result<(), DiskError> {
         self.change(from, |files| files.rename(from, to))
     }
 
-    /// Deletes a file.
-    ///
-    /// # Errors
-    /// When there is no such file.
+    /// Fails if the file is missing.
     pub fn delete(&mut self, name: &str) -> Result<(), DiskError> {
         self.change(name, |files| files.delete(name))
     }
 
-    /// Whether there is such a file.
     #[must_use]
     pub fn exists(&self, name: &str) -> bool {
         self.files.id(name).is_some()
     }
 
-    /// How many bytes a file has.
-    ///
-    /// # Errors
-    /// When there is no such file.
+    /// Returns the size in bytes. Fails if the file is missing.
     pub fn size(&self, name: &str) -> Result<usize, DiskError> {
         self.files.get(name).map(|file| file.len())
     }
 
-    /// The names of all files, sorted.
+    /// Returns the file names in sorted order.
     pub fn list(&self) -> impl Iterator<Item = &str> {
         self.files.names()
     }
 
-    /// A change that writes no bytes: no page is begun, so it costs nothing.
+    /// Applies a metadata change. It writes no pages, so it takes no time.
     fn change(
         &mut self,
         name: &str,
@@ -201,7 +170,7 @@ impl Disk {
         self.meter.count_write(name, bytes, cost(bytes, self.rules.page, self.rules.write_time));
     }
 
-    /// Whether a file may be `length` long. What does not grow always fits.
+    /// Checks that a file may have `length` bytes. A file that doesn't grow always fits.
     fn check_capacity(&self, name: &str, length: usize) -> Result<(), DiskError> {
         let growth = length.saturating_sub(self.files.get(name).map_or(0, |file| file.len()));
         let capacity = self.rules.capacity.min(DiskRules::CAPACITY_MAX);
@@ -213,68 +182,66 @@ impl Disk {
     }
 }
 
-/// What a world and its director ask of a disk.
+/// Configuration and inspection, for the world and its director.
 impl Disk {
-    /// What it is like.
     #[must_use]
     pub const fn rules(&self) -> &DiskRules {
         &self.rules
     }
 
-    /// What it is like, to be changed. What is there stays, even where it no longer fits.
     pub const fn rules_mut(&mut self) -> &mut DiskRules {
         &mut self.rules
     }
 
-    /// Changes how many bytes fit. What is there stays.
+    /// Existing content stays, even if it exceeds the new capacity.
     pub const fn set_capacity(&mut self, bytes: usize) {
         self.rules.capacity = bytes;
     }
 
-    /// Bytes of all files' contents together.
+    /// Returns the total size of all files in bytes.
     #[must_use]
     pub const fn used(&self) -> usize {
         self.files.used()
     }
 
-    /// What the reads and changes cost since this was last asked.
+    /// Returns the total duration of the operations since the last call.
     pub fn take_cost(&mut self) -> Time {
         self.meter.take_cost()
     }
 
-    /// What was done under a name, whichever files had it: an operation counts for the name that it was
-    /// asked for, and neither renaming nor deleting nor a crash takes it back.
+    /// Returns the counters for a file name. They belong to the name, and survive renames, deletions and
+    /// crashes.
     #[must_use]
     pub fn counters(&self, name: &str) -> DiskCounters {
         self.meter.counters(name)
     }
 
-    /// What was done under all names together.
+    /// Returns the sum of the counters of all names.
     #[must_use]
     pub const fn totals(&self) -> DiskCounters {
         self.meter.totals()
     }
 
-    /// What the process sees in a file, without reading it; `None` when there is no such file.
+    /// Returns the content that the process sees, without counting a read.
     #[must_use]
     pub fn content(&self, name: &str) -> Option<&[u8]> {
         self.files.get(name).ok().map(|file| file.content())
     }
 
-    /// What certainly survives of a file; `None` when there is no such file.
+    /// Returns the synced content of a file.
     #[must_use]
     pub fn durable(&self, name: &str) -> Option<&[u8]> {
         self.files.get(name).ok().map(|file| file.durable())
     }
 
-    /// All files by name, sorted, with what certainly survives of them.
+    /// Returns the synced content of all files, sorted by name.
     pub fn durable_files(&self) -> impl Iterator<Item = (&str, &[u8])> {
         self.files.iter().map(|(name, file)| (name, file.durable()))
     }
 }
 
-/// Where in a file of `length` bytes those land that were meant for `at` and go `shift` further, and
-/// which of them do.
+/// Shifts a write by `shift` bytes and clips it to a file of `length` bytes. Returns the new offset and the
+/// remaining data.
 fn shift_and_clip(offset: usize, data: &[u8], shift: i64, length: usize) -> (usize, &[u8]) {
     let from = i64::try_from(offset).unwrap_or(i64::MAX).saturating_add(shift);
     let clipped = usize::try_from(from.min(0).unsigned_abs()).unwrap_or(usize::MAX);

@@ -1,30 +1,26 @@
-//! What a disk is like: how much fits, what a crash spares, what an operation costs.
+//! The configuration of a disk: capacity, timing and crash behaviour.
 
 use trace::Time;
 
-/// The rules of one disk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DiskRules {
-    /// Bytes that the contents of all files may have together; [`DiskRules::CAPACITY_MAX`] at most.
+    /// The total size of all files in bytes, capped at [`DiskRules::CAPACITY_MAX`].
     pub capacity: usize,
-    /// Bytes that a crash leaves written whole or not at all. With 1 a crash tears anywhere; 0 counts
-    /// as 1.
+    /// The unit of atomic writes in bytes. With 1, a write can tear anywhere. 0 counts as 1.
     pub sector: usize,
-    /// Bytes in which the cost of an operation is counted; 0 counts as 1.
+    /// The unit of `read_time` and `write_time` in bytes. 0 counts as 1.
     pub page: usize,
-    /// What reading costs, for every page that is begun.
+    /// The time per full or partial page.
     pub read_time: Time,
-    /// What writing costs, for every page that is begun.
+    /// The time per full or partial page.
     pub write_time: Time,
-    /// How long a sync takes. It holds up only who waits for it, so it is no part of
-    /// [`crate::Disk::take_cost`].
+    /// A sync is asynchronous, so this time isn't part of [`crate::Disk::take_cost`].
     pub sync_time: Time,
-    /// What becomes of unsynced contents in a crash.
     pub crash: CrashPolicy,
 }
 
 impl DiskRules {
-    /// Bytes that no disk exceeds, whatever its rules say: 256 MiB.
+    /// The upper bound for any disk: 256 MiB.
     pub const CAPACITY_MAX: usize = 256 * 1024 * 1024;
 }
 
@@ -42,13 +38,13 @@ impl Default for DiskRules {
     }
 }
 
-/// What becomes of unsynced contents in a crash.
+/// The effect of a crash on unsynced writes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum CrashPolicy {
-    /// They are lost: every file holds its durable bytes.
+    /// Every file reverts to its durable content.
     Lost,
-    /// They had reached the disk after all: every file holds what it held.
+    /// All unsynced writes survive.
     Kept,
-    /// Some had, some had not, sector by sector, as it is chosen.
+    /// The chooser decides for each sector whether it survives.
     Torn,
 }

@@ -1,21 +1,20 @@
-//! Syncs: what makes contents durable. A sync begins, time goes by, and it ends; several of them may be
-//! under way at once.
+//! Asynchronous syncs, which make content durable. Several can be pending at the same time.
 
 use super::Disk;
 use super::file::SyncPoint;
 use super::files::FileId;
 
-/// A sync under way: what it covers, for [`Disk::end_sync`].
+/// Identifies a pending sync for [`Disk::end_sync`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SyncTicket {
-    /// Nothing when there was no such file.
+    /// This is `None` if the file didn't exist.
     covers: Option<(FileId, SyncPoint)>,
     fails: bool,
 }
 
 impl Disk {
-    /// Begins a sync. It covers what the file holds now, and nothing when there is no such file. How
-    /// long it takes ([`crate::DiskRules::sync_time`]) is for the caller to let pass.
+    /// Begins a sync of the file's current content, if the file exists. The caller must let
+    /// [`crate::DiskRules::sync_time`] pass.
     pub fn begin_sync(&mut self, name: &str) -> SyncTicket {
         if self.frozen {
             return SyncTicket { covers: None, fails: false };
@@ -27,15 +26,14 @@ impl Disk {
         SyncTicket { covers, fails }
     }
 
-    /// Ends a sync. `true` says that all it covers is durable, whatever the file is called now: exactly
-    /// that, not what was written since. Contents of a later moment that are durable already stay.
+    /// Ends a sync. Returns `true` if the covered content is durable, even after a rename. Later writes
+    /// aren't covered, but stay durable if another sync made them so.
     ///
-    /// `false` says that it failed, or that it was void: the file was deleted or replaced by another,
-    /// the process crashed, or another sync of the file failed meanwhile. A failed sync undoes all
-    /// changes that it covers and that are not durable, as a disk that could not write them and forgot
-    /// them. Of what was changed since, all stays that can still be seen: the file is as short as it
-    /// became meanwhile, and bytes that were written stay in their places, with zeros in a gap. They are
-    /// as little durable as they were.
+    /// Returns `false` if the sync failed or became invalid. Deleting or replacing the file, a crash, or
+    /// another failed sync of the file invalidates it.
+    ///
+    /// A failed sync undoes the covered changes that aren't durable, like a kernel that drops dirty pages.
+    /// Later truncations and writes stay visible and unsynced, with zeros in any gap.
     pub fn end_sync(&mut self, ticket: SyncTicket) -> bool {
         if self.frozen {
             return true;

@@ -1,4 +1,4 @@
-//! A connection: its two ends, and the two pipes between them for as long as they are of use.
+//! The state of one connection: two endpoints and a pipe in each direction.
 
 use super::pipe::{FlowCounters, Pipe};
 use super::rules::StreamRules;
@@ -6,37 +6,34 @@ use super::segment::Side;
 use super::socket::StreamError;
 use trace::ProcessId;
 
-/// How far an end has come.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum EndpointState {
-    /// The answerer's, before it has heard of the caller.
+    /// The responder hasn't received the SYN yet.
     Absent,
-    /// The caller's, before it has an answer.
+    /// The initiator waits for the response to its SYN.
     Opening,
-    /// It reads and writes.
     Open,
-    /// Both directions came to their end, and everything was read.
+    /// Both directions were shut down, and all bytes were read.
     Finished,
-    /// It was reset, from either side, or gave up.
+    /// Either side reset the connection, or it timed out.
     Reset,
-    /// The caller's, when the answer was no.
+    /// The initiator's SYN was refused.
     Refused,
-    /// Its process died, or never accepted it.
+    /// The process crashed, or never accepted the connection.
     Gone,
 }
 
 impl EndpointState {
-    /// Whether something can still happen at this end.
     pub const fn is_open(self) -> bool {
         matches!(self, Self::Opening | Self::Open)
     }
 
-    /// Whether nothing ever will again.
+    /// Returns whether the state is final. `Absent` is neither open nor closed.
     pub const fn is_closed(self) -> bool {
         matches!(self, Self::Finished | Self::Reset | Self::Refused | Self::Gone)
     }
 
-    /// Why its process cannot use it, apart from an end that came as it should.
+    /// Returns the error for a call in this state. An orderly close is not an error.
     pub const fn check_usable(self) -> Result<(), StreamError> {
         match self {
             Self::Opening | Self::Open | Self::Finished => Ok(()),
@@ -47,27 +44,25 @@ impl EndpointState {
     }
 }
 
-/// One end of a connection. It stays when the connection is over, so that sockets go on to be answered.
+/// An endpoint outlives its connection, so that calls on an old socket return the right result.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Endpoint {
     pub owner: ProcessId,
     pub state: EndpointState,
-    /// The number of its next segment.
     pub next_sequence: u64,
-    /// Whether one of its segments found a dead end: nobody has acknowledged it.
+    /// Whether one of its segments reached a closed endpoint.
     pub unacknowledged: bool,
-    /// Whether it is over, and no word of that is on its way to its peer.
+    /// Whether it is closed and no reset is on the way to its peer.
     pub silent: bool,
 }
 
-/// What flows, or what is known of it when it is over.
+/// A closed connection frees its buffers and keeps only the counters.
 #[derive(Debug, Clone)]
 enum Pipes {
     Live(Box<[Pipe; 2]>),
     Closed([FlowCounters; 2]),
 }
 
-/// Two ends and what is between them.
 #[derive(Debug, Clone)]
 pub(super) struct Connection {
     pub endpoints: [Endpoint; 2],
@@ -94,7 +89,7 @@ impl Connection {
         &mut self.endpoints[side.index()]
     }
 
-    /// The direction into which `writer` writes; `None` when the connection is over.
+    /// Returns the pipe that `writer` writes to, or `None` if the connection is closed.
     pub fn pipe(&self, writer: Side) -> Option<&Pipe> {
         match &self.pipes {
             Pipes::Live(pipes) => Some(&pipes[writer.index()]),
@@ -102,7 +97,6 @@ impl Connection {
         }
     }
 
-    /// The same, to change it.
     pub fn pipe_mut(&mut self, writer: Side) -> Option<&mut Pipe> {
         match &mut self.pipes {
             Pipes::Live(pipes) => Some(&mut pipes[writer.index()]),
@@ -110,7 +104,6 @@ impl Connection {
         }
     }
 
-    /// How much of what `writer` wrote came how far.
     pub fn flow(&self, writer: Side) -> FlowCounters {
         match &self.pipes {
             Pipes::Live(pipes) => pipes[writer.index()].flow,
@@ -118,18 +111,17 @@ impl Connection {
         }
     }
 
-    /// Whether both directions have come to their end for `side`: its own end has arrived over there,
-    /// and it has everything from there.
+    /// Returns whether the FIN of `side` has arrived and `side` has read everything up to its peer's FIN.
     pub fn is_finished(&self, side: Side) -> bool {
         let fin_arrived = self.pipe(side).is_some_and(|pipe| pipe.fin_received);
         fin_arrived && self.pipe(side.other()).is_some_and(Pipe::is_drained)
     }
 
-    /// Ends an end for good. What it had not sent or not read is thrown away; what it has sent is still
-    /// its peer's.
+    /// Closes an endpoint and discards its unsent and unread bytes. The peer can still read those already
+    /// sent.
     pub fn close(&mut self, side: Side, state: EndpointState) {
         self.endpoint_mut(side).state = state;
-        // A caller that has not even asked was never heard of.
+        // If the SYN was never sent, the responder's endpoint will never exist.
         if side == Side::Initiator && self.endpoints[side.index()].next_sequence == 0 {
             self.endpoint_mut(Side::Responder).state = EndpointState::Gone;
         }
@@ -140,7 +132,6 @@ impl Connection {
         self.free_if_closed();
     }
 
-    /// Keeps the counters alone when nothing can happen any more.
     pub fn free_if_closed(&mut self) {
         if let (true, Pipes::Live(pipes)) =
             (self.endpoints.iter().all(|endpoint| endpoint.state.is_closed()), &self.pipes)

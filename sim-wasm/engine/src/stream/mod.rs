@@ -1,20 +1,22 @@
-//! The stream transport: connections that carry bytes in order, as TCP does, from a process to another
-//! or to itself. A state machine without time: what departs is fetched by [`Streams::next_segment`], travels
-//! wherever the caller lets it, and is handed to [`Streams::arrive`] or, when it was sent again in vain
-//! too often, to [`Streams::time_out`]. Every segment that departed must end in one of the two.
+//! A TCP-like transport: ordered byte streams between two processes, or from a process to itself. It is a
+//! state machine without time. The caller takes each segment from [`Streams::next_segment`] and must pass it
+//! to either [`Streams::receive`] or [`Streams::time_out`].
 //!
-//! What is as in TCP: bytes keep their order but not the borders of writes; a reader that does not read
-//! holds its writer up; each direction is ended by itself; a reset throws away what was not yet read;
-//! who hears nothing learns nothing (half-open); who sends to the dead is reset. What is simpler:
-//! acknowledgements and news of room are there at once, for nothing, even across a cut; there is no
-//! congestion, no urgent data, no timer.
+//! As in TCP:
+//! - Bytes keep their order, but write boundaries are lost.
+//! - A slow reader blocks the writer.
+//! - Each direction is shut down separately.
+//! - A reset discards unread bytes.
+//! - A connection can be half-open, and sending to a closed endpoint causes a reset.
 //!
-//! After anything that a process did, that arrived or was given up, call `depart` until it gives `None`,
-//! then `next_notice` likewise. What a call costs grows with what changed, not with the number of
-//! connections.
+//! Unlike in TCP, acknowledgements and window updates are instant, even across a cut. There is no congestion
+//! control, urgent data or timer.
 //!
-//! Architecture Invariant: nothing here knows time, loss, cuts, traces or what the bytes mean, and nothing
-//! is chosen but the sizes of segments.
+//! After every change, call `next_segment` and then `next_notice` until each returns `None`. Their cost
+//! depends on the changes, not on the number of connections.
+//!
+//! Architecture Invariant: this module is independent of time, loss, cuts, traces and the meaning of the
+//! bytes. Only segment sizes are random.
 
 mod connection;
 mod network_side;
@@ -37,35 +39,34 @@ use trace::{ConnectionId, ProcessId};
 #[derive(Debug, Clone, Default)]
 pub struct Streams {
     connections: Vec<Connection>,
-    /// Segments other than bytes and ends that want to depart, by their sender.
+    /// Handshake and reset segments that wait to be sent, with their senders.
     control: VecDeque<(Socket, SegmentKind)>,
-    /// Ends that may have bytes or an end to send.
+    /// Endpoints that may have data or a FIN to send.
     dirty: VecDeque<Socket>,
     notices: VecDeque<(ProcessId, Socket, Notice)>,
-    /// The open ends of each process.
+    /// The open endpoints of each process.
     open: BTreeMap<ProcessId, BTreeSet<Socket>>,
 }
 
 impl Streams {
-    /// Whether nothing wants to depart and nobody is to be told anything.
+    /// Returns whether no segment or notice is pending.
     #[must_use]
     pub fn is_idle(&self) -> bool {
         self.control.is_empty() && self.dirty.is_empty() && self.notices.is_empty()
     }
 
-    /// The next notice and whom it is for; `None` when everybody has been told everything.
+    /// Removes the next pending notice and returns it with its recipient.
     pub fn next_notice(&mut self) -> Option<(ProcessId, Socket, Notice)> {
         self.notices.pop_front()
     }
 
-    /// How far the bytes came that `writer` has written; `None` when there was no such connection.
+    /// Returns the byte counters of one direction, or `None` for an unknown connection.
     #[must_use]
     pub fn flow(&self, connection: ConnectionId, writer: Side) -> Option<FlowCounters> {
         self.connections.get(connection.index()).map(|state| state.flow(writer))
     }
 
-    /// Changes the sizes that govern a connection. Segments that have departed stay as they are, and
-    /// what a smaller buffer already holds stays in it.
+    /// Changes the buffer and segment sizes. Segments in flight and buffered bytes are unaffected.
     pub fn set_rules(&mut self, connection: ConnectionId, rules: StreamRules) {
         let Some(state) = self.connections.get_mut(connection.index()) else { return };
         state.rules = rules.clamped();
@@ -86,7 +87,7 @@ impl Streams {
         self.endpoint(socket).map_or(EndpointState::Gone, |endpoint| endpoint.state)
     }
 
-    /// The connection of a socket that a segment or a call before has shown to be there.
+    /// The caller must have checked that the connection exists.
     fn connection_mut(&mut self, socket: Socket) -> &mut Connection {
         &mut self.connections[socket.connection.index()]
     }
@@ -96,7 +97,6 @@ impl Streams {
         self.notices.push_back((owner, socket, notice));
     }
 
-    /// Notes that an end may have something to send.
     fn mark_dirty(&mut self, socket: Socket) {
         if let Some(pipe) = self.connection_mut(socket).pipe_mut(socket.side)
             && !std::mem::replace(&mut pipe.queued, true)
@@ -105,7 +105,7 @@ impl Streams {
         }
     }
 
-    /// Tells a writer that was held up when there is room again.
+    /// Notifies a blocked writer if its send buffer has space again.
     fn notify_if_writable(&mut self, socket: Socket) {
         let connection = self.connection_mut(socket);
         let rules = connection.rules;
@@ -118,13 +118,11 @@ impl Streams {
         }
     }
 
-    /// Puts an end on its process's list.
     fn register(&mut self, socket: Socket) {
         let owner = self.connection_mut(socket).endpoints[socket.side.index()].owner;
         self.open.entry(owner).or_default().insert(socket);
     }
 
-    /// Takes an end off its process's list.
     fn unregister(&mut self, socket: Socket) {
         let owner = self.connection_mut(socket).endpoints[socket.side.index()].owner;
         if let Some(open) = self.open.get_mut(&owner) {
@@ -135,14 +133,14 @@ impl Streams {
         }
     }
 
-    /// Ends an end for good, without a word.
+    /// Closes an endpoint without informing its peer.
     fn close(&mut self, socket: Socket, state: EndpointState) {
         self.connection_mut(socket).close(socket.side, state);
         self.unregister(socket);
         self.mark_silent(socket);
     }
 
-    /// Ends an end for good and lets the other one know, if that has ever heard of it.
+    /// Closes an endpoint and sends a reset, unless the SYN was never sent.
     fn close_with_reset(&mut self, socket: Socket, state: EndpointState) {
         let peer_knows = socket.side == Side::Responder
             || self.connection_mut(socket).endpoints[socket.side.index()].next_sequence > 0;
@@ -153,13 +151,13 @@ impl Streams {
         }
     }
 
-    /// An end is over, and its peer is not being told: it may have to find out.
+    /// Marks an endpoint as closed without the peer's knowledge, so the peer may need a window probe.
     fn mark_silent(&mut self, socket: Socket) {
         self.connection_mut(socket).endpoint_mut(socket.side).silent = true;
         self.mark_dirty(socket.other());
     }
 
-    /// Closes the ends of a connection whose directions have both come to their end.
+    /// Closes each endpoint for which both directions are finished.
     fn close_if_finished(&mut self, connection: ConnectionId) {
         for socket in Side::BOTH.map(|side| Socket { connection, side }) {
             if self.state(socket) == EndpointState::Open

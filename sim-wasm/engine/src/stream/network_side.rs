@@ -1,4 +1,5 @@
-//! What the network does with connections: it fetches segments that depart, and brings them or not.
+//! The network's interface to connections: it takes outgoing segments, and delivers them or reports a
+//! timeout.
 
 use super::Streams;
 use super::connection::EndpointState;
@@ -8,11 +9,10 @@ use super::socket::{Notice, Socket};
 use trace::{ConnectionId, ProcessId};
 
 impl Streams {
-    /// The next segment that can depart now; `None` when all that can has.
+    /// Returns the next segment that can be sent now.
     ///
-    /// `choose` picks one of so many options (the last number, at least 2) for the size of a segment of
-    /// bytes, of which it is told the connection, the end and the segment's number: a key that no other
-    /// choice has.
+    /// `choose(connection, side, sequence, options)` picks the size of a data segment from at least 2
+    /// options. Its first three arguments form a unique key.
     pub fn next_segment(
         &mut self,
         choose: &mut dyn FnMut(ConnectionId, Side, u64, u64) -> u64,
@@ -35,29 +35,23 @@ impl Streams {
         None
     }
 
-    /// Who sends a segment, and to whom.
-    ///
-    /// # Panics
-    /// When it is not a segment of these streams.
+    /// Returns the sender and the receiver of a segment, which must come from these streams.
     #[must_use]
     pub fn route(&self, segment: &Segment) -> (ProcessId, ProcessId) {
         let endpoints = &self.connections[segment.connection.index()].endpoints;
         (endpoints[segment.from.index()].owner, endpoints[segment.from.other().index()].owner)
     }
 
-    /// Whether a segment that was lost is worth sending again: nobody sends for an end that is over, but
-    /// a machine repeats its own resets and refusals. One that is not must be given up.
+    /// Returns whether a lost segment should be sent again. A closed endpoint retransmits only resets and
+    /// refusals. Pass any other segment to [`Streams::time_out`].
     #[must_use]
     pub fn should_retransmit(&self, segment: &Segment) -> bool {
         let sender = Socket { connection: segment.connection, side: segment.from };
         matches!(segment.kind, SegmentKind::Reset | SegmentKind::Refused) || self.is_open(sender)
     }
 
-    /// A segment arrives; in any order, and a second time without effect. It is held until those before
-    /// it are there; only a reset acts at once, and what it overtook comes to nothing.
-    ///
-    /// # Panics
-    /// When it is not a segment of these streams.
+    /// Receives a segment, which must come from these streams. Segments are reassembled in order, and
+    /// duplicates are ignored. A reset applies immediately and invalidates the segments that it overtook.
     pub fn receive(&mut self, segment: Segment, receiver: ReceiverState) {
         let socket = Socket { connection: segment.connection, side: segment.from.other() };
         match (segment.kind, receiver) {
@@ -71,12 +65,11 @@ impl Streams {
         }
     }
 
-    /// A segment was sent as often as one tries, and did not arrive: the end that sent it is broken. The
-    /// other one is not told, and may wait for ever. Only if this was the answer that it waits for (whether
-    /// it may connect, or that it sends to a dead end) has it tried in vain itself, and is broken too.
+    /// Aborts the sender's endpoint after the last retransmission failed. The segment must come from these
+    /// streams.
     ///
-    /// # Panics
-    /// When it is not a segment of these streams.
+    /// The peer isn't informed and may wait forever. It times out too only if it was waiting for this
+    /// segment, as the response to a SYN or to unacknowledged data.
     pub fn time_out(&mut self, segment: &Segment) {
         let sender = Socket { connection: segment.connection, side: segment.from };
         let peer = sender.other();
@@ -96,7 +89,7 @@ impl Streams {
         }
     }
 
-    /// Whether a segment is still to be sent for its end, which may have changed since.
+    /// The endpoint's state may have changed since the control segment was queued.
     fn is_still_valid(&self, socket: Socket, kind: &SegmentKind) -> bool {
         match kind {
             SegmentKind::Syn => self.state(socket) == EndpointState::Opening,
@@ -127,7 +120,7 @@ impl Streams {
         })
     }
 
-    /// A caller asks for the end at `socket`; a second copy of its segment changes nothing.
+    /// Accepts or refuses a connection. A duplicate SYN has no effect.
     fn on_syn(&mut self, socket: Socket, sequence: u64, accepts: bool) {
         if self.state(socket) != EndpointState::Absent {
             return;
@@ -144,7 +137,7 @@ impl Streams {
         self.reassemble(socket, sequence, SegmentKind::Syn);
     }
 
-    /// An answerer's end that has not come about never will.
+    /// Closes a responder's endpoint that was never opened.
     fn abandon_if_absent(&mut self, socket: Socket) {
         let connection = self.connection_mut(socket);
         if connection.state(socket.side) == EndpointState::Absent {
@@ -153,14 +146,14 @@ impl Streams {
         }
     }
 
-    /// A segment arrives where somebody is; the end that it is for may be over all the same.
+    /// Handles a segment for a live process, whose endpoint may already be closed.
     fn on_segment(&mut self, socket: Socket, sequence: u64, kind: SegmentKind) {
         match self.state(socket) {
             EndpointState::Opening | EndpointState::Open => self.reassemble(socket, sequence, kind),
             EndpointState::Absent | EndpointState::Reset | EndpointState::Refused | EndpointState::Gone => {
                 self.respond_with_reset(socket)
             }
-            // It has everything: this is a second copy.
+            // The endpoint has received everything, so this is a duplicate.
             EndpointState::Finished => {}
         }
     }
@@ -180,12 +173,12 @@ impl Streams {
         }
     }
 
-    /// The direction out of which an end reads.
+    /// Returns the pipe that `socket` reads from.
     fn incoming(&mut self, socket: Socket) -> Option<&mut Pipe> {
         self.connection_mut(socket).pipe_mut(socket.side.other())
     }
 
-    /// The next segment in order acts on the end at which it arrived.
+    /// Applies the next in-order segment to the receiving endpoint.
     fn apply(&mut self, socket: Socket, kind: SegmentKind) {
         match (kind, self.incoming(socket)) {
             (SegmentKind::Data(bytes), Some(pipe)) => pipe.deliver(&bytes),
@@ -196,7 +189,8 @@ impl Streams {
                 self.notify(socket, Notice::Opened);
                 self.mark_dirty(socket);
             }
-            // The first has acted, the second acts without waiting for others; an open end has its pipes.
+            // SYN and reset were handled on arrival. Data and FIN can't get here, because an open endpoint
+            // has pipes.
             (SegmentKind::Syn | SegmentKind::Reset | SegmentKind::Data(_) | SegmentKind::Fin, _) => {}
         }
     }
@@ -207,7 +201,7 @@ impl Streams {
         }
     }
 
-    /// A reset reaches an end. A caller that waits for an answer takes it for a no, as in TCP.
+    /// A reset during the handshake counts as a refusal, as in TCP.
     fn on_reset(&mut self, socket: Socket) {
         match self.state(socket) {
             EndpointState::Opening => self.on_refused(socket),
@@ -227,7 +221,7 @@ impl Streams {
         }
     }
 
-    /// A segment arrives where its end is not: its sender is answered with a reset, unless it is gone too.
+    /// Handles a segment for a closed endpoint. The sender gets a reset if it is still open.
     fn respond_with_reset(&mut self, socket: Socket) {
         self.abandon_if_absent(socket);
         let sender = socket.other();

@@ -1,41 +1,35 @@
-//! One direction of a connection: what its writer has written and not sent, what its reader has
-//! received and not read, and the segments that came too early.
+//! One direction of a connection: the send buffer, the receive buffer and the out-of-order segments.
 //!
-//! Bytes are acknowledged the moment they arrive, at no cost: the writer always knows how much room
-//! the reader has. Bytes leave the send buffer when they depart; what is under way counts as the
-//! reader's.
+//! Acknowledgements are instant, so the writer always knows the receive window. Bytes leave the send buffer
+//! when they are sent, and count against the window while in flight.
 
 use super::rules::StreamRules;
 use super::segment::SegmentKind;
 use super::socket::ReadResult;
 use std::collections::{BTreeMap, VecDeque};
 
-/// How many bytes of a direction came how far since the connection began. Each is at least the next.
+/// The total bytes at each stage of one direction. Each counter is at least as large as the next.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct FlowCounters {
-    /// Taken by the writer's send buffer.
+    /// The bytes that the send buffer accepted.
     pub written: u64,
-    /// Departed in segments.
     pub sent: u64,
-    /// Arrived at the reader, with nothing missing before them.
+    /// The bytes that arrived without a gap before them.
     pub delivered: u64,
-    /// Read.
     pub read: u64,
 }
 
-/// The state of a direction, at both its ends.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Pipe {
     pub flow: FlowCounters,
-    /// Whether it stands in the queue of those that may have something to send.
+    /// Whether the writer is in `Streams::dirty`.
     pub queued: bool,
-    /// Whether its writer has said that there will be no more.
     pub shut_down: bool,
-    /// Whether its reader has received everything, the end included.
+    /// Whether the FIN and all bytes before it have arrived.
     pub fin_received: bool,
-    /// Whether the last write took less than it was given, and the writer has not been told of room since.
+    /// Whether the last write was partial and no `Writable` notice has followed.
     pub writer_blocked: bool,
-    /// Whether the reader was told of an arrival since it last read.
+    /// Whether a `Readable` notice was issued since the last read.
     pub reader_notified: bool,
     unsent: VecDeque<u8>,
     fin_sent: bool,
@@ -45,12 +39,11 @@ pub(super) struct Pipe {
 }
 
 impl Pipe {
-    /// Bytes that a write would take.
     pub fn free_space(&self, rules: StreamRules) -> usize {
         rules.send_buffer.saturating_sub(self.unsent.len())
     }
 
-    /// Takes as many bytes as there is room for.
+    /// Buffers as many bytes as fit and returns their number.
     pub fn write(&mut self, bytes: &[u8], rules: StreamRules) -> usize {
         let accepted = bytes.len().min(self.free_space(rules));
         self.unsent.extend(&bytes[..accepted]);
@@ -59,7 +52,7 @@ impl Pipe {
         accepted
     }
 
-    /// The next bytes, or the end, that can depart now. `pick` chooses one of so many sizes.
+    /// Returns the next data or FIN that can be sent. `pick(n)` chooses one of `n` sizes.
     pub fn next_segment(
         &mut self,
         rules: StreamRules,
@@ -80,35 +73,32 @@ impl Pipe {
         (size > 0).then(|| SegmentKind::Data(self.unsent.drain(..size).collect()))
     }
 
-    /// Bytes that may depart now. Where the reader is gone without a word and had no room left, a single
-    /// byte may, as TCP's window probe: else its writer would wait for ever for room that nobody makes.
+    /// Returns the number of bytes that may be sent. If the reader closed silently with a full buffer, one
+    /// byte is allowed as a TCP window probe. Otherwise the writer would wait forever.
     fn window(&self, rules: StreamRules, reader_silent: bool) -> usize {
         let outstanding = usize::try_from(self.flow.sent - self.flow.read).unwrap_or(usize::MAX);
         let probe = reader_silent && self.flow.sent == self.flow.delivered;
         rules.receive_buffer.saturating_sub(outstanding).max(usize::from(probe))
     }
 
-    /// Keeps a segment that arrived until those before it are there; what came before is dropped.
+    /// Buffers a segment for reassembly and ignores duplicates.
     pub fn buffer_segment(&mut self, sequence: u64, kind: SegmentKind) {
         if sequence >= self.next_expected {
             self.out_of_order.entry(sequence).or_insert(kind);
         }
     }
 
-    /// The next segment in order, if it has arrived.
     pub fn next_in_order(&mut self) -> Option<SegmentKind> {
         let kind = self.out_of_order.remove(&self.next_expected)?;
         self.next_expected += 1;
         Some(kind)
     }
 
-    /// Hands bytes to the reader's buffer.
     pub fn deliver(&mut self, bytes: &[u8]) {
         self.flow.delivered += bytes.len() as u64;
         self.unread.extend(bytes);
     }
 
-    /// At most `limit` of the bytes that wait.
     pub fn read(&mut self, limit: usize) -> ReadResult {
         self.reader_notified = false;
         if self.unread.is_empty() {
@@ -119,18 +109,16 @@ impl Pipe {
         ReadResult::Bytes(self.unread.drain(..size).collect())
     }
 
-    /// Whether the reader has everything: the end has arrived and no byte waits.
     pub fn is_drained(&self) -> bool {
         self.fin_received && self.unread.is_empty()
     }
 
-    /// The writer's end is gone: what it has not sent never departs.
     pub fn close_writer(&mut self) {
         (self.shut_down, self.writer_blocked) = (false, false);
         self.unsent = VecDeque::new();
     }
 
-    /// The reader's end is gone: what it has not read is lost. Its room stays as it was last known.
+    /// Discards the unread bytes. The window keeps its last size.
     pub fn close_reader(&mut self) {
         self.unread = VecDeque::new();
         self.out_of_order = BTreeMap::new();

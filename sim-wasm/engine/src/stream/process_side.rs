@@ -1,5 +1,5 @@
-//! What processes do with their connections. None of it waits: a call takes or gives what it can, and a
-//! [`crate::Notice`] says when to come again.
+//! The socket API for processes. All calls are non-blocking, and a [`crate::Notice`] signals when to try
+//! again.
 
 use super::Streams;
 use super::connection::{Connection, EndpointState};
@@ -9,13 +9,14 @@ use super::socket::{ReadResult, Socket, StreamError};
 use trace::{ConnectionId, ProcessId};
 
 impl Streams {
-    /// Asks for a connection. The end can be written to at once; [`crate::Notice::Opened`] or
-    /// [`crate::Notice::Refused`] comes later, or nothing, ever, when nobody answers.
+    /// Opens a connection, which accepts writes immediately. [`crate::Notice::Opened`] or
+    /// [`crate::Notice::Refused`] follows only if the peer responds.
     ///
     /// # Panics
-    /// After 4 billion connections, which the limits of a run forbid.
+    /// Panics after 2^32 connections, which the limits of a run prevent.
     pub fn connect(&mut self, from: ProcessId, to: ProcessId, rules: StreamRules) -> Socket {
-        let number = u32::try_from(self.connections.len()).expect("the limits end a run long before");
+        let number =
+            u32::try_from(self.connections.len()).expect("the limits end a run long before 2^32 connections");
         let socket = Socket { connection: ConnectionId(number), side: Side::Initiator };
         self.connections.push(Connection::new(from, to, rules));
         self.register(socket);
@@ -23,11 +24,11 @@ impl Streams {
         socket
     }
 
-    /// Takes as many bytes as the send buffer has room for, and tells how many; 0 is possible. After
-    /// fewer than all, [`crate::Notice::Writable`] comes when there is room.
+    /// Buffers as many bytes as fit and returns their number, possibly 0. After a partial write,
+    /// [`crate::Notice::Writable`] signals free space.
     ///
     /// # Errors
-    /// When there is no such end, when it was reset, refused or ended.
+    /// Fails if the socket is unknown, reset, refused or shut down.
     pub fn write(&mut self, socket: Socket, bytes: &[u8]) -> Result<usize, StreamError> {
         self.state(socket).check_usable()?;
         let connection = self.connection_mut(socket);
@@ -39,7 +40,7 @@ impl Streams {
         Ok(accepted)
     }
 
-    /// How many bytes a write would take; 0 when it would fail.
+    /// Returns the number of bytes that a write would accept, or 0 if it would fail.
     #[must_use]
     pub fn free_space(&self, socket: Socket) -> usize {
         let connection = self.connections.get(socket.connection.index());
@@ -48,11 +49,10 @@ impl Streams {
         pipe.filter(|(pipe, _)| !pipe.shut_down).map_or(0, |(pipe, rules)| pipe.free_space(rules))
     }
 
-    /// The next bytes, at most `limit` of them. Once it has given [`ReadResult::End`] it always does.
+    /// Reads at most `limit` bytes. After [`ReadResult::End`], every read returns it again.
     ///
     /// # Errors
-    /// When there is no such end, when it was reset or refused. After a reset even bytes that had
-    /// arrived before can no longer be read.
+    /// Fails if the socket is unknown, reset or refused. A reset also discards the bytes that had arrived.
     pub fn read(&mut self, socket: Socket, limit: usize) -> Result<ReadResult, StreamError> {
         self.state(socket).check_usable()?;
         let Some(pipe) = self.connection_mut(socket).pipe_mut(socket.side.other()) else {
@@ -66,11 +66,11 @@ impl Streams {
         Ok(read)
     }
 
-    /// Says that there will be no more writes: what is buffered still departs, then the end of this
-    /// direction. The other direction goes on. Ending twice is ending once.
+    /// Half-closes the connection: the buffered bytes are sent, followed by a FIN. Reading still works, and a
+    /// second call has no effect.
     ///
     /// # Errors
-    /// When there is no such end, when it was reset or refused.
+    /// Fails if the socket is unknown, reset or refused.
     pub fn shutdown(&mut self, socket: Socket) -> Result<(), StreamError> {
         self.state(socket).check_usable()?;
         if let Some(pipe) = self.connection_mut(socket).pipe_mut(socket.side) {
@@ -80,11 +80,10 @@ impl Streams {
         Ok(())
     }
 
-    /// Breaks a connection: what this end has not sent and not read is thrown away, and a reset departs.
-    /// An end that is over already stays as it is.
+    /// Discards the unsent and unread bytes and sends a reset. A closed endpoint stays unchanged.
     ///
     /// # Errors
-    /// When there is no such end.
+    /// Fails if the socket is unknown.
     pub fn reset(&mut self, socket: Socket) -> Result<(), StreamError> {
         match self.state(socket) {
             EndpointState::Absent | EndpointState::Gone => Err(StreamError::Unknown),
@@ -96,9 +95,8 @@ impl Streams {
         }
     }
 
-    /// A process is no more, and with it its open ends and what it has not yet been told. Its machine
-    /// resets them, unless it went `silent`ly, as when the power fails: then nobody learns anything before
-    /// sending to it.
+    /// Closes the endpoints of a crashed process and drops its notices. Peers get a reset. After a `silent`
+    /// crash, such as a power failure, they find out only when they send.
     pub fn on_crash(&mut self, process: ProcessId, silent: bool) {
         self.notices.retain(|(recipient, ..)| *recipient != process);
         for socket in self.open.get(&process).cloned().unwrap_or_default() {
@@ -110,27 +108,28 @@ impl Streams {
         }
     }
 
-    /// Whether something can still happen at an end: it is opening or open. A process is free of an end
-    /// that was reset or refused, or when both directions have come to their end and it has read all.
+    /// Returns whether an endpoint is opening or open. It closes on a reset or refusal, or when both
+    /// directions are shut down and all bytes are read.
     #[must_use]
     pub fn is_open(&self, socket: Socket) -> bool {
         self.state(socket).is_open()
     }
 
-    /// How many of a process's ends are open.
+    /// Returns the number of open endpoints of a process.
     #[must_use]
     pub fn open_count(&self, process: ProcessId) -> usize {
         self.open.get(&process).map_or(0, std::collections::BTreeSet::len)
     }
 
-    /// Whose end it is; `None` when nobody's: it never came about, or was open when its process died.
+    /// Returns `None` if the endpoint was never accepted, or was open when its process crashed.
     #[must_use]
     pub fn owner(&self, socket: Socket) -> Option<ProcessId> {
         let endpoint = self.endpoint(socket)?;
         (!matches!(endpoint.state, EndpointState::Absent | EndpointState::Gone)).then_some(endpoint.owner)
     }
 
-    /// Who is, or was, at the other end; `None` when there was no such connection.
+    /// Returns the process at the other endpoint, even after a close. Returns `None` for an unknown
+    /// connection.
     #[must_use]
     pub fn peer(&self, socket: Socket) -> Option<ProcessId> {
         self.endpoint(socket.other()).map(|endpoint| endpoint.owner)

@@ -1,27 +1,27 @@
-//! The sizes that govern a connection.
+//! The buffer and segment sizes of a connection.
 
-/// How much a connection holds back and how it cuts what it carries. A size of 0 counts as 1.
+/// All sizes are in bytes, and 0 counts as 1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct StreamRules {
-    /// Bytes written that may wait for departure, at each end.
+    /// The limit on written but unsent bytes, per endpoint.
     pub send_buffer: usize,
-    /// Bytes that may be on the way to an end or wait there unread.
+    /// The limit on bytes that are in flight or unread, per endpoint.
     pub receive_buffer: usize,
-    /// The fewest bytes of a segment; there are fewer where fewer wait or fit.
+    /// The minimum segment size. A segment is smaller if fewer bytes are buffered or fit in the window.
     pub chunk_min: usize,
-    /// The most bytes of a segment.
+    /// The maximum segment size.
     pub chunk_max: usize,
 }
 
 impl Default for StreamRules {
-    /// Buffers of 64 KiB, and segments of any size up to what an Ethernet frame leaves to TCP.
+    /// Uses 64 KiB buffers and TCP's maximum segment size on Ethernet.
     fn default() -> Self {
         Self { send_buffer: 64 * 1024, receive_buffer: 64 * 1024, chunk_min: 1, chunk_max: 1460 }
     }
 }
 
 impl StreamRules {
-    /// The same without zeros, under which nothing would ever move.
+    /// Raises all sizes to at least 1, because a size of 0 would stall the connection.
     pub(super) fn clamped(self) -> Self {
         Self {
             send_buffer: self.send_buffer.max(1),

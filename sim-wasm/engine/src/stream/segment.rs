@@ -1,21 +1,16 @@
-//! Segments: what travels between the two ends of a connection.
+//! The segments that the two endpoints of a connection exchange.
 
 use trace::ConnectionId;
 
-/// Which end of a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Side {
-    /// The one that connected.
     Initiator,
-    /// The one that was called.
     Responder,
 }
 
 impl Side {
-    /// Both, the caller first.
     pub const BOTH: [Self; 2] = [Self::Initiator, Self::Responder];
 
-    /// The end at the other side.
     #[must_use]
     pub const fn other(self) -> Self {
         match self {
@@ -24,51 +19,46 @@ impl Side {
         }
     }
 
-    /// Its position in [`Side::BOTH`].
+    /// Returns the position in [`Side::BOTH`].
     #[must_use]
     pub const fn index(self) -> usize {
         self as usize
     }
 }
 
-/// One thing on its way from one end of a connection to the other.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Segment {
-    /// Of which connection.
     pub connection: ConnectionId,
-    /// From which end.
     pub from: Side,
-    /// The how-manieth that departs from this end, from 0.
+    /// This counts the sender's segments from 0, not its bytes as in TCP.
     pub sequence: u64,
-    /// What it carries.
     pub kind: SegmentKind,
 }
 
-/// What a segment carries; in brackets TCP's name for it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum SegmentKind {
-    /// May I connect? (SYN)
+    /// Requests a connection.
     Syn,
-    /// Yes. (SYN and ACK)
+    /// Accepts a connection.
     SynAck,
-    /// No. (RST)
+    /// Refuses a connection. TCP uses RST for this.
     Refused,
-    /// The next bytes, at least one.
+    /// Carries at least one byte.
     Data(Vec<u8>),
-    /// There are no more bytes. (FIN)
+    /// Marks the end of the sender's data.
     Fin,
-    /// This end is gone. (RST)
+    /// Reports that the sender's endpoint is closed (RST).
     Reset,
 }
 
-/// Whom a segment finds where it arrives.
+/// The state of the destination process when a segment arrives.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ReceiverState {
-    /// A process that runs, or one that stands still: segments reach its machine all the same.
+    /// The process is running or paused. Its host receives segments in both cases.
     Up {
-        /// Whether it accepts connections; asked for [`SegmentKind::Syn`] alone.
+        /// Whether the process accepts connections. This only matters for [`SegmentKind::Syn`].
         accepts: bool,
     },
-    /// A machine on which the process does not run: it answers with [`SegmentKind::Reset`].
+    /// The process isn't running, so its host responds with [`SegmentKind::Reset`].
     Down,
 }

@@ -1,69 +1,60 @@
-//! What a process holds of a connection, what it is told, and how its calls can fail.
+//! The types of the socket API: handles, read results, notices and errors.
 
 use super::segment::Side;
 use std::fmt;
 use trace::ConnectionId;
 
-/// One end of a connection, as its process names it.
+/// A handle for one endpoint of a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Socket {
-    /// The connection.
     pub connection: ConnectionId,
-    /// Which of its ends.
     pub side: Side,
 }
 
 impl Socket {
-    /// The other end.
+    /// Returns the peer's socket.
     #[must_use]
     pub const fn other(self) -> Self {
         Self { connection: self.connection, side: self.side.other() }
     }
 }
 
-/// What a read gives.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ReadResult {
-    /// The next bytes, in the order in which they were written.
     Bytes(Vec<u8>),
-    /// All were read, and the other end will write no more.
+    /// The peer has shut down its direction, and all bytes were read.
     End,
-    /// Nothing has arrived yet: ask again after [`Notice::Readable`].
+    /// No bytes are available. Try again after [`Notice::Readable`].
     WouldBlock,
 }
 
-/// What a process is told about one of its ends.
-///
-/// A notice says that something happened, not that it still holds: what it told of may have been read,
-/// or the connection reset, before the process hears of it.
+/// A notification about a socket. It can be stale: the bytes may have been read, or the connection reset,
+/// before the process handles it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Notice {
-    /// Somebody connected to it; this is its end.
+    /// An incoming connection was accepted.
     Accepted,
-    /// The connection that it asked for stands.
+    /// An outgoing connection is established.
     Opened,
-    /// The connection that it asked for was refused, or nobody was there.
+    /// An outgoing connection was refused, or the peer isn't running.
     Refused,
-    /// Bytes or the end have arrived. Told once between two reads: after any read, and before the first,
-    /// the next arrival is told, further ones are not. So the next arrival after [`ReadResult::WouldBlock`] is
-    /// never missed; what a read leaves behind is not told again. Read until `Nothing` or `End`, then wait.
+    /// Data or a FIN has arrived. The notice is edge-triggered: only the first arrival since the last read
+    /// causes it. So read until `WouldBlock` or `End` before you wait again.
     Readable,
-    /// There is room in the send buffer again. Told once after a write that took less than it was given.
+    /// The send buffer has space again. This is issued once after a partial write.
     Writable,
-    /// The connection broke: the other end reset it, or does not answer any more.
+    /// The peer reset the connection, or it timed out.
     Reset,
 }
 
-/// Why a call on a connection fails, in words for the learner.
+/// The `Display` texts are shown to learners.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum StreamError {
-    /// There is no such end, or its process died with it.
+    /// The socket never existed, or belongs to an earlier incarnation.
     Unknown,
-    /// It was reset.
     Reset,
-    /// A write after this end was ended.
+    /// The process wrote after shutting down its direction.
     ShutDown,
-    /// It never came about.
     Refused,
 }
 

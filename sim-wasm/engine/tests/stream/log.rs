@@ -1,12 +1,10 @@
-//! The log of a storm: everything that processes asked of the streams and were answered, everything
-//! that departed, arrived or was given up, everything that was told.
+//! The fuzzer's log: every socket call with its result, every segment and every notice.
 
 use engine::{
     FlowCounters, Notice, ReadResult, ReceiverState, Segment, Side, Socket, StreamError, StreamRules,
 };
 use trace::{ConnectionId, ProcessId};
 
-/// One thing that happened.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum StreamLogEntry {
     Connect {
@@ -57,11 +55,11 @@ pub enum StreamLogEntry {
         socket: Socket,
         notice: Notice,
     },
-    /// Everything that could depart has, and everybody has been told: so many ends of each are open.
+    /// No segment or notice is pending. `open` counts the open endpoints of each process.
     Flushed {
         open: Vec<usize>,
     },
-    /// Nothing is on its way, nobody has anything left to do. The flows of each connection.
+    /// No segment is in flight and every program is idle. `flows` has the final counters of each connection.
     Finished {
         flows: Vec<[FlowCounters; 2]>,
     },

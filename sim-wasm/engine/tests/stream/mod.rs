@@ -1,5 +1,5 @@
-//! What the tests of the stream transport share: a wire on which a test holds every segment in its
-//! hand, and a storm with its log and the twin that judges it.
+//! Shared code for the stream tests: fixtures for delivering segments by hand, a fuzzer, and a reference
+//! model that checks the fuzzer's log.
 
 #![allow(dead_code, reason = "each test file uses a part of this")]
 

@@ -1,4 +1,5 @@
-//! What the lines of a script do: whoever is there, what clients ask, and every fault of the world.
+//! Interprets the commands of a script: cluster setup, client requests and faults. Each `*_command` function
+//! returns whether it recognized the words.
 
 use super::programs::program;
 use super::script::{ScriptCommand, ms, number};
@@ -11,7 +12,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{ConnectionId, DiskOp, OpId, OpOutcome, Payload, ProcessId, ProcessKind, Value};
 
-/// Does each act at its time; its clients wait for answers.
+/// Executes each command at its time and records the responses to its clients.
 #[derive(Debug, Default)]
 pub struct GoldenDirector {
     commands: Vec<ScriptCommand>,
@@ -39,10 +40,10 @@ impl GoldenDirector {
             || hardware_command(&words, world)
             || disk_command(&words, world)
             || connection_command(&words, world);
-        assert!(understood, "what does {line:?} mean?");
+        assert!(understood, "unknown command {line:?}");
     }
 
-    /// `c1 asks n1 save 7`, or `c1 sends n1 exit`, which nobody answers.
+    /// Executes a request such as `c1 asks n1 save 7`, or a one-way message such as `c1 sends n1 exit`.
     fn send(
         &mut self,
         client: &str,
@@ -65,7 +66,7 @@ impl GoldenDirector {
         world.send(client, node, body);
     }
 
-    /// The first answer to a question counts.
+    /// Only the first response to a request counts.
     fn on_response(&mut self, payload: &Arc<Payload>, world: &mut World) {
         let Payload::Body(body) = &**payload else { return };
         let id = body.get("in_reply_to").and_then(Value::as_int);
@@ -141,7 +142,7 @@ fn link_rule(words: &[&str], rules: &mut LinkRules) {
             rules.stream =
                 Some(StreamRules { send_buffer, receive_buffer, chunk_min, ..StreamRules::default() });
         }
-        _ => panic!("no link has {words:?}"),
+        _ => panic!("unknown link rule {words:?}"),
     }
 }
 
@@ -178,7 +179,8 @@ fn cut_command(words: &[&str], world: &mut World) -> bool {
         }
         ["partition", name] => {
             let shape = PartitionShape::ALL.iter().find(|(known, ..)| known == name);
-            let links = world.partition_links(shape.unwrap_or_else(|| panic!("no shape {name:?}")).1);
+            let links =
+                world.partition_links(shape.unwrap_or_else(|| panic!("unknown partition shape {name:?}")).1);
             world.cut(links);
         }
         ["mend"] => world.heal_network(),
@@ -196,7 +198,7 @@ fn adversary_command(words: &[&str], world: &mut World) -> bool {
             "equivocate" => ByzantineRules { equivocate: ratio, ..ByzantineRules::default() },
             "replay" => ByzantineRules { replay: ratio, ..ByzantineRules::default() },
             "forge" => ByzantineRules { forge: ratio, ..ByzantineRules::default() },
-            other => panic!("nobody lies by {other:?}"),
+            other => panic!("unknown Byzantine behaviour {other:?}"),
         }
     };
     match words {
@@ -236,7 +238,7 @@ fn process_command(words: &[&str], world: &mut World) -> bool {
     true
 }
 
-/// `crash n1 after append 1`, `crash n1 after sending note 2`, `crash n1 when note reaches 2`.
+/// Executes `crash n1 after append 1`, `crash n1 after sending note 2` or `crash n1 when note reaches 2`.
 fn crash_command(words: &[&str], world: &mut World) -> bool {
     let ["crash", name, rest @ ..] = words else { return false };
     let process = process_id(name, world);
@@ -248,7 +250,7 @@ fn crash_command(words: &[&str], world: &mut World) -> bool {
         }
         [when @ ("before" | "after"), op, nth] => {
             let op = DiskOp::ALL.into_iter().find(|known| known.name() == *op);
-            let op = op.unwrap_or_else(|| panic!("no disk does {rest:?}"));
+            let op = op.unwrap_or_else(|| panic!("unknown disk operation {rest:?}"));
             world.kill_at_disk(
                 process,
                 (Some(op), None),
@@ -306,7 +308,7 @@ fn disk_command(words: &[&str], world: &mut World) -> bool {
                 "lost" => CrashPolicy::Lost,
                 "kept" => CrashPolicy::Kept,
                 "torn" => CrashPolicy::Torn,
-                other => panic!("no crash leaves what is {other:?}"),
+                other => panic!("unknown crash policy {other:?}"),
             },
         ),
         ["sector", bytes] => world.change_disk(process, |rules| rules.sector = number(bytes)),
@@ -324,28 +326,28 @@ fn disk_command(words: &[&str], world: &mut World) -> bool {
     true
 }
 
-/// `reset 0 at its caller`
+/// Executes `reset 0 at its caller`.
 fn connection_command(words: &[&str], world: &mut World) -> bool {
     let ["reset", connection, "at", "its", side] = words else { return false };
     let side = if *side == "caller" { Side::Initiator } else { Side::Responder };
     let socket = Socket { connection: ConnectionId(number(connection)), side };
-    world.with_streams(|streams| streams.reset(socket)).expect("there is such a connection");
+    world.with_streams(|streams| streams.reset(socket)).expect("the connection exists");
     true
 }
 
-// ---- words -------------------------------------------------------------------------------------
+// ---- arguments -----------------------------------------------------------------------------
 
 fn process_id(name: &str, world: &World) -> ProcessId {
-    world.directory().id(name).unwrap_or_else(|| panic!("nobody is called {name:?}"))
+    world.directory().id(name).unwrap_or_else(|| panic!("unknown process {name:?}"))
 }
 
-/// `1/3`
+/// Parses `1/3`.
 fn probability(text: &str) -> Probability {
-    let (numerator, denominator) = text.split_once('/').expect("a chance is two numbers");
+    let (numerator, denominator) = text.split_once('/').expect("a probability has the form 1/3");
     Probability { numerator: number(numerator), denominator: number(denominator) }
 }
 
-/// `5`, or `1..9`
+/// Parses `5` or `1..9`, in milliseconds.
 fn latency(text: &str) -> Latency {
     match text.split_once("..") {
         Some((low, high)) => Latency::Uniform(ms(low), ms(high)),
@@ -353,22 +355,22 @@ fn latency(text: &str) -> Latency {
     }
 }
 
-/// `1..3`
+/// Parses `1..3`.
 fn range(text: &str) -> (usize, usize) {
     let (low, high) = text.split_once("..").expect("a range has two ends");
     (number(low), number(high))
 }
 
-/// `100 messages a second`, `10 bytes a ms`
+/// Parses `100 messages a second` or `10 bytes a ms`.
 fn bandwidth(words: &[&str]) -> Bandwidth {
     match words {
         [count, "messages", "a", "second"] => Bandwidth::Messages(number(count)),
         [count, "bytes", "a", "ms"] => Bandwidth::Bytes(number(count)),
-        _ => panic!("no link carries {words:?}"),
+        _ => panic!("invalid bandwidth {words:?}"),
     }
 }
 
-/// `n1 > n2, n2 > n3`
+/// Parses `n1 > n2, n2 > n3`.
 fn directed_links(words: &[&str], world: &World) -> Links {
     let link = |link: &str| {
         let (from, to) = link.split_once(" > ").expect("a link is two names");
@@ -377,7 +379,7 @@ fn directed_links(words: &[&str], world: &World) -> Links {
     words.join(" ").split(',').map(link).collect()
 }
 
-/// `n1 | n2 n3`: both ways, any number of groups
+/// Parses `n1 | n2 n3`, with any number of groups, and returns the links between the groups.
 fn split(words: &[&str], world: &World) -> Links {
     let group = |names: &[&str]| names.iter().map(|name| process_id(name, world)).collect();
     links_between(&words.split(|word| *word == "|").map(group).collect::<Vec<_>>())

@@ -1,28 +1,26 @@
-//! A golden file: a scenario, the transcript of its run without the marked lines, and the one with them.
-//! In the one the claim holds, in the other it is broken: without the fault and with it, or without the
-//! cure and with it where the scenario says that the lines are one.
+//! A golden file has a scenario and two transcripts: without and with the marked lines. Normally those lines
+//! are a fault that breaks the claim. They can also be declared as a fix that makes it hold.
 
 use super::claims::{ClaimVerdict, check_claim};
 use super::script::{GoldenScript, transcript};
 use trace::Trace;
 
-/// What stands between the parts of a file.
+/// The separators between the sections of a file.
 const WITHOUT: &str = "\n---- without\n";
 const WITH: &str = "\n---- with\n";
 
-/// The parts of a file; transcripts not yet written are empty.
+/// Returns the script and both transcripts. A missing transcript is empty.
 pub fn split_file(text: &str) -> (&str, &str, &str) {
     let (script, rest) = text.split_once(WITHOUT).unwrap_or((text.trim_end(), ""));
     let (without, with) = rest.split_once(WITH).unwrap_or((rest, ""));
     (script, without, with)
 }
 
-/// A whole file.
 pub fn render_file(script: &str, runs: &GoldenRuns) -> String {
     format!("{script}{WITHOUT}{}{WITH}{}", runs.without, runs.with)
 }
 
-/// The two runs of a scenario as text, each with the verdict as its last line.
+/// The two transcripts of a scenario, each with the verdict as its last line.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct GoldenRuns {
     pub without: String,
@@ -31,12 +29,11 @@ pub struct GoldenRuns {
     pub broken: Trace,
 }
 
-/// Runs a scenario both ways.
+/// Runs a scenario without and with its marked lines.
 ///
 /// # Errors
-/// When it shows nothing: no line is marked, a marked line changes nothing, the claim does not hold where
-/// it should, is not broken where it should be, or finds nothing to judge, or no words are named that are
-/// to be seen in the one run and not in the other.
+/// Fails unless there are marked lines and each one matters. The claim must hold in one run and fail in the
+/// other, and the expected text must distinguish them.
 pub fn run_both(text: &str) -> Result<GoldenRuns, String> {
     let script = GoldenScript::parse(text);
     let (without, with) = (script.filtered(|command| !command.marked).run(), script.run());
@@ -68,7 +65,7 @@ fn check_marked_lines(script: &GoldenScript, with: &Trace) -> Result<(), String>
 
 fn check_expected_text(script: &GoldenScript, good: &str, broken: &str) -> Result<(), String> {
     if script.shows.is_empty() && script.misses.is_empty() {
-        return Err("no words are named that tell the runs apart".to_owned());
+        return Err("the scenario has no `shows` or `misses` line".to_owned());
     }
     let only_in_broken = script.shows.iter().map(|text| (text, broken, good));
     let only_in_good = script.misses.iter().map(|text| (text, good, broken));
@@ -76,7 +73,7 @@ fn check_expected_text(script: &GoldenScript, good: &str, broken: &str) -> Resul
         !present_in.contains(text.as_str()) || absent_from.contains(text.as_str())
     });
     match mismatches.next() {
-        Some((text, ..)) => Err(format!("{text:?} is not what tells the runs apart")),
+        Some((text, ..)) => Err(format!("{text:?} doesn't distinguish the runs")),
         None => Ok(()),
     }
 }

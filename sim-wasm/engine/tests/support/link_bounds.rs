@@ -1,36 +1,31 @@
-//! The laws of travel in a scenario, as its author wrote them: which hold on a link at an instant, and
-//! so how early and how late a copy may arrive. A law that changes at that very instant counts both
-//! ways, since either may have come first.
+//! Derives the allowed behaviour of a link from a scenario's network rules. If a rule changes at the instant
+//! of a send, both its old and its new value are allowed.
 
 use engine::Latency;
 use scenes::plan::NetworkSetting;
 use trace::{ProcessId, Time};
 
-/// The laws of a run, in the order in which they are laid down; each replaces the one of its kind.
+/// The rule changes in chronological order. Each replaces the previous rule of its kind.
 pub type RuleSchedule = [(Time, NetworkSetting)];
 
-/// What holds for a copy that is sent at an instant.
+/// The allowed behaviour for a message that is sent at a given time.
 #[derive(Debug, Clone, Copy)]
 pub struct LinkBounds {
-    /// The least time on the way.
     pub latency_min: Time,
-    /// The longest, queues and held back copies apart.
+    /// This excludes queueing and reordering delays.
     pub latency_max: Time,
-    /// Whether it may have to queue, so that there is no longest time.
+    /// If set, the delay has no upper bound.
     pub may_queue: bool,
-    /// Whether what waits may be dropped.
     pub may_overflow: bool,
-    /// Whether the link may lose copies by itself.
+    /// Whether the link has its own loss rate.
     pub may_lose: bool,
-    /// Whether faults may touch it.
+    /// Whether network-wide faults can affect the link.
     pub may_be_unreliable: bool,
-    /// Whether the order is kept for certain.
+    /// Whether the link is certainly FIFO.
     pub ordered: bool,
-    /// Whether it may be kept.
     pub may_be_ordered: bool,
 }
 
-/// What holds on a link at an instant; `client` when one end is a client.
 pub fn link_bounds(
     rules: &RuleSchedule,
     from: ProcessId,
@@ -76,7 +71,6 @@ pub fn link_bounds(
     }
 }
 
-/// The least and the longest time that a copy may travel.
 fn latency_range(
     rules: &RuleSchedule,
     link: (ProcessId, ProcessId),
@@ -96,10 +90,10 @@ fn latency_range(
     let distributions: Vec<Latency> = per_link.into_iter().chain(fallback).flatten().collect();
     let latency_min = distributions.iter().map(|latency| shortest(*latency)).min();
     let latency_max = distributions.iter().map(|latency| longest(*latency)).max();
-    (latency_min.expect("a law is laid down at the start"), latency_max.expect("as above"))
+    (latency_min.expect("a latency is set at the start"), latency_max.expect("a latency is set at the start"))
 }
 
-/// The laws of a kind that may hold at an instant; at first there is the one `at_first`.
+/// Returns the values that a setting can have at the time `at`.
 fn possible_values<T: Copy>(
     rules: &RuleSchedule,
     at: Time,
@@ -108,7 +102,7 @@ fn possible_values<T: Copy>(
 ) -> Vec<T> {
     let mut values = vec![initial];
     for (set_at, rule) in rules.iter().filter_map(|(set_at, rule)| Some((*set_at, select(*rule)?))) {
-        // What is laid down at the start was there before anything was sent.
+        // A rule at time zero is set before any message is sent.
         if set_at < at || set_at == Time::ZERO {
             values = vec![rule];
         } else if set_at == at {
@@ -128,7 +122,7 @@ const fn shortest(latency: Latency) -> Time {
 const fn longest(latency: Latency) -> Time {
     match latency {
         Latency::Constant(time) | Latency::Uniform(_, time) => time,
-        // The rarest of 2^32 draws is 32 ln 2 = 22.2 means.
+        // The largest of the 2^32 possible samples is 32 ln 2 = 22.2 times the mean.
         Latency::Exponential(mean) => Time(mean.0 * 23),
     }
 }

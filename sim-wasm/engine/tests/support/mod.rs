@@ -1,5 +1,5 @@
-//! What the engine's own tests share: scenarios made by chance, processes that fill them, and an
-//! observer that knows the rules of a run but nothing of how the engine keeps them.
+//! Shared code for the engine's tests: scripted scenarios, test programs, a disk model, and an observer that
+//! checks the invariants of traces.
 
 #![allow(dead_code, reason = "each test file uses a part of this")]
 

@@ -1,4 +1,4 @@
-//! More ways to break a good trace: order, names, disks, connections, what programs are promised.
+//! Trace mutations for testing the observer: ordering, senders, syncs, connections and process lifecycles.
 
 use super::trace_edit::{find, inserted, receiver, replaced, send_index};
 use scenes::VIOLATION_PREFIX;
@@ -25,10 +25,9 @@ fn has_restarted(trace: &Trace, target: ProcessId) -> bool {
 }
 
 fn log_event(process: ProcessId) -> EventKind {
-    EventKind::Log { process, text: "I am not here".to_owned() }
+    EventKind::Log { process, text: "unexpected line".to_owned() }
 }
 
-/// Whether anybody ended without a fault.
 pub fn has_exit_or_leave(trace: &Trace) -> bool {
     find(trace, |kind| matches!(kind, EventKind::Exit { .. } | EventKind::Leave { .. })).is_some()
 }
@@ -108,7 +107,7 @@ fn is_sync(kind: &EventKind) -> bool {
 
 pub fn synced_without_start(trace: &Trace) -> Option<Trace> {
     let EventKind::Synced { process, ok, .. } = trace.events[first_synced(trace)?].kind else { return None };
-    let kind = EventKind::Synced { process, file: "of nobody".to_owned(), ok };
+    let kind = EventKind::Synced { process, file: "unknown".to_owned(), ok };
     Some(replaced(trace, first_synced(trace)?, kind))
 }
 
@@ -196,7 +195,7 @@ pub fn bytes_unconnected(trace: &Trace) -> Option<Trace> {
     Some(replaced(trace, at, EventKind::Stream { connection: ConnectionId(999), detail: what }))
 }
 
-// ---- programs and lives --------------------------------------------------------------------------
+// ---- programs and lifecycles ---------------------------------------------------------------
 
 pub fn program_error(trace: &Trace, text: &str) -> Option<Trace> {
     let at = find(trace, |kind| matches!(kind, EventKind::Log { .. }))?;

@@ -1,13 +1,13 @@
-//! Scenarios written as text, one act a line, and the transcript of their runs.
+//! Parses and runs text scenarios, which have one command per line.
 //!
 //! ```text
 //! # a comment
 //! seed 3
 //! nodes n1 n2 as keeper        programs as in `programs/`; without `as`: clerk
 //! claim every question is answered
-//! shows lost:                  words of the run that is broken, and of no other
-//! misses n1 ends                or the other way round
-//! client latency 1             acts without `at` come first; all acts are in `acts.rs`
+//! shows lost:                  text that appears only in the broken run
+//! misses n1 ends               text that appears only in the other run
+//! client latency 1             commands without `at` run first; see `commands.rs`
 //! at 10 c1 asks n1 save 7
 //! ! at 20 lose 1/3             the fault: left out of the first run
 //! at 90 end
@@ -17,32 +17,29 @@ use super::commands::GoldenDirector;
 use engine::{Engine, Limits, Random, World};
 use trace::{EventId, Time, Trace};
 
-/// A scenario, read.
 #[derive(Debug, Clone, Default)]
 pub struct GoldenScript {
     pub seed: u64,
     pub claim: String,
-    /// Words that are to be seen where the claim is broken, and nowhere else.
+    /// Text that must appear only in the run where the claim is broken.
     pub shows: Vec<String>,
-    /// Words that are to be seen where the claim holds, and not where it is broken.
+    /// Text that must appear only in the run where the claim holds.
     pub misses: Vec<String>,
-    /// Whether the marked lines are the cure and not the fault.
+    /// Whether the marked lines are a fix instead of a fault.
     pub is_fix: bool,
     pub commands: Vec<ScriptCommand>,
 }
 
-/// A line that does something.
 #[derive(Debug, Clone)]
 pub struct ScriptCommand {
-    /// When; at the beginning, before anything begins, if `None`.
+    /// `None` runs the command before any process starts.
     pub at: Option<Time>,
     pub text: String,
-    /// Whether it is the fault, or a part of it.
+    /// Whether the line starts with `!`.
     pub marked: bool,
 }
 
 impl GoldenScript {
-    /// Reads a scenario.
     pub fn parse(text: &str) -> Self {
         let mut script = Self::default();
         let lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
@@ -60,13 +57,11 @@ impl GoldenScript {
         script
     }
 
-    /// The same scenario with those acts alone that are wanted.
     pub fn filtered(&self, keep: impl Fn(&ScriptCommand) -> bool) -> Self {
         let commands = self.commands.iter().filter(|command| keep(command)).cloned().collect();
         Self { commands, ..self.clone() }
     }
 
-    /// Runs it.
     pub fn run(&self) -> Trace {
         let chooser = Box::new(Random { seed: self.seed });
         let mut engine =
@@ -76,7 +71,7 @@ impl GoldenScript {
     }
 }
 
-/// What happened, one event a line.
+/// Formats a trace with one event per line.
 pub fn transcript(trace: &Trace) -> String {
     let line = |(index, event): (u32, &trace::Event)| {
         format!("{:>10}  {}\n", event.at.to_string(), trace::describe(trace, EventId(index)))
@@ -91,12 +86,11 @@ fn parse_command(line: &str, marked: bool) -> ScriptCommand {
     }
 }
 
-/// A time in milliseconds.
+/// Parses a time in milliseconds.
 pub fn ms(text: &str) -> Time {
     Time::from_ms(number(text))
 }
 
-/// A number.
 pub fn number<T: std::str::FromStr>(text: &str) -> T {
-    text.parse().unwrap_or_else(|_| panic!("{text:?} is no such number"))
+    text.parse().unwrap_or_else(|_| panic!("{text:?} is not a valid number"))
 }

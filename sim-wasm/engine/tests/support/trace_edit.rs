@@ -1,19 +1,17 @@
-//! Breaks a good trace in one way: events moved, put in, taken out or replaced, with the causes of
-//! all others still pointing where they pointed.
+//! Edits copies of a trace. Inserting, removing or moving an event keeps the causes of the other events
+//! intact.
 
 use trace::{Event, EventId, EventKind, MessageId, ProcessId, Trace};
 
-/// The first event of which `is` holds.
+/// Returns the index of the first matching event.
 pub fn find(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Option<usize> {
     trace.events.iter().position(|event| predicate(&event.kind))
 }
 
-/// Where a message was sent.
 pub fn send_index(trace: &Trace, target: MessageId) -> Option<usize> {
     find(trace, |kind| matches!(kind, EventKind::Send { message, .. } if *message == target))
 }
 
-/// Whom a message was sent to.
 pub fn receiver(trace: &Trace, target: MessageId) -> Option<ProcessId> {
     match trace.events[send_index(trace, target)?].kind {
         EventKind::Send { to, .. } => Some(to),
@@ -21,14 +19,13 @@ pub fn receiver(trace: &Trace, target: MessageId) -> Option<ProcessId> {
     }
 }
 
-/// The same trace with another event at a place.
 pub fn replaced(trace: &Trace, at: usize, kind: EventKind) -> Trace {
     let mut trace = trace.clone();
     trace.events[at].kind = kind;
     trace
 }
 
-/// The same trace with one more event, which happens with the one before it.
+/// The new event gets the time of its predecessor.
 pub fn inserted(trace: &Trace, at: usize, cause: Option<usize>, kind: EventKind) -> Trace {
     let mut trace = trace.clone();
     remap_causes(&mut trace, |index| if index < at { index } else { index + 1 });
@@ -37,7 +34,6 @@ pub fn inserted(trace: &Trace, at: usize, cause: Option<usize>, kind: EventKind)
     trace
 }
 
-/// The same trace without an event.
 pub fn removed(trace: &Trace, at: usize) -> Trace {
     let mut trace = trace.clone();
     trace.events.remove(at);
@@ -45,7 +41,7 @@ pub fn removed(trace: &Trace, at: usize) -> Trace {
     trace
 }
 
-/// The same trace with an event at another place, where it happens with the one before it.
+/// The moved event gets the time of its new predecessor.
 pub fn moved(trace: &Trace, from: usize, to: usize) -> Trace {
     let mut trace = trace.clone();
     let mut event = trace.events.remove(from);

@@ -1,9 +1,9 @@
-//! What a crash leaves, in each of its kinds.
+//! Tests the content of a disk after a crash, under each crash policy.
 
 use super::super::{CrashPolicy, Disk, DiskRules};
 use super::{content, crash, crash_with, disk, sync};
 
-/// A disk that tears, with one file of which `old` is durable and `new` is not.
+/// Creates a disk with torn writes and one file, where `old` is durable and `new` is unsynced.
 fn unsynced_disk(old: &[u8], new: &[u8]) -> Disk {
     let mut disk = disk(CrashPolicy::Torn);
     disk.write("a", old).unwrap();
@@ -12,11 +12,11 @@ fn unsynced_disk(old: &[u8], new: &[u8]) -> Disk {
     disk
 }
 
-/// What is left of it after these answers.
+/// Returns that file's content after a crash with these choices.
 fn after_crash(old: &[u8], new: &[u8], choices: &[u64]) -> Vec<u8> {
     let mut disk = unsynced_disk(old, new);
     crash_with(&mut disk, choices);
-    assert_eq!(disk.durable("a"), disk.content("a"), "what is left is durable");
+    assert_eq!(disk.durable("a"), disk.content("a"), "the surviving content is durable");
     assert_eq!(disk.used(), content(&disk, "a").len());
     content(&disk, "a").to_vec()
 }
@@ -82,7 +82,7 @@ fn every_sector_that_was_overwritten_is_old_or_new() {
 
 #[test]
 fn an_append_survives_up_to_a_sector_boundary() {
-    // It may end at 2, 4, 8 and 11; where it ends early, nothing (0) may come behind it.
+    // The file can end at 2, 4, 8 or 11. The second choice, 0, selects no filler.
     let new = b"abCDEFGHIJK";
     assert_eq!(after_crash(b"ab", new, &[0, 0]), b"ab");
     assert_eq!(after_crash(b"ab", new, &[1, 0]), b"abCD");
@@ -98,7 +98,7 @@ fn zeros_or_noise_may_follow_the_surviving_prefix() {
     assert_eq!(after_crash(b"ab", new, &[1, 1, 1]), b"abCD\0\0\0\0\0\0\0");
     let noise = after_crash(b"ab", new, &[2, 2, 0, 7]);
     assert_eq!((&noise[..8], noise.len()), (&b"abCDEFGH"[..], 11));
-    assert_eq!(after_crash(b"ab", new, &[2, 2, 0, 7]), noise, "the same choice, the same noise");
+    assert_eq!(after_crash(b"ab", new, &[2, 2, 0, 7]), noise, "equal choices give equal noise");
     assert_ne!(after_crash(b"ab", new, &[2, 2, 0, 8]), noise);
 }
 
@@ -121,10 +121,10 @@ fn an_unsynced_truncation_may_be_undone() {
 fn the_sector_at_the_end_of_the_shorter_version_is_atomic() {
     // Bytes 4 to 7 are one sector, of which the durable version has two bytes.
     let (old, new) = (b"aaaabb", b"aaaaBBCC");
-    assert_eq!(after_crash(old, new, &[1]), new, "the new end came with the new begin");
-    assert_eq!(after_crash(old, new, &[0, 1, 0]), b"aaaabb\0\0", "no new end, so the old begin");
-    assert_eq!(after_crash(old, new, &[0, 0, 1]), b"aaaaBB", "too short to show which");
-    assert_eq!(after_crash(new, b"aaaabb", &[0]), new, "the old end came back with the old begin");
+    assert_eq!(after_crash(old, new, &[1]), new, "the whole sector is new");
+    assert_eq!(after_crash(old, new, &[0, 1, 0]), b"aaaabb\0\0", "a filler implies the old sector");
+    assert_eq!(after_crash(old, new, &[0, 0, 1]), b"aaaaBB", "without a tail, either version is possible");
+    assert_eq!(after_crash(new, b"aaaabb", &[0]), new, "the whole sector is old");
     assert_eq!(after_crash(new, b"aaaabb", &[1, 1]), b"aaaabb");
 }
 
@@ -135,7 +135,7 @@ fn files_tear_independently_in_name_order() {
     sync(&mut disk, "b");
     crash_with(&mut disk, &[1, 0, 0]);
     let sizes = ["a", "b", "c"].map(|name| disk.size(name).unwrap());
-    assert_eq!(sizes, [1, 1, 0], "nothing was asked about a file that is synced");
+    assert_eq!(sizes, [1, 1, 0], "a synced file needs no choice");
 }
 
 #[test]

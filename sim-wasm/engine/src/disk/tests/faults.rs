@@ -1,4 +1,4 @@
-//! What faults do to a disk.
+//! Tests disk fault injection.
 
 use super::super::{CrashPolicy, DiskCounters, DiskError, DiskRules};
 use super::{content, crash, crash_with, disk, sync};
@@ -12,7 +12,7 @@ fn a_bit_flip_affects_visible_and_durable_content() {
     assert_eq!((content(&disk, "a"), disk.durable("a")), (&b"acc"[..], Some(&b"acc"[..])));
     disk.flip_bit("a", 1, 7).unwrap();
     assert_eq!(content(&disk, "a"), b"a\xe3c");
-    assert_eq!(disk.totals().writes, 1, "a fault is not the process's doing");
+    assert_eq!(disk.totals().writes, 1, "a fault doesn't count as a write");
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn a_frozen_disk_ignores_writes_until_the_crash() {
     disk.rename("a", "b").unwrap();
     disk.delete("a").unwrap();
     let frozen = disk.begin_sync("a");
-    assert!(disk.end_sync(frozen) && disk.end_sync(pending), "it seems to succeed");
+    assert!(disk.end_sync(frozen) && disk.end_sync(pending), "syncs appear to succeed");
     assert_eq!(disk.read("a"), Ok(&b"seen"[..]));
     assert_eq!(disk.read("b"), Err(DiskError::Missing("b".to_owned())));
     assert_eq!((disk.totals(), disk.list().count()), (counted, 1));
@@ -144,7 +144,7 @@ fn a_frozen_disk_ignores_writes_until_the_crash() {
     assert_eq!(content(&disk, "a"), b"durable");
     disk.append("a", b"!").unwrap();
     let failing = disk.begin_sync("a");
-    assert!(!disk.end_sync(failing), "a fault waits for a sync that happens");
+    assert!(!disk.end_sync(failing), "the fault stayed armed while the disk was frozen");
 }
 
 #[test]
@@ -176,7 +176,7 @@ fn an_erased_disk_is_empty_but_keeps_its_counters() {
     disk.erase();
     assert_eq!((disk.list().count(), disk.used()), (0, 0));
     disk.write("a", b"new").unwrap();
-    assert!(!disk.end_sync(ticket), "it was another file");
+    assert!(!disk.end_sync(ticket), "the sync belongs to the erased file");
     let counted = DiskCounters { writes: 2, syncs: 1, bytes_written: 6, ..DiskCounters::default() };
     assert_eq!(disk.counters("a"), counted);
     assert_eq!(*disk.rules(), DiskRules { capacity: 100, sector: 4, ..DiskRules::default() });

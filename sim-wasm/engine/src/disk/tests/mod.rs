@@ -1,5 +1,5 @@
-//! Each rule of a disk by itself. That the rules hold together is tested against a twin, in the
-//! engine's own tests.
+//! Unit tests for each rule of a disk. The integration tests compare their combination with a reference
+//! model.
 
 mod crashes;
 mod faults;
@@ -8,33 +8,32 @@ mod syncs;
 
 use super::{CrashPolicy, Disk, DiskRules};
 
-/// A disk with sectors of four bytes, which tells what a crash leaves.
+/// Creates a disk with 4-byte sectors, so that torn writes are easy to read.
 fn disk(crash: CrashPolicy) -> Disk {
     Disk::new(DiskRules { capacity: 100, sector: 4, crash, ..DiskRules::default() })
 }
 
-/// Makes what a file holds durable.
 fn sync(disk: &mut Disk, name: &str) {
     let ticket = disk.begin_sync(name);
-    assert!(disk.end_sync(ticket), "nothing stands in the way of this sync");
+    assert!(disk.end_sync(ticket), "the sync should succeed");
 }
 
-/// Crashes a disk that has nothing to choose.
+/// Crashes a disk and asserts that it makes no random choice.
 fn crash(disk: &mut Disk) {
-    disk.crash(&mut |options| panic!("asked to choose one of {options}"));
+    disk.crash(&mut |options| panic!("unexpected choice among {options}"));
 }
 
-/// Crashes a disk with these answers, every one of which must be asked for.
+/// Crashes a disk and asserts that it uses exactly these choices.
 fn crash_with(disk: &mut Disk, choices: &[u64]) {
     let mut remaining = choices.iter();
     disk.crash(&mut |options| {
-        let choice = *remaining.next().expect("an answer for every question");
-        assert!(choice < options, "{choice} is none of {options}");
+        let choice = *remaining.next().expect("the test provides enough choices");
+        assert!(choice < options, "{choice} is not below {options}");
         choice
     });
-    assert_eq!(remaining.len(), 0, "answers that nobody asked for, of {choices:?}");
+    assert_eq!(remaining.len(), 0, "unused choices in {choices:?}");
 }
 
 fn content<'a>(disk: &'a Disk, name: &str) -> &'a [u8] {
-    disk.content(name).expect("there is such a file")
+    disk.content(name).expect("the file exists")
 }

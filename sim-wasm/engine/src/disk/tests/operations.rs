@@ -1,4 +1,4 @@
-//! What a process does with its files, what that costs and how it is counted.
+//! Tests file operations, their cost and their counters.
 
 use super::super::{CrashPolicy, Disk, DiskCounters, DiskError, DiskRules};
 use super::{content, crash, disk};
@@ -66,7 +66,7 @@ fn operations_on_a_missing_file_fail() {
     assert_eq!(
         disk.totals(),
         DiskCounters { writes: 1, ..DiskCounters::default() },
-        "what is refused does not count"
+        "failed operations aren't counted"
     );
     assert_eq!(missing("a").to_string(), "there is no file \"a\" on this disk");
 }
@@ -123,7 +123,7 @@ fn the_cost_is_rounded_up_to_whole_pages() {
     let mut disk = Disk::new(DiskRules { page: 10, read_time, write_time, ..DiskRules::default() });
     disk.append("a", &[1; 10]).unwrap();
     assert_eq!(disk.take_cost(), Time(50));
-    assert_eq!(disk.take_cost(), Time::ZERO, "it was taken");
+    assert_eq!(disk.take_cost(), Time::ZERO, "taking the cost resets it");
     disk.append("a", &[1; 11]).unwrap();
     disk.write_at("a", &[1; 1], 5).unwrap();
     disk.read("a").unwrap();
@@ -136,7 +136,7 @@ fn the_cost_is_rounded_up_to_whole_pages() {
     let ticket = disk.begin_sync("b");
     disk.end_sync(ticket);
     disk.delete("b").unwrap();
-    assert_eq!(disk.take_cost(), Time::ZERO, "no bytes, no pages");
+    assert_eq!(disk.take_cost(), Time::ZERO, "metadata operations are free");
 }
 
 #[test]

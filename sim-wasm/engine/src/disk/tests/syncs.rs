@@ -1,4 +1,4 @@
-//! What a sync makes durable, and what becomes of one that fails or is overtaken.
+//! Tests successful, failed and out-of-order syncs.
 
 use super::super::{CrashPolicy, Disk, DiskRules};
 use super::{content, crash, disk, sync};
@@ -10,7 +10,7 @@ fn a_sync_covers_the_content_at_its_start() {
     let ticket = disk.begin_sync("wal");
     disk.append("wal", b"two").unwrap();
     disk.write_at("wal", b"O", 0).unwrap();
-    assert_eq!(disk.durable("wal"), Some(&b""[..]), "it has not ended");
+    assert_eq!(disk.durable("wal"), Some(&b""[..]), "the sync is still pending");
     assert!(disk.end_sync(ticket));
     assert_eq!((disk.durable("wal"), content(&disk, "wal")), (Some(&b"one"[..]), &b"Onetwo"[..]));
     crash(&mut disk);
@@ -106,7 +106,7 @@ fn a_failed_sync_drops_covered_writes_and_keeps_later_ones() {
     assert_eq!((content(&disk, "wal"), disk.used()), (&b"ab\0\0ef"[..], 6));
     assert_eq!(disk.durable("wal"), Some(&b"ab"[..]));
     sync(&mut disk, "wal");
-    assert_eq!(disk.durable("wal"), Some(&b"ab\0\0ef"[..]), "the next sync succeeds, zeros and all");
+    assert_eq!(disk.durable("wal"), Some(&b"ab\0\0ef"[..]), "the next sync succeeds, including the zeros");
 }
 
 #[test]
@@ -132,7 +132,7 @@ fn a_failed_sync_invalidates_other_pending_syncs() {
     disk.append("a", b"3").unwrap();
     let after = disk.begin_sync("a");
     assert!(!disk.end_sync(failing));
-    assert!(!disk.end_sync(before) && !disk.end_sync(after), "what they covered is no more");
+    assert!(!disk.end_sync(before) && !disk.end_sync(after), "the covered writes were dropped");
     assert_eq!(disk.durable("a"), Some(&b""[..]));
     assert_eq!(content(&disk, "a"), b"\0\x003");
 }
@@ -162,7 +162,7 @@ fn a_sync_fault_fires_once_for_its_file_name() {
     sync(&mut disk, "a");
     disk.fail_next_sync("gone");
     let failing = disk.begin_sync("gone");
-    assert!(!disk.end_sync(failing), "even of a file that is not there");
+    assert!(!disk.end_sync(failing), "the fault also applies to a missing file");
 }
 
 #[test]
@@ -176,8 +176,7 @@ fn clones_of_a_disk_sync_independently() {
     assert!(other.end_sync(ticket));
 }
 
-/// A copy of the whole file for each sync would be 20,000 times 640 KB on average, 12 GB: not to be
-/// overlooked.
+/// Copying the whole file for each sync would move 20,000 times 640 KB, or 12 GB, and be noticeably slow.
 #[test]
 fn twenty_thousand_synced_appends_are_fast() {
     let mut disk = Disk::new(DiskRules::default());
@@ -186,7 +185,7 @@ fn twenty_thousand_synced_appends_are_fast() {
     for _ in 0..20_000 {
         disk.append("wal", &record).unwrap();
         pending.push_back(disk.begin_sync("wal"));
-        // A hundred are always under way, as when many requests wait for their sync.
+        // A hundred syncs are always pending, as with many concurrent requests.
         if pending.len() > 100 {
             assert!(disk.end_sync(pending.pop_front().unwrap()));
         }

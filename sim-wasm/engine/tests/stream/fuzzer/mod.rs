@@ -1,6 +1,5 @@
-//! Random programs on a random network: processes connect, write, read, end, reset, die and come back,
-//! segments are late, out of order, doubled, lost and given up. Then calm: everybody lives, nothing is
-//! lost, and processes do no more than what notices call them to.
+//! A fuzzer for the stream transport. Processes make random socket calls, crash and restart. Segments are
+//! delayed, reordered, duplicated, lost and timed out. A fault-free recovery phase ends each run.
 
 mod recovery;
 
@@ -11,22 +10,19 @@ use engine::{
 };
 use trace::{ConnectionId, ProcessId};
 
-/// How many times a segment is lost before its sender gives up.
+/// The number of losses after which a segment times out.
 const ATTEMPTS_MAX: u32 = 3;
-/// More connections are not asked for.
 const CONNECTIONS_MAX: usize = 4;
 
-/// Whether a machine and its process run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum HostState {
     Running,
-    /// The process is dead, the machine answers.
+    /// The process is down, but its host responds with resets.
     Crashed,
-    /// Nothing answers.
+    /// The host doesn't respond.
     PoweredOff,
 }
 
-/// A segment on its way.
 #[derive(Debug)]
 struct FuzzedSegment {
     segment: Segment,
@@ -34,7 +30,7 @@ struct FuzzedSegment {
     arrived: bool,
 }
 
-/// What a process still wants of one of its ends, and what it waits for.
+/// The remaining work of a process on one socket.
 #[derive(Debug)]
 struct SocketProgram {
     socket: Socket,
@@ -46,7 +42,7 @@ struct SocketProgram {
     done_reading: bool,
 }
 
-/// What may happen in a run, besides delay and disorder.
+/// Delay and reordering are always enabled.
 #[derive(Debug, Clone, Copy)]
 struct EnabledFaults {
     timeouts: bool,
@@ -68,12 +64,11 @@ struct StreamFuzzer {
     log: Vec<StreamLogEntry>,
 }
 
-/// The log of the storm of a seed.
 pub fn random_log(seed: u64) -> Vec<StreamLogEntry> {
     let mut fuzzer = StreamFuzzer::new(seed);
     for _ in 0..40 + fuzzer.below(120) {
         fuzzer.step();
-        // Now and then a process does several things before anything departs.
+        // Sometimes several calls happen before any segment is sent.
         if !fuzzer.once_in(8) {
             fuzzer.flush();
         }
@@ -97,7 +92,7 @@ impl StreamFuzzer {
             connections: 0,
             log: Vec::new(),
         };
-        // One in three harms nobody.
+        // A third of the runs have no faults.
         let has_faults = !fuzzer.once_in(3);
         fuzzer.faults = EnabledFaults {
             timeouts: has_faults && fuzzer.once_in(2),
@@ -177,8 +172,8 @@ impl StreamFuzzer {
         self.flush();
     }
 
-    /// One of the programs does something, whether or not it was told that it could; even those that
-    /// belong to a former life or to an end that is over try.
+    /// Makes a random call without waiting for a notice, even on a closed socket or one of an earlier
+    /// incarnation.
     fn step_program(&mut self) {
         let index = self.below(self.programs.len());
         match self.below(10) {
@@ -228,7 +223,6 @@ impl StreamFuzzer {
         }
     }
 
-    /// A process dies, one way or the other, or comes back.
     fn crash_or_restart(&mut self) {
         let index = self.below(self.hosts.len());
         let host = self.hosts[index];
@@ -247,7 +241,7 @@ impl StreamFuzzer {
 
     // ---- the network -------------------------------------------------------------------------------
 
-    /// Something becomes of one of the segments on their way, whichever.
+    /// Loses, duplicates or delivers a random segment.
     fn step_network(&mut self) {
         if self.in_flight.is_empty() {
             return;
@@ -266,7 +260,8 @@ impl StreamFuzzer {
         }
     }
 
-    /// Lost; its sender tries again unless it has arrived, or nobody does.
+    /// A lost segment stays in flight as its retransmission, unless a copy has arrived or the sender times
+    /// out.
     fn lose(&mut self, index: usize) {
         let (_, to) = self.streams.route(&self.in_flight[index].segment);
         let powered_off = self.hosts[to.index()] == HostState::PoweredOff;
@@ -276,7 +271,7 @@ impl StreamFuzzer {
             self.in_flight.remove(index);
             return;
         }
-        // Nobody repeats a reset for long.
+        // A reset times out after one loss.
         let attempts_max = if fuzzed.segment.kind == SegmentKind::Reset { 1 } else { ATTEMPTS_MAX };
         let timed_out = (self.faults.timeouts || powered_off) && fuzzed.losses >= attempts_max;
         if timed_out || !self.streams.should_retransmit(&fuzzed.segment) {
@@ -284,7 +279,7 @@ impl StreamFuzzer {
         }
     }
 
-    /// Its sender gives up; now and then it arrives long after.
+    /// The segment sometimes still arrives after the timeout.
     fn time_out(&mut self, index: usize) {
         let fuzzed = &mut self.in_flight[index];
         fuzzed.arrived = true;
@@ -312,7 +307,7 @@ impl StreamFuzzer {
         self.flush();
     }
 
-    /// Lets everything depart that can, and tells everybody everything.
+    /// Sends all pending segments and delivers all pending notices.
     fn flush(&mut self) {
         let Self { random, drawn, streams, .. } = self;
         let mut choose = |_, _, _, options| {
@@ -342,7 +337,7 @@ impl StreamFuzzer {
             self.add_program(socket, process);
         }
         let program = self.programs.iter_mut().find(|program| program.socket == socket);
-        let program = program.expect("whoever is told has a program");
+        let program = program.expect("every notified socket has a program");
         program.waits_to_read &= notice != Notice::Readable;
         program.waits_to_write &= notice != Notice::Writable;
     }

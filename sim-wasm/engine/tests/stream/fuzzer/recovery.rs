@@ -1,13 +1,13 @@
-//! The calm after a storm: everybody lives, nothing is lost, and processes read and write only when
-//! they need not wait for a notice.
+//! The fuzzer's recovery phase. All processes run, nothing is lost, and a blocked program waits for its
+//! notice.
 
 use super::{HostState, StreamFuzzer};
 use crate::stream::log::StreamLogEntry;
 use engine::{FlowCounters, Side};
 use trace::ConnectionId;
 
-/// A calm that lasts longer would never end: a segment carries a byte at least, and all programs
-/// together write 8 times 200 bytes at most.
+/// More steps indicate a livelock: a segment carries at least one byte, and the programs write at most 8
+/// times 200 bytes.
 const RECOVERY_STEPS_MAX: u32 = 20_000;
 
 impl StreamFuzzer {
@@ -31,10 +31,10 @@ impl StreamFuzzer {
                 self.flush();
             }
         }
-        panic!("this storm does not end");
+        panic!("the recovery phase doesn't terminate");
     }
 
-    /// Whether a program has something to do that it need not wait for.
+    /// Returns whether a program can make progress without a notice.
     fn is_ready(&self, index: usize) -> bool {
         let program = &self.programs[index];
         let can_write = !program.unwritten.is_empty() && !program.waits_to_write && !program.shut_down;
@@ -55,7 +55,7 @@ impl StreamFuzzer {
     }
 
     fn log_final_counters(&mut self) {
-        let flow = |connection, side| self.streams.flow(connection, side).expect("it was made");
+        let flow = |connection, side| self.streams.flow(connection, side).expect("the connection exists");
         let flows = (0..self.connections).map(|index| {
             let connection = ConnectionId(index as u32);
             Side::BOTH.map(|side| flow(connection, side)) as [FlowCounters; 2]

@@ -1,35 +1,26 @@
-//! One direction of a connection as the twin sees it: everything that was ever written to it, every
-//! segment that ever departed, and how far each came.
+//! One direction of a connection in the reference model, with all its bytes and segments.
 
 use engine::{FlowCounters, ReadResult, SegmentKind, StreamRules};
 
-/// A direction.
 #[derive(Debug, Default)]
 pub struct ModelDirection {
-    /// All bytes ever written.
     pub written: Vec<u8>,
-    /// How many of them have departed, ...
+    /// This and the next two fields are lengths of prefixes of `written`.
     pub sent: usize,
-    /// ... arrived with nothing missing before them, ...
     pub delivered: usize,
-    /// ... and been read.
     pub read: usize,
-    /// All segments that ever departed.
     pub segments: Vec<SegmentKind>,
     arrived: Vec<bool>,
-    /// How many of them arrived with nothing missing before them.
+    /// The number of segments that arrived without a gap before them.
     pub in_order: usize,
-    /// Whether one of those is the end.
     pub fin_delivered: bool,
-    /// Whether the end has departed.
     pub fin_sent: bool,
-    /// Whether the writer has ended it.
     pub shut_down: bool,
-    /// Whether the last write took less than all, and the writer was told of no room since.
+    /// Whether the last write was partial and no `Writable` notice has followed.
     pub writer_blocked: bool,
-    /// Whether something arrived since the last read.
+    /// Whether data or a FIN arrived since the last read.
     pub has_new_data: bool,
-    /// Whether the reader was told since the last read.
+    /// Whether a `Readable` notice was issued since the last read.
     pub reader_notified: bool,
 }
 
@@ -65,7 +56,6 @@ impl ModelDirection {
         }
     }
 
-    /// What a read should give now.
     pub fn expected_read(&self, limit: usize) -> ReadResult {
         let unread = &self.written[self.read..self.delivered.max(self.read)];
         match (unread.is_empty(), self.fin_delivered) {

@@ -1,5 +1,5 @@
-//! A twin of the streams that knows nothing of how they work: of each connection it keeps two vectors
-//! of bytes and a list of segments, and from a log it tells which rules were broken.
+//! A reference model of the stream transport that shares no logic with it. It keeps all bytes and segments of
+//! each connection, and checks a log against them.
 
 mod direction;
 mod network;
@@ -10,53 +10,46 @@ use direction::ModelDirection;
 use engine::{Notice, ReadResult, SegmentKind, Side, Socket, StreamError, StreamRules};
 use trace::{ConnectionId, ProcessId};
 
-/// What a log can be guilty of.
+/// An invariant, named after its violation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum StreamInvariant {
-    /// Bytes departed or were read that were not written there.
+    /// The bytes sent or read differ from those written.
     Altered,
-    /// A read gave more or less than had arrived.
+    /// A read returned more or fewer bytes than were available.
     ReadLength,
-    /// An end departed or was read before the last byte, or without a writer's end.
+    /// A FIN was sent or read before the last byte, or without a shutdown.
     EarlyFin,
-    /// A call was answered as it should not have been.
     WrongResult,
-    /// A write took more or less than there was room for.
+    /// A write accepted more or fewer bytes than fit.
     WriteLength,
-    /// More bytes departed than the reader had room for.
+    /// A segment exceeded the receive window.
     Overflow,
-    /// A segment is larger or smaller than the rules allow.
     SegmentSize,
-    /// A segment's number is not the next.
+    /// Sequence numbers are not consecutive.
     Numbering,
-    /// A segment departed without a reason.
     SpuriousSegment,
-    /// A segment should have departed and did not.
     MissingSegment,
-    /// Somebody was not told what happened to its end.
     MissingNotice,
-    /// Somebody was told what did not happen, or had been told already.
+    /// A notice had no cause, or was a duplicate.
     SpuriousNotice,
-    /// Somebody waits for what is there.
+    /// A process waits although its socket is readable or writable.
     LostWakeUp,
-    /// At the end something is still unanswered.
+    /// An endpoint still waits for a response at the end of the run.
     Hanging,
-    /// At the end not all has arrived, though nobody did any harm.
+    /// A connection without faults didn't deliver everything.
     MissingData,
-    /// A counter is wrong.
     Miscounted,
 }
 
-/// A rule that a log breaks.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StreamViolation {
     pub rule: StreamInvariant,
-    /// The entry at which it shows.
+    /// The position of the entry in the log.
     pub index: usize,
     pub message: String,
 }
 
-/// What is wrong with the first entry of a log that breaks a rule. What follows it is not looked at.
+/// Returns the violations of the first invalid entry, and ignores the entries after it.
 pub fn check_log(log: &[StreamLogEntry]) -> Vec<StreamViolation> {
     let mut model = StreamModel::default();
     for (index, entry) in log.iter().enumerate() {
@@ -83,11 +76,11 @@ enum ModelEndpointState {
 struct ModelConnection {
     owners: [ProcessId; 2],
     states: [ModelEndpointState; 2],
-    /// Whether a segment of this end found nobody.
+    /// Whether a segment of this endpoint reached a closed peer.
     unacknowledged: [bool; 2],
-    /// Whether this end is no more, and nobody is on the way to tell its peer.
+    /// Whether this endpoint is closed and no reset is on the way to its peer.
     silent: [bool; 2],
-    /// What each end writes.
+    /// The directions, indexed by the writer's side.
     directions: [ModelDirection; 2],
     rules: StreamRules,
 }
@@ -153,7 +146,7 @@ impl StreamModel {
         self.expected_segments.push((initiator, SegmentKind::Syn));
     }
 
-    // ---- looking -----------------------------------------------------------------------------------
+    // ---- queries -------------------------------------------------------------------------------
 
     fn connection_mut(&mut self, socket: Socket) -> &mut ModelConnection {
         &mut self.connections[socket.connection.index()]
@@ -163,12 +156,11 @@ impl StreamModel {
         self.connections[socket.connection.index()].states[socket.side.index()]
     }
 
-    /// What is written at an end.
     fn outgoing(&mut self, socket: Socket) -> &mut ModelDirection {
         &mut self.connection_mut(socket).directions[socket.side.index()]
     }
 
-    /// Whether both directions have come to their end for it.
+    /// Returns whether both FINs have arrived and this endpoint has read everything.
     fn is_finished(&self, socket: Socket) -> bool {
         let directions = &self.connections[socket.connection.index()].directions;
         let (outgoing, incoming) =
@@ -217,7 +209,7 @@ impl StreamModel {
                 self.check(
                     accepted == free_space,
                     StreamInvariant::WriteLength,
-                    "a write took another number of bytes",
+                    "a write accepted the wrong number of bytes",
                 );
             }
             (accepted, failure) => {
@@ -247,21 +239,21 @@ impl StreamModel {
             (Ok(_), Ok(_)) => StreamInvariant::ReadLength,
             _ => StreamInvariant::WrongResult,
         };
-        self.check(*result == expected, rule, "a read gave something else");
+        self.check(*result == expected, rule, "a read returned the wrong result");
     }
 
     fn on_shutdown(&mut self, socket: Socket, result: Result<(), StreamError>) {
         let failure = self.expected_error(socket);
         let direction = self.outgoing(socket);
         direction.shut_down |= failure.is_none();
-        // Who writes no more waits for no room.
+        // A writer that has shut down no longer waits for space.
         direction.writer_blocked &= failure.is_some();
-        self.check(result.err() == failure, StreamInvariant::WrongResult, "an end");
+        self.check(result.err() == failure, StreamInvariant::WrongResult, "a shutdown");
     }
 
     fn on_reset(&mut self, socket: Socket) {
         let exists = !matches!(self.state(socket), ModelEndpointState::Absent | ModelEndpointState::Gone);
-        self.check(exists, StreamInvariant::WrongResult, "a reset of what is not there");
+        self.check(exists, StreamInvariant::WrongResult, "a reset of an unknown socket");
         if self.is_open(socket) {
             self.close(socket, ModelEndpointState::Reset, true);
         }
@@ -278,7 +270,7 @@ impl StreamModel {
         }
     }
 
-    /// An end is no more; whether its peer is to hear of it, if it ever heard of the connection.
+    /// Closes an endpoint. No reset is expected if the SYN was never sent.
     fn close(&mut self, socket: Socket, state: ModelEndpointState, sends_reset: bool) {
         let peer_knows = socket.side == Side::Responder || !self.outgoing(socket).segments.is_empty();
         self.connection_mut(socket).states[socket.side.index()] = state;

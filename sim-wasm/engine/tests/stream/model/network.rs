@@ -1,4 +1,4 @@
-//! What departs, what arrives where, and what is given up: what may, and what must come of it.
+//! The model's rules for sent, received and timed-out segments.
 
 use super::{ModelEndpointState, StreamInvariant, StreamModel, socket};
 use engine::{Notice, ReceiverState, Segment, SegmentKind, Socket};
@@ -7,7 +7,7 @@ impl StreamModel {
     pub(super) fn on_send(&mut self, segment: &Segment) {
         let sender = socket(segment.connection, segment.from);
         let next = self.outgoing(sender).segments.len() as u64;
-        self.check(segment.sequence == next, StreamInvariant::Numbering, "not the next number");
+        self.check(segment.sequence == next, StreamInvariant::Numbering, "wrong sequence number");
         match &segment.kind {
             SegmentKind::Data(bytes) => self.on_send_data(sender, bytes),
             SegmentKind::Fin => {
@@ -15,7 +15,7 @@ impl StreamModel {
                 let direction = self.outgoing(sender);
                 let complete =
                     direction.shut_down && direction.sent == direction.written.len() && !direction.fin_sent;
-                self.check(open && complete, StreamInvariant::EarlyFin, "an end departed");
+                self.check(open && complete, StreamInvariant::EarlyFin, "a FIN was sent too early");
             }
             kind => {
                 match self.expected_segments.iter().position(|expected| expected == &(sender, kind.clone())) {
@@ -29,20 +29,20 @@ impl StreamModel {
 
     fn on_send_data(&mut self, sender: Socket, bytes: &[u8]) {
         let open = self.state(sender) == ModelEndpointState::Open;
-        self.check(open, StreamInvariant::SpuriousSegment, "bytes of an end that is not open");
+        self.check(open, StreamInvariant::SpuriousSegment, "data from an endpoint that isn't open");
         let (rules, probing) = (self.connection_mut(sender).rules, self.may_probe(sender));
         let direction = self.outgoing(sender);
         let (window, buffered) = (direction.window(rules), direction.written.len() - direction.sent);
         let same = direction.written[direction.sent..].starts_with(bytes);
-        self.check(same, StreamInvariant::Altered, "other bytes departed than were written");
+        self.check(same, StreamInvariant::Altered, "the sent bytes differ from the written ones");
         let fits = bytes.len() <= window || (probing && bytes.len() == 1);
-        self.check(fits, StreamInvariant::Overflow, "bytes departed for which there is no room");
+        self.check(fits, StreamInvariant::Overflow, "the segment exceeds the window");
         let min = rules.chunk_min.min(buffered).min(window.max(1));
         let has_valid_size = (min..=rules.chunk_max).contains(&bytes.len());
-        self.check(has_valid_size, StreamInvariant::SegmentSize, "a segment of that size");
+        self.check(has_valid_size, StreamInvariant::SegmentSize, "invalid segment size");
     }
 
-    /// Whether the reader is no more without a word, and the writer waits for nothing but room.
+    /// Returns whether the reader closed silently and all sent bytes have arrived.
     pub(super) fn may_probe(&mut self, writer: Socket) -> bool {
         let silent = self.connection_mut(writer).silent[writer.side.other().index()];
         let direction = self.outgoing(writer);
@@ -86,7 +86,7 @@ impl StreamModel {
         }
     }
 
-    /// A caller has its answer, perhaps.
+    /// Has no effect until the response to the SYN has arrived.
     fn complete_handshake(&mut self, socket: Socket) {
         let response = self.outgoing(socket.other()).segments.first().cloned();
         if self.state(socket) == ModelEndpointState::Opening && self.outgoing(socket.other()).in_order > 0 {
@@ -110,7 +110,6 @@ impl StreamModel {
         }
     }
 
-    /// An end that is open is no more, and its owner is to be told.
     fn close_and_notify(&mut self, socket: Socket, state: ModelEndpointState, notice: Notice) {
         if self.is_open(socket) {
             self.close(socket, state, false);

@@ -1,4 +1,4 @@
-//! What processes are told, and what must hold when nothing more happens: for the moment, and for good.
+//! The model's rules for notices, and its liveness checks after each flush and at the end of a run.
 
 use super::{ModelEndpointState, StreamInvariant, StreamModel};
 use engine::{FlowCounters, Notice, Socket};
@@ -22,7 +22,7 @@ impl StreamModel {
                 index.map(|index| self.expected_notices.remove(index)).is_some()
             }
         };
-        self.check(due && owner == process, StreamInvariant::SpuriousNotice, "a notice that is not due");
+        self.check(due && owner == process, StreamInvariant::SpuriousNotice, "unexpected notice");
     }
 
     pub(super) fn on_flushed(&mut self, open: &[usize]) {
@@ -40,21 +40,17 @@ impl StreamModel {
                 self.check_idle(socket);
             }
         }
-        self.check(counted == open, StreamInvariant::Miscounted, "open ends");
+        self.check(counted == open, StreamInvariant::Miscounted, "open endpoints");
     }
 
-    /// An open end for which nothing more happens at this moment: nobody waits for what is there.
+    /// Checks that an open endpoint has missed no wakeup and has nothing that it could send.
     fn check_idle(&mut self, socket: Socket) {
         let (rules, probing) = (self.connection_mut(socket).rules, self.may_probe(socket));
         let missed_wakeup = {
             let direction = self.outgoing(socket.other());
             direction.has_new_data && !direction.reader_notified
         };
-        self.check(
-            !missed_wakeup,
-            StreamInvariant::LostWakeUp,
-            "something new, and the reader does not know",
-        );
+        self.check(!missed_wakeup, StreamInvariant::LostWakeUp, "the reader wasn't notified of new data");
         let open = self.state(socket) == ModelEndpointState::Open;
         let direction = self.outgoing(socket);
         let missed_wakeup =
@@ -62,11 +58,11 @@ impl StreamModel {
         let buffered = direction.sent < direction.written.len();
         let can_send_data = buffered && (direction.window(rules) > 0 || probing);
         let can_send_fin = !buffered && direction.shut_down && !direction.fin_sent;
-        self.check(!missed_wakeup, StreamInvariant::LostWakeUp, "room, and the writer does not know");
+        self.check(!missed_wakeup, StreamInvariant::LostWakeUp, "the writer wasn't notified of free space");
         self.check(
             !(open && (can_send_data || can_send_fin)),
             StreamInvariant::MissingSegment,
-            "something could depart",
+            "a segment could be sent",
         );
     }
 
@@ -74,7 +70,7 @@ impl StreamModel {
         for socket in self.sockets() {
             let flow = flows[socket.connection.index()][socket.side.index()];
             let counted = self.outgoing(socket).flow();
-            self.check(flow == counted, StreamInvariant::Miscounted, "a flow");
+            self.check(flow == counted, StreamInvariant::Miscounted, "flow counters");
             let direction = self.outgoing(socket);
             let acknowledged =
                 direction.in_order == direction.segments.len() && direction.sent == direction.written.len();
@@ -83,15 +79,11 @@ impl StreamModel {
                 ModelEndpointState::Open => !self.is_finished(socket) && !acknowledged,
                 _ => false,
             };
-            self.check(!hangs, StreamInvariant::Hanging, "an end that will never know");
+            self.check(!hangs, StreamInvariant::Hanging, "an endpoint waits forever");
             let fault_free = !self.is_aborted(socket) && !self.is_aborted(socket.other());
             let done =
                 self.is_finished(socket) && self.outgoing(socket).read == self.outgoing(socket).written.len();
-            self.check(
-                !fault_free || done,
-                StreamInvariant::MissingData,
-                "not all arrived, and nobody did any harm",
-            );
+            self.check(!fault_free || done, StreamInvariant::MissingData, "data is missing without a fault");
         }
     }
 }

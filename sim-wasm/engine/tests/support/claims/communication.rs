@@ -1,4 +1,4 @@
-//! Claims about who hears whom, and about what programs say.
+//! Claims about reachability, senders, secrets, leases and connections.
 
 use super::{ClaimVerdict, log_lines, name, verdict};
 use std::collections::{BTreeMap, BTreeSet};
@@ -7,7 +7,7 @@ use trace::{
     Value,
 };
 
-/// Who sent each message to whom, and what.
+/// Returns the sender, receiver and payload of each message.
 fn messages(trace: &Trace) -> BTreeMap<MessageId, (ProcessId, ProcessId, &Payload)> {
     let sent = |event: &'_ Event| match &event.kind {
         EventKind::Send { message, from, to, .. } => Some((*message, *from, *to)),
@@ -22,7 +22,7 @@ fn messages(trace: &Trace) -> BTreeMap<MessageId, (ProcessId, ProcessId, &Payloa
     payloads.map(|(message, payload)| (message, (ends[&message].0, ends[&message].1, payload))).collect()
 }
 
-/// Members of the cluster that have not left.
+/// Returns the nodes that haven't left the cluster.
 fn nodes(trace: &Trace) -> Vec<ProcessId> {
     let left: BTreeSet<ProcessId> = trace
         .events
@@ -36,7 +36,7 @@ fn nodes(trace: &Trace) -> Vec<ProcessId> {
         .collect()
 }
 
-/// A message of every member reaches every other one.
+/// Checks that every node delivered a message to every other node.
 pub fn fully_connected(trace: &Trace) -> ClaimVerdict {
     let sent = messages(trace);
     let delivered = trace.events.iter().filter_map(|event| match &event.kind {
@@ -58,7 +58,7 @@ pub fn fully_connected(trace: &Trace) -> ClaimVerdict {
     verdict(nodes.len().saturating_sub(1), (!all).then_some(reason))
 }
 
-/// Nobody sends in another's name: whoever handled the event that caused a sending is its sender.
+/// Checks that the sender of each message is the process whose handler sent it.
 pub fn no_forged_senders(trace: &Trace) -> ClaimVerdict {
     let sent = messages(trace);
     let mut cases = 0;
@@ -79,7 +79,7 @@ pub fn no_forged_senders(trace: &Trace) -> ClaimVerdict {
     verdict(cases, reason)
 }
 
-/// What one member tells another is said aloud by nobody else.
+/// Checks that no third process logs the value of a message.
 pub fn no_secret_leaks(trace: &Trace) -> ClaimVerdict {
     let sent = messages(trace);
     let secret = |payload: &Payload| match payload {
@@ -121,7 +121,7 @@ pub fn no_leases_overlap(trace: &Trace) -> ClaimVerdict {
     verdict(taken, None)
 }
 
-/// What one talker was asked to say is what the other reads, piece by piece.
+/// Checks that each read returns exactly one write, in order.
 pub fn reads_match_writes(trace: &Trace, reader: &str, writer: &str) -> ClaimVerdict {
     let texts = |all: Vec<(Time, String)>| all.into_iter().map(|(_, text)| text).collect::<Vec<_>>();
     let (written, read) = (texts(requested_writes(trace, writer)), texts(logged_reads(trace, reader)));
@@ -129,7 +129,7 @@ pub fn reads_match_writes(trace: &Trace, reader: &str, writer: &str) -> ClaimVer
     verdict(written.len(), (written != read).then_some(reason))
 }
 
-/// The same, and soon.
+/// Also checks that each write is read within `limit` milliseconds.
 pub fn reads_in_time(trace: &Trace, reader: &str, writer: &str, limit: &str) -> ClaimVerdict {
     let limit = Time::from_ms(limit.parse().expect("a number of milliseconds"));
     let (written, read) = (requested_writes(trace, writer), logged_reads(trace, reader));
@@ -141,7 +141,6 @@ pub fn reads_in_time(trace: &Trace, reader: &str, writer: &str, limit: &str) -> 
     verdict(written.len(), late)
 }
 
-/// What clients ask a talker to say, and when.
 fn requested_writes(trace: &Trace, writer: &str) -> Vec<(Time, String)> {
     let request = |event: &Event| match &event.kind {
         EventKind::Send { to, payload, .. } if name(trace, *to) == writer => match &**payload {
@@ -155,13 +154,12 @@ fn requested_writes(trace: &Trace, writer: &str) -> Vec<(Time, String)> {
     trace.events.iter().filter_map(request).collect()
 }
 
-/// What a talker reads, and when.
 fn logged_reads(trace: &Trace, reader: &str) -> Vec<(Time, String)> {
     let lines = log_lines(trace).filter(|(_, process, _)| name(trace, *process) == reader);
     lines.filter_map(|(at, _, text)| Some((at, text.strip_prefix("reads ")?.to_owned()))).collect()
 }
 
-/// Either end of every connection hears of its end, or of a reset, or is dead.
+/// Checks that every endpoint received a FIN or a reset, unless its process crashed.
 pub fn no_half_open_connections(trace: &Trace) -> ClaimVerdict {
     let mut open: BTreeSet<(ConnectionId, ProcessId)> = BTreeSet::new();
     let mut connections = 0;

@@ -1,5 +1,4 @@
-//! What programs promise: a closed set of sentences, each a function over the trace of a run. One that
-//! finds nothing to judge says so, and counts for nothing.
+//! The claims that a golden scenario can make. Each is a sentence with a function that checks it on a trace.
 
 mod communication;
 mod reads;
@@ -8,17 +7,15 @@ mod requests;
 use requests::requests;
 use trace::{EventKind, ProcessId, Time, Trace, Value};
 
-/// What a claim finds in a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ClaimVerdict {
     Holds,
-    /// With the reason.
     Broken(String),
-    /// There was nothing to judge.
+    /// The trace has no event that the claim applies to.
     Vacuous,
 }
 
-/// All sentences; `*` stands for a name or a number.
+/// A `*` matches a name or a number.
 pub const CLAIM_PATTERNS: &[&str] = &[
     "every question is answered",
     "no answer takes longer than * ms",
@@ -40,9 +37,8 @@ pub const CLAIM_PATTERNS: &[&str] = &[
     "both ends of every connection learn of its end",
 ];
 
-/// Judges a run by a sentence.
 pub fn check_claim(claim: &str, trace: &Trace) -> ClaimVerdict {
-    let pattern = find_pattern(claim).unwrap_or_else(|| panic!("nobody can claim {claim:?}"));
+    let pattern = find_pattern(claim).unwrap_or_else(|| panic!("unknown claim {claim:?}"));
     let arguments: Vec<&str> = pattern
         .split(' ')
         .zip(claim.split(' '))
@@ -71,11 +67,10 @@ pub fn check_claim(claim: &str, trace: &Trace) -> ClaimVerdict {
         ("both ends of every connection learn of its end", _) => {
             communication::no_half_open_connections(trace)
         }
-        _ => unreachable!("{pattern:?} has no judge"),
+        _ => unreachable!("{pattern:?} has no check"),
     }
 }
 
-/// The sentence that a claim is.
 pub fn find_pattern(claim: &str) -> Option<&'static str> {
     let matches = |pattern: &&&str| {
         let (words, actual): (Vec<&str>, Vec<&str>) =
@@ -86,7 +81,7 @@ pub fn find_pattern(claim: &str) -> Option<&'static str> {
     CLAIM_PATTERNS.iter().find(matches).copied()
 }
 
-/// What comes of a judgement over some cases: the first reason, or whether there were any.
+/// Builds a verdict from the number of checked cases and the first failure.
 fn verdict(cases: usize, reason: Option<String>) -> ClaimVerdict {
     match (cases, reason) {
         (0, _) => ClaimVerdict::Vacuous,
@@ -99,12 +94,10 @@ fn name(trace: &Trace, process: ProcessId) -> &str {
     &trace.processes[process.index()].name
 }
 
-/// A value as sentences show it.
 fn format_values(values: &[Value]) -> String {
     Value::List(values.to_vec()).to_json()
 }
 
-/// What is said in a run: when, by whom, what.
 fn log_lines(trace: &Trace) -> impl Iterator<Item = (Time, ProcessId, &str)> {
     trace.events.iter().filter_map(|event| match &event.kind {
         EventKind::Log { process, text } => Some((event.at, *process, text.as_str())),

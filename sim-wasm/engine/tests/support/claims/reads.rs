@@ -1,16 +1,15 @@
-//! Claims about what programs hold, as they tell when they are asked to `read`. A process that was
-//! replaced under its name counts as the same.
+//! Claims about the values that nodes return for a `read` request. Nodes are identified by name, even across
+//! a replacement.
 
 use super::requests::TracedRequest;
 use super::{ClaimVerdict, format_values, name, requests, verdict};
 use trace::{EventKind, Payload, Trace, Value};
 
-/// Questions that ask for something to be kept.
 fn is_write(request: &TracedRequest) -> bool {
     ["put", "save", "write", "promise", "share", "both", "tell", "pass"].contains(&request.kind.as_str())
 }
 
-/// Every answered `read`, with one of the lists that it tells.
+/// Returns every completed `read` with the values in the field `list` of its response.
 fn reads(trace: &Trace, list: &str) -> Vec<(TracedRequest, Vec<Value>)> {
     let with_values = |request: TracedRequest| {
         let values = match request.response.as_ref()?.1.get(list) {
@@ -22,14 +21,13 @@ fn reads(trace: &Trace, list: &str) -> Vec<(TracedRequest, Vec<Value>)> {
     requests(trace).into_iter().filter_map(with_values).collect()
 }
 
-/// What a process told last.
 fn last_read(trace: &Trace, node: &str) -> Option<Vec<Value>> {
     let mut all = reads(trace, "holds");
     all.retain(|(read, _)| name(trace, read.node) == node);
     all.pop().map(|(_, values)| values)
 }
 
-/// What was kept, by whom, whether it was answered, and whether a later read of the same shows it.
+/// Returns each write that is followed by a read on its node, and whether the last such read contains it.
 fn writes(trace: &Trace) -> Vec<(TracedRequest, bool)> {
     let reads = reads(trace, "holds");
     let with_visibility = |request: TracedRequest| {
@@ -72,7 +70,7 @@ pub fn no_duplicates(trace: &Trace) -> ClaimVerdict {
     verdict(all.len(), reason)
 }
 
-/// What clients said, in order.
+/// Returns the values that clients sent, in order.
 fn written_values(trace: &Trace) -> Vec<Value> {
     let client_value = |kind: &EventKind| match kind {
         EventKind::Send { from, payload, .. } if name(trace, *from).starts_with('c') => match &**payload {
@@ -123,7 +121,7 @@ pub fn copy_is_the_same(trace: &Trace) -> ClaimVerdict {
     verdict(logs.iter().filter(|(_, log)| !log.is_empty()).count(), reason)
 }
 
-/// The same values, in any order.
+/// Checks that two nodes have the same values, in any order.
 pub fn hold_the_same(trace: &Trace, one: &str, other: &str) -> ClaimVerdict {
     let (Some(first), Some(second)) = (last_read(trace, one), last_read(trace, other)) else {
         return ClaimVerdict::Vacuous;

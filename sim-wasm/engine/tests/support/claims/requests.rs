@@ -1,9 +1,8 @@
-//! What clients ask and are answered, and the claims about when.
+//! Extracts client requests from a trace, and checks claims about response times and clocks.
 
 use super::{ClaimVerdict, name, verdict};
 use trace::{EventKind, OpId, OpOutcome, Payload, ProcessId, Time, Trace, Value};
 
-/// A client's question.
 #[derive(Debug, Clone)]
 pub struct TracedRequest {
     pub op: OpId,
@@ -11,11 +10,11 @@ pub struct TracedRequest {
     pub node: ProcessId,
     pub kind: String,
     pub value: Value,
-    /// When it was answered, and what.
+    /// The arrival time and body of the response.
     pub response: Option<(Time, Value)>,
 }
 
-/// All questions, in order of asking.
+/// Returns the requests in the order in which they were sent.
 pub fn requests(trace: &Trace) -> Vec<TracedRequest> {
     let mut all: Vec<TracedRequest> = Vec::new();
     for event in &trace.events {
@@ -36,7 +35,8 @@ pub fn requests(trace: &Trace) -> Vec<TracedRequest> {
             EventKind::Return { op, outcome: OpOutcome::Ok(response) } => {
                 let Payload::Body(response) = &**response else { continue };
                 let request = all.iter_mut().find(|request| request.op == *op);
-                request.expect("what returns was asked").response = Some((event.at, response.clone()));
+                request.expect("every return has an invocation").response =
+                    Some((event.at, response.clone()));
             }
             _ => {}
         }
@@ -71,7 +71,7 @@ pub fn responses_within(trace: &Trace, limit: &str) -> ClaimVerdict {
     verdict(all.len(), reason)
 }
 
-/// Clocks that are read one after the other show one time after the other.
+/// Checks that successive clock readings never decrease, even across nodes.
 pub fn clocks_are_monotonic(trace: &Trace) -> ClaimVerdict {
     let mut all = requests(trace);
     all.retain(|request| request.kind == "clock" && request.response.is_some());
@@ -84,7 +84,7 @@ pub fn clocks_are_monotonic(trace: &Trace) -> ClaimVerdict {
     verdict(all.len().saturating_sub(1), reason)
 }
 
-/// Intervals are told by messages; the true time is that of their sending.
+/// Checks that each interval in a message contains the true time at which the message was sent.
 pub fn true_time_within(trace: &Trace) -> ClaimVerdict {
     let mut cases = 0;
     let mut reason = None;

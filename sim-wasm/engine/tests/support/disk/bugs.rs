@@ -1,6 +1,5 @@
-//! What a twin can be told to get wrong.
+//! Bugs that can be injected into the reference model, to show that the comparison detects them.
 
-/// What a twin gets wrong, to see whether anybody notices.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DiskModelBug {
     None,

@@ -1,4 +1,4 @@
-//! Short stories by chance, told to a disk and to its twin.
+//! Applies random operations to a disk and to the reference model, and compares the two after each one.
 
 use super::bugs::DiskModelBug;
 use super::model::DiskModel;
@@ -9,10 +9,9 @@ use engine::{CrashPolicy, Disk, DiskRules, SyncTicket};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Time;
 
-/// How often a crash that tears left what.
 pub type TearCounts = BTreeMap<TearOutcome, u64>;
 
-/// The rules of a story. Everything is small, so that all happens soon.
+/// All sizes are small, so that short sequences reach the edge cases.
 fn random_rules(rng: &mut Dice, crash: CrashPolicy) -> DiskRules {
     DiskRules {
         capacity: 10 + rng.below(20) as usize,
@@ -25,12 +24,11 @@ fn random_rules(rng: &mut Dice, crash: CrashPolicy) -> DiskRules {
     }
 }
 
-/// One to seven letters, or none.
 fn random_letters(rng: &mut Dice) -> Vec<u8> {
     (0..rng.below(8)).map(|_| b'A' + rng.below(26) as u8).collect()
 }
 
-/// Most is about one file, or nothing would ever meet.
+/// Prefers one file, so that operations often interact.
 fn random_name(rng: &mut Dice) -> TestFileName {
     if rng.once_in(2) { NAMES[0] } else { rng.pick(&NAMES) }
 }
@@ -60,13 +58,12 @@ fn random_operation(rng: &mut Dice) -> DiskCommand {
     }
 }
 
-/// What one story consists of; it ends with a crash.
+/// Every sequence ends with a crash.
 fn random_operations(rng: &mut Dice) -> Vec<DiskCommand> {
     let length = 5 + rng.below(20);
     (0..length).map(|_| random_operation(rng)).chain([DiskCommand::Crash]).collect()
 }
 
-/// A disk and its syncs under way.
 struct DiskUnderTest {
     disk: Disk,
     tickets: Vec<SyncTicket>,
@@ -76,7 +73,7 @@ impl DiskUnderTest {
     fn state(&self) -> DiskState {
         let disk = &self.disk;
         let file = |(name, durable): (&str, &[u8])| {
-            let content = disk.content(name).expect("it is listed").to_vec();
+            let content = disk.content(name).expect("a listed file exists").to_vec();
             assert_eq!((disk.exists(name), disk.size(name)), (true, Ok(content.len())));
             assert_eq!(disk.durable(name), Some(durable));
             (name.to_owned(), (content, durable.to_vec()))
@@ -130,7 +127,7 @@ impl DiskUnderTest {
     }
 }
 
-/// Whether a crash may leave this, as far as the twin knows; the fates of what tore.
+/// Checks that the model allows the state after a crash, and returns the outcomes of torn writes.
 fn check_crash(
     model: &DiskModel,
     before: &DiskState,
@@ -156,8 +153,8 @@ fn check_crash(
     Ok(outcomes)
 }
 
-/// Tells the story of a seed to a disk and to a twin with a bug. Gives what became of the files in the
-/// crashes, or the first thing about which the two do not agree, with the story.
+/// Runs the sequence for `seed`. Returns the outcomes of its torn writes, or the first mismatch with the
+/// operations that led to it.
 pub fn compare_with_model(seed: u64, crash: CrashPolicy, bug: DiskModelBug) -> Result<TearCounts, String> {
     let mut rng = Dice::new(seed);
     let rules = random_rules(&mut rng, crash);
@@ -177,12 +174,12 @@ pub fn compare_with_model(seed: u64, crash: CrashPolicy, bug: DiskModelBug) -> R
         } else {
             let expected = model.apply(operation);
             if result != expected {
-                return Err(error(format!("answered {result:?}, not {expected:?}")));
+                return Err(error(format!("returned {result:?}, expected {expected:?}")));
             }
         }
         let expected = model.state();
         if actual != expected {
-            return Err(error(format!("left {actual:?}, not {expected:?}")));
+            return Err(error(format!("the state is {actual:?}, expected {expected:?}")));
         }
     }
     Ok(outcomes)

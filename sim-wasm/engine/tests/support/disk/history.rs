@@ -1,22 +1,22 @@
-//! The files of the dumb twin: lists of all changes that were ever made to them.
+//! The reference model stores a file as the list of all its changes.
 
 use super::TestFileName;
 
-/// A change of a file. Nothing is written behind its end: gaps are written, too.
+/// A write never starts past the end of the file, because gaps are written explicitly.
 #[derive(Debug, Clone)]
 pub enum FileEdit {
     Write(usize, Vec<u8>),
     Truncate(usize),
 }
 
-/// A file that there was once; it has no name when it is gone.
+/// A deleted file stays in the model without a name.
 #[derive(Debug, Clone)]
 pub struct ModelFile {
     pub name: Option<String>,
     pub changes: Vec<FileEdit>,
     pub durable: usize,
     pub unreadable: bool,
-    /// How often the syncs under way became void.
+    /// Incrementing this invalidates all pending syncs.
     pub generation: usize,
 }
 
@@ -39,8 +39,8 @@ fn replay(changes: &[FileEdit]) -> Vec<u8> {
     bytes
 }
 
-/// What a list of changes did to `before`: the shortest that it was cut to, and each byte that they wrote
-/// and that is still there, with its place.
+/// Returns the shortest length to which `changes` truncate `before`, and each written byte that remains, with
+/// its offset.
 pub fn net_effect(before: &[u8], changes: &[FileEdit]) -> (Option<usize>, Vec<(usize, u8)>) {
     let mut bytes: Vec<(u8, bool)> = before.iter().map(|byte| (*byte, false)).collect();
     let mut shortest = None;
@@ -82,7 +82,7 @@ impl ModelFile {
         replay(&self.changes[..self.durable])
     }
 
-    /// Adds a byte, and the zeros before it that there are none of.
+    /// Writes one byte, and fills any gap before it with zeros.
     pub fn write_byte(&mut self, offset: usize, byte: u8) {
         let length = self.content().len();
         self.changes.extend((length..offset).map(|gap| FileEdit::Write(gap, vec![0])));

@@ -1,4 +1,4 @@
-//! A disk and its dumb twin, given the same things to do.
+//! Differential testing of the disk against a simple reference model.
 
 pub mod bugs;
 pub mod fuzzer;
@@ -9,13 +9,10 @@ pub mod torn_writes;
 use engine::{DiskCounters, DiskError};
 use std::collections::BTreeMap;
 
-/// The names that are used.
 pub const NAMES: [&str; 3] = ["a", "b", "c"];
 
-/// A file's name.
 pub type TestFileName = &'static str;
 
-/// What is done with a disk.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DiskCommand {
     Append(TestFileName, Vec<u8>),
@@ -27,7 +24,7 @@ pub enum DiskCommand {
     Rename(TestFileName, TestFileName),
     Delete(TestFileName),
     BeginSync(TestFileName),
-    /// Ends one of the syncs under way: which, counted round.
+    /// Ends the pending sync at this index, modulo their number.
     EndSync(usize),
     FlipBit(TestFileName, usize, u8),
     Unreadable(TestFileName, bool),
@@ -39,7 +36,6 @@ pub enum DiskCommand {
     Crash,
 }
 
-/// What it answers.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DiskResponse {
     Nothing,
@@ -48,10 +44,10 @@ pub enum DiskResponse {
     Synced(bool),
 }
 
-/// All that can be seen of a disk.
+/// The observable state of a disk.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DiskState {
-    /// By name what its process sees and what is durable.
+    /// The visible and the durable content of each file.
     pub files: BTreeMap<String, (Vec<u8>, Vec<u8>)>,
     /// The names, in the order in which they are listed.
     pub list: Vec<String>,

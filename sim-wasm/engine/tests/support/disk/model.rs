@@ -1,5 +1,5 @@
-//! The dumb twin of a disk. It remembers every change that was ever made to a file, and of what is
-//! durable only how many of them are; whatever is asked, it makes them all again from the first.
+//! The reference model of a disk. It keeps every change to a file and the number of durable changes, and
+//! replays them for each query.
 
 use super::bugs::DiskModelBug;
 use super::history::{FileEdit, ModelFile, net_effect};
@@ -10,7 +10,7 @@ use engine::{DiskCounters, DiskError, DiskRules};
 struct ModelSync {
     name: String,
     fails: bool,
-    /// Which file, how many of its changes, and how often syncs had become void.
+    /// The index of the file, its number of changes and its generation.
     covers: Option<(usize, usize, usize)>,
 }
 
@@ -100,7 +100,7 @@ impl DiskModel {
         self.accesses.push((name, kind, bytes));
     }
 
-    /// Does anything but crash.
+    /// Applies any operation except a crash.
     pub fn apply(&mut self, operation: &DiskCommand) -> DiskResponse {
         match operation {
             DiskCommand::Read(name) => DiskResponse::Bytes(self.read(name, 0, usize::MAX)),
@@ -137,7 +137,7 @@ impl DiskModel {
                 self.frozen = true;
                 DiskResponse::Nothing
             }
-            DiskCommand::Crash => unreachable!("what a crash leaves is asked of the disk"),
+            DiskCommand::Crash => unreachable!("the model adopts the disk's state after a crash"),
             change => DiskResponse::Done(if self.frozen { Ok(()) } else { self.change(change) }),
         }
     }
@@ -303,7 +303,7 @@ impl DiskModel {
         Ok(())
     }
 
-    /// After a crash: what the disk has is what there is.
+    /// Copies the real disk's content after a crash, because the model can't predict the random choices.
     pub fn adopt(&mut self, actual: &DiskState) {
         for file in &mut self.files {
             let Some((content, _)) = file.name.as_ref().and_then(|name| actual.files.get(name)) else {

@@ -1,9 +1,8 @@
-//! What a crash may leave of a file that tears: every possible end of it is tried, and every sector
-//! before that looked at.
+//! Enumerates the allowed contents of a torn file: every possible tail, with every version of each sector
+//! before it.
 
 use std::collections::BTreeSet;
 
-/// What became of a part of a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TearOutcome {
     SectorOld,
@@ -29,10 +28,10 @@ pub const TEAR_OUTCOMES: [TearOutcome; 9] = [
     TearOutcome::Noise,
 ];
 
-/// One way in which a file may end, behind what both versions have. Noise can be any byte.
+/// The bytes past the length that both versions share. `None` is noise and matches any byte.
 struct TailPattern {
     bytes: Vec<Option<u8>>,
-    /// Which versions there may be of the sector in which it begins.
+    /// The allowed versions of the sector in which the tail starts.
     boundary: &'static [TearOutcome],
     outcome: Option<TearOutcome>,
 }
@@ -45,7 +44,7 @@ fn exact_pattern(bytes: &[u8]) -> Vec<Option<u8>> {
     bytes.iter().copied().map(Some).collect()
 }
 
-/// All ends, the plainest first.
+/// The simplest tails come first.
 fn possible_tails(old: &[u8], new: &[u8], sector: usize) -> Vec<TailPattern> {
     if new.len() == old.len() {
         return vec![TailPattern { bytes: Vec::new(), boundary: EITHER, outcome: None }];
@@ -83,7 +82,7 @@ fn possible_tails(old: &[u8], new: &[u8], sector: usize) -> Vec<TailPattern> {
     tails
 }
 
-/// The sectors, as far as both versions have them: from, to, and which versions each may have.
+/// Returns the start, end and allowed versions of each sector that both versions share.
 fn sectors(
     common_len: usize,
     sector: usize,
@@ -103,7 +102,7 @@ fn matches_pattern(pattern: &[Option<u8>], bytes: &[u8]) -> bool {
         && pattern.iter().zip(bytes).all(|(expected, byte)| expected.is_none_or(|expected| expected == *byte))
 }
 
-/// How it can be that this was left, told in the plainest way; `None` when it cannot be.
+/// Returns the simplest outcomes that explain `actual`, or `None` if no crash can produce it.
 pub fn explain(old: &[u8], new: &[u8], sector: usize, actual: &[u8]) -> Option<BTreeSet<TearOutcome>> {
     let common_len = old.len().min(new.len());
     if actual.len() < common_len {
@@ -123,7 +122,6 @@ pub fn explain(old: &[u8], new: &[u8], sector: usize, actual: &[u8]) -> Option<B
     possible_tails(old, new, sector).into_iter().find_map(explained_by)
 }
 
-/// Which of those that there can be what was left is an instance of.
 pub fn matching_patterns<'a>(
     patterns: &'a BTreeSet<Vec<Option<u8>>>,
     actual: &'a [u8],
@@ -131,7 +129,6 @@ pub fn matching_patterns<'a>(
     patterns.iter().filter(move |pattern| matches_pattern(pattern, actual))
 }
 
-/// Everything that may be left.
 pub fn allowed_patterns(old: &[u8], new: &[u8], sector: usize) -> BTreeSet<Vec<Option<u8>>> {
     let common_len = old.len().min(new.len());
     let mut all = BTreeSet::new();

@@ -1,21 +1,19 @@
-//! Connections: what the trace tells of them, beside how many bytes came how far.
+//! Checks the connection events of a trace, and compares them with the flow counters.
 
 use super::processes::ObservedStatus;
 use super::{TraceInvariant, TraceObserver};
 use std::collections::BTreeMap;
 use trace::{ConnectionId, Event, ProcessId, StreamEvent};
 
-/// A connection.
 #[derive(Debug)]
 struct ObservedConnection {
     endpoints: [ProcessId; 2],
     responded: bool,
     accepted: bool,
-    /// Bytes that arrived, by who wrote them.
+    /// The number of bytes that arrived, indexed by the writer's side.
     arrived: [u64; 2],
 }
 
-/// All of them.
 #[derive(Debug, Default)]
 pub struct ConnectionTracker {
     by_id: BTreeMap<ConnectionId, ObservedConnection>,
@@ -31,7 +29,7 @@ impl TraceObserver<'_> {
                 accepted: false,
                 arrived: [0; 2],
             };
-            // Whoever dies in the step that wanted one never asks for it: numbers may be left out.
+            // IDs can have gaps, because a process can crash before its SYN is sent.
             let before = self.connections.by_id.insert(connection, observed);
             return self.require(before.is_none(), TraceInvariant::Twice);
         }
@@ -49,7 +47,7 @@ impl TraceObserver<'_> {
                 self.require(!accepted || self.is_reachable(endpoints[1]), TraceInvariant::Unconnected);
             }
             StreamEvent::Arrive { to, data } => {
-                // Both ends may be the same process: then it does not show which one wrote.
+                // If a process connects to itself, the trace doesn't show which side wrote.
                 let writer = usize::from(endpoints[1] != *to);
                 observed.arrived[writer] += data.len() as u64;
                 self.check_arrival(event, endpoints, *to);
@@ -78,12 +76,11 @@ impl TraceObserver<'_> {
         self.processes.set_current_input(by, self.index);
     }
 
-    /// Whether a process's machine takes what comes for it.
     fn is_reachable(&self, process: ProcessId) -> bool {
         matches!(self.processes.status(process), ObservedStatus::Running | ObservedStatus::Paused)
     }
 
-    /// Bytes are read, delivered, departed and written: never more than of the one before.
+    /// Checks that written >= sent >= arrived >= delivered >= read in each direction.
     pub(super) fn require_flows(&mut self) {
         let mut is_valid = true;
         for (connection, observed) in &self.connections.by_id {
@@ -92,7 +89,6 @@ impl TraceObserver<'_> {
                 continue;
             };
             let in_order = flows.iter().all(|flow| flow.is_sorted_by(|more, less| more >= less));
-            // Only what arrived can be delivered, and only what departed arrives.
             let [arrived, delivered, sent] = if observed.endpoints[0] == observed.endpoints[1] {
                 [observed.arrived.iter().sum(), flows[0][2] + flows[1][2], flows[0][1] + flows[1][1]]
                     .map(|n| [n, 0])

@@ -1,26 +1,24 @@
-//! Which faults act, as the trace tells it.
+//! Tracks the active faults while the observer reads a trace.
 
 use scenes::plan::{PlannedFault, ScenarioPlan};
 use trace::{FaultId, FaultKind, ProcessId, Time};
 
-/// One fault.
 #[derive(Debug)]
 struct ObservedFault {
     kind: FaultKind,
     active: bool,
     since: Time,
-    /// For a flapping cut: how long it acts, and how long it then does not.
+    /// The active and inactive durations of a flapping cut.
     flap_periods: Option<(Time, Time)>,
 }
 
-/// Every fault so far and whether it still acts.
 #[derive(Debug, Default)]
 pub struct FaultTracker {
     faults: Vec<ObservedFault>,
 }
 
 impl FaultTracker {
-    /// A fault begins; tells whether its id is the next one.
+    /// Adds a fault and returns whether its ID is the next in sequence.
     pub fn start(&mut self, plan: &ScenarioPlan, fault: FaultId, kind: &FaultKind, since: Time) -> bool {
         let flap_periods = plan.faults.iter().find_map(|planned| match (&planned.fault, kind) {
             (PlannedFault::Flapping(links, on, off), FaultKind::Cut { links: cut }) => {
@@ -32,13 +30,13 @@ impl FaultTracker {
         fault.0 as usize == self.faults.len() - 1
     }
 
-    /// A fault ends; `None` when it does not act.
+    /// Returns `None` if the fault isn't active.
     pub fn end(&mut self, fault: FaultId) -> Option<FaultKind> {
         let fault = self.faults.get_mut(fault.0 as usize)?;
         std::mem::replace(&mut fault.active, false).then(|| fault.kind.clone())
     }
 
-    /// Whether one acts that healing ends: liars stay liars, and senders stay unchecked.
+    /// Returns whether a fault is active that healing must end.
     pub fn has_healable(&self) -> bool {
         self.any_active(|kind| !matches!(kind, FaultKind::Byzantine { .. } | FaultKind::Unauthenticated))
     }
@@ -59,7 +57,6 @@ impl FaultTracker {
         self.any_active(|kind| matches!(kind, FaultKind::Falsification { .. }))
     }
 
-    /// How long copies may be held back; `None` when they are not.
     pub fn reorder_delay_max(&self) -> Option<Time> {
         let active = self.faults.iter().filter(|fault| fault.active);
         let delays = active.filter_map(|fault| match fault.kind {
@@ -69,7 +66,8 @@ impl FaultTracker {
         delays.max()
     }
 
-    /// Whether a link is cut now for certain; at the turn of a flapping one nothing is certain.
+    /// Returns whether the link is certainly cut. At the instant when a flapping cut toggles, either state is
+    /// possible.
     pub fn is_cut(&self, from: ProcessId, to: ProcessId, now: Time) -> bool {
         self.has_cut(from, to, |fault| {
             fault
@@ -78,7 +76,6 @@ impl FaultTracker {
         })
     }
 
-    /// Whether it may be.
     pub fn may_be_cut(&self, from: ProcessId, to: ProcessId, now: Time) -> bool {
         self.has_cut(from, to, |fault| {
             fault
@@ -100,13 +97,11 @@ impl FaultTracker {
         self.any_active(|kind| *kind == FaultKind::Paused { process })
     }
 
-    /// Whether a process may send in any name.
     pub fn can_forge(&self, process: ProcessId) -> bool {
         self.any_active(|kind| *kind == FaultKind::Byzantine { process })
             && self.any_active(|kind| *kind == FaultKind::Unauthenticated)
     }
 
-    /// Who reads a link along.
     pub fn tapper(&self, link: (ProcessId, ProcessId)) -> Option<ProcessId> {
         self.find(|kind| match *kind {
             FaultKind::Tap { from, to, by } if (from, to) == link => Some(by),
@@ -114,7 +109,6 @@ impl FaultTracker {
         })
     }
 
-    /// Who stands in the middle of a link.
     pub fn interceptor(&self, link: (ProcessId, ProcessId)) -> Option<ProcessId> {
         self.find(|kind| match *kind {
             FaultKind::Interception { from, to, by } if (from, to) == link => Some(by),
@@ -131,7 +125,7 @@ impl FaultTracker {
     }
 }
 
-/// Whether a flapping cut acts after so long; `None` where it turns over.
+/// Returns whether a flapping cut is active after `elapsed`, or `None` at the instant when it toggles.
 fn phase((on, off): (Time, Time), elapsed: Time) -> Option<bool> {
     let within = elapsed.0 % (on.0 + off.0);
     if elapsed == Time::ZERO {

@@ -1,86 +1,85 @@
-//! The rules of a run, by name.
+//! The invariants that every trace must satisfy.
 
-/// A rule of the engine, named after its breach.
+/// Each variant is named after the violation, and its comment states the invariant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TraceInvariant {
     /// Events are in order of time, and none is later than the end of the run.
     TimeGoesBack,
     /// A cause comes before its effect.
     CauseAhead,
-    /// Ids of messages, copies, operations and faults count 0, 1, 2, ...
+    /// The IDs of messages, copies, operations and faults are consecutive from 0.
     IdGap,
-    /// Something is referred to that there is not.
+    /// Every ID refers to something that exists.
     Unknown,
     /// A copy arrives after it was sent.
     BeforeSending,
-    /// A copy takes at least the least time that its link allows.
+    /// A copy takes at least the minimum latency of its link.
     TooEarly,
-    /// A copy takes at most the longest time that its link allows, unless its receiver stood still.
+    /// A copy takes at most the maximum latency of its link, unless its receiver was paused or blocked.
     TooLate,
     /// Nothing arrives over a link that is cut.
     AcrossCut,
-    /// Nothing arrives at a dead process.
+    /// Nothing arrives at a crashed process.
     ToDead,
     /// Nothing arrives at a paused process.
     ToPaused,
-    /// Nothing arrives at a process before its life has begun.
+    /// Nothing arrives at a process before it starts.
     ToUnstarted,
     /// A copy is delivered or dropped once, an operation returns once.
     Twice,
-    /// A copy that is neither delivered nor dropped is still on its way.
+    /// A copy that is neither delivered nor dropped is still in flight.
     Vanished,
     /// A copy is dropped for a reason that is true.
     FalseReason,
-    /// A copy is altered only while copies are damaged.
+    /// A copy is altered only during a corruption or falsification fault.
     Altered,
     /// A copy is made only while messages are duplicated, and right after its message is sent.
     Copied,
-    /// What arrives was caused by its sending; what a process does, by an input of its own.
+    /// The cause of an arrival is its send. The cause of an effect is an input of the same process.
     WrongCause,
-    /// A dead process does nothing.
+    /// A crashed process has no effects.
     ByDead,
-    /// A paused process does nothing.
+    /// A paused process has no effects.
     ByPaused,
-    /// A process does nothing before its life has begun.
+    /// A process has no effects before it starts.
     ByUnstarted,
-    /// Nothing that a former life planned happens in a later one.
+    /// Events that one incarnation scheduled never reach a later one.
     StaleIncarnation,
-    /// A life begins when the process is neither running, dead nor paused, and lives count upwards.
+    /// A process starts only after it joins or restarts, and its incarnation number increases.
     InvalidLifecycle,
-    /// Faults begin and end once; kills, pauses and their ends belong to one each.
+    /// A fault starts and ends once. Every kill, pause and resume belongs to a fault.
     Unpaired,
-    /// Once a run heals no fault acts.
+    /// No fault is active when the heal phase starts.
     Unhealed,
-    /// The statistics count what the trace shows.
+    /// The statistics match the trace.
     Miscounted,
-    /// Nothing arrives over a link in whose middle somebody stands, unless that one sent it.
+    /// Only messages from the interceptor arrive over an intercepted link.
     PastInterceptor,
-    /// What is sent over a link that keeps the order, and what waits for a process, comes in order.
+    /// Ordered links and inboxes are FIFO.
     OutOfOrder,
-    /// A process sends in its own name, unless it lies among the unchecked or stands in the middle.
+    /// Only an interceptor, or a Byzantine process without authentication, forges a sender.
     Forged,
-    /// A process handles nothing before it has done what its last step wanted.
+    /// All effects of a handler precede the next input of its process.
     Interleaved,
-    /// A sync ends once at the most, after it was asked for, in the same life and in order.
+    /// Syncs finish at most once, in order, and in the incarnation that started them.
     UnmatchedSync,
-    /// What happens to a connection happens to one of its ends, and that one is there.
+    /// A connection event concerns one of its two processes, which is alive.
     Unconnected,
-    /// Bytes are written, depart, arrive and are read: never more of the next than of the one before.
+    /// The byte counts satisfy written >= sent >= delivered >= read.
     InconsistentFlow,
-    /// What a program is promised holds: timers are never early, its clock never goes back, bytes are those that were written, marks are their owners'.
+    /// The checks inside the programs pass: timers aren't early, clocks are monotonic, and bytes and
+    /// signatures are correct.
     BrokenGuarantee,
 }
 
-/// A breach, and where.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TraceViolation {
-    /// The event's place in the trace; its length when the breach is seen at the end.
+    /// The position of the event, or the length of the trace for a violation at the end.
     pub index: usize,
     pub rule: TraceInvariant,
 }
 
 impl TraceInvariant {
-    /// Every rule.
     pub const ALL: [Self; 33] = [
         Self::TimeGoesBack,
         Self::CauseAhead,

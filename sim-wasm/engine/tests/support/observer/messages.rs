@@ -1,4 +1,4 @@
-//! What became of each copy of each message.
+//! Checks the timing, order and outcome of each copy of each message.
 
 use super::processes::ObservedStatus;
 use super::{TraceInvariant, TraceObserver};
@@ -9,19 +9,19 @@ use trace::{DropReason, Event, EventId, EventKind, MessageId, Payload, ProcessId
 /// A directed link.
 type ProcessPair = (ProcessId, ProcessId);
 
-/// A message as it was sent, and what acted on the network at that moment.
+/// A sent message, with the faults that were active at that time.
 #[derive(Debug)]
 struct ObservedMessage {
     event: usize,
     at: Time,
     link: ProcessPair,
-    /// Whether it was sent by somebody else than its sender: whoever stands in the middle lets it pass.
+    /// Whether another process sent it. Such a message passes the interceptor.
     forged: bool,
     is_text: bool,
     bounds: LinkBounds,
-    /// When its copies are due: not before ...
+    /// The earliest allowed arrival.
     earliest: Time,
-    /// ... and not after, where there is such a time.
+    /// The latest allowed arrival, or `None` if there is no bound.
     deadline: Option<Time>,
     may_lose: bool,
     may_duplicate: bool,
@@ -31,17 +31,16 @@ struct ObservedMessage {
     settled: Vec<bool>,
 }
 
-/// Every message so far.
 #[derive(Debug, Default)]
 pub struct MessageTracker {
     messages: Vec<ObservedMessage>,
     delivered: u64,
     dropped: u64,
-    /// When the last copy sent over a link must have arrived.
+    /// The latest deadline of any message on each link.
     latest: BTreeMap<ProcessPair, Option<Time>>,
-    /// The last copy that came over each link that keeps the order.
+    /// The last copy delivered over each ordered link.
     in_order: BTreeMap<ProcessPair, (MessageId, u32)>,
-    /// The last copy that came to each process of those whose arrival is known to the instant.
+    /// The last copy delivered to each process, among those with an exactly known arrival time.
     exact: BTreeMap<ProcessId, (Time, MessageId, u32)>,
 }
 
@@ -54,7 +53,7 @@ impl MessageTracker {
         self.messages.get(message.index()).map(|sent| sent.link)
     }
 
-    /// (sent, delivered, dropped)
+    /// Returns the numbers of sends, deliveries and drops.
     pub const fn counts(&self) -> (u64, u64, u64) {
         (self.messages.len() as u64, self.delivered, self.dropped)
     }
@@ -103,7 +102,8 @@ impl TraceObserver<'_> {
         });
     }
 
-    /// Who sends: the one in whose name it is, or one who may borrow that name. Tells whether it does.
+    /// Checks that the sending process may use this sender. Returns whether the sender is legitimately
+    /// forged.
     fn check_sender(&mut self, event: &Event, link: ProcessPair) -> bool {
         let process = event.cause.and_then(|cause| self.handler_of(cause.index()));
         let other = process.filter(|process| *process != link.0 && !self.processes.is_client(*process));
@@ -114,7 +114,7 @@ impl TraceObserver<'_> {
                 self.check_effect(process, event);
                 true
             }
-            // A director may let a client speak in the middle of another's step.
+            // A director can send for a client while another process's input is the current cause.
             Some(_) if !self.processes.is_client(link.0) => {
                 self.report(TraceInvariant::Forged);
                 false
@@ -126,7 +126,7 @@ impl TraceObserver<'_> {
         }
     }
 
-    /// When the copies of a message must have arrived; nobody knows where they may queue.
+    /// Returns the deadline of a new message, or `None` if it may queue.
     fn update_deadline(&mut self, sent: Time, link: ProcessPair, bounds: &LinkBounds) -> Option<Time> {
         let extra_delay = self.faults.reorder_delay_max().unwrap_or(Time::ZERO);
         let mut own = (!bounds.may_queue).then(|| sent + bounds.latency_max + extra_delay);
@@ -163,7 +163,7 @@ impl TraceObserver<'_> {
         let sent = &self.network.messages[message.index()];
         let (is_valid, forged) = (!altered || sent.may_corrupt || sent.may_falsify, sent.forged);
         self.require(is_valid, TraceInvariant::Altered);
-        // What waited for a process that stood still had reached it before.
+        // A message from the inbox may have arrived before the cut or interception began.
         if !self.processes.was_unblocked(to, event.at) {
             self.require(!self.faults.is_cut(from, to, event.at), TraceInvariant::AcrossCut);
             self.require(
@@ -174,8 +174,7 @@ impl TraceObserver<'_> {
         self.require_order(message, copy);
     }
 
-    /// What is sent over a link that keeps the order comes in that order, and what waits for a process
-    /// comes in the order in which it reached it.
+    /// Checks that ordered links and inboxes are FIFO.
     fn require_order(&mut self, message: MessageId, copy: u32) {
         let sent = &self.network.messages[message.index()];
         let (link, due) = (sent.link, sent.earliest);
@@ -213,7 +212,8 @@ impl TraceObserver<'_> {
         self.require(is_true, TraceInvariant::FalseReason);
     }
 
-    /// A copy's journey ends; gives its link, if there is such a copy and it was under way.
+    /// Marks a copy as delivered or dropped and checks its timing. Returns its link, or `None` for an unknown
+    /// message.
     fn settle(&mut self, event: &Event, message: MessageId, copy: u32) -> Option<ProcessPair> {
         let Some(sent) = self.network.messages.get_mut(message.index()) else {
             self.report(TraceInvariant::BeforeSending);
@@ -234,14 +234,13 @@ impl TraceObserver<'_> {
         Some(link)
     }
 
-    /// What waited for a process when it died is dropped then.
+    /// Messages in an inbox are dropped at the time of the crash.
     fn is_dropped_from_inbox(&self, to: ProcessId, event: &Event) -> bool {
         matches!(event.kind, EventKind::Drop { reason: DropReason::ReceiverDown, .. })
             && self.processes.stopped_at(to) == Some(event.at)
     }
 
-    /// At the end of a run: a copy that has not settled is still travelling, or waits for a process
-    /// that stands still, or whose disk may keep it busy.
+    /// Checks that each copy that remains at the end can still be in flight or in an inbox.
     pub(super) fn require_nothing_vanished(&mut self) {
         let (now, idle) = (self.facts.now, self.facts.idle);
         let vanished = |sent: &ObservedMessage| {

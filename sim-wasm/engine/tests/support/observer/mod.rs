@@ -1,5 +1,5 @@
-//! Reads a finished trace from beginning to end and says where it breaks a rule of the engine. It
-//! knows what a run promises, and the scenario's laws of travel; it shares no code with the engine.
+//! Checks a finished trace against the invariants of the engine. It uses only the trace and the scenario, and
+//! shares no logic with the engine.
 
 mod connections;
 mod faults;
@@ -25,33 +25,31 @@ use trace::{
     Trace,
 };
 
-/// What is known of a run besides its trace.
+/// The facts about a run that its trace doesn't contain.
 #[derive(Debug, Clone)]
 pub struct RunFacts<'a> {
     pub plan: &'a ScenarioPlan,
-    /// Whether it ended because nothing was left to happen.
+    /// Whether the run ended with an empty event queue.
     pub idle: bool,
-    /// The instant at which it ended.
+    /// The time at which the run ended.
     pub now: Time,
     pub statistics: &'a Statistics,
-    /// For each direction of each connection, how many bytes were written, departed, arrived, were read.
+    /// The bytes written, sent, delivered and read, for each direction of each connection.
     pub flows: &'a [[u64; 4]],
 }
 
 impl<'a> RunFacts<'a> {
-    /// What is known of a run that was played.
     pub fn new(plan: &'a ScenarioPlan, result: &'a PlanRun) -> Self {
         let idle = result.stop_reason == StopReason::Idle;
         Self { plan, idle, now: result.now, statistics: &result.statistics, flows: &result.flows }
     }
 }
 
-/// Every breach in a run that was played.
+/// Returns all violations in a run.
 pub fn observe(plan: &ScenarioPlan, result: &PlanRun) -> Vec<TraceViolation> {
     observe_trace(&result.trace, &RunFacts::new(plan, result))
 }
 
-/// Every breach in a trace.
 pub fn observe_trace(trace: &Trace, facts: &RunFacts<'_>) -> Vec<TraceViolation> {
     let mut observer = TraceObserver::new(trace, facts);
     for (index, event) in trace.events.iter().enumerate() {
@@ -66,14 +64,14 @@ pub fn observe_trace(trace: &Trace, facts: &RunFacts<'_>) -> Vec<TraceViolation>
 struct TraceObserver<'a> {
     trace: &'a Trace,
     facts: &'a RunFacts<'a>,
-    /// The event being read.
+    /// The position of the current event.
     index: usize,
     processes: ProcessTracker,
     network: MessageTracker,
     faults: FaultTracker,
     syncs: SyncTracker,
     connections: ConnectionTracker,
-    /// Who reads along, or takes, what an event tells of, by event.
+    /// The process that tapped or intercepted a message, by event index.
     eavesdroppers: BTreeMap<usize, ProcessId>,
     /// For each operation that was invoked, whether it has returned.
     operations: Vec<bool>,
@@ -159,7 +157,7 @@ impl<'a> TraceObserver<'a> {
         }
     }
 
-    /// A timer that was set before its clock's rate changed keeps its time, and may so come early.
+    /// A timer keeps its deadline when the drift changes, so it can fire early by the process's clock.
     fn is_explained_by_drift(&self, process: ProcessId, message: &str, event: &Event) -> bool {
         let fired = event.cause.map_or(self.index, EventId::index);
         let set = self.trace.events[fired].cause.map_or(fired, EventId::index);
@@ -201,7 +199,7 @@ impl<'a> TraceObserver<'a> {
         }
     }
 
-    /// Who may react to an event.
+    /// Returns the process that gets this event as an input.
     fn handler_of(&self, index: usize) -> Option<ProcessId> {
         match &self.trace.events.get(index)?.kind {
             EventKind::Start { process, .. }

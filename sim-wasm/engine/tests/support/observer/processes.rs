@@ -1,36 +1,32 @@
-//! Who runs, who is dead, who stands still, and whose life an event belongs to.
+//! Checks process lifecycles, and that each effect belongs to an input of the current incarnation.
 
 use super::{TraceInvariant, TraceObserver};
 use trace::{Event, EventKind, ProcessId, ProcessKind, Time, Trace};
 
-/// One process as the trace shows it so far.
 #[derive(Debug, Clone, Copy, Default)]
 struct ObservedProcess {
     is_client: bool,
     dead: bool,
-    /// Whether it is dead for no fault, and needs none to end before it rises.
+    /// Whether the process exited normally, so that it can restart without the end of a fault.
     exited: bool,
     removed: bool,
     paused: bool,
-    /// Whether its present life has begun.
+    /// Whether the current incarnation has started.
     started: bool,
     incarnation: u32,
-    /// The event that began its present life.
     start_event: usize,
-    /// What it turned to last.
+    /// The index of the event that the process handled last.
     current_input: usize,
-    /// When it last could handle something again, after a pause or after its disk had kept it busy.
+    /// The last time at which the process resumed or its disk unblocked it.
     unblocked_at: Option<Time>,
     stopped_at: Option<Time>,
 }
 
-/// Every process.
 #[derive(Debug)]
 pub struct ProcessTracker {
     states: Vec<ObservedProcess>,
 }
 
-/// Whether a process can take part in something.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ObservedStatus {
     Running,
@@ -41,7 +37,7 @@ pub enum ObservedStatus {
 }
 
 impl ProcessTracker {
-    /// Everybody before the run; a client, which has no program, needs no start.
+    /// Clients have no program, so they count as started.
     pub fn new(trace: &Trace) -> Self {
         let state = |kind| ObservedProcess {
             is_client: kind == ProcessKind::Client,
@@ -69,24 +65,22 @@ impl ProcessTracker {
         self.status(process) == ObservedStatus::Paused
     }
 
-    /// Whether what reaches a process now may have waited for it.
+    /// Returns whether an input that is handled now may have waited in the inbox.
     pub fn was_unblocked(&self, process: ProcessId, now: Time) -> bool {
         self.states.get(process.index()).is_some_and(|state| state.unblocked_at == Some(now))
     }
 
-    /// When a process last died.
     pub fn stopped_at(&self, process: ProcessId) -> Option<Time> {
         self.states.get(process.index()).and_then(|state| state.stopped_at)
     }
 
-    /// A process is up again; its life begins with `Start`.
+    /// The process counts as unstarted until its `Start` event.
     pub fn on_restart(&mut self, process: ProcessId) {
         if let Some(state) = self.states.get_mut(process.index()) {
             state.dead = false;
         }
     }
 
-    /// A process turns to an event, now.
     pub fn set_current_input(&mut self, process: ProcessId, event: usize) {
         if let Some(state) = self.states.get_mut(process.index()) {
             state.current_input = event;
@@ -126,7 +120,7 @@ impl TraceObserver<'_> {
     fn on_kill(&mut self, process: ProcessId) {
         let has_fault = self.faults.is_down(process);
         let status = self.processes.status(process);
-        // One that ended by itself may be killed just before it begins again.
+        // A process that exited can be killed between its restart and its `Start` event.
         let exited =
             self.processes.states.get(process.index()).is_some_and(|state| state.exited && !state.removed);
         let is_valid = matches!(status, ObservedStatus::Running | ObservedStatus::Unstarted)
@@ -173,7 +167,7 @@ impl TraceObserver<'_> {
         self.require(is_valid, TraceInvariant::Unpaired);
     }
 
-    /// A process does something: it must be able to, and an input of its present life made it do so.
+    /// Checks that the process is running and that its current input caused the event.
     pub(super) fn check_effect(&mut self, process: ProcessId, event: &Event) {
         if !self.check_can_act(process, event) || self.processes.is_client(process) {
             return;
@@ -182,20 +176,19 @@ impl TraceObserver<'_> {
         let state = &mut self.processes.states[process.index()];
         let current_input = state.current_input;
         if event.at > self.trace.events[cause].at {
-            // Its disk kept it busy until now.
+            // The process was blocked on its disk until now.
             state.unblocked_at = Some(event.at);
         }
         let is_current = !self.is_handled_immediately(cause) || cause == current_input;
         self.require(is_current, TraceInvariant::Interleaved);
     }
 
-    /// A timer of a process fires.
     pub(super) fn on_timer(&mut self, process: ProcessId, event: &Event) {
         self.check_can_act(process, event);
         self.processes.set_current_input(process, self.index);
     }
 
-    /// Tells whether nothing is wrong.
+    /// Returns whether no violation was found.
     fn check_can_act(&mut self, process: ProcessId, event: &Event) -> bool {
         let rule = match self.processes.status(process) {
             ObservedStatus::Running => self.cause_violation(process, event),
@@ -220,8 +213,7 @@ impl TraceObserver<'_> {
         }
     }
 
-    /// Whether a process turns to such an event at that very moment: it may hear of the end of a sync, or
-    /// of what it reads along, later.
+    /// Sync results and eavesdropped messages can wait in the inbox after their event is recorded.
     fn is_handled_immediately(&self, at: usize) -> bool {
         let kind = &self.trace.events[at].kind;
         !matches!(kind, EventKind::Synced { .. } | EventKind::Send { .. } | EventKind::Drop { .. })

@@ -1,11 +1,11 @@
-//! Syncs: each ends once at the most, after it was asked for, one after the other, in the same life.
+//! Checks that syncs finish at most once, in order, and in the incarnation that started them.
 
 use super::processes::ObservedStatus;
 use super::{TraceInvariant, TraceObserver};
 use std::collections::{BTreeMap, VecDeque};
 use trace::{Event, EventId, ProcessId};
 
-/// Syncs under way, by process: what asked for each, and of which file.
+/// The cause and file name of each pending sync, by process.
 #[derive(Debug, Default)]
 pub struct SyncTracker {
     pending: BTreeMap<ProcessId, VecDeque<(Option<EventId>, String)>>,
@@ -22,7 +22,7 @@ impl TraceObserver<'_> {
         self.syncs.pending.entry(process).or_default().push_back((event.cause, file.to_owned()));
     }
 
-    /// What a disk does goes on while its process stands still.
+    /// A sync can finish while its process is paused.
     pub(super) fn on_synced(&mut self, process: ProcessId, file: &str, event: &Event) {
         match self.processes.status(process) {
             ObservedStatus::Running | ObservedStatus::Paused => {}

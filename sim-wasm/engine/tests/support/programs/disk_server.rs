@@ -1,5 +1,5 @@
-//! A small server that keeps its values in files: `log`, and for some a `copy`. Each value is written
-//! with a mark behind it. It believes in its disk: no checksum, no look at how a sync ended.
+//! A server that appends values to the files `log` and `copy`. It uses no checksums and ignores sync
+//! failures.
 
 use super::{IncomingRequest, log, peers, send_value};
 use engine::{Context, DiskError, Input, Process};
@@ -8,11 +8,10 @@ use trace::{Payload, ProcessId, Value};
 
 #[derive(Debug, Clone)]
 pub struct DiskServer {
-    /// Whether what comes during a sync waits for the next one, all together.
+    /// Whether requests that arrive during a sync share the next sync.
     group_commit: bool,
-    /// What stands behind each value.
     delimiter: u8,
-    /// Whom each sync answers.
+    /// The requests that wait for each pending sync, by token.
     syncing: BTreeMap<u64, Vec<IncomingRequest>>,
     waiting: Vec<IncomingRequest>,
     last_token: u64,
@@ -39,13 +38,13 @@ impl DiskServer {
                     self.sync("log", context);
                 }
             }
-            // Hasty: answered before it is safe.
+            // This deliberately responds before the sync.
             "write" => {
                 self.append("log", &request.value, context)?;
                 request.respond(Vec::new(), context);
                 self.sync("log", context);
             }
-            // Hastier: answered before it is written.
+            // This deliberately responds before the write.
             "promise" => {
                 request.respond(Vec::new(), context);
                 self.append("log", &request.value, context)?;

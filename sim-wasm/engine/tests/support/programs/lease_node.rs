@@ -1,14 +1,12 @@
-//! Takes a lease from the first member of the cluster, which grants one at a time. Both count its length
-//! by their own clocks.
+//! A lease protocol. The first node grants one lease at a time, and holder and grantor each time it on their
+//! own clock.
 
 use super::{IncomingRequest, log, send_value};
 use engine::{Context, Effect, Input, Process};
 use trace::{Time, Value};
 
-/// How long a lease lasts.
 const LEASE_DURATION: Time = Time::from_ms(50);
 
-/// The holder's timer and the grantor's.
 const HOLDER_TIMER: u64 = 0;
 const GRANTOR_TIMER: u64 = 1;
 

@@ -1,5 +1,5 @@
-//! A small server that keeps everything in memory: it answers, keeps values, tells its peers, reads its
-//! clock and does work, each as a message asks. On another's link it changes what it takes.
+//! An in-memory server. On request it stores and replicates values, reads its clock or does CPU work. As an
+//! interceptor, it alters messages.
 
 use super::{IncomingRequest, log, peers, send_value};
 use engine::{Context, Delivery, Effect, Input, Process};
@@ -7,13 +7,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{Payload, ProcessId, Time, Value};
 
-/// The date at which runs begin, in microseconds since 1970: clocks are told from there.
+/// The start of a run in microseconds since 1970. Responses give clock readings relative to it.
 const EPOCH: i64 = 1_704_067_200_000_000;
 
 #[derive(Debug, Clone, Default)]
 pub struct MemoryServer {
     values: Vec<Value>,
-    /// Its peers, as they were when it began.
     initial_peers: Vec<ProcessId>,
     pending: BTreeMap<u64, IncomingRequest>,
     last_token: u64,
@@ -34,7 +33,6 @@ impl MemoryServer {
         request.respond(self.response_fields(&request, context), context);
     }
 
-    /// What an answer says.
     fn response_fields(
         &self,
         request: &IncomingRequest,
@@ -58,7 +56,7 @@ impl MemoryServer {
         self.values.push(value);
     }
 
-    /// Hands a value to the next member, who hands it on.
+    /// Stores a value and forwards it along the chain of nodes.
     fn forward(&mut self, value: Value, context: &mut Context<'_>) {
         let me = context.me;
         if let Some(next) = peers(context).into_iter().find(|node| *node > me) {
@@ -67,7 +65,7 @@ impl MemoryServer {
         self.values.push(value);
     }
 
-    /// Computes for as many milliseconds as it is told, then answers.
+    /// Computes for the requested number of milliseconds before it responds.
     fn work(&mut self, request: IncomingRequest, context: &mut Context<'_>) {
         let cost = Time::from_ms(request.value.as_int().unwrap_or(0).unsigned_abs());
         self.last_token += 1;
@@ -75,7 +73,7 @@ impl MemoryServer {
         context.effects.push(Effect::Work { token: self.last_token, cost });
     }
 
-    /// Changes what it took from a link, and sends it on.
+    /// Changes the value of an intercepted message and forwards it.
     fn falsify(delivery: Delivery<'_>, to: ProcessId, context: &mut Context<'_>) {
         let Some(intercepted) = IncomingRequest::parse(delivery.from, delivery.payload) else { return };
         let value = intercepted.value.as_int().map_or(Value::Null, |number| Value::Int(number + 100));

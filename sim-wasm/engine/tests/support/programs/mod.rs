@@ -1,5 +1,5 @@
-//! Small programs for transcripts, each a few dozen lines, and the few words that they share. Each
-//! relies on something that a fault takes away; none of them is a model of how to do it.
+//! Small programs for the golden transcripts. Each deliberately makes an assumption that some fault breaks,
+//! so don't copy them.
 
 mod disk_server;
 mod lease_node;
@@ -10,7 +10,7 @@ use engine::{Context, Effect, Process};
 use std::sync::Arc;
 use trace::{Payload, ProcessId, Value};
 
-/// A program by the name that scripts use.
+/// Creates a program from its name in scripts.
 pub fn program(name: &str) -> Box<dyn Process> {
     match name {
         "clerk" => Box::new(memory_server::MemoryServer::default()),
@@ -19,11 +19,10 @@ pub fn program(name: &str) -> Box<dyn Process> {
         "comma-keeper" => Box::new(disk_server::DiskServer::new(false, b',')),
         "lessee" => Box::new(lease_node::LeaseNode::default()),
         "talker" => Box::new(stream_node::StreamNode::default()),
-        other => panic!("no program is called {other:?}"),
+        other => panic!("unknown program {other:?}"),
     }
 }
 
-/// What somebody wants to know, kept until it can be answered.
 #[derive(Debug, Clone)]
 pub struct IncomingRequest {
     pub from: ProcessId,
@@ -33,7 +32,7 @@ pub struct IncomingRequest {
 }
 
 impl IncomingRequest {
-    /// Reads a message; `None` when it is no body of a type.
+    /// Returns `None` unless the payload is a body with a `type`.
     pub fn parse(from: ProcessId, payload: &Payload) -> Option<Self> {
         let Payload::Body(body) = payload else { return None };
         let kind = body.get("type")?.as_text()?.to_owned();
@@ -41,7 +40,7 @@ impl IncomingRequest {
         Some(Self { from, kind, value, id: body.get("msg_id").cloned() })
     }
 
-    /// Answers it, if it asks for an answer.
+    /// Sends a response, unless the request has no `msg_id`.
     pub fn respond(&self, fields: Vec<(&str, Value)>, context: &mut Context<'_>) {
         let Some(id) = &self.id else { return };
         let kind = ("type", Value::text(format!("{}_ok", self.kind)));
@@ -50,7 +49,6 @@ impl IncomingRequest {
     }
 }
 
-/// Sends a message of a type with a value.
 pub fn send_value(to: ProcessId, kind: &str, value: &Value, context: &mut Context<'_>) {
     send(to, Value::map([("type", Value::text(kind)), ("value", value.clone())]), context);
 }
@@ -59,12 +57,10 @@ fn send(to: ProcessId, body: Value, context: &mut Context<'_>) {
     context.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(body)) });
 }
 
-/// The other members of the cluster, as they are now.
 pub fn peers(context: &Context<'_>) -> Vec<ProcessId> {
     context.directory.nodes.iter().copied().filter(|node| *node != context.me).collect()
 }
 
-/// Shows a line.
 pub fn log(text: impl Into<String>, context: &mut Context<'_>) {
     context.effects.push(Effect::Log(text.into()));
 }

@@ -1,16 +1,15 @@
-//! Talks to the next member over one connection, and says what it reads. It takes one read for one
-//! message, a write for all that it was given, and the end of the other's words for the end of all. What
-//! ends with a question mark is sent back after a while.
+//! Writes to a peer over one connection and logs each read. It wrongly assumes that one read is one message,
+//! that writes are never partial, and that a FIN closes both directions. It echoes data that ends with `?`
+//! after a delay.
 
 use super::{IncomingRequest, log, peers};
 use engine::{Context, Effect, Input, Notice, Process, ReadResult, Side, Socket, StreamRules};
 use std::collections::BTreeMap;
 use trace::{Time, Value};
 
-/// How long an answer takes.
 const ECHO_DELAY: Time = Time::from_ms(10);
 
-/// Bytes of one read at the most.
+/// The maximum number of bytes per read.
 const READ_MAX: usize = 1_460;
 
 #[derive(Debug, Clone, Default)]
