@@ -1,43 +1,36 @@
-//! How much a search may cost: counted in its own steps, so that the verdict is the same on every machine.
+//! Limits the cost of a search. The limit counts steps, so that the verdict is the same on every machine.
 
 use crate::phrases::pluralize;
 
-/// Steps that are left.
+/// The number of steps that a search may still take.
 #[derive(Debug, Clone, Copy)]
 pub struct Budget {
     remaining: u64,
     limit: u64,
 }
 
-/// The budget ran out.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BudgetExhausted {
-    /// Steps that were given.
     pub limit: u64,
 }
 
 impl Budget {
-    /// So many steps.
     #[must_use]
     pub const fn new(steps: u64) -> Self {
         Self { remaining: steps, limit: steps }
     }
 
-    /// Steps that are left.
     #[must_use]
     pub const fn remaining(&self) -> u64 {
         self.remaining
     }
 
-    /// Takes away what a search took of a budget of its own.
+    /// Subtracts the steps that a nested search has used from its own budget, `other`.
     pub const fn charge(&mut self, other: Self) {
         self.remaining = self.remaining.saturating_sub(other.limit - other.remaining);
     }
 
-    /// Takes one step.
-    ///
-    /// # Errors
-    /// When none is left.
+    /// Uses one step, or fails if none remains.
     pub const fn step(&mut self) -> Result<(), BudgetExhausted> {
         match self.remaining.checked_sub(1) {
             Some(remaining) => {
@@ -50,7 +43,7 @@ impl Budget {
 }
 
 impl BudgetExhausted {
-    /// Why the verdict is unknown.
+    /// Explains to the user why the verdict is unknown.
     #[must_use]
     pub fn reason(self) -> String {
         let steps = pluralize(self.limit, "step");

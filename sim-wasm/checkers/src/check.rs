@@ -1,51 +1,44 @@
-//! What a check is, and all there are.
+//! The [`Check`] type and the table of all checks.
 
 use crate::evidence::Evidence;
 use crate::verdict::{Finding, MalformedEvidence};
 use crate::{delivery, linear, maelstrom, numbers, progress, protocols, sessions, transactions};
 use trace::{Setting, SettingType, Settings, Value, nearest};
 
-/// Something that can be judged.
+/// A named property that can be evaluated on the evidence of a run.
 #[derive(Debug, Clone, Copy)]
 pub struct Check {
-    /// Its name: `check.linearizable(...)`, `./dev check linearizable`.
+    /// The name in `check.linearizable(...)` and `./dev check linearizable`.
     pub name: &'static str,
-    /// What it judges by.
     pub needs: EvidenceKind,
-    /// What may be set.
     pub settings: &'static [Setting],
-    /// What it claims, exactly; what its results are; where it comes from. Full sentences.
+    /// The exact definition, the result fields and the source, in full sentences.
     pub description: &'static str,
-    /// Whether it is a number (in `results` as `value`) that is judged by `at_most` and `at_least`, one of which must
-    /// then be set.
+    /// Whether the check measures a number (`value` in `results`) and compares it with `at_most` and
+    /// `at_least`. One of these settings is then required.
     pub is_measurement: bool,
-    /// Judges.
     pub run: fn(&Evidence, &Settings) -> Result<Finding, MalformedEvidence>,
 }
 
-/// What a check judges by.
+/// The part of the [`Evidence`] that a check reads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EvidenceKind {
-    /// [`Evidence::history`].
     History,
-    /// [`Evidence::records`].
     Records,
-    /// [`Evidence::trace`], and the history in it.
+    /// [`Evidence::trace`] and the history that it contains.
     Trace,
 }
 
-/// Checks that belong together.
+/// A group of related checks, which is one section of `docs/checks.md`.
 #[derive(Debug, Clone, Copy)]
 pub struct Family {
-    /// Its heading.
     pub name: &'static str,
-    /// What is true of all of them, in full sentences; may be empty.
+    /// An introduction that applies to all checks of the family, in full sentences. It may be empty.
     pub description: &'static str,
-    /// In the order in which they are told.
+    /// The checks in the order of the documentation.
     pub checks: &'static [Check],
 }
 
-/// All checks, family by family.
 pub const FAMILIES: &[Family] = &[
     linear::FAMILY,
     transactions::FAMILY,
@@ -57,12 +50,11 @@ pub const FAMILIES: &[Family] = &[
     numbers::FAMILY,
 ];
 
-/// All checks.
 pub fn all_checks() -> impl Iterator<Item = &'static Check> {
     FAMILIES.iter().flat_map(|family| family.checks)
 }
 
-/// What may be set about every check that judges a history.
+/// The settings that all checks of a history share.
 pub const HISTORY_SETTINGS: [Setting; 2] = [
     Setting {
         name: "functions",
@@ -76,10 +68,10 @@ pub const HISTORY_SETTINGS: [Setting; 2] = [
     },
 ];
 
-/// The check called `name`.
+/// Looks up a check by name.
 ///
 /// # Errors
-/// When there is none: a sentence that names what was probably meant.
+/// Returns a message that suggests the closest name if there is no such check.
 pub fn find_check(name: &str) -> Result<&'static Check, String> {
     all_checks().find(|check| check.name == name).ok_or_else(|| {
         format!(
@@ -89,27 +81,25 @@ pub fn find_check(name: &str) -> Result<&'static Check, String> {
     })
 }
 
-/// Why there is no finding.
+/// The reason why a check couldn't run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CheckError {
-    /// What was set is wrong.
     Settings(String),
-    /// The evidence is.
     Evidence(MalformedEvidence),
 }
 
 impl Check {
-    /// Everything that may be set about it.
+    /// Returns the check's own settings, followed by [`HISTORY_SETTINGS`] if it reads a history.
     #[must_use]
     pub fn all_settings(&self) -> Vec<Setting> {
         let common: &[Setting] = if self.needs == EvidenceKind::History { &HISTORY_SETTINGS } else { &[] };
         self.settings.iter().chain(common).copied().collect()
     }
 
-    /// Judges by what an author set.
+    /// Runs the check with the options of a scenario or a command line.
     ///
     /// # Errors
-    /// When a setting is wrong, or the evidence is none for this check.
+    /// Fails if an option is invalid or the evidence is malformed for this check.
     pub fn judge(&self, evidence: &Evidence, options: &[(String, Value)]) -> Result<Finding, CheckError> {
         let subject = format!("check \"{}\"", self.name);
         let settings =
@@ -123,7 +113,7 @@ impl Check {
     }
 }
 
-/// The history as [`HISTORY_SETTINGS`] have it, where they were set.
+/// Renames and filters the history's functions. Returns `None` if no setting of [`HISTORY_SETTINGS`] is set.
 fn apply_history_settings(evidence: &Evidence, settings: &Settings) -> Option<Evidence> {
     let (functions, only) = (settings.names("functions"), settings.words("only"));
     let is_set = !functions.is_empty() || !only.is_empty();

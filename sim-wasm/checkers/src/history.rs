@@ -1,5 +1,7 @@
-//! What clients asked and were answered: a history. An operation's call and its return are places in what
-//! was read, and only these say what came before what.
+//! Histories: the requests of clients and their responses.
+//!
+//! The call and the return of an operation are [`Location`]s in the input. Only these locations define the
+//! real-time order; timestamps don't.
 
 use crate::phrases::join_and;
 use crate::verdict::{Location, MalformedEvidence};
@@ -10,59 +12,56 @@ use trace::{EventKind, OpId, OpOutcome, Payload, Phase, ProcessId, Time, Trace, 
 /// The operations of a run, in order of their calls.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct History {
-    /// Who called, by name. A process calls one operation after another; a client that does not know how one
-    /// ended goes on as another process (`c1/2`), as Jepsen's do.
+    /// The names of the logical processes. A process calls one operation at a time. After an operation with
+    /// an unknown outcome, the client continues as a new process (`c1/2`), as in Jepsen.
     pub processes: Vec<String>,
-    /// In order of their calls.
     pub operations: Vec<Operation>,
-    /// Whether the places of calls and returns of different processes say what came first. Where they do not
-    /// (a file that only lists sessions), only the order within a process is known.
+    /// Whether the locations of different processes reflect real time. If not, as in a file that only lists
+    /// sessions, only the order within each process is known.
     pub is_timed: bool,
 }
 
-/// One operation.
+/// A client's request together with its outcome.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Operation {
-    /// Who called it: a position in [`History::processes`].
+    /// The caller, as an index into [`History::processes`].
     pub process: u32,
-    /// The node that was asked, by name; `None` where the history does not say.
+    /// The name of the node that received the request, if the history records it.
     pub node: Option<Arc<str>>,
-    /// Which function: `write`, `txn`; of a message its `type`.
+    /// The function's name, such as `write` or `txn`. For a message, this is its `type`.
     pub function: String,
-    /// Its arguments: a map, of a message its body. By Maelstrom's names: `key`, `value`, `from`, `to`, `element`,
-    /// `delta`, `txn`.
+    /// The arguments as a map: for a message, its body. The fields have Maelstrom's names: `key`, `value`,
+    /// `from`, `to`, `element`, `delta`, `txn`.
     pub input: Value,
-    /// How it ended.
     pub completion: Completion,
-    /// Where it was called.
     pub called: Location,
-    /// Where it returned: after this it can have no effect. `None` for one of which nobody knows whether and when it
-    /// happened: it stays open to the end.
+    /// The operation can't take effect after this location. `None` if the outcome is unknown: the operation
+    /// then stays open until the end of the history.
     pub returned: Option<Location>,
-    /// When it was called.
     pub called_at: Time,
-    /// When it returned or was given up; `None` when neither.
+    /// The time at which the operation returned or the client stopped waiting, if either happened.
     pub returned_at: Option<Time>,
-    /// Whether it is one of the last: asked when all faults had ended and the cluster had had its time to settle.
+    /// Whether the operation was called after all faults had ended and the cluster had had time to recover.
     pub is_final: bool,
 }
 
-/// How an operation ended.
+/// The outcome of an operation, with Jepsen's names.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Completion {
-    /// It happened, and gave this: a map, of a message its body (`null` where nothing was given).
+    /// The operation took effect and returned this map (for a message, its body), or `null` if it has no
+    /// result.
     Ok(Value),
-    /// It did not happen.
+    /// The operation definitely didn't take effect.
     Fail {
-        /// What was given instead: an error's body, or `null`.
+        /// The body of the error response, or `null`.
         error: Value,
     },
-    /// Nobody knows whether it happened.
+    /// The outcome is unknown: the operation may or may not have taken effect.
     Info,
 }
 
 impl Operation {
-    /// What it gave, if it happened.
+    /// Returns the response if the operation succeeded.
     #[must_use]
     pub const fn output(&self) -> Option<&Value> {
         match &self.completion {
@@ -71,34 +70,27 @@ impl Operation {
         }
     }
 
-    /// Whether it happened.
     #[must_use]
     pub const fn is_ok(&self) -> bool {
         matches!(self.completion, Completion::Ok(_))
     }
 
-    /// Whether it did not happen.
     #[must_use]
     pub const fn is_failed(&self) -> bool {
         matches!(self.completion, Completion::Fail { .. })
     }
 
-    /// Whether nobody knows whether it happened.
+    /// Returns whether the outcome is unknown ([`Completion::Info`]).
     #[must_use]
     pub const fn is_open(&self) -> bool {
         matches!(self.completion, Completion::Info)
     }
 
-    /// An argument by its name.
     #[must_use]
     pub fn argument(&self, name: &str) -> Option<&Value> {
         self.input.get(name)
     }
 
-    /// An argument by its name, which must be there.
-    ///
-    /// # Errors
-    /// When it is not.
     pub fn required_argument(&self, name: &str) -> Result<&Value, MalformedEvidence> {
         self.argument(name).ok_or_else(|| {
             let message = format!("the `{}` request has no field `{name}`: {}", self.function, self.input);
@@ -106,10 +98,10 @@ impl Operation {
         })
     }
 
-    /// A field of what it gave, which must be there.
+    /// Returns a field of the response, or `None` if the operation didn't succeed.
     ///
     /// # Errors
-    /// When it happened and gave no such field.
+    /// Fails if the operation succeeded and its response lacks the field.
     pub fn response_field(&self, name: &str) -> Result<Option<&Value>, MalformedEvidence> {
         let Some(output) = self.output() else { return Ok(None) };
         let location = self.returned.unwrap_or(self.called);
@@ -119,12 +111,12 @@ impl Operation {
         })
     }
 
-    /// Its places in order, for a witness.
+    /// Returns the locations of the call and the return, for use in a witness.
     pub fn locations(&self) -> impl Iterator<Item = Location> {
         [Some(self.called), self.returned].into_iter().flatten()
     }
 
-    /// A function that a check does not know.
+    /// Builds the error for an operation whose function isn't among the `known` functions of a check.
     #[must_use]
     pub fn unknown_function(&self, known: &[&str]) -> MalformedEvidence {
         let suggestion = trace::nearest(&self.function, known.iter().copied());
@@ -139,13 +131,13 @@ impl Operation {
 }
 
 impl History {
-    /// The operation's process, by name.
+    /// Returns the name of the operation's process.
     #[must_use]
     pub fn process(&self, operation: &Operation) -> &str {
         self.processes.get(operation.process as usize).map_or("?", String::as_str)
     }
 
-    /// The number of a process; a new name is taken in.
+    /// Returns the index of a process, and adds the process if its name is new.
     pub fn intern_process(&mut self, name: &str) -> u32 {
         let found = self.processes.iter().position(|known| known == name);
         let index = found.unwrap_or_else(|| {
@@ -155,7 +147,7 @@ impl History {
         u32::try_from(index).expect("a history has fewer processes than 2^32")
     }
 
-    /// The operations that clients invoked in a trace, of those that `wanted` takes. Marks are event ids.
+    /// Extracts the client operations that `include` accepts from a trace. Locations are event IDs.
     #[must_use]
     pub fn from_trace(trace: &Trace, include: impl Fn(OpId) -> bool) -> Self {
         let mut builder = TraceHistoryBuilder::default();
@@ -174,7 +166,8 @@ impl History {
         Self { processes, operations, is_timed: true }
     }
 
-    /// The same with functions under other names, and only those that are wanted (all when none is named).
+    /// Returns a copy with renamed functions. If `only` isn't empty, the copy contains only the functions
+    /// that it lists.
     #[must_use]
     pub fn with_renamed_functions(&self, functions: &[(&str, &str)], only: &[&str]) -> Self {
         let mut renamed = self.clone();
@@ -188,17 +181,16 @@ impl History {
     }
 }
 
-/// A history while a trace is read.
 #[derive(Default)]
 struct TraceHistoryBuilder {
     processes: Vec<String>,
     operations: Vec<Operation>,
     is_final: bool,
-    /// Operations under way: whose each is, and which of `operations`.
+    /// The client of each pending operation, and the operation's index in `operations`.
     open: BTreeMap<OpId, (ProcessId, usize)>,
-    /// Of each client, its processes: which are free, and how many there were.
+    /// Each client's idle processes, and the number of processes that it has used.
     clients: BTreeMap<ProcessId, (Vec<u32>, u32)>,
-    /// The names of the nodes that were asked, shared by their operations.
+    /// Node names, which operations share to save memory.
     nodes: BTreeMap<ProcessId, Arc<str>>,
 }
 
@@ -229,7 +221,8 @@ impl TraceHistoryBuilder {
         });
     }
 
-    /// A file that names no node has the client in its place.
+    /// Returns the node's name. If a file names no node, the event has the client as its node, and the result
+    /// is `None`.
     fn node(&mut self, client: ProcessId, node: ProcessId, trace: &Trace) -> Option<Arc<str>> {
         let info = trace.processes.get(node.index()).filter(|_| node != client)?;
         Some(Arc::clone(self.nodes.entry(node).or_insert_with(|| info.name.as_str().into())))

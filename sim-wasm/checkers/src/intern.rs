@@ -1,18 +1,18 @@
-//! Small numbers for values: searches compare and hash these instead.
+//! Maps values to small IDs, which searches can compare and hash cheaply.
 
 use indexmap::IndexSet;
 use rustc_hash::FxBuildHasher;
 use trace::Value;
 
-/// Values that were seen, each with the number of its first sight, from 0. Two maps with the same pairs in
-/// another order are one value, as [`Value`]'s equality has it.
+/// Assigns IDs to values in order of first appearance, from 0. Maps that differ only in key order share an
+/// ID, as they are equal [`Value`]s.
 #[derive(Debug, Default)]
 pub struct Interner {
     keys: IndexSet<InternKey, FxBuildHasher>,
     values: Vec<Value>,
 }
 
-/// A value as something to hash: whole numbers as they are, everything else by its canonical text.
+/// A hashable form of a value. Values other than integers and strings use their canonical text.
 #[derive(Debug, PartialEq, Eq, Hash)]
 enum InternKey {
     Int(i64),
@@ -21,7 +21,6 @@ enum InternKey {
 }
 
 impl Interner {
-    /// The number of a value.
     pub fn intern(&mut self, value: &Value) -> u32 {
         let (index, is_new) = self.keys.insert_full(key(value));
         if is_new {
@@ -30,25 +29,22 @@ impl Interner {
         u32::try_from(index).expect("a history has fewer values than 2^32")
     }
 
-    /// The number of a value that was seen.
+    /// Returns the ID of a value without interning it.
     #[must_use]
     pub fn find(&self, value: &Value) -> Option<u32> {
         self.keys.get_index_of(&key(value)).and_then(|index| u32::try_from(index).ok())
     }
 
-    /// The value behind a number.
     #[must_use]
     pub fn value(&self, id: u32) -> &Value {
         &self.values[id as usize]
     }
 
-    /// How many different values were seen.
     #[must_use]
     pub fn len(&self) -> usize {
         self.values.len()
     }
 
-    /// Whether none was.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.values.is_empty()
@@ -67,7 +63,7 @@ fn key(value: &Value) -> InternKey {
     }
 }
 
-/// As JSON, with the keys of maps in their order.
+/// Writes the value in a JSON-like form with sorted map keys.
 fn write_canonical(value: &Value, out: &mut String) {
     match value {
         Value::List(items) => {

@@ -1,12 +1,13 @@
-//! Checks: a history or a trace in, a verdict out, with what shows it.
+//! Checks that take a history or a trace and return a verdict with a witness.
 //!
-//! Read [`Evidence`] for what is judged, [`Finding`] for what comes of it, [`Check`] for what a check is,
-//! [`FAMILIES`] for all there are. One folder a family, one file a property.
+//! Start with [`Evidence`] (the input), [`Finding`] (the output), [`Check`] and [`FAMILIES`] (the table of
+//! all checks). Each family has a folder, and each property has a file.
 //!
-//! Architecture Invariant: nothing here knows an engine, an interpreter or a browser. A check is a pure
-//! function: the same evidence and settings give the same finding, everywhere. It counts the steps of its
-//! search, never the time; a search that is given up is `Unknown`, and `Unknown` is never a pass. What is
-//! not evidence at all (a function that the model does not have) is [`MalformedEvidence`], never a verdict.
+//! Architecture Invariant: this crate doesn't depend on the engine, the interpreter or a browser. A check is
+//! a pure function: the same evidence and settings give the same finding on every platform. Searches are
+//! limited by steps, never by time. A search that reaches its limit returns `Unknown`, which never counts as
+//! a pass. Invalid input, such as a function that the model lacks, is [`MalformedEvidence`] and has no
+//! verdict.
 
 mod budget;
 mod check;

@@ -1,14 +1,15 @@
-//! Words that the sentences of several families are made of: lists, counts, and the names of operations.
+//! Formats the phrases that failure messages of several families share: lists, counts and descriptions of
+//! operations.
 
 use crate::history::{History, Operation};
 use trace::Time;
 
-/// Names in a row: `1`, `1 and 2`, `1, 2 and 3`; `none` when there are none.
+/// Formats a list as `1`, `1 and 2` or `1, 2 and 3`.
 pub(crate) fn join_and<S: AsRef<str>>(names: &[S], if_empty: &str) -> String {
     join_with(names, "and", if_empty)
 }
 
-/// Names to choose from: `1`, `1 or 2`, `1, 2 or 3`; `none` when there are none.
+/// Formats alternatives as `1`, `1 or 2` or `1, 2 or 3`.
 pub(crate) fn join_or<S: AsRef<str>>(names: &[S], if_empty: &str) -> String {
     join_with(names, "or", if_empty)
 }
@@ -24,7 +25,6 @@ fn join_with<S: AsRef<str>>(names: &[S], conjunction: &str, if_empty: &str) -> S
     }
 }
 
-/// `never`, `once`, `twice`, `3 times`.
 pub(crate) fn format_times(count: usize) -> String {
     match count {
         0 => "never".to_owned(),
@@ -34,15 +34,15 @@ pub(crate) fn format_times(count: usize) -> String {
     }
 }
 
-/// A number and what it counts: `1 read`, `3 reads`.
+/// Formats a count with its noun: `1 read`, `3 reads`.
 pub(crate) fn pluralize(count: impl TryInto<u64>, noun: &str) -> String {
     let count = count.try_into().unwrap_or(u64::MAX);
     if count == 1 { format!("1 {noun}") } else { format!("{count} {noun}s") }
 }
 
 impl History {
-    /// The client that called an operation. After an operation with an unknown outcome it goes on as another process
-    /// (`c1/2`), but a reader knows it as `c1`.
+    /// Returns the name of the client that called an operation. After an unknown outcome, the client
+    /// continues as a new process (`c1/2`), but users know it as `c1`.
     pub(crate) fn client(&self, operation: &Operation) -> &str {
         let process = self.process(operation);
         match process.rsplit_once('/') {
@@ -55,7 +55,7 @@ impl History {
         }
     }
 
-    /// An operation as a part of a sentence: `c2's read on n3 (510 to 520 ms)`.
+    /// Describes an operation for use in a sentence: `c2's read on n3 (510 to 520 ms)`.
     pub(crate) fn describe(&self, operation: &Operation) -> String {
         self.describe_as(
             operation,
@@ -63,7 +63,8 @@ impl History {
         )
     }
 
-    /// The same with other words for what it did: `c1's write of 5 on n1 (300 to 310 ms)`.
+    /// Describes an operation with `action` in place of its function: `c1's write of 5 on n1 (300 to 310
+    /// ms)`.
     pub(crate) fn describe_as(&self, operation: &Operation, action: &str) -> String {
         format!(
             "{}'s {action}{}{}",
@@ -73,7 +74,7 @@ impl History {
         )
     }
 
-    /// ` (510 to 520 ms)`; nothing where the history has no times.
+    /// Returns a suffix such as ` (510 to 520 ms)`. It omits the times if the history has none.
     pub(crate) fn interval_suffix(&self, operation: &Operation) -> String {
         if !self.has_times() {
             return if operation.is_open() { " (outcome unknown)".to_owned() } else { String::new() };
@@ -89,12 +90,12 @@ impl History {
         }
     }
 
-    /// ` at 520 ms`; nothing where the history has no times.
+    /// Returns a suffix such as ` at 520 ms`, or an empty string if the history has no times.
     pub(crate) fn time_suffix(&self, time: Time) -> String {
         if self.has_times() { format!(" at {time}") } else { String::new() }
     }
 
-    /// `only at 520 ms`; `only later` where the history has no times.
+    /// Returns a phrase such as `only at 520 ms`, or `only later` if the history has no times.
     pub(crate) fn only_later(&self, time: Time) -> String {
         if self.has_times() { format!("only at {time}") } else { "only later".to_owned() }
     }
@@ -105,12 +106,11 @@ impl History {
     }
 }
 
-/// ` on n3`; nothing where the history does not name the node.
+/// Returns a suffix such as ` on n3`, or an empty string if the history doesn't name the node.
 pub(crate) fn node_suffix(operation: &Operation) -> String {
     operation.node.as_ref().map_or_else(String::new, |node| format!(" on {node}"))
 }
 
-/// A word as the beginning of a sentence.
 pub(crate) fn capitalize(word: &str) -> String {
     let mut chars = word.chars();
     chars.next().map_or_else(String::new, |first| first.to_uppercase().chain(chars).collect())

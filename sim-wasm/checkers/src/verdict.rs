@@ -1,142 +1,128 @@
-//! What a check gives: a verdict, what shows it, the numbers it came by, and what a picture needs.
+//! The output of a check: a verdict, its witness, result fields, and data for a diagram.
 
 use trace::Value;
 
-/// A place in what was judged: an event of a trace by its id, or a line of a file from 1.
+/// A position in the evidence: the ID of a trace event, or a line of a file (from 1).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Location(pub u32);
 
-/// What is no evidence for a check: it cannot be judged, so there is no verdict.
+/// An error for input that a check can't evaluate. There is no verdict in this case.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MalformedEvidence {
-    /// Where, if it is at one place.
+    /// `None` if the error concerns the evidence as a whole.
     pub location: Option<Location>,
-    /// What is wrong and what was expected, in a sentence without a full stop.
+    /// The problem and the expected form, in one sentence without a full stop.
     pub message: String,
 }
 
 impl MalformedEvidence {
-    /// Something wrong at a place.
     pub fn at(location: Location, message: impl Into<String>) -> Self {
         Self { location: Some(location), message: message.into() }
     }
 
-    /// Something wrong as a whole.
+    /// Creates an error that has no single location.
     pub fn new(message: impl Into<String>) -> Self {
         Self { location: None, message: message.into() }
     }
 }
 
-/// All that comes of a check.
+/// The complete result of a check.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Finding {
-    /// Whether it held.
     pub verdict: Verdict,
-    /// The numbers and names it came by, as (field, value); each check documents its own.
+    /// Statistics and names as (field, value) pairs. Each check documents its own fields.
     pub results: Vec<(String, Value)>,
-    /// What a picture of the history needs, where the check has one.
+    /// Only some checks produce a diagram.
     pub diagram: Option<HistoryDiagram>,
 }
 
-/// Whether a check held.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Verdict {
-    /// It held.
     Pass,
-    /// It did not.
     Fail(Failure),
-    /// Nobody can say: a budget ran out, or there was nothing to judge.
+    /// The search reached its limit, or there was nothing to check.
     Unknown {
-        /// Why, in a sentence.
         reason: String,
     },
 }
 
-/// Why a check did not hold.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Failure {
-    /// Why, in one or more full sentences for a learner: who did what, what that rules out.
+    /// An explanation for a learner, in full sentences: which operations happened, and why they violate the
+    /// property.
     pub reason: String,
-    /// The places that show it, in order.
+    /// The locations that demonstrate the failure, in order.
     pub witness: Vec<Location>,
-    /// What it is made of, by the field's own names, where there are such.
+    /// The individual anomalies, for checks whose violations have standard names.
     pub anomalies: Vec<Anomaly>,
 }
 
-/// One thing that is wrong, by its name in the literature.
+/// A violation that has a name in the literature.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Anomaly {
-    /// `G-single-item`, `lost-write`.
+    /// For example, `G-single-item` or `lost-write`.
     pub name: String,
-    /// It in full sentences.
+    /// An explanation in full sentences.
     pub reason: String,
-    /// The places that show it, in order.
+    /// The locations that demonstrate the anomaly, in order.
     pub witness: Vec<Location>,
 }
 
-/// A history as intervals with points in them, for a picture.
+/// The data for drawing a history as intervals with linearization points.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct HistoryDiagram {
-    /// One for each operation, in order of their calls.
+    /// One interval per operation, in call order.
     pub intervals: Vec<Interval>,
 }
 
-/// An operation in a picture.
+/// An operation in a [`HistoryDiagram`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Interval {
-    /// Whose line it is on.
     pub process: String,
-    /// What it says: `write 3`, `read 4`.
+    /// For example, `write 3` or `read 4`.
     pub label: String,
-    /// Where it was called.
     pub called: Location,
-    /// Where it returned; `None` when nobody knows whether and when it happened.
+    /// `None` if the outcome is unknown.
     pub returned: Option<Location>,
-    /// Its place in the longest order that explains the history, from 0; `None` when it is not in it.
+    /// The operation's index in the longest valid order, or `None` if that order doesn't contain it.
     pub order_index: Option<u32>,
-    /// Whether it is one of those that could come next in that order, and cannot.
+    /// Whether the operation is a candidate to follow the longest valid order, but the model rejects it.
     pub is_stuck: bool,
-    /// Why it cannot come next.
+    /// The reason why the model rejects a stuck operation.
     pub reason: Option<String>,
 }
 
 impl Finding {
-    /// It held.
     #[must_use]
     pub const fn pass() -> Self {
         Self::new(Verdict::Pass)
     }
 
-    /// It did not hold, in full sentences and by these places.
     pub fn fail(reason: impl Into<String>, witness: Vec<Location>) -> Self {
         Self::new(Verdict::Fail(Failure { reason: reason.into(), witness, anomalies: Vec::new() }))
     }
 
-    /// Nobody can say.
     pub fn unknown(reason: impl Into<String>) -> Self {
         Self::new(Verdict::Unknown { reason: reason.into() })
     }
 
-    /// A verdict alone.
     #[must_use]
     pub const fn new(verdict: Verdict) -> Self {
         Self { verdict, results: Vec::new(), diagram: None }
     }
 
-    /// The same with one more result.
+    /// Adds a result field.
     #[must_use]
     pub fn with(mut self, field: &str, value: Value) -> Self {
         self.results.push((field.to_owned(), value));
         self
     }
 
-    /// Whether it held.
     #[must_use]
     pub const fn is_pass(&self) -> bool {
         matches!(self.verdict, Verdict::Pass)
     }
 
-    /// Why it did not hold, if so.
     #[must_use]
     pub const fn failure(&self) -> Option<&Failure> {
         match &self.verdict {
@@ -145,7 +131,8 @@ impl Finding {
         }
     }
 
-    /// All results as a map, `valid` (`true`, `false` or `"unknown"`) first, as Maelstrom's and Elle's results have it.
+    /// Returns all results as a map. The first field is `valid` (`true`, `false` or `"unknown"`), as in
+    /// Maelstrom and Elle.
     #[must_use]
     pub fn as_value(&self) -> Value {
         let valid = match self.verdict {
@@ -157,8 +144,10 @@ impl Finding {
         Value::map([("valid".to_owned(), valid)].into_iter().chain(results))
     }
 
-    /// What shows the verdict, as a map: `witness` (marks), `anomalies` (`name`, `says`, `witness`), and `picture`, the
-    /// intervals with `process`, `label`, `called`, `returned`, `point`, `stuck` and `why`; null where there is none.
+    /// Returns a map with `witness` (locations), `anomalies` (`name`, `says`, `witness`) and `picture`.
+    ///
+    /// `picture` lists the intervals with `process`, `label`, `called`, `returned`, `point`, `stuck` and
+    /// `why`. Missing values are null.
     #[must_use]
     pub fn explanation_value(&self) -> Value {
         let (witness, anomalies) = self

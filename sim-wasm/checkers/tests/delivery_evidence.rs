@@ -1,5 +1,5 @@
-//! What is no evidence for the delivery and progress checks is told in words; and whatever is done to a run, they give
-//! a verdict or such words, and never panic.
+//! Tests that the delivery and progress checks reject malformed evidence with a message, and never panic on
+//! mutated runs.
 
 mod common;
 
@@ -21,7 +21,7 @@ const VIEW: &str = r#"n1 is {"x": "a"}"#;
 const VIEWS: &str = "n1 is {\"x\": \"a\"}\nn1 is {\"x\": \"a\"}";
 const DUPLICATE_SEND: &str = "n1 is {\"sent\": 1}\nn1 is {\"sent\": 1}";
 
-/// Checks, their options, evidence, and how it is told that it is none.
+/// Each row has a check, its options, the evidence, and the start of the expected error message.
 const MALFORMED: [(&str, &str, &str, &str); 21] = [
     ("exactly_once", "{}", "n1 is 3", "a record must be a map such as {\"sent\": 1}, not 3"),
     (
@@ -168,13 +168,13 @@ fn each_kind_of_fault_is_counted_under_its_name() {
     }
 }
 
-// ---- whatever is done to a run ------------------------------------------------------------------
+// ---- mutated runs -------------------------------------------------------------------------------
 
 fn tested_checks() -> impl Iterator<Item = &'static Check> {
     delivery::CHECKS.iter().chain(progress::CHECKS)
 }
 
-/// A golden's options and its lines.
+/// The options and the lines of a golden file.
 type GoldenLines = (Vec<(String, Value)>, Vec<String>);
 
 fn goldens(check: &Check) -> Vec<GoldenLines> {
@@ -199,7 +199,7 @@ fn goldens(check: &Check) -> Vec<GoldenLines> {
     files.into_iter().map(read).collect()
 }
 
-/// Lines and records dropped, doubled, swapped, and values replaced by odd ones.
+/// Drops, duplicates and swaps lines and records, and replaces values with edge cases.
 fn mutate(lines: &[String], rng: &mut Dice) -> Option<Evidence> {
     let mut lines = lines.to_vec();
     for _ in 0..rng.below(3) {

@@ -1,5 +1,5 @@
-//! The delivery checks beside deliberately dumb twins: each property decided once more straight from its definition,
-//! over all pairs of facts, on random small runs.
+//! Compares the delivery checks with naive reference models on small random runs. Each model applies the
+//! definition to all pairs of facts.
 
 mod common;
 mod delivery_agreement;
@@ -120,7 +120,7 @@ fn once_checks_match_a_direct_count() {
 
 // ---- order --------------------------------------------------------------------------------------
 
-/// Three processes that send to all (or some) and deliver, mostly in the order of sending.
+/// Generates three processes that send to one or all processes, and mostly deliver in send order.
 fn random_deliveries(rng: &mut Dice) -> Vec<Record> {
     let mut records: Vec<Record> = Vec::new();
     let error_rate = rng.below(4);
@@ -163,7 +163,7 @@ fn delivered(record: &Record) -> Option<(String, Value)> {
     Some((record.get("from")?.as_text()?.to_owned(), record.get("delivered")?.clone()))
 }
 
-/// Whether of each two records the first happened before the second, by closing the direct steps.
+/// Returns the happened-before matrix of the records.
 fn transitive_closure(records: &[Record], is_causal: bool) -> Vec<Vec<bool>> {
     let count = records.len();
     let sends = |index: usize| records[index].get("sent").is_some();
@@ -244,7 +244,7 @@ fn delivery_order_checks_match_the_transitive_closure() {
     }
 }
 
-// ---- one order ----------------------------------------------------------------------------------
+// ---- total order --------------------------------------------------------------------------------
 
 fn random_logs(rng: &mut Dice) -> Vec<Record> {
     let mut next = [0, 0, 0];

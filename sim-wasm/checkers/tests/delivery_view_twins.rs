@@ -1,5 +1,5 @@
-//! The delivery checks that judge views beside deliberately dumb twins: each property decided once more straight from its
-//! definition, at every millisecond or over all pairs of views, on random small runs.
+//! Compares the convergence checks with naive reference models on small random runs. Each model applies the
+//! definition at every millisecond or to all pairs of views.
 
 mod common;
 mod delivery_agreement;
@@ -52,7 +52,7 @@ fn random_views(rng: &mut Dice) -> Evidence {
     run
 }
 
-/// What each live node showed last at a time, of views that are wanted.
+/// Returns the latest value of `v` on each live node at a time in milliseconds.
 fn live_values_at(records: &[Record], at: u64) -> Vec<Value> {
     let latest = |process: &str| {
         let mut node_records =

@@ -1,5 +1,5 @@
-//! The near-linear deciders of containers with different values against a twin that tries every order, and against long
-//! histories of which it is known how they came about.
+//! Compares the fast path for containers with distinct values against a brute-force reference model. Also
+//! tests it on long histories whose verdict is known by construction.
 
 mod common;
 
@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 const HISTORIES: usize = 30_000;
 const MUTATIONS_MAX: u64 = 10;
 
-/// A container as a plain list, in order of insertion.
+/// The reference model represents each container as a list in insertion order.
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum ContainerKind {
     Queue,
@@ -35,7 +35,7 @@ impl ContainerKind {
         }
     }
 
-    /// Where in the list the value stands that would be removed now.
+    /// Returns the index of the value that a removal would take.
     fn next_removal(self, contents: &[u32]) -> Option<usize> {
         match self {
             Self::Queue | Self::Set => (!contents.is_empty()).then_some(0),
@@ -44,7 +44,7 @@ impl ContainerKind {
         }
     }
 
-    /// All that may be inside after the operation, if it can happen now.
+    /// Returns all possible contents after the action, and none if the action is invalid.
     fn successors(self, action: ContainerAction, contents: &[u32]) -> Vec<Vec<u32>> {
         let without = |position: usize| {
             let mut rest = contents.to_vec();
@@ -78,8 +78,7 @@ impl ContainerKind {
         }
     }
 
-    /// Whether some order of the operations that are left, each after all that had returned before its call, explains
-    /// them: all orders are tried.
+    /// Tries all orders of the remaining operations that respect real time, and returns whether one is valid.
     fn has_order(self, remaining: &[ContainerOperation], contents: &[u32]) -> bool {
         if remaining.iter().all(|operation| operation.returned == OPEN) {
             return true;
@@ -97,20 +96,19 @@ impl ContainerKind {
     }
 }
 
-/// How histories are made.
 struct ContainerWorkload {
     kind: ContainerKind,
     operations: usize,
-    /// How many operations are under way at once.
+    /// The maximum number of pending operations.
     concurrency: usize,
-    /// Of a hundred operations, how many stay open.
+    /// The percentage of operations that stay open.
     open_percent: u64,
-    /// Of a hundred open removals, how many have an unknown value.
+    /// The percentage of open removals whose value is unknown.
     unknown_percent: u64,
 }
 
-/// A history of a real container. Operations begin, take effect and return at random moments; each value is inserted
-/// once, and its insertion's effect is the place in the order.
+/// Generates the history of a correct container. Operations start, take effect and return at random times.
+/// Each value is inserted once.
 fn simulate(workload: &ContainerWorkload, rng: &mut Dice) -> Vec<ContainerOperation> {
     let mut history: Vec<ContainerOperation> = Vec::new();
     let mut pending: Vec<(usize, bool)> = Vec::new();
@@ -159,10 +157,10 @@ fn fresh_values(count: usize, rng: &mut Dice) -> Vec<u32> {
     values
 }
 
-/// What is asked, before it is known what is given: a removal is of nothing as yet.
+/// Returns an action with a placeholder result, which [`apply`] replaces.
 fn random_request(workload: &ContainerWorkload, values: &mut Vec<u32>, rng: &mut Dice) -> ContainerAction {
     match (workload.kind, rng.below(10)) {
-        (_, 0..=4) => ContainerAction::Insert(values.pop().expect("a value for each operation")),
+        (_, 0..=4) => ContainerAction::Insert(values.pop().expect("there is one value per operation")),
         (ContainerKind::Set, 5..=7) => {
             ContainerAction::Contains(rng.below(workload.operations as u64) as u32, false)
         }
@@ -194,7 +192,7 @@ fn apply(
     action
 }
 
-/// Something else may have happened: two answers change places, or a return comes earlier or never.
+/// Makes a random change that may invalidate the history, such as swapping two results or two returns.
 fn mutate(mut history: Vec<ContainerOperation>, rng: &mut Dice) -> Vec<ContainerOperation> {
     let pick = |rng: &mut Dice| rng.below(history.len() as u64) as usize;
     let (one, other) = (pick(rng), pick(rng));
@@ -255,8 +253,7 @@ fn small_history(kind: ContainerKind, unknown_percent: u64, rng: &mut Dice) -> V
     history
 }
 
-/// The operations that are said to contradict each other contradict each other without the rest, but for insertions
-/// that say nothing by themselves.
+/// Asserts that the reported operations have no valid order even without the rest of the history.
 fn assert_is_counterexample(
     kind: ContainerKind,
     history: &[ContainerOperation],
@@ -264,20 +261,21 @@ fn assert_is_counterexample(
 ) {
     let subset: Vec<ContainerOperation> =
         contradiction.operations.iter().map(|operation| history[*operation]).collect();
-    assert!(!kind.has_order(&subset, &[]), "{kind:?} {history:#?}\n{contradiction:?} does not show it");
+    assert!(
+        !kind.has_order(&subset, &[]),
+        "{kind:?} {history:#?}\n{contradiction:?} is not a counterexample"
+    );
 }
 
-/// What came of comparisons.
 #[derive(Debug, Default)]
 struct ComparisonStats {
     pass: usize,
     fail: usize,
     not_covered: usize,
-    /// How often each reason was given.
+    /// The number of failures per reason.
     reasons: BTreeMap<String, usize>,
 }
 
-/// Compares on random histories.
 fn compare(kind: ContainerKind, unknown_percent: u64, seed: u64) -> ComparisonStats {
     let mut rng = Dice::of(seed);
     let mut stats = ComparisonStats::default();
@@ -290,7 +288,7 @@ fn compare(kind: ContainerKind, unknown_percent: u64, seed: u64) -> ComparisonSt
                 stats.pass += 1;
             }
             Ok(Some(contradiction)) => {
-                assert!(!has_order, "{kind:?}: {contradiction:?}, and yet an order explains {history:#?}");
+                assert!(!has_order, "{kind:?}: {contradiction:?}, but a valid order exists for {history:#?}");
                 assert_is_counterexample(kind, &history, &contradiction);
                 stats.fail += 1;
                 let reason = format!("{:?}", contradiction.reason);
@@ -322,15 +320,15 @@ fn fast_path_agrees_with_brute_force_and_reports_every_reason() {
         &["Overtaken"][..],
         &["NoneAtBottom"],
         &["NotSmallest"],
-        &["SeenBeforeInserted", "SeenAfterRemoved", "MissedWhileInside"],
+        &["SeenBeforeInserted", "SeenAfterRemoved", "MissedWhilePresent"],
     ];
     for (kind, (seed, specific_reasons)) in KINDS.into_iter().zip((1..).zip(specific_reasons)) {
         let stats = compare(kind, 0, seed);
         assert_both_verdicts_are_common(kind, &stats);
         assert_eq!(stats.not_covered, 0, "{kind:?}");
-        for reason in specific_reasons.iter().chain(&["RemovedBeforeInserted", "EmptyWhileInside"]) {
+        for reason in specific_reasons.iter().chain(&["RemovedBeforeInserted", "EmptyWhilePresent"]) {
             let count = stats.reasons.get(*reason).copied().unwrap_or_default();
-            assert!(count > 100, "{kind:?}: {reason} was given {count} times: {stats:?}");
+            assert!(count > 100, "{kind:?}: {reason} was reported {count} times: {stats:?}");
         }
     }
 }
@@ -361,8 +359,8 @@ fn long_history(kind: ContainerKind, rng: &mut Dice) -> Vec<ContainerOperation> 
     )
 }
 
-/// Two values that a real container cannot have given in the other order, by the definition of the container, as
-/// positions of their removals: swapping what these gave is a fault. For a set, a look whose answer is certain, twice.
+/// Looks for two removals whose results can't be swapped without violating the container's definition. Sets
+/// have no such pair.
 fn find_invalid_swap(
     kind: ContainerKind,
     history: &[ContainerOperation],
@@ -406,7 +404,7 @@ fn long_valid_histories_pass_and_fail_after_swapping_two_results() {
             for _ in 0..50 {
                 let Some((one, other)) = find_invalid_swap(kind, &history, &mut rng) else { continue };
                 (history[one].action, history[other].action) = (history[other].action, history[one].action);
-                let found = kind.decide(&history).expect("the special case");
+                let found = kind.decide(&history).expect("the fast path covers this history");
                 let contradiction = found.unwrap_or_else(|| panic!("{kind:?}: a swap of {one} and {other}"));
                 assert!(contradiction.operations.len() < 10, "{kind:?}: {contradiction:?}");
                 assert_is_counterexample(kind, &history, &contradiction);
@@ -429,7 +427,7 @@ fn a_wrong_lookup_in_a_long_set_history_is_detected() {
         let insert = history.iter().find(|operation| operation.action == ContainerAction::Insert(value));
         if insert.is_none_or(|insert| insert.called > history[one].returned) {
             history[one].action = ContainerAction::Contains(value, true);
-            assert!(set(&history).expect("the special case").is_some(), "{one}");
+            assert!(set(&history).expect("the fast path covers this history").is_some(), "{one}");
             injected += 1;
         }
     }

@@ -1,5 +1,5 @@
-//! What every format promises: it is known by how it begins, and whatever is done to a file of it, reading it gives a
-//! history or a line that exists, never a panic; what makes a history impossible is refused.
+//! Tests the properties that all formats share. Each format is detected from its content and rejects
+//! inconsistent histories. Corrupt input gives a history or an error with a valid line, never a panic.
 
 mod common;
 
@@ -81,7 +81,6 @@ const SAMPLES: [(Format, &str); 7] = [
     (Format::Awdit, AWDIT),
 ];
 
-/// Changed files of each sample.
 const MUTANTS_PER_SAMPLE: u64 = 1_000;
 
 fn read(format: Format, bytes: &[u8]) -> Result<Vec<HistoryCase>, FormatError> {
@@ -92,7 +91,7 @@ fn lines(bytes: &[u8]) -> Vec<Vec<u8>> {
     bytes.split_inclusive(|byte| *byte == b'\n').map(<[u8]>::to_vec).collect()
 }
 
-/// The file with one small thing done to it.
+/// Makes one small random change to a file.
 fn mutate(bytes: &[u8], rng: &mut Dice) -> Vec<u8> {
     let mut lines = lines(bytes);
     if lines.is_empty() {
@@ -157,18 +156,20 @@ fn mutated_files_parse_or_report_an_existing_line() {
                 }
             }
         }
-        assert!(rejected > MUTANTS_PER_SAMPLE / 5, "{format:?}: {accepted} were taken, {rejected} refused");
+        assert!(
+            rejected > MUTANTS_PER_SAMPLE / 5,
+            "{format:?}: {accepted} were accepted, {rejected} rejected"
+        );
     }
 }
 
-/// A sample with the lines that `change` leaves of it.
 fn edit_lines(sample: &str, change: impl Fn(&mut Vec<&str>)) -> String {
     let mut lines: Vec<&str> = sample.split_inclusive('\n').collect();
     change(&mut lines);
     lines.concat()
 }
 
-/// Each sample with the lines (from 0) of a call and of its end.
+/// Each sample, with the line indices (from 0) of a call and of its completion.
 const PAIRS: [(Format, &str, usize, usize); 5] = [
     (Format::Netsplit, NETSPLIT, 5, 6),
     (Format::Jepsen, JEPSEN, 1, 3),
@@ -180,16 +181,19 @@ const PAIRS: [(Format, &str, usize, usize); 5] = [
 #[test]
 fn inconsistent_histories_are_rejected() {
     for (format, sample, call, completion) in PAIRS {
-        // Indices are left out, so that it is the pairing that is refused.
+        // Indices are removed, so that the error comes from pairing and not from their order.
         let plain: String = sample.lines().map(|line| format!("{}\n", without_index(line))).collect();
         let call_line = plain.split_inclusive('\n').nth(call).unwrap();
         let cases = [
-            ("an end without its call", edit_lines(&plain, |lines| lines.retain(|line| *line != call_line))),
+            (
+                "a completion without its call",
+                edit_lines(&plain, |lines| lines.retain(|line| *line != call_line)),
+            ),
             ("a call twice", edit_lines(&plain, |lines| lines.insert(call, lines[call]))),
-            ("an end twice", edit_lines(&plain, |lines| lines.insert(completion, lines[completion]))),
-            ("an end before its call", edit_lines(&plain, |lines| lines.swap(call, completion))),
+            ("a completion twice", edit_lines(&plain, |lines| lines.insert(completion, lines[completion]))),
+            ("a completion before its call", edit_lines(&plain, |lines| lines.swap(call, completion))),
             ("half a line", plain[..plain.trim_end().len() - 8].to_owned()),
-            ("a wide number", plain.replacen('3', "99999999999999999999", 9)),
+            ("a number beyond 64 bits", plain.replacen('3', "99999999999999999999", 9)),
             ("deep nesting", plain.replacen("3", &"[".repeat(5_000), 9)),
         ];
         for (description, text) in cases {

@@ -1,9 +1,10 @@
-//! Histories kept as files, with what each check says of them: `tests/golden/histories/ok/<check>/` must pass,
-//! `bad/<check>/` must fail in exactly these words, `unknown/<check>/` must be given up. `BLESS=1` writes the words anew.
+//! Runs each check on its golden files in `tests/golden/histories`. Files in `ok/<check>/` must pass, those
+//! in `bad/<check>/` must fail, and those in `unknown/<check>/` must be unknown. `BLESS=1` updates the
+//! expected messages.
 //!
-//! A file is in Netsplit's own format. Its first comment says what happened; `# check:` names the options as JSON by
-//! name (`# check: model="queue" budget=5`); `# says:` (one line for each line said) is what the check must say, and
-//! `# lines:` which lines show it.
+//! The files use Netsplit's own format, and their first comment describes the scenario. `# check:` sets
+//! options with JSON values (`# check: model="queue" budget=5`). Each `# says:` holds one line of the
+//! expected message, and `# lines:` lists the expected witness.
 
 use checkers::formats::netsplit;
 use checkers::{Check, Finding, Verdict, all_checks};
@@ -12,7 +13,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use trace::Value;
 
-/// Why a check must be seen to fail for more than one reason.
+/// Each check needs golden files for at least this many distinct failure messages.
 const FAILURE_REASONS_MIN: usize = 3;
 
 fn root() -> PathBuf {
@@ -27,7 +28,7 @@ fn files(kind: &str, check: &Check) -> Vec<PathBuf> {
     files
 }
 
-/// `model="queue" budget=5`: each value is JSON without spaces.
+/// Parses options such as `model="queue" budget=5`. Each value is JSON without spaces.
 fn options(text: &str) -> Vec<(String, Value)> {
     let header = text.lines().find_map(|line| line.strip_prefix("# check:")).unwrap_or_default();
     let option = |word: &str| {
@@ -43,7 +44,7 @@ fn run_check(check: &Check, path: &Path, text: &str) -> Finding {
     check.judge(&evidence, &options(text)).unwrap_or_else(|error| panic!("{}: {error:?}", path.display()))
 }
 
-/// The header that a file should have for what was said.
+/// Formats a finding as the comment lines of a golden file.
 fn expectation_lines(finding: &Finding) -> Vec<String> {
     match &finding.verdict {
         Verdict::Pass => Vec::new(),
@@ -63,7 +64,8 @@ fn is_expectation(line: &str) -> bool {
     EXPECTATION_PREFIXES.iter().any(|prefix| line.starts_with(prefix))
 }
 
-/// With `BLESS` set, files are written with what is said. What is told goes below the events, so that their lines stay.
+/// With `BLESS` set, updates the file instead. Expectations go below the events, so that the events keep
+/// their line numbers.
 fn assert_matches_golden(path: &Path, text: &str, finding: &Finding) {
     let expected: Vec<&str> = text.lines().filter(|line| is_expectation(line)).collect();
     let actual = expectation_lines(finding);
@@ -72,7 +74,7 @@ fn assert_matches_golden(path: &Path, text: &str, finding: &Finding) {
         fs::write(path, format!("{}\n\n{}\n", events.join("\n").trim_end(), actual.join("\n"))).unwrap();
         return;
     }
-    assert_eq!(expected, actual, "{}: BLESS=1 writes what is said now", path.display());
+    assert_eq!(expected, actual, "{}: run with BLESS=1 to update the file", path.display());
 }
 
 #[test]
@@ -99,7 +101,7 @@ fn invalid_histories_fail_with_the_recorded_messages_and_distinct_reasons() {
                 finding.failure().unwrap_or_else(|| panic!("{}: {:?}", path.display(), finding.verdict));
             assert!(
                 failure.reason.trim_end().ends_with('.'),
-                "{}: full sentences: {}",
+                "{}: the text must end with a full stop: {}",
                 path.display(),
                 failure.reason
             );
@@ -143,9 +145,9 @@ fn every_check_has_a_unique_name_and_a_description() {
     let mut names = BTreeSet::new();
     for check in all_checks() {
         assert!(names.insert(check.name), "two checks are called {}", check.name);
-        assert!(check.description.ends_with('.'), "{}: full sentences", check.name);
+        assert!(check.description.ends_with('.'), "{}: the text must end with a full stop", check.name);
         let is_identifier_char = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_';
-        assert!(check.name.chars().all(is_identifier_char), "{} is not a name of Python's", check.name);
+        assert!(check.name.chars().all(is_identifier_char), "{} is not a Python identifier", check.name);
         for setting in check.settings {
             assert!(setting.description.ends_with('.'), "{}: {}", check.name, setting.name);
         }

@@ -1,4 +1,4 @@
-//! What is no evidence for the linearizability checks is told with its place, and nothing makes them panic.
+//! Tests that `linearizable` and `sequential` report malformed evidence with its location and never panic.
 
 mod common;
 
@@ -9,14 +9,13 @@ use std::fs;
 use std::path::Path;
 use trace::{SettingType, Value};
 
-/// Mutated histories that are tried.
 const MUTANTS: usize = 4_000;
 
 fn both_checks() -> [&'static Check; 2] {
     ["linearizable", "sequential"].map(|name| checkers::find_check(name).unwrap())
 }
 
-/// All models, by the check's own table.
+/// Returns the choices of the `model` setting.
 fn models() -> &'static [&'static str] {
     match both_checks()[0]
         .settings
@@ -41,7 +40,7 @@ fn expect_malformed(text: &str, options: &[(String, Value)]) -> MalformedEvidenc
     }
 }
 
-/// A model, a history, and the line of it that is refused with what.
+/// Each case has a model, a history, the line of the error and the start of its message.
 const MALFORMED_CASES: &[(&str, &str, u32, &str)] = &[
     ("register", "c1 calls cas {\"from\": 1, \"to\": 2}", 1, "unknown function `cas`"),
     ("register", "c1 calls write", 1, "the `write` request has no field `value`"),
@@ -190,7 +189,7 @@ const EDGE_VALUES: [&str; 12] = [
     "{\"value\": 1}",
 ];
 
-/// Drops, repeats or swaps lines, and puts odd values where others were.
+/// Drops, repeats or swaps lines, or replaces values with edge cases.
 fn mutate(text: &str, rng: &mut Dice) -> String {
     let mut lines: Vec<String> =
         text.lines().filter(|line| !line.starts_with('#') && !line.is_empty()).map(str::to_owned).collect();
@@ -211,7 +210,7 @@ fn mutate(text: &str, rng: &mut Dice) -> String {
     lines.join("\n")
 }
 
-/// A history that may be no history: in an order in which it was not read.
+/// Changes the order, processes or locations of operations in ways that no parser would produce.
 fn corrupt(history: &History, rng: &mut Dice) -> History {
     let mut history = history.clone();
     let count = history.operations.len() as u64;
@@ -244,5 +243,5 @@ fn mutated_histories_never_cause_a_panic() {
             }
         }
     }
-    assert!(verdicts >= 1_000, "only {verdicts} were histories at all");
+    assert!(verdicts >= 1_000, "only {verdicts} runs produced a verdict");
 }

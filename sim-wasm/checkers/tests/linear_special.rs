@@ -1,5 +1,5 @@
-//! Large histories of containers with different values go by a near-linear decider, others by a search: both must say
-//! the same. A value that is put in twice beforehand is what makes one go by the search.
+//! Tests that the fast path for containers with distinct values agrees with the general search on large
+//! histories. Inserting one value twice at the start forces the general search.
 
 mod common;
 
@@ -10,11 +10,11 @@ use trace::{Time, Value};
 
 const PROCESSES: u32 = 3;
 
-/// What differs between the containers: the model, what puts, what takes.
+/// Each model with its insert and remove functions.
 const CONTAINERS: [(&str, &str, &str); 3] =
     [("queue", "enqueue", "dequeue"), ("stack", "push", "pop"), ("priority-queue", "insert", "take")];
 
-/// A history of a real container, of which now and then two answers are exchanged.
+/// Generates the history of a correct container, and swaps two results in half of the cases.
 fn random_history(rng: &mut Dice, container: usize, length: u32) -> History {
     let (model, put, take) = CONTAINERS[container];
     let mut contents: VecDeque<i64> = VecDeque::new();
@@ -91,7 +91,7 @@ fn operation(process: usize, function: &str, input: Value, output: Value, called
     }
 }
 
-/// The same with one value put in and taken out twice before anything else.
+/// Prepends operations that insert and remove the same value twice.
 fn with_duplicate_value(history: &History, container: usize) -> History {
     let (_, put, take) = CONTAINERS[container];
     let value = || Value::map([("value", Value::Int(-1))]);
@@ -125,7 +125,7 @@ fn fast_path_and_search_agree_on_large_histories() {
                 continue;
             }
             assert_eq!(fast_path.is_pass(), search.is_pass(), "{name} seed {seed}");
-            assert!(fast_path.is_pass() == fast_path.failure().is_none(), "the decider decides");
+            assert!(fast_path.is_pass() == fast_path.failure().is_none(), "the fast path returned unknown");
             *(if fast_path.is_pass() { &mut passed } else { &mut failed }) += 1;
         }
         assert!(passed > 20 && failed > 20, "{name}: {passed} passed, {failed} failed");
@@ -143,7 +143,7 @@ fn a_failure_in_a_large_history_has_a_small_counterexample() {
     corrupted.operations[first].completion =
         std::mem::replace(&mut corrupted.operations[last].completion, completion);
     let finding = run_check(corrupted, 0);
-    let failure = finding.failure().expect("two answers were exchanged");
+    let failure = finding.failure().expect("two results were swapped");
     assert!(failure.reason.contains("operations are enough to show it"), "{}", failure.reason);
     assert!(failure.witness.len() <= 12, "{:?}", failure.witness);
 }

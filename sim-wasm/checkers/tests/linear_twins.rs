@@ -1,5 +1,5 @@
-//! The linearizability checks against brute force over all orders, on random small histories of each model: the same
-//! verdict, the same length of the longest order, and orders that are right.
+//! Compares `linearizable` and `sequential` with brute force on small random histories of each model. The
+//! verdict and the length of the longest order must match, and the reported order must be valid.
 
 mod common;
 mod linear;
@@ -11,10 +11,9 @@ use linear::objects::MODELS;
 use linear::{apply_operation, brute_force, evidence, format_history, options, random_history};
 use trace::Value;
 
-/// Histories of each model.
 const HISTORIES_PER_MODEL: u64 = 20_000;
 
-/// Of them, in percent, at least so many must pass, and so many fail.
+/// At least this percentage of the histories must pass, and as many must fail.
 const VERDICT_PERCENT_MIN: u64 = 10;
 
 fn assert_agrees_with_brute_force(check: &str, model: &str) {
@@ -53,20 +52,20 @@ fn run_check(check: &Check, model: &str, history: &History) -> Finding {
         .unwrap_or_else(|error| panic!("{error:?}: {}", format_history(history)))
 }
 
-/// Follows the points of the picture: each operation can come where its point is.
+/// Replays the order of the finding's diagram on the reference model.
 fn validate_order(
     model: &str,
     history: &History,
     finding: &Finding,
     in_real_time: bool,
 ) -> Result<(), &'static str> {
-    let diagram = finding.diagram.as_ref().ok_or("no picture")?;
+    let diagram = finding.diagram.as_ref().ok_or("the finding has no diagram")?;
     let mut points: Vec<(u32, &Operation)> = Vec::new();
     for interval in &diagram.intervals {
         let is_match = |operation: &&Operation| {
             operation.called == interval.called && history.process(operation) == interval.process
         };
-        let operation = history.operations.iter().find(is_match).ok_or("an interval of no operation")?;
+        let operation = history.operations.iter().find(is_match).ok_or("an interval matches no operation")?;
         points.extend(interval.order_index.map(|point| (point, operation)));
         if interval.is_stuck != interval.reason.is_some() || (interval.is_stuck && finding.is_pass()) {
             return Err("stuck without a reason");
@@ -88,15 +87,15 @@ fn validate_order(
             }
         };
         if points[index + 1..].iter().any(must_precede) {
-            return Err("one comes before another that came before it");
+            return Err("the order violates real-time or process order");
         }
         objects = apply_operation(model, &objects, operation, history.process(operation))
-            .ok_or("one cannot come where it is")?;
+            .ok_or("the reference model rejects an operation of the order")?;
     }
     Ok(())
 }
 
-/// The search in real time may only stand for the one by processes where each waited for its answers.
+/// Linearizability implies sequential consistency only if each process waits for its responses.
 #[test]
 fn overlapping_calls_of_one_process_keep_their_order() {
     let text = "c1 calls write {\"value\": 1}\nc2 calls read\nc2 ok {\"value\": null}\nc1 ok";

@@ -1,5 +1,5 @@
-//! Numbers against naive counts: random runs are written down as lines and, beside that, counted from what was meant,
-//! not from what was read.
+//! Compares the metrics with naive reference models on random runs. The checks read a run from text, while
+//! the models use the generator's own data.
 
 mod common;
 
@@ -11,36 +11,34 @@ use trace::Value;
 
 const RUNS: usize = 20_000;
 
-/// A call as it was meant.
 #[derive(Debug, Clone)]
 struct GeneratedCall {
     client: usize,
     f: &'static str,
     key: u64,
-    /// What was written, or read.
+    /// The value that was written or read.
     value: Option<u64>,
     tenant: u64,
     called: usize,
     called_at: u64,
-    /// The line and the time of the end.
+    /// The line and the time of the completion.
     ended: Option<(usize, u64)>,
-    /// `ok`, `fails`, `gives up`; nothing when it is under way.
+    /// `ok`, `fails` or `gives up`. It is empty while the call is pending.
     outcome: &'static str,
     hit: Option<bool>,
 }
 
-/// A message as it was meant.
 #[derive(Debug, Clone)]
 struct GeneratedMessage {
     from: String,
     to: String,
     body: String,
-    /// Copies under way.
+    /// The IDs of the copies that are in flight.
     copies: Vec<String>,
     arrived: usize,
 }
 
-/// A run: its lines, and what they mean. Times are in microseconds.
+/// A run both as text and as data. Times are in microseconds.
 #[derive(Debug, Default)]
 struct GeneratedRun {
     lines: Vec<String>,
@@ -88,7 +86,6 @@ fn timestamp(now: u64) -> String {
     format!("@{}.{:03}", now / 1_000, now % 1_000)
 }
 
-/// A line that is an event.
 fn add_event(run: &mut GeneratedRun, now: u64, process: &str, action: &str) {
     run.lines.push(format!("{} {process} {action}", timestamp(now)));
     run.times.push(now);
@@ -177,7 +174,7 @@ fn add_delivery(run: &mut GeneratedRun, now: u64, rng: &mut Dice) {
         1 if copy == format!("m{index}") => {
             add_event(run, now, &copy, "is copied");
             message.copies.extend([copy.clone(), format!("{copy}.1")]);
-            // It is copied once only.
+            // Remove the original, so that a message is duplicated at most once.
             message.copies.retain(|other| *other != copy);
         }
         _ => {
@@ -188,7 +185,7 @@ fn add_delivery(run: &mut GeneratedRun, now: u64, rng: &mut Dice) {
     run.messages[index] = message;
 }
 
-/// The quotient, if there is one.
+/// Returns `None` if the denominator is 0.
 fn ratio(numerator: f64, denominator: f64) -> Option<f64> {
     (denominator != 0.0).then(|| numerator / denominator)
 }
@@ -203,7 +200,7 @@ fn is_ok(call: &&GeneratedCall) -> bool {
     call.outcome == "ok"
 }
 
-/// The ages of all values that were read, each by looking through all pairs of writes.
+/// Computes the staleness of every read by scanning all pairs of writes.
 fn ages(run: &GeneratedRun) -> Vec<u64> {
     let reads = run.calls.iter().filter(|call| call.f == "read" && call.outcome == "ok");
     reads
@@ -212,7 +209,8 @@ fn ages(run: &GeneratedRun) -> Vec<u64> {
                 let writes = run.calls.iter().filter(|call| call.f != "read" && call.outcome != "fails");
                 writes.filter(|call| call.key == read.key)
             };
-            // By the end of a write of the value, when was it certainly overwritten? 0 is before all.
+            // Finds the first completion of a write that was called after line `after`. Line 0 precedes all
+            // writes.
             let overwritten = |after: usize| {
                 writes()
                     .filter(is_ok)
@@ -252,7 +250,7 @@ fn jain(run: &GeneratedRun, by: impl Fn(&GeneratedCall) -> u64) -> Option<f64> {
     ratio(sum * sum, counts.len() as f64 * counts.values().map(|count| count * count).sum::<f64>())
 }
 
-/// The fewest keys that must move, by trying every way to give them to the owners evenly.
+/// Finds the fewest keys that must move by trying every balanced assignment.
 fn min_moves(before: &[u64], owners: &[u64], assignment: &mut Vec<u64>) -> usize {
     if assignment.len() == before.len() {
         let parts: Vec<usize> =
@@ -294,7 +292,7 @@ fn load(run: &GeneratedRun, among: &str) -> Option<f64> {
     ratio((loads.iter().max().unwrap_or(&0) * nodes.len()) as f64, loads.iter().sum::<usize>() as f64)
 }
 
-/// A number by its definition, with the options that the check is given.
+/// Computes a metric from its definition, with the same options as the check.
 fn reference_value(name: &str, run: &GeneratedRun, option: &str, share: f64) -> Option<f64> {
     let calls = run.calls.len() as f64;
     let ok = run.calls.iter().filter(is_ok).count() as f64;
@@ -333,11 +331,11 @@ fn reference_value(name: &str, run: &GeneratedRun, option: &str, share: f64) -> 
                 run.metrics.iter().filter(|(name, _)| *name == option).map(|(_, value)| *value).collect();
             (!costs.is_empty()).then(|| costs.iter().sum())
         }
-        _ => panic!("{name} has no twin"),
+        _ => panic!("{name} has no reference model"),
     }
 }
 
-/// The options of a check by which its twin can be told apart: name, and one of a few words.
+/// Returns the name of the option that selects a variant of a metric, and the values to test.
 fn choices(name: &str) -> (&'static str, &'static [&'static str]) {
     match name {
         "messages_per_operation" | "bytes_per_operation" | "load_balance" => {
@@ -428,7 +426,7 @@ fn staleness_is_unknown_without_the_order_of_calls() {
     assert!(matches!(finding.verdict, Verdict::Unknown { .. }));
 }
 
-/// A check, one option, a run, and what is said of it.
+/// Each row has a check, one option, a run, and the start of the expected error.
 const MALFORMED: &[(&str, &str, &str, &str)] = &[
     (
         "hit_rate",

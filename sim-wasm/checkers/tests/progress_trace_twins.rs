@@ -1,5 +1,5 @@
-//! The progress checks of traces, and happened-before itself, beside deliberately dumb twins: counting by what an event
-//! is called, looking at all pairs of events, closing the steps from one event to the next.
+//! Compares the trace-based progress checks and happened-before with naive reference models. These count
+//! events by name, scan all pairs of events, or compute a transitive closure.
 
 mod common;
 mod delivery_agreement;
@@ -26,7 +26,7 @@ fn processes() -> Vec<ProcessInfo> {
 
 // ---- waiting ------------------------------------------------------------------------------------
 
-/// Calls of three clients and what becomes of them, with an end of faults somewhere.
+/// Generates calls and completions of three clients, usually with a `heal` phase between them.
 fn random_calls(rng: &mut Dice) -> Evidence {
     let mut run = Evidence::default();
     run.trace.processes = processes();
@@ -57,7 +57,7 @@ fn random_calls(rng: &mut Dice) -> Evidence {
     run
 }
 
-/// One operation: who, where it was called, and where and how it ended.
+/// An operation with the event indexes of its call and its completion.
 struct TracedCall {
     client: u32,
     called: usize,
@@ -86,7 +86,7 @@ fn heal_index(events: &[Event]) -> Option<usize> {
     events.iter().position(|event| event.kind == EventKind::Phase(Phase::Heal))
 }
 
-/// Who is judged alone, or everybody together.
+/// Returns the groups of clients that are judged together.
 fn client_groups(per_client: bool) -> Vec<Vec<u32>> {
     if per_client { vec![vec![0], vec![1], vec![2]] } else { vec![vec![0, 1, 2]] }
 }
@@ -134,8 +134,8 @@ fn progress_matches_a_search_for_a_response() {
     verdicts.assert_balanced("progress");
 }
 
-/// A wait that is too long: two events with a call under way after the first and one before the second, no answer
-/// between them, and too much time. The end of the run is an event, too.
+/// A wait spans two events without a response between them. A call must be pending after the first and before
+/// the second. The end of the run counts as an event.
 fn bounded_wait_reference(
     run: &Evidence,
     gap: u64,
@@ -201,9 +201,9 @@ fn bounded_wait_matches_a_scan_of_all_pairs_of_events() {
     verdicts.assert_balanced("bounded_wait");
 }
 
-// ---- what happened, and what happened before what -----------------------------------------------
+// ---- event counts and happened-before -----------------------------------------------------------
 
-/// An event as it was made: whose it is, and which earlier ones it comes after directly.
+/// An event with its process and its direct predecessors.
 struct GeneratedEvent {
     event: Event,
     owner: Option<u32>,
@@ -211,18 +211,18 @@ struct GeneratedEvent {
     is_scenario: bool,
 }
 
-/// What events of a run refer to.
+/// Tracks the messages, connections and operations that later events can refer to.
 #[derive(Default)]
 struct EventGenerator {
-    /// Of each message: which event sent it, and its receiver.
+    /// The send event and the receiver of each message.
     sends: Vec<(usize, u32)>,
-    /// Who was asked for each connection.
+    /// The responder of each connection.
     responders: Vec<u32>,
-    /// Who called each operation.
+    /// The client of each operation.
     clients: Vec<u32>,
 }
 
-/// What an event is, whose, and which earlier one it comes after beside its own process's.
+/// The kind of an event, its process, and the send event that it follows.
 type EventDraft = (EventKind, Option<u32>, Option<usize>);
 
 impl EventGenerator {
@@ -289,7 +289,7 @@ impl EventGenerator {
     }
 }
 
-/// An event that refers to no other.
+/// Generates an event that refers to no other event.
 fn standalone_event(rng: &mut Dice) -> EventDraft {
     let (actor, other) = (rng.below(4) as u32, rng.below(4) as u32);
     let process = ProcessId(actor);

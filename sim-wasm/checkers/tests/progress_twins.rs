@@ -1,5 +1,5 @@
-//! The progress checks beside deliberately dumb twins: each property decided once more straight from its definition,
-//! record by record, millisecond by millisecond or over all pairs of events, on random small runs.
+//! Compares the temporal checks with naive reference models on small random runs. Each model applies the
+//! definition to every record or at every millisecond.
 
 mod common;
 mod delivery_agreement;
@@ -13,11 +13,11 @@ use records::next_record;
 use trace::{Event, EventKind, Phase, Time, Value};
 
 const RUNS: u64 = 20_000;
-/// Later than anything in these runs, in ms.
+/// All generated runs end before this time.
 const HORIZON_MS: u64 = 80;
 const NODES: [&str; 3] = ["n1", "n2", "n3"];
 
-/// Views with numbers `v` (and `w`), deaths, other records, and mostly an end of faults.
+/// Generates views with the numbers `v` and `w`, crashes, unrelated records, and usually a `heal` phase.
 fn random_views(rng: &mut Dice) -> Evidence {
     let mut run = Evidence::default();
     let (bias, value_count) = (rng.below(5), 2 + rng.below(2));
@@ -48,7 +48,7 @@ fn number(record: &Record, field: &str) -> Option<i64> {
     record.get(field)?.as_int()
 }
 
-/// What each live node showed last at a time, in ms.
+/// Returns the latest value of `v` on each live node at a time in milliseconds.
 fn live_values_at(records: &[Record], at: u64) -> Vec<i64> {
     let latest = |process: &&str| {
         let mut node_records =
@@ -62,7 +62,7 @@ fn live_values_at(records: &[Record], at: u64) -> Vec<i64> {
 type ValuePredicate = Box<dyn Fn(i64) -> bool>;
 type ValuesPredicate = Box<dyn Fn(&[i64]) -> bool>;
 
-/// A random condition: its options, and itself.
+/// Returns a condition both as options for the check and as a predicate.
 fn random_condition(rng: &mut Dice, prefix: &str) -> (Vec<(String, Value)>, ValuePredicate) {
     let (low, high) = (rng.below(3) as i64, 1 + rng.below(2) as i64);
     let option = |name: &str, value: Value| (format!("{prefix}{name}"), value);

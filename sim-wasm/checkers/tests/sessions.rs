@@ -1,4 +1,4 @@
-//! What the checks of sessions make of evidence that is none, of odd values, of many operations, and of mutilated files.
+//! Tests the session checks on malformed evidence, ambiguous values, large histories and mutated files.
 
 mod common;
 
@@ -19,10 +19,9 @@ const NAMES: [&str; 8] = [
     "writes_follow_reads",
 ];
 
-/// Mutilated histories.
 const MUTATIONS: usize = 1_000;
 
-/// Sessions, and operations in all, of a history that every check has to judge within its default budget.
+/// The numbers of sessions and operations that every check must handle within its default budget.
 const LARGE_HISTORY: (usize, usize) = (10, 3_000);
 
 fn run_check(name: &str, text: &str, options: &[(&str, &str)]) -> Result<Finding, CheckError> {
@@ -102,11 +101,14 @@ fn two_writes_of_one_value_matter_only_when_it_is_read() {
     let read = format!("{write}c1 calls read\nc1 ok {{\"value\": 1}}");
     assert!(run_check("causal", &unread, &[]).unwrap().is_pass());
     let Verdict::Unknown { reason } = run_check("causal", &read, &[]).unwrap().verdict else {
-        panic!("it passed")
+        panic!("expected an unknown verdict")
     };
     assert!(reason.starts_with("c1's read returned 1, but more than one write"), "{reason}");
     let failed = read.replacen("c2 ok", "c2 fails {}", 1);
-    assert!(run_check("causal", &failed, &[]).unwrap().is_pass(), "what failed was not read");
+    assert!(
+        run_check("causal", &failed, &[]).unwrap().is_pass(),
+        "a failed write can't be the source of a read"
+    );
 }
 
 #[test]
@@ -124,7 +126,7 @@ fn functions_can_be_renamed_and_filtered() {
     assert!(run_check("causal", text, &options).unwrap().is_pass());
 }
 
-/// One store, one operation after another: every check passes.
+/// Generates a sequential history of a single store, which passes every check.
 fn large_history() -> String {
     let mut rng = Dice::of(1);
     let mut newest = [0; 5];
@@ -180,7 +182,7 @@ fn golden_files() -> Vec<String> {
     paths.iter().map(|path| std::fs::read_to_string(path).unwrap()).collect()
 }
 
-/// A few lines lost, doubled or swapped, and a few words replaced.
+/// Drops, duplicates or swaps a few lines, and replaces a few words.
 fn mutate(text: &str, rng: &mut Dice) -> String {
     const EDGE_VALUES: [&str; 12] = [
         "null",
@@ -196,7 +198,7 @@ fn mutate(text: &str, rng: &mut Dice) -> String {
         "\"\"",
         "9223372036854775807",
     ];
-    // Without its time a line may stand anywhere.
+    // Remove the timestamps, so that lines can be reordered.
     let untimed = |line: &str| match line.strip_prefix('@').and_then(|timed| timed.split_once(' ')) {
         Some((_, rest)) => rest.to_owned(),
         None => line.to_owned(),

@@ -1,4 +1,4 @@
-//! The checks of sessions against their naive twins, on random small histories.
+//! Compares the session checks with naive reference models on small random histories.
 
 mod common;
 #[path = "sessions/naive.rs"]
@@ -11,10 +11,10 @@ use common::Dice;
 use naive::SessionReference;
 use small::{HistoryShape, describe_history, random_history, to_evidence};
 
-/// Histories for each check.
+/// The number of histories per check.
 const HISTORIES: usize = 20_000;
 
-/// Histories of transactions, and of lone reads and writes, for twins that try every order of all transactions.
+/// These shapes are small enough for models that try every order of all transactions.
 const SHORT_HISTORIES: [HistoryShape; 2] = [
     HistoryShape {
         sessions: 3,
@@ -34,7 +34,7 @@ const SHORT_HISTORIES: [HistoryShape; 2] = [
     },
 ];
 
-/// Where only reads within one transaction matter, there are more of them.
+/// Read committed only constrains reads within a transaction, so it needs longer transactions.
 const LONG_TRANSACTIONS: [HistoryShape; 2] = [
     HistoryShape {
         sessions: 3,
@@ -54,7 +54,7 @@ const LONG_TRANSACTIONS: [HistoryShape; 2] = [
     },
 ];
 
-/// For twins that try only every order of those that write, or that keeps sessions.
+/// These shapes are for models that only permute the writers, or that keep session order.
 const FEW_WRITERS: [HistoryShape; 2] = [
     HistoryShape {
         sessions: 3,
@@ -74,7 +74,7 @@ const FEW_WRITERS: [HistoryShape; 2] = [
     },
 ];
 
-/// The check's verdict: `None` when it has nothing to judge.
+/// Returns whether the check passes, or `None` if the verdict is unknown.
 fn verdict(name: &str, history: &small::SmallHistory) -> Option<bool> {
     match find_check(name).unwrap().judge(&to_evidence(history), &[]).unwrap().verdict {
         Verdict::Pass => Some(true),
@@ -96,17 +96,17 @@ fn assert_matches_reference(
         let reference = SessionReference::new(&history);
         let expected = reference.as_ref().is_some_and(holds);
         let actual = verdict(name, &history);
-        // With nothing to judge nothing is wrong.
+        // An unknown verdict means that there was nothing to violate.
         assert_eq!(
             actual.unwrap_or(true),
             expected,
-            "{name} says {actual:?} of history {index}:\n{}",
+            "{name} returned {actual:?} for history {index}:\n{}",
             describe_history(&history)
         );
         passed += usize::from(actual == Some(true));
         failed += usize::from(actual == Some(false) && reference.is_some());
     }
-    println!("{name}: {passed} passed, {failed} failed by their orders, of {HISTORIES}");
+    println!("{name}: {passed} passed, {failed} failed for lack of a valid order, of {HISTORIES}");
     assert!(passed * 10 >= HISTORIES && failed * 10 >= HISTORIES, "{name}: {passed} passed, {failed} failed");
 }
 

@@ -1,4 +1,5 @@
-//! The search for cycles against a look at every simple cycle: in small random graphs both must give the same names.
+//! Compares the cycle search with an enumeration of all simple cycles. On small random graphs, both must find
+//! the same anomalies.
 
 #[allow(dead_code)]
 mod common;
@@ -13,7 +14,6 @@ use std::collections::{BTreeMap, BTreeSet};
 const GRAPHS: u64 = 20_000;
 const PRECEDENCE: [Relation; 3] = [Relation::WriteWrite, Relation::WriteRead, Relation::ReadWrite];
 
-/// Every relation between two transactions.
 type RelationsByPair = BTreeMap<(u32, u32), BTreeSet<Relation>>;
 
 fn random_graph(rng: &mut Dice, nodes: u32) -> (DependencyGraph, RelationsByPair, Option<Relation>) {
@@ -25,7 +25,7 @@ fn random_graph(rng: &mut Dice, nodes: u32) -> (DependencyGraph, RelationsByPair
         }
     };
     let time = *rng.one_of(&[None, Some(Relation::Process), Some(Relation::Realtime)]);
-    // A ring in which every other relation is an anti-dependency, perhaps with a gap for time to close.
+    // In this ring, every second edge is an anti-dependency. It may have a gap that a time edge closes.
     let is_ring = nodes == 4 && rng.falls(3, 4);
     let gap = (is_ring && rng.falls(1, 2)).then(|| 1 + 2 * rng.below(2) as u32);
     for from in (0..nodes).filter(|from| is_ring && gap != Some(*from)) {
@@ -82,7 +82,8 @@ fn random_graph(rng: &mut Dice, nodes: u32) -> (DependencyGraph, RelationsByPair
     (graph, pairs, time)
 }
 
-/// The names of all simple cycles through `path[0]` and greater numbers, each hop by its surest relation.
+/// Collects all simple cycles whose lowest node is `path[0]`. Each is named after the strongest relation of
+/// each hop.
 fn enumerate_cycles(
     pairs: &RelationsByPair,
     nodes: u32,
@@ -122,7 +123,7 @@ fn classify(hops: &[Relation]) -> String {
     format!("{base}{suffix}")
 }
 
-/// Whether one name says all that another does, and more: written out by hand.
+/// Returns whether anomaly `one` implies `other`, independently of the checker's tables.
 fn implies(one: &str, other: &str) -> bool {
     let split = |name: &str| {
         let base = name.trim_end_matches("-process").trim_end_matches("-realtime").to_owned();

@@ -1,5 +1,5 @@
-//! What `list_append` and `rw_register` make of evidence that is none, of settings that are wrong, of budgets that are spent,
-//! and of histories that were damaged: words or a verdict, and never a panic.
+//! Tests `list_append` and `rw_register` with malformed evidence, invalid settings, exhausted budgets and
+//! corrupted histories. Each must give an error or a verdict, never a panic.
 
 #[allow(dead_code)]
 mod common;
@@ -115,7 +115,7 @@ fn edge_value(rng: &mut Dice) -> Value {
     Value::from_json(rng.one_of(&texts)).unwrap()
 }
 
-/// Puts something odd somewhere into a value.
+/// Removes, duplicates or replaces a random part of a value.
 fn corrupt_value(value: &mut Value, rng: &mut Dice) {
     match value {
         Value::List(items) if !items.is_empty() && rng.falls(5, 6) => {
@@ -182,7 +182,7 @@ fn corrupted_histories_never_cause_a_panic() {
         }
         assert!(
             verdicts > CORRUPTED_HISTORIES / 10 && rejected > CORRUPTED_HISTORIES / 10,
-            "{verdicts} verdicts, {rejected} refused"
+            "{verdicts} verdicts, {rejected} rejected"
         );
     }
 }

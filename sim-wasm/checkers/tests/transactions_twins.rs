@@ -1,6 +1,8 @@
-//! `list_append` and `rw_register` against every serial order: small histories of a store that errs now and then, judged by
-//! the definition of serializability alone. What the checks report must be wrong in every order (soundness); and where
-//! the order of versions is known, what is wrong in every order must be reported.
+//! Compares `list_append` and `rw_register` with a search over all serial orders, on small histories of a
+//! faulty store.
+//!
+//! A history that fails must have no serial order (soundness). If the version order is known, a history
+//! without a serial order must fail (completeness).
 
 #[allow(dead_code)]
 mod common;
@@ -13,14 +15,13 @@ use trace::{Time, Value};
 const HISTORIES: u64 = 20_000;
 const KEYS: [&str; 2] = ["x", "y"];
 
-/// A step: a key, and what it writes if it does.
+/// A key and the value to write, or `None` for a read.
 type SimulatedMicroOp = (usize, Option<i64>);
 
-/// A transaction as it was asked, as it ended, and when.
 #[derive(Debug, Clone)]
 struct SimulatedTxn {
     micro_ops: Vec<SimulatedMicroOp>,
-    /// What its reads gave, by step; the value for a register, all elements for a list.
+    /// The read result of each micro-operation: a register's value, or all elements of a list.
     reads: Vec<Vec<i64>>,
     outcome: SimulatedOutcome,
     process: u32,
@@ -35,7 +36,6 @@ enum SimulatedOutcome {
     Open,
 }
 
-/// What a history is of: lists or registers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum StoreDataType {
     Lists,
@@ -70,7 +70,8 @@ fn random_txn(rng: &mut Dice, next: &mut i64) -> SimulatedTxn {
     }
 }
 
-/// Runs steps one at a time: mostly transaction by transaction, now and then interleaved; reads are now and then stale.
+/// Simulates a store that usually runs transactions serially, but sometimes interleaves them or returns stale
+/// reads.
 fn simulate(rng: &mut Dice, store: StoreDataType) -> StoreExecution {
     let mut next = 0;
     let mut txns: Vec<SimulatedTxn> = (0..2 + rng.below(3)).map(|_| random_txn(rng, &mut next)).collect();
@@ -91,7 +92,7 @@ fn simulate(rng: &mut Dice, store: StoreDataType) -> StoreExecution {
             txn.called = clock;
         }
         let (key, write) = txn.micro_ops[executed[current]];
-        // What fails is mostly not applied, what stays open as often as not.
+        // Writes of failed transactions are rarely applied, and those of open ones half of the time.
         let is_applied = match txn.outcome {
             SimulatedOutcome::Ok => true,
             SimulatedOutcome::Failed => rng.falls(1, 8),
@@ -150,7 +151,7 @@ fn simulate(rng: &mut Dice, store: StoreDataType) -> StoreExecution {
     StoreExecution { txns, installed }
 }
 
-/// Calls come a little earlier and returns a little later than the steps, so that transactions overlap.
+/// Moves calls earlier and returns later, so that transactions overlap.
 fn widen_intervals(rng: &mut Dice, txns: &mut [SimulatedTxn]) {
     let margin = rng.below(3) as u32 * 9;
     for (index, txn) in txns.iter_mut().enumerate() {
@@ -160,7 +161,7 @@ fn widen_intervals(rng: &mut Dice, txns: &mut [SimulatedTxn]) {
     }
 }
 
-/// A process is taken again when its transaction has returned; one that stays open is not.
+/// Reuses a process after its transaction has returned, but never after an open one.
 fn assign_processes(txns: &mut [SimulatedTxn]) {
     let mut busy_until: Vec<u32> = Vec::new();
     for txn in txns.iter_mut() {
@@ -217,7 +218,8 @@ fn to_history(txns: &[SimulatedTxn], store: StoreDataType) -> History {
     History { processes, operations: txns.iter().map(operation).collect(), is_timed: true }
 }
 
-/// Whether reads show the whole order of every list: at most one append to each is in no read, and so is the last.
+/// Returns whether the reads determine the order of every list. At most one append per list may be unread,
+/// and it must then be last.
 fn is_order_known(txns: &[SimulatedTxn]) -> bool {
     let is_read = |key: usize, element: i64| {
         let reads = txns
@@ -235,21 +237,20 @@ fn is_order_known(txns: &[SimulatedTxn]) -> bool {
     })
 }
 
-/// What keys hold, and which versions of them were installed.
+/// The contents of each key, and the versions installed so far.
 type SerialState = ([Vec<i64>; 2], [Vec<i64>; 2]);
 
-/// What is asked of a serial order.
 struct SerialOrderSearch<'a> {
     txns: &'a [SimulatedTxn],
     store: StoreDataType,
-    /// Whether nothing may come before what had returned when it was called.
+    /// Whether the order must respect real time.
     is_strict: bool,
     /// The order in which versions must be installed, if that is known.
     installed: Option<&'a [Vec<i64>; 2]>,
 }
 
 impl SerialOrderSearch<'_> {
-    /// Whether some order of all that committed and some of what is open explains every read.
+    /// Returns whether some order of all committed transactions and any open ones explains every read.
     fn is_possible(&self) -> bool {
         self.can_extend(&mut Vec::new(), &SerialState::default())
     }
@@ -281,7 +282,7 @@ impl SerialOrderSearch<'_> {
         false
     }
 
-    /// What is after a transaction; nothing when it could not have read what it did.
+    /// Returns the state after a transaction, or `None` if its reads don't match.
     fn apply(&self, txn: &SimulatedTxn, (mut contents, mut installed): SerialState) -> Option<SerialState> {
         let mut last: BTreeMap<usize, i64> = BTreeMap::new();
         for (index, (key, write)) in txn.micro_ops.iter().enumerate() {
@@ -327,7 +328,6 @@ fn models(is_strict: bool) -> (&'static str, Value) {
     ("models", Value::List(vec![Value::text(if is_strict { "strict-serializable" } else { "serializable" })]))
 }
 
-/// How often both said yes, and no.
 #[derive(Default)]
 struct SerializabilityCounts {
     pass: u64,

@@ -1,34 +1,33 @@
-//! What came before what: Lamport's happened-before over the events of a trace, by vector clocks (Lamport, Time,
-//! Clocks, and the Ordering of Events in a Distributed System, 1978; Fidge and Mattern, 1988).
+//! Computes the happened-before relation of a trace with vector clocks (Lamport, Time, Clocks, and the
+//! Ordering of Events in a Distributed System, 1978; Fidge and Mattern, 1988).
 //!
-//! An event of a process comes after all earlier events of that process, its delivery after its message's sending,
-//! and every event after its cause. What the network does (a copy, a loss) comes after the sending and before
-//! nothing. What the scenario does by itself (faults, phases, violations) comes before and after nothing.
+//! An event follows its cause and all earlier events of its process. A delivery follows the send of its
+//! message. Network events (duplication, loss) follow the send and precede nothing. Scenario events (faults,
+//! phases, violations) are concurrent with all other events.
 
 use std::collections::BTreeMap;
 use trace::{ConnectionId, Event, EventId, EventKind, MessageId, OpId, ProcessId, StreamEvent, Trace};
 
-/// Which events of a trace happened before which.
+/// The happened-before relation of one trace.
 #[derive(Debug, Clone, Default)]
 pub struct Causality {
     timestamps: Vec<EventTimestamp>,
-    /// Vector times, one after another: of each process, how many of its events come before or at this one. Events
-    /// of a process that hear nothing new from others share one, and count themselves by their `nth`.
+    /// All vector clocks, concatenated, with `process_count` entries each. Consecutive events of a process
+    /// share a clock until the process learns something new. Their sequence numbers order them.
     clocks: Vec<u32>,
     process_count: usize,
 }
 
-/// Where an event stands.
+/// The logical time of an event.
 #[derive(Debug, Clone, Copy)]
 struct EventTimestamp {
-    /// The process whose event it is, and the how-manieth it is there, from 1.
+    /// The event's process and its sequence number in that process, starting at 1.
     position: Option<(usize, u32)>,
-    /// Which vector time it has, if anything comes before it.
+    /// The index of the event's vector clock, or `None` if all entries are zero.
     clock: Option<usize>,
 }
 
 impl Causality {
-    /// That of a trace.
     #[must_use]
     pub fn from_trace(trace: &Trace) -> Self {
         let mut builder = CausalityBuilder::new(trace);
@@ -38,8 +37,8 @@ impl Causality {
         builder.causality
     }
 
-    /// Whether `a` happened before `b`. No event happened before itself; events that are not there are before and
-    /// after nothing.
+    /// Returns whether `a` happened before `b`. This is false if they are equal, or if one is not in the
+    /// trace.
     #[must_use]
     pub fn happened_before(&self, a: EventId, b: EventId) -> bool {
         let (Some(first), Some(second)) = (self.timestamps.get(a.index()), self.timestamps.get(b.index()))
@@ -53,7 +52,7 @@ impl Causality {
         }
     }
 
-    /// Whether neither happened before the other.
+    /// Returns whether the events differ and neither happened before the other.
     #[must_use]
     pub fn are_concurrent(&self, a: EventId, b: EventId) -> bool {
         a != b && !self.happened_before(a, b) && !self.happened_before(b, a)
@@ -64,12 +63,11 @@ impl Causality {
     }
 }
 
-/// Causality while a trace is read.
 struct CausalityBuilder {
     causality: Causality,
-    /// Of each process: how many events it has had, and its present vector time.
+    /// The event count and the current vector clock of each process.
     processes: Vec<(u32, Option<usize>)>,
-    /// Of each message: its sending, and whom it is for.
+    /// The index of the send event and the receiver of each message.
     sends: BTreeMap<MessageId, (usize, ProcessId)>,
     clients: BTreeMap<OpId, ProcessId>,
     responders: BTreeMap<ConnectionId, ProcessId>,
@@ -108,7 +106,7 @@ impl CausalityBuilder {
         self.causality.timestamps.push(timestamp);
     }
 
-    /// Notes what later events refer to.
+    /// Records the messages, operations and connections that later events refer to by ID.
     fn index_event(&mut self, event: &Event, index: usize) {
         match &event.kind {
             EventKind::Send { message, to, .. } => {
@@ -124,7 +122,6 @@ impl CausalityBuilder {
         }
     }
 
-    /// The process whose event it is.
     fn process_of(&self, kind: &EventKind) -> Option<ProcessId> {
         match kind {
             EventKind::Start { process, .. }
@@ -160,7 +157,7 @@ impl CausalityBuilder {
         }
     }
 
-    /// The sending of the message that an event is about.
+    /// Returns the index of the event that sent the message which `kind` refers to.
     fn send_index(&self, kind: &EventKind) -> Option<usize> {
         match kind {
             EventKind::Deliver { message, .. }
@@ -179,7 +176,8 @@ impl CausalityBuilder {
         EventTimestamp { position: Some((process, count + 1)), clock }
     }
 
-    /// A vector time with all that an earlier event knew and that event itself; the same when that is nothing new.
+    /// Merges the event `earlier` and its clock into `clock`. Allocates a new clock only if an entry
+    /// increases.
     fn merge_clock(
         &mut self,
         clock: Option<usize>,
@@ -209,7 +207,6 @@ impl CausalityBuilder {
     }
 }
 
-/// Whether an event is the scenario's own doing.
 const fn is_scenario_event(kind: &EventKind) -> bool {
     matches!(
         kind,

@@ -1,4 +1,4 @@
-//! That all nodes come to show the same once the faults have ended, or the updates.
+//! Checks that all nodes converge to the same value after the last fault or update.
 
 use super::facts::field;
 use crate::check::{Check, EvidenceKind};
@@ -39,7 +39,7 @@ pub(super) const CHECK: Check = Check {
     run,
 };
 
-/// From when on the time counts.
+/// The event from which the time limit counts.
 struct TimeLimitStart {
     at: Time,
     location: Location,

@@ -1,4 +1,4 @@
-//! What a scenario wrote down of messages: who sent what, and who delivered it.
+//! Parses the sends and deliveries that a scenario recorded as facts.
 
 use crate::evidence::Record;
 use crate::intern::Interner;
@@ -6,25 +6,21 @@ use crate::verdict::MalformedEvidence;
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Value};
 
-/// The field of a sending.
 pub(super) const SENT: Setting = Setting {
     name: "sent",
     value_type: SettingType::Word { default: "sent" },
     description: "The record field with the id that the process sent.",
 };
-/// The field of a delivery.
 pub(super) const DELIVERED: Setting = Setting {
     name: "delivered",
     value_type: SettingType::Word { default: "delivered" },
     description: "The record field with the id of the message that the process delivered to its program.",
 };
-/// The field of a delivery's sender.
 pub(super) const FROM: Setting = Setting {
     name: "from",
     value_type: SettingType::Word { default: "from" },
     description: "The field of a delivery that names the message's sender.",
 };
-/// The field of a sending's receivers.
 pub(super) const TO: Setting = Setting {
     name: "to",
     value_type: SettingType::Word { default: "to" },
@@ -32,10 +28,10 @@ pub(super) const TO: Setting = Setting {
            processes.",
 };
 
-/// A field of a record that is a fact; `None` where the record is about something else or a node was dead.
+/// Returns a field of a record, or `None` if the field is missing or the node has crashed.
 ///
 /// # Errors
-/// When a record is no map.
+/// Fails if the record is neither a map nor null.
 pub(super) fn field<'a>(record: &'a Record, name: &str) -> Result<Option<&'a Value>, MalformedEvidence> {
     match &record.value {
         Value::Map(_) => Ok(record.get(name)),
@@ -47,7 +43,7 @@ pub(super) fn field<'a>(record: &'a Record, name: &str) -> Result<Option<&'a Val
     }
 }
 
-/// Under which names facts are written down.
+/// The configurable names of the record fields.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct FieldNames<'a> {
     pub sent: &'a str,
@@ -56,45 +52,43 @@ pub(super) struct FieldNames<'a> {
     pub to: &'a str,
 }
 
-/// A message that was sent.
 #[derive(Debug)]
 pub(super) struct SentMessage<'a> {
-    /// Its sender, a position in [`MessageFacts::names`].
+    /// An index into [`MessageFacts::names`].
     pub sender: usize,
-    /// The how-manieth of its sender's it is, from 1.
+    /// The sequence number among the sender's messages, starting at 1.
     pub sequence: u32,
     pub id: &'a Value,
     pub record: &'a Record,
-    /// Whom it is for; everybody when none is named.
+    /// The receivers. An empty list means all processes.
     to: Vec<&'a str>,
 }
 
-/// What happened to a message.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum FactKind<'a> {
-    /// It was sent: its position in [`MessageFacts::messages`].
+    /// A send, with the message's index into [`MessageFacts::messages`].
     Sent(usize),
-    /// It was delivered.
+    /// A delivery, with the same kind of index.
     Delivered(usize),
-    /// A message was delivered that its sender had not sent: sender and id.
+    /// A delivery of a message that had not been sent, with the claimed sender and the ID.
     Unsent(&'a str, &'a Value),
 }
 
-/// One thing that a process did.
+/// One send or delivery by a process.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct MessageFact<'a> {
-    /// Who, a position in [`MessageFacts::names`].
+    /// An index into [`MessageFacts::names`].
     pub process: usize,
     pub kind: FactKind<'a>,
     pub record: &'a Record,
 }
 
-/// All sendings and deliveries, in order of time.
+/// All sends and deliveries, in chronological order.
 #[derive(Debug, Default)]
 pub(super) struct MessageFacts<'a> {
     pub names: Vec<&'a str>,
     pub messages: Vec<SentMessage<'a>>,
-    /// The messages of each sender, in sending order: positions in `messages`.
+    /// The messages of each sender in send order, as indexes into `messages`.
     pub sent_by: Vec<Vec<usize>>,
     pub all: Vec<MessageFact<'a>>,
     process_indexes: BTreeMap<&'a str, usize>,
@@ -103,10 +97,7 @@ pub(super) struct MessageFacts<'a> {
 }
 
 impl<'a> MessageFacts<'a> {
-    /// Reads them.
-    ///
-    /// # Errors
-    /// When a delivery names no sender, or a sender uses an id twice.
+    /// Fails if a delivery names no sender, or if a sender uses an ID twice.
     pub(super) fn read(records: &'a [Record], fields: FieldNames) -> Result<Self, MalformedEvidence> {
         let mut facts = Self::default();
         for record in records {
@@ -165,13 +156,11 @@ impl<'a> MessageFacts<'a> {
         Ok(())
     }
 
-    /// Whether a message is for somebody.
     pub(super) fn is_addressed_to(&self, message: usize, process: usize) -> bool {
         let to = &self.messages[message].to;
         to.is_empty() || to.contains(&self.names[process])
     }
 
-    /// A message's sender by name.
     pub(super) fn sender_name(&self, message: usize) -> &'a str {
         self.names[self.messages[message].sender]
     }

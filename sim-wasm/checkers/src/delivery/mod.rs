@@ -1,6 +1,6 @@
-//! What becomes of messages and effects: once, in order, everywhere.
+//! Checks of delivery guarantees: exactly once, FIFO, causal and total order, and convergence of replicas.
 //!
-//! [`causality`] says of the events of any trace which came before which, by Lamport's happened-before.
+//! [`causality`] computes Lamport's happened-before relation for the events of any trace.
 
 pub mod causality;
 mod convergence;
@@ -12,10 +12,8 @@ mod total_order;
 
 use crate::check::{Check, Family};
 
-/// The family.
 pub const FAMILY: Family = Family { name: "Delivery and effects", description: "", checks: CHECKS };
 
-/// The checks of this family.
 pub const CHECKS: &[Check] = &[
     once::EXACTLY_ONCE,
     once::AT_MOST_ONCE,

@@ -1,4 +1,4 @@
-//! How often what was sent has its effect.
+//! Checks exactly-once, at-most-once and at-least-once semantics.
 
 use super::facts::{SENT, field};
 use crate::check::{Check, EvidenceKind};
@@ -74,15 +74,15 @@ pub(super) const AT_LEAST_ONCE: Check = Check {
     run: |evidence, settings| judge(evidence, settings, (true, false)),
 };
 
-/// What is known of all ids.
+/// The sends and applications of all IDs in a run.
 #[derive(Default)]
 struct Applications<'a> {
     ids: Interner,
     sent: BTreeMap<u32, &'a Record>,
-    /// By id and node (or "" for all): the first application.
+    /// The first application by ID and node. The node is "" unless `per_node` is set.
     applied: BTreeMap<(u32, &'a str), &'a Record>,
     appliers: BTreeSet<&'a str>,
-    /// The first applications that were too early, and those that were one too many: (id, this one, the one before).
+    /// Applications of an ID that had not been sent yet.
     unsent: Vec<(u32, &'a Record)>,
     repeated: Vec<(u32, &'a Record, &'a Record)>,
 }
@@ -117,7 +117,7 @@ impl<'a> Applications<'a> {
         }
     }
 
-    /// Where everything must be applied; "" is anywhere.
+    /// Returns the nodes that must apply every ID. The name "" stands for any node.
     fn required_nodes<'b>(&'b self, settings: &'b Settings) -> Vec<&'b str> {
         let named = settings.words(NODES.name);
         match settings.flag(PER_NODE.name) {
@@ -127,7 +127,7 @@ impl<'a> Applications<'a> {
         }
     }
 
-    /// Ids that were sent and not applied, each with where not.
+    /// Returns each ID that was sent but not applied, with the node that lacks it.
     fn lost<'b>(&'b self, settings: &'b Settings) -> Vec<(u32, &'b str)> {
         let nodes = self.required_nodes(settings);
         let pairs = self.sent.keys().flat_map(|id| nodes.iter().map(|node| (*id, *node)));
@@ -182,7 +182,6 @@ impl<'a> Applications<'a> {
     }
 }
 
-/// Judges by what is asked: that it is applied at least once, at most once, or both.
 fn judge(
     evidence: &Evidence,
     settings: &Settings,

@@ -1,9 +1,11 @@
-//! Delivery in the order of sending: of each sender by itself, or of causes before their effects.
+//! Checks FIFO and causal delivery order, both in one pass with vector clocks (Birman, Schiper and
+//! Stephenson).
 //!
-//! One pass with counters serves both. A message carries, for each sender, how many of that sender's messages come
-//! before it: for first-in-first-out only its own sender's earlier ones, for causal order all that happened before
-//! it (the vector times of Birman, Schiper and Stephenson). A delivery is wrong when the receiver has delivered
-//! something before which this message comes, or, without gaps, when something that comes before it is missing.
+//! For each sender, the clock of a message counts the messages that it depends on. In FIFO order, these are
+//! the earlier messages of its own sender. In causal order, they are all that happened before it.
+//!
+//! A delivery is a violation if the receiver has already delivered a message that depends on it. If gaps are
+//! forbidden, a missing dependency is a violation too.
 
 use super::facts::{DELIVERED, FROM, FactKind, FieldNames, MessageFact, MessageFacts, SENT, TO};
 use crate::check::{Check, EvidenceKind};
@@ -79,18 +81,17 @@ fn judge(evidence: &Evidence, settings: &Settings, is_causal: bool) -> Result<Fi
     Ok(finding.with("sent", count(sent)).with("delivered", count(facts.all.len() - sent)))
 }
 
-/// What one process has done so far.
+/// The state of one process. The three counter vectors have one entry per sender.
 #[derive(Clone)]
 struct DeliveryState<'a> {
-    /// Of each sender, how many messages come before what this process sends next.
+    /// The dependencies of the next message that this process sends.
     send_clock: Vec<u32>,
-    /// Of each sender, how many messages come before something that this process has delivered.
+    /// The merged dependencies of all messages that this process has delivered.
     delivered_dependencies: Vec<u32>,
-    /// Of each sender, how many messages have been delivered here or are not for this process, without a gap.
+    /// The length of the prefix of each sender's messages that were delivered here or addressed to others.
     contiguous: Vec<u32>,
-    /// Each delivery, in order.
+    /// All deliveries in order, including duplicates.
     delivered: Vec<(usize, &'a Record)>,
-    /// Where each message was delivered here first.
     first_deliveries: BTreeMap<usize, &'a Record>,
 }
 
@@ -99,7 +100,7 @@ struct DeliveryChecker<'a> {
     is_causal: bool,
     allows_gaps: bool,
     states: Vec<DeliveryState<'a>>,
-    /// Of each message, for each sender, how many messages come before it.
+    /// The vector clock of each message.
     dependencies: Vec<Vec<u32>>,
 }
 
@@ -174,7 +175,7 @@ impl<'a> DeliveryChecker<'a> {
         (0..self.facts.names.len()).find_map(|sender| self.check_gap(message, fact, sender))
     }
 
-    /// What of one sender's comes before a message and has not been delivered where that message is.
+    /// Returns a failure if `message` depends on a message from `sender` that the receiver has not delivered.
     fn check_gap(&mut self, message: usize, fact: MessageFact<'a>, sender: usize) -> Option<Finding> {
         let contiguous = self.advance_contiguous(fact.process, sender);
         if sender == fact.process || contiguous >= self.dependencies[message][sender] {
@@ -198,7 +199,7 @@ impl<'a> DeliveryChecker<'a> {
         ))
     }
 
-    /// How many of a sender's messages a process has delivered, or need not, without a gap.
+    /// Updates and returns the entry of [`DeliveryState::contiguous`] for `sender`.
     fn advance_contiguous(&mut self, process: usize, sender: usize) -> u32 {
         let state = &mut self.states[process];
         let messages = &self.facts.sent_by[sender];
@@ -210,7 +211,7 @@ impl<'a> DeliveryChecker<'a> {
         state.contiguous[sender]
     }
 
-    /// A message comes after one that it should have come before.
+    /// Reports that `message` was delivered after a message that depends on it.
     fn reordering_failure(&self, message: usize, fact: MessageFact<'a>) -> Option<Finding> {
         let cause = &self.facts.messages[message];
         let mut deliveries = self.states[fact.process].delivered.iter();
@@ -251,7 +252,7 @@ impl<'a> DeliveryChecker<'a> {
         )
     }
 
-    /// Why one message comes before another: the shortest chain.
+    /// Explains why `effect` depends on `cause`, using the shortest chain of messages.
     fn explain_dependency(&self, cause: usize, effect: usize) -> String {
         let chain = self.shortest_chain(cause, effect);
         let links: Vec<String> = chain.windows(2).map(|pair| self.describe_link(pair[0], pair[1])).collect();
@@ -269,7 +270,7 @@ impl<'a> DeliveryChecker<'a> {
         format!("{process} had already delivered {} from {from} when it sent {}", earlier.id, later.id)
     }
 
-    /// Messages from a cause to its effect, each directly before the next: as few as possible.
+    /// Finds the shortest chain of direct dependencies from `cause` to `effect` by breadth-first search.
     fn shortest_chain(&self, cause: usize, effect: usize) -> Vec<usize> {
         let mut came_from: BTreeMap<usize, usize> = BTreeMap::new();
         let mut queue = VecDeque::from([effect]);
@@ -290,7 +291,8 @@ impl<'a> DeliveryChecker<'a> {
         forward
     }
 
-    /// What the sender of a message had sent or, where that counts, delivered by then.
+    /// Returns the messages that the sender had sent before `message`. Causal order adds those that it had
+    /// delivered.
     fn direct_dependencies(&self, message: usize) -> Vec<usize> {
         let sent = &self.facts.messages[message];
         let own = &self.facts.sent_by[sent.sender][..sent.sequence as usize - 1];
@@ -316,7 +318,7 @@ impl<'a> DeliveryChecker<'a> {
         ))
     }
 
-    /// Whether there were two deliveries that could have been in the wrong order.
+    /// Returns whether the process made two deliveries that could have been in the wrong order.
     fn has_comparable_deliveries(&self, state: &DeliveryState) -> bool {
         if self.is_causal {
             return state.first_deliveries.len() > 1;

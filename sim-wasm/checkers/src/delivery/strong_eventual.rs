@@ -1,4 +1,4 @@
-//! That what a node shows depends only on what it has applied, not on the order.
+//! Checks strong convergence: a node's state depends only on the set of applied updates, not on their order.
 
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::{Evidence, Record};
@@ -33,11 +33,11 @@ pub(super) const CHECK: Check = Check {
     run,
 };
 
-/// A view by what its node had applied.
+/// The first state that was recorded for a set of updates.
 struct ReplicaState<'a> {
     record: &'a Record,
     state: &'a Value,
-    /// Whether another node has had the same set.
+    /// Whether another node has applied the same set.
     is_shared: bool,
 }
 

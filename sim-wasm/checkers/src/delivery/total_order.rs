@@ -1,4 +1,4 @@
-//! One order for all: state machines that start alike and take the same steps in the same order stay alike.
+//! Checks total order broadcast, which keeps replicated state machines in the same state.
 
 use super::facts::{DELIVERED, FROM, field};
 use crate::check::{Check, EvidenceKind};
@@ -30,11 +30,11 @@ pub(super) const CHECK: Check = Check {
     run,
 };
 
-/// What one node delivered: its messages' numbers, in order.
+/// The deliveries of one node in order, with interned messages.
 struct DeliveryLog<'a> {
     process: &'a str,
     order: Vec<(u32, &'a Record)>,
-    /// The place of each message in `order`.
+    /// The index of each message in `order`.
     positions: BTreeMap<u32, usize>,
 }
 
@@ -84,7 +84,6 @@ struct TotalOrderChecker<'a> {
 }
 
 impl TotalOrderChecker<'_> {
-    /// A message as sentences call it.
     fn describe_message(&self, message: u32) -> String {
         match self.ids.value(message) {
             Value::List(parts) => match parts.as_slice() {

@@ -1,8 +1,10 @@
-//! Histories of transactions as AWDIT's published examples are written (Møldrup and Pavlogiannis, PLDI 2025): `w K V`
-//! wrote V to key K, `r K V` read it, `-----` stands between transactions and `=====` between sessions.
+//! Parses transaction histories in the format of AWDIT's published examples (Møldrup and Pavlogiannis, PLDI
+//! 2025). `w K V` writes V to key K, and `r K V` reads it. `-----` separates transactions, and `=====`
+//! separates sessions.
 //!
-//! Sessions are called `s1`, `s2` and so on, and marks are lines. The file says nothing of time, so only the order within
-//! a session is known. There is no state before the first write: whatever is read has to be written in the file.
+//! Sessions are named `s1`, `s2` and so on, and locations are lines. The file has no times, so only the order
+//! within a session is known. There is no initial state: every value that is read must be written in the
+//! file.
 
 use super::FormatError;
 use crate::evidence::Evidence;
@@ -10,10 +12,10 @@ use crate::history::{Completion, History, Operation};
 use crate::verdict::Location;
 use trace::{Time, Value};
 
-/// Reads sessions of transactions: one operation `txn` for each transaction that is not empty.
+/// Parses a file into one `txn` operation per non-empty transaction.
 ///
 /// # Errors
-/// The first line that is neither a step nor a divider.
+/// Reports the first line that is neither a read, a write nor a divider.
 pub fn read(text: &str) -> Result<Evidence, FormatError> {
     let mut parser = AwditParser { sessions: 1, ..AwditParser::default() };
     for (index, line) in text.lines().enumerate() {
@@ -27,9 +29,9 @@ pub fn read(text: &str) -> Result<Evidence, FormatError> {
 #[derive(Default)]
 struct AwditParser {
     line: u32,
-    /// How many sessions have begun.
+    /// The number of sessions so far, including the current one.
     sessions: u32,
-    /// The first and the last line of the transaction under way, once it has a step.
+    /// The first and last line of the current transaction, or `None` while it is empty.
     span: Option<(Location, Location)>,
     request: Vec<Value>,
     response: Vec<Value>,
@@ -93,7 +95,6 @@ impl AwditParser {
     }
 }
 
-/// Three or more of a sign, and nothing else.
 fn is_divider(line: &str, symbol: char) -> bool {
     line.len() >= 3 && line.chars().all(|found| found == symbol)
 }

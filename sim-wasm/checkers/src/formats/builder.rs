@@ -1,55 +1,46 @@
-//! Calls and returns, one step after the other, put together to a history. What the formats of other tools share: a
-//! step of a process, and the rules that every list of steps keeps.
+//! Pairs invocations with their completions to build a history. The formats of other tools share this code
+//! and its validation.
 
 use crate::history::{Completion, History, Operation};
 use crate::verdict::Location;
 use std::collections::BTreeMap;
 use trace::{Time, Value};
 
-/// One step of a process.
+/// An invocation or a completion in a history file.
 #[derive(Debug)]
 pub struct HistoryEntry {
-    /// Whose, by name.
     pub process: String,
-    /// What happened.
     pub kind: HistoryEntryKind,
-    /// Of which function.
     pub function: String,
-    /// What was asked or given.
+    /// The argument of an invocation or the result of a completion.
     pub value: Value,
-    /// All that is told of it, for what only some formats have.
+    /// The complete entry, for fields that only some formats have.
     pub raw: Value,
 }
 
-/// What happened in a step, in Jepsen's words.
+/// Jepsen's `:type`. See [`Completion`] for the meaning of the last three.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum HistoryEntryKind {
-    /// It was called.
     Invoke,
-    /// It happened.
     Ok,
-    /// It did not.
     Fail,
-    /// Nobody knows.
     Info,
 }
 
-/// What a format's arguments and results mean.
+/// Translates a format's arguments and results into named fields.
 pub trait Dialect {
-    /// The fields of a call.
     fn input(&self, entry: &HistoryEntry) -> Result<Vec<(String, Value)>, String>;
-    /// What a call gave.
     fn output(&self, entry: &HistoryEntry, call: &Operation) -> Result<Value, String>;
-    /// Whether nobody knows how a call ended.
+    /// Returns whether the entry leaves the outcome of its call unknown.
     fn is_open(&self, entry: &HistoryEntry, _call: &Operation) -> Result<bool, String> {
         Ok(entry.kind == HistoryEntryKind::Info)
     }
 }
 
-/// Who is no client: its steps are passed over.
+/// Jepsen's fault injector. It isn't a client, so its entries are skipped.
 const NEMESIS: &str = "nemesis";
 
-/// A process's name from how a file tells it: the client of Jepsen's process 3 is `c3`.
+/// Converts a file's process to a name: Jepsen's process 3 becomes `c3`.
 pub fn process_name(raw: &Value) -> Result<String, String> {
     match raw {
         Value::Int(number) if *number >= 0 => Ok(format!("c{number}")),
@@ -59,7 +50,6 @@ pub fn process_name(raw: &Value) -> Result<String, String> {
 }
 
 impl HistoryEntryKind {
-    /// By Jepsen's word.
     pub fn by_name(name: &str) -> Result<Self, String> {
         match name {
             "invoke" => Ok(Self::Invoke),
@@ -72,7 +62,7 @@ impl HistoryEntryKind {
 }
 
 impl HistoryEntry {
-    /// A step from a map as Jepsen writes it.
+    /// Parses one of Jepsen's operation maps.
     pub fn parse(raw: Value) -> Result<Self, String> {
         if !matches!(raw, Value::Map(_)) {
             return Err(format!("an operation must be a map, not {raw}"));
@@ -90,21 +80,19 @@ impl HistoryEntry {
     }
 }
 
-/// A history while its steps are read.
 #[derive(Default)]
 pub struct HistoryBuilder {
     history: History,
-    /// The open operation of each process.
+    /// The index of each process's pending operation.
     open: BTreeMap<String, usize>,
-    /// The number of each process, and how many it has been: after an operation of which nobody knows how it ended it
-    /// goes on as another.
+    /// Each client's current process, and the number of processes that it has used. A client continues as a
+    /// new process after an unknown outcome.
     clients: BTreeMap<String, (Option<u32>, u32)>,
     now_ns: i64,
     last_index: Option<i64>,
 }
 
 impl HistoryBuilder {
-    /// Takes the next step.
     pub fn push(
         &mut self,
         entry: &HistoryEntry,
@@ -130,12 +118,11 @@ impl HistoryBuilder {
         Ok(())
     }
 
-    /// What was read.
     pub fn finish(self) -> History {
         History { is_timed: true, ..self.history }
     }
 
-    /// `time` (in nanoseconds) and `index` never go back.
+    /// Checks that `time` (in nanoseconds) never decreases and that `index` increases.
     fn check_order(&mut self, raw: &Value) -> Result<(), String> {
         let number = |name: &str| match raw.get(name) {
             None | Some(Value::Null) => Ok(None),

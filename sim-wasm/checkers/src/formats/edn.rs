@@ -1,16 +1,15 @@
-//! Reading EDN, Clojure's notation (github.com/edn-format/edn), into values. What JSON has no word for comes as near as
-//! it can: keywords, symbols and characters are text, sets are lists, a tag is left out and what it stands before is
-//! kept. What would lose something (ratios, numbers beyond 64 bits, infinities) is refused.
+//! Parses EDN, Clojure's data notation (github.com/edn-format/edn), into values.
+//!
+//! Types that JSON lacks are approximated. Keywords, symbols and characters become strings, sets become
+//! lists, and tagged values lose their tag. Ratios, numbers beyond 64 bits and infinities are rejected,
+//! because converting them would lose information.
 
 use super::FormatError;
 use std::collections::BTreeSet;
 use trace::Value;
 
-/// Reads all values of a file, each with the line on which it begins: the items when the whole file is one vector or
-/// list, else one value after the other.
-///
-/// # Errors
-/// The line that cannot be read.
+/// Parses all top-level values, each with its first line. If the whole file is one vector or list, returns
+/// its items.
 pub fn parse_forms(text: &str) -> Result<Vec<(u32, Value)>, FormatError> {
     let mut parser = EdnParser { rest: text, line: 1 };
     parser.skip_ignored(0)?;
@@ -62,7 +61,7 @@ impl<'a> EdnParser<'a> {
         next
     }
 
-    /// Passes over spaces, commas, comments and forms that are marked `#_`.
+    /// Skips whitespace, commas, comments and forms that `#_` discards.
     fn skip_ignored(&mut self, depth: usize) -> EdnResult<()> {
         loop {
             match self.peek() {
@@ -104,7 +103,7 @@ impl<'a> EdnParser<'a> {
         }
     }
 
-    /// Hands over each value up to `close`, which is passed over.
+    /// Calls `visit` for each value before the `close` bracket, and consumes the bracket.
     fn parse_until(
         &mut self,
         close: char,
@@ -212,7 +211,7 @@ impl<'a> EdnParser<'a> {
     fn parse_character(&mut self) -> EdnResult<Value> {
         self.advance();
         let line = self.line;
-        // The first letter belongs to it whatever it is: `\(` is a bracket, `\,` a comma.
+        // The first character is part of the literal even if it is a delimiter, as in `\(` and `\,`.
         let first = self.advance().ok_or_else(|| self.error("the file ends where a character is missing"))?;
         let name = format!("{first}{}", self.next_token());
         let character = match name.as_str() {
@@ -227,7 +226,6 @@ impl<'a> EdnParser<'a> {
         character.map(Value::text).ok_or(FormatError { line, message })
     }
 
-    /// Everything up to what ends a word.
     fn next_token(&mut self) -> &'a str {
         let is_delimiter = |character: char| character.is_whitespace() || ",;\"()[]{}\\".contains(character);
         let end = self.rest.find(is_delimiter).unwrap_or(self.rest.len());
@@ -242,7 +240,7 @@ fn char_from_hex(hex: &str) -> Option<char> {
     u32::from_str_radix(hex, 16).ok().filter(|_| is_hex).and_then(char::from_u32)
 }
 
-/// A value as a key of a map: text as it is, everything else as JSON spells it.
+/// Converts a value to a map key. Values other than strings use their JSON text.
 fn map_key(value: Value) -> String {
     match value {
         Value::Text(text) => text,

@@ -1,7 +1,11 @@
-//! Histories in JSON as Elle's tests have them: operations (`process`, `type`, `f`, `value`, `index`), one a line or all
-//! in one array; or whole cases, one a line: `test`, `options`, `history`, `expected`. An operation without `f` is a
-//! transaction. Where nothing is ever invoked, each operation is one instant. Marks are lines where each operation has
-//! one of its own, else the operations' indices, else their places from 0.
+//! Parses the JSON histories of Elle's tests.
+//!
+//! A file contains operations (`process`, `type`, `f`, `value`, `index`), either one per line or in one
+//! array. Alternatively, it contains one case per line (`test`, `options`, `history`, `expected`). An
+//! operation without `f` is a transaction. If a history has no invocations, each operation is instantaneous.
+//!
+//! Locations are lines if no two operations share a line, else the operations' indices, else their positions
+//! from 0.
 
 use super::functions::pad_reads;
 use super::{FormatError, HistoryCase, jepsen, line_number, locations};
@@ -10,10 +14,10 @@ use crate::verdict::Location;
 use std::collections::BTreeMap;
 use trace::Value;
 
-/// Reads all cases of a file.
+/// Parses all cases of a file.
 ///
 /// # Errors
-/// The first line that cannot be read, or that cannot follow on those before it.
+/// Reports the first line that is invalid or inconsistent with earlier lines.
 pub fn read(text: &str) -> Result<Vec<HistoryCase>, FormatError> {
     let mut values = Vec::new();
     for (line, json) in split_items(text)? {
@@ -42,7 +46,8 @@ pub fn read(text: &str) -> Result<Vec<HistoryCase>, FormatError> {
     }
 }
 
-/// The values of a file, still as text, each with its line: the items of an array, else the lines.
+/// Splits a file into unparsed JSON values with their lines: the items of a top-level array, or else the
+/// lines.
 fn split_items(text: &str) -> Result<Vec<(u32, &str)>, FormatError> {
     if !text.trim_start().starts_with('[') {
         let lines = text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty());
@@ -68,10 +73,10 @@ fn split_items(text: &str) -> Result<Vec<(u32, &str)>, FormatError> {
     Err(FormatError { line: 1, message: "the array that starts the file has no closing `]`".to_owned() })
 }
 
-/// An array while its items are told apart. All that tells them apart is ASCII, so bytes are enough.
+/// Splits a JSON array into its items. All delimiters are ASCII, so it can work on bytes.
 struct ArraySplitter<'a> {
     items: Vec<(u32, &'a str)>,
-    /// Where the current item begins.
+    /// The line and byte offset at which the current item starts.
     item_start: Option<(u32, usize)>,
     depth: u32,
     line: u32,
@@ -80,7 +85,7 @@ struct ArraySplitter<'a> {
 }
 
 impl<'a> ArraySplitter<'a> {
-    /// Whether this byte was the array's last.
+    /// Consumes a byte and returns whether it closed the array.
     fn feed(&mut self, text: &'a str, position: usize, byte: u8) -> bool {
         let was_inside = self.depth > 0;
         match byte {
@@ -119,7 +124,7 @@ fn parse_case(line: u32, json: Value) -> Result<HistoryCase, FormatError> {
         }
         Some(other) => return Err(error(format!("`options` must be a map, not {other}"))),
     };
-    // All stand on one line, so that their indices tell them apart.
+    // All operations of a case share one line, so their indices serve as locations.
     let operations: Vec<(u32, Value)> = operations.into_iter().map(|operation| (line, operation)).collect();
     let original_locations = if operations.len() == 1 { vec![Location(0)] } else { locations(&operations) };
     let (operations, locations) =
@@ -130,10 +135,10 @@ fn parse_case(line: u32, json: Value) -> Result<HistoryCase, FormatError> {
     Ok(HistoryCase { name, line, options, evidence, expected: field("expected") })
 }
 
-/// An option by our name; none when it is as if nothing were said.
+/// Translates an Elle option to a Netsplit setting. Returns `None` if the default applies.
 fn translate_option(name: &str, value: Value) -> Option<(String, Value)> {
     match (name, value) {
-        // Elle judges by the strictest model unless told that it shall judge by none.
+        // Elle uses the strictest model by default, so an explicit null means that no model is checked.
         ("consistency-models", Value::Null) => Some(("models".to_owned(), Value::List(Vec::new()))),
         (_, Value::Null) => None,
         ("consistency-models", models) => Some(("models".to_owned(), models)),
@@ -141,7 +146,8 @@ fn translate_option(name: &str, value: Value) -> Option<(String, Value)> {
     }
 }
 
-/// Every operation with a function; where none is ever invoked, each is one instant: a call and an end at one mark.
+/// Adds the default function `txn`. If the history has no invocations, adds one before each completion, at
+/// the same location.
 fn normalize(operations: Vec<(u32, Value)>, locations: Vec<Location>) -> (Vec<(u32, Value)>, Vec<Location>) {
     let is_call = |operation: &Value| operation.get("type").and_then(Value::as_text) == Some("invoke");
     let has_invocations = operations.iter().any(|(_, operation)| is_call(operation));
@@ -163,7 +169,7 @@ fn normalize(operations: Vec<(u32, Value)>, locations: Vec<Location>) -> (Vec<(u
     normalized.into_iter().unzip()
 }
 
-/// What was asked by an operation of which only the end is told.
+/// Reconstructs the invocation of an operation from the fields of its completion.
 fn invocation_for(fields: &[(String, Value)]) -> Value {
     let field = |(name, value): &(String, Value)| match name.as_str() {
         "type" => (name.clone(), Value::text("invoke")),
@@ -173,7 +179,6 @@ fn invocation_for(fields: &[(String, Value)]) -> Value {
     Value::Map(fields.iter().map(field).collect())
 }
 
-/// A transaction as it was before anything was read.
 fn without_read_results(value: &Value) -> Value {
     let Value::List(micro_ops) = pad_reads(value) else { return value.clone() };
     let clear_result = |micro_op: Value| match micro_op {
@@ -186,11 +191,11 @@ fn without_read_results(value: &Value) -> Value {
     Value::List(micro_ops.into_iter().map(clear_result).collect())
 }
 
-/// Open calls of a process: the name that each goes by, and what it asks.
+/// The pending calls of each process: the extra client's name (empty for the process itself) and the request.
 type CallsByProcess = BTreeMap<String, Vec<(String, Value)>>;
 
-/// A case written by hand may let one process call twice at once: the second call is another client's then, and an
-/// end belongs to the open call that asked for the same.
+/// Assigns overlapping calls of one process to separate clients, because handwritten cases may contain such
+/// calls. A completion belongs to the pending call with the same request.
 fn split_overlapping_calls(operations: Vec<(u32, Value)>) -> Result<Vec<(u32, Value)>, String> {
     let mut open = CallsByProcess::new();
     let mut renamed = Vec::new();
@@ -215,7 +220,7 @@ fn split_overlapping_calls(operations: Vec<(u32, Value)>) -> Result<Vec<(u32, Va
     Ok(renamed)
 }
 
-/// The name of a second client for a call, when its process has a call open already.
+/// Returns an unused client name if the operation's process already has a pending call.
 fn extra_client_name(calls: &[(String, Value)], operation: &Value) -> Option<String> {
     let base = super::builder::process_name(operation.get("process")?).ok()?;
     let is_free = |name: &str| calls.iter().all(|(known, _)| known != name);

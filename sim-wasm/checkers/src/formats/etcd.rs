@@ -1,6 +1,8 @@
-//! The logs of Jepsen's test of etcd, which Knossos and Porcupine are measured with: one compare-and-set register,
-//! `INFO jepsen.util - 0 :invoke :cas [1 2]`. `nil` is what a key that is absent reads as. An operation that timed out
-//! stays open, a read as well: what is unknown of it is what it gave. Marks are lines.
+//! Parses the logs of Jepsen's etcd test, which Knossos and Porcupine use as a benchmark.
+//!
+//! The object is one compare-and-set register, and a line looks like `INFO jepsen.util - 0 :invoke :cas [1
+//! 2]`. A missing key reads as `nil`. An operation that timed out stays open; for a read, the result is
+//! unknown. Locations are lines.
 
 use super::builder::{Dialect, HistoryBuilder, HistoryEntry, HistoryEntryKind, process_name};
 use super::{FormatError, edn, line_number};
@@ -9,10 +11,10 @@ use crate::history::Operation;
 use crate::verdict::Location;
 use trace::Value;
 
-/// Reads a log.
+/// Parses a log.
 ///
 /// # Errors
-/// The first line that cannot be read, or that cannot follow on those before it.
+/// Reports the first line that is invalid or inconsistent with earlier lines.
 pub fn read(text: &str) -> Result<Evidence, FormatError> {
     let mut builder = HistoryBuilder::default();
     let lines = text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty());
@@ -45,7 +47,6 @@ fn parse_entry(line: &str) -> Result<HistoryEntry, String> {
     })
 }
 
-/// A compare-and-set register.
 struct EtcdDialect;
 
 impl Dialect for EtcdDialect {
@@ -79,7 +80,7 @@ impl Dialect for EtcdDialect {
 }
 
 impl EtcdDialect {
-    /// An end repeats what was asked.
+    /// Checks that a completion repeats the arguments of its call.
     fn check_matches_call(&self, entry: &HistoryEntry, call: &Operation) -> Result<(), String> {
         let fields = self.input(entry)?;
         if fields.iter().all(|(name, value)| call.argument(name) == Some(value)) {

@@ -1,20 +1,19 @@
-//! What the `:value` of an operation means, by its function: Jepsen has one value where Maelstrom's messages have named
-//! fields, and the checks go by the fields.
+//! Translates the `:value` of a Jepsen operation into the named fields of Maelstrom's messages, which the
+//! checks read.
 
 use super::builder::{Dialect, HistoryEntry};
 use crate::history::Operation;
 use trace::Value;
 
-/// Jepsen's functions.
 pub struct JepsenDialect {
-    /// Whether reads, writes and compare-and-sets tell their key: their values are pairs `[key value]` throughout.
+    /// Whether all reads, writes and compare-and-sets have a `[key value]` pair as their value.
     is_keyed: bool,
 }
 
 type RequestFields = Vec<(String, Value)>;
 
 impl JepsenDialect {
-    /// The functions of a history: only all of it tells whether its registers have keys.
+    /// Detects whether the registers have keys, which requires the whole history.
     pub fn detect(operations: &[(u32, Value)]) -> Self {
         let text = |operation: &Value, name: &str| operation.get(name)?.as_text().map(str::to_owned);
         let mut has_register_calls = false;
@@ -127,7 +126,7 @@ fn value_pair<'a>(entry: &'a HistoryEntry, expected: &str) -> Result<[&'a Value;
     }
 }
 
-/// A transaction whose reads have a place for what they will read: `["r", k]` is `["r", k, null]`.
+/// Adds a placeholder for the result to each read of a transaction: `["r", k]` becomes `["r", k, null]`.
 pub fn pad_reads(transaction: &Value) -> Value {
     let Value::List(micro_ops) = transaction else { return transaction.clone() };
     let pad = |micro_op: &Value| match micro_op {
@@ -139,7 +138,8 @@ pub fn pad_reads(transaction: &Value) -> Value {
     Value::List(micro_ops.iter().map(pad).collect())
 }
 
-/// The only part of a transaction of one: `[[:send k message]]`.
+/// Returns the arguments if the transaction consists of one micro-operation called `name`, as in `[[:send k
+/// message]]`.
 fn single_micro_op<'a>(value: &'a Value, name: &str) -> Option<&'a [Value]> {
     let Value::List(micro_ops) = value else { return None };
     let [Value::List(parts)] = micro_ops.as_slice() else { return None };
@@ -147,14 +147,15 @@ fn single_micro_op<'a>(value: &'a Value, name: &str) -> Option<&'a [Value]> {
     (first.as_text() == Some(name)).then_some(rest)
 }
 
-/// Key and message of `[[:send key message]]`. The key is text, as the keys of what is polled are.
+/// Returns the key and message of `[[:send key message]]`. The key becomes a string, to match the keys of
+/// poll results.
 fn parse_send(value: &Value) -> Option<(Value, &Value)> {
     let [key, message] = single_micro_op(value, "send")? else { return None };
     let text = key.as_text().map_or_else(|| key.to_json(), str::to_owned);
     Some((Value::Text(text), message))
 }
 
-/// The offset of `[[:send key [offset message]]]`; nothing where none was told.
+/// Returns the offset of `[[:send key [offset message]]]`, or null if there is none.
 fn send_offset(value: &Value) -> Value {
     match parse_send(value) {
         Some((_, Value::List(pair))) if pair.len() == 2 => pair[0].clone(),
@@ -162,7 +163,7 @@ fn send_offset(value: &Value) -> Value {
     }
 }
 
-/// What `[[:poll {key [[offset message] ...]}]]` gave.
+/// Returns the messages of `[[:poll {key [[offset message] ...]}]]`.
 fn parse_poll(value: &Value) -> Option<Value> {
     match single_micro_op(value, "poll")? {
         [] => Some(Value::Map(Vec::new())),

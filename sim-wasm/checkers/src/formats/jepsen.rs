@@ -1,5 +1,5 @@
-//! Histories of Jepsen and Maelstrom (`history.edn`): one map an operation, line by line or in one vector. Marks are
-//! lines where each operation has a line of its own, else the operations' indices.
+//! Parses the `history.edn` of Jepsen and Maelstrom: one map per operation, line by line or in one vector.
+//! Locations are lines if no two operations share a line, and the operations' indices otherwise.
 
 use super::builder::{HistoryBuilder, HistoryEntry};
 use super::functions::JepsenDialect;
@@ -9,17 +9,17 @@ use crate::history::History;
 use crate::verdict::Location;
 use trace::Value;
 
-/// Reads a history.
+/// Parses a history.
 ///
 /// # Errors
-/// The first line that cannot be read, or that cannot follow on those before it.
+/// Reports the first line that is invalid or inconsistent with earlier lines.
 pub fn read(text: &str) -> Result<Evidence, FormatError> {
     let operations = edn::parse_forms(text)?;
     let locations = locations(&operations);
     Ok(Evidence { history: build_history(operations, &locations)?, ..Evidence::default() })
 }
 
-/// The history of operations as Jepsen writes them, each with its line and its mark.
+/// Builds a history from Jepsen's operation maps, each with its line and its location.
 pub(super) fn build_history(
     operations: Vec<(u32, Value)>,
     locations: &[Location],
@@ -39,7 +39,6 @@ mod tests {
     use crate::history::{Completion, Operation};
     use crate::verdict::Location;
 
-    /// An operation in a line: who, input, ending, marks.
     fn summarize(process: &str, operation: &Operation) -> String {
         let Operation { input, called, returned, .. } = operation;
         let end = returned.map_or(String::new(), |location| location.0.to_string());
@@ -56,7 +55,6 @@ mod tests {
         history.operations.iter().map(|operation| summarize(history.process(operation), operation)).collect()
     }
 
-    /// A call and its end, of one process.
     fn summarize_call(function: &str, request: &str, response: &str) -> String {
         let call = format!("{{:process 0 :type :invoke :f {function} :value {request}}}");
         let mut summaries =

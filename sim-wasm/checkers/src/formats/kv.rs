@@ -1,5 +1,5 @@
-//! The key-value histories that Porcupine is tested with: a map a line, `get`, `put` and `append` of text by key. A key
-//! that was never put reads as "". Marks are lines.
+//! Parses the key-value histories of Porcupine's tests. Each line is a map with a `get`, `put` or `append` of
+//! a string. A missing key reads as "". Locations are lines.
 
 use super::builder::{Dialect, HistoryBuilder, HistoryEntry};
 use super::{FormatError, edn, locations};
@@ -7,10 +7,10 @@ use crate::evidence::Evidence;
 use crate::history::Operation;
 use trace::Value;
 
-/// Reads a history.
+/// Parses a history.
 ///
 /// # Errors
-/// The first line that cannot be read, or that cannot follow on those before it.
+/// Reports the first line that is invalid or inconsistent with earlier lines.
 pub fn read(text: &str) -> Result<Evidence, FormatError> {
     let operations = edn::parse_forms(text)?;
     let locations = locations(&operations);
@@ -22,7 +22,6 @@ pub fn read(text: &str) -> Result<Evidence, FormatError> {
     Ok(Evidence { history: builder.finish(), ..Evidence::default() })
 }
 
-/// A store of texts.
 struct KvDialect;
 
 impl Dialect for KvDialect {

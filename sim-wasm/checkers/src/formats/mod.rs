@@ -1,5 +1,5 @@
-//! Reading evidence from files, one format a file. Whatever is wrong with a file is told with its line, and there is
-//! no verdict on it.
+//! Parses evidence from files, with one module per format. An invalid file gives an error with a line number,
+//! never a verdict.
 
 pub mod awdit;
 mod builder;
@@ -15,12 +15,12 @@ use crate::evidence::Evidence;
 use crate::verdict::Location;
 use trace::{Value, nearest};
 
-/// What is wrong with a file.
+/// A syntax or consistency error in a history file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FormatError {
     /// The line, from 1.
     pub line: u32,
-    /// What is wrong and what was expected, in a sentence without a full stop.
+    /// The problem and the expected form, in one sentence without a full stop.
     pub message: String,
 }
 
@@ -32,46 +32,37 @@ impl std::fmt::Display for FormatError {
 
 impl std::error::Error for FormatError {}
 
-/// What a file holds: most hold one case, Elle's may hold several.
+/// One history with its options. Most files contain one case, but Elle's files may contain several.
 #[derive(Debug, Clone, PartialEq)]
 pub struct HistoryCase {
-    /// What it is called; empty when it has no name of its own.
+    /// The name is empty if the file gives none.
     pub name: String,
     /// The line on which it begins.
     pub line: u32,
-    /// What it wants set about its check, by our names.
+    /// The options for the check, translated to Netsplit's setting names.
     pub options: Vec<(String, Value)>,
-    /// What is judged.
     pub evidence: Evidence,
-    /// What its authors say comes of it, in their words.
+    /// The result that the file's authors expect, in their own format.
     pub expected: Option<Value>,
 }
 
-/// How a file is written.
+/// A file format. The module of the same name describes it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Format {
-    /// [`netsplit`].
     Netsplit,
-    /// [`jepsen`].
     Jepsen,
-    /// [`elle`].
     Elle,
-    /// [`etcd`].
     Etcd,
-    /// [`kv`].
     Kv,
-    /// [`awdit`].
     Awdit,
 }
 
-/// The most bytes of a file that are looked at to guess its format.
+/// Format detection reads at most this many bytes.
 const DETECTION_BYTES_MAX: usize = 4_096;
 
 impl Format {
-    /// All of them.
     pub const ALL: [Self; 6] = [Self::Netsplit, Self::Jepsen, Self::Elle, Self::Etcd, Self::Kv, Self::Awdit];
 
-    /// Its name.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -84,7 +75,6 @@ impl Format {
         }
     }
 
-    /// What such a file looks like, in a few words.
     #[must_use]
     pub const fn description(self) -> &'static str {
         match self {
@@ -99,10 +89,10 @@ impl Format {
         }
     }
 
-    /// The format called `name`.
+    /// Looks up a format by its name or an alias.
     ///
     /// # Errors
-    /// When there is none: a sentence that names what was probably meant.
+    /// Returns a message that suggests the closest name if there is no such format.
     pub fn by_name(name: &str) -> Result<Self, String> {
         let canonical = match name {
             "edn" | "maelstrom" => "jepsen",
@@ -119,7 +109,8 @@ impl Format {
         })
     }
 
-    /// The format of a file by how it begins, then by the ending of its name; Netsplit's own when nothing else fits.
+    /// Detects the format from the start of the text, then from the file extension. The default is Netsplit's
+    /// own format.
     #[must_use]
     pub fn detect(name: &str, text: &str) -> Self {
         let text = text.trim_start_matches('\u{feff}').trim_start();
@@ -149,10 +140,10 @@ impl Format {
         }
     }
 
-    /// Reads a file.
+    /// Parses all cases of a file.
     ///
     /// # Errors
-    /// The first line that cannot be read, or that cannot follow on those before it.
+    /// Reports the first line that is invalid or inconsistent with earlier lines.
     pub fn read(self, text: &str) -> Result<Vec<HistoryCase>, FormatError> {
         let text = text.trim_start_matches('\u{feff}');
         let single_case = |evidence: Result<Evidence, FormatError>| {
@@ -180,7 +171,8 @@ impl HistoryCase {
     }
 }
 
-/// Whether it begins with what only EDN begins with, besides brackets; `# ` is a comment of Netsplit's.
+/// Returns whether the text starts with an EDN comment, tag or discard. A plain `# ` starts a comment in
+/// Netsplit's format.
 fn is_edn(text: &str) -> bool {
     text.starts_with(';') || text.starts_with("#jepsen") || text.starts_with("#_")
 }
@@ -190,10 +182,7 @@ fn is_awdit(line: &str) -> bool {
     matches!(words.as_slice(), ["w" | "r", key, _] if key.bytes().all(|byte| byte.is_ascii_digit()))
 }
 
-/// A file's bytes as text.
-///
-/// # Errors
-/// The line with the first byte that is no part of UTF-8.
+/// Decodes a file's bytes. An error names the line of the first invalid byte.
 pub fn decode_utf8(bytes: &[u8]) -> Result<&str, FormatError> {
     str::from_utf8(bytes).map_err(|error| {
         let before = bytes.get(..error.valid_up_to()).unwrap_or_default();
@@ -207,8 +196,8 @@ fn line_number(line: usize) -> u32 {
     u32::try_from(line).unwrap_or(u32::MAX)
 }
 
-/// The places of operations: their lines where each has a line of its own, else their `index`, else their place in
-/// the list.
+/// Assigns a location to each operation: its line if no two share a line, else its `index`, else its position
+/// in the list.
 fn locations(operations: &[(u32, Value)]) -> Vec<Location> {
     if operations.windows(2).all(|pair| pair[0].0 < pair[1].0) {
         return operations.iter().map(|(line, _)| Location(*line)).collect();

@@ -1,20 +1,20 @@
-//! Netsplit's own format: a run as lines that read as sentences. One line, one event of a [`Trace`], or one
-//! [`Record`]; marks are lines.
+//! Parses Netsplit's own text format. Each line is a short sentence for one event of a [`Trace`] or one
+//! [`Record`]. Locations are lines.
 //!
 //! ```text
 //! # a comment
-//! @12    c1 calls write {"key": 1, "value": 3}     a client calls; @ is the time in ms, else it is the line's before
-//!        c1 calls read on n2                        the same, with the node that is asked
-//! @15.5  c1 ok {"value": 3}                         its call returned this
-//!        c1 fails {"code": 22}                      it did not happen
-//!        c1 gives up                                nobody knows whether it happened
+//! @12    c1 calls write {"key": 1, "value": 3}      a request; @ is the time in ms (default: unchanged)
+//!        c1 calls read on n2                        a request to a named node
+//! @15.5  c1 ok {"value": 3}                         the response
+//!        c1 fails {"code": 22}                      the operation had no effect
+//!        c1 gives up                                the outcome is unknown
 //! @16    n1 sends m1 to n2 {"type": "vote"}         a message
 //!        m1 is copied                               the network made a copy: m1.1, then m1.2
 //! @20    m1 arrives                                 a copy reached its receiver: m1 or m1.1
 //!        m1.1 is lost                               or: cut, dead, damaged, overflow, intercepted
 //!        n1 starts | dies | exits | leaves | pauses | resumes
-//!        n1 says "a line"                           what it logged
-//!        n1 metric load 3                           a number it reported
+//!        n1 says "a line"                           a log line
+//!        n1 metric load 3                           a reported number
 //!        n1 is {"role": "leader", "term": 2}        a record
 //!        phase heal                                 or run, recover
 //! ```
@@ -32,10 +32,10 @@ use trace::{
     ProcessKind, Time, Trace, Value,
 };
 
-/// Reads a run.
+/// Parses a run.
 ///
 /// # Errors
-/// The first line that cannot be read, or that cannot follow on those before it.
+/// Reports the first line that is invalid or inconsistent with earlier lines.
 pub fn read(text: &str) -> Result<Evidence, FormatError> {
     let mut parser = NetsplitParser::default();
     for (index, line) in text.lines().enumerate() {
@@ -54,17 +54,15 @@ struct NetsplitParser {
     lines: Vec<Location>,
     records: Vec<Record>,
     incarnations: BTreeMap<ProcessId, u32>,
-    /// The open call of each client.
     pending_calls: BTreeMap<ProcessId, OpId>,
     operation_count: u32,
     messages: BTreeMap<String, ParsedMessage>,
 }
 
-/// A message under way.
 struct ParsedMessage {
     id: MessageId,
     copies: u32,
-    /// Copies that have come to an end.
+    /// The copies that were already delivered or dropped.
     ended: Vec<u32>,
 }
 
@@ -224,7 +222,7 @@ impl NetsplitParser {
         self.push_event(EventKind::Send { message, from, to, payload: Arc::new(Payload::Body(body)) })
     }
 
-    /// `m1 is lost`, `m1 is copied`, or `n1 is {...}`.
+    /// Parses `m1 is lost`, `m1 is copied` or `n1 is {...}`.
     fn parse_state(&mut self, subject: &str, rest: &str) -> LineResult {
         let reason = match rest {
             "copied" => return self.duplicate_message(subject),
@@ -295,7 +293,7 @@ impl NetsplitParser {
     }
 }
 
-/// The first word of a line, and the rest.
+/// Returns the first word of a line and the rest.
 fn split_word(line: &str) -> (&str, &str) {
     let line = line.trim_start();
     line.split_once(char::is_whitespace).map_or((line, ""), |(word, rest)| (word, rest.trim()))

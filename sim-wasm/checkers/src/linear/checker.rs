@@ -1,4 +1,4 @@
-//! What both checks do: read the history, search part by part, tell what came of it.
+//! The driver that both checks share: it splits the history, searches each subhistory and builds the finding.
 
 use super::explain;
 use super::fast_path::{FastPathResult, INITIAL_SEARCH_OPERATIONS_MAX, INITIAL_SEARCH_STEPS};
@@ -11,16 +11,14 @@ use crate::history::History;
 use crate::verdict::{Finding, MalformedEvidence, Verdict};
 use trace::{Settings, Value};
 
-/// What an order has to keep to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum OrderConstraint {
-    /// What returned before something else was called comes before it.
+    /// An operation that returned before another was called must come first.
     RealTime,
-    /// What a process did comes in the order in which it did it.
+    /// The operations of each process must keep their order.
     ProcessOrder,
 }
 
-/// A history that is judged.
 pub(super) struct OrderChecker<'a> {
     pub(super) history: &'a History,
     pub(super) model: Box<dyn ObjectModel>,
@@ -28,18 +26,18 @@ pub(super) struct OrderChecker<'a> {
     pub(super) constraint: OrderConstraint,
 }
 
-/// Judges a history: all parts, the smallest first, up to the first that is wrong.
+/// Checks the subhistories from the smallest to the largest, and stops at the first that doesn't pass.
 ///
 /// # Errors
-/// When an operation is none of the model's.
+/// Fails if the model doesn't support an operation.
 pub(super) fn check_history(
     history: &History,
     settings: &Settings,
     constraint: OrderConstraint,
 ) -> Result<Finding, MalformedEvidence> {
     let budget = settings.count("budget");
-    // What is in the order of real time is in that of the processes as well, and is found much faster: key by key, and
-    // soon given up where it is wrong.
+    // Linearizability implies sequential consistency and is much faster to check. Its search runs per key and
+    // rejects wrong orders early.
     if constraint == OrderConstraint::ProcessOrder && has_sequential_processes(history) {
         let finding = check_with_constraint(history, settings, OrderConstraint::RealTime, budget / 2)?;
         if finding.is_pass() {
@@ -49,7 +47,7 @@ pub(super) fn check_history(
     check_with_constraint(history, settings, constraint, budget)
 }
 
-/// Whether every process waited for an answer before it called again, and real time is known.
+/// Returns whether real time is known and every process waited for a response before its next call.
 fn has_sequential_processes(history: &History) -> bool {
     let mut returned = vec![None; history.processes.len()];
     history.is_timed
@@ -97,13 +95,12 @@ fn check_with_constraint(
     Ok(checker.with_results(Finding { diagram, ..Finding::pass() }, states, ordered))
 }
 
-/// What is known of a part.
 enum SubhistoryResult {
-    /// This order explains it.
+    /// The search found this valid order.
     Ordered(Vec<u32>),
-    /// Some order explains it.
+    /// The fast path proved that a valid order exists, without constructing it.
     Valid,
-    /// The whole is not explained, or nobody knows; `ordered` of its operations were.
+    /// The verdict is a failure or unknown. The search could order `ordered` operations.
     NotPassed { finding: Finding, ordered: usize },
 }
 
@@ -135,7 +132,7 @@ impl OrderChecker<'_> {
         }
     }
 
-    /// Searches a part; why it was given up, if it was.
+    /// Searches a subhistory. If the search reaches a limit, the error gives the reason.
     fn search_and_explain(
         &mut self,
         index: usize,
@@ -157,7 +154,7 @@ impl OrderChecker<'_> {
         }
     }
 
-    /// What contradicts itself is few, and is searched alone for the explanation.
+    /// Searches only the few operations of a counterexample, to get a detailed explanation.
     fn explain_contradiction(&mut self, reason: &str, counterexample: Subhistory) -> SubhistoryResult {
         let witness = |part: &Subhistory, history: &History| {
             let mut locations: Vec<_> =
@@ -218,7 +215,7 @@ impl OrderChecker<'_> {
 }
 
 impl Subhistory {
-    /// How many of these happened for sure.
+    /// Counts the successful operations among `operations`.
     pub(super) fn ok_count_in(&self, operations: &[u32]) -> usize {
         operations.iter().filter(|operation| (**operation as usize) < self.ok_count).count()
     }

@@ -1,5 +1,5 @@
-//! Explains the result of a search in sentences and as a picture: which operation cannot come next and why, and the
-//! longest order that works.
+//! Explains the result of a search in sentences and as a diagram. A failure shows the longest valid order and
+//! why no operation can follow it.
 
 use super::checker::{OrderChecker, OrderConstraint};
 use super::models::ConflictSource;
@@ -9,32 +9,29 @@ use crate::verdict::{Failure, Finding, HistoryDiagram, Interval, Location, Verdi
 
 use std::collections::BTreeMap;
 
-/// How many of the operations that could come next are told.
 const REJECTIONS_SHOWN_MAX: usize = 5;
 
-/// How many of the operations of the longest order are told.
 const ORDER_SHOWN_MAX: usize = 6;
 
-/// How many operations a picture has at most.
 const DIAGRAM_OPERATIONS_MAX: usize = 2_000;
 
-/// What is told of one that could come next, and cannot.
+/// A candidate to follow the longest valid order, which the model rejects.
 struct RejectedOperation {
     operation: usize,
     reason: String,
-    /// Where what is in its way was brought about, and why that came before.
+    /// The operation that produced the conflicting state, and the one that forces it to come earlier.
     causes: Vec<usize>,
 }
 
-/// Where the longest order has led to.
+/// The result of applying the longest valid order to the model.
 struct ReplayedOrder {
-    /// What each key holds.
+    /// The final state of each key.
     states: Vec<u32>,
-    /// The order, and which of it changed anything.
+    /// Each operation in order, and whether it changed the state.
     order: Vec<(EncodedOperation, bool)>,
 }
 
-/// A part that no order explains.
+/// Builds the finding for a subhistory that has no valid order.
 pub(super) fn explain_failure(
     checker: &mut OrderChecker,
     index: usize,
@@ -48,7 +45,7 @@ pub(super) fn explain_failure(
     let (summary, longest_order) =
         (checker.summary(part), checker.describe_longest_order(part, longest, &replayed));
     let lines = match rejections.as_slice() {
-        // The operation that cannot be explained is what a reader wants to know first.
+        // A single rejected operation comes first, because it is the most useful fact for the reader.
         [only] => vec![checker.describe_rejection(only), summary, longest_order],
         _ => {
             let mut lines =
@@ -75,7 +72,6 @@ pub(super) fn explain_failure(
 }
 
 impl ReplayedOrder {
-    /// Follows the order from the start.
     fn new(checker: &mut OrderChecker, index: usize, longest: &[u32]) -> Self {
         let keys = checker.parts.keys.len();
         let mut replayed = Self { states: vec![checker.model.initial_state(); keys], order: Vec::new() };
@@ -99,7 +95,7 @@ impl OrderChecker<'_> {
         self.model.object_name(self.parts.keys[key].as_ref())
     }
 
-    /// `c1's write 5`.
+    /// Returns a phrase such as `c1's write 5`.
     fn describe_briefly(&self, op: EncodedOperation) -> String {
         let operation = self.operation(op);
         let label = self.label(op, self.has_mixed_keys());
@@ -107,7 +103,7 @@ impl OrderChecker<'_> {
         format!("{}'s {label}{open}", self.history.client(operation))
     }
 
-    /// `c1's write 5 on n1 (10 to 12 ms)`.
+    /// Returns a phrase such as `c1's write 5 on n1 (10 to 12 ms)`.
     fn describe(&self, op: EncodedOperation) -> String {
         self.history.describe_as(self.operation(op), &self.label(op, self.has_mixed_keys()))
     }
@@ -119,7 +115,7 @@ impl OrderChecker<'_> {
         format!("{}{key}", format!("{} {details}", operation.function).trim_end())
     }
 
-    /// Whether several keys are judged together.
+    /// Returns whether several keys are checked together.
     fn has_mixed_keys(&self) -> bool {
         self.parts.keys.len() > 1 && self.constraint == OrderConstraint::ProcessOrder
     }
@@ -197,7 +193,8 @@ impl OrderChecker<'_> {
         }
     }
 
-    /// What brought about what is in the way of an operation: its index in the order.
+    /// Finds the change that produced the state in which `op` is rejected, and returns its index in the
+    /// order.
     fn conflicting_change(&self, op: EncodedOperation, replayed: &ReplayedOrder) -> Option<usize> {
         let conflict = self.model.conflict_source(replayed.states[op.key], op.call);
         let is_conflicting = |(change, changed): &(EncodedOperation, bool)| {
@@ -211,7 +208,7 @@ impl OrderChecker<'_> {
         replayed.order.iter().rposition(is_conflicting)
     }
 
-    /// The first at that change or after it that has to come before an operation.
+    /// Returns the first operation at or after `index` in the order that must precede `op`.
     fn first_predecessor(
         &self,
         op: EncodedOperation,
@@ -235,7 +232,7 @@ impl OrderChecker<'_> {
         replayed.order[index..].iter().find(comes_before).map(|(op, _)| *op)
     }
 
-    /// Which change led to the state that an operation does not fit, and why the operation comes after it.
+    /// Describes which change produced the conflicting state, and why `op` must come after it.
     fn describe_cause(
         &self,
         op: EncodedOperation,
@@ -272,7 +269,7 @@ impl OrderChecker<'_> {
         locations
     }
 
-    /// The part around where it is stuck.
+    /// Draws the operations around the first rejected one.
     fn failure_diagram(
         &self,
         part: &Subhistory,
@@ -314,14 +311,15 @@ impl OrderChecker<'_> {
     }
 }
 
-/// Everything with its place in one order; nothing when that would be too large.
+/// Draws all operations with their positions in one order. Returns `None` if there are too many.
 pub(super) fn success_diagram(checker: &OrderChecker, orders: &[Vec<u32>]) -> Option<HistoryDiagram> {
     if checker.parts.operation_count() > DIAGRAM_OPERATIONS_MAX {
         return None;
     }
     let mut positions: Vec<(Location, usize)> = Vec::new();
     for (part, order) in checker.parts.parts.iter().zip(orders) {
-        // Each as early as its call and the one before it allow: so orders of several keys become one.
+        // Placing each operation as early as its call and its predecessor allow merges the orders of all
+        // keys.
         let mut position = Location(0);
         for operation in order {
             let history_index = part.ops[*operation as usize].history_index;

@@ -1,47 +1,44 @@
-//! Containers whose values are all different, decided in near-linear time where the general search would take for ever.
+//! The fast path for containers with distinct values. It takes near-linear time where the general search is
+//! exponential.
 //!
-//! A search also finds the order and says how far it got, so small histories are searched first. What contradicts itself
-//! in a large one are a few operations: these alone are then searched, for the explanation.
+//! Only the search produces an order, so small histories are searched first. For a large invalid history, the
+//! fast path finds a small counterexample. Searching only that counterexample gives the explanation.
 
 use super::checker::{OrderChecker, OrderConstraint};
 use super::distinct::{ContainerAction, ContainerOperation, ContainerVerdict, OPEN};
 use super::subhistory::{EncodedOperation, Subhistory};
 use crate::history::History;
 
-/// Up to so many operations, the search comes first ...
+/// Subhistories of up to this size are searched before the fast path is tried.
 pub(super) const INITIAL_SEARCH_OPERATIONS_MAX: usize = 100;
 
-/// ... with so many tries.
+/// The budget of that initial search.
 pub(super) const INITIAL_SEARCH_STEPS: u64 = 50_000;
 
-/// A history of one container as its decider knows it.
+/// The history of one container, encoded for a decision procedure of `distinct`.
 pub(super) struct ContainerHistory {
-    /// The decider.
     pub(super) decide: fn(&[ContainerOperation]) -> ContainerVerdict,
-    /// What was done, call by call.
+    /// One action per operation of the subhistory.
     pub(super) actions: Vec<ContainerAction>,
-    /// Which value of the model's each of the decider's is.
+    /// Maps the values in `actions` to the model's value IDs.
     pub(super) values: Vec<u32>,
 }
 
-/// What the decider says of a part.
 pub(super) enum FastPathResult {
-    /// An order explains it; which, is not known.
+    /// A valid order exists, but the fast path doesn't construct it.
     Valid,
-    /// None does: why, in a sentence, and the operations that show it.
+    /// No valid order exists. The fields are the reason and a counterexample.
     Invalid(String, Subhistory),
-    /// It is not the special case.
     NotApplicable,
 }
 
 impl OrderChecker<'_> {
-    /// A part as uses of one container, if it is one.
+    /// Encodes a subhistory for the fast path, if the model and the constraint support it.
     pub(super) fn container(&self, index: usize) -> Option<ContainerHistory> {
         let calls: Vec<u32> = self.parts.parts[index].ops.iter().map(|op| op.call).collect();
         (self.constraint == OrderConstraint::RealTime).then(|| self.model.container(&calls)).flatten()
     }
 
-    /// Decides a part, if it is the special case.
     pub(super) fn try_fast_path(&self, index: usize, container: &ContainerHistory) -> FastPathResult {
         let part = &self.parts.parts[index];
         match (container.decide)(&container_operations(part, &container.actions, self.history)) {
@@ -63,7 +60,7 @@ impl OrderChecker<'_> {
     }
 }
 
-/// Calls and returns by their rank: two that share a line (a call that returned where it was called) differ all the same.
+/// Replaces locations with ranks, which are distinct even if a call and a return share a line.
 fn container_operations(
     part: &Subhistory,
     actions: &[ContainerAction],

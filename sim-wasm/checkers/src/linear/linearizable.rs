@@ -1,5 +1,5 @@
-//! Linearizability: one order of all operations, in which each seems to happen at one moment between its call and its
-//! return.
+//! Linearizability: there is a total order in which each operation takes effect atomically between its call
+//! and its return.
 
 use super::checker::{OrderConstraint, check_history};
 use super::models;
@@ -8,7 +8,6 @@ use crate::evidence::Evidence;
 use crate::verdict::{Finding, MalformedEvidence};
 use trace::Settings;
 
-/// The check.
 pub(super) const CHECK: Check = Check {
     name: "linearizable",
     needs: EvidenceKind::History,

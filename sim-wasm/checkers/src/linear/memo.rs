@@ -1,21 +1,22 @@
-//! What a search has seen: which operations were taken, and the state they led to (Lowe, "Testing for
-//! linearizability", 2017). What leads on from there is never less with fewer unanswered operations taken, so that a
-//! state is only new when no visit before did with a part of them. A key is a few words, however long the history is.
+//! Memoizes the configurations of a search: the set of operations taken and the resulting state (Lowe,
+//! "Testing for linearizability", 2017).
+//!
+//! Taking fewer open operations never rules out a continuation. So a configuration is new only if no earlier
+//! visit used a subset of its open operations. A key takes a few words, regardless of the history's length.
 
 use indexmap::IndexMap;
 use indexmap::map::Entry;
 use rustc_hash::FxBuildHasher;
 
-/// Words that a key holds in place.
+/// The number of words that a key stores without allocating.
 const INLINE_WORDS: usize = 3;
 
-/// States that were seen.
 #[derive(Default)]
 pub(super) struct Memo {
-    /// Of each, the unanswered operations that were taken: of each visit as many words.
+    /// The bit sets of the open operations taken at each visit. They have equal lengths and are concatenated.
     seen: IndexMap<MemoKey, Vec<u64>, FxBuildHasher>,
     visits: usize,
-    /// Words outside of the table.
+    /// The number of words allocated outside the table.
     heap_words: usize,
 }
 
@@ -26,7 +27,7 @@ struct MemoKey {
     words: MemoWords,
 }
 
-/// Trailing zeros say nothing, so few words need no length.
+/// Trailing zeros have no meaning, so the inline form needs no length.
 #[derive(PartialEq, Eq, Hash)]
 enum MemoWords {
     Inline([u64; INLINE_WORDS]),
@@ -34,8 +35,10 @@ enum MemoWords {
 }
 
 impl Memo {
-    /// Takes in what was reached: whether it is new. Of the operations that happened all before `base` was taken, and
-    /// `words` says which else; `open` says which of those that nobody knows of were.
+    /// Records a configuration and returns whether it is new.
+    ///
+    /// All successful operations before word `base` are taken, and `words` marks the other taken ones. `open`
+    /// marks the taken open operations.
     pub(super) fn insert(&mut self, state: u32, base: u32, words: &[u64], open: &[u64]) -> bool {
         let (words, heap_words) = if words.len() > INLINE_WORDS {
             (MemoWords::Boxed(words.into()), words.len())
@@ -65,12 +68,12 @@ impl Memo {
         true
     }
 
-    /// How many were new.
+    /// Returns the number of recorded configurations.
     pub(super) fn len(&self) -> usize {
         self.visits
     }
 
-    /// Its size in words of 64 bits.
+    /// Estimates the memory use in 64-bit words.
     pub(super) fn size_in_words(&self) -> usize {
         self.seen.len() * (INLINE_WORDS + 6) + self.heap_words
     }

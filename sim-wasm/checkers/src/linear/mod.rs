@@ -1,8 +1,9 @@
-//! Whether the operations of clients can be put in one order that explains what each was given.
+//! Checks linearizability and sequential consistency: whether one total order of all operations explains
+//! every response.
 //!
-//! A history is read into compact calls on an object ([`models`]), cut into parts that can be judged apart
-//! ([`subhistory`]), and searched ([`search`]) for an order that real time or the processes allow ([`order`]). What comes
-//! of it is told by [`explain`].
+//! `models` encodes operations as compact calls on an object, and `subhistory` splits the history into
+//! independent parts. `search` looks for a valid order under the real-time or per-process constraint of
+//! `order`. `explain` describes the result.
 
 mod checker;
 pub mod distinct;
@@ -18,15 +19,13 @@ mod subhistory;
 
 use crate::check::{Check, Family};
 
-/// The family.
 pub const FAMILY: Family = Family {
     name: "Linearizability and sequential consistency",
     description: include_str!("family.md"),
     checks: CHECKS,
 };
 
-/// The checks of this family.
 pub const CHECKS: &[Check] = &[LINEARIZABLE, sequential::CHECK];
 
-/// The check of linearizability, which others ask for a part of a history.
+/// Other families run this check on parts of a history.
 pub(crate) const LINEARIZABLE: Check = linearizable::CHECK;

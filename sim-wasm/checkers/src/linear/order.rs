@@ -1,58 +1,59 @@
-//! Which operation may come next: real time's rule, and the processes' own.
+//! Tracks which operations may come next in a search, under real-time order or process order.
 
 use super::subhistory::Subhistory;
 use crate::history::History;
 use std::collections::BTreeMap;
 
-/// No operation.
+/// The return location of an operation that never returned.
 const NONE: u32 = u32::MAX;
 
-/// The bits of a word.
 const WORD_BITS: usize = 64;
 
-/// What may come next, while operations are taken and put back (the last taken first). Operations that happened have
-/// the numbers from 0; each must be taken at last.
+/// The operations that may come next while a search takes operations and undoes them in reverse order.
+/// Successful operations have the lowest IDs, and a valid order must take all of them.
 pub(super) trait Frontier {
-    /// How many that happened are not taken yet.
+    /// Returns the number of successful operations that aren't taken yet.
     fn remaining(&self) -> usize;
 
-    /// Those that happened and may come next, in order of their calls. Called before [`Self::is_ready`].
+    /// Lists the successful operations that may come next, in call order. Call this before
+    /// [`Self::is_ready`].
     fn ready(&mut self, out: &mut Vec<u32>);
 
-    /// Whether one of which nobody knows may come next, unless it was taken.
+    /// Returns whether an open operation may come next, assuming that it isn't taken.
     fn is_ready(&self, open: u32) -> bool;
 
-    /// By when one has to be taken. Of two equal calls that may come next, the one that has to be taken first may
-    /// stand for both; `None` where they cannot stand for each other.
+    /// Returns the location by which the operation must be taken. Of two equal ready calls, the search tries
+    /// only the one with the earlier deadline. `None` means that equal calls aren't interchangeable.
     fn deadline(&self, operation: u32) -> Option<u32>;
 
-    /// Takes one that happened.
+    /// Appends a successful operation to the order.
     fn take(&mut self, operation: u32);
 
-    /// Puts back the one that was taken last.
+    /// Undoes the most recent `take`.
     fn undo(&mut self, operation: u32);
 
-    /// What was taken of those that happened: all before what is returned (in words), and these words.
+    /// Writes the set of taken successful operations to `out` as a memo key. Returns the number of leading
+    /// words that are full and therefore omitted.
     fn encode_taken(&self, out: &mut Vec<u64>) -> u32;
 }
 
 /// An operation that returned before another was called comes before it.
 pub(super) struct RealTimeFrontier {
-    /// Calls and returns, by operation.
+    /// The call and return locations, indexed by operation.
     called: Vec<u32>,
     returned: Vec<u32>,
-    /// Those not taken as a ring in order of their calls (Knuth's dancing links); the last number is its knot.
+    /// A circular list of the remaining operations in call order (Knuth's dancing links). The last index is
+    /// the sentinel.
     next: Vec<u32>,
     previous: Vec<u32>,
     bits: Vec<u64>,
     ok_count: usize,
     remaining: usize,
-    /// The first return of those that are ready.
+    /// The earliest return among the ready operations.
     horizon: u32,
 }
 
 impl RealTimeFrontier {
-    /// Nothing taken yet.
     pub(super) fn new(part: &Subhistory, history: &History) -> Self {
         let operations = || part.ops.iter().map(|op| &history.operations[op.history_index]);
         let ok_count = part.ok_count;
@@ -114,7 +115,7 @@ impl Frontier for RealTimeFrontier {
         self.remaining += 1;
     }
 
-    /// Only operations that overlap the first one left can have been taken out of turn, so few words are left.
+    /// Only operations that overlap the first remaining one can be taken out of order, so the key is short.
     fn encode_taken(&self, out: &mut Vec<u64>) -> u32 {
         let base = self.next[self.ok_count] as usize / WORD_BITS;
         let mut rest = (self.ok_count - self.remaining).saturating_sub(base * WORD_BITS);
@@ -129,18 +130,17 @@ impl Frontier for RealTimeFrontier {
     }
 }
 
-/// Operations of one process come in order of their calls; nothing else is asked. One of which nobody knows comes
-/// after all that its process did before it.
+/// Requires only that each process's operations stay in call order. An open operation comes after all earlier
+/// operations of its process.
 pub(super) struct ProcessFrontier {
-    /// Of each process its operations that happened, and how many of them were taken.
+    /// Each process's successful operations, and how many of them are taken.
     processes: Vec<(Vec<u32>, u32)>,
-    /// Of each operation its process, and how many of that process's come before it.
+    /// Each operation's process, and the number of that process's successful operations before it.
     positions: Vec<(usize, u32)>,
     remaining: usize,
 }
 
 impl ProcessFrontier {
-    /// Nothing taken yet.
     pub(super) fn new(part: &Subhistory, history: &History) -> Self {
         let mut process_indices = BTreeMap::new();
         let mut processes: Vec<(Vec<u32>, u32)> = Vec::new();
@@ -203,7 +203,6 @@ impl Frontier for ProcessFrontier {
     }
 }
 
-/// The number of an operation.
 pub(super) fn operation_id(index: usize) -> u32 {
     u32::try_from(index).expect("a history has fewer operations than 2^32")
 }

@@ -1,11 +1,12 @@
-//! The search for an order that explains every answer: Wing and Gong (JPDC 1993) with Lowe's memo (Concurrency and
-//! Computation 2017). Rules leave out orders that cannot do better than others:
+//! Searches for an order that explains every response. This is the backtracking search of Wing and Gong (JPDC
+//! 1993) with Lowe's memoization (Concurrency and Computation 2017).
 //!
-//! - an operation that never changes anything and fits now may as well come now;
-//! - of equal calls that may come next, the one that has to come first stands for all, and one that happened for
-//!   those of which nobody knows;
-//! - one of which nobody knows is only taken where it changes something, and not where the next overwrites it;
-//! - what was reached with some of these taken need not be reached with more of them ([`Memo`]).
+//! An operation is open if its outcome is unknown. Four rules prune orders that can't do better than others:
+//!
+//! - A read-only operation that matches the current state is taken immediately.
+//! - Of equal ready calls, only the most urgent is tried, and successful ones are preferred to open ones.
+//! - An open operation is taken only if it changes the state and isn't overwritten immediately.
+//! - A configuration isn't visited again with a superset of its open operations ([`Memo`]).
 
 use super::memo::Memo;
 use super::models::{CallEffect, StateMachine};
@@ -13,33 +14,31 @@ use super::order::{Frontier, operation_id};
 use crate::budget::Budget;
 use crate::phrases::pluralize;
 
-/// The most that a search may keep, in words of 64 bits: what fits in a page's memory.
+/// The memory limit of a search in 64-bit words, chosen to fit in a browser tab.
 const WORDS_MAX: usize = 30_000_000;
 
-/// What came of a search.
 pub(super) struct SearchResult {
-    /// How it ended.
     pub(super) outcome: SearchOutcome,
-    /// How many different states (operations taken, and what they left) it saw.
+    /// The number of distinct configurations (taken operations and model state) that the search visited.
     pub(super) states: usize,
 }
 
-/// How a search ended. Operations are named by their numbers.
+/// The variants refer to operations by their IDs in the subhistory.
 pub(super) enum SearchOutcome {
-    /// This order explains everything.
+    /// This order explains every response.
     Ordered(Vec<u32>),
-    /// Nothing does.
+    /// No valid order exists.
     Stuck {
-        /// The first of the orders that explain most.
+        /// The first order found that contains the most successful operations.
         longest: Vec<u32>,
-        /// Those that happened and that could come next after it.
+        /// The successful operations that are ready after `longest`.
         next: Vec<u32>,
     },
-    /// There is no answer; why not.
+    /// The search ran out of steps or memory, as the text explains.
     LimitReached(String),
 }
 
-/// Searches for an order of operations that make these `calls`, of which the first `closed` happened.
+/// Searches for a valid order of `calls`. The first `ok_count` calls succeeded, and the others are open.
 pub(super) fn search(
     machine: &mut dyn StateMachine,
     calls: &[u32],
@@ -80,45 +79,44 @@ struct OrderSearch<'a, O> {
     memo: Memo,
     state: u32,
     path: Vec<SearchFrame>,
-    /// What is left to try, of all states on the path; that of the present one from `start` on, the best last.
+    /// A stack of the untried choices of all states on the path. The current state's choices begin at
+    /// `choices_start`, with the best one last.
     choices: Vec<u32>,
     choices_start: usize,
-    /// Kept so that it is not made anew for each state.
+    /// `ready` and `words` are buffers that are reused for each state.
     ready: Vec<u32>,
     words: Vec<u64>,
-    /// Of each call, in which state it was last a choice, and which of `ready` stands for it.
+    /// For each call, the last visit in which it was a choice, and the index in `ready` of the operation that
+    /// represents it.
     representatives: Vec<(usize, usize)>,
     longest: LongestOrder,
 }
 
-/// A step of the path.
+/// A taken operation, with the data that is needed to undo it.
 struct SearchFrame {
     operation: u32,
-    /// The state before it, and where its choices begin.
     state_before: u32,
     choices_start: usize,
 }
 
-/// The longest order so far.
 #[derive(Default)]
 struct LongestOrder {
     operations: Vec<u32>,
     ok_count: usize,
-    /// How many of its first operations the path has as well.
+    /// The length of the prefix that `operations` shares with the current path.
     shared_prefix: usize,
 }
 
-/// Operations of which nobody knows.
 struct OpenOperations {
-    /// Those with equal calls together, in order of their calls.
+    /// The operations grouped by call ID, each group in call order.
     classes: Vec<(u32, Vec<u32>)>,
-    /// Which were taken, from the first of them on.
+    /// A bit set in which bit 0 stands for operation `first`.
     taken: Vec<u64>,
     first: usize,
 }
 
 impl<O: Frontier> OrderSearch<'_, O> {
-    /// Whether there is an order.
+    /// Returns whether a valid order exists.
     fn run(&mut self, budget: &mut Budget) -> Result<bool, String> {
         loop {
             self.take_matching_reads(budget)?;
@@ -135,7 +133,7 @@ impl<O: Frontier> OrderSearch<'_, O> {
         }
     }
 
-    /// Leaves in `ready` what may come next.
+    /// Afterwards, `self.ready` holds the operations that may come next.
     fn take_matching_reads(&mut self, budget: &mut Budget) -> Result<(), String> {
         let mut ready = std::mem::take(&mut self.ready);
         loop {
@@ -171,7 +169,7 @@ impl<O: Frontier> OrderSearch<'_, O> {
         Ok(self.memo.insert(self.state, base, &self.words, &self.open.taken))
     }
 
-    /// Lists what may come next, the best last.
+    /// Pushes the candidates for the next operation, with the best one last.
     fn push_choices(&mut self) {
         let stamp = self.memo.len();
         for (index, operation) in self.ready.iter().enumerate() {
@@ -200,7 +198,7 @@ impl<O: Frontier> OrderSearch<'_, O> {
         }
     }
 
-    /// Takes the next choice that fits, going back for it as far as it must. `false` when there is none.
+    /// Takes the next valid choice, and backtracks as far as necessary. Returns `false` if no choice remains.
     fn advance(&mut self, budget: &mut Budget) -> Result<bool, String> {
         loop {
             while self.choices.len() > self.choices_start {
@@ -218,7 +216,7 @@ impl<O: Frontier> OrderSearch<'_, O> {
         }
     }
 
-    /// What the operation leaves, if it can come next and is worth it.
+    /// Returns the state after the operation, or `None` if the operation is invalid here or pruned.
     fn next_state(&mut self, operation: u32) -> Option<u32> {
         let call = self.calls[operation as usize];
         let is_open = |operation: u32| operation as usize >= self.ok_count;
@@ -254,7 +252,7 @@ impl<O: Frontier> OrderSearch<'_, O> {
         self.choices_start = frame.choices_start;
     }
 
-    /// Everything has been put back by now.
+    /// Requires that the search has backtracked to the empty path.
     fn stuck_outcome(&mut self) -> SearchOutcome {
         let longest = std::mem::take(&mut self.longest.operations);
         for operation in longest.iter().filter(|operation| (**operation as usize) < self.ok_count) {

@@ -1,4 +1,4 @@
-//! Sequential consistency: one order of all operations, in which those of each process keep their order.
+//! Sequential consistency: there is a total order of all operations that preserves the order of each process.
 
 use super::checker::{OrderConstraint, check_history};
 use super::models;
@@ -7,7 +7,6 @@ use crate::evidence::Evidence;
 use crate::verdict::{Finding, MalformedEvidence};
 use trace::Settings;
 
-/// The check.
 pub(super) const CHECK: Check = Check {
     name: "sequential",
     needs: EvidenceKind::History,

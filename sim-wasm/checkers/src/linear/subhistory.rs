@@ -1,5 +1,7 @@
-//! A history as calls on an object, cut into parts that can be judged apart: an object with keys is linearizable
-//! exactly when it is for each key alone (Herlihy and Wing, TOPLAS 1990, section 3.3; Horn and Kroening, FORTE 2015).
+//! Encodes a history as calls on a model and splits it into independent subhistories.
+//!
+//! An object with keys is linearizable exactly when each key is (Herlihy and Wing, TOPLAS 1990, section 3.3;
+//! Horn and Kroening, FORTE 2015).
 
 use super::models::{CallEffect, ObjectModel};
 use crate::history::{Completion, History};
@@ -7,38 +9,35 @@ use crate::intern::Interner;
 use crate::verdict::MalformedEvidence;
 use trace::Value;
 
-/// An operation as far as a search is concerned.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct EncodedOperation {
-    /// Its place in the history.
     pub(super) history_index: usize,
-    /// Which key it is about.
+    /// An index into [`Subhistories::keys`].
     pub(super) key: usize,
-    /// What it does and gave, as the model numbers it.
+    /// The model's ID for the function, its arguments and its result.
     pub(super) call: u32,
 }
 
-/// Operations that are judged together: first those that happened, in order of their calls, then those of which nobody
-/// knows, in order of theirs. An operation's number is its place here.
+/// Operations that are checked together. Successful operations come first, then open ones (with an unknown
+/// outcome), each in call order. An operation's ID is its index here.
 #[derive(Debug, Default)]
 pub(super) struct Subhistory {
     pub(super) ops: Vec<EncodedOperation>,
-    /// How many of them happened.
     pub(super) ok_count: usize,
 }
 
-/// A history's operations, those left out that did not happen or cannot matter.
+/// A history without its failed operations and open reads, which can't affect the verdict.
 pub(super) struct Subhistories {
-    /// The keys in order of their first sight; `None` for operations that name none.
+    /// The keys in order of first appearance. `None` stands for operations without a key.
     pub(super) keys: Vec<Option<Value>>,
     pub(super) parts: Vec<Subhistory>,
 }
 
 impl Subhistories {
-    /// Reads a history for a model: a part for each key, or all in one.
+    /// Creates one subhistory per key if `by_key` is set, and a single one otherwise.
     ///
     /// # Errors
-    /// When an operation is none of the model's.
+    /// Fails if the model doesn't support an operation.
     pub(super) fn split(
         history: &History,
         model: &mut dyn ObjectModel,
@@ -49,7 +48,7 @@ impl Subhistories {
         let mut key_indices: Vec<Option<usize>> = Vec::new();
         let mut parts: Vec<Subhistory> = Vec::new();
         for (history_index, call) in encode_calls(history, model)? {
-            // A key that is not named is a key of its own: one more than there could be otherwise.
+            // Slot 0 is reserved for operations without a key.
             let key = history.operations[history_index].argument("key");
             let slot = key.map_or(0, |key| keys.intern(key) as usize + 1);
             if key_indices.len() <= slot {
@@ -71,19 +70,16 @@ impl Subhistories {
         Ok(Self { keys: key_values, parts })
     }
 
-    /// How many operations are judged.
     pub(super) fn operation_count(&self) -> usize {
         self.parts.iter().map(|part| part.ops.len()).sum()
     }
 
-    /// How many of them happened.
     pub(super) fn ok_count(&self) -> usize {
         self.parts.iter().map(|part| part.ok_count).sum()
     }
 }
 
 impl Subhistory {
-    /// These operations as a part.
     pub(super) fn new(ops: Vec<EncodedOperation>, history: &History) -> Self {
         let mut part = Self { ops, ok_count: 0 };
         part.sort(history);
@@ -97,7 +93,7 @@ impl Subhistory {
     }
 }
 
-/// The operations that matter, by their places, each as a call.
+/// Returns the history index and the call ID of each operation that can affect the verdict.
 fn encode_calls(
     history: &History,
     model: &mut dyn ObjectModel,

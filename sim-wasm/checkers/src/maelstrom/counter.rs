@@ -1,5 +1,5 @@
-//! `g_counter` and `pn_counter`: in the end every read is the sum of what was added. What is added by calls of which
-//! nobody knows whether they happened may count or not, in any choice.
+//! The checks `g_counter` and `pn_counter`: every final read must return the sum of all adds. The sum may
+//! include any subset of the adds with an unknown outcome.
 
 use super::values::{require_int, response_location};
 use crate::budget::{Budget, BudgetExhausted};
@@ -11,10 +11,10 @@ use crate::verdict::{Finding, MalformedEvidence};
 use trace::settings::count;
 use trace::{Setting, Settings, Value};
 
-/// How many ranges the results list.
+/// The results list at most this many ranges.
 const RANGES_MAX: usize = 256;
 
-/// How many ranges a sentence names.
+/// A failure message lists at most this many ranges.
 const DESCRIBED_RANGES_MAX: usize = 4;
 
 const SETTINGS: &[Setting] = &[count(
@@ -25,7 +25,6 @@ const SETTINGS: &[Setting] = &[count(
      range of sums found so far.",
 )];
 
-/// The counter that only grows.
 pub(super) const G_COUNTER: Check = Check {
     name: "g_counter",
     needs: EvidenceKind::History,
@@ -37,7 +36,6 @@ pub(super) const G_COUNTER: Check = Check {
     run: |evidence, settings| judge(evidence, settings, false),
 };
 
-/// The counter that goes both ways.
 pub(super) const PN_COUNTER: Check = Check {
     name: "pn_counter",
     needs: EvidenceKind::History,
@@ -55,10 +53,10 @@ pub(super) const PN_COUNTER: Check = Check {
     run: |evidence, settings| judge(evidence, settings, true),
 };
 
-/// Sums that would be right, as ranges from a lowest to a highest that neither touch nor overlap, in order.
+/// Acceptable sums as sorted inclusive ranges that neither touch nor overlap.
 type SumRanges = Vec<(i128, i128)>;
 
-/// What was added and what was read in the end.
+/// The adds and the final reads of a history.
 struct CounterHistory<'a> {
     sum: i128,
     indeterminate: Vec<i64>,
@@ -107,7 +105,7 @@ fn judge(
         .with("acceptable", Value::List(acceptable.collect())))
 }
 
-/// A sum for the results: one beyond 64 bits is told as the nearest that fits.
+/// Converts a sum for the results, saturating at the limits of `i64`.
 fn saturated_value(sum: i128) -> Value {
     let limit = if sum < 0 { i64::MIN } else { i64::MAX };
     Value::Int(i64::try_from(sum).unwrap_or(limit))
@@ -153,7 +151,7 @@ impl<'a> CounterHistory<'a> {
         Ok(())
     }
 
-    /// All sums of what was certainly added and any choice of what was perhaps added.
+    /// Returns every sum of the acknowledged adds and a subset of the indeterminate ones.
     fn acceptable_sums(&self, budget: &mut Budget) -> Result<SumRanges, BudgetExhausted> {
         let mut ranges = vec![(self.sum, self.sum)];
         for delta in self.grouped_deltas() {
@@ -168,8 +166,8 @@ impl<'a> CounterHistory<'a> {
         Ok(ranges)
     }
 
-    /// Numbers any choice of which makes the same sums as any choice of what was perhaps added: of five equal ones,
-    /// one, two together, and the other two together. Small ones come first: they make unbroken ranges.
+    /// Groups equal indeterminate deltas by powers of two, which keeps all subset sums: five become groups of
+    /// 1, 2 and 2. Small deltas come first, because they produce contiguous ranges.
     fn grouped_deltas(&self) -> Vec<i128> {
         let mut indeterminate: Vec<i64> =
             self.indeterminate.iter().copied().filter(|delta| *delta != 0).collect();
@@ -221,7 +219,7 @@ impl<'a> CounterHistory<'a> {
     }
 }
 
-/// Ranges in order of their beginnings, those that touch or overlap as one.
+/// Merges ranges that touch or overlap. The input must be sorted.
 fn merge_ranges(ordered: &[(i128, i128)]) -> SumRanges {
     let mut merged: SumRanges = Vec::with_capacity(ordered.len());
     for &(low, high) in ordered {
@@ -233,7 +231,7 @@ fn merge_ranges(ordered: &[(i128, i128)]) -> SumRanges {
     merged
 }
 
-/// `3`, `3 to 5 or 9`, for a sentence.
+/// Returns a text such as `3` or `3 to 5 or 9`.
 fn describe_ranges(ranges: &SumRanges) -> String {
     let mut parts: Vec<String> = ranges
         .iter()

@@ -1,4 +1,4 @@
-//! `echo`: what is sent comes back.
+//! The check `echo`: every response must contain the value of its request.
 
 use super::values::int_value;
 use crate::check::{Check, EvidenceKind};
@@ -7,10 +7,9 @@ use crate::history::{History, Operation};
 use crate::verdict::{Finding, MalformedEvidence};
 use trace::{Settings, Value};
 
-/// How many wrong answers the results list.
+/// The results list at most this many wrong responses.
 const ERRORS_MAX: usize = 32;
 
-/// The check.
 pub(super) const ECHO: Check = Check {
     name: "echo",
     needs: EvidenceKind::History,
@@ -55,7 +54,6 @@ fn run(evidence: &Evidence, _settings: &Settings) -> Result<Finding, MalformedEv
     Ok(finding.with("errors", Value::List(errors)).with("error_count", int_value(mismatches.len())))
 }
 
-/// An answer that is not what was sent.
 struct EchoMismatch<'a> {
     operation: &'a Operation,
     sent: &'a Value,

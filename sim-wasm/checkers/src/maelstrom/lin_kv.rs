@@ -1,4 +1,4 @@
-//! `lin-kv`: each key is a linearizable register with compare-and-set.
+//! The check `lin_kv`: each key must be a linearizable register with compare-and-set.
 
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
@@ -8,7 +8,6 @@ use crate::linear::LINEARIZABLE;
 use crate::verdict::{Finding, MalformedEvidence, Verdict};
 use trace::{Setting, Settings, Value};
 
-/// The check.
 pub(super) const LIN_KV: Check = Check {
     name: "lin_kv",
     needs: EvidenceKind::History,
@@ -43,7 +42,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
             Verdict::Unknown { .. } => &mut unknown,
             Verdict::Fail(_) => &mut failures,
         };
-        // The first failure is told; else the first of which nobody can say.
+        // Report the first failure or, if there is none, the first unknown verdict.
         let has_no_failure = reported.as_ref().is_none_or(|previous: &Finding| previous.failure().is_none());
         if has_no_failure && (reported.is_none() || finding.failure().is_some()) {
             reported = Some(Finding::new(finding.verdict.clone()));
@@ -64,7 +63,7 @@ fn check_register(history: History, settings: &Settings) -> Result<Finding, Malf
     (LINEARIZABLE.run)(&Evidence { history, ..Evidence::default() }, &settings)
 }
 
-/// The history of each key of which anything was answered, in order of their first sight.
+/// Returns the history of each key that has a successful operation, in order of first appearance.
 fn split_by_key(history: &History) -> Result<Vec<(Value, History)>, MalformedEvidence> {
     let mut keys = Interner::default();
     let mut parts: Vec<History> = Vec::new();

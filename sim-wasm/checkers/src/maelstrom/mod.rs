@@ -1,5 +1,5 @@
-//! Maelstrom's workloads, with its result fields and its arithmetic, and without its known defects: what its checkers
-//! pass over is judged here, and each check says so.
+//! Checks for Maelstrom's workloads, with the same result fields and arithmetic. They also detect some
+//! violations that Maelstrom's checkers miss, and each check's description lists those.
 
 mod counter;
 mod echo;
@@ -13,10 +13,8 @@ mod values;
 
 use crate::check::{Check, Family};
 
-/// The family.
 pub const FAMILY: Family = Family { name: "Maelstrom's workloads", description: "", checks: CHECKS };
 
-/// The checks of this family.
 pub const CHECKS: &[Check] = &[
     echo::ECHO,
     unique_ids::UNIQUE_IDS,

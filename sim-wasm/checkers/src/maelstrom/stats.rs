@@ -1,4 +1,4 @@
-//! `stats`: how many operations ended how, and whether any function never succeeded.
+//! The check `stats`: counts operations by outcome, and fails if a function never succeeded.
 
 use super::values::int_value;
 use crate::check::{Check, EvidenceKind};
@@ -8,7 +8,6 @@ use crate::verdict::{Finding, Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Settings, Value};
 
-/// The check.
 pub(super) const STATS: Check = Check {
     name: "stats",
     needs: EvidenceKind::History,
@@ -23,7 +22,6 @@ pub(super) const STATS: Check = Check {
     run,
 };
 
-/// How operations ended.
 #[derive(Default)]
 struct CompletionCounts {
     ok: usize,

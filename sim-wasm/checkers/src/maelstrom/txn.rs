@@ -1,4 +1,4 @@
-//! `txn-list-append` and `txn-rw-register`, as Maelstrom asks the checks of transactions.
+//! Runs the transaction checks with the settings of Maelstrom's `txn-list-append` and `txn-rw-register`.
 
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
@@ -6,10 +6,9 @@ use crate::transactions::{BUDGET, LIST_APPEND, MODELS, RW_REGISTER};
 use crate::verdict::{Finding, MalformedEvidence};
 use trace::{Setting, Settings, Value};
 
-/// What may be set, as on Maelstrom's command line (`--consistency-models`).
+/// `MODELS` corresponds to Maelstrom's option `--consistency-models`.
 const SETTINGS: &[Setting] = &[MODELS, BUDGET];
 
-/// Lists.
 pub(super) const TXN_LIST_APPEND: Check = Check {
     name: "txn_list_append",
     needs: EvidenceKind::History,
@@ -22,7 +21,6 @@ pub(super) const TXN_LIST_APPEND: Check = Check {
     run: |evidence, settings| delegate(&LIST_APPEND, evidence, settings, &[]),
 };
 
-/// Registers.
 pub(super) const TXN_RW_REGISTER: Check = Check {
     name: "txn_rw_register",
     needs: EvidenceKind::History,

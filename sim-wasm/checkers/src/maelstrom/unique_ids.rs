@@ -1,4 +1,4 @@
-//! `unique_ids`: ids that nobody else ever gets.
+//! The check `unique_ids`: no two calls may return the same ID.
 
 use super::values::{compare, int_value};
 use crate::check::{Check, EvidenceKind};
@@ -9,10 +9,9 @@ use crate::phrases::format_times;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use trace::{Settings, Value};
 
-/// How many repeated ids the results list.
+/// The results list at most this many duplicated IDs.
 const DUPLICATED_MAX: usize = 48;
 
-/// The check.
 pub(super) const UNIQUE_IDS: Check = Check {
     name: "unique_ids",
     needs: EvidenceKind::History,

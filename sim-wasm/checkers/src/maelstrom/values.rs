@@ -1,4 +1,4 @@
-//! What the checks of this family say and read alike: an order for values, lists of them in a sentence, whole numbers.
+//! Helpers that parse, sort and describe values for the Maelstrom checks.
 
 use crate::history::Operation;
 use crate::phrases::join_and;
@@ -6,10 +6,10 @@ use crate::verdict::{Location, MalformedEvidence};
 use std::cmp::Ordering;
 use trace::Value;
 
-/// How many values a sentence names before it only counts the others.
+/// A message lists this many values and only counts the others.
 const DESCRIBED_VALUES_MAX: usize = 5;
 
-/// An order in which any two values have their place: null, truth, whole numbers, other numbers, texts, lists, maps.
+/// Orders any two values. Types are ordered as null, booleans, integers, floats, strings, lists, maps.
 pub(super) fn compare(a: &Value, b: &Value) -> Ordering {
     match (a, b) {
         (Value::Int(a), Value::Int(b)) => a.cmp(b),
@@ -31,24 +31,22 @@ const fn type_rank(value: &Value) -> u8 {
     }
 }
 
-/// The values in their [`compare`].
 pub(super) fn sorted<'a>(values: impl Iterator<Item = &'a Value>) -> Vec<&'a Value> {
     let mut values: Vec<&Value> = values.collect();
     values.sort_by(|a, b| compare(a, b));
     values
 }
 
-/// A list of what was sorted, for the results.
 pub(super) fn list_value(values: &[&Value]) -> Value {
     Value::List(values.iter().map(|value| (*value).clone()).collect())
 }
 
-/// A number of things, for the results.
+/// Converts a count for the results, saturating at `i64::MAX`.
 pub(super) fn int_value(count: impl TryInto<i64>) -> Value {
     Value::Int(count.try_into().unwrap_or(i64::MAX))
 }
 
-/// `1, 2 and 3`, or `1, 2, 3, 4, 5 and 7 more`.
+/// Returns a text such as `1, 2 and 3` or `1, 2, 3, 4, 5 and 7 more`.
 pub(super) fn describe_values<'a>(values: impl ExactSizeIterator<Item = &'a Value>) -> String {
     let rest = values.len().saturating_sub(DESCRIBED_VALUES_MAX);
     let mut parts: Vec<String> = values.take(DESCRIBED_VALUES_MAX).map(Value::to_json).collect();
@@ -58,12 +56,11 @@ pub(super) fn describe_values<'a>(values: impl ExactSizeIterator<Item = &'a Valu
     join_and(&parts, "")
 }
 
-/// Where the answer to an operation stands.
+/// Returns the location of the response, or that of the call if there is no response.
 pub(super) fn response_location(operation: &Operation) -> Location {
     operation.returned.unwrap_or(operation.called)
 }
 
-/// What must be a whole number.
 pub(super) fn require_int(
     value: &Value,
     location: Location,
@@ -74,7 +71,6 @@ pub(super) fn require_int(
     })
 }
 
-/// What must be a list.
 pub(super) fn require_list<'a>(
     value: &'a Value,
     location: Location,

@@ -1,4 +1,4 @@
-//! How many calls succeeded, and how fast: availability, throughput, duration.
+//! Measures availability, throughput and duration.
 
 use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio};
 use crate::check::{Check, EvidenceKind};
@@ -8,7 +8,7 @@ use crate::phrases::pluralize;
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use trace::{EventId, Settings, Time, Value};
 
-/// How many of the calls that did not succeed are shown.
+/// A witness contains at most this many unsuccessful calls.
 const WITNESS_CALLS_MAX: usize = 3;
 
 pub const AVAILABILITY: Check = Check {
@@ -73,7 +73,7 @@ fn availability(evidence: &Evidence, settings: &Settings) -> Result<Finding, Mal
     Ok(measurement.judge(settings).with("ok", count_value(ok)).with("calls", count_value(calls)))
 }
 
-/// A count as a result.
+/// Converts a count for the results, saturating at `i64::MAX`.
 pub fn count_value(count_value: usize) -> Value {
     Value::Int(i64::try_from(count_value).unwrap_or(i64::MAX))
 }
@@ -117,7 +117,6 @@ fn duration(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malform
     Ok(measurement.judge(settings))
 }
 
-/// The marks of some operations.
 pub fn locations<'a>(operations: impl IntoIterator<Item = &'a Operation>) -> Vec<Location> {
     operations.into_iter().flat_map(Operation::locations).collect()
 }

@@ -1,4 +1,4 @@
-//! What nodes reported, added up.
+//! Measures the sum of a metric that nodes report.
 
 use super::calls::count_value;
 use super::measure::{AT_LEAST, AT_MOST, Measurement};

@@ -1,4 +1,4 @@
-//! Whether all were served alike.
+//! Measures Jain's fairness index of the successful calls.
 
 use super::calls::{count_value, locations};
 use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio, unquoted};
@@ -33,7 +33,7 @@ pub const FAIRNESS: Check = Check {
     run,
 };
 
-/// Who is compared: how many calls succeeded, and the first call.
+/// The calls of one client, or the calls with one value of the field `by`.
 struct CallGroup<'a> {
     ok_count: usize,
     first_call: &'a Operation,
@@ -97,7 +97,7 @@ fn describe_extremes(subject: &str, (top, max): &(String, usize), (bottom, min):
     format!("Of {subject}, {top} had the most successful calls ({max}), and {bottom} the fewest ({min}).")
 }
 
-/// `2 clients`, `2 values of tenant`.
+/// Returns a text such as `2 clients` or `2 values of tenant`.
 fn describe_groups(group_by: &str, group_count: usize) -> String {
     if group_by.is_empty() {
         pluralize(group_count, "client")
@@ -106,7 +106,8 @@ fn describe_groups(group_by: &str, group_count: usize) -> String {
     }
 }
 
-/// The client behind a process: `c1` goes on as `c1/2` when it does not know how a call ended.
+/// Returns the client of a process. After a call with an unknown outcome, client `c1` continues as process
+/// `c1/2`.
 fn client(process: &str) -> &str {
     process.split_once('/').map_or(process, |(client, _)| client)
 }

@@ -1,4 +1,4 @@
-//! How many answers came from where they should have, by what the answers say of it.
+//! Measures the hit rate of a cache from a field of its responses.
 
 use super::calls::{count_value, locations};
 use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio};

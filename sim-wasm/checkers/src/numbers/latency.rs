@@ -1,4 +1,4 @@
-//! How long calls took.
+//! Measures the latency of successful calls.
 
 use super::calls::{count_value, locations};
 use super::measure::{

@@ -1,4 +1,4 @@
-//! Whether nodes had the same to do.
+//! Measures how evenly the delivered messages are distributed over the nodes.
 
 use super::calls::count_value;
 use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio, format_rounded};
@@ -38,7 +38,6 @@ pub const LOAD_BALANCE: Check = Check {
     run,
 };
 
-/// A node: what arrived there, and the place of the first.
 struct NodeLoad<'a> {
     name: &'a str,
     received: usize,
@@ -76,7 +75,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     Ok(finding.with("most", count_value(busiest.received)).with("messages", count_value(total)))
 }
 
-/// The nodes that are compared, with no load as yet.
+/// Returns a zero load for each node in `names`, or for all nodes if `names` is empty.
 fn empty_loads<'a>(
     trace: &'a Trace,
     names: &[&str],

@@ -1,23 +1,20 @@
-//! What all numbers share: how one is judged by its limits, how it is shown, and which of many a quantile is.
+//! Helpers for all metrics: comparison with limits, formatting and quantiles.
 
 use crate::verdict::{Finding, Location, MalformedEvidence};
 use trace::{Setting, SettingType, Settings, Time, Value};
 
-/// The most that a number may be.
 pub const AT_MOST: Setting = Setting {
     name: "at_most",
     value_type: SettingType::Limit,
     description: "The highest value that passes.",
 };
 
-/// The least that a number may be.
 pub const AT_LEAST: Setting = Setting {
     name: "at_least",
     value_type: SettingType::Limit,
     description: "The lowest value that passes.",
 };
 
-/// Which of many numbers is judged.
 pub const QUANTILE: Setting = Setting {
     name: "quantile",
     value_type: SettingType::Limit,
@@ -25,47 +22,45 @@ pub const QUANTILE: Setting = Setting {
            judges the maximum. Of n sorted values, quantile p is the one at index min(n - 1, floor(n * p)), as in Maelstrom.",
 };
 
-/// A quotient of whole numbers: the only division that a verdict rests on.
+/// A ratio of integers. Converting it is the only division that a verdict depends on.
 #[derive(Debug, Clone, Copy)]
 pub struct Ratio {
     pub numerator: u128,
-    /// Not 0.
+    /// This is never 0.
     pub denominator: u128,
 }
 
 impl Ratio {
-    /// A quotient, if there is one.
+    /// Returns `None` if the denominator is 0 or an argument is negative.
     pub fn new(numerator: impl TryInto<u128>, denominator: impl TryInto<u128>) -> Option<Self> {
         let (numerator, denominator) = (numerator.try_into().ok()?, denominator.try_into().ok()?);
         (denominator > 0).then_some(Self { numerator, denominator })
     }
 
-    /// A span in milliseconds.
+    /// Converts a duration to milliseconds.
     pub const fn ms(span: Time) -> Self {
         Self { numerator: span.0 as u128, denominator: 1_000 }
     }
 
-    /// The number.
     pub const fn value(self) -> f64 {
         self.numerator as f64 / self.denominator as f64
     }
 }
 
-/// A number that was measured.
 pub struct Measurement {
-    /// The subject of the sentence: `The availability`.
+    /// The subject of the failure message, such as `The availability`.
     pub subject: String,
     pub value: f64,
-    /// The unit after the number, with its space: ` ms`.
+    /// The unit with its leading space, such as ` ms`.
     pub unit: &'static str,
-    /// Where the number comes from, in full sentences.
+    /// Full sentences that explain where the value comes from.
     pub detail: String,
-    /// The places that show it.
     pub witness: Vec<Location>,
 }
 
 impl Measurement {
-    /// Judges it by what was set. Without any limit it passes: whoever asks sees to it that there is one.
+    /// Compares the value with the limits. It passes if there are none, so a caller that needs a verdict must
+    /// set one.
     pub fn judge(self, settings: &Settings) -> Finding {
         let max = settings.limit("at_most").filter(|max| self.value > *max);
         let min = settings.limit("at_least").filter(|min| self.value < *min);
@@ -88,7 +83,7 @@ impl Measurement {
     }
 }
 
-/// A number as a value: whole where it is.
+/// Returns an integer if `value` is one exactly, and a float otherwise.
 pub fn number_value(value: f64) -> Value {
     const EXACT_INT_MAX: f64 = 9_007_199_254_740_992.0;
     if value.fract() == 0.0 && value.abs() < EXACT_INT_MAX {
@@ -98,34 +93,33 @@ pub fn number_value(value: f64) -> Value {
     }
 }
 
-/// A number with three decimals, or with as many as it takes to see that it is beyond its limit.
+/// Formats with three decimals, or with more if rounding would hide that the value is beyond its limit.
 fn format_beyond_limit(value: f64, is_beyond: impl Fn(f64) -> bool) -> String {
     let mut candidates = [3, 6, 9].iter().map(|decimals| format_decimal(value, *decimals));
     candidates.find(|text| text.parse().is_ok_and(&is_beyond)).unwrap_or_else(|| value.to_string())
 }
 
-/// A number with three decimals.
+/// Formats with at most three decimals.
 pub fn format_rounded(value: f64) -> String {
     format_decimal(value, 3)
 }
 
-/// A number with so many decimals, without zeros at the end.
+/// Formats without trailing zeros.
 fn format_decimal(value: f64, decimals: usize) -> String {
     let text = format!("{value:.decimals$}");
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// `none`, `1`, `2`.
 pub fn count_or_none(count: usize) -> String {
     if count == 0 { "none".to_owned() } else { count.to_string() }
 }
 
-/// A value in a sentence: text without quotes.
+/// Returns a string without its quotes, and any other value as JSON.
 pub fn unquoted(value: &Value) -> String {
     value.as_text().map_or_else(|| value.to_json(), str::to_owned)
 }
 
-/// The quantile that was set.
+/// Returns the setting `quantile`, which defaults to the maximum.
 pub fn quantile(settings: &Settings) -> Result<f64, MalformedEvidence> {
     let quantile = settings.limit("quantile").unwrap_or(1.0);
     if quantile <= 1.0 {
@@ -135,12 +129,13 @@ pub fn quantile(settings: &Settings) -> Result<f64, MalformedEvidence> {
     }
 }
 
-/// The place of a quantile among so many numbers in order, as Maelstrom has it; 0 if there are none.
+/// Returns the index of a quantile among `count` sorted values, as Maelstrom computes it. Returns 0 if
+/// `count` is 0.
 pub fn quantile_index(quantile: f64, count: usize) -> usize {
     ((count as f64 * quantile) as usize).min(count.saturating_sub(1))
 }
 
-/// A quantile in words: `The median latency`.
+/// Returns a text such as `The median latency`.
 pub fn describe_quantile(quantile: f64, noun: &str) -> String {
     if quantile >= 1.0 {
         format!("The maximum {noun}")

@@ -1,5 +1,5 @@
-//! Numbers of a run, each a pure function of its trace with its definition. A number is judged by `at_most` and
-//! `at_least`; one that is not defined (nothing was asked, nobody answered) is `Unknown`.
+//! Metrics of a run, each a pure function of its trace. The settings `at_most` and `at_least` turn a metric
+//! into a check. An undefined metric, such as a latency without responses, is `Unknown`.
 
 mod calls;
 mod cost;
@@ -14,10 +14,8 @@ mod traffic;
 
 use crate::check::{Check, Family};
 
-/// The family.
 pub const FAMILY: Family = Family { name: "Numbers", description: "", checks: CHECKS };
 
-/// The checks of this family.
 pub const CHECKS: &[Check] = &[
     calls::AVAILABILITY,
     latency::LATENCY,

@@ -1,4 +1,4 @@
-//! How much changed hands when nodes came or went.
+//! Measures the share of keys that move to another owner when nodes join or leave.
 
 use super::calls::count_value;
 use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio, unquoted};
@@ -96,13 +96,12 @@ fn owners<'a>(record: &'a Record, field: &str) -> Result<&'a [(String, Value)], 
     }
 }
 
-/// What changed between two maps from key to owner.
+/// The difference between two maps from key to owner.
 struct Rebalancing<'a> {
-    /// How many keys both have.
+    /// The number of keys that are in both maps.
     keys: usize,
-    /// Of these, those that moved: key, old owner, new owner, in order of keys.
+    /// The keys that moved, sorted, each with its old and its new owner.
     moved: Vec<(&'a str, &'a Value, &'a Value)>,
-    /// The fewest that had to.
     min_moves: usize,
 }
 
@@ -118,8 +117,8 @@ impl<'a> Rebalancing<'a> {
     }
 }
 
-/// The fewest of these keys that must move for each owner of the last record to have an even part: all others stay,
-/// and of each owner's keys as many stay as its part has; the parts that are one larger go to those who have most.
+/// Returns the fewest moves that give every owner in `after` an equal share. Each owner keeps up to one share
+/// of its keys. The shares with one extra key go to the owners with the most keys.
 fn min_moves(common: &[(&str, &Value, &Value)], after: &BTreeMap<&str, &Value>) -> usize {
     let mut owners = Interner::default();
     for owner in after.values() {

@@ -1,4 +1,4 @@
-//! How old the values were that reads gave.
+//! Measures staleness: how long before a read its value had been overwritten.
 
 use super::calls::{count_value, locations};
 use super::measure::{
@@ -47,20 +47,20 @@ pub const STALENESS: Check = Check {
     run,
 };
 
-/// A write that happened or may have.
+/// A write that succeeded or has an unknown outcome.
 struct RegisterWrite<'a> {
     operation: &'a Operation,
     value: u32,
 }
 
-/// A register: its writes in order of calls, and its reads that succeeded with what they gave.
+/// The writes of a register in call order, and its successful reads with their interned values.
 #[derive(Default)]
 struct RegisterHistory<'a> {
     writes: Vec<RegisterWrite<'a>>,
     reads: Vec<(&'a Operation, u32)>,
 }
 
-/// A read, with the write that had overwritten what it gave.
+/// The staleness of a read, and the write that had overwritten its value.
 struct ReadAge<'a> {
     age: Time,
     read: &'a Operation,
@@ -131,9 +131,9 @@ impl<'a> RegisterHistory<'a> {
             let writes = writes_by_value.get(value).map_or(&[][..], Vec::as_slice);
             let called_before = writes.partition_point(|(called, _)| Some(*called) < read.returned);
             let overwriter = match called_before.checked_sub(1).and_then(|index| writes.get(index)) {
-                // Nobody wrote it before: any write overwrites it.
+                // No client had written the value, so any write overwrites it.
                 None => overwriters.first(),
-                // It is not known when it was written last: nothing certainly overwrites it.
+                // A write of the value may take effect at any time, so no write certainly overwrites it.
                 Some((_, None)) => None,
                 Some((_, Some(returned))) => {
                     overwriters.get(overwriters.partition_point(|(called, _)| called <= returned))
@@ -146,7 +146,8 @@ impl<'a> RegisterHistory<'a> {
         })
     }
 
-    /// For each call of a write that succeeded, the first of these to return that was called then or later.
+    /// Returns the call of each successful write, with the write that returned first among those called then
+    /// or later.
     fn overwriters(&self) -> Vec<(Location, &'a Operation)> {
         let mut first: Option<&'a Operation> = None;
         let mut overwriters = Vec::new();
@@ -160,8 +161,8 @@ impl<'a> RegisterHistory<'a> {
         overwriters
     }
 
-    /// For each value its writes by their calls, each with the last return of these up to there: `None` when one of
-    /// them is open.
+    /// Returns the writes of each value in call order, each with the latest return so far. That return is
+    /// `None` once a write has an unknown outcome.
     fn writes_by_value(&self) -> BTreeMap<u32, Vec<(Location, Option<Location>)>> {
         let mut writes_by_value: BTreeMap<u32, Vec<(Location, Option<Location>)>> = BTreeMap::new();
         for write in &self.writes {

@@ -1,4 +1,4 @@
-//! What was sent for what was asked: messages and bytes for each operation.
+//! Measures messages and bytes per operation.
 
 use super::calls::count_value;
 use super::measure::{AT_LEAST, AT_MOST, Measurement, Ratio};
@@ -10,7 +10,6 @@ use trace::{
     EventId, EventKind, Payload, ProcessId, ProcessKind, Setting, SettingType, Settings, Trace, Value,
 };
 
-/// Which messages count.
 pub const AMONG: Setting = Setting {
     name: "among",
     value_type: SettingType::Choice { default: "servers", choices: &["servers", "clients", "all"] },
@@ -50,13 +49,12 @@ pub const BYTES_PER_OPERATION: Check = Check {
     run: bytes,
 };
 
-/// A message that counts.
 struct CountedMessage {
     location: Location,
     bytes: usize,
 }
 
-/// Whether a message between two counts under a choice of [`AMONG`].
+/// Returns whether a message counts under this value of the setting [`AMONG`].
 pub fn is_among(trace: &Trace, among: &str, from: ProcessId, to: ProcessId) -> bool {
     let is_client = |process: ProcessId| {
         trace.processes.get(process.index()).is_some_and(|info| info.kind == ProcessKind::Client)
@@ -69,7 +67,6 @@ pub fn is_among(trace: &Trace, among: &str, from: ProcessId, to: ProcessId) -> b
     }
 }
 
-/// A choice of [`AMONG`] in words.
 pub fn describe_among(among: &str) -> &'static str {
     match among {
         "servers" => " between servers",
@@ -92,14 +89,14 @@ fn counted_messages(evidence: &Evidence, among: &str) -> Vec<CountedMessage> {
     messages
 }
 
-/// The length of a message's line on the wire.
+/// Returns the length in bytes of the message's JSON line.
 fn encoded_length(trace: &Trace, from: ProcessId, to: ProcessId, payload: &Payload) -> usize {
     let name =
         |process: ProcessId| trace.processes.get(process.index()).map_or("?", |info| info.name.as_str());
     payload.line(name(from), name(to)).len()
 }
 
-/// The calls that count.
+/// Returns the calls of `functions`, or all calls if that list is empty.
 fn counted_calls(evidence: &Evidence, functions: &[&str]) -> Vec<Location> {
     let is_counted = |body: &Payload| match body {
         _ if functions.is_empty() => true,

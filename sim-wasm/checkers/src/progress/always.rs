@@ -1,4 +1,4 @@
-//! What holds in every view that was recorded, and what holds in at least one.
+//! The checks `always` and `sometimes`: a condition holds in every recorded view, or in at least one.
 
 use super::condition::{
     AT_LEAST, AT_MOST, Condition, GROWS, IS, ONE_OF, SAME, ViewClaim, compare_numbers, not_a_number,
@@ -15,7 +15,6 @@ use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Settings, Value};
 
-/// Whether a death may set a number back.
 const FORGETS: Setting = Setting {
     name: "forgets",
     value_type: SettingType::Flag { default: false },
@@ -130,7 +129,7 @@ fn decrease_failure((old, before): (&Value, &Record), (new, now): (&Value, &Reco
     Finding::fail(reason, vec![before.location, now.location])
 }
 
-/// What comes of comparing all live nodes at all moments.
+/// The result of comparing all live nodes at all times.
 enum AgreementResult {
     NeverCompared,
     Equal,

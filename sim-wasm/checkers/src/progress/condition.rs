@@ -1,4 +1,4 @@
-//! What is asked of a view: one condition, read from the settings.
+//! Parses the condition of a check from its settings, and evaluates it on values.
 
 use super::views::{Equality, describe_node_field};
 use crate::evidence::Record;
@@ -7,65 +7,59 @@ use crate::verdict::MalformedEvidence;
 use std::cmp::Ordering;
 use trace::{Setting, SettingType, Settings, Value};
 
-/// The settings of a condition on one value.
 pub(crate) const IS: Setting =
     Setting { name: "is", value_type: SettingType::Any, description: "Condition: the field has this value." };
-/// One of some values.
 pub(crate) const ONE_OF: Setting = Setting {
     name: "one_of",
     value_type: SettingType::Any,
     description: "Condition: the field has one of the values in this list.",
 };
-/// A lower bound.
 pub(crate) const AT_LEAST: Setting = Setting {
     name: "at_least",
     value_type: SettingType::Limit,
     description: "Condition: the field is a number, and at least this one. You can combine it with `at_most`.",
 };
-/// An upper bound.
 pub(crate) const AT_MOST: Setting = Setting {
     name: "at_most",
     value_type: SettingType::Limit,
     description: "Condition: the field is a number, and at most this one. You can combine it with `at_least`.",
 };
-/// A number that never goes back.
 pub(crate) const GROWS: Setting = Setting {
     name: "grows",
     value_type: SettingType::Flag { default: false },
     description: "Condition: the field is a number that never decreases on a node.",
 };
-/// Agreement.
 pub(crate) const SAME: Setting = Setting {
     name: "same",
     value_type: SettingType::Flag { default: false },
     description: "Condition: the field has the same value on all live nodes.",
 };
 
-/// What one value is asked for.
+/// A condition on a single value.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) enum Condition {
     Is(Value, Equality),
     OneOf(Vec<Value>, Equality),
-    /// From one number to another, both included.
+    /// An inclusive range with optional bounds.
     Between(Option<Value>, Option<Value>),
 }
 
-/// What nodes are asked for.
+/// A claim about the values of all nodes.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) enum ViewClaim {
-    /// Each value alone.
+    /// Each value satisfies the condition.
     Each(Condition),
-    /// Each node's value beside its last one.
+    /// The value of a node never decreases.
     Monotonic,
-    /// All nodes' values beside each other.
+    /// All live nodes have the same value.
     Same,
 }
 
 impl ViewClaim {
-    /// The one condition that is set; `flags` are those of `grows` and `same` that the check has.
+    /// Reads the claim from the settings. `flags` lists which of `grows` and `same` the check supports.
     ///
     /// # Errors
-    /// When none or more than one is set.
+    /// Fails unless exactly one condition is set.
     pub(crate) fn read(settings: &Settings, flags: &[Setting]) -> Result<Self, MalformedEvidence> {
         let flag = |setting: Setting| {
             let is_supported = flags.iter().any(|flag| flag.name == setting.name);
@@ -82,16 +76,16 @@ impl ViewClaim {
 }
 
 impl Condition {
-    /// The one condition whose settings begin with `prefix`.
+    /// Reads the condition whose setting names begin with `prefix`.
     ///
     /// # Errors
-    /// When none or more than one is set.
+    /// Fails unless exactly one condition is set.
     pub(crate) fn read(settings: &Settings, prefix: &str) -> Result<Self, MalformedEvidence> {
         let condition = Self::read_optional(settings, prefix, (&[], &[]))?;
-        Ok(condition.expect("without another kind of condition, none is an error"))
+        Ok(condition.expect("the result is only `None` if a flag is enabled"))
     }
 
-    /// The condition that is set, or `None` if it is one of the `others` that are `given`.
+    /// Returns `None` if the only condition that is set is one of `enabled_flags`.
     fn read_optional(
         settings: &Settings,
         prefix: &str,
@@ -129,10 +123,10 @@ impl Condition {
         })
     }
 
-    /// Whether a value is as asked; `record` and `field` say where it is from.
+    /// Evaluates the condition. `record` and `field` are only used in the error.
     ///
     /// # Errors
-    /// When a number is asked for and the value is none.
+    /// Fails if the condition is a range and the value is not a number.
     pub(crate) fn holds(
         &self,
         value: &Value,
@@ -154,7 +148,7 @@ impl Condition {
         }
     }
 
-    /// The condition after "was" or "expected": `at least 3`.
+    /// Returns a text that can follow "was" or "expected", such as `at least 3`.
     pub(crate) fn describe(&self) -> String {
         match self {
             Self::Is(value, _) => value.to_string(),
@@ -170,7 +164,7 @@ impl Condition {
     }
 }
 
-/// Which of two numbers is greater; `None` when one of them is no number.
+/// Returns `None` if either value is not a number.
 pub(crate) fn compare_numbers(a: &Value, b: &Value) -> Option<Ordering> {
     let float = |value: &Value| match value {
         Value::Int(int) => Some(*int as f64),
@@ -183,7 +177,6 @@ pub(crate) fn compare_numbers(a: &Value, b: &Value) -> Option<Ordering> {
     }
 }
 
-/// What is wrong with a value that should be a number.
 pub(crate) fn not_a_number(value: &Value, (record, field): (&Record, &str)) -> MalformedEvidence {
     let subject = describe_node_field(&record.node, field);
     MalformedEvidence::at(record.location, format!("{subject} is {value}, but the condition needs a number"))

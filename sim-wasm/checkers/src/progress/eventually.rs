@@ -1,4 +1,4 @@
-//! What comes about in the end, and stays.
+//! The check `eventually`: a condition becomes true and, by default, stays true.
 
 use super::condition::{AT_LEAST, AT_MOST, IS, ONE_OF, SAME, ViewClaim};
 use super::timeline::{ClusterPredicate, Evaluation, evaluate_timeline, holds_since};
@@ -46,7 +46,7 @@ pub(super) const CHECK: Check = Check {
     run,
 };
 
-/// When it has to have come about.
+/// The interval in which the condition must become true.
 #[derive(Clone, Copy)]
 struct TimeWindow {
     from: Time,

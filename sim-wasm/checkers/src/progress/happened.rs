@@ -1,4 +1,5 @@
-//! That enough happened: a check of what must never be is shown by no run in which nothing happens.
+//! The check `happened`: a run contains enough events. Without it, safety checks pass vacuously in an empty
+//! run.
 
 use crate::check::{Check, EvidenceKind};
 use crate::evidence::Evidence;
@@ -9,7 +10,7 @@ use trace::{EventId, EventKind, FaultKind, OpOutcome, Setting, SettingType, Sett
 
 const COUNT_RANGE: (u64, u64) = (0, 1_000_000_000);
 
-/// What is counted: its setting, the name of one in a sentence, and which events count.
+/// One kind of event to count, with the setting for its minimum and its singular noun for messages.
 struct EventCounter {
     setting: Setting,
     noun: &'static str,
@@ -156,7 +157,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     if !text.is_empty() && !has_log_line(evidence, text) {
         missing.push(format!("no log line with {}", Value::text(text)));
     }
-    // What is missing is seen where the run ends.
+    // Missing events have no location, so the witness is the last event of the run.
     let last = evidence.trace.events.len().checked_sub(1);
     let last = last.map(|last| evidence.location(EventId(u32::try_from(last).unwrap_or(u32::MAX))));
     let finding = match missing.as_slice() {

@@ -1,4 +1,4 @@
-//! One thing after another: whenever this holds, that follows in time.
+//! The check `leads_to`: whenever the antecedent holds, the consequent must hold within a time limit.
 
 use super::condition::{AT_LEAST, AT_MOST, Condition, IS, ONE_OF};
 use super::views::{
@@ -86,12 +86,12 @@ pub(super) const CHECK: Check = Check {
     run,
 };
 
-/// When the second condition holds, on one node or on any.
+/// The spans in which the consequent holds, on one node or on any node.
 #[derive(Default)]
 struct ConsequentSpans {
-    /// Places among the records from which on it holds, each with the time.
+    /// The index and the time of each record in which the consequent holds.
     starts: Vec<(usize, Time)>,
-    /// Places at which it ceases to hold, or the node to live.
+    /// The indexes of the records at which it stops holding, including crashes.
     ends: Vec<usize>,
     crashes: Vec<(usize, Time)>,
 }
@@ -135,7 +135,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     Ok(counts.add_results(finding))
 }
 
-/// What became of one record that had the first condition.
+/// The result for one record in which the antecedent holds.
 enum Obligation {
     Met(Time),
     Undecided,
@@ -155,13 +155,13 @@ impl LeadsToChecker<'_> {
         if self.is_any_node { "" } else { &record.node }
     }
 
-    /// When the second condition holds, by node, or in one for all.
+    /// Returns the spans by node. If any node may satisfy the consequent, the only key is "".
     fn spans<'a>(
         &self,
         observations: &[FieldObservation<'a>],
     ) -> Result<BTreeMap<&'a str, ConsequentSpans>, MalformedEvidence> {
         let mut by_node: BTreeMap<&str, ConsequentSpans> = BTreeMap::new();
-        // Those nodes on which it holds now.
+        // The consequent currently holds on these nodes.
         let mut holding: BTreeMap<&str, ()> = BTreeMap::new();
         for observation in observations {
             let (process, at) = (observation.record.node.as_str(), observation.record.at);
@@ -226,7 +226,6 @@ impl LeadsToChecker<'_> {
     }
 }
 
-/// How often what came about.
 #[derive(Default)]
 struct LeadsToCounts<'a> {
     triggered: i64,

@@ -1,7 +1,7 @@
-//! That something happens, keeps holding, comes about.
+//! Checks of temporal properties: invariants, liveness, and whether enough happened in a run.
 //!
-//! [`views`] is what is known of nodes and when, [`condition`] what is asked of it, [`timeline`] both together; the
-//! delivery family uses them too.
+//! [`views`] extracts the state of nodes over time, [`condition`] parses conditions, and [`timeline`]
+//! evaluates them. The delivery checks use these modules too.
 
 mod always;
 pub(crate) mod condition;
@@ -14,10 +14,8 @@ mod waiting;
 
 use crate::check::{Check, Family};
 
-/// The family.
 pub const FAMILY: Family = Family { name: "Progress", description: "", checks: CHECKS };
 
-/// The checks of this family.
 pub const CHECKS: &[Check] = &[
     always::ALWAYS,
     always::SOMETIMES,

@@ -1,34 +1,34 @@
-//! Whether a claim about all nodes holds, moment by moment. What happens at the same time is one moment, and what
-//! holds after a moment's last record holds until the next moment.
+//! Evaluates a predicate on all live nodes over time. Records with the same timestamp are applied together,
+//! and the result is valid until the next timestamp.
 
 use super::condition::{Condition, ViewClaim};
 use super::views::{Equality, FieldObservation, LiveNodes, describe_field, describe_node_field};
 use crate::verdict::{Location, MalformedEvidence};
 use trace::{Settings, Time};
 
-/// What is asked of live nodes at a moment.
+/// A claim about one field of the live nodes.
 #[derive(Debug, Clone)]
 pub(crate) struct ClusterPredicate<'a> {
     pub field: &'a str,
     pub claim: ViewClaim,
-    /// Whether one live node that is as asked is enough.
+    /// Whether it is enough that one live node satisfies the claim.
     pub is_existential: bool,
 }
 
-/// The answer at one moment.
+/// The value of a predicate at one timestamp.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Evaluation {
     pub at: Time,
     pub holds: bool,
-    /// How many sights there have been by then.
+    /// The number of observations up to and including this timestamp.
     pub observation_count: usize,
 }
 
-/// The answers at all moments. It does not hold where there is nobody to ask: no live node, or no two that could
-/// differ.
+/// Evaluates the predicate at every timestamp. It is false if no node is alive, or if a comparison has fewer
+/// than two nodes.
 ///
 /// # Errors
-/// When a value cannot be judged.
+/// Fails if a value has the wrong type for the condition.
 pub(crate) fn evaluate_timeline(
     observations: &[FieldObservation],
     predicate: &ClusterPredicate,
@@ -46,7 +46,7 @@ pub(crate) fn evaluate_timeline(
     Ok(timeline)
 }
 
-/// From when on it has held to the end; `None` when it does not hold at the end.
+/// Returns the time from which the predicate holds until the end, or `None` if it is false at the end.
 pub(crate) fn holds_since(timeline: &[Evaluation]) -> Option<Time> {
     let trailing = timeline.iter().rev().take_while(|evaluation| evaluation.holds).last();
     trailing.map(|evaluation| evaluation.at)
@@ -64,7 +64,7 @@ impl ClusterPredicate<'_> {
         Ok(satisfied > 0 && (self.is_existential || satisfied == live.len()))
     }
 
-    /// Why it did not hold after these sights, and where that is seen: "n2's `role` was \"follower\"".
+    /// Explains why the predicate is false after these observations, and returns the witness.
     pub(crate) fn explain_violation(
         &self,
         observations: &[FieldObservation],
@@ -78,7 +78,8 @@ impl ClusterPredicate<'_> {
         }
     }
 
-    /// Why it did not hold last, and when: "At the end of the run, n2's `role` was ...".
+    /// Explains the last period in which the predicate was false: "At the end of the run, n2's `role` was
+    /// ...".
     pub(crate) fn explain_last_violation(
         &self,
         observations: &[FieldObservation],
@@ -98,7 +99,7 @@ impl ClusterPredicate<'_> {
         (format!("{period}, {explanation}"), locations)
     }
 
-    /// The claim around a verb: "`role` must be \"leader\" on all live nodes".
+    /// Describes the predicate with the given verb: "`role` must be \"leader\" on all live nodes".
     pub(crate) fn describe(&self, verb: &str) -> String {
         let subject = if self.field.is_empty() { "the view".to_owned() } else { describe_field(self.field) };
         let nodes = if self.is_existential { "on at least one live node" } else { "on all live nodes" };

@@ -1,5 +1,5 @@
-//! What is known of nodes, field by field: each record that has the field is a sight of its node, and a node's last
-//! sight holds until its next one or its death.
+//! Extracts one field from the recorded views of nodes. An observation is valid until the node's next
+//! observation or its crash.
 
 use crate::evidence::{Evidence, Record};
 use crate::intern::Interner;
@@ -7,7 +7,6 @@ use crate::verdict::{Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{EventId, EventKind, Phase, Setting, SettingType, Settings, Time, Value};
 
-/// Which field of a view is judged.
 pub(crate) const FIELD: Setting = Setting {
     name: "field",
     value_type: SettingType::Word { default: "" },
@@ -15,35 +14,33 @@ pub(crate) const FIELD: Setting = Setting {
            judges the whole view.",
 };
 
-/// Whose views are judged.
 pub(crate) const NODES: Setting = Setting {
     name: "nodes",
     value_type: SettingType::Words,
     description: "The nodes to judge. If the list is empty, the check judges all nodes.",
 };
 
-/// How lists are compared.
 pub(crate) const UNORDERED: Setting = Setting {
     name: "unordered",
     value_type: SettingType::Flag { default: false },
     description: "Whether two lists are equal if they have the same elements in a different order.",
 };
 
-/// The field of a node as it was recorded once.
+/// The value of a node's field in one record.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct FieldObservation<'a> {
-    /// Its place among all records.
+    /// The index of the record among all records.
     pub index: usize,
     pub record: &'a Record,
-    /// `None` when the node was dead.
+    /// `None` if the record marks a crash.
     pub value: Option<&'a Value>,
 }
 
-/// The last sight of each node that is alive, by its name.
+/// The latest observation of each live node, by name.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct LiveNodes<'a>(BTreeMap<&'a str, (&'a Value, &'a Record)>);
 
-/// The value at the end of a dotted path.
+/// Looks up a dotted path such as `log.0.term`. The empty path is the whole view.
 pub(crate) fn value_at_path<'a>(view: &'a Value, path: &str) -> Option<&'a Value> {
     if path.is_empty() {
         return Some(view);
@@ -54,10 +51,10 @@ pub(crate) fn value_at_path<'a>(view: &'a Value, path: &str) -> Option<&'a Value
     })
 }
 
-/// All sights of a field, in order. Records without the field are left out: they are about something else.
+/// Returns all observations of a field in order, and skips records without the field.
 ///
 /// # Errors
-/// When records have been made, and none of them has the field; when a named node has no record.
+/// Fails if a node in `nodes` has no record, or if there are records but none has the field.
 pub(crate) fn observe_field<'a>(
     records: &'a [Record],
     field: &str,
@@ -94,7 +91,6 @@ pub(crate) fn observe_field<'a>(
 }
 
 impl<'a> LiveNodes<'a> {
-    /// Takes a sight in.
     pub(crate) fn update(&mut self, observation: &FieldObservation<'a>) {
         let process = observation.record.node.as_str();
         match observation.value {
@@ -103,37 +99,34 @@ impl<'a> LiveNodes<'a> {
         };
     }
 
-    /// What is known after these sights.
+    /// Returns the state after applying all observations.
     pub(crate) fn after(observations: &[FieldObservation<'a>]) -> Self {
         let mut live = Self::default();
         observations.iter().for_each(|observation| live.update(observation));
         live
     }
 
-    /// Each node's value and the record that has it, by name.
+    /// Returns the name, value and record of each node, sorted by name.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&'a str, &'a Value, &'a Record)> {
         self.0.iter().map(|(process, (value, record))| (*process, *value, *record))
     }
 
-    /// How many nodes are known to be alive.
     pub(crate) fn len(&self) -> usize {
         self.0.len()
     }
 }
 
-/// When values count as the same.
+/// Compares values, optionally ignoring the order of a top-level list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Equality {
     is_unordered: bool,
 }
 
 impl Equality {
-    /// As the settings have it.
     pub(crate) fn from_settings(settings: &Settings) -> Self {
         Self { is_unordered: settings.flag(UNORDERED.name) }
     }
 
-    /// Whether two values do.
     pub(crate) fn are_equal(self, left: &Value, right: &Value) -> bool {
         match (left, right) {
             (Value::List(left), Value::List(right)) if self.is_unordered => {
@@ -143,7 +136,7 @@ impl Equality {
         }
     }
 
-    /// Two nodes whose values do not.
+    /// Returns two nodes with different values, if there are any.
     pub(crate) fn differing_pair<'a>(self, live: &LiveNodes<'a>) -> Option<[(&'a Value, &'a Record); 2]> {
         let mut all = live.iter();
         let (_, value, record) = all.next()?;
@@ -162,7 +155,7 @@ fn have_the_same_elements(left: &[Value], right: &[Value]) -> bool {
     sorted(left) == sorted(right)
 }
 
-/// When the faults had ended for the last time, and the event that says so.
+/// Returns the time, location and event index of the last `heal` phase.
 pub(crate) fn last_heal(evidence: &Evidence) -> Option<(Time, Location, usize)> {
     let events = &evidence.trace.events;
     let index = events.iter().rposition(|event| event.kind == EventKind::Phase(Phase::Heal))?;
@@ -170,18 +163,18 @@ pub(crate) fn last_heal(evidence: &Evidence) -> Option<(Time, Location, usize)> 
     Some((events[index].at, location, index))
 }
 
-/// When the last thing happened or was recorded.
+/// Returns the time of the last event or record.
 pub(crate) fn end_time(evidence: &Evidence) -> Time {
     let event = evidence.trace.events.last().map(|event| event.at);
     event.max(evidence.records.last().map(|record| record.at)).unwrap_or_default()
 }
 
-/// A field as sentences call it: "`role`", or "view" for all of it.
+/// Returns a text such as "`role`", or "view" for the empty path.
 pub(crate) fn describe_field(field: &str) -> String {
     if field.is_empty() { "view".to_owned() } else { format!("`{field}`") }
 }
 
-/// A field of somebody: "n1's `role`".
+/// Returns a text such as "n1's `role`".
 pub(crate) fn describe_node_field(process: &str, field: &str) -> String {
     format!("{process}'s {}", describe_field(field))
 }

@@ -1,4 +1,4 @@
-//! That clients are served: soon after the faults have ended, and without long gaps.
+//! Liveness checks for clients: an operation succeeds soon after the faults end, and no wait is too long.
 
 use super::views::{end_time, last_heal};
 use crate::check::{Check, EvidenceKind};
@@ -64,7 +64,7 @@ pub(super) const BOUNDED_WAIT: Check = Check {
     run: bounded_wait,
 };
 
-/// What clients do, of those events that matter here.
+/// The invocation of an operation, or one of its three completions.
 #[derive(Clone, Copy)]
 enum CallEventKind {
     Call,
@@ -102,7 +102,7 @@ fn call_events(evidence: &Evidence) -> Vec<CallEvent> {
     events
 }
 
-/// Of whom the steps are judged together: each client alone, or all (`None`).
+/// Returns one group per client if `per_client` is set, and otherwise one group with the key `None`.
 fn group_by_client(events: &[CallEvent], per_client: bool) -> Vec<(Option<ProcessId>, Vec<CallEvent>)> {
     let mut groups: BTreeMap<Option<ProcessId>, Vec<CallEvent>> = BTreeMap::new();
     for event in events {
@@ -138,7 +138,7 @@ fn progress(evidence: &Evidence, settings: &Settings) -> Result<Finding, Malform
     })
 }
 
-/// The first call that was under way after the faults, or was made in time.
+/// Returns the first call that was pending when the faults ended, or was made between then and the deadline.
 fn first_pending_call(events: &[CallEvent], heal_index: usize, deadline: Time) -> Option<CallEvent> {
     let ends = events.iter().filter(|event| !matches!(event.kind, CallEventKind::Call));
     let ended: BTreeMap<OpId, usize> = ends.map(|end| (end.op, end.index)).collect();
@@ -165,7 +165,7 @@ fn no_progress_failure(
     Finding::fail(reason, locations)
 }
 
-/// A wait under way: since when, and by which step it began.
+/// The start of a wait for a successful response, and the event that started it.
 #[derive(Clone, Copy)]
 struct ClientWait {
     since: Time,
@@ -195,7 +195,7 @@ fn bounded_wait(evidence: &Evidence, settings: &Settings) -> Result<Finding, Mal
     ))
 }
 
-/// All waits, each with its end.
+/// Returns all waits after `start`, each with its end time.
 fn find_waits(
     events: &[CallEvent],
     start: Option<(Time, usize)>,
@@ -205,7 +205,7 @@ fn find_waits(
     let (from, heal_index) = start.unwrap_or((Time::ZERO, 0));
     let mut pending: BTreeMap<OpId, CallEvent> = BTreeMap::new();
     let (mut wait, mut finished): (Option<ClientWait>, Vec<(ClientWait, Time)>) = (None, Vec::new());
-    // The end of the last call during the wait that is under way.
+    // This is the time of the last unsuccessful completion during the current wait.
     let mut last_completion: Option<Time> = None;
     for event in events {
         if event.index > heal_index && wait.is_none() {
@@ -277,7 +277,7 @@ fn location(evidence: &Evidence, event: CallEvent) -> Location {
     evidence.location(EventId(u32::try_from(event.index).unwrap_or(u32::MAX)))
 }
 
-/// A call in words: "c1's `write`, sent at 12 ms".
+/// Returns a text such as "c1's `write`, sent at 12 ms".
 fn describe_call(evidence: &Evidence, call: CallEvent) -> String {
     let kind = evidence.trace.events.get(call.index).map(|event| &event.kind);
     let function = match kind {

@@ -1,4 +1,4 @@
-//! Consensus as such: agreement, validity, integrity.
+//! Checks the safety properties of consensus: agreement, validity and integrity.
 
 use super::fields::{
     count_value, describe_second_node, field, instance_key, live_records, locations, name_suffix,

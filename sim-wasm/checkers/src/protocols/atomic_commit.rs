@@ -1,4 +1,4 @@
-//! Atomic commitment: a transaction commits everywhere or nowhere.
+//! Checks atomic commit: a transaction commits on all nodes or on none.
 
 use super::fields::{
     count_value, describe_second_node, instance_key, live_records, locations, name_suffix, read_choice,
@@ -49,10 +49,10 @@ pub(super) const CHECK: Check = Check {
     run,
 };
 
-/// What is known of a transaction: the first record of each kind.
+/// The votes and decisions of one transaction. Only the first record of each kind is kept.
 #[derive(Default)]
 struct CommitState<'a> {
-    /// What it is called in a sentence.
+    /// The transaction's name in failure messages.
     name: String,
     decided: Option<(bool, &'a Record)>,
     committed: Option<&'a Record>,
@@ -87,7 +87,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     Ok(Finding::pass().with("committed", count_value(committed)).with("aborted", count_value(aborted)))
 }
 
-/// What is wrong, and the records that show it.
+/// A failure message and its witness.
 type AtomicityViolation<'a> = (String, Vec<&'a Record>);
 
 impl<'a> CommitState<'a> {
@@ -153,7 +153,7 @@ impl<'a> CommitState<'a> {
         (reason, vec![first, second])
     }
 
-    /// Whether a commit was decided before all that must agree had agreed.
+    /// Returns a violation if `record` decides to commit before all participants have voted yes.
     fn check_votes(
         &self,
         record: &'a Record,

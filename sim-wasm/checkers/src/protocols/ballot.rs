@@ -1,11 +1,11 @@
-//! Numbers that order attempts: a Paxos ballot, a fencing token.
+//! Parses and orders Paxos ballots and fencing tokens.
 
 use super::fields::read_field;
 use crate::evidence::Record;
 use crate::verdict::MalformedEvidence;
 use trace::Value;
 
-/// A number, or a number with more numbers or names behind it that decide between equals: `3`, `[3, "n1"]`.
+/// A number with optional tie-breakers, such as `3` or `[3, "n1"]`.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Ballot(i64, Vec<TieBreaker>);
 
@@ -27,7 +27,7 @@ impl Ballot {
         }
     }
 
-    /// A field with one.
+    /// Reads the field `name`. Returns `None` if it is missing or null.
     pub(super) fn read(record: &Record, name: &str) -> Result<Option<Self>, MalformedEvidence> {
         read_field(record, name, "a whole number or a list such as [1, \"n1\"]", Self::from_value)
     }

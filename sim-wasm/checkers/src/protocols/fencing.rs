@@ -1,4 +1,4 @@
-//! Fencing: a resource takes nothing from a holder whose lock has passed on.
+//! Checks fencing tokens: a resource must reject requests from a former lock holder.
 
 use super::ballot::Ballot;
 use super::fields::{
@@ -68,7 +68,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     Ok(Finding::pass().with("accepted", count_value(accepted)).with("refused", count_value(refused)))
 }
 
-/// What is wrong with accepting a token now.
+/// Returns a failure message if the resource should have rejected the token.
 fn check_token(
     (highest, first_use): &HighestToken<'_>,
     (token, record): (&Ballot, &Record),
@@ -98,7 +98,7 @@ fn check_token(
     })
 }
 
-/// Who used the resource.
+/// Returns the lock holder of a request, which defaults to the process of the record.
 fn holder_of(record: &Record, holder_field: &str) -> String {
     field(record, holder_field).map_or_else(|| record.node.clone(), unquoted)
 }

@@ -1,5 +1,5 @@
-//! Reading what is recorded of a node: fields by names that a setting may change. A field that is `null` is as one
-//! that is not there; a dead node says nothing; a field of the wrong shape is no evidence.
+//! Reads fields with configurable names from records. A null field counts as missing, a null record marks a
+//! crash, and a field of the wrong type is malformed.
 
 use crate::evidence::{Evidence, Record};
 use crate::phrases::join_and;
@@ -7,13 +7,13 @@ use crate::verdict::{Location, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Settings, Value};
 
-/// Fields of a record that a sentence names.
+/// An error message lists at most this many fields of a record.
 const KEYS_MAX: usize = 12;
 
-/// What is asked of a key that is not there: facts about one lock or one slot need not name it.
+/// The value of a missing field. Records don't have to name the lock or slot if there is only one.
 const MISSING: Value = Value::Null;
 
-/// The setting for the name of a field, or for a word in it.
+/// Declares a setting for the name of a field, or for a keyword in a field.
 pub(super) const fn word_setting(
     name: &'static str,
     default: &'static str,
@@ -22,7 +22,7 @@ pub(super) const fn word_setting(
     Setting { name, value_type: SettingType::Word { default }, description }
 }
 
-/// The records of nodes that live; a dead node's memory is `null`.
+/// Returns all records except those that mark a crash. Fails if one is not a map.
 pub(super) fn live_records(evidence: &Evidence) -> Result<Vec<&Record>, MalformedEvidence> {
     let mut records = Vec::new();
     for record in &evidence.records {
@@ -41,13 +41,14 @@ pub(super) fn live_records(evidence: &Evidence) -> Result<Vec<&Record>, Malforme
     Ok(records)
 }
 
-/// Whether a setting's field is in any record.
+/// Returns whether any record has the field that `setting` names.
 pub(super) fn has_field(records: &[&Record], settings: &Settings, setting: &str) -> bool {
     let field = settings.word(setting);
     records.iter().any(|record| record.get(field).is_some())
 }
 
-/// Refuses records of which none has a setting's field: it is called something else.
+/// Fails if there are records but none has the field that `setting` names. The field then probably has
+/// another name.
 pub(super) fn require_field(
     records: &[&Record],
     settings: &Settings,
@@ -66,7 +67,6 @@ pub(super) fn require_field(
     Err(MalformedEvidence::at(first.location, message))
 }
 
-/// The fields of a record.
 fn keys(record: &Record) -> Vec<&str> {
     match &record.value {
         Value::Map(pairs) => pairs.iter().map(|(key, _)| key.as_str()).take(KEYS_MAX).collect(),
@@ -74,27 +74,25 @@ fn keys(record: &Record) -> Vec<&str> {
     }
 }
 
-/// A field, unless it is `null`.
+/// Returns `None` if the field is missing or null.
 pub(super) fn field<'a>(record: &'a Record, name: &str) -> Option<&'a Value> {
     record.get(name).filter(|value| **value != Value::Null)
 }
 
-/// What a fact is about (a lock, a slot, a transaction), as something to sort by, where the field is optional.
+/// Returns a map key for the lock, slot or transaction that the optional field `name` identifies.
 pub(super) fn instance_key(record: &Record, name: &str) -> String {
     field(record, name).unwrap_or(&MISSING).to_json()
 }
 
-/// What a fact is about, in the words that follow a noun: ` "x"`, or nothing where nothing is named.
+/// Returns a text such as ` "x"` to append to a noun, or "" if the field is missing.
 pub(super) fn name_suffix(record: &Record, name: &str) -> String {
     field(record, name).map_or_else(String::new, |key| format!(" {key}"))
 }
 
-/// A whole number.
 pub(super) fn read_int(record: &Record, name: &str) -> Result<Option<i64>, MalformedEvidence> {
     read_field(record, name, "a whole number", Value::as_int)
 }
 
-/// A list.
 pub(super) fn read_list<'a>(
     record: &'a Record,
     name: &str,
@@ -106,7 +104,7 @@ pub(super) fn read_list<'a>(
     read_field(record, name, "a list", as_list)
 }
 
-/// A field of a certain shape.
+/// Parses an optional field. `expected` describes the valid values for the error message.
 pub(super) fn read_field<'a, T>(
     record: &'a Record,
     name: &str,
@@ -117,7 +115,6 @@ pub(super) fn read_field<'a, T>(
     parse(value).map(Some).ok_or_else(|| type_error(record, name, expected))
 }
 
-/// A field has the wrong shape.
 pub(super) fn type_error(record: &Record, name: &str, expected: &str) -> MalformedEvidence {
     let found = record.get(name).unwrap_or(&MISSING);
     MalformedEvidence::at(
@@ -126,13 +123,13 @@ pub(super) fn type_error(record: &Record, name: &str, expected: &str) -> Malform
     )
 }
 
-/// A field that must be there together with another.
+/// Reports that a field is missing although another field requires it.
 pub(super) fn missing_field(record: &Record, name: &str, context: &str) -> MalformedEvidence {
     let message = format!("{} {context}, but its record has no `{name}`: {}", record.node, record.value);
     MalformedEvidence::at(record.location, message)
 }
 
-/// One of two words.
+/// Reads a field that must be one of two keywords.
 pub(super) fn read_choice<'a>(
     record: &'a Record,
     name: &str,
@@ -146,17 +143,17 @@ pub(super) fn read_choice<'a>(
     read_field(record, name, &format!("\"{true_word}\" or \"{false_word}\""), parse)
 }
 
-/// Text without its quotes, anything else as JSON: `true` is a word as well.
+/// Returns a string without its quotes, and any other value as JSON. So `true` can serve as a keyword too.
 pub(super) fn unquoted(value: &Value) -> String {
     value.as_text().map_or_else(|| value.to_json(), str::to_owned)
 }
 
-/// How often each node had died before each of its records.
+/// Counts the crashes of each node.
 #[derive(Default)]
 pub(super) struct Incarnations<'a>(BTreeMap<&'a str, u32>);
 
 impl<'a> Incarnations<'a> {
-    /// The life that a record belongs to.
+    /// Returns the incarnation that a record belongs to. Call it once for each record, in order.
     pub(super) fn update(&mut self, record: &'a Record) -> u32 {
         let incarnation = self.0.entry(record.node.as_str()).or_default();
         *incarnation += u32::from(record.value == Value::Null);
@@ -164,7 +161,7 @@ impl<'a> Incarnations<'a> {
     }
 }
 
-/// The places of a few records, in order.
+/// Returns the locations sorted and without duplicates.
 pub(super) fn locations<'a>(records: impl IntoIterator<Item = &'a Record>) -> Vec<Location> {
     let mut locations: Vec<Location> = records.into_iter().map(|record| record.location).collect();
     locations.sort_unstable();
@@ -172,12 +169,12 @@ pub(super) fn locations<'a>(records: impl IntoIterator<Item = &'a Record>) -> Ve
     locations
 }
 
-/// A number of things, for a result.
+/// Converts a count for the results, saturating at `i64::MAX`.
 pub(super) fn count_value(count: usize) -> Value {
     Value::Int(i64::try_from(count).unwrap_or(i64::MAX))
 }
 
-/// Who did the second thing, after who did the first was named.
+/// Names the node of `second` in a sentence that has already named the node of `first`.
 pub(super) fn describe_second_node<'a>(first: &Record, second: &'a Record) -> &'a str {
     if first.node == second.node { "the same node" } else { &second.node }
 }

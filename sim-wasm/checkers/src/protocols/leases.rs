@@ -1,4 +1,4 @@
-//! Leases: no two nodes believe at the same moment that a lease is theirs.
+//! Checks that no two nodes hold the same lease at the same time.
 
 use super::fields::{
     count_value, field, instance_key, live_records, locations, name_suffix, read_field, unquoted,
@@ -73,9 +73,9 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     Ok(Finding::pass().with("claims", count_value(count)))
 }
 
-/// A time in ms, to the microsecond.
+/// Parses a time in milliseconds, rounded to the microsecond.
 fn parse_ms(value: &Value) -> Option<Time> {
-    /// Beyond this a number of ms with a fraction is no longer exact to the microsecond.
+    /// Larger floats are no longer exact to the microsecond.
     const MS_MAX: f64 = 1e12;
     match value {
         Value::Int(ms) => u64::try_from(*ms).ok()?.checked_mul(1_000).map(Time),

@@ -1,4 +1,4 @@
-//! Nodes agree on who is a member.
+//! Checks that nodes agree on the membership of their group.
 
 use super::fields::{
     count_value, field, live_records, locations, read_list, require_field, unquoted, word_setting,

@@ -1,7 +1,7 @@
-//! What protocols promise inside: Raft, Paxos, quorums, locks, membership, atomic commitment.
+//! Checks of the internal invariants of protocols: Raft, Paxos, quorums, locks, membership and atomic commit.
 //!
-//! All of them judge [`crate::Evidence::records`]: what nodes showed of themselves, or facts that a scenario wrote down
-//! in the same shape. How the fields are called may be set.
+//! They all read [`crate::Evidence::records`], which holds views of nodes or facts that a scenario recorded.
+//! The field names are configurable.
 
 mod agreement;
 mod atomic_commit;
@@ -18,10 +18,8 @@ mod raft;
 
 use crate::check::{Check, Family};
 
-/// The family.
 pub const FAMILY: Family = Family { name: "Inside protocols", description: "", checks: CHECKS };
 
-/// The checks of this family.
 pub const CHECKS: &[Check] = &{
     let [all_properties, election, vote, term, matching, append_only, completeness, state_machine, commit] =
         raft::CHECKS;

@@ -1,4 +1,4 @@
-//! Mutual exclusion: a lock has one holder at a time.
+//! Checks mutual exclusion: a lock has at most `holders_max` holders at a time.
 
 use super::fields::{
     count_value, field, instance_key, live_records, locations, name_suffix, unquoted, word_setting,
@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use trace::settings::count;
 use trace::{Settings, Value};
 
-/// The most holders that may be allowed.
+/// The upper bound of the setting `holders_max`.
 const HOLDERS_MAX: u64 = 1_000;
 
 pub(super) const CHECK: Check = Check {
@@ -34,7 +34,7 @@ pub(super) const CHECK: Check = Check {
     run,
 };
 
-/// The holders of each lock, and the records of how they got it.
+/// The holders of each lock, each with the record in which it acquired the lock.
 type LockHolders<'a> = BTreeMap<String, BTreeMap<&'a str, &'a Record>>;
 
 fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {

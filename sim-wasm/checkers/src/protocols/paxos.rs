@@ -1,4 +1,4 @@
-//! Paxos: at most one value is chosen.
+//! Checks the safety of Paxos: at most one value is chosen.
 
 use super::ballot::Ballot;
 use super::fields::{
@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use trace::settings::count;
 use trace::{Setting, SettingType, Settings, Value};
 
-/// The largest quorum that may be asked for.
+/// The upper bound of the setting `quorum`.
 const QUORUM_MAX: u64 = 1_000;
 
 pub(super) const CHECK: Check = Check {
@@ -55,7 +55,7 @@ pub(super) const CHECK: Check = Check {
     run,
 };
 
-/// A value that was chosen, and how that is known.
+/// A chosen value, and the records that prove it.
 #[derive(Clone)]
 struct ChosenValue<'a> {
     value: &'a Value,
@@ -63,13 +63,12 @@ struct ChosenValue<'a> {
     witness: Vec<&'a Record>,
 }
 
-/// Everything that was accepted.
 struct Acceptances<'a, 's> {
     settings: &'s Settings,
     members: Vec<&'s str>,
     quorum: usize,
     values: Interner,
-    /// The first to show it of each acceptor, by slot, ballot and value.
+    /// The acceptors of each proposal (slot, ballot and value), each with its first record of the acceptance.
     by_proposal: BTreeMap<(String, Ballot, u32), BTreeMap<&'a str, &'a Record>>,
 }
 
@@ -108,7 +107,7 @@ impl<'a, 's> Acceptances<'a, 's> {
         Self { settings, members, quorum, values: Interner::default(), by_proposal: BTreeMap::new() }
     }
 
-    /// What is chosen now that this was accepted.
+    /// Records an acceptance, and returns the value if a quorum has now accepted it.
     fn add(&mut self, record: &'a Record) -> Result<Option<ChosenValue<'a>>, MalformedEvidence> {
         let name = self.settings.word("ballot");
         let ballot = Ballot::read(record, name)?;
@@ -130,7 +129,7 @@ impl<'a, 's> Acceptances<'a, 's> {
     }
 }
 
-/// What a node shows as chosen.
+/// Returns the value that the node itself reports as chosen.
 fn reported_choice<'a>(record: &'a Record, name: &str) -> Option<ChosenValue<'a>> {
     let value = field(record, name)?;
     Some(ChosenValue {

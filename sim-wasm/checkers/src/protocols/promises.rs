@@ -1,4 +1,4 @@
-//! Paxos: an acceptor keeps its promises, over restarts too.
+//! Checks that a Paxos acceptor keeps its promises, even across restarts.
 
 use super::ballot::Ballot;
 use super::fields::{
@@ -38,7 +38,7 @@ pub(super) const CHECK: Check = Check {
     run,
 };
 
-/// A ballot, and the moment and life in which it was shown.
+/// A ballot, with the record and the incarnation in which it appeared.
 #[derive(Clone)]
 struct ObservedBallot<'a> {
     ballot: Ballot,
@@ -46,7 +46,7 @@ struct ObservedBallot<'a> {
     incarnation: u32,
 }
 
-/// What an acceptor has shown in one instance: the highest it promised, and accepted.
+/// The highest promised and accepted ballots of an acceptor in one instance.
 #[derive(Default)]
 struct AcceptorState<'a> {
     promised: Option<ObservedBallot<'a>>,
@@ -82,7 +82,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     Ok(Finding::pass().with("promises", count_value(increases)))
 }
 
-/// Takes what is shown now if it is higher than before.
+/// Stores `observed` if it is higher than `highest`, and returns whether it was.
 fn update_highest<'a>(
     highest: &mut Option<ObservedBallot<'a>>,
     observed: Option<ObservedBallot<'a>>,

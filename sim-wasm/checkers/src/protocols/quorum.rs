@@ -1,4 +1,4 @@
-//! Quorums meet.
+//! Checks that quorums intersect.
 
 use super::fields::{
     count_value, field, instance_key, live_records, locations, missing_field, read_choice, read_int,
@@ -43,7 +43,7 @@ pub(super) const CHECK: Check = Check {
     run,
 };
 
-/// A quorum that was used: its nodes, and the first to use it.
+/// The node sets that were used as quorums, each with its first use.
 type QuorumUses<'a> = BTreeMap<BTreeSet<String>, &'a Record>;
 
 #[derive(Default)]
@@ -91,7 +91,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
 }
 
 impl<'a> EpochQuorums<'a> {
-    /// The quorums that a read's or a write's must meet.
+    /// Returns the quorums that a new quorum must overlap, each with whether it is a read quorum.
     fn required_overlaps(
         &self,
         is_read: bool,
@@ -122,7 +122,7 @@ fn disjoint_failure(first: QuorumUse<'_>, second: QuorumUse<'_>) -> Finding {
     Finding::fail(reason, locations([first.2, second.2]))
 }
 
-/// Whether the sizes of a record are too small.
+/// Returns a failure if the quorum sizes in a record don't guarantee an overlap.
 fn check_sizes(
     record: &Record,
     (r, w, n): (&str, &str, &str),

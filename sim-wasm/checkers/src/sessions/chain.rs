@@ -1,17 +1,17 @@
-//! A chain of deeds, each after the one before it, in words: "c1 wrote x=1, then wrote y=1; c2 read y=1".
+//! Describes a chain of dependent reads and writes, such as "c1 wrote x=1, then wrote y=1; c2 read y=1".
 
 use super::graph::{PrecedenceEdge, PrecedenceGraph, PrecedenceKind};
 use super::model::{INITIAL, TxnId};
 use super::text::{SessionText, TxnAccess};
 use crate::verdict::Location;
 
-/// A chain while it is put together.
+/// A builder for the description of a path through the graph.
 pub(super) struct AccessChain<'g, 'm, 'a> {
     graph: &'g PrecedenceGraph<'m, 'a>,
     clauses: Vec<ChainClause>,
 }
 
-/// What one transaction did, and how it follows on the one before.
+/// The relevant accesses of one transaction, and the edge from the previous transaction.
 struct ChainClause {
     transaction: TxnId,
     incoming: PrecedenceKind,
@@ -19,7 +19,6 @@ struct ChainClause {
 }
 
 impl<'g, 'm, 'a> AccessChain<'g, 'm, 'a> {
-    /// A chain that begins with a transaction.
     pub fn starting_at(graph: &'g PrecedenceGraph<'m, 'a>, first: TxnId) -> Self {
         Self {
             graph,
@@ -31,7 +30,7 @@ impl<'g, 'm, 'a> AccessChain<'g, 'm, 'a> {
         }
     }
 
-    /// The transaction come to did this as well.
+    /// Adds an access to the last transaction, unless it is already there.
     pub fn with_access(mut self, access: TxnAccess) -> Self {
         if let Some(last) = self.clauses.last_mut()
             && !last.accesses.contains(&access)
@@ -41,7 +40,7 @@ impl<'g, 'm, 'a> AccessChain<'g, 'm, 'a> {
         self
     }
 
-    /// Goes on along a path.
+    /// Appends the transactions of a path, with the accesses that cause its edges.
     pub fn follow(mut self, path: &[PrecedenceEdge]) -> Self {
         for (kind, to) in path {
             let from = self.clauses.last().map_or(INITIAL, |last| last.transaction);
@@ -67,7 +66,7 @@ impl<'g, 'm, 'a> AccessChain<'g, 'm, 'a> {
         self
     }
 
-    /// Makes one of the first and the last transaction, which are the same.
+    /// Merges the last clause into the first. Both must be of the same transaction.
     pub fn close_cycle(mut self) -> Self {
         let last = self.clauses.pop();
         if let (Some(first), Some(last)) = (self.clauses.first_mut(), last) {
@@ -76,7 +75,7 @@ impl<'g, 'm, 'a> AccessChain<'g, 'm, 'a> {
         self
     }
 
-    /// The chain told, and the places that show it. What did nothing that matters is left out.
+    /// Returns the description and its witness. Skips transactions without relevant accesses.
     pub fn describe(self) -> (String, Vec<Location>) {
         let text = SessionText(self.graph.model);
         let clauses: Vec<&ChainClause> = self

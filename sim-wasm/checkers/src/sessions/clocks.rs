@@ -1,4 +1,5 @@
-//! What happened before each transaction by sessions and reads, as vector clocks (as AWDIT computes causal consistency).
+//! Computes happened-before from session order and reads with vector clocks, as AWDIT does for causal
+//! consistency.
 
 use super::graph::{PrecedenceGraph, ReadEdges};
 use super::model::{INITIAL, SessionHistory, TxnId};
@@ -11,7 +12,7 @@ pub(super) struct SessionClocks {
 }
 
 impl SessionClocks {
-    /// The clocks; none when sessions and reads go round in a circle.
+    /// Returns `None` if session order and reads form a cycle.
     pub fn compute(model: &SessionHistory, budget: &mut Budget) -> Result<Option<Self>, BudgetExhausted> {
         let graph = PrecedenceGraph::new(model, ReadEdges::All);
         let order = graph.topological_order();
@@ -31,7 +32,7 @@ impl SessionClocks {
         Ok(Some(clocks))
     }
 
-    /// What happened before `from`, and `from` itself, happened before `to`.
+    /// Merges `from` and its clock into the clock of `to`.
     fn propagate(&mut self, model: &SessionHistory, from: TxnId, to: TxnId) {
         let (source, target) = (from as usize * self.sessions, to as usize * self.sessions);
         for session in 0..self.sessions {
@@ -42,12 +43,12 @@ impl SessionClocks {
         *entry = (*entry).max(txn.position + 1);
     }
 
-    /// How many transactions of a session happened before one.
+    /// Returns how many transactions of `session` happened before `transaction`.
     pub fn count_before(&self, transaction: TxnId, session: u32) -> u32 {
         self.counts[transaction as usize * self.sessions + session as usize]
     }
 
-    /// Whether one transaction happened before another of another session.
+    /// Returns whether `first` happened before `second` and belongs to a different session.
     pub fn precedes_across_sessions(&self, model: &SessionHistory, first: TxnId, second: TxnId) -> bool {
         let txn = model.transaction(first);
         first != INITIAL

@@ -1,4 +1,4 @@
-//! Explains a cycle: who wrote and read what, in which order, and why that cannot be.
+//! Turns a cycle of the precedence graph into a failure message and a witness.
 
 use super::chain::AccessChain;
 use super::graph::{Inference, PrecedenceEdge, PrecedenceGraph, PrecedenceKind, Visibility};
@@ -6,10 +6,9 @@ use super::model::{INITIAL, TxnId};
 use super::text::{SessionText, TxnAccess};
 use crate::verdict::{Failure, Location};
 
-/// Why a reader had to know of what it overlooked, in a check's words, as half a sentence.
+/// Returns a clause that explains, in the terms of one check, why a write had to be visible to its reader.
 pub(super) type ExplainVisibility = fn(&SessionText, &Inference) -> String;
 
-/// A circle as a failure.
 pub(super) fn cycle_failure(
     graph: &PrecedenceGraph,
     start: TxnId,
@@ -29,7 +28,7 @@ pub(super) fn cycle_failure(
     Failure { reason, witness: explainer.witness, anomalies: Vec::new() }
 }
 
-/// The inferences that a path rests on, each after those that it rests on itself.
+/// Returns the inferences that a path depends on, transitively. Each comes after its own dependencies.
 pub(super) fn supporting_inferences(graph: &PrecedenceGraph, path: &[PrecedenceEdge]) -> Vec<usize> {
     let mut inferences: Vec<usize> = path.iter().filter_map(|(kind, _)| inference_index(*kind)).collect();
     let mut next = 0;
@@ -53,7 +52,7 @@ const fn inference_index(kind: PrecedenceKind) -> Option<usize> {
     }
 }
 
-/// How the reader of an inference had to know of what it overlooked: a path from there to the reader.
+/// Returns the path from the visible write of an inference to its reader.
 fn visibility_path(graph: &PrecedenceGraph, index: usize) -> Vec<PrecedenceEdge> {
     let inference = graph.inferred[index];
     match inference.visibility {
@@ -69,7 +68,7 @@ fn visibility_path(graph: &PrecedenceGraph, index: usize) -> Vec<PrecedenceEdge>
             let session = (by != inference.reader).then_some((PrecedenceKind::Session, inference.reader));
             to_write.into_iter().flatten().chain(read).chain(session).collect()
         }
-        // What is inferred from a path was seen when it was inferred, so it rests on earlier inferences only.
+        // The path existed when the edge was inferred, so it uses only earlier inferences.
         Visibility::Path => graph
             .cheapest_path(inference.earlier, inference.reader, |kind| {
                 inference_index(kind).is_none_or(|other| other < index)
@@ -78,7 +77,7 @@ fn visibility_path(graph: &PrecedenceGraph, index: usize) -> Vec<PrecedenceEdge>
     }
 }
 
-/// The rest of a circle, from where one of its legs ends to where it begins.
+/// Returns the cycle without the edge at index `edge`, starting right after it.
 fn rest_of_cycle(cycle: &[PrecedenceEdge], edge: usize) -> Vec<PrecedenceEdge> {
     let after = cycle.iter().skip(edge + 1);
     after.chain(cycle.iter().take(edge)).copied().collect()
@@ -92,7 +91,8 @@ struct CycleExplainer<'g, 'm, 'a> {
 }
 
 impl CycleExplainer<'_, '_, '_> {
-    /// A circle of sessions and reads alone, told from a read on, so that the write which that read is of comes last.
+    /// Explains a cycle without inferred edges. The text starts at a read, so that the matching write comes
+    /// last.
     fn explain_causal_cycle(&mut self, start: TxnId, cycle: &[PrecedenceEdge]) -> String {
         let read =
             cycle.iter().position(|(kind, _)| matches!(kind, PrecedenceKind::Read(_))).unwrap_or_default();
@@ -108,7 +108,7 @@ impl CycleExplainer<'_, '_, '_> {
         )
     }
 
-    /// One reader overlooked one write: the commonest way to go wrong.
+    /// Explains the most common violation: one reader missed one write.
     fn explain_stale_read(&mut self, index: usize, cycle: &[PrecedenceEdge]) -> String {
         let inference = self.graph.inferred[index];
         let (key, later) = (inference.key, inference.later);
@@ -134,7 +134,7 @@ impl CycleExplainer<'_, '_, '_> {
         format!("{read}. {explanation}: {description}.")
     }
 
-    /// Several reads demand orders of the writes that do not go together.
+    /// Explains several reads that require contradictory orders of the writes.
     fn explain_conflicting_reads(&mut self, inferences: &[usize], cycle: &[PrecedenceEdge]) -> String {
         let mut lines = vec![
             "These reads contradict each other, because no order of the writes explains them.".to_owned(),
@@ -148,7 +148,6 @@ impl CycleExplainer<'_, '_, '_> {
         lines.join("\n")
     }
 
-    /// What one inference shows.
     fn explain_inference(&mut self, index: usize) -> String {
         let inference = self.graph.inferred[index];
         let (key, later) = (inference.key, inference.later);
@@ -167,7 +166,7 @@ impl CycleExplainer<'_, '_, '_> {
         format!("{description}. {explanation}, so {older} came before {newer}.")
     }
 
-    /// How sessions and reads join what the inferences of a circle showed.
+    /// Describes the paths of session and read edges between the inferred edges of a cycle.
     fn describe_connections(&mut self, cycle: &[PrecedenceEdge]) -> Vec<String> {
         let Some(edge) = cycle.iter().position(|(kind, _)| inference_index(*kind).is_some()) else {
             return Vec::new();

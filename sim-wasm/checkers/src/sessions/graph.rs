@@ -1,29 +1,30 @@
-//! What came before what, as a graph of transactions, and the circles in it.
+//! The precedence graph of transactions, and the search for cycles in it.
 //!
-//! An edge is there because of a session's order, because one transaction read from another, or because it was
-//! inferred: a transaction that had to know of `earlier` and yet read the key from `later` puts `earlier` before `later`.
-//! Every axiom of this family has this one shape (Biswas and Enea, OOPSLA 2019, section 2); checks differ in what a
-//! reader had to know.
+//! An edge comes from session order, from a read, or from an inference. If `earlier` was visible to a
+//! transaction that read the key from `later`, then `earlier` precedes `later`. Every axiom of this family
+//! has that form (Biswas and Enea, OOPSLA 2019, section 2). The checks differ only in which writes must be
+//! visible.
 
 use super::model::{ExternalRead, FastMap, INITIAL, SessionHistory, TxnId};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
 
-/// Why one transaction comes before another.
+/// The reason why the source of an edge precedes its target.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum PrecedenceKind {
-    /// It is earlier in the same session.
+    /// The source is earlier in the same session.
     Session,
-    /// The other read this key from it.
+    /// The target read this key from the source.
     Read(u32),
-    /// It was inferred: the position in [`PrecedenceGraph::inferred`].
+    /// An index into [`PrecedenceGraph::inferred`].
     Inferred(usize),
 }
 
-/// A step to a transaction.
+/// The kind and the target of an edge.
 pub(super) type PrecedenceEdge = (PrecedenceKind, TxnId);
 
-/// `earlier` comes before `later`: `reader` had to know of `earlier` and read `key`, which both write, from `later`.
+/// `earlier` precedes `later`, because both write `key`, and `reader` read it from `later` although `earlier`
+/// was visible.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Inference {
     pub earlier: TxnId,
@@ -33,29 +34,27 @@ pub(super) struct Inference {
     pub visibility: Visibility,
 }
 
-/// Why a reader had to know of a write.
+/// The reason why a write must be visible to a reader.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Visibility {
-    /// It is its own session's.
+    /// The reader's own session made the write.
     Session,
-    /// `by`, of the reader's session or the reader itself, read from `write`, which is it or follows on it.
+    /// `by`, a transaction of the reader's session, read from `write`. That is the visible write itself or a
+    /// successor of it.
     Seen { write: TxnId, by: TxnId },
-    /// There is a path from it to the reader.
+    /// The graph has a path from the write to the reader.
     Path,
 }
 
-/// Which reads count as edges.
+/// Selects the reads that count as edges.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum ReadEdges {
-    /// None: only sessions and what is inferred.
+    /// The graph has only session edges and inferred edges.
     None,
-    /// All.
     All,
-    /// Those of one session.
     OfSession(u32),
 }
 
-/// The graph.
 pub(super) struct PrecedenceGraph<'m, 'a> {
     pub model: &'m SessionHistory<'a>,
     pub inferred: Vec<Inference>,
@@ -64,14 +63,14 @@ pub(super) struct PrecedenceGraph<'m, 'a> {
     inferred_pairs: FastMap<(TxnId, TxnId), ()>,
 }
 
-/// What an inferred edge costs on a path, so that short explanations have few.
+/// The high cost makes explanations use as few inferred edges as possible.
 const INFERRED_COST: u64 = 1 << 24;
 
-/// How many transactions of a circle are tried for a shorter one.
+/// The search for a shorter cycle starts from at most this many transactions.
 const STARTS_MAX: usize = 64;
 
 impl<'m, 'a> PrecedenceGraph<'m, 'a> {
-    /// Sessions and reads.
+    /// Creates a graph without inferred edges.
     pub fn new(model: &'m SessionHistory<'a>, reads: ReadEdges) -> Self {
         Self {
             model,
@@ -82,8 +81,8 @@ impl<'m, 'a> PrecedenceGraph<'m, 'a> {
         }
     }
 
-    /// Infers that `earlier`, of which `reader` had to know, comes before what it read instead. Nothing is inferred of a
-    /// transaction about itself, or of the initial one, which is first anyway.
+    /// Infers that `earlier`, which is visible to `reader`, precedes the writer of `read`. Skips self-loops,
+    /// duplicates and the initial transaction, which is first anyway.
     pub fn infer(&mut self, reader: TxnId, read: ExternalRead, earlier: TxnId, visibility: Visibility) {
         let later = read.from;
         if earlier == INITIAL
@@ -96,7 +95,6 @@ impl<'m, 'a> PrecedenceGraph<'m, 'a> {
         self.inferred.push(Inference { earlier, later, reader, key: read.key, visibility });
     }
 
-    /// All edges out of a transaction.
     pub fn edges_from(&self, from: TxnId) -> impl Iterator<Item = PrecedenceEdge> {
         let readers = self.model.readers[from as usize].iter().filter(move |(reader, _)| match self.reads {
             ReadEdges::None => false,
@@ -112,7 +110,7 @@ impl<'m, 'a> PrecedenceGraph<'m, 'a> {
             .chain(inferred.map(|index| (PrecedenceKind::Inferred(*index), self.inferred[*index].later)))
     }
 
-    /// The transactions, each after all that come before it; those that a circle keeps back are missing.
+    /// The result omits the transactions that are on a cycle or reachable from one.
     pub fn topological_order(&self) -> Vec<TxnId> {
         let mut in_degree = vec![0_u32; self.model.transactions.len()];
         for from in self.model.ids() {
@@ -132,7 +130,7 @@ impl<'m, 'a> PrecedenceGraph<'m, 'a> {
         order
     }
 
-    /// A circle, if there is one: a short one with few inferred edges, as a path from the transaction where it ends.
+    /// Finds a short cycle with few inferred edges. Returns a transaction and a path from it back to itself.
     pub fn find_cycle(&self) -> Option<(TxnId, Vec<PrecedenceEdge>)> {
         let order = self.topological_order();
         if order.len() == self.model.transactions.len() {
@@ -146,7 +144,7 @@ impl<'m, 'a> PrecedenceGraph<'m, 'a> {
         cycles.min_by_key(|(cost, ..)| *cost).map(|(_, start, path)| (start, path))
     }
 
-    /// The transactions of some circle: backwards from one that is kept back, until one comes again.
+    /// Finds a cycle by walking backwards from a transaction that is not in `order` until one repeats.
     fn any_cycle(&self, order: &[TxnId]) -> Vec<TxnId> {
         let mut is_unsorted = vec![true; self.model.transactions.len()];
         order.iter().for_each(|txn| is_unsorted[*txn as usize] = false);
@@ -167,7 +165,7 @@ impl<'m, 'a> PrecedenceGraph<'m, 'a> {
         Vec::new()
     }
 
-    /// The cheapest path of at least one edge, of those that are allowed.
+    /// Finds the cheapest non-empty path of allowed edges with Dijkstra's algorithm.
     pub fn cheapest_path(
         &self,
         from: TxnId,
@@ -194,7 +192,6 @@ impl<'m, 'a> PrecedenceGraph<'m, 'a> {
     }
 }
 
-/// The path that ends in `to`, by where each transaction was come to from.
 fn reconstruct_path(
     predecessors: &BTreeMap<TxnId, (TxnId, PrecedenceKind)>,
     from: TxnId,

@@ -1,10 +1,11 @@
-//! The four session guarantees of Terry, Demers, Petersen, Spreitzer, Theimer and Welch ("Session guarantees for weakly
-//! consistent replicated data", PDIS 1994), each judged by what one session after another saw.
+//! Checks the four session guarantees of Terry, Demers, Petersen, Spreitzer, Theimer and Welch ("Session
+//! guarantees for weakly consistent replicated data", PDIS 1994).
 //!
-//! They were defined by what servers hold, which nobody sees from outside. Here a session is taken to know of certain
-//! writes, as its guarantee has it, and has to explain its own reads by an order of the writes: a read of a key is of the
-//! newest write of it that the session knows of, or of one that is newer still. Another session may explain its reads by
-//! another order. A transaction counts as one read and one write of several keys, as a write does in Bayou.
+//! The paper defines them by the state of servers, which clients can't observe. Here, each guarantee defines
+//! which writes are visible to a session. There must be an order of writes in which every read returns the
+//! newest visible write of its key, or a newer one. Each session may have its own order.
+//!
+//! A transaction counts as one read and one write of several keys, like a write in Bayou.
 
 use super::clocks::SessionClocks;
 use super::explain::{ExplainVisibility, cycle_failure};
@@ -15,8 +16,8 @@ use super::text::{SessionText, TxnAccess};
 use crate::budget::{Budget, BudgetExhausted};
 use crate::verdict::Failure;
 
-/// After a write of its own, a session reads that or something newer. It knows nothing of the order of the writes but that
-/// its own come one after another, and after whatever it had read by then.
+/// After a session writes a key, it must read that value or a newer one. The check only assumes that each
+/// write follows the session's earlier writes and reads.
 pub(super) fn read_your_writes(
     model: &SessionHistory,
     budget: &mut Budget,
@@ -46,17 +47,15 @@ pub(super) fn read_your_writes(
     Ok(SessionVerdict::Pass { reads: constrained })
 }
 
-/// Why something read is older than one's own write.
+/// The reason why a value is older than the session's own write.
 enum StaleCause {
-    /// It is the state before any write.
     InitialValue,
-    /// It is an own write as well, and was before.
     EarlierOwnWrite,
-    /// One had read it by then.
+    /// This transaction had read the value before the session's write.
     AlreadyRead(TxnId),
 }
 
-/// Why a read is of something older than the last own write of the key.
+/// Returns a cause if `read` is older than `written`, the session's last write of the key.
 fn stale_cause(
     model: &SessionHistory,
     written: TxnId,
@@ -102,7 +101,7 @@ fn read_your_writes_failure(
     Failure { reason, witness, anomalies: Vec::new() }.with_anomaly("read-your-writes")
 }
 
-/// What a session has read stays known to it.
+/// A write stays visible to a session that has read it.
 pub(super) fn monotonic_reads(
     model: &SessionHistory,
     budget: &mut Budget,
@@ -130,7 +129,7 @@ fn explain_monotonic_reads(text: &SessionText, inference: &Inference) -> String 
     )
 }
 
-/// Who has read a write knows of those that its session made before it.
+/// Reading a write makes all earlier writes of the writer's session visible.
 pub(super) fn monotonic_writes(
     model: &SessionHistory,
     budget: &mut Budget,
@@ -152,7 +151,8 @@ pub(super) fn monotonic_writes(
                     newest[&model.transaction(earlier).session].1,
                 );
             }
-            // Nor does it go back to what the newest write of a session that it has seen had replaced.
+            // The reader must not return to a value that the newest seen write of the same session had
+            // replaced.
             if let Some((position, visibility)) =
                 newest.get(&model.transaction(read.from).session).filter(|_| read.from != INITIAL)
             {
@@ -187,7 +187,7 @@ fn explain_monotonic_writes(text: &SessionText, inference: &Inference) -> String
     }
 }
 
-/// Who has read a write knows of those that its session had read before it.
+/// Reading a write makes all writes visible that the writer's session had read before it.
 pub(super) fn writes_follow_reads(
     model: &SessionHistory,
     budget: &mut Budget,
@@ -217,7 +217,7 @@ pub(super) fn writes_follow_reads(
                 visible.for_key(read.key).for_each(|(write, visibility)| {
                     relevant.insert_for_key(model, read.key, write, visibility)
                 });
-                // Nor does it go back from a write that it has seen to another session's that had happened before.
+                // The reader must not return from a seen write to a causally earlier write of another session.
                 let newer = seen
                     .for_key(read.key)
                     .filter(|(write, _)| clocks.precedes_across_sessions(model, read.from, *write));
@@ -238,7 +238,7 @@ pub(super) fn writes_follow_reads(
     )
 }
 
-/// For each session what it read from others, in its order: where in the session, and from whom.
+/// The external reads of each session in order: the reader's position in the session, and the writer.
 struct SessionReads(Vec<Vec<(u32, TxnId)>>);
 
 impl SessionReads {
@@ -250,8 +250,8 @@ impl SessionReads {
         Self((0..).zip(&model.sessions).map(of_session).collect())
     }
 
-    /// Everything that the session of `from` had read from by the end of it, what these had, and so on; but for what is
-    /// `done`, which says of each session how many of its reads were followed before.
+    /// Visits, transitively, every write that the session of `from` had read by the end of `from`. `cursors`
+    /// counts the reads of each session that were already visited and are skipped.
     fn visit_dependencies(
         &self,
         model: &SessionHistory,
@@ -287,7 +287,7 @@ fn explain_writes_follow_reads(text: &SessionText, inference: &Inference) -> Str
     }
 }
 
-/// All reads of a session from others, in its order.
+/// Returns the external reads of a session in order.
 fn reads_of<'m>(
     model: &'m SessionHistory,
     session: u32,
@@ -296,12 +296,12 @@ fn reads_of<'m>(
     transactions.flat_map(|reader| model.transaction(*reader).reads.iter().map(|read| (*reader, *read)))
 }
 
-/// What a session knows of: for each key and each session that writes it the last write, and why it is known.
+/// The last visible write for each key and writing session, with the reason why it is visible.
 #[derive(Default)]
 struct VisibleWrites(FastMap<u32, FastMap<u32, (TxnId, Visibility)>>);
 
 impl VisibleWrites {
-    /// Takes in a write of all its keys.
+    /// Makes a transaction visible for all keys that it writes.
     fn insert(&mut self, model: &SessionHistory, write: TxnId, visibility: Visibility) {
         model
             .transaction(write)
@@ -318,12 +318,12 @@ impl VisibleWrites {
         }
     }
 
-    /// The writes of a key that are known.
     fn for_key(&self, key: u32) -> impl Iterator<Item = (TxnId, Visibility)> {
         self.0.get(&key).into_iter().flat_map(FastMap::values).copied()
     }
 
-    /// Infers what a read says of the writes known; 1 if there are any.
+    /// Orders the visible writes of the key before the writer of `read`. Returns 1 if there are any, and 0
+    /// otherwise.
     fn infer_edges(&self, graph: &mut PrecedenceGraph, reader: TxnId, read: ExternalRead) -> usize {
         let mut constrained = 0;
         for (earlier, visibility) in self.for_key(read.key) {
@@ -334,7 +334,7 @@ impl VisibleWrites {
     }
 }
 
-/// Judges each session by the order that its own reads demand.
+/// Builds a separate graph from the reads of each session, and fails at the first cycle.
 fn check_each_session(
     model: &SessionHistory,
     budget: &mut Budget,

@@ -1,10 +1,10 @@
-//! Read committed, read atomic and causal consistency: is there one order of all transactions in which every read is of
-//! the newest write that its transaction had to know of?
+//! Checks read committed, read atomic and causal consistency. Each requires one order of all transactions in
+//! which every read returns the newest write visible to it.
 //!
-//! The axioms are those of Biswas and Enea ("On the complexity of checking transactional consistency", OOPSLA 2019); how
-//! few edges suffice is from AWDIT (Møldrup and Pavlogiannis, "AWDIT: an optimal weak database isolation tester", PLDI
-//! 2025). An order exists exactly where sessions, reads and what is inferred from them have no circle, because what is
-//! inferred does not depend on the order.
+//! The axioms are from Biswas and Enea ("On the complexity of checking transactional consistency", OOPSLA
+//! 2019). The reduced edge sets are from Møldrup and Pavlogiannis ("AWDIT: an optimal weak database isolation
+//! tester", PLDI 2025). The inferred edges don't depend on the order, so an order exists exactly if the graph
+//! is acyclic.
 
 use super::clocks::SessionClocks;
 use super::explain::{ExplainVisibility, cycle_failure, supporting_inferences};
@@ -15,7 +15,7 @@ use super::text::SessionText;
 use crate::budget::{Budget, BudgetExhausted};
 use crate::verdict::Failure;
 
-/// A reader knows of the transactions that it has read from before, within the same transaction.
+/// A transaction is visible to a read if an earlier read of the same transaction read from it.
 pub(super) fn read_committed(
     model: &SessionHistory,
     budget: &mut Budget,
@@ -51,7 +51,7 @@ fn explain_read_committed(text: &SessionText, inference: &Inference) -> String {
     format!("{} had already read from the transaction that wrote {newer}", text.client(inference.reader))
 }
 
-/// A reader knows of the transactions that it reads from, and of its session's earlier ones.
+/// A transaction is visible to all transactions that read from it or follow it in its session.
 pub(super) fn read_atomic(
     model: &SessionHistory,
     budget: &mut Budget,
@@ -104,8 +104,8 @@ fn explain_read_atomic(text: &SessionText, inference: &Inference) -> String {
     }
 }
 
-/// A reader knows of everything that happened before it: of whatever its session did or read, and of all that those
-/// knew who wrote it.
+/// A transaction is visible to all transactions that it happened before, through any chain of session order
+/// and reads.
 pub(super) fn causal(model: &SessionHistory, budget: &mut Budget) -> Result<SessionVerdict, BudgetExhausted> {
     if let Some(failure) = find_non_repeatable_read(model) {
         return Ok(SessionVerdict::Fail(failure));
@@ -135,7 +135,7 @@ fn explain_causal(text: &SessionText, inference: &Inference) -> String {
     format!("{} happened before that read", text.write(inference.earlier, inference.key))
 }
 
-/// The reads of keys that a transaction writes, of those in a map, by the shorter way.
+/// Returns the reads of keys that `writer` writes. Iterates over the smaller of the two maps.
 fn reads_of_written_keys(
     model: &SessionHistory,
     writer: TxnId,
@@ -150,7 +150,7 @@ fn reads_of_written_keys(
     }
 }
 
-/// A transaction that read one key from two others: it sees both or neither, so it cannot have.
+/// Finds a transaction that read one key from two different writers, which atomic visibility forbids.
 pub(super) fn find_non_repeatable_read(model: &SessionHistory) -> Option<Failure> {
     for reader in model.ids() {
         let mut first_writers: FastMap<u32, TxnId> = FastMap::default();
@@ -184,7 +184,8 @@ fn non_repeatable_failure(
     Failure { reason, witness, anomalies: Vec::new() }.with_anomaly("non-repeatable-read")
 }
 
-/// Judges by whether there is a circle; `name` is its name in the literature by what it rests on.
+/// Fails if the graph has a cycle. `name` maps the cycle's inferences to the anomaly's name in the
+/// literature.
 fn check_acyclic(
     graph: &PrecedenceGraph,
     explain: ExplainVisibility,

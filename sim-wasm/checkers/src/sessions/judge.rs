@@ -1,4 +1,5 @@
-//! What all checks of this family share: reading the history, and what is said before any order is looked for.
+//! The common driver of the session checks. It parses the history and reports invalid reads before the search
+//! for an order.
 
 use super::model::SessionHistory;
 use super::reads::ReadAnomaly;
@@ -8,7 +9,6 @@ use crate::evidence::Evidence;
 use crate::verdict::{Anomaly, Failure, Finding, MalformedEvidence, Verdict};
 use trace::{Setting, SettingType, Settings, Value};
 
-/// What may be set about every check of this family.
 pub(super) const SETTINGS: &[Setting] = &[
     Setting { name: "initial", value_type: SettingType::Any, description: "The initial value of every key." },
     Setting {
@@ -18,15 +18,15 @@ pub(super) const SETTINGS: &[Setting] = &[
     },
 ];
 
-/// What a check found in a history whose reads all name their writes.
+/// The result of a check on a history in which every read has a unique writer.
 pub(super) enum SessionVerdict {
-    /// Nothing wrong in so many reads that the check restricts.
-    Pass { reads: usize },
-    /// Something.
+    /// `reads` counts the reads that the check constrains.
+    Pass {
+        reads: usize,
+    },
     Fail(Failure),
 }
 
-/// Judges a history by its model.
 pub(super) fn judge(
     evidence: &Evidence,
     settings: &Settings,
@@ -71,7 +71,7 @@ fn verdict(
 }
 
 impl Failure {
-    /// The same with its name in the literature.
+    /// Adds an anomaly with the failure's name in the literature.
     pub(super) fn with_anomaly(mut self, name: &str) -> Self {
         let (reason, witness) = (self.reason.clone(), self.witness.clone());
         self.anomalies.push(Anomaly { name: name.to_owned(), reason, witness });

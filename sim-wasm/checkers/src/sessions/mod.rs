@@ -1,12 +1,11 @@
-//! What a session, and those who see its writes, may rely on: causal consistency and what is weaker, by sessions and reads
-//! alone.
+//! Checks of causal consistency and weaker models, based only on session order and the reads-from relation.
 //!
-//! [`CHECKS`] judge operations `read` `{key} -> {value}` and `write` `{key, value}`, and transactions `txn` of steps
-//! `["r", key, null]` and `["w", key, value]`. A process is a session. Values written to a key must differ, because a read's
-//! value is all that names its write.
+//! [`CHECKS`] judge the operations `read` `{key} -> {value}`, `write` `{key, value}`, and `txn` with the
+//! steps `["r", key, null]` and `["w", key, value]`. Each process is a session. All values written to a key
+//! must differ, because only its value links a read to a write.
 //!
-//! Architecture Invariant: time is not looked at, only the order within sessions. No order of the writes is known from
-//! within a store: all that is demanded of it is inferred.
+//! Architecture Invariant: these checks ignore real time. They don't know the store's order of writes, and
+//! infer all constraints on it.
 
 mod chain;
 mod clocks;
@@ -28,7 +27,6 @@ use crate::verdict::{Finding, MalformedEvidence};
 use judge::{SETTINGS, judge};
 use trace::Settings;
 
-/// The family.
 pub const FAMILY: Family = Family {
     name: "Sessions and causality",
     description: "These checks judge what a client may rely on from one operation to the next. The functions are `read` {key} -> \
@@ -47,7 +45,6 @@ pub const FAMILY: Family = Family {
     checks: CHECKS,
 };
 
-/// The checks of this family.
 pub const CHECKS: &[Check] = &[
     session_check("read_committed", descriptions::READ_COMMITTED, |evidence, settings| {
         judge(evidence, settings, isolation::read_committed)

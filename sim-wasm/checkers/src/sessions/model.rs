@@ -1,7 +1,7 @@
-//! A history as sessions of transactions, with the write that each read names: what all checks of this family judge.
+//! Converts a history into sessions of transactions, and links each read to its writer.
 //!
-//! A read or a write alone is a transaction of one step. Operations that failed did not happen; open ones happened if
-//! something of theirs was read, and are left out otherwise, which can only make a history easier to explain.
+//! A single read or write is a transaction with one step. Failed operations are dropped. An operation with an
+//! unknown outcome is kept only if one of its writes was read. Dropping the others can't cause a violation.
 
 use super::reads::{AnomalousRead, ReadResolver};
 use super::steps::{Interners, RegisterStep, parse_steps};
@@ -12,48 +12,45 @@ use rustc_hash::FxBuildHasher;
 use std::ops::Range;
 use trace::Value;
 
-/// A map whose order is that in which it was filled.
+/// A map with a fast hash that iterates in insertion order.
 pub(super) type FastMap<K, V> = IndexMap<K, V, FxBuildHasher>;
 
-/// A transaction, by its position in [`SessionHistory::transactions`].
+/// An index into [`SessionHistory::transactions`].
 pub(super) type TxnId = u32;
 
-/// The transaction that all reads of the state before any write read from. It comes before all others.
+/// The virtual transaction that writes the initial value of every key. It precedes all others.
 pub(super) const INITIAL: TxnId = 0;
 
-/// Sessions of transactions.
 #[derive(Debug)]
 pub(super) struct SessionHistory<'a> {
     pub history: &'a History,
     pub interners: Interners,
-    /// What a key holds before anybody has written it.
+    /// The interned initial value of every key.
     pub initial: u32,
-    /// The first is [`INITIAL`].
+    /// The first element is [`INITIAL`].
     pub transactions: Vec<SessionTxn>,
-    /// The transactions of each process, in their order.
+    /// The transactions of each process, in session order.
     pub sessions: Vec<Vec<TxnId>>,
-    /// For each key the sessions that write it, and where in each, ascending.
+    /// For each key, the sessions that write it, each with the ascending positions of those writes.
     pub writers: Vec<Vec<(u32, Vec<u32>)>>,
-    /// For each transaction, who reads from it, and which key.
+    /// For each transaction, its readers and the keys that they read.
     pub readers: Vec<Vec<(TxnId, u32)>>,
-    /// Reads that no order of the writes could explain, and reads that could name several writes.
+    /// Reads that no order of the writes can explain, and reads with several possible writers.
     pub anomalous_reads: Vec<AnomalousRead>,
-    /// How many reads there are, those of a transaction's own writes included.
+    /// This includes reads of a transaction's own writes.
     pub read_count: usize,
 }
 
-/// One transaction.
 #[derive(Debug, Default)]
 pub(super) struct SessionTxn {
-    /// Whose.
     pub session: u32,
-    /// Its position in its session.
+    /// The index within the session.
     pub position: u32,
-    /// Its operation.
+    /// An index into the operations of the history.
     pub operation: usize,
-    /// The keys that it writes, and the last value of each.
+    /// The last value written to each key.
     pub writes: FastMap<u32, u32>,
-    /// What it reads from other transactions, in its order.
+    /// The reads from other transactions, in program order.
     pub reads: Vec<ExternalRead>,
 }
 
@@ -65,7 +62,7 @@ pub(super) struct ExternalRead {
 }
 
 impl<'a> SessionHistory<'a> {
-    /// Reads a history in which `initial` stands before any write.
+    /// Parses a history in which every key starts with the value `initial`.
     pub fn parse(history: &'a History, initial: &Value) -> Result<Self, MalformedEvidence> {
         let mut interners = Interners::default();
         let initial = interners.values.intern(initial);
@@ -94,7 +91,7 @@ impl<'a> SessionHistory<'a> {
         Ok(model)
     }
 
-    /// Takes in what happened: operations that returned, and open ones of which something was read.
+    /// Adds the successful operations, and those with an unknown outcome whose writes were read.
     fn add_transactions(
         &mut self,
         all_steps: &[Vec<RegisterStep>],
@@ -151,34 +148,33 @@ impl<'a> SessionHistory<'a> {
         }
     }
 
-    /// All transactions, the initial one first.
+    /// Returns all transaction IDs, starting with [`INITIAL`].
     pub fn ids(&self) -> Range<TxnId> {
         INITIAL..u32::try_from(self.transactions.len()).expect("a history has fewer operations than 2^32")
     }
 
-    /// A transaction by its number.
     pub fn transaction(&self, transaction: TxnId) -> &SessionTxn {
         &self.transactions[transaction as usize]
     }
 
-    /// The operation of a transaction; the initial one has none.
+    /// `transaction` must not be [`INITIAL`], which has no operation.
     pub fn operation(&self, transaction: TxnId) -> &Operation {
         &self.history.operations[self.transaction(transaction).operation]
     }
 
-    /// Where a transaction is best seen: a lone write where it was called, all others where they returned.
+    /// Returns the location for a witness: the call of a single write, and otherwise the response.
     pub fn location(&self, transaction: TxnId) -> Location {
         let operation = self.operation(transaction);
         let returned = operation.returned.filter(|_| operation.function != "write");
         returned.unwrap_or(operation.called)
     }
 
-    /// Whether a transaction writes a key; the initial one writes all.
+    /// Returns whether a transaction writes a key. The initial transaction writes all keys.
     pub fn writes(&self, transaction: TxnId, key: u32) -> bool {
         transaction == INITIAL || self.transaction(transaction).writes.contains_key(&key)
     }
 
-    /// The transactions that come right after in the order of sessions.
+    /// Returns the next transaction of the same session. For [`INITIAL`], returns the first of every session.
     pub fn session_successors(&self, transaction: TxnId) -> impl Iterator<Item = TxnId> {
         let first = self.sessions.iter().filter(move |_| transaction == INITIAL);
         let txn = self.transaction(transaction);
@@ -187,7 +183,7 @@ impl<'a> SessionHistory<'a> {
         first.filter_map(|session| session.first()).chain(next).copied()
     }
 
-    /// For each session that writes `key`, the last transaction that does so among its first `before(session)`.
+    /// Returns, for each session, the last writer of `key` among its first `before(session)` transactions.
     pub fn last_writers(&self, key: u32, before: impl Fn(u32) -> u32) -> impl Iterator<Item = TxnId> {
         self.writers[key as usize].iter().filter_map(move |(session, positions)| {
             let count = positions.partition_point(|position| *position < before(*session));
@@ -197,7 +193,7 @@ impl<'a> SessionHistory<'a> {
     }
 }
 
-/// How many processes there are, those included that have no name.
+/// The count includes processes that have no name.
 fn process_count(history: &History) -> usize {
     let used = history.operations.iter().map(|operation| operation.process as usize + 1).max();
     used.unwrap_or_default().max(history.processes.len())

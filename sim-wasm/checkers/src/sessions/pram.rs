@@ -1,14 +1,17 @@
-//! Pipelined RAM (Lipton and Sandberg, Princeton CS-TR-180-88, 1988): for each session, its own operations and all writes
-//! stand in one order that keeps every session's own and in which each of its reads is of the last write before it.
+//! Checks pipelined RAM (Lipton and Sandberg, Princeton CS-TR-180-88, 1988). Each session needs an order of
+//! its own operations and all writes. That order must respect every session's order, and each read must
+//! return the last write before it.
 //!
-//! Each session is judged alone (as in Wei, Huang, Cao, Ma and Lu, "Verifying pipelined-RAM consistency over read/write
-//! traces of data replicas", TPDS 2016): if a write had to come before a read that is of another write of that key, it came
-//! before that other write. This is exact when it is done to the end, because its reads are in a row: put in front of each
-//! transaction of the session whatever has to come before it and is not there yet, in any order that keeps what was
-//! inferred; the last write of a key before a read of it is then the one that was read.
+//! Sessions are checked separately (Wei, Huang, Cao, Ma and Lu, "Verifying pipelined-RAM consistency over
+//! read/write traces of data replicas", TPDS 2016). If a write precedes a read that returns another write of
+//! the same key, it also precedes that other write.
 //!
-//! What has to come before an earlier transaction has to come before a later one as well, and what is inferred at a
-//! transaction only concerns what comes before it. So one pass from the session's last transaction to its first does it.
+//! The fixed point of this rule is exact, because a session's reads are totally ordered. To build the order,
+//! insert the missing predecessors of each transaction right before it, in any order that respects the
+//! inferred edges. Each read then returns the last write of its key.
+//!
+//! A predecessor of a transaction also precedes all later ones, and inferences at a transaction only concern
+//! its predecessors. So one pass from the session's last transaction to its first reaches the fixed point.
 
 use super::explain::cycle_failure;
 use super::graph::{PrecedenceGraph, ReadEdges, Visibility};
@@ -17,7 +20,6 @@ use super::judge::SessionVerdict;
 use super::model::{FastMap, INITIAL, SessionHistory, TxnId};
 use crate::budget::{Budget, BudgetExhausted};
 
-/// Judges one session after another.
 pub(super) fn pram(model: &SessionHistory, budget: &mut Budget) -> Result<SessionVerdict, BudgetExhausted> {
     if let Some(failure) = find_non_repeatable_read(model) {
         return Ok(SessionVerdict::Fail(failure));
@@ -48,16 +50,16 @@ pub(super) fn pram(model: &SessionHistory, budget: &mut Budget) -> Result<Sessio
     Ok(SessionVerdict::Pass { reads: model.read_count })
 }
 
-/// What one session saw.
+/// The order of writes as one session observed it.
 struct SessionView<'m, 'a> {
     session: u32,
     graph: PrecedenceGraph<'m, 'a>,
-    /// For each write what was inferred to come before it.
+    /// The inferred predecessors of each write.
     predecessors: FastMap<TxnId, Vec<TxnId>>,
 }
 
 impl SessionView<'_, '_> {
-    /// Infers what the reads of one transaction say of all that had to come before it.
+    /// Infers the edges between the predecessors of `reader` that its reads imply.
     fn infer(&mut self, reader: TxnId, budget: &mut Budget) -> Result<(), BudgetExhausted> {
         let model = self.graph.model;
         let reads = &model.transaction(reader).reads;
@@ -77,7 +79,7 @@ impl SessionView<'_, '_> {
         Ok(())
     }
 
-    /// How many transactions of each session had to come before one of this session.
+    /// Returns, for each session, how many of its transactions must precede `reader`.
     fn count_predecessors(&self, reader: TxnId, budget: &mut Budget) -> Result<Vec<u32>, BudgetExhausted> {
         let model = self.graph.model;
         let mut counts = vec![0; model.sessions.len()];

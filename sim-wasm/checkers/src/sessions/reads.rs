@@ -1,56 +1,53 @@
-//! The write that each read names, and the reads that name none, or several.
+//! Finds the writer of each read by its value, and collects the reads without a unique valid writer.
 
 use super::model::FastMap;
 use super::steps::RegisterStep;
 use crate::history::History;
 
-/// A read that cannot be taken for a read of another transaction's last write.
+/// A read that can't be attributed to the final write of exactly one other transaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct AnomalousRead {
-    /// The operation that reads.
+    /// An index into the operations of the history.
     pub operation: usize,
     pub key: u32,
     pub value: u32,
     pub kind: ReadAnomaly,
 }
 
-/// What is odd about it. All but the last are wrong whatever the order of the writes.
+/// All kinds except `Ambiguous` are violations in every order of the writes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ReadAnomaly {
-    /// Nobody writes this.
+    /// No operation writes the value.
     ThinAir,
-    /// Only operations that failed write this: such a one.
+    /// Only failed operations write the value, and `writer` is one of them.
     Aborted { writer: usize },
-    /// The transaction that wrote it wrote the key once more.
+    /// The writer replaced the value with `last` in the same transaction.
     Intermediate { writer: usize, last: u32 },
-    /// The same session writes it later, or the same transaction.
+    /// The reader's own session or transaction writes the value later.
     FutureWrite { writer: usize },
-    /// Its own transaction had written something else before.
+    /// The reader's own transaction had written a different value.
     Internal { written: u32 },
-    /// Several writes could be meant.
+    /// Several writes have this value.
     Ambiguous,
 }
 
-/// One write of a value.
 #[derive(Debug, Clone, Copy)]
 struct WritePosition {
     operation: usize,
     step: usize,
 }
 
-/// Where values come from.
+/// An index of all writes by key and value.
 pub(super) struct ReadResolver<'a> {
     history: &'a History,
     steps: &'a [Vec<RegisterStep>],
     initial: u32,
     by_value: FastMap<(u32, u32), Vec<WritePosition>>,
     pub anomalous_reads: Vec<AnomalousRead>,
-    /// How many reads there were.
     pub read_count: usize,
 }
 
 impl<'a> ReadResolver<'a> {
-    /// All writes of a history.
     pub fn new(history: &'a History, all_steps: &'a [Vec<RegisterStep>], initial: u32) -> Self {
         let mut by_value: FastMap<(u32, u32), Vec<WritePosition>> = FastMap::default();
         for (operation, steps) in all_steps.iter().enumerate() {
@@ -63,8 +60,8 @@ impl<'a> ReadResolver<'a> {
         Self { history, steps: all_steps, initial, by_value, anomalous_reads: Vec::new(), read_count: 0 }
     }
 
-    /// What an operation that happened read from others: keys, and the operations that wrote what it read (none for the
-    /// state before any write).
+    /// Returns the key and the writer of each external read of a successful operation. The writer of the
+    /// initial value is `None`.
     pub fn resolve_reads(&mut self, operation: usize) -> Vec<(u32, Option<usize>)> {
         if !self.history.operations[operation].is_ok() {
             return Vec::new();
@@ -90,7 +87,8 @@ impl<'a> ReadResolver<'a> {
         external_reads
     }
 
-    /// The operation that a value is from, `Some(None)` for the state before any write; `None` for one's own write.
+    /// Returns the operation that wrote a value, `Some(None)` for the initial value, or `None` for the
+    /// reader's own write.
     fn find_writer(
         &self,
         reader: usize,

@@ -1,30 +1,32 @@
-//! What an operation did, step by step: a read or a write alone, or the steps of a transaction.
+//! Parses an operation into its read and write steps.
 
 use crate::history::Operation;
 use crate::intern::Interner;
 use crate::verdict::MalformedEvidence;
 use trace::Value;
 
-/// The functions that are known here.
 const FUNCTIONS: [&str; 3] = ["read", "write", "txn"];
 
-/// One step; keys and values are numbers of [`Interners`].
+/// One step of a transaction. Keys and values are IDs from [`Interners`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum RegisterStep {
-    /// It read this; nobody knows what where the operation did not return.
-    Read { key: u32, value: Option<u32> },
-    /// It wrote this.
-    Write { key: u32, value: u32 },
+    /// The value is `None` if the operation did not succeed.
+    Read {
+        key: u32,
+        value: Option<u32>,
+    },
+    Write {
+        key: u32,
+        value: u32,
+    },
 }
 
-/// Numbers for keys and values.
 #[derive(Debug, Default)]
 pub(super) struct Interners {
     pub keys: Interner,
     pub values: Interner,
 }
 
-/// The steps of an operation, in their order.
 pub(super) fn parse_steps(
     operation: &Operation,
     interners: &mut Interners,
@@ -43,7 +45,7 @@ pub(super) fn parse_steps(
     }
 }
 
-/// A single register has no key: then `null` is its key.
+/// Operations on a single register have no key, so they use the key `null`.
 fn intern_key(operation: &Operation, interners: &mut Interners) -> u32 {
     interners.keys.intern(operation.argument("key").unwrap_or(&Value::Null))
 }
@@ -98,7 +100,7 @@ fn parse_step(
     }
 }
 
-/// `[function, key, value]`.
+/// Splits `[function, key, value]`.
 fn split_step<'a>(
     operation: &Operation,
     step: &'a Value,

@@ -1,4 +1,4 @@
-//! Words for transactions: who wrote and read what.
+//! Describes the reads and writes of transactions for failure messages.
 
 use super::model::{SessionHistory, TxnId};
 use super::reads::{AnomalousRead, ReadAnomaly};
@@ -6,31 +6,28 @@ use crate::history::{History, Operation};
 use crate::verdict::Failure;
 use trace::Value;
 
-/// What a transaction did that matters to a story.
+/// A read or write that an explanation mentions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum TxnAccess {
-    /// It wrote a key.
     Write { key: u32 },
-    /// It read a key from another.
     Read { key: u32, from: TxnId },
 }
 
-/// What anything is called.
+/// Formats the clients, keys and values of a history.
 #[derive(Clone, Copy)]
 pub(super) struct SessionText<'m, 'a>(pub &'m SessionHistory<'a>);
 
 impl SessionText<'_, '_> {
-    /// The client of a transaction.
     pub fn client(&self, transaction: TxnId) -> &str {
         self.0.history.client(self.0.operation(transaction))
     }
 
-    /// `c2's read on n3 (20 to 22 ms) returned x=1`, or `c2's transaction (20 to 22 ms) read x=1`.
+    /// Describes a read by a transaction, as [`describe_read`] does.
     pub fn read(&self, reader: TxnId, value: &str) -> String {
         describe_read(self.0.history, self.0.operation(reader), value)
     }
 
-    /// `x=1`; `key 3=1` where keys are no words; `1` where there is one register.
+    /// Returns `x=1`, or `key 3=1` if the key is not a string, or `1` if there is only one register.
     pub fn value(&self, key: u32, value: u32) -> String {
         let value = self.0.interners.values.value(value);
         match self.0.interners.keys.value(key) {
@@ -40,18 +37,17 @@ impl SessionText<'_, '_> {
         }
     }
 
-    /// The value that a transaction gave a key.
+    /// Describes the value that a transaction wrote to a key.
     pub fn write(&self, transaction: TxnId, key: u32) -> String {
         let written = self.0.transaction(transaction).writes.get(&key).copied();
         self.value(key, written.unwrap_or(self.0.initial))
     }
 
-    /// `c1 wrote x=2 and y=2 in its second transaction`.
+    /// Returns a text such as `c1 wrote x=2 and y=2 in its second transaction`.
     pub fn accesses(&self, transaction: TxnId, accesses: &[TxnAccess]) -> String {
         format!("{} {}", self.client(transaction), self.accesses_without_client(transaction, accesses))
     }
 
-    /// The same without who it was.
     pub fn accesses_without_client(&self, transaction: TxnId, accesses: &[TxnAccess]) -> String {
         let mut description = String::new();
         for (index, access) in accesses.iter().enumerate() {
@@ -75,7 +71,6 @@ impl SessionText<'_, '_> {
         description + &self.transaction_suffix(self.0.operation(transaction), accesses.len())
     }
 
-    /// Whether a transaction read one thing before another.
     fn is_read_before(&self, transaction: TxnId, first: TxnAccess, second: TxnAccess) -> bool {
         let reads = &self.0.transaction(transaction).reads;
         let position = |access| {
@@ -84,7 +79,8 @@ impl SessionText<'_, '_> {
         position(first) < position(second)
     }
 
-    /// ` in its second transaction`, for one that has steps; of a process with only one, that several deeds are one.
+    /// Returns a text such as ` in its second transaction` for a `txn`. The only transaction of a process is
+    /// mentioned only if it has several accesses.
     fn transaction_suffix(&self, operation: &Operation, access_count: usize) -> String {
         if operation.function != "txn" {
             return String::new();
@@ -101,7 +97,7 @@ impl SessionText<'_, '_> {
         }
     }
 
-    /// A read that no order of the writes explains; nothing when several writes could be meant.
+    /// Reports a read that no order of the writes explains. Returns `None` for an ambiguous read.
     pub fn read_failure(&self, anomaly: &AnomalousRead) -> Option<Failure> {
         let history = self.0.history;
         let (reader, value) =
@@ -150,7 +146,7 @@ impl SessionText<'_, '_> {
         Some(Failure { reason, witness, anomalies: Vec::new() }.with_anomaly(name))
     }
 
-    /// A read that could be of several writes.
+    /// Explains why a read with several possible writers prevents a verdict.
     pub fn ambiguous_read(&self, anomaly: &AnomalousRead) -> String {
         let (history, value) = (self.0.history, self.value(anomaly.key, anomaly.value));
         format!(
@@ -160,13 +156,13 @@ impl SessionText<'_, '_> {
     }
 }
 
-/// `c2's read on n3 (20 to 22 ms) returned x=1`, or `c2's transaction (20 to 22 ms) read x=1`.
+/// Returns `c2's read on n3 (20 to 22 ms) returned x=1` or `c2's transaction (20 to 22 ms) read x=1`.
 fn describe_read(history: &History, reader: &Operation, value: &str) -> String {
     let verb = if reader.function == "txn" { "read" } else { "returned" };
     format!("{} {verb} {value}", history.describe(reader))
 }
 
-/// `first`, and from the eleventh on `11th`.
+/// Returns a word up to `tenth`, and digits from `11th` on.
 fn ordinal(number: usize) -> String {
     const WORDS: [&str; 10] =
         ["first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth"];

@@ -1,4 +1,4 @@
-//! What is wrong with a history: anomalies by their names, each with some of its cases told.
+//! Collects the anomalies of a history by name, and describes the first few cases of each.
 
 use super::models::NameSet;
 use super::parse::{INITIAL, MicroAction, MicroOp, Transactions, WriteKind};
@@ -6,31 +6,28 @@ use crate::verdict::Location;
 use std::collections::BTreeMap;
 use trace::Value;
 
-/// One case of an anomaly.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AnomalyCase {
-    /// What happened, in full sentences, with `T1`, `T2`, ... for the transactions.
+    /// An explanation in full sentences, which calls the transactions `T1`, `T2` and so on.
     pub reason: String,
-    /// The transactions, in the order of their numbers in `says`.
+    /// The transactions that `T1`, `T2` and so on refer to.
     pub transactions: Vec<u32>,
 }
 
-/// All anomalies of a history.
 #[derive(Debug, Default)]
 pub struct FoundAnomalies {
-    /// Of each: how many cases there are, and the first of them.
+    /// The total number of cases of each anomaly, and the first `cases_max` of them.
     by_name: BTreeMap<String, (u64, Vec<AnomalyCase>)>,
     cases_max: usize,
 }
 
 impl FoundAnomalies {
-    /// None yet. So many cases of each are kept.
     #[must_use]
     pub fn new(cases_max: usize) -> Self {
         Self { by_name: BTreeMap::new(), cases_max }
     }
 
-    /// One more case; it is told only when it is kept.
+    /// Counts a case. `describe` runs only if the case is stored.
     pub fn add(&mut self, name: &str, transactions: &[u32], describe: impl FnOnce() -> String) {
         let cases_max = self.cases_max;
         let (count, cases) = self.by_name.entry(name.to_owned()).or_default();
@@ -40,23 +37,21 @@ impl FoundAnomalies {
         }
     }
 
-    /// The names of all.
     #[must_use]
     pub fn names(&self) -> NameSet {
         self.by_name.keys().cloned().collect()
     }
 
-    /// How many cases there are of an anomaly, and those that are kept.
+    /// Returns the total number of cases of an anomaly, and the stored ones.
     #[must_use]
     pub fn cases(&self, name: &str) -> (u64, &[AnomalyCase]) {
         self.by_name.get(name).map_or((0, &[]), |(count, cases)| (*count, cases))
     }
 }
 
-/// Elements of a long list that are shown at its end.
 const LIST_ITEMS_SHOWN_MAX: usize = 6;
 
-/// A value as it is told: of a long list the end, where what is new stands.
+/// Formats a value. A long list is cut to its end, where the newest elements are.
 #[must_use]
 pub fn format_value(value: &Value) -> String {
     match value {
@@ -69,7 +64,6 @@ pub fn format_value(value: &Value) -> String {
     }
 }
 
-/// A list as it is told.
 #[must_use]
 pub fn format_list(items: &[Value]) -> String {
     let from = items.len().saturating_sub(LIST_ITEMS_SHOWN_MAX + 1);
@@ -94,7 +88,7 @@ impl Transactions<'_> {
         }
     }
 
-    /// The transactions of a case, one a line: `T1 is c1's transaction on n1 (3 to 5 ms): append 1 to x.`
+    /// Describes one transaction per line: `T1 is c1's transaction on n1 (3 to 5 ms): append 1 to x.`
     #[must_use]
     pub fn describe(&self, transactions: &[u32]) -> String {
         let lines = (1..).zip(transactions).map(|(number, &txn)| {
@@ -107,7 +101,7 @@ impl Transactions<'_> {
         lines.collect::<Vec<_>>().join("\n")
     }
 
-    /// The places of transactions, in order.
+    /// Returns the sorted call and return locations of the transactions.
     #[must_use]
     pub fn locations(&self, transactions: &[u32]) -> Vec<Location> {
         let mut locations: Vec<Location> =

@@ -1,4 +1,4 @@
-//! What both checks of transactions share: their settings, the search for cycles, the verdict, and its words.
+//! The parts that both transaction checks share: settings, the cycle search, the verdict and its explanation.
 
 use super::anomalies::FoundAnomalies;
 use super::component::{Component, Hop};
@@ -11,10 +11,8 @@ use crate::phrases::join_and;
 use crate::verdict::{Anomaly, Failure, Finding, MalformedEvidence, Verdict};
 use trace::{Setting, SettingType, Settings, Value, settings::count};
 
-/// What may be set about both.
 pub const SETTINGS: [Setting; 4] = [MODELS, ANOMALIES, BUDGET, CYCLES_MAX];
 
-/// The models.
 pub const MODELS: Setting = Setting {
     name: "models",
     value_type: SettingType::Words,
@@ -22,7 +20,6 @@ pub const MODELS: Setting = Setting {
            check uses `strict-serializable`.",
 };
 
-/// The anomalies.
 pub const ANOMALIES: Setting = Setting {
     name: "anomalies",
     value_type: SettingType::Words,
@@ -30,7 +27,6 @@ pub const ANOMALIES: Setting = Setting {
            in addition.",
 };
 
-/// The budget.
 pub const BUDGET: Setting = count(
     "budget",
     20_000_000,
@@ -38,7 +34,6 @@ pub const BUDGET: Setting = count(
     "The most steps that all searches for cycles may take together.",
 );
 
-/// How much is told.
 pub const CYCLES_MAX: Setting = count(
     "cycles_max",
     3,
@@ -46,31 +41,28 @@ pub const CYCLES_MAX: Setting = count(
     "How many cases of each anomaly to describe. All of them are counted.",
 );
 
-/// What is asked.
+/// The consistency models and forbidden anomalies that the settings select.
 #[derive(Debug)]
 pub struct IsolationRequirements {
-    /// The models, by the names under which they are known here.
+    /// The canonical names of the models.
     models: Vec<&'static str>,
-    /// The anomalies by name.
+    /// The anomalies that the settings name explicitly.
     anomalies: NameSet,
-    /// All that must not be.
+    /// All anomalies that violate `models` or imply one of `anomalies`.
     proscribed: NameSet,
     budget: u64,
-    /// Cases of each anomaly that are told.
+    /// The number of cases to describe per anomaly.
     pub cases_max: usize,
 }
 
-/// Found, but no fault: nobody can say.
+/// These two pseudo-anomalies make the verdict unknown rather than a failure.
 const EMPTY_GRAPH: &str = "empty-transaction-graph";
 const SEARCH_TIMEOUT: &str = "cycle-search-timeout";
-/// A fault whatever is asked.
+/// This anomaly is a violation under all settings.
 pub const MALFORMED_REPLY: &str = "malformed-reply";
 
 impl IsolationRequirements {
-    /// What was set.
-    ///
-    /// # Errors
-    /// When there is no such model or anomaly.
+    /// Fails if the settings name an unknown model or anomaly.
     pub fn from_settings(settings: &Settings) -> Result<Self, MalformedEvidence> {
         let mut models = Vec::new();
         for name in settings.words("models") {
@@ -90,7 +82,7 @@ impl IsolationRequirements {
         Ok(Self { models, anomalies, proscribed, budget: settings.count("budget"), cases_max })
     }
 
-    /// Which order of time matters to what is asked. One of real time has that of each process in it.
+    /// Returns the time order that the requirements depend on. Real-time order includes process order.
     fn time_relation(&self) -> Option<Relation> {
         let needs = |suffix: &str| self.proscribed.iter().any(|name| name.ends_with(suffix));
         let [_, process, realtime] = SUFFIXES;
@@ -106,7 +98,7 @@ impl IsolationRequirements {
         join_and(&names.collect::<Vec<_>>(), "nothing")
     }
 
-    /// What an anomaly breaks: `serializable doesn't allow`.
+    /// Returns a phrase such as `serializable doesn't allow`.
     fn violation_phrase(&self) -> String {
         match self.models.as_slice() {
             [] => "must not happen here".to_owned(),
@@ -116,16 +108,16 @@ impl IsolationRequirements {
     }
 }
 
-/// How a check tells the relations that it found.
+/// Ranks and explains the data dependencies that a check has inferred.
 pub trait Dependencies {
-    /// The relations of data, the surest first.
+    /// Returns the data dependencies, strongest (most certain) first.
     fn precedence(&self) -> [Relation; 3];
 
-    /// Why one transaction came before another by a relation of data on a key, without a full stop. `names` are those of the two.
+    /// Explains a data dependency on a key, without a full stop. `names` are the labels of `from` and `to`.
     fn explain(&self, from: u32, to: u32, relation: Relation, key: u32, names: (&str, &str)) -> String;
 }
 
-/// Searches the graph, and says what comes of all that was found.
+/// Searches the graph for cycles, and builds the finding from them and the anomalies already `found`.
 #[must_use]
 pub fn check_graph(
     txns: &Transactions<'_>,
@@ -151,7 +143,7 @@ pub fn check_graph(
     checker.finding(is_untimed)
 }
 
-/// The order of processes, or of real time.
+/// Adds the edges of process order or real-time order.
 fn link_time(txns: &Transactions<'_>, time: Option<Relation>, graph: &mut DependencyGraph) {
     let committed = || {
         (0_u32..)
@@ -211,7 +203,8 @@ impl IsolationChecker<'_> {
             cycles.iter().for_each(|cycle| self.record_cycle(component, cycle));
             known.push(cycles);
         }
-        // Only now is it known what is ruled out anyway.
+        // Weaker dependencies need a second pass, because they matter only if they rule out more than the
+        // first pass did.
         for (component, cycles) in components.iter_mut().zip(&known) {
             component.restore_weaker_edges();
             let names = self.found.names();
@@ -222,7 +215,8 @@ impl IsolationChecker<'_> {
         }
     }
 
-    /// Whether an anomaly would rule out a model, or fail what is asked, where all those found do not.
+    /// Returns whether an anomaly would be the first violation, or would rule out a model that `names`
+    /// doesn't.
     fn is_informative(&self, names: &NameSet, name: &str) -> bool {
         let proscribed = &self.requirements.proscribed;
         let is_first = proscribed.contains(name) && names.is_disjoint(proscribed);
@@ -231,7 +225,7 @@ impl IsolationChecker<'_> {
 
     fn record_cycle(&mut self, component: &Component, cycle: &Cycle) {
         let mut hops = component.to_graph_ids(&cycle.hops);
-        // It is told from what was called first.
+        // The explanation starts with the transaction that was called first.
         let first = (0..hops.len()).min_by_key(|position| hops[*position].from).unwrap_or(0);
         hops.rotate_left(first);
         let transactions: Vec<u32> = hops.iter().map(|hop| hop.from).collect();
@@ -372,7 +366,8 @@ fn describe_ruled_out(impossible_models: &NameSet) -> String {
     format!("This rules out {}.", join_and(&models, ""))
 }
 
-/// An anomaly in plain words and, where that differs, by its name: `an aborted read (G1a)`, `a lost update`.
+/// Describes an anomaly in plain words, and adds its name if that differs: `an aborted read (G1a)`, `a lost
+/// update`.
 fn describe_anomaly(name: &str) -> String {
     let level = SUFFIXES.iter().rposition(|suffix| name.ends_with(suffix)).unwrap_or(0);
     let cycle = ["a cycle", "a cycle in process order", "a cycle in real time"][level];
@@ -396,13 +391,13 @@ fn describe_anomaly(name: &str) -> String {
     format!("{meaning} ({name})")
 }
 
-/// Two transactions each of which read what the other changed, on two keys.
+/// In a write skew, each of two transactions reads a different key that the other one changes.
 fn is_write_skew(hops: &[Hop]) -> bool {
     let [first, second] = hops else { return false };
     first.relation == Relation::ReadWrite && second.relation == Relation::ReadWrite && first.key != second.key
 }
 
-/// The order in which anomalies are told: what can be seen in one transaction before what takes several.
+/// Anomalies within one transaction are reported before those that involve several.
 const REPORT_ORDER: [&str; 11] = [
     MALFORMED_REPLY,
     "thin-air-read",

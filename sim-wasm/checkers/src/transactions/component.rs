@@ -1,35 +1,34 @@
-//! A strongly connected component of the graph with only the edges inside it, in numbers of its own.
+//! A strongly connected component of the dependency graph, with its internal edges and its own node IDs.
 
 use super::graph::{DependencyGraph, Relation};
 
-/// An edge of a component. `from` and `to` are numbers of the component, in a cycle that was found those of transactions.
+/// An edge of a component. `from` and `to` are local node IDs until [`Component::to_graph_ids`] converts
+/// them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Hop {
-    /// What came before.
     pub from: u32,
-    /// What came after.
     pub to: u32,
-    /// Why.
     pub relation: Relation,
-    /// By which key, for a relation of data.
+    /// The key that causes a data dependency.
     pub key: u32,
 }
 
-/// A component.
 #[derive(Debug)]
 pub struct Component {
-    /// The transactions in it: the numbers from 0 on stand for these, those after for helpers.
+    /// The transaction of each local node ID. Higher IDs belong to helper nodes.
     pub transactions: Vec<u32>,
-    /// The edges out of each node, between any two nodes only the surest relation of data.
+    /// The outgoing edges of each node. Between two nodes, only the strongest (most certain) dependency is
+    /// included.
     pub outgoing: Vec<Vec<Hop>>,
-    /// Relations of data, the surest first.
+    /// The data dependencies, strongest first.
     precedence: [Relation; 3],
-    /// Edges that are less sure than another between the same nodes.
+    /// The edges that are hidden because a stronger edge connects the same nodes.
     weaker_edges: Vec<Hop>,
 }
 
 impl Component {
-    /// All components of a graph that have a cycle. `order` has the relations of data, the surest first.
+    /// Returns all components that contain a cycle. `precedence` lists the data dependencies, strongest
+    /// first.
     #[must_use]
     pub fn find_all(graph: &DependencyGraph, precedence: [Relation; 3]) -> Vec<Self> {
         let node_sets = graph.components();
@@ -63,7 +62,6 @@ impl Component {
         self.precedence.iter().position(|known| *known == relation).unwrap_or(self.precedence.len())
     }
 
-    /// Puts aside what is less sure than another relation between the same nodes.
     fn hide_weaker_edges(&mut self) {
         let mut outgoing = std::mem::take(&mut self.outgoing);
         for hops in &mut outgoing {
@@ -84,20 +82,17 @@ impl Component {
         self.outgoing = outgoing;
     }
 
-    /// Takes back what was put aside.
     pub fn restore_weaker_edges(&mut self) {
         for hop in std::mem::take(&mut self.weaker_edges) {
             self.outgoing[hop.from as usize].push(hop);
         }
     }
 
-    /// The edges out of a node.
     #[must_use]
     pub fn hops_of(&self, node: u32) -> &[Hop] {
         &self.outgoing[node as usize]
     }
 
-    /// All edges.
     pub fn hops(&self) -> impl Iterator<Item = Hop> + Clone {
         self.outgoing.iter().flatten().copied()
     }
@@ -106,7 +101,7 @@ impl Component {
         node as usize >= self.transactions.len()
     }
 
-    /// The transactions to which an edge leads, through helpers if it leads to one.
+    /// Returns one direct edge for each transaction that `hop` reaches, possibly through helper nodes.
     #[must_use]
     pub fn expand_helpers(&self, hop: Hop) -> Vec<Hop> {
         if !self.is_helper(hop.to) {
@@ -130,7 +125,7 @@ impl Component {
         reached
     }
 
-    /// A walk from transaction to transaction.
+    /// Contracts the helper nodes of a walk, so that each hop connects two transactions.
     #[must_use]
     pub fn without_helpers(&self, edges: &[Hop]) -> Vec<Hop> {
         let mut hops: Vec<Hop> = Vec::new();
@@ -143,8 +138,8 @@ impl Component {
         hops
     }
 
-    /// Whether a closed walk meets no transaction twice and, if that is asked, whether each of its hops is the surest relation
-    /// between its two.
+    /// Returns whether a closed walk visits no transaction twice. With `strongest_only`, each hop must also
+    /// be the strongest dependency between its transactions.
     #[must_use]
     pub fn is_valid_cycle(&self, path: &[Hop], strongest_only: bool) -> bool {
         let is_simple = (1..path.len())
@@ -166,7 +161,7 @@ impl Component {
         ranks.min().unwrap_or(self.precedence.len())
     }
 
-    /// A cycle in the graph's own numbers.
+    /// Converts local node IDs to transaction IDs.
     #[must_use]
     pub fn to_graph_ids(&self, hops: &[Hop]) -> Vec<Hop> {
         let node = |local_id: u32| self.transactions[local_id as usize];

@@ -1,32 +1,28 @@
-//! The kinds of cycles, each as a small automaton over the relations along a cycle.
+//! Defines each kind of cycle as a small automaton over the relations along the cycle.
 
 use super::component::Hop;
 use super::graph::Relation;
 
-/// How a kind of cycle may use anti-dependencies.
+/// The anti-dependencies (read-write edges) that a kind of cycle contains.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AntiDependencies {
-    /// Not at all.
     None,
-    /// Once.
     One,
-    /// Several, no two of them in succession.
+    /// There are several, and no two are consecutive.
     NonAdjacent,
-    /// Several, at least two of them in succession.
+    /// There are several, and at least two are consecutive.
     Adjacent,
 }
 
-/// A kind of cycle.
 #[derive(Debug, Clone, Copy)]
 pub struct CycleKind {
     name: &'static str,
-    /// How it may use anti-dependencies.
     pub anti_dependencies: AntiDependencies,
-    /// A relation that must be in it: there the search begins.
+    /// A relation that the cycle must contain. The search starts at such an edge.
     required: Relation,
 }
 
-/// All kinds, the worst first.
+/// All kinds, most severe first.
 const KINDS: [CycleKind; 5] = [
     CycleKind { name: "G0", anti_dependencies: AntiDependencies::None, required: Relation::WriteWrite },
     CycleKind { name: "G1c", anti_dependencies: AntiDependencies::None, required: Relation::WriteRead },
@@ -47,17 +43,15 @@ const KINDS: [CycleKind; 5] = [
     },
 ];
 
-/// What is searched for: a kind, at the level of data alone or of a time order with data.
+/// A kind of cycle to search for. If `time` is set, the cycle must also use that relation.
 #[derive(Debug, Clone, Copy)]
 pub struct CyclePattern {
-    /// The kind.
     pub kind: CycleKind,
     time: Option<Relation>,
-    /// Whether each hop must be the surest relation between its two.
+    /// Whether each hop must be the strongest dependency between its transactions.
     pub strongest_only: bool,
 }
 
-/// Where the automaton is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct AutomatonState {
     has_time: bool,
@@ -66,11 +60,10 @@ pub struct AutomatonState {
     needs_anti: bool,
 }
 
-/// How many states there are.
 pub const STATE_COUNT: usize = 16;
 
 impl AutomatonState {
-    /// Its number, below [`STATE_COUNT`].
+    /// Returns a unique index below [`STATE_COUNT`].
     #[must_use]
     pub fn index(self) -> usize {
         usize::from(self.has_time)
@@ -81,7 +74,6 @@ impl AutomatonState {
 }
 
 impl CyclePattern {
-    /// The name of such a cycle.
     #[must_use]
     pub fn name(self) -> String {
         let suffix = match self.time {
@@ -92,7 +84,6 @@ impl CyclePattern {
         format!("{}{suffix}", self.kind.name)
     }
 
-    /// Whether such a cycle may have this relation.
     #[must_use]
     pub fn allows(self, relation: Relation) -> bool {
         match relation {
@@ -103,7 +94,6 @@ impl CyclePattern {
         }
     }
 
-    /// The relation with which the search begins.
     #[must_use]
     pub fn first_relation(self) -> Relation {
         match self.time {
@@ -112,7 +102,7 @@ impl CyclePattern {
         }
     }
 
-    /// Where the automaton is after the first relation.
+    /// Returns the state after the first relation.
     #[must_use]
     pub fn initial_state(self) -> AutomatonState {
         AutomatonState {
@@ -123,7 +113,7 @@ impl CyclePattern {
         }
     }
 
-    /// Where it is after one more; nothing when no such cycle goes on so.
+    /// Returns the next state, or `None` if a matching cycle can't continue with `relation`.
     #[must_use]
     pub fn step(self, mut state: AutomatonState, relation: Relation) -> Option<AutomatonState> {
         if !self.allows(relation)
@@ -152,7 +142,7 @@ impl CyclePattern {
         Some(state)
     }
 
-    /// Whether a cycle may end here.
+    /// Returns whether a matching cycle may close in this state.
     #[must_use]
     pub fn accepts(self, state: AutomatonState) -> bool {
         let is_spacing_valid = self.kind.anti_dependencies != AntiDependencies::NonAdjacent
@@ -161,13 +151,13 @@ impl CyclePattern {
     }
 }
 
-/// All that is searched for, the worst first: of data alone, then with `time`.
+/// Returns all patterns, most severe first: those with only data dependencies, then those with `time`.
 pub fn all_patterns(time: Option<Relation>, strongest_only: bool) -> impl Iterator<Item = CyclePattern> {
     let levels = [Some(None), time.map(Some)].into_iter().flatten();
     levels.flat_map(move |time| KINDS.map(|kind| CyclePattern { kind, time, strongest_only }))
 }
 
-/// The name of a cycle by its relations.
+/// Classifies a cycle by its relations.
 #[must_use]
 pub fn cycle_name(hops: &[Hop]) -> String {
     let count = |relation| hops.iter().filter(|hop| hop.relation == relation).count();

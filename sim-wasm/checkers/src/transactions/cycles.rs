@@ -1,9 +1,13 @@
-//! Cycles in what came before what, by the names of Adya's phenomena as Elle has them (Kingsbury, Alvaro, VLDB 2020): for each
-//! strongly connected component and each kind of cycle a shortest one. A kind is a small automaton over the
-//! relations along the cycle; it is searched breadth first in the product of component and automaton.
+//! Finds dependency cycles and names them after Adya's phenomena, as Elle does (Kingsbury and Alvaro, VLDB
+//! 2020).
 //!
-//! Two transactions may be related in several ways. A cycle is named by the surest relation between each two of its
-//! transactions; a name that only comes of a less sure one is told if it rules out more.
+//! The search returns a shortest cycle of each kind in each strongly connected component. A kind is a small
+//! automaton over the cycle's relations. The search runs breadth first on the product of the component and
+//! the automaton.
+//!
+//! Two transactions can have several dependencies. A cycle is named after the strongest (most certain)
+//! dependency of each hop. A name that needs a weaker dependency is reported only if it rules out more
+//! models.
 
 use super::component::{Component, Hop};
 use super::cycle_kinds::{
@@ -14,47 +18,43 @@ use super::models::{NameSet, implied_by};
 use crate::budget::{Budget, BudgetExhausted};
 use std::collections::VecDeque;
 
-/// A cycle, with its name.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Cycle {
-    /// `G0`, `G-single-item-realtime`.
+    /// For example, `G0` or `G-single-item-realtime`.
     pub name: String,
-    /// From each transaction to the next, and from the last to the first.
+    /// The last hop leads back to the first transaction.
     pub hops: Vec<Hop>,
 }
 
-/// From where a search began.
 const NO_PARENT: u32 = u32::MAX;
-/// The steps and the depth of the search that looks at path after path.
+/// The limits of [`CycleSearch::enumerate_paths`].
 const ENUMERATION_STEPS_MAX: u64 = 20_000;
 const ENUMERATION_DEPTH_MAX: usize = 12;
 
-/// A node of the product that a search came to.
+/// An entry in the queue of the breadth-first search.
 struct ProductNode {
     node: u32,
     state: AutomatonState,
     parent: (u32, u32),
 }
 
-/// A search in one component.
+/// Searches one component for cycles.
 pub struct CycleSearch<'a> {
     component: &'a Component,
     budget: &'a mut Budget,
-    /// Whether the budget ran out.
     pub is_exhausted: bool,
-    /// In which sweep each node of the product was last seen, and from where: a node of the product, and which of its edges.
+    /// For each product node, the last generation that visited it. `parents` holds its predecessor and the
+    /// index of the edge from there.
     seen: Vec<u32>,
     parents: Vec<(u32, u32)>,
     generation: u32,
 }
 
-/// A node with a state, as one number.
 fn product_index(node: u32, state: AutomatonState) -> usize {
     node as usize * STATE_COUNT + state.index()
 }
 
 impl<'a> CycleSearch<'a> {
-    /// In this component, by these steps.
     pub fn new(component: &'a Component, budget: &'a mut Budget) -> Self {
         let size = component.outgoing.len() * STATE_COUNT;
         Self {
@@ -67,7 +67,8 @@ impl<'a> CycleSearch<'a> {
         }
     }
 
-    /// Of every kind that no worse one implies a cycle, first of data alone and then with `time`.
+    /// Finds one cycle of each kind that no more severe cycle implies. Cycles of data dependencies come
+    /// before those that need `time`.
     pub fn find_all(&mut self, time: Option<Relation>) -> Vec<Cycle> {
         let mut cycles: Vec<Cycle> = Vec::new();
         for pattern in all_patterns(time, true) {
@@ -81,7 +82,7 @@ impl<'a> CycleSearch<'a> {
         cycles
     }
 
-    /// Cycles whose names come of relations that are not the surest, if `is_news` says that their names matter.
+    /// Finds cycles that need weaker dependencies, for the names that `is_informative` accepts.
     pub fn find_additional(
         &mut self,
         time: Option<Relation>,
@@ -126,7 +127,8 @@ impl<'a> CycleSearch<'a> {
         best.map(|hops| Cycle { name: pattern.name(), hops })
     }
 
-    /// Edges from which a cycle of the kind may begin: those that are within a component of the product.
+    /// Returns the edges that can start a matching cycle, which must lie within one component of the product
+    /// graph.
     fn start_edges(&self, pattern: CyclePattern) -> Vec<Hop> {
         let nodes = u32::try_from(self.component.outgoing.len()).unwrap_or(u32::MAX);
         let is_layered =
@@ -148,7 +150,7 @@ impl<'a> CycleSearch<'a> {
         edges.filter(is_start).collect()
     }
 
-    /// A shortest closed walk that begins with this hop. What is reached through a helper costs no more than the helper.
+    /// Finds a shortest closed walk that starts with `first`. Edges that leave a helper node have length 0.
     fn shortest_walk(
         &mut self,
         pattern: CyclePattern,
@@ -203,8 +205,8 @@ impl<'a> CycleSearch<'a> {
         self.component.without_helpers(&edges)
     }
 
-    /// Looks at path after path, shorter ones first, up to a depth. For the few cases in which the shortest walk meets
-    /// itself, or is not made of the surest relations.
+    /// Enumerates paths by iterative deepening. This handles the rare cases in which the shortest walk
+    /// repeats a transaction or uses a weaker dependency.
     fn enumerate_paths(&self, pattern: CyclePattern, starts: &[Hop]) -> Option<Vec<Hop>> {
         let mut budget = Budget::new(ENUMERATION_STEPS_MAX);
         let depth = ENUMERATION_DEPTH_MAX.min(self.component.transactions.len());
@@ -252,7 +254,8 @@ impl<'a> CycleSearch<'a> {
         Ok(false)
     }
 
-    /// Some cycle through the first transaction, when the budget is spent: one there is.
+    /// Finds any cycle through the first transaction, as a fallback when the budget is exhausted. Every
+    /// component has one.
     fn find_any(&mut self) -> Option<Cycle> {
         let component = self.component;
         let mut parents: Vec<Option<Hop>> = vec![None; component.outgoing.len()];
@@ -280,7 +283,8 @@ impl<'a> CycleSearch<'a> {
     }
 }
 
-/// The edges of a product with two layers: in the second an anti-dependency was just used.
+/// Maps a hop to the edges of a two-layer product graph. The second layer means that the last edge was an
+/// anti-dependency.
 fn layered_edges(hop: Hop, nodes: u32, is_layered: bool) -> impl Iterator<Item = (u32, u32)> + Clone {
     let from = hop.from;
     let pairs = match hop.relation {

@@ -1,4 +1,4 @@
-//! Orders of versions that an author tells: the settings `versions` and `transaction_order`.
+//! Parses the version orders that the settings `versions` and `transaction_order` declare.
 
 use super::parse::{TransactionStatus, Transactions};
 use super::versions::{KeyAccess, VersionConstraint, VersionId, Versions};
@@ -6,17 +6,17 @@ use crate::verdict::MalformedEvidence;
 use std::collections::BTreeMap;
 use trace::Value;
 
-/// Each version of a key and the next.
+/// Returns one constraint for each pair of consecutive versions.
 #[must_use]
 pub fn chain_constraints(key: u32, initial: VersionId, writes: &[VersionId]) -> Vec<VersionConstraint> {
     let versions: Vec<VersionId> = [initial].into_iter().chain(writes.iter().copied()).collect();
     versions.windows(2).map(|pair| (key, pair[0], pair[1])).collect()
 }
 
-/// The orders of versions that were set, by key.
+/// Parses the `versions` setting into an order per key.
 ///
 /// # Errors
-/// When it is no such order, or leaves out what committed.
+/// Fails if the setting is malformed or omits a committed write.
 pub fn parse_version_orders(
     txns: &Transactions<'_>,
     versions: &Value,
@@ -63,10 +63,7 @@ pub fn parse_version_orders(
     Ok(orders)
 }
 
-/// What the order of transactions that was set says of versions.
-///
-/// # Errors
-/// When it is no such order.
+/// Derives version constraints from the `transaction_order` setting, or fails if the setting is malformed.
 pub fn transaction_order_constraints(
     txns: &Transactions<'_>,
     versions: &Versions<'_>,

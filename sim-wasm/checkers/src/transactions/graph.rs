@@ -1,78 +1,71 @@
-//! What came before what: transactions and the relations between them, in a graph of linear size, and its strongly
-//! connected components, outside of which there is no cycle.
+//! The dependency graph of transactions and its strongly connected components, which contain all cycles.
+//! Helper nodes keep the graph's size linear in the history.
 
-/// Why one transaction came before another.
+/// The reason why the source of an edge must precede its target.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Relation {
-    /// It wrote the version before the other's.
+    /// The source wrote the version before the target's.
     WriteWrite,
-    /// It wrote what the other read.
+    /// The target read a version that the source wrote.
     WriteRead,
-    /// It read the version before the other's: an anti-dependency.
+    /// The source read the version before the one that the target wrote: an anti-dependency.
     ReadWrite,
-    /// Its process called the other after it.
+    /// The same process called the source and then the target.
     Process,
-    /// It had returned before the other was called.
+    /// The source returned before the target was called.
     Realtime,
-    /// Onward from a helper: whatever led to the helper leads on.
+    /// An edge out of a helper node. It continues the relation that led to the helper.
     FromHelper,
 }
 
 impl Relation {
-    /// Whether it is about time and not about data.
+    /// Returns whether this is an ordering in time rather than a data dependency.
     #[must_use]
     pub const fn is_time(self) -> bool {
         matches!(self, Self::Process | Self::Realtime)
     }
 }
 
-/// One relation between two nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Edge {
-    /// What came before.
     pub from: u32,
-    /// What came after.
     pub to: u32,
-    /// Why.
     pub relation: Relation,
-    /// By which key, for a relation of data.
+    /// The key that causes a data dependency, or [`NO_KEY`].
     pub key: u32,
 }
 
-/// A graph of transactions. Nodes from `transactions` on are helpers: they stand for many edges of one kind, and are
-/// left by [`Relation::FromHelper`] only.
+/// A graph of transactions and helper nodes. A helper replaces many edges of one relation, and all its
+/// outgoing edges are [`Relation::FromHelper`].
 #[derive(Debug, Clone, Default)]
 pub struct DependencyGraph {
-    /// How many of the nodes are transactions.
+    /// The number of transactions. Node IDs from this number on are helpers.
     pub transactions: u32,
-    /// How many nodes there are.
+    /// The number of nodes, including helpers.
     pub nodes: u32,
-    /// All edges.
     pub edges: Vec<Edge>,
 }
 
-/// The key of an edge that is about none.
 pub const NO_KEY: u32 = u32::MAX;
 
-/// Up to so many targets are linked one by one.
+/// A fan-out with at most this many targets uses direct edges instead of helpers.
 const DIRECT_TARGETS_MAX: usize = 2;
 
-/// Targets that many sources may be linked to.
+/// A set of targets that each source can link to with at most two edges.
 #[derive(Debug, Clone)]
 pub struct FanOut {
     targets: Vec<u32>,
-    /// The first helper: one for each beginning of the targets, then one for each end of them.
+    /// There is one helper for each prefix of the targets, followed by one for each suffix.
     first_helper: u32,
 }
 
 impl DependencyGraph {
-    /// A graph without edges.
     #[must_use]
     pub const fn new(transactions: u32) -> Self {
         Self { transactions, nodes: transactions, edges: Vec::new() }
     }
 
-    /// One edge. A transaction is not linked to itself.
+    /// Adds an edge unless it is a self-loop.
     pub fn link(&mut self, from: u32, to: u32, relation: Relation, key: u32) {
         if from != to {
             self.edges.push(Edge { from, to, relation, key });
@@ -83,8 +76,8 @@ impl DependencyGraph {
         self.link(from, to, Relation::FromHelper, NO_KEY);
     }
 
-    /// Makes ready to link sources to all `targets`. A source that is a target must not be linked to itself, so there are two
-    /// chains of helpers, one for the targets before it and one for those after.
+    /// Adds the helpers for linking sources to all `targets`. A source that is also a target must not reach
+    /// itself. So one chain of helpers covers the targets before it, and another those after it.
     pub fn fan_out(&mut self, mut targets: Vec<u32>) -> FanOut {
         targets.sort_unstable();
         targets.dedup();
@@ -107,7 +100,7 @@ impl DependencyGraph {
         fan_out
     }
 
-    /// Links a source to all targets of a fan but itself.
+    /// Links a source to all targets except itself.
     pub fn link_to_all(&mut self, source: u32, fan_out: &FanOut, relation: Relation, key: u32) {
         let count = fan_out.targets.len();
         if count <= DIRECT_TARGETS_MAX {
@@ -127,8 +120,8 @@ impl DependencyGraph {
         }
     }
 
-    /// Links what had returned to what was called after. `calls` are (moment, transaction) in order of time, and so are
-    /// `returns`. One helper stands for each time at which calls follow on returns.
+    /// Links each transaction to those called after it returned. `calls` and `returns` are sorted (location,
+    /// transaction) pairs. Each point where calls follow returns gets one helper.
     pub fn link_realtime(&mut self, calls: &[(u32, u32)], returns: &[(u32, u32)]) {
         let mut barrier: Option<u32> = None;
         let mut returned = returns.iter().peekable();
@@ -151,13 +144,13 @@ impl DependencyGraph {
         }
     }
 
-    /// Whether a node is a helper.
     #[must_use]
     pub const fn is_helper(&self, node: u32) -> bool {
         node >= self.transactions
     }
 
-    /// The strongly connected components with at least two transactions, each in order of its nodes.
+    /// Returns the strongly connected components with at least two transactions, each as a sorted list of
+    /// nodes.
     #[must_use]
     pub fn components(&self) -> Vec<Vec<u32>> {
         let adjacency =
@@ -167,7 +160,7 @@ impl DependencyGraph {
     }
 }
 
-/// The neighbours of nodes, one after the other.
+/// The neighbours of all nodes in compressed sparse row form.
 #[derive(Debug)]
 pub struct AdjacencyList {
     offsets: Vec<u32>,
@@ -175,7 +168,6 @@ pub struct AdjacencyList {
 }
 
 impl AdjacencyList {
-    /// From edges.
     pub fn from_edges(nodes: u32, edges: impl Iterator<Item = (u32, u32)> + Clone) -> Self {
         let mut offsets = vec![0_u32; nodes as usize + 1];
         for (from, _) in edges.clone() {
@@ -186,7 +178,7 @@ impl AdjacencyList {
             sum += *count;
             *count = sum;
         }
-        // Filled from behind, so that `first` comes to be where each node's begin.
+        // Each row is filled backwards, so that its offset ends up at the start of the row.
         let mut targets = vec![0_u32; sum as usize];
         for (from, to) in edges {
             offsets[from as usize] -= 1;
@@ -195,14 +187,13 @@ impl AdjacencyList {
         Self { offsets, targets }
     }
 
-    /// The neighbours of a node.
     #[must_use]
     pub fn neighbours(&self, node: u32) -> &[u32] {
         &self.targets[self.offsets[node as usize] as usize..self.offsets[node as usize + 1] as usize]
     }
 
-    /// The strongly connected components of more than one node, each in order of its nodes (Tarjan 1972, with a stack
-    /// of its own instead of the machine's).
+    /// Returns the strongly connected components with more than one node, each sorted. This is Tarjan's
+    /// algorithm (1972) with an explicit stack instead of recursion.
     #[must_use]
     pub fn components(&self) -> Vec<Vec<u32>> {
         let mut search = Tarjan::new(self.offsets.len() - 1);
@@ -216,15 +207,15 @@ impl AdjacencyList {
 }
 
 const UNSEEN: u32 = u32::MAX;
-/// Greater than every number that a visit gives, so that what is done never lowers another.
+/// This exceeds every visit index, so a finished node never lowers another node's low-link.
 const DONE: u32 = u32::MAX - 1;
 
 struct Tarjan {
-    /// The lowest number reached; [`UNSEEN`] before the visit, [`DONE`] after its component is known.
+    /// Each node's low-link: [`UNSEEN`] before its visit, and [`DONE`] once its component is complete.
     low: Vec<u32>,
     visited: u32,
     stack: Vec<u32>,
-    /// Nodes under way: each with its own number and how many of its neighbours were looked at.
+    /// The depth-first path: each node with its visit index and the index of its next neighbour.
     path: Vec<(u32, u32, u32)>,
     components: Vec<Vec<u32>>,
 }

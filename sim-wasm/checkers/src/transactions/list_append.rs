@@ -1,4 +1,4 @@
-//! `list_append`: whether transactions that append to lists and read them were isolated.
+//! The `list_append` check: isolation of transactions that append to lists and read them.
 
 use super::anomalies::{FoundAnomalies, format_list, format_value};
 use super::checker::{self, Dependencies, IsolationRequirements};
@@ -11,7 +11,6 @@ use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Settings, Value};
 
-/// The check.
 pub const CHECK: Check = Check {
     name: "list_append",
     needs: EvidenceKind::History,
@@ -97,7 +96,7 @@ impl<'a> ListAnalysis<'a> {
         self.txns.status(self.txn_of(write)) == TransactionStatus::Aborted
     }
 
-    /// What the order of a key shows by itself.
+    /// Reports incompatible orders and dirty updates of one key.
     fn check_version_order(&self, key_id: u32, key: &KeyOrder<'a>, found: &mut FoundAnomalies) {
         if let Some((one, other)) = key.incompatible {
             let (one, other) = (key.reads[one], key.reads[other]);
@@ -141,7 +140,7 @@ impl<'a> ListAnalysis<'a> {
         )
     }
 
-    /// What is wrong with reads of a key one by one.
+    /// Reports the anomalies that are visible in a single read.
     fn check_reads(&self, key_id: u32, key: &KeyOrder<'a>, found: &mut FoundAnomalies) {
         let is_invalid = |write: &Option<u32>| write.is_none_or(|write| self.is_aborted(write));
         let first_invalid = key.order.iter().position(is_invalid).unwrap_or(usize::MAX);
@@ -166,7 +165,7 @@ impl<'a> ListAnalysis<'a> {
         }
     }
 
-    /// Elements that nobody appended, or that an aborted transaction did: the first of each kind.
+    /// Reports the first element that was never appended, and the first that an aborted transaction appended.
     fn check_elements(&self, key_id: u32, read: &ListRead<'a>, found: &mut FoundAnomalies) {
         let writes = || read.list.iter().map(|element| (element, self.txns.write_of(key_id, element)));
         let describe = || (format_list(read.list), self.txns.key(key_id));
@@ -224,7 +223,7 @@ impl<'a> ListAnalysis<'a> {
         });
     }
 
-    /// Transactions that read the same version of a key and then appended to it.
+    /// Reports transactions that read the same version of a key and then appended to it.
     fn check_lost_updates(&self, key_id: u32, key: &KeyOrder<'a>, found: &mut FoundAnomalies) {
         let mut updates: BTreeMap<usize, Vec<u32>> = BTreeMap::new();
         for read in key.reads.iter().filter(|read| key.is_agreed(read.list)) {
@@ -250,7 +249,7 @@ impl<'a> ListAnalysis<'a> {
         }
     }
 
-    /// What a transaction's own steps say about its reads.
+    /// Reports reads that contradict the other micro-operations of their own transaction.
     fn check_internal(&self, txn: u32, found: &mut FoundAnomalies) {
         let micro_ops = self.txns.micro_ops_of(txn);
         for (position, micro_op) in micro_ops.iter().enumerate() {
@@ -327,13 +326,12 @@ impl<'a> ListAnalysis<'a> {
         )
     }
 
-    /// The relations that a key shows.
     fn add_dependencies(&self, key_id: u32, key: &KeyOrder<'a>, graph: &mut DependencyGraph) {
         let count = key.order.len();
         let effective_writer = |write: &Option<u32>| {
             write.filter(|write| !self.is_aborted(*write)).map(|write| self.txn_of(write))
         };
-        // The writer of each version, or of the one before where nobody did or it was aborted.
+        // A version with an aborted or unknown writer is attributed to the writer of the previous version.
         let mut last: Option<u32> = None;
         let mut writers: Vec<Option<u32>> = Vec::with_capacity(count);
         for write in &key.order {
@@ -422,7 +420,7 @@ impl<'a> Dependencies for ListAnalysis<'a> {
 }
 
 impl ListAnalysis<'_> {
-    /// The writes of a transaction to a key, in order.
+    /// Returns a transaction's writes to a key, in order.
     fn writes(&self, txn: u32, key: u32) -> Vec<u32> {
         let write = |micro_op: &MicroOp<'_>| match micro_op.action {
             MicroAction::WriteInfo(write) if micro_op.key == key => Some(write),
@@ -431,13 +429,13 @@ impl ListAnalysis<'_> {
         self.txns.micro_ops_of(txn).iter().filter_map(write).collect()
     }
 
-    /// A write of one transaction and a later one of another.
+    /// Returns a write of `from` and a later write of `to`.
     fn closest_writes(&self, from: u32, to: u32, key: u32) -> (u32, u32) {
         let position = |write: u32| self.orders.positions[write as usize];
         let (from_writes, to_writes) = (self.writes(from, key), self.writes(to, key));
         let pairs = || from_writes.iter().flat_map(|one| to_writes.iter().map(|other| (*one, *other)));
         let later = pairs().filter(|(one, other)| position(*one) < position(*other));
-        // The closest two: what lies between them would only distract.
+        // The closest pair gives the clearest explanation.
         later
             .min_by_key(|(one, other)| position(*other) - position(*one))
             .or_else(|| pairs().next())

@@ -1,37 +1,34 @@
-//! The orders in which elements were appended to lists, as the reads show them: a list only grows at its end, so each read
-//! is the beginning of every longer one.
+//! Infers the order of appends to each list from its reads. A list only grows at its end, so each read is a
+//! prefix of every longer one.
 
 use super::parse::{ListRead, TransactionStatus, Transactions};
 use trace::Value;
 
-/// What is known of one key.
+/// The reads and the inferred version order of one key.
 #[derive(Debug, Default)]
 pub struct KeyOrder<'a> {
-    /// All reads.
     pub reads: Vec<ListRead<'a>>,
-    /// The longest of them.
+    /// The index of the longest read.
     pub longest: usize,
-    /// Two reads neither of which is the beginning of the other.
+    /// The indices of two reads of which neither is a prefix of the other.
     pub incompatible: Option<(usize, usize)>,
-    /// The writes in order, as far as all reads agree; `None` for an element that nobody appended.
+    /// The writes in order, as far as all reads agree. `None` stands for an element that was never appended.
     pub order: Vec<Option<u32>>,
-    /// Writes that did not abort and are not in `order`: whatever they are, they come after it.
+    /// The writes that didn't abort and aren't in `order`. They come after all writes in `order`.
     pub unread: Vec<u32>,
 }
 
-/// Where a write stands that is in no order.
+/// The position of a write that isn't in its key's order.
 pub const UNREAD: u32 = u32::MAX;
 
-/// What is known of all keys.
 pub struct ListOrders<'a> {
-    /// By the numbers of keys.
+    /// The orders, indexed by key ID.
     pub keys: Vec<KeyOrder<'a>>,
-    /// Where each write stands in the order of its key, by the write's position.
+    /// Each write's position in the order of its key, indexed by write ID.
     pub positions: Vec<u32>,
 }
 
 impl<'a> ListOrders<'a> {
-    /// From all reads.
     #[must_use]
     pub fn infer(txns: &Transactions<'a>) -> Self {
         let mut keys: Vec<KeyOrder<'a>> = Vec::new();
@@ -65,19 +62,18 @@ impl<'a> KeyOrder<'a> {
         }
     }
 
-    /// The longest list that was read; empty when none was.
+    /// Returns the longest list that was read, or an empty list if there are no reads.
     #[must_use]
     pub fn longest(&self) -> &'a [Value] {
         self.reads.get(self.longest).map_or(&[], |read| read.list)
     }
 
-    /// Up to where all reads agree.
     fn agreed_prefix(&self) -> &'a [Value] {
         let longest = self.longest();
         if self.incompatible.is_none() {
             return longest;
         }
-        // A list that ends before it differs says nothing against the longer ones.
+        // A shorter list with no differing element doesn't contradict the longer ones.
         let first_difference =
             |read: &ListRead<'a>| longest.iter().zip(read.list).position(|(one, other)| one != other);
         let agreed = self.reads.iter().filter_map(first_difference).min();
@@ -89,7 +85,7 @@ impl<'a> KeyOrder<'a> {
             let write = txns.write_of(key_id, element);
             if let Some(write) = write {
                 let position = &mut positions[write as usize];
-                // After an element that is there twice nobody can say what the order is.
+                // The order after a duplicate element is ambiguous.
                 if *position != UNREAD {
                     return;
                 }
@@ -99,16 +95,15 @@ impl<'a> KeyOrder<'a> {
         }
     }
 
-    /// Whether a list is as the order says, as far as it goes.
+    /// Returns whether a list that was read lies within the prefix on which all reads agree.
     #[must_use]
     pub fn is_agreed(&self, list: &[Value]) -> bool {
         list.len() <= self.order.len()
     }
 }
 
-/// Whether a list begins with another.
 fn starts_with(list: &[Value], prefix: &[Value]) -> bool {
-    // Nearly all elements are whole numbers, and nearly all of the time goes here.
+    // This comparison dominates the running time, and nearly all elements are integers.
     let is_same = |(one, other): (&Value, &Value)| match (one, other) {
         (Value::Int(one), Value::Int(other)) => one == other,
         (one, other) => one == other,

@@ -1,4 +1,5 @@
-//! Whether transactions are isolated: dependencies between them, and the cycles that must not be.
+//! Checks transaction isolation: builds the dependency graph of a history and searches it for forbidden
+//! cycles.
 
 mod anomalies;
 mod checker;
@@ -16,16 +17,12 @@ mod versions;
 
 use crate::check::{Check, Family};
 
-/// The family.
 pub const FAMILY: Family = Family { name: "Transactions", description: "", checks: CHECKS };
 
-/// The checks of this family.
 pub const CHECKS: &[Check] = &[LIST_APPEND, RW_REGISTER];
 
-/// Lists.
 pub(crate) const LIST_APPEND: Check = list_append::CHECK;
 
-/// Registers.
 pub(crate) const RW_REGISTER: Check = rw_register::CHECK;
 
 pub(crate) use checker::{BUDGET, MODELS};

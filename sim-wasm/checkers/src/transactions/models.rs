@@ -1,9 +1,9 @@
-//! Consistency models and what they rule out: which model implies which, which anomaly is a sign of which, and
-//! which models a set of anomalies leaves.
+//! The implications between consistency models and between anomalies, and the models that each anomaly rules
+//! out.
 //!
-//! The tables are facts of the literature, as Elle's results have them: Adya (Weak Consistency, 1999), Bailis et al.
-//! (Highly Available Transactions, VLDB 2014), Cerone, Bernardi, Gotsman (CONCUR 2015), Cerone, Gotsman (PODC 2016),
-//! Daudjee, Salem (ICDE 2004, VLDB 2006).
+//! The tables follow the literature, as Elle's results do: Adya (Weak Consistency, 1999), Bailis et al.
+//! (Highly Available Transactions, VLDB 2014), Cerone, Bernardi, Gotsman (CONCUR 2015), Cerone, Gotsman (PODC
+//! 2016), Daudjee, Salem (ICDE 2004, VLDB 2006).
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -12,8 +12,8 @@ use trace::nearest;
 /// A set of names of models, or of anomalies.
 pub type NameSet = BTreeSet<String>;
 
-/// Each model with those that it directly implies and the anomalies that it, and not they, rules out. What has neither
-/// stands at the end: it only is implied.
+/// Each model, the models that it directly implies, and the anomalies that it forbids in addition to theirs.
+/// The last entries have neither and are listed only because others imply them.
 const MODELS: &[(&str, &[&str], &[&str])] = &[
     ("read-uncommitted", &[], &["G0", "duplicate-elements", "cyclic-versions", "thin-air-read"]),
     ("read-committed", &["read-uncommitted"], &["G1"]),
@@ -97,7 +97,7 @@ const MODELS: &[(&str, &[&str], &[&str])] = &[
     ("read-your-writes", &[], &[]),
 ];
 
-/// Other names of models: Adya's portable levels, and words for the same thing.
+/// Adya's portable isolation levels and other synonyms, with their canonical names.
 const ALIASES: &[(&str, &str)] = &[
     ("PL-1", "read-uncommitted"),
     ("PL-2", "read-committed"),
@@ -120,8 +120,8 @@ const ALIASES: &[(&str, &str)] = &[
     ("strong-PL-2", "strong-read-committed"),
 ];
 
-/// The anomalies that are cycles or groups of such: each also with `-process` and `-realtime`. Each stands with those of
-/// which it is a special case.
+/// Cycles and groups of cycles, each with the more general anomalies that it implies. Each also has a
+/// `-process` and a `-realtime` variant.
 const CYCLE_ANOMALIES: &[(&str, &[&str])] = &[
     ("G0", &["G1c"]),
     ("G1c", &["G1"]),
@@ -134,7 +134,7 @@ const CYCLE_ANOMALIES: &[(&str, &[&str])] = &[
     ("G2", &[]),
 ];
 
-/// The other anomalies, each with those of which it is a sign.
+/// Anomalies that aren't cycles, each with the anomalies that it implies.
 const OTHER_ANOMALIES: &[(&str, &[&str])] = &[
     ("G1a", &["G1"]),
     ("G1b", &["G1"]),
@@ -149,10 +149,7 @@ const OTHER_ANOMALIES: &[(&str, &[&str])] = &[
     ("write-skew", &["G2"]),
 ];
 
-/// The name by which a model is known here.
-///
-/// # Errors
-/// When there is none of this name: a sentence that names what was probably meant.
+/// Resolves a model's name or alias. The error for an unknown name suggests the closest one.
 pub fn canonical_model(name: &str) -> Result<&'static str, String> {
     if let Some((known, ..)) = MODELS.iter().find(|(known, ..)| *known == name) {
         return Ok(known);
@@ -164,10 +161,7 @@ pub fn canonical_model(name: &str) -> Result<&'static str, String> {
     Err(format!("there is no consistency model \"{name}\"; did you mean \"{}\"?", nearest(name, all)))
 }
 
-/// Whether there is such an anomaly.
-///
-/// # Errors
-/// When there is none of this name: a sentence that names what was probably meant.
+/// Checks that an anomaly exists. The error for an unknown name suggests the closest one.
 pub fn validate_anomaly(name: &str) -> Result<(), String> {
     let all = &TABLES.anomalies;
     if all.iter().any(|known| known == name) {
@@ -177,10 +171,9 @@ pub fn validate_anomaly(name: &str) -> Result<(), String> {
     Err(format!("there is no anomaly \"{name}\"; did you mean \"{suggestion}\"?"))
 }
 
-/// What is added to a cycle's name when it needs the order within a process, or real time.
+/// The suffixes of cycles that need no time order, process order, and real-time order.
 pub const SUFFIXES: [&str; 3] = ["", "-process", "-realtime"];
 
-/// The anomalies of which this one is directly a sign.
 fn directly_implied_by(anomaly: &str) -> NameSet {
     if let Some((_, implied)) = OTHER_ANOMALIES.iter().find(|(name, _)| *name == anomaly) {
         return implied.iter().map(|name| (*name).to_owned()).collect();
@@ -191,23 +184,23 @@ fn directly_implied_by(anomaly: &str) -> NameSet {
         return NameSet::new();
     };
     let same_level = implied.iter().map(|name| format!("{name}{}", SUFFIXES[level]));
-    // What needs no time needs no more than a process's; a process's order is one of real time.
+    // Each level implies the next: adding process order keeps a cycle, and real-time order includes process
+    // order.
     let next_level = SUFFIXES.get(level + 1).map(|suffix| format!("{base}{suffix}"));
     same_level.chain(next_level).collect()
 }
 
-/// A set of anomalies, or of models, by their places in the tables.
+/// A set of anomalies or models, with one bit per table index.
 type TableBitSet = u64;
 
-/// What follows from the tables above.
+/// The transitive closures of the tables above.
 struct ImplicationTables {
-    /// All anomalies.
     anomalies: Vec<String>,
-    /// Of each anomaly, itself and all of which it is a sign.
+    /// For each anomaly, itself and all anomalies that it implies.
     implied: Vec<TableBitSet>,
-    /// Of each model, itself and all that it implies.
+    /// For each model, itself and all models that it implies.
     weaker: Vec<TableBitSet>,
-    /// Of each model, the anomalies that rule it out.
+    /// For each model, the anomalies that rule it out.
     proscribed: Vec<TableBitSet>,
 }
 
@@ -254,7 +247,7 @@ fn members(set: TableBitSet) -> impl Iterator<Item = usize> {
     (0..TableBitSet::BITS as usize).filter(move |index| set >> index & 1 == 1)
 }
 
-/// Of each place, itself and all places that can be reached from it.
+/// Returns for each index the set of reachable indices, including itself.
 fn transitive_closures(next: &[Vec<usize>]) -> Vec<TableBitSet> {
     let closure = |from: usize| {
         let (mut all, mut stack): (TableBitSet, Vec<usize>) = (1 << from, vec![from]);
@@ -271,14 +264,14 @@ fn transitive_closures(next: &[Vec<usize>]) -> Vec<TableBitSet> {
     (0..next.len()).map(closure).collect()
 }
 
-/// These anomalies and all of which they are signs.
+/// Returns these anomalies and all that they imply.
 #[must_use]
 pub fn implied_by(anomalies: &NameSet) -> NameSet {
     let set = members(TABLES.to_set(anomalies)).fold(0, |set, index| set | TABLES.implied[index]);
     TABLES.names(set)
 }
 
-/// These anomalies and all that are signs of them.
+/// Returns these anomalies and all that imply one of them.
 #[must_use]
 pub fn implying(anomalies: &NameSet) -> NameSet {
     let targets = TABLES.to_set(anomalies);
@@ -286,7 +279,7 @@ pub fn implying(anomalies: &NameSet) -> NameSet {
     (0..TABLES.implied.len()).filter(implies_target).map(|index| TABLES.anomalies[index].clone()).collect()
 }
 
-/// The anomalies that may not be there if all these models hold, by the names of [`canonical_model`].
+/// Returns the anomalies that any of the models forbids. The names must come from [`canonical_model`].
 #[must_use]
 pub fn proscribed_by(models: &[&str]) -> NameSet {
     let required = (0..MODELS.len()).filter(|index| models.contains(&MODELS[*index].0));
@@ -299,13 +292,13 @@ fn impossible_set(anomalies: &NameSet) -> TableBitSet {
     (0..MODELS.len()).filter(is_impossible).fold(0, |set, index| set | 1 << index)
 }
 
-/// Whether one more anomaly rules out a model that those found do not.
+/// Returns whether `anomaly` rules out a model that the `found` anomalies don't.
 #[must_use]
 pub fn rules_out_more(found: &NameSet, anomaly: &str) -> bool {
     impossible_set(&NameSet::from([anomaly.to_owned()])) & !impossible_set(found) != 0
 }
 
-/// The weakest models that cannot hold where these anomalies are: every model that implies one of them cannot either.
+/// Returns the weakest models that these anomalies rule out. All stronger models are ruled out too.
 #[must_use]
 pub fn weakest_impossible(anomalies: &NameSet) -> NameSet {
     let impossible = impossible_set(anomalies);

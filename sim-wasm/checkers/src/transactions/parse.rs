@@ -1,5 +1,5 @@
-//! Transactions as they stand in a history: small steps, called micro-operations, on keys. What was answered is compared
-//! with what was asked.
+//! Parses the operations of a history as transactions of micro-operations on keys, and checks that each
+//! response matches its request.
 
 use crate::history::{Completion, History, Operation};
 use crate::intern::Interner;
@@ -11,7 +11,6 @@ use rustc_hash::FxBuildHasher;
 use std::ops::Range;
 use trace::Value;
 
-/// What a history's transactions may do to a key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WriteKind {
     /// `["append", key, element]`: a key holds a list.
@@ -21,7 +20,7 @@ pub enum WriteKind {
 }
 
 impl WriteKind {
-    /// The word that stands in a micro-operation.
+    /// Returns the name of the write function in a micro-operation.
     #[must_use]
     pub const fn function(self) -> &'static str {
         match self {
@@ -31,69 +30,59 @@ impl WriteKind {
     }
 }
 
-/// What became of a transaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TransactionStatus {
-    /// It committed.
     Committed,
-    /// Nobody knows.
+    /// The outcome is unknown.
     Open,
-    /// It did not commit.
     Aborted,
 }
 
-/// A transaction of a history: its position is that of its operation.
+/// A transaction. Its ID is the index of its operation in the history.
 #[derive(Debug, Clone)]
 pub struct ParsedTransaction {
-    /// What became of it.
     pub status: TransactionStatus,
-    /// Its micro-operations: a range of [`Transactions::micro_ops`].
+    /// A range of [`Transactions::micro_ops`].
     pub micro_ops: Range<usize>,
 }
 
-/// One step of a transaction.
+/// One read or write within a transaction.
 #[derive(Debug, Clone, Copy)]
 pub struct MicroOp<'a> {
-    /// On which key: its number.
+    /// An ID in [`Transactions::keys`].
     pub key: u32,
-    /// What it does.
     pub action: MicroAction<'a>,
 }
 
-/// What a step does.
 #[derive(Debug, Clone, Copy)]
 pub enum MicroAction<'a> {
-    /// It writes: a position in [`Transactions::written`].
+    /// The write's ID, which is an index into [`Transactions::written`].
     WriteInfo(u32),
-    /// It reads, and was given this (`None` where the transaction gave nothing).
+    /// The value that was read, or `None` if the transaction has no valid response.
     Read(Option<&'a Value>),
 }
 
-/// One write. All writes to a key differ, so that a value tells who wrote it.
+/// The origin of a written value. All writes to a key are distinct, so a value identifies its write.
 #[derive(Debug, Clone, Copy)]
 pub struct WriteInfo {
-    /// By which transaction.
     pub txn: u32,
-    /// Whether it is this transaction's last to the key.
+    /// Whether this is the transaction's last write to the key.
     pub is_last: bool,
-    /// Which of [`Transactions::micro_ops`] it is.
+    /// An index into [`Transactions::micro_ops`].
     pub micro_op_index: u32,
 }
 
 /// A read of a list by a transaction that committed.
 #[derive(Debug, Clone, Copy)]
 pub struct ListRead<'a> {
-    /// Whose.
     pub txn: u32,
-    /// Which of [`Transactions::micro_ops`].
+    /// An index into [`Transactions::micro_ops`].
     pub micro_op_index: u32,
-    /// Of which key.
     pub key: u32,
-    /// What was read.
     pub list: &'a [Value],
 }
 
-/// A list that was read; null stands for the empty one.
+/// Returns the elements of a list that was read. Null stands for the empty list.
 #[must_use]
 pub fn list_items(read: &Value) -> &[Value] {
     match read {
@@ -102,46 +91,43 @@ pub fn list_items(read: &Value) -> &[Value] {
     }
 }
 
-/// The name of a value of a key.
+/// A key and a value in a form that is cheap to hash.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct WrittenValue {
-    /// The number of the key.
     pub key: u32,
-    /// Whether `bits` is the number of a value in the table of those that are not whole numbers.
+    /// Values other than integers are interned.
     pub is_interned: bool,
-    /// The whole number itself, or the number of the value.
+    /// The integer itself, or the ID of the interned value.
     pub bits: i64,
 }
 
-/// The transactions of a history.
 pub struct Transactions<'a> {
-    /// Where they were read from.
     pub history: &'a History,
-    /// How they write.
     pub write_kind: WriteKind,
-    /// One for each operation, in order of their calls.
+    /// One transaction per operation, in call order.
     pub entries: Vec<ParsedTransaction>,
-    /// The steps of all.
+    /// The micro-operations of all transactions, concatenated.
     pub micro_ops: Vec<MicroOp<'a>>,
-    /// What was read of lists, if these are lists: taken while each reply is at hand, for there are many.
+    /// The reads of an append history. There are many, so they are collected during parsing instead of in a
+    /// second pass.
     pub list_reads: Vec<ListRead<'a>>,
-    /// The keys.
     pub keys: Interner,
-    /// What was written, and by whom.
+    /// All writes. The index of an entry is the write's ID.
     pub written: IndexMap<WrittenValue, WriteInfo, FxBuildHasher>,
-    /// Replies that are none to what was asked: whose, and what is wrong, in a sentence without a full stop.
+    /// The transactions whose response doesn't match their request, each with a sentence (without a full
+    /// stop) about the mismatch.
     pub malformed_responses: Vec<(u32, String)>,
     non_integers: Interner,
 }
 
-/// The value that a key has before anybody writes to it.
+/// The value of a key before its first write.
 pub const INITIAL: Value = Value::Null;
 
 impl<'a> Transactions<'a> {
-    /// Reads all operations of a history.
+    /// Parses all operations of a history.
     ///
     /// # Errors
-    /// When one is no transaction, or the same value is written to a key twice.
+    /// Fails if an operation isn't a transaction, or if a value is written to the same key twice.
     pub fn parse(history: &'a History, write_kind: WriteKind) -> Result<Self, MalformedEvidence> {
         let count = history.operations.len();
         let mut txns = Self {
@@ -175,7 +161,7 @@ impl<'a> Transactions<'a> {
             Ok(None) => (status_of(operation), None),
             Err(message) => {
                 self.malformed_responses.push((txn, message));
-                // It said that it committed, but what it read cannot be known: only its writes count.
+                // The response claims a commit, but its reads are unusable, so only the writes count.
                 (TransactionStatus::Open, None)
             }
         };
@@ -257,7 +243,7 @@ impl<'a> Transactions<'a> {
         }
     }
 
-    /// The write of a value to a key, by its position in [`Self::written`].
+    /// Returns the ID of the write that stored `value` in `key`.
     #[must_use]
     pub fn write_of(&self, key: u32, value: &Value) -> Option<u32> {
         let version = match value {
@@ -267,13 +253,11 @@ impl<'a> Transactions<'a> {
         self.written.get_index_of(&version).and_then(|index| u32::try_from(index).ok())
     }
 
-    /// A write by its position.
     #[must_use]
     pub fn write_info(&self, write: u32) -> WriteInfo {
         self.written[write as usize]
     }
 
-    /// What was written.
     #[must_use]
     pub fn value_of(&self, write: u32) -> Value {
         let found = self.written.get_index(write as usize);
@@ -286,32 +270,28 @@ impl<'a> Transactions<'a> {
         })
     }
 
-    /// A key as it is told: text without its quotes.
+    /// Formats a key for messages. Strings have no quotes.
     #[must_use]
     pub fn key(&self, key: u32) -> String {
         let value = self.keys.value(key);
         value.as_text().map_or_else(|| value.to_json(), str::to_owned)
     }
 
-    /// The steps of a transaction.
     #[must_use]
     pub fn micro_ops_of(&self, txn: u32) -> &[MicroOp<'a>] {
         &self.micro_ops[self.entries[txn as usize].micro_ops.clone()]
     }
 
-    /// The operation of a transaction.
     #[must_use]
     pub fn operation(&self, txn: u32) -> &'a Operation {
         &self.history.operations[txn as usize]
     }
 
-    /// What became of a transaction.
     #[must_use]
     pub fn status(&self, txn: u32) -> TransactionStatus {
         self.entries[txn as usize].status
     }
 
-    /// How many came to this.
     #[must_use]
     pub fn count(&self, status: TransactionStatus) -> usize {
         self.entries.iter().filter(|transaction| transaction.status == status).count()
@@ -326,7 +306,6 @@ fn status_of(operation: &Operation) -> TransactionStatus {
     }
 }
 
-/// The list of steps.
 fn parse_micro_ops(txn: &Value) -> Result<&[Value], String> {
     match txn {
         Value::List(micro_ops) => Ok(micro_ops),
@@ -347,7 +326,8 @@ fn micro_op_value(micro_op: &Value) -> Option<&Value> {
     parts.get(2)
 }
 
-/// What a transaction that committed gave, when that is a reply to what was asked.
+/// Returns the micro-operations in the response of a committed transaction. Fails if they don't match the
+/// request.
 fn validated_response<'a>(
     operation: &'a Operation,
     request: &[Value],

@@ -1,4 +1,4 @@
-//! `rw_register`: whether transactions that write values and read them were isolated.
+//! The `rw_register` check: isolation of transactions that write and read registers.
 
 use super::anomalies::FoundAnomalies;
 use super::checker::{self, Dependencies, IsolationRequirements};
@@ -12,7 +12,6 @@ use crate::verdict::{Finding, MalformedEvidence};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Settings, Value};
 
-/// The check.
 pub const CHECK: Check = Check {
     name: "rw_register",
     needs: EvidenceKind::History,
@@ -103,7 +102,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
     let is_exact = !declared.is_empty() || *settings.value("transaction_order") != Value::Null;
     let mut cycles = Vec::new();
     for (source, mut constraints) in sources {
-        // Where the store says what the order is, nothing need be concluded.
+        // A key with a declared version order needs no inference.
         constraints.retain(|(key, ..)| source == VersionOrderSource::Declared || !is_declared(*key));
         if !constraints.is_empty() {
             cycles.extend(versions.add_constraints(source, &constraints));
@@ -186,7 +185,7 @@ impl RegisterAnalysis<'_> {
         }
     }
 
-    /// Who wrote what was read, and whether it may be read.
+    /// Checks that the value of a read comes from a write that the reader may see.
     fn check_read_source(
         &self,
         txn: u32,
@@ -298,7 +297,7 @@ impl RegisterAnalysis<'_> {
         self.versions.accesses[key as usize].iter().find(|access| access.txn == txn)
     }
 
-    /// Why one version is later than another, in brackets.
+    /// Explains in parentheses why `other` is a later version than `one`.
     fn describe_version_order(&self, one: VersionId, other: VersionId) -> String {
         if self.versions.is_initial(one) {
             return " (null is the initial value)".to_owned();
@@ -310,7 +309,8 @@ impl RegisterAnalysis<'_> {
 
 impl Dependencies for RegisterAnalysis<'_> {
     fn precedence(&self) -> [Relation; 3] {
-        // What a read saw is certain; what was concluded from assumptions is less so.
+        // A write-read dependency is observed directly, so it is stronger than dependencies that are inferred
+        // from assumptions.
         if self.is_exact {
             [Relation::WriteWrite, Relation::WriteRead, Relation::ReadWrite]
         } else {

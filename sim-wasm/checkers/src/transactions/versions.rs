@@ -1,5 +1,5 @@
-//! In which order the versions of a register came. A register's value shows who wrote it and not what it replaced, so the order
-//! must come from elsewhere: from what the store tells, or from what is assumed about it.
+//! Infers the version order of registers. A value identifies its writer, but not the version that it
+//! replaced. So the order must come from the store's own report or from assumptions about the store.
 
 use super::graph::AdjacencyList;
 use super::parse::{INITIAL, MicroAction, TransactionStatus, Transactions};
@@ -8,29 +8,29 @@ use rustc_hash::FxBuildHasher;
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
 
-/// A version of a key: a write by its position, then the initial version of each key, then values that nobody wrote.
+/// Identifies a version. Write IDs come first, then each key's initial version, then values that no
+/// transaction wrote.
 pub type VersionId = u32;
 
-/// Of this key, the one version came before the other.
+/// A key, an earlier version and a later version.
 pub type VersionConstraint = (u32, VersionId, VersionId);
 
-/// Where one version's place before another comes from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum VersionOrderSource {
     /// The store's own order: the setting `versions`.
     Declared,
     /// The setting `transaction_order`.
     TransactionOrder,
-    /// A transaction read one and then wrote the other: `wfr_keys`.
+    /// The setting `wfr_keys`: a transaction read the earlier version and then wrote the later one.
     WritesFollowReads,
-    /// A process met one before the other: `sequential_keys`.
+    /// The setting `sequential_keys`: one process observed the versions in this order.
     Sequential,
-    /// One was met, in real time, before the other: `linearizable_keys`.
+    /// The setting `linearizable_keys`: the versions were observed in this order in real time.
     Linearizable,
 }
 
 impl VersionOrderSource {
-    /// What says which version came first.
+    /// Returns the phrase that follows "according to" in explanations.
     #[must_use]
     pub const fn description(self) -> &'static str {
         match self {
@@ -43,57 +43,49 @@ impl VersionOrderSource {
     }
 }
 
-/// What a transaction does to a key that others can see: its first read, if before its own writes, and its last write.
+/// A transaction's external accesses to a key: its first read, unless that follows its own write, and its
+/// last write.
 #[derive(Debug, Clone, Copy)]
 pub struct KeyAccess {
-    /// Whose.
     pub txn: u32,
-    /// The version read.
     pub read: Option<VersionId>,
-    /// The version written.
     pub write: Option<VersionId>,
 }
 
-/// A version came before another.
+/// Records that version `from` precedes version `to`.
 #[derive(Debug, Clone, Copy)]
 pub struct VersionEdge {
-    /// The earlier.
     pub from: VersionId,
-    /// The later.
     pub to: VersionId,
-    /// Why.
     pub source: VersionOrderSource,
 }
 
-/// Versions of one key that would each be before the other.
+/// Versions of one key whose order constraints form a cycle.
 #[derive(Debug)]
 pub struct VersionCycle {
-    /// The key.
     pub key: u32,
-    /// The source by which it came.
+    /// The source whose constraints closed the cycle.
     pub source: VersionOrderSource,
-    /// The versions.
     pub versions: Vec<VersionId>,
 }
 
-/// All versions of all keys.
+/// The versions of all keys, with their writers, readers and known order.
 pub struct Versions<'a> {
     txns: &'a Transactions<'a>,
     external: IndexSet<(u32, String), FxBuildHasher>,
-    /// The value of each of `outside`.
+    /// The value of each entry of `external`: versions that were read but not written in the history.
     external_values: Vec<Value>,
-    /// Of each key, in order of calls, what transactions that did not abort do to it.
+    /// For each key, the accesses of transactions that didn't abort, in call order.
     pub accesses: Vec<Vec<KeyAccess>>,
-    /// By version: the transaction that installed it.
+    /// For each version, the transaction that installed it.
     pub writers: Vec<Option<u32>>,
-    /// By version: those that read it.
+    /// For each version, the transactions that read it.
     pub readers: Vec<Vec<u32>>,
-    /// What is known of the order.
     pub edges: Vec<VersionEdge>,
 }
 
 impl<'a> Versions<'a> {
-    /// All versions, in no order yet.
+    /// Collects all versions, without any order constraints.
     #[must_use]
     pub fn new(txns: &'a Transactions<'a>) -> Self {
         let mut versions = Self {
@@ -135,7 +127,6 @@ impl<'a> Versions<'a> {
         }
     }
 
-    /// The version that has this value.
     fn intern_version(&mut self, key: u32, value: &Value) -> VersionId {
         if *value == INITIAL {
             return self.initial(key);
@@ -152,20 +143,17 @@ impl<'a> Versions<'a> {
         u32::try_from(self.txns.written.len() + self.txns.keys.len() + index).unwrap_or(u32::MAX)
     }
 
-    /// The initial version of a key.
     #[must_use]
     pub fn initial(&self, key: u32) -> VersionId {
         u32::try_from(self.txns.written.len()).unwrap_or(u32::MAX) + key
     }
 
-    /// Whether a version is some key's initial one.
     #[must_use]
     pub fn is_initial(&self, version: VersionId) -> bool {
         (self.txns.written.len()..self.txns.written.len() + self.txns.keys.len())
             .contains(&(version as usize))
     }
 
-    /// The value of a version.
     #[must_use]
     pub fn value(&self, version: VersionId) -> Value {
         let (writes, keys, version) = (self.txns.written.len(), self.txns.keys.len(), version as usize);
@@ -176,7 +164,7 @@ impl<'a> Versions<'a> {
         }
     }
 
-    /// Takes in what a source says, key by key, unless a key's versions would go round in a circle then: such are given back.
+    /// Adds the constraints of a source, except for keys where they would form a cycle. Returns those cycles.
     pub fn add_constraints(
         &mut self,
         source: VersionOrderSource,
@@ -198,14 +186,13 @@ impl<'a> Versions<'a> {
         cycles.into_iter().map(cycle).collect()
     }
 
-    /// The key of each version.
     fn version_keys(&self) -> Vec<u32> {
         let written = self.txns.written.keys().map(|version| version.key);
         let initial = 0..u32::try_from(self.txns.keys.len()).unwrap_or(u32::MAX);
         written.chain(initial).chain(self.external.iter().map(|(key, _)| *key)).collect()
     }
 
-    /// What follows if writes follow reads within a transaction.
+    /// Returns the constraints that hold if a transaction's write replaces the version that it read.
     #[must_use]
     pub fn writes_follow_reads(&self) -> Vec<VersionConstraint> {
         let constraint = |key: u32, access: &KeyAccess| Some((key, access.read?, access.write?));
@@ -218,7 +205,7 @@ impl<'a> Versions<'a> {
             .flat_map(|(key, accesses)| accesses.iter().map(move |access| (key, access)))
     }
 
-    /// What follows if every process meets the versions of a key in their order.
+    /// Returns the constraints that hold if each process observes the versions of a key in order.
     #[must_use]
     pub fn sequential(&self) -> Vec<VersionConstraint> {
         let mut constraints = Vec::new();
@@ -239,8 +226,8 @@ impl<'a> Versions<'a> {
         constraints
     }
 
-    /// What follows if every transaction that returned is seen by all that are called later. Only what is next is linked:
-    /// at each moment, those that returned and were not followed by another that did.
+    /// Returns the constraints that hold if each transaction sees all that returned before its call. Only
+    /// immediate predecessors in real time are linked, because the rest follows by transitivity.
     #[must_use]
     pub fn linearizable(&self) -> Vec<VersionConstraint> {
         let mut constraints = Vec::new();
@@ -254,7 +241,7 @@ impl<'a> Versions<'a> {
                     .filter(|_| self.txns.status(access.txn) == TransactionStatus::Committed);
                 events.extend(returned.map(|location| (location.0, true, access)));
             }
-            // A call at the moment of a return is not after it.
+            // A call and a return at the same location are concurrent.
             events.sort_by_key(|(location, is_return, access)| (*location, *is_return, access.txn));
             let mut frontier: Vec<(u32, VersionId)> = Vec::new();
             for (location, is_return, access) in events {
@@ -274,7 +261,7 @@ impl<'a> Versions<'a> {
         constraints
     }
 
-    /// The versions that come next after one and that a transaction installed.
+    /// Returns the nearest successors of `version` that a transaction installed.
     #[must_use]
     pub fn installed_after(&self, next: &AdjacencyList, version: VersionId) -> Vec<VersionId> {
         let mut installed = Vec::new();
@@ -304,7 +291,7 @@ mod tests {
     use crate::verdict::Location;
     use trace::Time;
 
-    /// Writes of one key by processes of their own, each called and returned at these moments.
+    /// Builds a history in which separate processes write one key, with these call and return locations.
     fn write_history(spans: &[(u32, u32)]) -> History {
         let operation = |(number, &(called, returned)): (usize, &(u32, u32))| {
             let txn = format!(r#"{{"txn": [["w", "x", {number}]]}}"#);

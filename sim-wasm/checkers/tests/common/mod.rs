@@ -1,4 +1,4 @@
-//! What the tests of several families share.
+//! Helpers that the tests of several families share.
 
 /// Dice for random histories: SplitMix64 (Steele, Lea, Flood, OOPSLA 2014), the same numbers for the same seed.
 pub struct Dice(u64);

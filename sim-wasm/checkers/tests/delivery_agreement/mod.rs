@@ -1,12 +1,12 @@
-//! What the tests of checks beside their dumb twins share: asking the check, and counting verdicts.
+//! Helpers that run a check and compare its verdicts with those of a reference model.
 
 use checkers::{Evidence, Verdict, find_check};
 use trace::Value;
 
-/// Whether it held; `None` when nobody can say.
+/// Whether a check passed, or `None` if the verdict is unknown.
 pub type PassOrUnknown = Option<bool>;
 
-/// What a check says of a run, by options as a JSON map.
+/// `options` is a JSON map.
 pub fn run_check(name: &str, run: &Evidence, options: &str) -> PassOrUnknown {
     let Value::Map(options) = Value::from_json(options).unwrap() else { panic!("options are a map") };
     let finding = find_check(name).unwrap().judge(run, &options);
@@ -20,7 +20,7 @@ pub fn run_check(name: &str, run: &Evidence, options: &str) -> PassOrUnknown {
     }
 }
 
-/// How often a check and its twin said what.
+/// Counts the verdicts on which a check and its reference model agreed.
 #[derive(Default)]
 pub struct VerdictComparison {
     passes: u64,
@@ -29,15 +29,17 @@ pub struct VerdictComparison {
 }
 
 impl VerdictComparison {
-    /// They must say the same.
     pub fn assert_equal(&mut self, run: &Evidence, check: PassOrUnknown, reference: PassOrUnknown) {
-        assert_eq!(check, reference, "the check says {check:?}, the twin {reference:?}: {run:#?}");
+        assert_eq!(
+            check, reference,
+            "the check returned {check:?}, the reference model {reference:?}: {run:#?}"
+        );
         self.total += 1;
         self.passes += u64::from(check == Some(true));
         self.failures += u64::from(check == Some(false));
     }
 
-    /// Both verdicts were frequent: at least a tenth each.
+    /// Asserts that at least a tenth of the runs passed and at least a tenth failed.
     pub fn assert_balanced(&self, name: &str) {
         let Self { passes, failures, total } = self;
         println!("{name}: {passes} pass, {failures} fail, of {total}");

@@ -1,10 +1,10 @@
-//! Random records for the tests of checks that judge by records.
+//! Generates records with random timestamps.
 
 use crate::common::Dice;
 use checkers::{Location, Record};
 use trace::{Time, Value};
 
-/// The next record of a run: a moment later, or at the same time.
+/// Returns a record that is 0 to 3 ms later than the last one.
 pub fn next_record(records: &[Record], process: &str, value: Value, rng: &mut Dice) -> Record {
     let last = records.last().map_or(Time::ZERO, |record| record.at);
     let location = Location(u32::try_from(records.len() + 1).unwrap());

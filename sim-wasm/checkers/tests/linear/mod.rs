@@ -1,4 +1,4 @@
-//! Random histories for the linearizability checks, and the dumbest way to judge them: by trying all orders.
+//! Generates random histories for the linearizability checks, and decides them by trying all orders.
 
 pub mod objects;
 
@@ -7,7 +7,7 @@ use checkers::{Completion, Evidence, History, Location, Operation};
 use objects::{apply, initial_state, response_matches};
 use trace::{Time, Value};
 
-/// A random history of an object that mostly does as it should.
+/// Generates the history of an object that is usually correct.
 pub fn random_history(model: &str, rng: &mut Dice) -> History {
     let mut generator = HistoryGenerator {
         history: History { is_timed: true, ..History::default() },
@@ -42,12 +42,12 @@ pub fn random_history(model: &str, rng: &mut Dice) -> History {
 
 struct HistoryGenerator {
     history: History,
-    /// Of each key, what it holds.
+    /// Each key with its current state.
     objects: Vec<(Value, Value)>,
     now: u32,
 }
 
-/// A client; what it called has had its effect when there is an output.
+/// A client. `output` is set once its pending operation has taken effect.
 struct SimulatedCaller {
     client: u64,
     process_count: u32,
@@ -119,7 +119,6 @@ impl HistoryGenerator {
     }
 }
 
-/// Leaves out what may be left out.
 fn drop_optional_fields(function: &str, input: &Value, output: Value, rng: &mut Dice) -> Value {
     let Value::Map(mut pairs) = output else { return output };
     let is_optional = ["add", "remove", "append"].contains(&function);
@@ -133,7 +132,7 @@ fn drop_optional_fields(function: &str, input: &Value, output: Value, rng: &mut 
     Value::Map(pairs)
 }
 
-/// The same operations of each process at other times.
+/// Interleaves the processes differently, and keeps the order within each.
 fn reinterleave(history: &mut History, rng: &mut Dice) {
     let processes = history.processes.len() as u64;
     let mut now = 0;
@@ -162,7 +161,7 @@ fn reinterleave(history: &mut History, rng: &mut Dice) {
         ordered.into_iter().map(|(process, index)| by_process[process][index].clone()).collect();
 }
 
-/// Lets one operation have given something else, or have happened though it failed.
+/// Changes the result of one operation, or turns a failure into a success.
 fn mutate(model: &str, history: &mut History, rng: &mut Dice) {
     let index = rng.below(history.operations.len() as u64) as usize;
     let operation = &mut history.operations[index];
@@ -190,14 +189,14 @@ fn mutate_value(value: &mut Value, must_stay_integer: bool, rng: &mut Dice) {
     }
 }
 
-/// What brute force finds: whether an order explains all, and how many that happened an order can explain.
+/// The verdict, and the number of successful operations in the longest valid order and in the whole history.
 pub struct BruteForceResult {
     pub is_valid: bool,
     pub longest: usize,
     pub ok_count: usize,
 }
 
-/// Tries all orders. `in_real_time`, or else in the order of each process.
+/// Tries all orders that respect real time, or process order if `in_real_time` is false.
 pub fn brute_force(model: &str, history: &History, in_real_time: bool) -> BruteForceResult {
     let operations: Vec<&Operation> =
         history.operations.iter().filter(|operation| !operation.is_failed()).collect();
@@ -246,7 +245,7 @@ impl BruteForceSearch<'_> {
     }
 }
 
-/// All objects after an operation, if it can have given what it gave.
+/// Returns the states of all keys after an operation, or `None` if its result is impossible.
 pub fn apply_operation(
     model: &str,
     objects: &[(Value, Value)],
@@ -267,12 +266,10 @@ pub fn apply_operation(
     Some(others.chain([(key.clone(), next)]).collect())
 }
 
-/// As evidence.
 pub fn evidence(history: History) -> Evidence {
     Evidence { history, ..Evidence::default() }
 }
 
-/// The options of a check for a model.
 pub fn options(model: &str) -> Vec<(String, Value)> {
     let mut options = vec![("model".to_owned(), Value::text(model))];
     if model == "semaphore" {
@@ -281,7 +278,7 @@ pub fn options(model: &str) -> Vec<(String, Value)> {
     options
 }
 
-/// A history to read, when something is wrong with it.
+/// Formats a history for assertion messages.
 pub fn format_history(history: &History) -> String {
     let line = |operation: &Operation| {
         let returned = operation.returned.map_or_else(|| "-".to_owned(), |location| location.0.to_string());

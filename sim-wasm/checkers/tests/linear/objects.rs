@@ -1,10 +1,9 @@
-//! The objects of the linearizability checks once more, written from their documentation on plain values and without
-//! any thought of speed; and random calls on them.
+//! Reference models of the objects that the linearizability checks support, and random calls on them. They
+//! follow the documentation, use plain values and ignore speed.
 
 use super::super::common::Dice;
 use trace::Value;
 
-/// All models.
 pub const MODELS: [&str; 11] = [
     "register",
     "cas-register",
@@ -19,10 +18,9 @@ pub const MODELS: [&str; 11] = [
     "log",
 ];
 
-/// How many may hold the semaphore.
+/// The number of permits of the semaphore.
 pub const PERMITS: i64 = 2;
 
-/// What an object is before anything happened.
 pub fn initial_state(model: &str) -> Value {
     match model {
         "register" | "cas-register" | "kv" | "lock" => Value::Null,
@@ -31,7 +29,7 @@ pub fn initial_state(model: &str) -> Value {
     }
 }
 
-/// A call done to an object: what it is then, and what the call may have given. `None` when it cannot be done.
+/// Returns the new state and the full response of a call, or `None` if the call is invalid in `state`.
 pub fn apply(
     model: &str,
     state: &Value,
@@ -147,7 +145,8 @@ fn apply_to_log(
     Some((Value::List(items), Value::map([("value", first), ("values", Value::List(rest))])))
 }
 
-/// Whether what was given is what may have been given: each field, and lists of a set in any order.
+/// Returns whether each field of `actual` matches `expected`. With `in_any_order`, lists are compared as
+/// sets.
 pub fn response_matches(actual: &Value, expected: &Value, in_any_order: bool) -> bool {
     let Value::Map(pairs) = actual else { return true };
     pairs.iter().all(|(name, actual)| match (actual, expected.get(name)) {
@@ -158,7 +157,7 @@ pub fn response_matches(actual: &Value, expected: &Value, in_any_order: bool) ->
     })
 }
 
-/// Functions and their arguments, several times where they are to be frequent.
+/// Functions with their argument names. A repeated entry is chosen more often.
 type CallTemplates = &'static [(&'static str, &'static [&'static str])];
 
 fn call_templates(model: &str) -> CallTemplates {
@@ -191,7 +190,6 @@ fn call_templates(model: &str) -> CallTemplates {
     }
 }
 
-/// A random call.
 pub fn random_call(model: &str, rng: &mut Dice) -> (&'static str, Value) {
     let (function, arguments) = *rng.one_of(call_templates(model));
     let mut argument = |name: &'static str| match name {

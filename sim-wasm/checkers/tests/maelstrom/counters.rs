@@ -1,4 +1,4 @@
-//! Twin of the counters: every choice of the adds of which nobody knows whether they happened, one by one.
+//! Compares the counter checks with a reference model that enumerates all subsets of the indeterminate adds.
 
 use crate::common::Dice;
 use crate::generator::{
@@ -49,7 +49,6 @@ impl FakeCluster for FakeCounter {
     }
 }
 
-/// Every sum that would be right.
 fn acceptable_sums(history: &History) -> BTreeSet<i64> {
     let deltas = |predicate: fn(&Operation) -> bool| -> Vec<i64> {
         let adds =

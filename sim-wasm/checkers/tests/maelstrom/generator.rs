@@ -1,21 +1,20 @@
-//! Random small histories: a few clients ask a model of a cluster, which answers as it likes.
+//! Generates small random histories in which a few clients call a fake cluster.
 
 use crate::common::Dice;
 use checkers::{Check, Completion, Evidence, Finding, History, Location, Operation, Verdict};
 use trace::{Time, Value};
 
-/// How many random histories each twin is held against.
+/// The number of random histories per check.
 pub const RUNS: u64 = 20_000;
 
-/// A cluster that makes up requests and answers them.
+/// Generates the requests of a workload and their responses.
 pub trait FakeCluster {
-    /// The next request of a client: the function and its arguments.
+    /// Returns the function and the arguments of a client's next request.
     fn next_request(&mut self, rng: &mut Dice, process: u32, is_final: bool) -> (&'static str, Value);
-    /// How a request ends.
     fn respond(&mut self, rng: &mut Dice, operation: &Operation) -> Completion;
 }
 
-/// A history of so many operations of so many clients, then so many final ones.
+/// Generates `calls` ordinary operations, followed by `finals` final ones.
 pub fn random_history(
     rng: &mut Dice,
     cluster: &mut dyn FakeCluster,
@@ -71,19 +70,16 @@ pub fn random_history(
     history
 }
 
-/// What a check finds in a history.
 pub fn run_check(check: &Check, history: &History) -> Finding {
     let evidence = Evidence { history: history.clone(), ..Evidence::default() };
     check.judge(&evidence, &[]).unwrap_or_else(|error| panic!("{error:?}\n{}", describe_history(history)))
 }
 
-/// A result by its name.
 pub fn result<'a>(finding: &'a Finding, field: &str) -> &'a Value {
     let found = finding.results.iter().find(|(name, _)| name == field);
     &found.unwrap_or_else(|| panic!("no result {field}")).1
 }
 
-/// `pass`, `fail` or `unknown`.
 pub const fn verdict(finding: &Finding) -> &'static str {
     match finding.verdict {
         Verdict::Pass => "pass",
@@ -92,7 +88,7 @@ pub const fn verdict(finding: &Finding) -> &'static str {
     }
 }
 
-/// A history for a person.
+/// Formats a history for assertion messages.
 pub fn describe_history(history: &History) -> String {
     let line = |operation: &Operation| {
         format!(
@@ -111,7 +107,6 @@ pub fn describe_history(history: &History) -> String {
     format!("timed: {}\n{}", history.is_timed, lines.join("\n"))
 }
 
-/// How many verdicts of each kind there were.
 #[derive(Debug, Default)]
 pub struct VerdictCounts {
     passes: u64,
@@ -119,24 +114,21 @@ pub struct VerdictCounts {
 }
 
 impl VerdictCounts {
-    /// Takes note of a verdict.
     pub fn add(&mut self, verdict: &str) {
         self.passes += u64::from(verdict == "pass");
         self.fails += u64::from(verdict == "fail");
     }
 
-    /// At least a tenth pass and at least a tenth fail.
+    /// Returns whether at least a tenth of the runs passed and at least a tenth failed.
     pub fn is_balanced(&self) -> bool {
         self.passes * 10 >= RUNS && self.fails * 10 >= RUNS
     }
 }
 
-/// A map.
 pub fn map<const N: usize>(pairs: [(&str, Value); N]) -> Value {
     Value::map(pairs)
 }
 
-/// What is certain not to have happened.
 pub const fn failed() -> Completion {
     Completion::Fail { error: Value::Null }
 }

@@ -1,4 +1,4 @@
-//! A cluster of logs that answers as it should, or now and then as it should not.
+//! A fake Kafka cluster that returns wrong responses at a configurable rate.
 
 use crate::common::Dice;
 use crate::generator::{FakeCluster, failed, map};
@@ -6,19 +6,17 @@ use checkers::{Completion, Operation};
 use std::collections::BTreeMap;
 use trace::Value;
 
-/// The keys there are.
 const KEYS: [&str; 2] = ["a", "b"];
 
-/// Logs with gaps, committed offsets, and where clients are.
+/// The logs, whose offsets may have gaps, the committed offsets, and the positions of the clients.
 #[derive(Default)]
 pub struct FakeKafka {
     logs: BTreeMap<String, Vec<(i64, i64)>>,
     committed: BTreeMap<String, i64>,
     positions: BTreeMap<(u32, String), i64>,
     next_message: i64,
-    /// Of a hundred answers, how many are wrong.
     error_percent: u64,
-    /// Whether clients mostly commit, and whatever comes to their minds.
+    /// Whether clients mostly commit and list offsets. They then commit random ones.
     is_commit_heavy: bool,
 }
 
@@ -82,7 +80,6 @@ fn random_keys(rng: &mut Dice) -> Value {
 }
 
 impl FakeKafka {
-    /// Of a hundred answers so many are wrong; whether clients mostly commit.
     pub fn new(error_percent: u64, is_commit_heavy: bool) -> Self {
         Self { error_percent, is_commit_heavy, ..Self::default() }
     }
@@ -128,7 +125,7 @@ impl FakeKafka {
                 map([("msgs", self.execute_poll(rng, operation.process, requested.as_ref(), i64::MAX))])
             }
             "txn" => {
-                // What a transaction sends itself it does not poll, unless something is wrong.
+                // A transaction polls its own messages only if the cluster misbehaves.
                 let Some(Value::List(steps)) = operation.argument("txn") else { panic!("steps") };
                 let own = steps.iter().filter_map(|step| match step {
                     Value::List(step) => step.get(2).and_then(Value::as_int),
@@ -226,7 +223,7 @@ impl FakeKafka {
             };
             let Some(from) = from else { continue };
             let log = self.logs.get(key).cloned().unwrap_or_default();
-            // A message that may not be seen yet hides those after it.
+            // A message that is not visible yet hides all later ones.
             let visible = log.into_iter().take_while(|(_, message)| *message < visible_below);
             let mut entries: Vec<(i64, i64)> = visible.filter(|(offset, _)| *offset >= from).collect();
             if rng.falls(1, 3) {

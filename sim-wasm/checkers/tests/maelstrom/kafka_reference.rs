@@ -1,4 +1,4 @@
-//! Twin of `kafka`: every anomaly counted by scanning the whole history once more for each thing that could show it.
+//! Compares `kafka` with a reference model that scans the whole history for each candidate anomaly.
 
 use crate::common::Dice;
 use crate::generator::{RUNS, VerdictCounts, describe_history, random_history, result, run_check, verdict};
@@ -7,13 +7,13 @@ use checkers::{History, Operation, find_check};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
 
-/// A message that was sent: by which operation, to which key, what, and where it was told to stand.
+/// The operation, key, message and acknowledged offset of a send.
 type ReferenceSend<'a> = (&'a Operation, String, i64, Option<i64>);
 
-/// A message that was polled: by which operation, of which key, and where it stood; in order.
+/// The operation, key, offset and message of one polled entry.
 type ReferencePoll<'a> = (&'a Operation, String, i64, i64);
 
-/// A history taken apart.
+/// The sends and the polled entries of a history, in order.
 struct KafkaReference<'a> {
     history: &'a History,
     sends: Vec<ReferenceSend<'a>>,
@@ -25,7 +25,7 @@ fn text(value: &Value) -> String {
 }
 
 fn list(value: &Value) -> &[Value] {
-    let Value::List(items) = value else { panic!("{value} is no list") };
+    let Value::List(items) = value else { panic!("{value} is not a list") };
     items
 }
 
@@ -88,7 +88,7 @@ impl<'a> KafkaReference<'a> {
         }
     }
 
-    /// Everything that is known to stand somewhere.
+    /// Returns the key, offset and message of every known log entry.
     fn entries(&self) -> BTreeSet<(String, i64, i64)> {
         let sent = self
             .sends
@@ -126,7 +126,7 @@ impl<'a> KafkaReference<'a> {
         own.map(|(_, _, message, offset)| (*message, *offset)).collect()
     }
 
-    /// How often each anomaly is there.
+    /// Counts the anomalies by name.
     fn counts(&self) -> BTreeMap<&'static str, usize> {
         let mut counts = BTreeMap::new();
         self.count_log_conflicts(&mut counts);
@@ -234,7 +234,7 @@ impl<'a> KafkaReference<'a> {
         }
     }
 
-    /// Whether a process forgets where it was in a key.
+    /// Returns whether the operation resets its process's position in the log of `key`.
     fn resets_position(operation: &Operation, key: &str) -> bool {
         let is_assigned =
             || operation.argument("keys").is_some_and(|keys| list(keys).contains(&Value::text(key)));
@@ -261,7 +261,8 @@ impl<'a> KafkaReference<'a> {
         *counts.entry("poll-skip").or_default() += usize::from(self.has_entry_between(key, after, first));
     }
 
-    /// Where a message stands that was sent; of an open send, the last place where it was polled.
+    /// Returns the offset of a sent message. If the outcome of the send is unknown, this is its highest
+    /// polled offset.
     fn offset_of(
         &self,
         key: &str,
@@ -322,7 +323,7 @@ impl<'a> KafkaReference<'a> {
         *counts.entry("committed-offset-ahead").or_default() += usize::from(is_ahead);
     }
 
-    /// The worst lag in ms, if any poll has one.
+    /// Returns the worst lag in milliseconds, or `None` if no poll lagged.
     fn worst_lag(&self) -> Option<u64> {
         let mut worst = 0;
         for poll in self.history.operations.iter().filter(|operation| operation.is_ok()) {

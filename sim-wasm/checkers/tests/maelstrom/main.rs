@@ -1,5 +1,5 @@
-//! The checks of Maelstrom's workloads beside twins that are written from the definitions alone and are deliberately
-//! dumb, and beside evidence that makes no sense.
+//! Tests the Maelstrom checks against naive reference models, which follow only the definitions, and on
+//! malformed evidence.
 
 #[path = "../common/mod.rs"]
 mod common;

@@ -1,4 +1,4 @@
-//! Evidence that makes no sense is refused in words, and whatever is thrown at a check, it does not panic.
+//! Tests that the checks reject malformed evidence with a message, and never panic on mutated histories.
 
 use crate::common::Dice;
 use checkers::formats::netsplit;
@@ -6,14 +6,13 @@ use checkers::{Check, CheckError, Completion, Evidence, Location, find_check};
 use std::path::Path;
 use trace::{Time, Value};
 
-/// The checks of the family.
 const NAMES: [&str; 8] =
     ["echo", "unique_ids", "broadcast", "g_set", "g_counter", "pn_counter", "kafka", "stats"];
 
-/// How many spoiled histories each check is given.
+/// The number of mutated histories per check.
 const MUTATIONS: u64 = 1_000;
 
-/// A check, what it is given, and how its refusal begins: the line and what is wrong there.
+/// Each row has a check, a history, and the start of the expected error with its line number.
 const MALFORMED: &[(&str, &str, &str)] = &[
     ("echo", "c1 calls ecco {\"echo\": 1}", "1: unknown function `ecco`"),
     ("echo", "c1 calls echo", "1: the `echo` request has no field `echo`"),
@@ -144,7 +143,6 @@ fn has_verdict(check: &Check, evidence: &Evidence) -> bool {
     check.judge(evidence, &[]).is_ok_and(|finding| finding.as_value().count() > 0)
 }
 
-/// The histories that are kept for a check.
 fn golden_histories(name: &str) -> Vec<Evidence> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/histories");
     let mut files = Vec::new();
@@ -198,7 +196,7 @@ fn mutate(rng: &mut Dice, evidence: &mut Evidence) {
     }
 }
 
-/// Puts an odd value somewhere into another.
+/// Replaces `value`, or a random value nested in it, with `edge_value`.
 fn replace(rng: &mut Dice, value: &mut Value, edge_value: Value) {
     match value {
         Value::List(items) if !items.is_empty() && rng.falls(4, 5) => {

@@ -1,4 +1,4 @@
-//! Twin of the sets: every element beside every read, by the definition.
+//! Compares the set checks with a reference model that tests every element against every read.
 
 use crate::common::Dice;
 use crate::generator::{
@@ -8,7 +8,7 @@ use crate::generator::{
 use checkers::{Completion, Finding, History, Location, Operation, find_check};
 use trace::{Time, Value};
 
-/// Two replicas that exchange what they have now and then.
+/// Two replicas that merge their elements at random times.
 #[derive(Default)]
 struct FakeSet {
     names: [&'static str; 3],
@@ -22,7 +22,7 @@ impl FakeCluster for FakeSet {
         if is_final || rng.falls(1, 2) {
             return ("read", Value::Null);
         }
-        // Now and then somebody tries again.
+        // Sometimes a client retries the previous element.
         if !rng.falls(1, 6) {
             self.next += 1;
         }
@@ -80,7 +80,6 @@ impl FakeSet {
     }
 }
 
-/// What the twin makes of a history.
 #[derive(Default)]
 struct ExpectedSetResults {
     lists: [Vec<i64>; 5],
@@ -146,7 +145,7 @@ fn reference_results(history: &History, names: [&str; 3]) -> ExpectedSetResults 
         let location = |read: Option<&Operation>| read.map_or(-1, |read| i64::from(read.called.0));
         let since_known = |read: Option<&Operation>| {
             let (Some(read), Some((_, known))) = (read, known) else { return 0 };
-            // In nanoseconds, with the one that Jepsen adds.
+            // Jepsen computes in nanoseconds and adds one.
             let nanoseconds = i128::from(read.called_at.0) * 1_000 + 1 - i128::from(known.0) * 1_000;
             u64::try_from(nanoseconds.max(0) / 1_000_000).unwrap()
         };

@@ -1,4 +1,4 @@
-//! Twins of `echo`, `unique_ids` and `stats`.
+//! Compares `echo`, `unique_ids` and `stats` with reference models.
 
 use crate::common::Dice;
 use crate::generator::{
@@ -8,7 +8,7 @@ use crate::generator::{
 use checkers::{Completion, History, Operation, find_check};
 use trace::Value;
 
-/// Values of which some are alike and not equal.
+/// Some of these values look similar but are not equal.
 const VALUES: [&str; 8] =
     ["1", "1.0", "\"1\"", "null", "[1]", "{\"a\": 1, \"b\": 2}", "{\"b\": 2, \"a\": 1}", "\"x\""];
 

@@ -1,16 +1,15 @@
-//! What the twins share: records, their fields, and the comparison of verdicts.
+//! Helpers that build records, read their fields, and compare a check with its reference model.
 
 use crate::common::Dice;
 use checkers::{Evidence, Location, Record, Verdict, find_check};
 use trace::{Time, Value};
 
-/// Random sequences for each check.
+/// The number of random runs per check.
 const ROUNDS: u64 = 20_000;
 
-/// At least this share of them must pass, and as many fail: one in ten.
+/// At least one in this many runs must pass, and as many must fail.
 const SHARE: u64 = 10;
 
-/// Records in the making.
 #[derive(Default)]
 pub struct RecordBuilder {
     pub records: Vec<Record>,
@@ -18,7 +17,6 @@ pub struct RecordBuilder {
 }
 
 impl RecordBuilder {
-    /// Something becomes known of somebody.
     pub fn push(&mut self, process: &str, value: Value) {
         let location = Location(self.records.len() as u32 + 1);
         self.records.push(Record {
@@ -29,7 +27,6 @@ impl RecordBuilder {
         });
     }
 
-    /// Time passes.
     pub fn wait(&mut self, ms: u64) {
         self.now_ms += ms;
     }
@@ -39,12 +36,11 @@ impl RecordBuilder {
     }
 }
 
-/// One of three.
 pub fn random_node(rng: &mut Dice) -> &'static str {
     rng.one_of(&["n1", "n2", "n3"])
 }
 
-/// From `least` to `most`.
+/// Both bounds are inclusive.
 pub fn between(rng: &mut Dice, min: i64, max: i64) -> i64 {
     min + rng.below((max - min + 1) as u64) as i64
 }
@@ -57,7 +53,7 @@ pub fn options(text: &[(&str, &str)]) -> Vec<(String, Value)> {
     text.iter().map(|(name, json)| ((*name).to_owned(), Value::from_json(json).unwrap())).collect()
 }
 
-/// A field that is there and not null.
+/// Returns `None` if the field is missing or null.
 pub fn get<'a>(record: &'a Record, name: &str) -> Option<&'a Value> {
     record.value.get(name).filter(|value| **value != Value::Null)
 }
@@ -77,18 +73,18 @@ pub fn items(record: &Record, name: &str) -> Option<Vec<Value>> {
     }
 }
 
-/// All pairs of records, the earlier one first, with their positions.
+/// Returns all pairs of records with their indexes, the earlier record first.
 pub fn pairs(records: &[Record]) -> impl Iterator<Item = ((usize, &Record), (usize, &Record))> {
     let each = move |i: usize| (i + 1..records.len()).map(move |j| ((i, &records[i]), (j, &records[j])));
     (0..records.len()).flat_map(each)
 }
 
-/// Whether somebody died between two positions.
+/// Returns whether the process crashed in `records[from..to]`.
 pub fn has_crashed(records: &[Record], process: &str, from: usize, to: usize) -> bool {
     records[from..to].iter().any(|record| record.node == process && record.value == Value::Null)
 }
 
-/// Nothing to judge, or whether it is right.
+/// Whether a check passed, or `None` if there was nothing to judge.
 pub type OptionalPass = Option<bool>;
 
 pub fn verdict(name: &str, records: &[Record], options: &[(String, Value)]) -> OptionalPass {
@@ -101,10 +97,10 @@ pub fn verdict(name: &str, records: &[Record], options: &[(String, Value)]) -> O
     }
 }
 
-/// Checks whose witness needs more than itself: who else there is, and what else was proposed.
+/// The witnesses of these checks also depend on other records, which give the members or the proposals.
 const CONTEXT_DEPENDENT: [&str; 2] = ["one_value_chosen", "agreement"];
 
-/// The records that are named as the witness are wrong by themselves, without all others.
+/// Returns whether the records of the witness fail the check on their own.
 fn is_witness_sufficient(name: &str, records: &[Record], options: &[(String, Value)]) -> bool {
     let evidence = Evidence { records: records.to_vec(), ..Evidence::default() };
     let finding = find_check(name).unwrap().judge(&evidence, options).unwrap();
@@ -121,7 +117,7 @@ pub fn describe_records(records: &[Record]) -> String {
     records.iter().map(line).collect()
 }
 
-/// A check agrees with its twin on random sequences, and both verdicts are frequent.
+/// Asserts that a check and its reference model agree on random runs, and that both verdicts are frequent.
 pub fn assert_matches_reference(
     name: &str,
     settings: &[(&str, &str)],
@@ -137,7 +133,7 @@ pub fn assert_matches_reference(
         let has_witness = actual != Some(false) || is_witness_sufficient(name, &records, &options);
         assert!(
             has_witness,
-            "{name} {settings:?}, seed {seed}: the witness shows nothing{}",
+            "{name} {settings:?}, seed {seed}: the witness alone does not fail the check{}",
             describe_records(&records)
         );
         passed += u64::from(actual == Some(true));

@@ -1,11 +1,10 @@
-//! Twins of agreement and atomic commitment.
+//! Compares `agreement` and `atomic_commit` with reference models.
 
 use crate::common::Dice;
 use crate::comparison::*;
 use checkers::Record;
 use trace::Value;
 
-/// Nodes that propose and decide.
 fn random_consensus_run(rng: &mut Dice) -> Vec<Record> {
     let (error_rate, instances, proposes) = (*rng.one_of(&[0, 1, 3]), 1 + rng.below(2), rng.falls(2, 3));
     let decision = [between(rng, 1, 2), between(rng, 1, 2)];
@@ -49,7 +48,6 @@ fn agreement(records: &[Record]) -> OptionalPass {
     records.iter().any(|record| decided(record).is_some()).then_some(is_valid)
 }
 
-/// Participants that vote and decide.
 fn random_commit_run(rng: &mut Dice) -> Vec<Record> {
     let (error_rate, transactions) = (*rng.one_of(&[0, 2, 4]), 1 + rng.below(2));
     let commits = [rng.falls(2, 3), rng.falls(2, 3)];

@@ -1,4 +1,4 @@
-//! Twins of locks, leases and fencing.
+//! Compares `mutual_exclusion`, `leases` and `fencing` with reference models.
 
 use crate::common::Dice;
 use crate::comparison::*;
@@ -6,7 +6,7 @@ use checkers::Record;
 use std::collections::BTreeSet;
 use trace::Value;
 
-/// Which lock a fact is about, where there are two.
+/// Returns no field if there is only one lock.
 fn random_lock_field(rng: &mut Dice, locks: u64) -> Vec<(&'static str, Value)> {
     if locks > 1 { vec![("lock", Value::text(*rng.one_of(&["x", "y"])))] } else { Vec::new() }
 }

@@ -1,5 +1,5 @@
-//! The checks inside protocols: each against a twin that scans all pairs of records as the definition says, on random
-//! short sequences; evidence that is none; and that nothing makes them panic.
+//! Tests the protocol checks against reference models that scan all pairs of records in short random runs.
+//! Also tests them on malformed and mutated evidence.
 
 #[path = "../common/mod.rs"]
 mod common;

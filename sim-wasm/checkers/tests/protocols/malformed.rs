@@ -1,10 +1,10 @@
-//! What is no evidence for a check is told with its place, and there is no verdict.
+//! Tests that malformed evidence gives an error with its location instead of a verdict.
 
 use crate::comparison::options;
 use checkers::formats::netsplit;
 use checkers::{CheckError, Location, find_check};
 
-/// Check, setting, evidence, the line and the words; line 0 is none.
+/// A check, its settings, the evidence, and the line and message of the expected error.
 type MalformedRecordCase =
     (&'static str, &'static [(&'static str, &'static str)], &'static str, u32, &'static str);
 

@@ -1,4 +1,4 @@
-//! Kept histories with lines dropped, doubled and swapped, and values replaced by odd ones: there is a verdict or a refusal.
+//! Tests that no check panics on golden histories with dropped, duplicated, swapped or corrupted records.
 
 use crate::common::Dice;
 use checkers::formats::netsplit;
@@ -7,7 +7,7 @@ use std::fs;
 use std::path::Path;
 use trace::Value;
 
-/// Mutations of all histories together, at least.
+/// The minimum total number of mutated histories.
 const ROUNDS: usize = 20_000;
 
 const EDGE_VALUES: [&str; 14] = [
@@ -43,7 +43,7 @@ fn golden_records(check: &str) -> Vec<Vec<Record>> {
         .collect()
 }
 
-/// Puts something odd in the place of a value, or of some value inside it.
+/// Replaces `value`, or a random value nested in it, with an edge case.
 fn replace(rng: &mut Dice, value: &mut Value) {
     let part = match value {
         Value::List(items) if rng.falls(3, 4) => choose_mut(rng, items),
@@ -86,7 +86,7 @@ fn checks_never_panic_on_mutated_records() {
                     mutate(&mut rng, &mut records);
                 }
             }
-            // A finding or a refusal: whichever it is, it came.
+            // Both a finding and an error are fine. Only a panic fails the test.
             let _ = check.judge(&Evidence { records, ..Evidence::default() }, &[]);
         }
     }

@@ -1,4 +1,4 @@
-//! Twins of the checks of Paxos and of consensus as such.
+//! Compares the Paxos checks with reference models.
 
 use crate::common::Dice;
 use crate::comparison::*;
@@ -6,7 +6,6 @@ use checkers::Record;
 use std::collections::BTreeSet;
 use trace::Value;
 
-/// Ballots that a run may have.
 const BALLOT_MAX: i64 = 4;
 
 fn ballot(as_list: bool, number: i64) -> Value {
@@ -17,7 +16,7 @@ fn ballot(as_list: bool, number: i64) -> Value {
     }
 }
 
-/// Three acceptors that promise and accept, in one or two slots.
+/// Generates three acceptors that promise and accept in one or two slots.
 fn random_paxos_run(rng: &mut Dice) -> Vec<Record> {
     let (as_list, error_rate) = (rng.falls(1, 3), *rng.one_of(&[0, 0, 1, 4]));
     let slots = 1 + usize::from(rng.falls(1, 4));
@@ -71,7 +70,6 @@ fn acceptor_view(
     map(&pairs)
 }
 
-/// Ballots as something to compare.
 fn sort_key(value: &Value) -> (i64, String) {
     match value {
         Value::List(parts) => (parts[0].as_int().unwrap(), parts[1].as_text().unwrap().to_owned()),

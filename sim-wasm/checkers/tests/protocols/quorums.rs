@@ -1,4 +1,4 @@
-//! Twins of quorums and membership.
+//! Compares `quorum` and `membership_agreement` with reference models.
 
 use crate::common::Dice;
 use crate::comparison::*;
@@ -8,7 +8,7 @@ use trace::Value;
 
 const NODES: [&str; 4] = ["a", "b", "c", "d"];
 
-/// Some nodes, as a list in any order, some perhaps twice.
+/// Returns an unsorted list that may contain duplicates.
 fn random_nodes(rng: &mut Dice, min_size: i64) -> Value {
     let size = between(rng, min_size, 4);
     let mut names: Vec<&str> = Vec::new();
@@ -46,7 +46,7 @@ fn overlap(a: &[Value], b: &[Value]) -> bool {
     a.iter().any(|node| b.contains(node))
 }
 
-/// Whether any two sets of such sizes out of `n` have something in common: all of them are tried.
+/// Tests by enumeration whether all subsets of `n` nodes with these two sizes overlap.
 fn sizes_overlap(left: i64, right: i64, n: i64) -> bool {
     let sets = |size: i64| (0_u32..1 << n).filter(move |set| i64::from(set.count_ones()) == size);
     sets(left).all(|a| sets(right).all(|b| a & b != 0))
@@ -72,7 +72,6 @@ fn quorum(records: &[Record], writes_must_overlap: bool) -> OptionalPass {
     has_evidence.then_some(is_valid)
 }
 
-/// Nodes in views.
 fn random_membership_run(rng: &mut Dice) -> Vec<Record> {
     let error_rate = *rng.one_of(&[0, 1, 3]);
     let views: Vec<Value> = (0..3).map(|_| random_nodes(rng, 1)).collect();

@@ -1,28 +1,28 @@
-//! Twins of the checks of Raft.
+//! Compares the Raft checks with reference models.
 
 use crate::common::Dice;
 use crate::comparison::*;
 use checkers::{Evidence, Record, find_check};
 use trace::Value;
 
-/// Terms and entries that a run may have.
+/// The maximum number of terms and of log entries in a run.
 const SIZE_MAX: usize = 4;
 
-/// The node that leads most often, and is looked at most.
+/// This node is leader most often and has the most records.
 const PREFERRED_NODE: usize = 1;
 
-/// What a run's nodes go by, so that most of what they show is right.
+/// A consistent cluster state from which views are generated, so that most views are valid.
 struct FakeRaftCluster {
     nodes: [FakeRaftNode; 3],
-    /// Who may lead each term.
+    /// The legitimate leader of each term.
     leader: [usize; SIZE_MAX + 1],
-    /// The log of all leaders, and one that parts from it at `fork`.
+    /// The log of all leaders. `forked_log` diverges from it at index `fork`.
     log: Vec<Value>,
     forked_log: Vec<Value>,
     fork: usize,
-    /// How many entries will ever be committed.
+    /// The number of entries that will ever be committed.
     committed: usize,
-    /// How often in twenty something is wrong.
+    /// The probability of each error, in twentieths.
     error_rate: u64,
 }
 
@@ -85,7 +85,6 @@ impl FakeRaftCluster {
         self.view_with_errors(rng, node, (is_leader, vote, log))
     }
 
-    /// With what is wrong.
     fn view_with_errors(
         &self,
         rng: &mut Dice,
@@ -119,7 +118,7 @@ impl FakeRaftCluster {
     }
 }
 
-/// Three nodes, four to ten records; now and then one dies, or does not show a part.
+/// Generates four to ten records of three nodes, with occasional crashes and missing fields.
 fn random_raft_run(rng: &mut Dice) -> Vec<Record> {
     let (mut cluster, mut run) = (FakeRaftCluster::random(rng), RecordBuilder::default());
     for step in 0..4 + rng.below(7) {
@@ -157,7 +156,6 @@ fn log(record: &Record) -> Option<Vec<Value>> {
     items(record, "log")
 }
 
-/// The first entries of a log.
 fn log_prefix(record: &Record, length: Option<i64>) -> Vec<Value> {
     let mut log = log(record).unwrap_or_default();
     log.truncate(length.unwrap_or(0) as usize);
@@ -179,7 +177,7 @@ fn entry_term(entry: &Value) -> Option<i64> {
     }
 }
 
-/// Nobody can say without anything to judge; else whether nothing is wrong.
+/// A run without violations passes only if there was something to judge.
 fn verdict_of(has_evidence: bool, is_valid: bool) -> OptionalPass {
     if is_valid { has_evidence.then_some(true) } else { Some(false) }
 }
@@ -257,7 +255,7 @@ fn commit_never_goes_back(records: &[Record], is_durable: bool) -> OptionalPass 
     verdict_of(records.iter().any(|record| commit(record) > Some(0)), !pairs(records).any(is_decrease))
 }
 
-/// Each property with the name of its violation.
+/// The name of an anomaly, and the reference model that detects it.
 type RaftReference = (&'static str, fn(&[Record]) -> OptionalPass);
 
 const REFERENCES: [RaftReference; 8] = [

@@ -1,8 +1,9 @@
-//! The same properties from their definitions, by trying every order: slow, plain, and with nothing of the checks in it.
+//! Reference models of the session checks that try every order. They are slow, and share no code with the
+//! checks.
 
 use crate::small::{SmallHistory, SmallOutcome, SmallStep, SmallTransaction};
 
-/// A read from another transaction, or from the state before any write.
+/// A read from another transaction. `from` is `None` for the initial value.
 #[derive(Debug, Clone, Copy)]
 struct ReferenceRead {
     reader: usize,
@@ -10,17 +11,17 @@ struct ReferenceRead {
     from: Option<usize>,
 }
 
-/// A history whose reads all name their writes.
+/// A history in which every read has a unique writer.
 pub struct SessionReference<'a> {
     history: &'a SmallHistory,
-    /// What happened.
+    /// The transactions that took effect.
     committed: Vec<usize>,
-    /// In order of their transactions and steps.
+    /// The reads, ordered by transaction and step.
     reads: Vec<ReferenceRead>,
 }
 
 impl<'a> SessionReference<'a> {
-    /// None when a read is wrong on its own.
+    /// Returns `None` if a read is invalid in every order.
     pub fn new(history: &'a SmallHistory) -> Option<Self> {
         let mut reads = Vec::new();
         for (reader, transaction) in
@@ -55,17 +56,16 @@ impl<'a> SessionReference<'a> {
         self.committed.iter().copied().filter(is_writer).collect()
     }
 
-    /// Whether one is before another in the same session.
+    /// Returns whether `first` precedes `second` in the same session.
     fn is_session_ordered(&self, first: usize, second: usize) -> bool {
         first < second && self.history[first].session == self.history[second].session
     }
 
-    /// Whether one read from another.
     fn reads_from(&self, from: usize, reader: usize) -> bool {
         self.reads.iter().any(|read| read.reader == reader && read.from == Some(from))
     }
 
-    /// What happened before what: sessions and reads, step after step.
+    /// Returns the transitive closure of session order and reads.
     fn happened_before(&self) -> Vec<Vec<bool>> {
         let count = self.history.len();
         let mut before = vec![vec![false; count]; count];
@@ -85,7 +85,8 @@ impl<'a> SessionReference<'a> {
         before
     }
 
-    /// Whether some order of all keeps sessions and reads and has every read of the newest that its reader knows of.
+    /// Returns whether some order respects sessions and reads, and lets every read return the newest visible
+    /// write.
     fn has_valid_order(&self, is_visible: impl Fn(usize, &ReferenceRead) -> bool) -> bool {
         any_permutation(&self.committed, |order| {
             let position = |txn: usize| order.iter().position(|other| *other == txn).unwrap();
@@ -130,7 +131,7 @@ impl<'a> SessionReference<'a> {
         self.has_valid_order(|other, read| before[other][read.reader])
     }
 
-    /// Every session's own transactions and all writes, in every order that keeps sessions, played on a store.
+    /// Replays each session's transactions and all writes on a store, in every order that respects sessions.
     pub fn pram(&self) -> bool {
         (0..8).all(|session| {
             let writers = self.writers();
@@ -141,7 +142,7 @@ impl<'a> SessionReference<'a> {
         })
     }
 
-    /// Whether what is left can be played on a store in some order.
+    /// Returns whether the remaining transactions can be replayed in some order.
     fn can_replay(&self, remaining: &[usize], store: [i64; 3], session: usize) -> bool {
         let is_next = |txn: &&usize| !remaining.iter().any(|other| self.is_session_ordered(*other, **txn));
         remaining.is_empty()
@@ -151,7 +152,7 @@ impl<'a> SessionReference<'a> {
             })
     }
 
-    /// The store after a transaction; none when the session reads something else than is there.
+    /// Returns the store after a transaction, or `None` if a read of `session` doesn't match the store.
     fn apply(&self, txn: usize, mut store: [i64; 3], session: usize) -> Option<[i64; 3]> {
         let is_own = self.history[txn].session == session && self.history[txn].outcome == SmallOutcome::Ok;
         for step in &self.history[txn].steps {
@@ -164,8 +165,8 @@ impl<'a> SessionReference<'a> {
         Some(store)
     }
 
-    /// Whether every session has an order of all writes that keeps `base` and in which each of its reads is of
-    /// something at least as new as everything on its list.
+    /// Returns whether every session has a valid order of all writes that respects `base`. In that order,
+    /// each read must be at least as new as its visible writes.
     fn has_order_per_session(
         &self,
         base: impl Fn(usize, usize, usize) -> bool,
@@ -273,7 +274,7 @@ impl<'a> SessionReference<'a> {
         )
     }
 
-    /// What a transaction's session had read from by its end, and what these had.
+    /// Returns, transitively, the writes that the session of `txn` had read by the end of `txn`.
     fn read_dependencies(&self, txn: usize) -> Vec<usize> {
         let mut visible: Vec<usize> = vec![txn];
         loop {
@@ -295,7 +296,7 @@ fn last_write(steps: &[SmallStep], key: usize) -> Option<i64> {
     steps.iter().rev().find(|step| step.is_write && step.key == key).map(|step| step.value)
 }
 
-/// The transaction that a value is from, `Some(None)` for the state before any write, none when it is from nowhere.
+/// Returns the writer of a value, `Some(None)` for the initial value, or `None` if there is no valid writer.
 fn source(history: &SmallHistory, reader: usize, step: SmallStep) -> Option<Option<usize>> {
     if step.value == 0 {
         return Some(None);
@@ -308,7 +309,6 @@ fn source(history: &SmallHistory, reader: usize, step: SmallStep) -> Option<Opti
     (!is_later).then_some(Some(found))
 }
 
-/// Whether any order of some things will do.
 fn any_permutation(items: &[usize], mut is_valid: impl FnMut(&[usize]) -> bool) -> bool {
     let mut order = items.to_vec();
     order.sort_unstable();

@@ -1,10 +1,10 @@
-//! Small random histories of sessions, as plain lists, and as evidence.
+//! Generates small random histories of sessions, and converts them to evidence.
 
 use crate::common::Dice;
 use checkers::{Completion, Evidence, History, Location, Operation};
 use trace::{Time, Value};
 
-/// One step of a transaction. Keys are numbers; the value 0 is the state before any write.
+/// One step of a transaction. The value 0 stands for the initial value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SmallStep {
     pub is_write: bool,
@@ -12,7 +12,6 @@ pub struct SmallStep {
     pub value: i64,
 }
 
-/// How a transaction ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SmallOutcome {
     Ok,
@@ -20,7 +19,6 @@ pub enum SmallOutcome {
     Unknown,
 }
 
-/// A transaction.
 #[derive(Debug, Clone)]
 pub struct SmallTransaction {
     pub session: usize,
@@ -29,23 +27,23 @@ pub struct SmallTransaction {
     pub outcome: SmallOutcome,
 }
 
-/// Transactions in order of their calls; none but the last of a session is open.
+/// Transactions in call order. Only the last one of a session can have an unknown outcome.
 pub type SmallHistory = Vec<SmallTransaction>;
 
-/// What a random history is like.
+/// The parameters of a random history.
 #[derive(Clone, Copy)]
 pub struct HistoryShape {
     pub sessions: u64,
     pub keys: u64,
     pub transactions_max: u64,
     pub steps_max: u64,
-    /// How many transactions may write.
+    /// The maximum number of transactions that write.
     pub writers_max: usize,
-    /// How many reads of twelve, at most, are of any value that was written before.
+    /// The maximum probability, in twelfths, that a read returns a random earlier value.
     pub stale_rate_max: u64,
 }
 
-/// A random history. Every value is written to its key once.
+/// Generates a history in which all values written to a key differ.
 pub fn random_history(rng: &mut Dice, shape: &HistoryShape) -> SmallHistory {
     let count = shape.transactions_max - rng.below(3);
     let sessions = shape.sessions - rng.below(2);
@@ -81,7 +79,7 @@ pub fn random_history(rng: &mut Dice, shape: &HistoryShape) -> SmallHistory {
     history
 }
 
-/// Gives each read a value: the newest, or any that was written before, or, seldom, any at all.
+/// Gives each read the newest value, an earlier value or, rarely, an arbitrary one.
 fn assign_read_values(rng: &mut Dice, history: &mut SmallHistory, shape: &HistoryShape) {
     let stale_rate = 1 + rng.below(shape.stale_rate_max);
     let mut written = vec![vec![0]; shape.keys as usize];
@@ -107,7 +105,7 @@ fn assign_read_values(rng: &mut Dice, history: &mut SmallHistory, shape: &Histor
             || (transaction.outcome == SmallOutcome::Unknown && rng.falls(1, 2));
         for step in transaction.steps.iter().filter(|step| step.is_write && !is_lost) {
             let values = &mut written[step.key];
-            // What a transaction overwrites itself nobody should see.
+            // Other transactions must not see a value that its own transaction overwrote.
             if let Some(own) = transaction.steps.iter().find(|own| own.is_write && own.key == step.key)
                 && own != step
             {
@@ -118,7 +116,6 @@ fn assign_read_values(rng: &mut Dice, history: &mut SmallHistory, shape: &Histor
     }
 }
 
-/// The same as evidence.
 pub fn to_evidence(small: &SmallHistory) -> Evidence {
     let mut history = History { is_timed: true, ..History::default() };
     for (index, transaction) in (0_u32..).zip(small) {
@@ -168,7 +165,7 @@ fn bodies(transaction: &SmallTransaction) -> (&'static str, Value, Value) {
     ("txn", steps(true), steps(false))
 }
 
-/// Its sessions, line by line.
+/// Formats one transaction per line, for assertion messages.
 pub fn describe_history(small: &SmallHistory) -> String {
     let step = |step: &SmallStep| {
         format!("{}{}={}", if step.is_write { "w" } else { "r" }, ["x", "y", "z"][step.key], step.value)

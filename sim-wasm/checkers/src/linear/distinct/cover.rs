@@ -1,22 +1,21 @@
-//! Stretches of time as ranges of gaps: gap `p` lies between the place `p` and the next. An operation takes effect in one
-//! of the gaps between its call and its return.
+//! Represents time intervals as ranges of gaps. Gap `p` lies between the endpoints `p` and `p + 1`, which are
+//! calls or returns. An operation takes effect in one of the gaps between its call and its return.
 
 use std::ops::Range;
 
-/// The gaps that something covers. Gaps once covered stay so; the next free one is found in almost constant time
-/// (union-find with path halving).
+/// A growing set of covered gaps. Union-find with path halving finds the next free gap in almost constant
+/// time.
 pub(super) struct GapCover {
-    /// For each gap, itself if it is free, else a gap nearer to the next free one.
+    /// A free gap points to itself, and a covered gap points towards the next free one.
     next: Vec<usize>,
 }
 
 impl GapCover {
-    /// So many gaps, all free; the one after the last is always free.
+    /// Creates `gaps` free gaps and a sentinel after them that always stays free.
     pub(super) fn new(gaps: usize) -> Self {
         Self { next: (0..=gaps).collect() }
     }
 
-    /// Covers some gaps.
     pub(super) fn add(&mut self, range: Range<usize>) {
         let mut gap = self.next_free(range.start);
         while gap < range.end {
@@ -25,7 +24,7 @@ impl GapCover {
         }
     }
 
-    /// The first free gap from `gap` on.
+    /// Returns the first free gap at or after `gap`.
     pub(super) fn next_free(&mut self, mut gap: usize) -> usize {
         while self.next[gap] != gap {
             self.next[gap] = self.next[self.next[gap]];
@@ -34,13 +33,12 @@ impl GapCover {
         gap
     }
 
-    /// Whether no gap of a range is free.
     pub(super) fn covers(&mut self, range: &Range<usize>) -> bool {
         self.next_free(range.start) >= range.end
     }
 }
 
-/// The fewest ranges that together cover `target`, in order, by their positions. They must cover it.
+/// Returns the indices of the fewest ranges that cover `target`, in order. Such a cover must exist.
 pub(super) fn minimal_cover(
     ranges: impl Iterator<Item = (usize, Range<usize>)>,
     target: &Range<usize>,

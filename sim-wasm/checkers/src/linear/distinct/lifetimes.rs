@@ -1,4 +1,4 @@
-//! The values of a container with the stretches of time in which each can have come and gone.
+//! Computes for each value of a container the intervals in which it can have been inserted and removed.
 
 use super::reason::{ContradictionReason, DecisionError, NotCovered};
 use super::{ContainerAction, ContainerOperation, OPEN, cover};
@@ -6,33 +6,31 @@ use indexmap::IndexMap;
 use rustc_hash::FxBuildHasher;
 use std::ops::Range;
 
-/// The life of a value: where it came in and where it left, as ranges of gaps (see [`cover`]). One that never left is as
-/// one that leaves in a gap after all places.
+/// The insertion and removal of a value as ranges of gaps (see [`cover`]). A value that is never removed
+/// counts as removed in a gap after all endpoints.
 #[derive(Debug, Clone)]
 pub(super) struct ValueLifetime {
     pub(super) value: u32,
-    /// Its insertion, by position in what was given.
+    /// The index of the insertion in the input.
     pub(super) insert: usize,
-    /// Its removal, likewise.
+    /// The index of the removal in the input.
     pub(super) remove: Option<usize>,
     pub(super) inserted: Range<usize>,
     pub(super) removed: Range<usize>,
 }
 
 impl ValueLifetime {
-    /// The gaps in which it is inside, whatever else: from the last moment at which it can have come to the first at
-    /// which it can have left. Empty when there are none.
+    /// Returns the gaps in which the value is definitely present, from its latest insertion to its earliest
+    /// removal. The range may be empty.
     pub(super) const fn present_gaps(&self) -> Range<usize> {
         self.inserted.end..self.removed.start
     }
 
-    /// Its operations.
     pub(super) fn operations(&self) -> impl Iterator<Item = usize> {
         [Some(self.insert), self.remove].into_iter().flatten()
     }
 }
 
-/// A look for a value.
 pub(super) struct SetLookup {
     pub(super) operation: usize,
     pub(super) value: u32,
@@ -40,27 +38,27 @@ pub(super) struct SetLookup {
     pub(super) gaps: Range<usize>,
 }
 
-/// All that was done with a container.
+/// The history of a container, grouped by value.
 pub(super) struct ValueLifetimes {
     pub(super) entries: Vec<ValueLifetime>,
-    /// Operations that found it empty.
+    /// The index and the gaps of each removal that found the container empty.
     pub(super) empty_removals: Vec<(usize, Range<usize>)>,
     pub(super) lookups: Vec<SetLookup>,
-    /// Removals of which nobody knows what they took, and where they were called.
+    /// The index and the call position of each removal whose value is unknown.
     pub(super) unknown_removals: Vec<(usize, usize)>,
-    /// How many places there are: also the gap in which what never left leaves.
+    /// The number of calls and returns. This is also the removal gap of values that are never removed.
     pub(super) endpoint_count: usize,
 }
 
 /// A value that was removed twice, and the removals.
 type DuplicateRemoval = (u32, [usize; 2]);
 
-/// Of each value, its insertion and its removal.
+/// The indices of each value's insertion and removal.
 type OperationsByValue = IndexMap<u32, (Option<usize>, Option<usize>), FxBuildHasher>;
 
 impl ValueLifetimes {
-    /// Reads what was done. Insertions that are open and left no trace are dropped: an order with such a value in it
-    /// explains the rest without it as well.
+    /// Drops open insertions whose value is never observed. Any valid order with such a value stays valid
+    /// without it.
     pub(super) fn new(history: &[ContainerOperation], has_contains: bool) -> Result<Self, DecisionError> {
         let (spans, endpoint_count) = spans(history);
         let mut lifetimes = Self {
@@ -81,7 +79,6 @@ impl ValueLifetimes {
         Ok(lifetimes)
     }
 
-    /// Sorts operations by what they are about.
     fn group_by_value(
         &mut self,
         history: &[ContainerOperation],
@@ -101,7 +98,8 @@ impl ValueLifetimes {
                 ContainerAction::Remove(value) => {
                     let (_, remove) = values.entry(value).or_default();
                     match *remove {
-                        // If it happened, then it or another: the one that was called first leaves most open.
+                        // Only one removal can take effect. Among open ones, the earliest call allows the
+                        // most orders.
                         Some(other) if is_open && history[other].called < current.called => {}
                         Some(other) if is_open && history[other].returned != OPEN => {}
                         Some(other) if history[other].returned != OPEN => {
@@ -128,7 +126,6 @@ impl ValueLifetimes {
         Ok((values, duplicate))
     }
 
-    /// Makes lives of insertions and removals.
     fn add_lifetimes(
         &mut self,
         history: &[ContainerOperation],
@@ -166,7 +163,7 @@ impl ValueLifetimes {
         Ok(())
     }
 
-    /// Whether each operation that found it empty has a moment at which it can have been so.
+    /// Checks that the container can be empty at some point during each removal that found it empty.
     pub(super) fn check_empty_removals(&self) -> Result<(), DecisionError> {
         if self.empty_removals.is_empty() {
             return Ok(());
@@ -185,7 +182,8 @@ impl ValueLifetimes {
         }
     }
 
-    /// The fewest values, of those wanted, that are surely inside through all of some gaps.
+    /// Returns the fewest included lifetimes such that one of them is definitely present in each of the
+    /// `gaps`.
     pub(super) fn minimal_cover(
         &self,
         gaps: &Range<usize>,
@@ -195,19 +193,17 @@ impl ValueLifetimes {
         cover::minimal_cover(ranges.map(|(index, lifetime)| (index, lifetime.present_gaps())), gaps)
     }
 
-    /// The values of some lives.
     pub(super) fn values(&self, indices: &[usize]) -> Vec<u32> {
         indices.iter().map(|index| self.entries[*index].value).collect()
     }
 
-    /// The operations of some lives.
     pub(super) fn operations(&self, indices: &[usize]) -> impl Iterator<Item = usize> {
         indices.iter().flat_map(|index| self.entries[*index].operations())
     }
 }
 
-/// The gaps of each operation, with places counted from 0 without holes, and how many places there are; what is open
-/// ends after them all.
+/// Returns the gaps of each operation and the number of endpoints. Endpoints are renumbered consecutively
+/// from 0, and open operations end after all of them.
 fn spans(history: &[ContainerOperation]) -> (Vec<Range<usize>>, usize) {
     let mut endpoints: Vec<(u32, usize, bool)> = Vec::with_capacity(history.len() * 2);
     for (operation, current) in history.iter().enumerate() {

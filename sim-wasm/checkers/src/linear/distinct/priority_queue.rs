@@ -1,10 +1,9 @@
-//! Priority queues: the smallest value is removed first.
+//! Decides priority queues, which remove the smallest value first.
 //!
-//! The values are taken from the smallest on. No larger one hinders its removal, so it is best to let it in as late and
-//! out as early as it can be: then it is inside only where it must be. If smaller ones are inside all through the
-//! earliest moments, it waits for the first gap between them, and is then inside at no moment at which none of those
-//! and not itself would have to be. So a value can be removed if and only if its removal has a moment at which no
-//! smaller value must be inside.
+//! The algorithm processes values in ascending order. Larger values never block a removal, so it is best to
+//! insert each value as late and remove it as early as possible. If smaller values block the earliest gaps,
+//! the removal moves to the first free gap. This delay covers no gap that wasn't already covered. So a value
+//! can be removed if and only if its removal has a gap in which no smaller value is definitely present.
 
 use super::ContainerRules;
 use super::cover::GapCover;
@@ -35,7 +34,6 @@ fn decide(lifetimes: &ValueLifetimes) -> Result<(), DecisionError> {
     lifetimes.check_empty_removals()
 }
 
-/// The gaps in which it can be removed.
 fn removal_gaps(lifetime: &ValueLifetime) -> std::ops::Range<usize> {
     lifetime.removed.start.max(lifetime.inserted.start)..lifetime.removed.end
 }

@@ -1,6 +1,8 @@
-//! Queues: what was inserted first is removed first. With different values there are only two ways to go wrong once each
-//! removal has its insertion: one value overtakes another, or the queue is found empty while something is inside
-//! (Henzinger, Sezgin, Vafeiadis, CONCUR 2013: the patterns VOrd and VWit).
+//! Decides first-in, first-out queues.
+//!
+//! Once each removal has its insertion, only two violations are possible. One value overtakes another, or a
+//! removal finds the queue empty while a value is present. These are the patterns VOrd and VWit of Henzinger,
+//! Sezgin and Vafeiadis (CONCUR 2013).
 
 use super::ContainerRules;
 use super::lifetimes::{ValueLifetime, ValueLifetimes};
@@ -13,8 +15,8 @@ fn decide(lifetimes: &ValueLifetimes) -> Result<(), DecisionError> {
     lifetimes.check_empty_removals()
 }
 
-/// Looks for two values of which the first was in before the second was inserted, and the second out before the removal
-/// of the first was called: at each call of an insertion, the latest such call among those that were in is compared.
+/// Looks for a value that was inserted strictly after another but removed strictly before it. The sweep
+/// compares each new insertion with the already inserted value whose removal starts last.
 fn check_fifo_order(lifetimes: &ValueLifetimes) -> Result<(), DecisionError> {
     let mut ends: Vec<Option<&ValueLifetime>> = vec![None; lifetimes.endpoint_count];
     let mut starts: Vec<Option<&ValueLifetime>> = vec![None; lifetimes.endpoint_count];

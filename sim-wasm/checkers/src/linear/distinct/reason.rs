@@ -1,86 +1,74 @@
-//! Why operations on a container contradict each other, or why they are no special case.
+//! The reasons why a container's history isn't linearizable, or why the fast path can't decide it.
 
 use crate::phrases::join_and;
 
-/// Operations that no order explains.
+/// A set of operations that has no valid order.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Contradiction {
-    /// Positions in what was given, ascending.
+    /// Indices into the input, in ascending order.
     pub operations: Vec<usize>,
-    /// Why no order explains them.
     pub reason: ContradictionReason,
 }
 
-/// Why no order explains some operations. Values are as they were given.
+/// The violated rule. Values have the same numbers as in the input.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ContradictionReason {
-    /// It was taken out, or seen, and nobody ever put it in.
+    /// The value was removed or found, but never inserted.
     NeverInserted {
-        /// Which.
         value: u32,
     },
-    /// It was put in once and taken out twice.
     RemovedTwice {
-        /// Which.
         value: u32,
     },
-    /// Its removal had returned before its insertion was called.
+    /// The removal returned before the insertion was called.
     RemovedBeforeInserted {
-        /// Which.
         value: u32,
     },
-    /// It was seen before its insertion was called.
+    /// A lookup found the value before its insertion was called.
     SeenBeforeInserted {
-        /// Which.
         value: u32,
     },
-    /// It was seen in a look called after its removal had returned.
+    /// A lookup found the value, although it was called after the removal had returned.
     SeenAfterRemoved {
-        /// Which.
         value: u32,
     },
-    /// It was looked for and not found while it was surely inside.
+    /// A lookup missed the value while it was definitely present.
     MissedWhilePresent {
-        /// Which.
         value: u32,
     },
-    /// In a queue, the first was in before the second was inserted, and the second was out before the removal of the
-    /// first was called, if it ever was.
+    /// In a queue, `first` was inserted before `second`, but `second` was removed before any removal of
+    /// `first` was called.
     Overtaken {
-        /// The one that was inserted first.
         first: u32,
-        /// The one that was removed first.
         second: u32,
-        /// Whether a removal of the first was ever called.
         was_first_removed: bool,
     },
-    /// In a priority queue, something smaller was inside all through the removal.
+    /// In a priority queue, a smaller value was present during the whole removal.
     NotSmallest {
-        /// What was removed.
         removed: u32,
-        /// Smaller values, one of which was inside at each moment, in order of time.
+        /// The smaller values that together cover the removal, in chronological order.
         present: Vec<u32>,
     },
-    /// In a stack, at each moment of a while one of these was surely inside, so one of them lay below all others: it
-    /// came in before that while and left after it. None can have.
+    /// In a stack, these values together cover an interval, so one of them must be at the bottom throughout.
+    /// But none can be inserted before the interval and removed after it.
     NoneAtBottom {
-        /// The values, in order of time.
+        /// The values in chronological order.
         values: Vec<u32>,
     },
-    /// It was found empty, and at each moment of that one of these was surely inside.
+    /// A removal found the container empty, although one of these values was definitely present at every
+    /// moment.
     EmptyWhilePresent {
-        /// The values, in order of time.
+        /// The values in chronological order.
         present: Vec<u32>,
     },
-    /// These must have been taken out, each in time, by removals of which nobody knows what they took: there are too few.
+    /// Only open removals can have removed these values in time, and there are too few of them.
     TooFewRemovals {
-        /// The values.
         values: Vec<u32>,
     },
 }
 
 impl ContradictionReason {
-    /// The reason in a sentence; `name` tells how a value is shown.
+    /// Returns the reason as a sentence. `name` formats a value.
     pub fn describe(&self, name: impl Fn(u32) -> String) -> String {
         match self {
             Self::NeverInserted { value } => {
@@ -167,34 +155,27 @@ fn value_names(values: &[u32], name: impl Fn(u32) -> String) -> Vec<String> {
     values.iter().map(|value| name(*value)).collect()
 }
 
-/// Why something is not the special case.
+/// The reason why the fast path can't decide a history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NotCovered {
-    /// Values are not all different.
-    InsertedTwice {
-        /// The one that was inserted again.
-        value: u32,
-    },
-    /// Removals of which nobody knows what they took leave more than one way open.
-    UnknownRemovals {
-        /// How many there are.
-        count: usize,
-    },
-    /// The container has no such operation, or one of which nobody knows what it took returned.
+    /// The values aren't distinct.
+    InsertedTwice { value: u32 },
+    /// Removals with unknown values can be matched with values in more than one way.
+    UnknownRemovals { count: usize },
+    /// The container has no such operation, or a removal with an unknown value isn't open.
     UnsupportedOperation {
-        /// Which, by its position in what was given.
+        /// An index into the input.
         operation: usize,
     },
 }
 
-/// Why a decider stops before its end.
+/// The reason why a decision procedure returns early.
 pub(super) enum DecisionError {
     Contradiction(Contradiction),
     NotCovered(NotCovered),
 }
 
 impl DecisionError {
-    /// A contradiction of some operations.
     pub(super) fn contradiction(
         reason: ContradictionReason,
         operations: impl IntoIterator<Item = usize>,

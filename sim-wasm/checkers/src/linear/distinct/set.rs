@@ -1,6 +1,8 @@
-//! Sets: each value is by itself, only what finds the set empty looks at them all. A value is best inside only where it
-//! must be: from the first moment at which its insertion has returned or somebody who saw it has, to the last at which
-//! its removal is called or somebody who sees it still calls.
+//! Decides sets. Values are independent, except for operations that find the set empty.
+//!
+//! It is best to keep each value present for as short a time as possible. That interval starts at the first
+//! return of its insertion or of a successful lookup. It ends at the last call of its removal or of a
+//! successful lookup.
 
 use super::ContainerRules;
 use super::lifetimes::{SetLookup, ValueLifetime, ValueLifetimes};
@@ -38,7 +40,7 @@ fn decide(lifetimes: &ValueLifetimes) -> Result<(), DecisionError> {
     .check_empty_removals()
 }
 
-/// The life of a value, only as long as what was seen of it asks.
+/// Narrows the intervals of a value's insertion and removal to those that its lookups allow.
 fn narrow(lifetime: &ValueLifetime, lookups: Vec<&SetLookup>) -> Result<ValueLifetime, DecisionError> {
     let mut narrowed = lifetime.clone();
     let value = lifetime.value;

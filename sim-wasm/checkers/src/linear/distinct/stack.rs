@@ -1,15 +1,17 @@
-//! Stacks: what was inserted last is removed first, so that any two values are inside one after the other or one within
-//! the other.
+//! Decides last-in, first-out stacks, in which the lifetimes of any two values are disjoint or nested.
 //!
-//! A value whose insertion and removal overlap may come and go at one moment and hinders nobody: it is left out. Every
-//! other is surely inside for some gaps. At a gap in which none is surely inside, the stack may be taken to be empty:
-//! whoever is inside all the same could have left before or come after. So each block of gaps without such a hole
-//! is judged by itself, and within it the stack is never empty: one value is at the bottom all through it. That is any
-//! value that can have come before the block and left after it, and such a value hinders no other of the block: it may be
-//! left out, and the block falls into smaller ones. A block that has no such value is the contradiction.
+//! A value whose insertion and removal overlap can be pushed and popped at once, so it is ignored. Every
+//! other value is definitely present in some gaps. A hole is a gap in which no value is definitely present.
+//! The stack can be assumed empty there, because any value could be popped earlier or pushed later.
 //!
-//! "Before the block and after it" is a hole in the gaps of the insertion and one in those of the removal. Holes only
-//! grow, so each value waits for its two, and each hole is looked at once: O(n log n) with two segment trees.
+//! So each block of gaps between holes is checked separately. The stack is never empty within a block, so one
+//! value is at the bottom throughout. Any value that can be pushed before the block and popped after it
+//! qualifies. It blocks no other value, so it is eliminated, and the block splits into smaller ones. A block
+//! without such a value is a contradiction.
+//!
+//! A value qualifies once its insertion and its removal each contain a hole. Holes never disappear, so each
+//! value waits for its two holes, and each hole is processed once. This takes O(n log n) with two segment
+//! trees.
 
 use super::ContainerRules;
 use super::cover;
@@ -26,7 +28,7 @@ fn decide(lifetimes: &ValueLifetimes) -> Result<(), DecisionError> {
     if remaining.is_empty() { Ok(()) } else { Err(contradiction(lifetimes, &remaining)) }
 }
 
-/// The values that remain when no block has one at its bottom any more.
+/// Repeatedly eliminates the bottom values of blocks, and returns the values that remain.
 fn eliminate_bottom_values(lifetimes: &ValueLifetimes) -> Vec<usize> {
     let mut depths = DepthTree::new(lifetimes.endpoint_count + 1);
     let mut waiters = WaiterTree::new(lifetimes.endpoint_count + 1);
@@ -53,7 +55,7 @@ fn eliminate_bottom_values(lifetimes: &ValueLifetimes) -> Vec<usize> {
     (0..remaining.len()).filter(|index| remaining[*index]).collect()
 }
 
-/// Of the blocks that are left, the one that the fewest values cover: none of them was at its bottom.
+/// Reports the remaining block that the fewest values cover. None of them can be at its bottom.
 fn contradiction(lifetimes: &ValueLifetimes, remaining: &[usize]) -> DecisionError {
     let present = |index: &usize| lifetimes.entries[*index].present_gaps();
     let mut remaining = remaining.to_vec();
@@ -79,7 +81,7 @@ fn contradiction(lifetimes: &ValueLifetimes, remaining: &[usize]) -> DecisionErr
     )
 }
 
-/// The same without the ends that are not needed.
+/// Removes values from both ends of the chain as long as it remains a contradiction.
 fn trim_chain<'a>(lifetimes: &ValueLifetimes, mut chain: &'a [usize]) -> &'a [usize] {
     while let [_, rest @ ..] = chain
         && has_no_bottom(lifetimes, rest)
@@ -94,7 +96,8 @@ fn trim_chain<'a>(lifetimes: &ValueLifetimes, mut chain: &'a [usize]) -> &'a [us
     chain
 }
 
-/// Whether none of these, each of which is surely inside when the next comes in, can be below all others.
+/// Returns whether no value of the chain can be below all others. Each value must be definitely present when
+/// the next is pushed.
 fn has_no_bottom(lifetimes: &ValueLifetimes, chain: &[usize]) -> bool {
     let lifetimes = || chain.iter().map(|index| &lifetimes.entries[*index]);
     let begin = lifetimes().map(|lifetime| lifetime.present_gaps().start).min();
@@ -107,16 +110,16 @@ const fn blocks_removal(first: &ValueLifetime, second: &ValueLifetime) -> bool {
     second.inserted.end < first.inserted.start && first.inserted.end < second.removed.start
 }
 
-/// How many values are surely inside in each gap: a segment tree of least depths.
+/// A range-minimum segment tree over the number of values that are definitely present in each gap.
 struct DepthTree {
     size: usize,
-    /// Of each node, the least depth below it, without what its ancestors add.
+    /// The minimum depth in each node's subtree, without the additions of its ancestors.
     minimum: Vec<i32>,
-    /// Of each node, what is added to all below it.
+    /// The depth that each node adds to its whole subtree.
     added: Vec<i32>,
 }
 
-/// Deeper than a stack can be: a hole that has been taken.
+/// Marks a hole that was already reported. No real stack is this deep.
 const TAKEN: i32 = i32::MAX / 2;
 
 impl DepthTree {
@@ -144,7 +147,7 @@ impl DepthTree {
         self.update_minimum(node);
     }
 
-    /// Takes the gaps in which nobody is inside, each once.
+    /// Appends the gaps of depth 0 to `holes`. Each gap is reported only once.
     fn take_holes(&mut self, holes: &mut Vec<usize>) {
         self.take_below(1, 0, holes);
     }
@@ -169,7 +172,8 @@ impl DepthTree {
     }
 }
 
-/// Who waits for a hole in which gaps: a segment tree of ranges. An end of a life: whose, and whether it is its removal.
+/// A segment tree of the intervals that wait for a hole. A waiter is a lifetime's index and whether the
+/// interval is its removal.
 struct WaiterTree {
     size: usize,
     nodes: Vec<Vec<(usize, bool)>>,
@@ -197,7 +201,7 @@ impl WaiterTree {
         }
     }
 
-    /// Those that waited for a hole in this gap; they wait no more there.
+    /// Removes and returns the waiters that are registered for this gap.
     fn take(&mut self, gap: usize) -> Vec<(usize, bool)> {
         let mut taken = Vec::new();
         let mut node = gap + self.size;

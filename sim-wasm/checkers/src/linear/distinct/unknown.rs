@@ -1,11 +1,10 @@
-//! Removals of which nobody knows whether they happened and what they took. Each took one of the values that nobody else
-//! took, or nothing.
+//! Handles open removals. Each of them removed either nothing or a value that no other operation removed.
 //!
-//! If the rest has an order without them, that is one. If it has none even when every such value can be taken from the
-//! first of these calls on, there is none. In between, each value gets the latest moment at which it must have been out,
-//! and the removals are given to the values in that order (earliest deadline first): when they do not suffice, there is
-//! no order; when they do, this may give one. For queues that are never found empty this always decides, as nothing else
-//! hinders there.
+//! If the history is valid without these removals, it is valid. If it is invalid even when every remaining
+//! value can be removed from the first such call on, it is invalid. Otherwise, each value gets a deadline for
+//! its removal, and the removals are assigned earliest deadline first. If there are too few, the history is
+//! invalid. If there are enough, the assignment may give a valid order. This always decides queues that are
+//! never found empty, because they have no other constraints.
 
 use super::ContainerRules;
 use super::lifetimes::{ValueLifetime, ValueLifetimes};
@@ -32,16 +31,16 @@ pub(super) fn decide(mut lifetimes: ValueLifetimes, rules: &ContainerRules) -> R
     (rules.decide)(&lifetimes).map_err(|_| DecisionError::NotCovered(NotCovered::UnknownRemovals { count }))
 }
 
-/// A value that may have been taken, and by when it must have been.
+/// A value that an open removal may have removed.
 struct RemovalDeadline {
     index: usize,
-    /// The place before which it must be out; one after all others when it may stay.
+    /// The endpoint before which the value must be removed. It is after all endpoints if the value may stay.
     deadline: usize,
-    /// The operations that ask for it.
+    /// The operations that impose the deadline.
     causes: Vec<usize>,
 }
 
-/// Gives the removals to the values that need them, the most urgent first, then to the others.
+/// Assigns the open removals to values, earliest deadline first.
 fn assign_removals(
     lifetimes: &mut ValueLifetimes,
     rules: &ContainerRules,
@@ -85,8 +84,7 @@ fn too_few_removals(
     )
 }
 
-/// By when a value must be out: before whatever is removed first of what it hinders, and before anybody finds the
-/// container empty.
+/// A value must be removed before any value that it blocks, and before a removal finds the container empty.
 fn removal_deadline(lifetimes: &ValueLifetimes, index: usize, rules: &ContainerRules) -> RemovalDeadline {
     let lifetime = &lifetimes.entries[index];
     let is_blocked = |other: &&ValueLifetime| (rules.blocks)(lifetime, other);

@@ -1,4 +1,4 @@
-//! What values are put into and taken out of one by one: queues, stacks, and queues by priority.
+//! The models of queues, stacks and priority queues, which differ only in their order of removal.
 
 use super::super::distinct::{self, ContainerAction};
 use super::super::fast_path::ContainerHistory;
@@ -13,13 +13,12 @@ use crate::verdict::MalformedEvidence;
 use std::cmp::Ordering;
 use trace::Value;
 
-/// What differs between them.
 pub(super) struct CollectionKind {
     name: &'static str,
-    /// The one that puts, the one that takes.
+    /// The names of the functions that insert and remove a value.
     functions: &'static [&'static str; 2],
     removal_order: RemovalOrder,
-    /// What is taken next, as the subject of a sentence.
+    /// The phrase for the position of the next value, as in "3 was on top of the stack".
     next_phrase: &'static str,
 }
 
@@ -30,7 +29,6 @@ enum RemovalOrder {
     Smallest,
 }
 
-/// First in, first out.
 pub(super) const QUEUE: &CollectionKind = &CollectionKind {
     name: "queue",
     functions: &["enqueue", "dequeue"],
@@ -38,7 +36,6 @@ pub(super) const QUEUE: &CollectionKind = &CollectionKind {
     next_phrase: "first in",
 };
 
-/// Last in, first out.
 pub(super) const STACK: &CollectionKind = &CollectionKind {
     name: "stack",
     functions: &["push", "pop"],
@@ -46,7 +43,6 @@ pub(super) const STACK: &CollectionKind = &CollectionKind {
     next_phrase: "on top of",
 };
 
-/// Smallest out.
 pub(super) const PRIORITY_QUEUE: &CollectionKind = &CollectionKind {
     name: "priority queue",
     functions: &["insert", "take"],
@@ -54,29 +50,28 @@ pub(super) const PRIORITY_QUEUE: &CollectionKind = &CollectionKind {
     next_phrase: "the smallest in",
 };
 
-/// A state is what is in it, the next to be taken last.
+/// A state is an interned list of values. The last one is removed next.
 pub(super) struct CollectionModel {
     kind: &'static CollectionKind,
     values: Interner,
     states: IdTable<Box<[u32]>>,
     calls: IdTable<CollectionCall>,
-    /// Where a state is changed.
+    /// A reusable buffer for building states.
     scratch: Vec<u32>,
 }
 
-/// Values are numbers.
+/// Values are interned IDs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 enum CollectionCall {
     Put(u32),
     Take(u32),
-    /// Found it empty.
+    /// A removal that found the collection empty.
     TakeNothing,
-    /// Nobody knows what it took.
+    /// A removal with an unknown outcome.
     TakeAny,
 }
 
 impl CollectionModel {
-    /// Empty.
     pub(super) fn new(kind: &'static CollectionKind) -> Self {
         Self {
             kind,
@@ -112,7 +107,8 @@ impl CollectionModel {
         Ok(CollectionCall::Put(self.values.intern(actual)))
     }
 
-    /// Whether a value has its place among those seen, or what would have.
+    /// Checks that a priority queue can compare the value with earlier ones. The error describes the expected
+    /// type.
     fn check_comparable(&self, actual: &Value) -> Result<(), String> {
         let known = if self.values.is_empty() { actual } else { self.values.value(0) };
         match (self.kind.removal_order, known, actual) {
@@ -125,7 +121,7 @@ impl CollectionModel {
         }
     }
 
-    /// Where a value goes among those in `items`.
+    /// Returns the index in `scratch` at which the value belongs.
     fn insertion_index(&self, value: u32) -> usize {
         match self.kind.removal_order {
             RemovalOrder::Oldest => 0,
@@ -266,7 +262,7 @@ impl ObjectModel for CollectionModel {
         self.format_value(value)
     }
 
-    /// Who put in what is next, or who took the last.
+    /// Points to the insertion of the next value, or to the removal that emptied the collection.
     fn conflict_source(&self, state: u32, call: u32) -> ConflictSource {
         match *self.calls.get(call) {
             CollectionCall::Take(value) if self.calls.find(&CollectionCall::Put(value)).is_none() => {
@@ -280,7 +276,7 @@ impl ObjectModel for CollectionModel {
     }
 }
 
-/// Whole numbers by size, texts by their letters; a pile has either.
+/// Compares two integers or two strings. A priority queue never mixes these types.
 fn compare(left: &Value, right: &Value) -> Ordering {
     match (left, right) {
         (Value::Int(left), Value::Int(right)) => left.cmp(right),

@@ -1,4 +1,4 @@
-//! A number that is added to.
+//! The model of a counter with `add` and `read`.
 
 use super::id_table::IdTable;
 use super::{
@@ -10,7 +10,7 @@ use trace::{Settings, Value};
 
 const FUNCTIONS: &[&str] = &["add", "read"];
 
-/// Its states are sums; they are wide enough for any sum of numbers that a history can hold.
+/// A state is an interned sum. An `i128` can hold the sum of any history without overflow.
 pub(super) struct CounterModel {
     initial: i64,
     sums: IdTable<i128>,
@@ -19,13 +19,13 @@ pub(super) struct CounterModel {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 enum CounterCall {
-    /// Adds, and perhaps told the sum after it.
+    /// The delta, and the new sum if the response contains it.
     Add(i64, Option<i64>),
     Read(i64),
 }
 
 impl CounterModel {
-    /// It begins where `initial` says, or at 0.
+    /// Starts at the `initial` setting, or at 0.
     pub(super) fn new(settings: &Settings) -> Result<Self, MalformedEvidence> {
         let initial = match settings.value("initial") {
             Value::Null => 0,

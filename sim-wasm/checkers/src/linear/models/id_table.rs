@@ -1,14 +1,14 @@
-//! Numbers for states and calls.
+//! Interns the states and calls of models as integer IDs.
 
 use indexmap::{Equivalent, IndexSet};
 use rustc_hash::FxBuildHasher;
 use std::hash::Hash;
 
-/// Things that were seen, each with the number of its first sight, from 0.
+/// Assigns IDs to items in order of first appearance, from 0.
 #[derive(Debug)]
 pub(super) struct IdTable<T> {
     items: IndexSet<T, FxBuildHasher>,
-    /// Words of 64 bits outside of the table.
+    /// The number of 64-bit words allocated outside the table.
     heap_words: usize,
 }
 
@@ -19,34 +19,31 @@ impl<T> Default for IdTable<T> {
 }
 
 impl<T: Eq + Hash> IdTable<T> {
-    /// The number of a thing.
     pub(super) fn intern(&mut self, item: T) -> u32 {
         index(self.items.insert_full(item).0)
     }
 
-    /// The number of a thing that was seen.
+    /// Returns the ID of an item without interning it.
     pub(super) fn find<Q: ?Sized + Hash + Equivalent<T>>(&self, item: &Q) -> Option<u32> {
         self.items.get_index_of(item).map(index)
     }
 
-    /// The thing behind a number.
     pub(super) fn get(&self, id: u32) -> &T {
         &self.items[id as usize]
     }
 
-    /// All there are.
     pub(super) fn iter(&self) -> impl Iterator<Item = &T> {
         self.items.iter()
     }
 
-    /// Their size in words of 64 bits.
+    /// Estimates the memory use in 64-bit words.
     pub(super) fn size_in_words(&self) -> usize {
         self.items.len() * (size_of::<T>() / 8 + 3) + self.heap_words
     }
 }
 
 impl<U: Copy + Eq + Hash> IdTable<Box<[U]>> {
-    /// The number of a list.
+    /// Interns a slice, and allocates only if it is new.
     pub(super) fn list(&mut self, list: &[U]) -> u32 {
         if let Some(found) = self.find(list) {
             return found;
@@ -57,5 +54,5 @@ impl<U: Copy + Eq + Hash> IdTable<Box<[U]>> {
 }
 
 fn index(index: usize) -> u32 {
-    u32::try_from(index).expect("a search keeps fewer things than 2^32")
+    u32::try_from(index).expect("a search interns fewer than 2^32 items")
 }

@@ -1,4 +1,4 @@
-//! What is held by one at a time, or by so many.
+//! The models of a lock and a counting semaphore.
 
 use super::id_table::IdTable;
 use super::{CallEffect, ObjectModel, StateMachine, format_value, name_with_key};
@@ -10,7 +10,7 @@ use trace::{Settings, Value};
 
 const FUNCTIONS: &[&str] = &["acquire", "release"];
 
-/// A lock; its state is 0 when it is free, else its owner's number and 1.
+/// The state is 0 if the lock is free, and the owner's ID plus 1 otherwise.
 #[derive(Default)]
 pub(super) struct LockModel {
     owners: Interner,
@@ -97,24 +97,24 @@ impl ObjectModel for LockModel {
     }
 }
 
-/// A client goes on as another process when a call gave no answer, and holds what it held.
+/// Strips the process suffix, because a client keeps its locks when it continues as a new process after an
+/// unknown outcome.
 fn client(process: &str) -> &str {
     process.split('/').next().unwrap_or(process)
 }
 
-/// A semaphore; its state is how many permits are held.
+/// The state is the number of permits that are held.
 pub(super) struct SemaphoreModel {
     permits: u32,
 }
 
 impl SemaphoreModel {
-    /// All permits free.
     pub(super) fn new(settings: &Settings) -> Self {
         Self { permits: u32::try_from(settings.count("permits")).unwrap_or(u32::MAX) }
     }
 }
 
-/// The number of `acquire`; that of `release` is 1.
+/// The call ID of `acquire`. The ID of `release` is 1.
 const ACQUIRE: u32 = 0;
 
 impl StateMachine for SemaphoreModel {

@@ -1,4 +1,4 @@
-//! A list that is only added to, read by offsets from 0.
+//! The model of an append-only log with offsets from 0.
 
 use super::id_table::IdTable;
 use super::{
@@ -12,7 +12,7 @@ use trace::Value;
 
 const FUNCTIONS: &[&str] = &["append", "read"];
 
-/// A log; its state is 0 when it is empty, else the number of its last entry and 1.
+/// The state is 0 if the log is empty, and the ID of its last entry plus 1 otherwise.
 #[derive(Default)]
 pub(super) struct LogModel {
     values: Interner,
@@ -20,7 +20,7 @@ pub(super) struct LogModel {
     calls: IdTable<LogCall>,
 }
 
-/// An entry after all that are before it.
+/// An entry that links to the previous state, so that states share their prefixes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 struct LinkedEntry {
     previous: u32,
@@ -28,19 +28,19 @@ struct LinkedEntry {
     offset: u32,
 }
 
-/// Values are numbers.
+/// Values are interned IDs.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 enum LogCall {
     Append {
         value: u32,
         offset: Option<i64>,
     },
-    /// Gave one, or nothing at the log's end.
+    /// A read of one value, which is `None` past the end of the log.
     Read {
         offset: u32,
         value: Option<u32>,
     },
-    /// Gave all from there on.
+    /// A read of all values from `offset` on.
     ReadFrom {
         offset: u32,
         values: Box<[u32]>,
@@ -77,7 +77,6 @@ impl LogModel {
         state.checked_sub(1).map_or(0, |last| self.entries.get(last).offset + 1)
     }
 
-    /// The values from the last back.
     fn values_reversed(&self, mut state: u32) -> impl Iterator<Item = u32> {
         std::iter::from_fn(move || {
             let entry = self.entries.get(state.checked_sub(1)?);

@@ -1,5 +1,6 @@
-//! The objects that clients may use, each as one process would see it: what a call does to a state, or why it cannot
-//! have given what it gave. States and calls are numbers, so that a search compares and hashes nothing larger.
+//! Sequential specifications of the objects that clients use. A model applies a call to a state, or explains
+//! why the call's result is impossible. States and calls are integer IDs, so that the search can compare and
+//! hash them cheaply.
 
 mod collection;
 mod counter;
@@ -17,7 +18,7 @@ use trace::{Setting, SettingType, Settings, Value};
 
 pub(super) use product::ProductMachine;
 
-/// What may be set about every check that searches.
+/// The settings that `linearizable` and `sequential` share.
 pub(super) const SETTINGS: &[Setting] = &[
     Setting {
         name: "model",
@@ -69,85 +70,83 @@ pub(super) const SETTINGS: &[Setting] = &[
     },
 ];
 
-/// What a call can do to a state.
+/// Classifies calls for the pruning rules of the search.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum CallEffect {
-    /// It never changes anything.
     ReadOnly,
-    /// It always fits, and what was before does not matter to it or to anything after it.
+    /// The call is valid in every state, and its resulting state doesn't depend on the previous one.
     Overwrite,
-    /// Anything else.
     Update,
 }
 
-/// What may be in the way of a call.
+/// The earlier calls that can be responsible for the rejection of a call.
 pub(super) enum ConflictSource {
-    /// Nothing: it could never come.
+    /// No call is responsible: the rejected call is invalid in every order.
     Unattributed,
-    /// The last call that changed anything.
+    /// The last call that changed the state is responsible.
     AnyChange,
-    /// The last of these calls.
+    /// The last of these calls is responsible.
     Calls(Vec<u32>),
 }
 
-/// What a search asks of an object.
+/// The part of a model that the search uses.
 pub(super) trait StateMachine {
-    /// The state before anything happened.
     fn initial_state(&mut self) -> u32;
 
-    /// The state after a call, if it can give what it gave.
+    /// Returns the state after a call, or `None` if the call's result is impossible in `state`.
     fn step(&mut self, state: u32, call: u32) -> Option<u32>;
 
-    /// What the call can do.
     fn call_effect(&self, call: u32) -> CallEffect;
 
-    /// What its states take, in words of 64 bits.
+    /// Estimates the memory use of all known states in 64-bit words.
     fn size_in_words(&self) -> usize;
 }
 
-/// An object that can be read from a history and told about.
+/// A state machine that can also encode operations and describe them in failure messages.
 pub(super) trait ObjectModel: StateMachine {
-    /// An operation as a call; equal calls have equal numbers.
+    /// Returns the call ID of an operation. Equal calls have equal IDs.
     ///
     /// # Errors
-    /// When it is none of this model's.
+    /// Fails if the model doesn't support the operation.
     fn encode(&mut self, operation: &Operation, process: &str) -> Result<u32, MalformedEvidence>;
 
-    /// Hears of an operation that did not happen, to tell of it.
+    /// Records a failed operation, so that explanations can mention it.
     fn record_failed(&mut self, _operation: &Operation, _process: &str) {}
 
-    /// What a call took and gave: the `3` of `write 3`.
+    /// Formats a call's arguments and result: the `3` of `write 3`.
     fn describe_call(&self, call: u32, process: &str) -> String;
 
-    /// The object under a key, as the subject of a sentence.
+    /// Names the object with this key, as the subject of a sentence.
     fn object_name(&self, key: Option<&Value>) -> String;
 
-    /// The rest of that sentence: what it held.
+    /// Describes a state as the rest of a sentence about the object: `held 3`.
     fn describe_state(&self, state: u32) -> String;
 
-    /// Why a call cannot come next, as a sentence whose subject is the call: `returned 4, but ...`.
+    /// Explains why a call is invalid in `state`, as the rest of a sentence about the call: `returned 4, but
+    /// ...`.
     fn describe_rejection(&self, state: u32, call: u32, name: &str) -> String;
 
-    /// These calls as those on a container whose values may all be different, if there is a decider for it.
+    /// Encodes the calls for the fast path, if the model has one. The values need not be distinct.
     fn container(&self, _calls: &[u32]) -> Option<ContainerHistory> {
         None
     }
 
-    /// A value of a container, for a sentence.
+    /// Formats one of the values that [`Self::container`] returned.
     fn describe_value(&self, _value: u32) -> String {
         String::new()
     }
 
-    /// Which calls may have brought about what is in its way: the last of them in the order is told.
+    /// Returns the calls that may have caused a rejection. The explanation names the last of them in the
+    /// order.
     fn conflict_source(&self, _state: u32, _call: u32) -> ConflictSource {
         ConflictSource::AnyChange
     }
 }
 
-/// The model that was set.
+/// Creates the model that the settings select.
 ///
 /// # Errors
-/// When it cannot begin as was set.
+/// Fails if the `initial` setting is invalid for the model.
 pub(super) fn from_settings(settings: &Settings) -> Result<Box<dyn ObjectModel>, MalformedEvidence> {
     Ok(match settings.choice("model") {
         "register" => Box::new(register::RegisterModel::plain(settings)),
@@ -164,15 +163,15 @@ pub(super) fn from_settings(settings: &Settings) -> Result<Box<dyn ObjectModel>,
     })
 }
 
-/// An object by what it is: "the queue", of several "the queue \"a\"".
+/// Returns a name such as `the queue` or `the queue "a"`.
 fn name_with_key(kind: &str, key: Option<&Value>) -> String {
     key.map_or_else(|| format!("the {kind}"), |key| format!("the {kind} {}", format_value(key)))
 }
 
-/// Letters of a value that are told from each end of one that is too long.
+/// The number of characters shown at each end of a long value.
 const ELIDED_END_CHARS: usize = 28;
 
-/// A value for a sentence; of a long one its ends.
+/// Formats a value as JSON, and elides the middle if it is long.
 fn format_value(value: &Value) -> String {
     let text = value.to_json();
     let length = if text.len() <= 2 * ELIDED_END_CHARS { 0 } else { text.chars().count() };
@@ -184,7 +183,7 @@ fn format_value(value: &Value) -> String {
     format!("{head} ... {tail}")
 }
 
-/// Values for a sentence: `1, 2 and 3`; of many the first and how many more.
+/// Formats values as `1, 2 and 3`. A long list ends with the number of omitted values.
 fn format_values<'a>(values: impl ExactSizeIterator<Item = &'a Value>) -> String {
     const SHOWN_MAX: usize = 8;
     let more = values.len().saturating_sub(SHOWN_MAX);
@@ -195,12 +194,10 @@ fn format_values<'a>(values: impl ExactSizeIterator<Item = &'a Value>) -> String
     crate::phrases::join_and(&words, "")
 }
 
-/// A result that the operation may leave out.
 fn optional_result<'a>(operation: &'a Operation, field: &str) -> Option<&'a Value> {
     operation.output().and_then(|output| output.get(field))
 }
 
-/// Something wrong with what an operation gave.
 fn invalid_result(operation: &Operation, expected: &str, actual: &Value) -> MalformedEvidence {
     let place = operation.returned.unwrap_or(operation.called);
     MalformedEvidence::at(
@@ -209,7 +206,6 @@ fn invalid_result(operation: &Operation, expected: &str, actual: &Value) -> Malf
     )
 }
 
-/// Something wrong with what an operation took.
 fn invalid_argument(operation: &Operation, expected: &str, actual: &Value) -> MalformedEvidence {
     MalformedEvidence::at(
         operation.called,

@@ -1,27 +1,26 @@
-//! Objects under several keys as one object: what is not sequentially consistent as a whole may well be for each key
-//! alone, so that keys cannot be judged apart.
+//! Combines the objects of several keys into one state machine. Sequential consistency isn't compositional,
+//! so its check can't treat keys separately.
 
 use super::id_table::IdTable;
 use super::{CallEffect, ObjectModel, StateMachine};
 
-/// All keys of a model; a state is the state of each key.
+/// A state is an interned list with the state of each key.
 pub(in crate::linear) struct ProductMachine<'a> {
     model: &'a mut dyn ObjectModel,
     key_count: usize,
     states: IdTable<Box<[u32]>>,
-    /// Which key, and what there.
+    /// Pairs of a key and the model's call ID.
     calls: IdTable<(usize, u32)>,
-    /// Where a state is changed.
+    /// A reusable buffer for building states.
     scratch: Vec<u32>,
 }
 
 impl<'a> ProductMachine<'a> {
-    /// So many keys of a model.
     pub(in crate::linear) fn new(model: &'a mut dyn ObjectModel, key_count: usize) -> Self {
         Self { model, key_count, states: IdTable::default(), calls: IdTable::default(), scratch: Vec::new() }
     }
 
-    /// The number of a call under a key.
+    /// Returns the combined ID of a call on a key.
     pub(in crate::linear) fn call(&mut self, key: usize, call: u32) -> u32 {
         self.calls.intern((key, call))
     }
@@ -46,8 +45,8 @@ impl StateMachine for ProductMachine<'_> {
         Some(self.states.list(&self.scratch))
     }
 
-    /// A write under another key overwrites nothing of what an unanswered operation did, but that one may as well come
-    /// after the write.
+    /// A write doesn't overwrite an open operation on another key. Pruning is still safe, because that
+    /// operation can equally come after the write.
     fn call_effect(&self, call: u32) -> CallEffect {
         self.model.call_effect(self.calls.get(call).1)
     }

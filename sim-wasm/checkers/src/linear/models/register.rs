@@ -1,4 +1,4 @@
-//! A value that is read and written, compared and set; and such values under keys, which can be appended to.
+//! The models of a register, a compare-and-set register, and a key-value store with `append`.
 
 use super::id_table::IdTable;
 use super::{
@@ -12,7 +12,7 @@ use rustc_hash::FxBuildHasher;
 use std::collections::BTreeMap;
 use trace::{Settings, Value};
 
-/// A register; its state is the number of the value that it holds.
+/// The state is the ID of the current value.
 pub(super) struct RegisterModel {
     kind: &'static RegisterKind,
     values: Interner,
@@ -20,9 +20,9 @@ pub(super) struct RegisterModel {
     initial_state: u32,
     absent: u32,
     appends_lists: bool,
-    /// What appending gave.
+    /// The result of each (state, item) pair that was already appended.
     append_cache: IndexMap<(u32, u32), Option<u32>, FxBuildHasher>,
-    /// The failed operation that would have written a value: `c1's write of`.
+    /// For each value, a phrase for the first failed operation that tried to write it: `c1's write of`.
     failed_writes: BTreeMap<u32, String>,
 }
 
@@ -36,7 +36,7 @@ const WITH_CAS: RegisterKind = RegisterKind { functions: &["read", "write", "cas
 const KEY_VALUE: RegisterKind =
     RegisterKind { functions: &["get", "put", "append", "cas", "delete", "read", "write"], has_keys: true };
 
-/// Values are numbers.
+/// Values are interned IDs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 enum RegisterCall {
     Read(u32),
@@ -47,17 +47,14 @@ enum RegisterCall {
 }
 
 impl RegisterModel {
-    /// It is read and written.
     pub(super) fn plain(settings: &Settings) -> Self {
         Self::new(&PLAIN, settings)
     }
 
-    /// It is also compared and set.
     pub(super) fn with_cas(settings: &Settings) -> Self {
         Self::new(&WITH_CAS, settings)
     }
 
-    /// One for each key.
     pub(super) fn key_value(settings: &Settings) -> Self {
         Self::new(&KEY_VALUE, settings)
     }
@@ -108,7 +105,8 @@ impl RegisterModel {
         id
     }
 
-    /// Why nobody could have read a value, if nobody wrote it.
+    /// Returns a sentence to append if no operation can have written the value, and an empty string
+    /// otherwise.
     fn never_written_note(&self, value: u32) -> String {
         let writes = |call: &RegisterCall| match call {
             RegisterCall::Write(to) | RegisterCall::Cas { to, .. } => *to == value,
@@ -258,7 +256,7 @@ fn creates_if_missing(operation: &Operation) -> Result<bool, MalformedEvidence> 
     }
 }
 
-/// A value with another at its end, if that is possible; `None` is one that is not there.
+/// Appends `item` to `old`, which is `None` for a missing key. Returns `None` if the types don't allow it.
 fn concatenate(old: Option<&Value>, item: &Value, as_list: bool) -> Option<Value> {
     match (old, item) {
         (None, Value::Text(_)) if !as_list => Some(item.clone()),

@@ -1,4 +1,4 @@
-//! A set of elements.
+//! The model of a set with `add`, `remove`, `contains` and `read`.
 
 use super::super::distinct::{self, ContainerAction};
 use super::super::fast_path::ContainerHistory;
@@ -14,28 +14,28 @@ use trace::Value;
 
 const FUNCTIONS: &[&str] = &["add", "remove", "contains", "read"];
 
-/// No state: what a read gave that is no set, as it names an element twice.
+/// The state of a read that lists an element twice. It matches no real state.
 const INVALID_STATE: u32 = u32::MAX;
 
-/// A state is a bit for each element, without zeros at its end.
+/// A state is an interned bit set of elements, without trailing zero words.
 #[derive(Default)]
 pub(super) struct SetModel {
     elements: Interner,
     states: IdTable<Box<[u64]>>,
     calls: IdTable<SetCall>,
-    /// Where a state is changed.
+    /// A reusable buffer for building states.
     scratch: Vec<u64>,
 }
 
-/// Elements are numbers.
+/// Elements are interned IDs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 enum SetCall {
-    /// Adds it, and perhaps told whether it was new.
+    /// The element, and whether it was new if the response reports that.
     Add(u32, Option<bool>),
-    /// Removes it, and perhaps told whether it was there.
+    /// The element, and whether it was present if the response reports that.
     Remove(u32, Option<bool>),
     Contains(u32, bool),
-    /// Gave this state, or (numbered apart) what is none.
+    /// A read of the whole set. `returned` is the ID of the original list, for messages.
     Read {
         state: u32,
         returned: u32,
@@ -102,7 +102,7 @@ impl SetModel {
         bits.map(|element| self.elements.value(element)).collect()
     }
 
-    /// The first element that one has and the other has not.
+    /// Returns the first element that is in only one of the two states.
     fn first_difference(&self, left: u32, right: u32) -> Option<u32> {
         let elements = 0..u32::try_from(self.elements.len()).unwrap_or(INVALID_STATE);
         elements.into_iter().find(|element| self.contains(left, *element) != self.contains(right, *element))
@@ -112,7 +112,7 @@ impl SetModel {
         format_value(self.elements.value(element))
     }
 
-    /// Why a whole set is not what was read.
+    /// Explains how the result of a read differs from the state.
     fn describe_difference(&self, state: u32, read: u32, returned: u32, name: &str) -> String {
         let text = self.format_value(returned);
         if read == INVALID_STATE {
@@ -159,7 +159,7 @@ impl StateMachine for SetModel {
 
     fn call_effect(&self, call: u32) -> CallEffect {
         match self.calls.get(call) {
-            // One that changed nothing only looked.
+            // An `add` or `remove` that returned false didn't change the set.
             SetCall::Contains(..)
             | SetCall::Read { .. }
             | SetCall::Add(_, Some(false))
@@ -182,8 +182,8 @@ impl ObjectModel for SetModel {
         Ok(self.calls.intern(call))
     }
 
-    /// Where nobody read the whole set: of an `add` or `remove` that told nothing it is not known whether it changed
-    /// anything.
+    /// The fast path supports neither reads of the whole set nor a `remove` without a result, whose effect is
+    /// unknown.
     fn container(&self, calls: &[u32]) -> Option<ContainerHistory> {
         let action = |call: &u32| match *self.calls.get(*call) {
             SetCall::Add(element, None | Some(true)) => Some(ContainerAction::Insert(element)),
@@ -241,7 +241,7 @@ impl ObjectModel for SetModel {
         }
     }
 
-    /// Who added or removed what is in the way.
+    /// Points to the calls that add or remove the conflicting element.
     fn conflict_source(&self, state: u32, call: u32) -> ConflictSource {
         let element = match *self.calls.get(call) {
             SetCall::Read { state: INVALID_STATE, .. } => None,
@@ -259,7 +259,7 @@ impl ObjectModel for SetModel {
     }
 }
 
-/// Whether it changed or found something, where that was told.
+/// Returns whether the operation changed or found its element, if the response reports that.
 fn boolean_result(operation: &Operation) -> Result<Option<bool>, MalformedEvidence> {
     match optional_result(operation, "value") {
         None => Ok(None),

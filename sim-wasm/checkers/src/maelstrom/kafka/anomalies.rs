@@ -1,16 +1,16 @@
-//! What was found wrong: how often each kind, and the first few in sentences.
+//! Collects the anomalies of a Kafka history: a count and a few examples of each kind.
 
 use super::super::values::int_value;
 use crate::verdict::{Anomaly, Failure, Finding, Location, Verdict};
 use trace::Value;
 
-/// How many of a kind are told.
+/// At most this many examples are kept for each kind.
 const EXAMPLES_MAX: usize = 8;
 
-/// How many kinds a failure tells of; the others it names.
+/// A failure explains this many kinds and only names the others.
 const KINDS_MAX: usize = 3;
 
-/// What can be wrong with logs, the plainest first.
+/// The kinds of anomalies. Those that are easiest to understand come first and are reported first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum KafkaAnomaly {
     InconsistentOffsets,
@@ -31,7 +31,7 @@ pub(super) enum KafkaAnomaly {
     InternalSendSkip,
 }
 
-/// All kinds by name, in their order.
+/// The order must match [`KafkaAnomaly`], whose discriminant is used as an index.
 const KINDS: [(KafkaAnomaly, &str); 16] = [
     (KafkaAnomaly::InconsistentOffsets, "inconsistent-offsets"),
     (KafkaAnomaly::Duplicate, "duplicate"),
@@ -51,18 +51,17 @@ const KINDS: [(KafkaAnomaly, &str); 16] = [
     (KafkaAnomaly::InternalSendSkip, "int-send-skip"),
 ];
 
-/// A sentence about one case, and the places that show it.
+/// The description of one occurrence, and its witness.
 pub(super) type AnomalyExample = (String, Vec<Location>);
 
-/// All that was found.
 #[derive(Debug, Default)]
 pub(super) struct KafkaAnomalies {
-    /// By kind: how many, and the first few.
+    /// The count and the first examples of each kind.
     by_kind: [(usize, Vec<AnomalyExample>); KINDS.len()],
 }
 
 impl KafkaAnomalies {
-    /// Takes note of a case; what is said of it is made only when it will be told.
+    /// Counts an anomaly. Calls `example` only if the example will be kept.
     pub(super) fn record(&mut self, kind: KafkaAnomaly, example: impl FnOnce() -> AnomalyExample) {
         let (count, examples) = &mut self.by_kind[kind as usize];
         *count += 1;
@@ -71,7 +70,7 @@ impl KafkaAnomalies {
         }
     }
 
-    /// The kinds that were found, with how many and the first few.
+    /// Returns the kinds that occurred, each with its name, count and examples.
     fn kinds(&self) -> impl Iterator<Item = (KafkaAnomaly, &'static str, usize, &[AnomalyExample])> {
         let kinds = KINDS.iter().zip(&self.by_kind).filter(|(_, (count, _))| *count > 0);
         kinds.map(|((kind, name), (count, examples))| (*kind, *name, *count, examples.as_slice()))
@@ -82,7 +81,7 @@ impl KafkaAnomalies {
         kinds.map(|(_, name, count, examples)| (name, count, examples))
     }
 
-    /// The failure, if anything that fails was found.
+    /// Returns a failure if any anomaly other than `int-send-skip` occurred.
     pub(super) fn failure(&self) -> Option<Finding> {
         let anomalies: Vec<Anomaly> = self
             .failing()
@@ -111,7 +110,6 @@ impl KafkaAnomalies {
         Some(Finding::new(Verdict::Fail(Failure { reason: reasons.join("\n"), witness, anomalies })))
     }
 
-    /// The finding with what was found in its results.
     pub(super) fn add_results(&self, mut finding: Finding) -> Finding {
         let all = self.kinds().map(|(_, name, ..)| Value::text(name)).collect();
         let bad = self.failing().map(|(name, ..)| Value::text(name)).collect();

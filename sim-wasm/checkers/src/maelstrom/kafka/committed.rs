@@ -1,27 +1,26 @@
-//! Whether committed offsets are kept: what is listed for a key is what somebody committed, and no commit that was done
-//! is forgotten. Nothing is assumed of which commit wins: a later one of a lower offset may replace a higher one.
+//! Checks committed offsets: a listing must neither exceed all commits nor miss an acknowledged one. A later
+//! commit of a lower offset may replace a higher one, but doesn't have to.
 
 use super::super::values::response_location;
 use super::anomalies::{AnomalyExample, KafkaAnomalies, KafkaAnomaly};
 use super::operations::{ConsumerAction, KafkaOp, KafkaOps, KeyIndex, OrderedMap};
 use crate::verdict::Location;
 
-/// All commits and lists of one key.
+/// All commits and listings of one key.
 #[derive(Default)]
 struct CommitHistory {
-    /// Those that did not fail, in order of their calls.
+    /// The commits that did not fail, in call order.
     commits: Vec<OffsetCommit>,
-    /// Lists that were answered: which act, and what was listed.
+    /// The successful listings: the index of the operation, and the offset that it returned.
     lists: Vec<(usize, Option<i64>)>,
 }
 
-/// A commit of an offset.
 #[derive(Debug, Clone, Copy)]
 struct OffsetCommit {
     op: usize,
     offset: i64,
     called: Location,
-    /// `None` for one that may still happen.
+    /// `None` if the outcome is unknown, so the commit may still take effect.
     returned: Option<Location>,
 }
 
@@ -76,7 +75,7 @@ impl CommitHistory {
             while let Some((rank, _)) = acknowledged.next_if(|(_, at)| *at < called) {
                 maxima.insert(rank, self.commits[rank].offset);
             }
-            // Commits that were called after all commits of what is listed had returned.
+            // Only commits that were called after all commits of the listed offset had returned can be lost.
             let newer = match listed {
                 None => Some(0),
                 Some(offset) => self.first_newer_commit(&last_returns, offset, returned),
@@ -100,7 +99,7 @@ impl CommitHistory {
         }
     }
 
-    /// For each commit, the highest offset that it or one called before it asked for.
+    /// Returns, for each commit, the highest offset among it and the commits called before it.
     fn prefix_maxima(&self) -> Vec<i64> {
         let offsets = self.commits.iter().map(|commit| commit.offset);
         offsets
@@ -111,8 +110,8 @@ impl CommitHistory {
             .collect()
     }
 
-    /// The first commit that was called after all commits of `offset` called before `end` had returned; none while one
-    /// may still happen.
+    /// Considers the commits of `offset` that were called before `end`, and returns the first commit called
+    /// after they all returned. Returns `None` if one of them may still take effect.
     fn first_newer_commit(&self, last_returns: &LastReturns, offset: i64, end: Location) -> Option<usize> {
         match last_returns.before(offset, end) {
             LastReturn::None => Some(0),
@@ -122,17 +121,17 @@ impl CommitHistory {
     }
 }
 
-/// When the last of some commits returned.
+/// The latest return among a set of commits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum LastReturn {
-    /// There are none.
+    /// The set is empty.
     None,
     At(Location),
-    /// One did not.
+    /// At least one commit never returned.
     Pending,
 }
 
-/// By offset, its commits in order of their calls: when each was called, and when it and all before it had returned.
+/// The commits of each offset in call order, each with its call and the latest return up to that commit.
 struct LastReturns(OrderedMap<i64, Vec<(Location, LastReturn)>>);
 
 impl LastReturns {
@@ -154,8 +153,8 @@ impl LastReturns {
     }
 }
 
-/// The highest offset among the commits from some rank on, as they come to be done: a Fenwick tree over ranks from
-/// the last to the first.
+/// A Fenwick tree over reversed ranks. It finds the highest acknowledged offset among the commits from a
+/// given rank on.
 struct SuffixMaxima(Vec<Option<(i64, usize)>>);
 
 impl SuffixMaxima {

@@ -1,4 +1,5 @@
-//! Whether logs are what they must be: one message an offset, one offset a message, and nothing polled that was not sent.
+//! Checks the integrity of the logs: one message per offset, one offset per message, and no polled message
+//! without a send.
 
 use super::super::values::response_location;
 use super::anomalies::{AnomalyExample, KafkaAnomalies, KafkaAnomaly};
@@ -24,7 +25,7 @@ pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaA
             }
         }
     }
-    // A message is told once, however many polled it.
+    // Report each message once, even if several polls returned it.
     let mut reported = BTreeSet::new();
     for op in &ops.all {
         for (key, entries) in &op.polled {
@@ -64,7 +65,7 @@ fn check_precommitted_reads(ops: &KafkaOps<'_>, op: &KafkaOp<'_>, anomalies: &mu
 }
 
 impl KafkaOps<'_> {
-    /// The operation that shows where a message is stored, with what it did: `c1's send stored`, `c2's poll returned`.
+    /// Describes the operation that reported `entry`, as in `c1's send stored` or `c2's poll returned`.
     fn describe_source(&self, key: KeyIndex, entry: &KafkaEntry) -> String {
         let op = &self.all[entry.op];
         let is_sent = |sent: &KafkaSend| {
@@ -109,7 +110,7 @@ impl KafkaOps<'_> {
         (reason, self.locations([first, second]))
     }
 
-    /// Why a message should not have been polled, if so.
+    /// Returns an anomaly if the poll should not have returned this message.
     fn check_polled_message(
         &self,
         logs: &KafkaLogs,

@@ -1,14 +1,14 @@
-//! How far polls were behind the log, in time.
+//! Measures the real-time lag of polls behind the log.
 
 use super::super::values::int_value;
 use super::operations::{KafkaOps, KeyIndex, OrderedMap};
 use trace::{Time, Value};
 
-/// Of one key, when which offset was first known, both rising.
+/// The times at which the highest known offset of a key increased. Both times and offsets ascend.
 type HighWatermarks = Vec<(Time, i64)>;
 
-/// The worst lag of a poll: of the moment from which an offset was known that is beyond all that the poll gave and all
-/// that it said it had, how long before the poll's call it was.
+/// Returns the poll with the largest lag. The lag is how long before its call an offset was known that the
+/// poll neither returned nor had already consumed.
 pub(super) fn worst(ops: &KafkaOps<'_>) -> Value {
     let watermarks = high_watermarks(ops);
     let mut worst: Option<(Time, usize, KeyIndex)> = None;

@@ -1,49 +1,43 @@
-//! What is known to stand at which offset of each key, who sent each message, and who polled it.
+//! Reconstructs the log of each key from the acknowledged sends and the polls.
 
 use super::operations::{KafkaOp, KafkaOps, KeyIndex, MessageIndex, OrderedMap, PolledMessage};
 use crate::verdict::MalformedEvidence;
 
-/// All logs of a history.
 pub(super) struct KafkaLogs {
     logs: OrderedMap<KeyIndex, KafkaLog>,
-    /// Who sent a message of a key.
     senders: OrderedMap<(KeyIndex, MessageIndex), SendAttempts>,
-    /// Which act polled a message of a key first (in order of calls).
+    /// The first operation, in call order, that polled each message.
     polled: OrderedMap<(KeyIndex, MessageIndex), usize>,
 }
 
-/// What is known of one key.
 #[derive(Default)]
 pub(super) struct KafkaLog {
-    /// What stands where, each once, with the first act that says so; in order of offsets.
+    /// The distinct entries, sorted by offset.
     pub entries: Vec<KafkaEntry>,
-    /// The highest polled offset, and which act polled it first.
+    /// The highest polled offset, and the first operation that polled it.
     pub highest_polled: Option<(i64, usize)>,
 }
 
-/// That a message stands at an offset, as an act says.
+/// A message at an offset, according to the response to an operation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct KafkaEntry {
     pub offset: i64,
     pub message: MessageIndex,
-    /// Which of the acts.
+    /// The index of the first operation that reported this entry.
     pub op: usize,
 }
 
-/// The acts that send one message.
+/// The indexes of the operations that sent one message.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct SendAttempts {
-    /// The one that did not fail.
+    /// The only attempt that did not fail.
     pub sent: Option<usize>,
-    /// The first that failed.
+    /// The first attempt that failed.
     pub failed: Option<usize>,
 }
 
 impl KafkaLogs {
-    /// What the acts say.
-    ///
-    /// # Errors
-    /// When a message is sent twice: which of the two a poll gave, nobody could say.
+    /// Fails if a message is sent twice, because a poll could then have returned either copy.
     pub(super) fn reconstruct(ops: &KafkaOps<'_>) -> Result<Self, MalformedEvidence> {
         let mut logs = Self {
             logs: OrderedMap::default(),
@@ -103,34 +97,30 @@ impl KafkaLogs {
         }
     }
 
-    /// Each key with its log, in the order in which keys were first heard of.
+    /// Returns each key with its log, in order of first appearance.
     pub(super) fn all(&self) -> impl Iterator<Item = (KeyIndex, &KafkaLog)> {
         self.logs.iter().map(|(key, log)| (*key, log))
     }
 
-    /// The log of a key.
     pub(super) fn log(&self, key: KeyIndex) -> Option<&KafkaLog> {
         self.logs.get(&key)
     }
 
-    /// Who sent a message.
     pub(super) fn senders(&self, key: KeyIndex, message: MessageIndex) -> SendAttempts {
         self.senders.get(&(key, message)).copied().unwrap_or_default()
     }
 
-    /// Whether anybody polled a message.
     pub(super) fn is_polled(&self, key: KeyIndex, message: MessageIndex) -> bool {
         self.polled.contains_key(&(key, message))
     }
 
-    /// Whether nobody polled anything.
     pub(super) fn has_no_polled_messages(&self) -> bool {
         self.polled.is_empty()
     }
 }
 
 impl KafkaLog {
-    /// The first place that is known from `offset` on and before `end`.
+    /// Returns the first known entry in the range `offset..end`.
     pub(super) fn first_between(&self, offset: i64, end: i64) -> Option<KafkaEntry> {
         let index = self.entries.partition_point(|entry| entry.offset < offset);
         self.entries.get(index).filter(|entry| entry.offset < end).copied()

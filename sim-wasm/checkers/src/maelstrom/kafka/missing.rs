@@ -1,5 +1,5 @@
-//! Messages that were acknowledged and that nobody ever polled: lost when somebody read past them, unseen when somebody
-//! looked for them in the end.
+//! Finds acknowledged messages that were never polled. A message is lost if a poll read past it, and unseen
+//! if a final poll should have returned it.
 
 use super::super::values::{int_value, response_location};
 use super::anomalies::{AnomalyExample, KafkaAnomalies, KafkaAnomaly};
@@ -8,10 +8,10 @@ use super::operations::{KafkaOp, KafkaOps, KafkaSend, KeyIndex, OrderedMap};
 use crate::verdict::Location;
 use trace::Value;
 
-/// Of one key, the final polls that asked for it: when each was called, from where on it asked, and which act it is.
+/// Final polls in call order: the call, the start offset, and the index of the operation.
 type PollStarts = Vec<(Location, i64, usize)>;
 
-/// Judges; gives how many messages of each key were never polled.
+/// Records the anomalies, and returns how many messages of each key were never polled.
 pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaAnomalies) -> Value {
     let final_polls = FinalPolls::new(ops);
     let mut unseen: OrderedMap<KeyIndex, usize> = OrderedMap::default();
@@ -37,9 +37,8 @@ pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaA
     Value::Map(unseen.iter().map(|(key, count)| (ops.key_name(*key).to_owned(), int_value(*count))).collect())
 }
 
-/// The final polls.
 struct FinalPolls {
-    /// Those that named no offsets.
+    /// These polls cover every key from its beginning.
     without_offsets: PollStarts,
     by_key: OrderedMap<KeyIndex, PollStarts>,
 }
@@ -66,7 +65,7 @@ impl FinalPolls {
         final_polls
     }
 
-    /// A final poll, called after `after`, that asked for a key from `offset` or below.
+    /// Returns a final poll that was called after `after` and started at or below `offset`.
     fn find_covering(&self, key: KeyIndex, offset: i64, after: Location) -> Option<usize> {
         let search = |polls: &PollStarts| {
             let index = polls.partition_point(|(called, ..)| *called <= after);
@@ -76,7 +75,7 @@ impl FinalPolls {
     }
 }
 
-/// Each look with the lowest offset among it and those after it.
+/// Gives each entry the poll with the lowest start offset among itself and all later entries.
 fn keep_suffix_minima(polls: &mut PollStarts) {
     for index in (1..polls.len()).rev() {
         let (_, from, op) = polls[index];
@@ -88,7 +87,7 @@ fn keep_suffix_minima(polls: &mut PollStarts) {
 }
 
 impl KafkaOps<'_> {
-    /// `c1's send stored message 8 at offset 1 of key "a"`.
+    /// Returns a text such as `c1's send stored message 8 at offset 1 of key "a"`.
     fn describe_send(&self, (op, sent, offset): (&KafkaOp<'_>, &KafkaSend, i64)) -> String {
         let (send, message, key) = (self.describe(op), self.message(sent.message), self.quoted_key(sent.key));
         format!("{send} stored message {message} at offset {offset} of key {key}")

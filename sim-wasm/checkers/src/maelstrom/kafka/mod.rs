@@ -1,10 +1,11 @@
-//! `kafka`: logs of messages, one a key, that are sent to, polled, and followed by committed offsets. What went wrong is
-//! told by the names of Jepsen's kafka workload, and two further things by names of our own.
+//! The check `kafka`: each key has a log that clients send to, poll, and commit offsets for. Anomalies have
+//! the names of Jepsen's kafka workload, except for two that Netsplit adds.
 //!
-//! A history is read once into what each operation sent, polled and committed (`acts`), and by keys into what is known
-//! to stand at which offset (`logs`); each group of anomalies is then one pass over these, in its own file.
+//! `operations` parses the history, and `logs` reconstructs the log of each key. Each group of anomalies has
+//! its own file and takes one pass over these.
 //!
-//! Architecture Invariant: nothing is as large as an offset. Offsets are sorted and searched, never counted up to.
+//! Architecture Invariant: neither time nor memory depends on the magnitude of an offset. Offsets are sorted
+//! and searched, never enumerated.
 
 mod anomalies;
 mod committed;
@@ -21,7 +22,6 @@ use anomalies::KafkaAnomalies;
 use logs::KafkaLogs;
 use operations::KafkaOps;
 
-/// The check.
 pub(super) const KAFKA: Check = Check {
     name: "kafka",
     needs: EvidenceKind::History,

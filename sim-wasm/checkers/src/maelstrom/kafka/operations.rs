@@ -1,4 +1,4 @@
-//! What each operation sent, polled and committed, with keys and messages as numbers.
+//! Parses each operation into its sends, polls and commits. Keys and messages are interned.
 
 use super::super::values::{require_int, require_list, response_location};
 use crate::history::{History, Operation};
@@ -9,63 +9,54 @@ use rustc_hash::FxBuildHasher;
 use std::collections::BTreeSet;
 use trace::Value;
 
-/// The functions of a log.
 const FUNCTIONS: [&str; 6] = ["send", "poll", "txn", "commit_offsets", "list_committed_offsets", "assign"];
 
-/// A key by number.
+/// An interned key.
 pub(super) type KeyIndex = u32;
 
-/// A message by number.
+/// An interned message.
 pub(super) type MessageIndex = u32;
 
-/// Where a message stands: its offset and the message.
+/// An offset and the message at that offset.
 pub(super) type PolledMessage = (i64, MessageIndex);
 
-/// A map by things that are hashed fast, in the order in which they came.
+/// A map with a fast hash that iterates in insertion order.
 pub(super) type OrderedMap<K, V> = IndexMap<K, V, FxBuildHasher>;
 
-/// All operations of a history as acts.
+/// The parsed operations of a history.
 pub(super) struct KafkaOps<'a> {
-    /// The history.
     pub history: &'a History,
-    /// In order of their calls.
+    /// The operations in call order.
     pub all: Vec<KafkaOp<'a>>,
     keys: IndexSet<String, FxBuildHasher>,
     messages: Interner,
 }
 
-/// One operation.
 pub(super) struct KafkaOp<'a> {
-    /// The operation.
     pub operation: &'a Operation,
-    /// What it sends, in order.
     pub sends: Vec<KafkaSend>,
-    /// From where it asks for messages, by key; `None` when it does not say.
+    /// The offset at which a poll asks to start, by key. `None` if the request has no offsets.
     pub start_offsets: Option<OrderedMap<KeyIndex, i64>>,
-    /// What it polled, by key, in order.
+    /// The polled messages of each key, in the order of the response.
     pub polled: OrderedMap<KeyIndex, Vec<PolledMessage>>,
-    /// What else it does.
     pub action: ConsumerAction,
 }
 
-/// A message that is sent.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct KafkaSend {
     pub key: KeyIndex,
     pub message: MessageIndex,
-    /// Where it was said to stand, if it was.
+    /// The acknowledged offset, or `None` if the send did not succeed.
     pub offset: Option<i64>,
 }
 
-/// What an operation does that neither sends nor polls.
+/// The effect of an operation that neither sends nor polls.
 pub(super) enum ConsumerAction {
-    /// Nothing.
     None,
-    /// It assigns itself these keys, or nobody knows which.
+    /// The keys that the client assigns to itself, or `None` if the request doesn't name them.
     Assign(Option<Vec<KeyIndex>>),
-    /// It commits these offsets.
     Commit(Vec<(KeyIndex, i64)>),
-    /// It asks for the committed offsets of these keys, and was given these.
+    /// The requested keys, and the committed offsets in the response.
     List(Vec<KeyIndex>, Vec<(KeyIndex, i64)>),
 }
 
@@ -82,27 +73,23 @@ impl<'a> KafkaOps<'a> {
         Ok(ops)
     }
 
-    /// The name of a key, in quotes.
     pub(super) fn quoted_key(&self, quoted_key: KeyIndex) -> String {
         Value::text(self.key_name(quoted_key)).to_json()
     }
 
-    /// The name of a key.
     pub(super) fn key_name(&self, key: KeyIndex) -> &str {
         self.keys.get_index(key as usize).map_or("?", String::as_str)
     }
 
-    /// A message.
     pub(super) fn message(&self, message: MessageIndex) -> &Value {
         self.messages.value(message)
     }
 
-    /// The client of an act.
     pub(super) fn client(&self, op: &KafkaOp<'_>) -> &'a str {
         self.history.client(op.operation)
     }
 
-    /// `c1's send on n1 (3 to 5 ms)`.
+    /// Returns a text such as `c1's send on n1 (3 to 5 ms)`.
     pub(super) fn describe(&self, op: &KafkaOp<'_>) -> String {
         let subject = match op.operation.function.as_str() {
             "txn" => "transaction",
@@ -162,8 +149,8 @@ impl<'a> KafkaOps<'a> {
         }
     }
 
-    /// `{"txn": [["send", "a", 1], ["poll"]]}`, given back as
-    /// `{"txn": [["send", "a", [0, 1]], ["poll", {"a": [[0, 1]]}]]}`.
+    /// Parses a request such as `{"txn": [["send", "a", 1], ["poll"]]}` and its response,
+    /// such as `{"txn": [["send", "a", [0, 1]], ["poll", {"a": [[0, 1]]}]]}`.
     fn parse_transaction(&mut self, op: &mut KafkaOp<'_>) -> ParseResult<()> {
         let operation = op.operation;
         let requested = require_list(operation.required_argument("txn")?, operation.called, "`txn`")?;
@@ -220,7 +207,7 @@ impl<'a> KafkaOps<'a> {
         }
     }
 
-    /// The offset in `["send", key, [offset, message]]`.
+    /// Returns the offset in `["send", key, [offset, message]]`.
     fn parse_send_response(
         &mut self,
         operation: &Operation,
@@ -266,7 +253,7 @@ impl<'a> KafkaOps<'a> {
         Ok(ConsumerAction::List(keys, response))
     }
 
-    /// Offsets by key; a key with null has none.
+    /// Parses a map from key to offset, and skips keys whose offset is null.
     fn parse_offsets(&mut self, value: &Value, location: Location) -> ParseResult<Vec<(KeyIndex, i64)>> {
         let pairs =
             require_map(value, location, "`offsets`")?.iter().filter(|(_, offset)| *offset != Value::Null);
@@ -275,14 +262,14 @@ impl<'a> KafkaOps<'a> {
             .collect()
     }
 
-    /// Keys, each once, in order.
+    /// Returns the keys sorted and without duplicates.
     fn parse_keys(&mut self, value: &Value, location: Location) -> ParseResult<Vec<KeyIndex>> {
         let keys = require_list(value, location, "`keys`")?.iter().map(|key| self.parse_key(key, location));
         let keys: BTreeSet<KeyIndex> = keys.collect::<ParseResult<_>>()?;
         Ok(keys.into_iter().collect())
     }
 
-    /// A key is a text, or a whole number, which stands for its digits as in a map.
+    /// Accepts a string or an integer. An integer is converted to a string, like the key of a JSON map.
     fn parse_key(&mut self, value: &Value, location: Location) -> ParseResult<KeyIndex> {
         match value {
             Value::Text(name) => Ok(self.intern_key(name)),

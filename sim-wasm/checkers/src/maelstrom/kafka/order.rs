@@ -1,5 +1,5 @@
-//! Whether operations meet messages in the order of the log: what one operation polls or sends, and what a process polls
-//! and sends from one operation to the next.
+//! Checks that polls and sends follow the order of the log, both within an operation and between the
+//! operations of a process.
 
 use super::super::values::response_location;
 use super::anomalies::{AnomalyExample, KafkaAnomalies, KafkaAnomaly};
@@ -7,10 +7,9 @@ use super::logs::{KafkaEntry, KafkaLogs};
 use super::operations::{ConsumerAction, KafkaOp, KafkaOps, KafkaSend, KeyIndex, MessageIndex, OrderedMap};
 use crate::verdict::Location;
 
-/// By key, the act that polled or sent last, and the offset that it came to.
+/// For each key, the last operation that polled or sent, and the offset that it reached.
 type LastOffsets = OrderedMap<KeyIndex, (usize, i64)>;
 
-/// Where a process is.
 #[derive(Default)]
 struct ClientPosition {
     polled: LastOffsets,
@@ -39,7 +38,8 @@ pub(super) fn judge(ops: &KafkaOps<'_>, logs: &KafkaLogs, anomalies: &mut KafkaA
     }
 }
 
-/// By open send, the highest offset at which anybody polled its message: all that is known of where it stands.
+/// Returns the highest polled offset of each message whose send has an unknown outcome. Polls are the only
+/// source of these offsets.
 fn polled_offsets(ops: &KafkaOps<'_>) -> OrderedMap<(KeyIndex, MessageIndex), i64> {
     let indeterminate = ops.all.iter().filter(|op| op.operation.is_open());
     let sends = indeterminate.flat_map(|op| &op.sends).map(|sent| ((sent.key, sent.message), i64::MIN));
@@ -86,7 +86,7 @@ fn check_within_poll(ops: &KafkaOps<'_>, logs: &KafkaLogs, op: &KafkaOp<'_>, ano
     }
 }
 
-/// The first place that is known between two offsets, neither of them included.
+/// Returns the first known entry strictly between two offsets.
 fn skipped_entry(logs: &KafkaLogs, key: KeyIndex, before: i64, after: i64) -> Option<KafkaEntry> {
     logs.log(key)?.first_between(before.checked_add(1)?, after)
 }
@@ -141,11 +141,11 @@ fn check_between_polls(
     }
 }
 
-/// Where a poll has to begin, and why.
+/// The offset at which a poll must start.
 enum ExpectedStart {
-    /// Where it asked to.
+    /// The request names this offset.
     Requested(i64),
-    /// After the offset that this act came to.
+    /// The poll continues after an earlier operation, which reached this offset.
     After(usize, i64),
 }
 
@@ -213,7 +213,7 @@ impl ExpectedStart {
     }
 }
 
-/// Only the first message that an operation sends to a key is held against the operations before it.
+/// Compares only the first message that an operation sends to each key with the earlier operations.
 fn check_between_sends(
     ops: &KafkaOps<'_>,
     polled: &OrderedMap<(KeyIndex, MessageIndex), i64>,
@@ -236,7 +236,7 @@ fn check_between_sends(
 }
 
 impl KafkaOps<'_> {
-    /// "offset 3, which holds message 9".
+    /// Returns a text such as "offset 3, which holds message 9".
     fn describe_entry(&self, describe_entry: KafkaEntry) -> String {
         format!(
             "offset {}, which holds message {}",
@@ -245,7 +245,7 @@ impl KafkaOps<'_> {
         )
     }
 
-    /// The marks with that of the act which shows where a message stands.
+    /// Adds the location of the response that reported `entry`.
     fn with_entry_location(&self, entry: KafkaEntry, mut locations: Vec<Location>) -> Vec<Location> {
         locations.push(response_location(self.all[entry.op].operation));
         locations

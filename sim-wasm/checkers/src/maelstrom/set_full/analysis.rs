@@ -1,4 +1,4 @@
-//! What became of each element: which read had it last, which had it not, and what that makes of it.
+//! Classifies each element by the last read that contains it and the last read that doesn't.
 
 use super::super::values::response_location;
 use super::{SetElement, SetHistory};
@@ -6,46 +6,43 @@ use crate::history::Operation;
 use crate::verdict::Location;
 use trace::Time;
 
-/// What became of all elements, by their numbers.
 pub(super) struct SetAnalysis<'a> {
-    /// Of those that somebody tried to add: what became of each.
+    /// The status of each element that a client tried to add, with its ID.
     pub statuses: Vec<(u32, ElementStatus<'a>)>,
-    /// Those that were read and should not have been, each with its first such read and why.
+    /// The elements that should not have been read, each with the first such read and the cause.
     pub unexpected: Vec<(u32, &'a Operation, UnexpectedCause<'a>)>,
 }
 
-/// Why an element should not have been read.
+/// The reason why a read should not have contained an element.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum UnexpectedCause<'a> {
-    /// Nobody tried to add it.
+    /// No client tried to add it.
     NeverAdded,
-    /// All who tried failed; this was the first.
+    /// All adds failed, and this is the first of them.
     Failed(&'a Operation),
-    /// The first that could have added it was called later.
+    /// This add, the first that did not fail, was called after the read returned.
     TooEarly(&'a Operation),
 }
 
-/// What became of an element that somebody tried to add.
+/// The classification of an element, and the operations that decide it.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct ElementStatus<'a> {
-    /// The operation by which it was known: its add or a read.
+    /// The first response that proved that the element exists: that of an add or a read.
     pub known: Option<&'a Operation>,
-    /// Of the reads that have it, the one called last.
+    /// The last read, in call order, that contains the element.
     pub present: Option<&'a Operation>,
-    /// Of the reads that do not, the one called last.
+    /// The last read, in call order, that doesn't contain it.
     pub absent: Option<&'a Operation>,
-    /// What that makes of it.
     pub outcome: ElementOutcome,
 }
 
-/// What reads make of an element.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ElementOutcome {
-    /// From some read on all have it.
+    /// From some read on, all reads contain the element.
     Stable,
-    /// It was known, and from some read on none has it.
+    /// The element was known, but from some read on, no read contains it.
     Lost,
-    /// Neither can be said.
+    /// The element is neither stable nor lost.
     NeverRead,
 }
 
@@ -84,7 +81,7 @@ impl<'a> SetElement<'a> {
         }
     }
 
-    /// The call from which reads count.
+    /// Only reads that return after this call are relevant to the element.
     fn first_add_call(&self) -> Location {
         self.added.or(self.failed).map_or(Location(0), |add| add.called)
     }
@@ -100,9 +97,10 @@ impl<'a> SetElement<'a> {
         ElementStatus { known, present, absent, outcome: classify(known, present, absent) }
     }
 
-    /// Of the reads that returned after the add was called and do not have the element, the one called last. The walk
-    /// from the last read back passes only reads that have it. What was called before the add matters only when
-    /// nothing was called after it; then few can have been under way.
+    /// Returns the last read, in call order, that lacks the element and returned after the add was called.
+    ///
+    /// The backward scan is cheap, because it only passes reads that contain the element. Reads called before
+    /// the add matter only if none was called after it, and few of those can have been in flight.
     fn last_absent(&self, set: &SetHistory<'a>, by_return: &[u32]) -> Option<&'a Operation> {
         let called = self.first_add_call();
         let mut containing = self.present.iter().rev().peekable();
@@ -138,22 +136,22 @@ fn classify(
 }
 
 impl ElementStatus<'_> {
-    /// From when it was known to the call of `read`, in whole ms; 0 when there is no such read, or it was earlier.
+    /// Returns the whole milliseconds from when the element was known to the call of `read`. Returns 0 if
+    /// `read` is missing or earlier.
     fn latency(&self, read: Option<&Operation>) -> u64 {
         read.map_or(Time::ZERO, |read| read.called_at - self.known_at()).as_ms()
     }
 
-    /// When it was known.
     pub(super) fn known_at(&self) -> Time {
         self.known.map_or(Time::ZERO, |known| known.returned_at.unwrap_or(known.called_at))
     }
 
-    /// How long a stable element was still missed in reads.
+    /// Returns how long reads still lacked a stable element, in milliseconds.
     pub(super) fn stable_latency(&self) -> u64 {
         self.latency(self.absent)
     }
 
-    /// How long a lost element was still there.
+    /// Returns how long reads still contained a lost element, in milliseconds.
     pub(super) fn lost_latency(&self) -> u64 {
         self.latency(self.present)
     }

@@ -1,5 +1,5 @@
-//! `broadcast` and `g_set`: what was added stays. For each element, when it was known, and which reads since had it:
-//! stable, lost, or never read, as Jepsen's `set-full` decides it.
+//! The checks `broadcast` and `g_set`: an added element must stay in the set. Each element is classified as
+//! stable, lost or never read, as in Jepsen's `set-full`.
 
 mod analysis;
 mod report;
@@ -12,7 +12,6 @@ use crate::verdict::{Finding, MalformedEvidence};
 use analysis::SetAnalysis;
 use trace::Value;
 
-/// The check of broadcasts.
 pub(super) const BROADCAST: Check = Check {
     name: "broadcast",
     needs: EvidenceKind::History,
@@ -24,7 +23,6 @@ pub(super) const BROADCAST: Check = Check {
     run: |evidence, _| judge(&evidence.history, &MESSAGES),
 };
 
-/// The check of sets.
 pub(super) const G_SET: Check = Check {
     name: "g_set",
     needs: EvidenceKind::History,
@@ -60,13 +58,13 @@ pub(super) const G_SET: Check = Check {
     run: |evidence, _| judge(&evidence.history, &ELEMENTS),
 };
 
-/// What the operations of a workload are called.
+/// The function and field names of a workload.
 #[derive(Debug)]
 struct SetVocabulary {
     add: &'static str,
     element: &'static str,
     elements: &'static str,
-    /// Functions that are left out.
+    /// Functions that the check skips.
     ignored: &'static [&'static str],
     /// The past tense of `add`: "no client added it".
     added: &'static str,
@@ -83,29 +81,29 @@ const MESSAGES: SetVocabulary = SetVocabulary {
     added: "broadcast",
 };
 
-/// A history by elements: each has the number under which it was first seen.
+/// A history indexed by element. Element IDs are assigned in order of first appearance.
 struct SetHistory<'a> {
     history: &'a History,
     names: &'static SetVocabulary,
     values: Interner,
-    /// By the element's number.
+    /// Indexed by element ID.
     elements: Vec<SetElement<'a>>,
-    /// Those that were answered, in order of their calls.
+    /// The successful reads, in call order.
     reads: Vec<&'a Operation>,
-    /// A read that lists an element more often than once, and how often: by the element's number, the worst.
+    /// For each duplicated element: its ID, the read that contains it most often, and that count.
     duplicates: Vec<(u32, &'a Operation, usize)>,
 }
 
-/// What was asked and read of one element.
+/// The operations that added or read one element.
 #[derive(Default)]
 struct SetElement<'a> {
     /// The first add that did not fail.
     added: Option<&'a Operation>,
     /// The first add that failed.
     failed: Option<&'a Operation>,
-    /// The add that returned first.
+    /// The successful add that returned first.
     acknowledged: Option<&'a Operation>,
-    /// The reads that have it, as positions in `Sets::reads`, in order.
+    /// The reads that contain the element, as ascending indexes into `SetHistory::reads`.
     present: Vec<u32>,
 }
 

@@ -1,4 +1,4 @@
-//! The finding on a set: results by Maelstrom's names, and failures in sentences.
+//! Builds the finding of a set check: the results under Maelstrom's names, and the failure messages.
 
 use super::super::values::{describe_values, int_value, list_value, response_location, sorted};
 use super::SetHistory;
@@ -8,13 +8,13 @@ use crate::phrases::{capitalize, format_times, node_suffix};
 use crate::verdict::{Finding, Location};
 use trace::Value;
 
-/// How many of the slowest elements are described.
+/// `worst_stale` describes at most this many elements.
 const WORST_MAX: usize = 8;
 
-/// Which quantiles are told, in hundredths.
+/// The reported quantiles: the name, and the value in percent.
 const QUANTILES: [(&str, usize); 5] = [("0", 0), ("0.5", 50), ("0.95", 95), ("0.99", 99), ("1", 100)];
 
-/// Elements by number, with what became of each.
+/// Element IDs with their statuses.
 type ElementStatuses<'a> = Vec<(u32, ElementStatus<'a>)>;
 
 pub(super) fn finding(set: &SetHistory<'_>, analysis: &SetAnalysis<'_>) -> Finding {
@@ -88,7 +88,7 @@ fn verdict(
     Finding::pass()
 }
 
-/// An element that took long to be seen by all.
+/// Returns an entry of `worst_stale`.
 fn stale_element_value(set: &SetHistory<'_>, id: u32, status: &ElementStatus<'_>) -> Value {
     let absent_at = status.absent.map_or(0, |read| read.called_at.as_ms());
     Value::map([
@@ -118,8 +118,8 @@ impl SetHistory<'_> {
         sorted(ids.map(|id| self.values.value(id)))
     }
 
-    /// `Message 3 is lost: c1's broadcast on n1 was acknowledged at 2 ms, but c2's read on n2 (8 to 9 ms) doesn't contain
-    /// it.`, the last read that did, and how many are lost.
+    /// Explains the loss of one element. The text also names the last read that contained it, and counts all
+    /// lost elements.
     fn describe_lost(
         &self,
         (id, status): &(u32, ElementStatus<'_>),
@@ -152,7 +152,7 @@ impl SetHistory<'_> {
         (reason, locations.collect())
     }
 
-    /// How an element was known.
+    /// Describes the operation that proved that an element exists.
     fn describe_known(&self, describe_known: &Operation) -> String {
         if describe_known.function != self.names.add {
             return format!("{} contained it", self.history.describe(describe_known));

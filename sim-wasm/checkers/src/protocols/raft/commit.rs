@@ -1,4 +1,4 @@
-//! The commit index never goes back.
+//! Checks that the commit index of a node never decreases.
 
 use super::super::fields::locations;
 use super::views::{RaftField, RaftView, RaftViews};

@@ -1,4 +1,4 @@
-//! Election safety: one leader a term.
+//! Checks election safety: each term has at most one leader.
 
 use super::super::fields::{count_value, locations};
 use super::views::{RaftField, RaftView, RaftViews};
@@ -7,7 +7,6 @@ use crate::check::{Check, EvidenceKind};
 use crate::verdict::Finding;
 use std::collections::BTreeMap;
 
-/// Why there is no verdict.
 pub(super) const NO_LEADER: &str = "no node ever became leader, so there is nothing to judge";
 
 pub(super) const PROPERTY: RaftProperty = RaftProperty {

@@ -1,4 +1,4 @@
-//! A leader only appends to its log.
+//! Checks that a leader only appends to its log.
 
 use super::super::fields::{count_value, locations};
 use super::election::NO_LEADER;

@@ -1,4 +1,4 @@
-//! Leader completeness: what is committed is in the logs of all later leaders.
+//! Checks leader completeness: the log of every leader contains all entries committed in earlier terms.
 
 use super::super::fields::{count_value, locations};
 use super::election::NO_LEADER;
@@ -31,7 +31,7 @@ pub(super) const CHECK: Check = Check {
     run: |evidence, settings| PROPERTY.run(evidence, settings),
 };
 
-/// The lowest term in which each prefix was known to be committed, and who showed it.
+/// The lowest term in which each prefix was known to be committed, and the view that shows it.
 type CommitTerms<'v, 'a> = BTreeMap<LogId, (i64, &'v RaftView<'a>)>;
 
 fn judge(views: &RaftViews<'_>) -> Finding {
@@ -61,8 +61,8 @@ fn judge(views: &RaftViews<'_>) -> Finding {
     }
 }
 
-/// Of every entry the lowest term in which it was known. Whoever knows of an entry knows of all before it, so the terms
-/// of a log's prefixes never fall towards its end, and it is enough to walk down as long as they are higher.
+/// Committing an entry commits all earlier ones, so commit terms never decrease along a log. The backward
+/// scan can therefore stop at the first prefix whose term is not higher.
 fn commit_terms<'v, 'a>(views: &'v RaftViews<'a>) -> CommitTerms<'v, 'a> {
     let mut committed = CommitTerms::new();
     for view in &views.all {
@@ -77,7 +77,7 @@ fn commit_terms<'v, 'a>(views: &'v RaftViews<'a>) -> CommitTerms<'v, 'a> {
     committed
 }
 
-/// Every log that a leader had in a term, once, in the order in which they were seen.
+/// Returns each distinct pair of a leader's log and term, in order of first appearance.
 fn leader_logs<'v, 'a>(views: &'v RaftViews<'a>) -> Vec<(LogId, i64, &'v RaftView<'a>)> {
     let mut seen = BTreeSet::new();
     let logs = views.all.iter().filter_map(|view| Some((view.log?, view.leader_term()?, view)));

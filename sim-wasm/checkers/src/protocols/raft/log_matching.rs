@@ -1,4 +1,4 @@
-//! Log matching: logs that hold an entry of the same index and term are the same up to there.
+//! Checks log matching: if two logs have an entry with the same index and term, they are equal up to it.
 
 use super::super::fields::{count_value, locations};
 use super::logs::{LogId, LogPrefix};

@@ -1,5 +1,5 @@
-//! All logs that were ever seen, as one tree of prefixes: a log is the prefix that ends with its last entry, and two
-//! logs that begin alike share what they have in common. So "equal up to there" is "the same prefix".
+//! Stores all observed logs in one trie. Logs share their common prefixes, so two prefixes are equal exactly
+//! if their IDs are.
 
 use super::super::fields::unquoted;
 use crate::evidence::Record;
@@ -8,40 +8,37 @@ use indexmap::IndexMap;
 use rustc_hash::FxBuildHasher;
 use trace::Value;
 
-/// A log, or the beginning of one.
+/// Identifies a log, or a prefix of one, in the trie.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct LogId(u32);
 
 impl LogId {
-    /// The log without entries.
     pub(super) const EMPTY: Self = Self(0);
 }
 
-/// A beginning of a log, told by its last entry.
+/// A node of the trie: a non-empty log, stored as its parent and its last entry.
 pub(super) struct LogPrefix<'a> {
     /// The log without its last entry.
     pub parent: LogId,
-    /// How many entries it has.
     pub length: usize,
-    /// The last one's term.
+    /// The term of the last entry.
     pub term: i64,
-    /// The last one.
+    /// The last entry.
     pub entry: &'a Value,
-    /// Where it was seen first.
+    /// The first record whose log had this prefix.
     pub first_record: &'a Record,
 }
 
-/// The tree.
 #[derive(Default)]
 pub(super) struct LogTrie<'a> {
-    /// Prefix `n` is at `n - 1`: the empty log is none.
+    /// The prefix with ID `n` is at index `n - 1`, because the empty log is not stored.
     prefixes: Vec<LogPrefix<'a>>,
     children: IndexMap<(LogId, u32), LogId, FxBuildHasher>,
     entries: Interner,
 }
 
 impl<'a> LogTrie<'a> {
-    /// A log with one entry more.
+    /// Returns the log that extends `parent` by one entry, and inserts it if it is new.
     pub(super) fn append(
         &mut self,
         parent: LogId,
@@ -58,33 +55,32 @@ impl<'a> LogTrie<'a> {
         log
     }
 
-    /// A prefix, unless it is empty.
+    /// Returns `None` for the empty log.
     pub(super) fn get(&self, log: LogId) -> Option<&LogPrefix<'a>> {
         (log.0 as usize).checked_sub(1).and_then(|index| self.prefixes.get(index))
     }
 
-    /// How many entries a log has.
     pub(super) fn length(&self, log: LogId) -> usize {
         self.get(log).map_or(0, |prefix| prefix.length)
     }
 
-    /// The first `length` entries of a log, or all of them if it has no more.
+    /// Returns the first `length` entries of a log, or the whole log if it is shorter.
     pub(super) fn truncated(&self, log: LogId, length: usize) -> LogId {
         self.ancestors(log).find(|(_, prefix)| prefix.length <= length).map_or(LogId::EMPTY, |(log, _)| log)
     }
 
-    /// A log and its prefixes, from the longest down, without the empty one.
+    /// Returns a log and its non-empty prefixes, longest first.
     pub(super) fn ancestors(&self, log: LogId) -> impl Iterator<Item = (LogId, &LogPrefix<'a>)> {
         let lookup = |log: LogId| self.get(log).map(|prefix| (log, prefix));
         std::iter::successors(lookup(log), move |(_, prefix)| lookup(prefix.parent))
     }
 
-    /// All prefixes, in the order in which they were first seen.
+    /// Returns all prefixes in order of first appearance.
     pub(super) fn all(&self) -> impl Iterator<Item = (LogId, &LogPrefix<'a>)> {
         (1..).map(LogId).zip(&self.prefixes)
     }
 
-    /// The shortest prefix of `expected` that `log` does not have: where they part.
+    /// Returns the shortest prefix of `expected` that is not a prefix of `log`.
     pub(super) fn first_divergence(&self, expected: LogId, log: LogId) -> Option<&LogPrefix<'a>> {
         let mut actual = self.truncated(log, self.length(expected));
         let mut divergence = None;
@@ -100,7 +96,7 @@ impl<'a> LogTrie<'a> {
         divergence
     }
 
-    /// What a log has where `prefix` ends, in words: `had "x" there`, or that it ended before.
+    /// Describes the entry of `log` at the last index of `prefix`, as in `had "x" there`.
     pub(super) fn describe_entry_at(&self, log: LogId, prefix: &LogPrefix<'_>) -> String {
         let truncated = self.truncated(log, prefix.length);
         match self.get(truncated).filter(|found| found.length == prefix.length) {
@@ -110,7 +106,7 @@ impl<'a> LogTrie<'a> {
     }
 }
 
-/// The term of an entry: of a map its field, of a list its first.
+/// Returns the term of an entry: the named field of a map, or the first element of a list.
 pub(super) fn term_of(entry: &Value, field: &str) -> Option<i64> {
     match entry {
         Value::Map(_) => entry.get(field).and_then(Value::as_int),
@@ -119,7 +115,6 @@ pub(super) fn term_of(entry: &Value, field: &str) -> Option<i64> {
     }
 }
 
-/// What is wrong with an entry that has no term.
 pub(super) fn describe_missing_term(entry: &Value, field: &str, index: i64) -> String {
     format!(
         "has the entry {} at index {index}; an entry must be a map with a whole number as `{field}`, or a list that begins \

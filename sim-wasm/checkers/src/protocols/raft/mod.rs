@@ -1,8 +1,8 @@
-//! Raft (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC 2014): the properties
-//! of its figure 3, and what its figure 2 asks of a node's memory. One file a property; [`CHECK`] judges them all.
+//! Checks the safety of Raft (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm",
+//! USENIX ATC 2014). This covers the properties of figure 3 and the state rules of figure 2. Each property
+//! has its own file, and [`CHECK`] runs them all.
 //!
-//! Architecture Invariant: logs are whole. A program that discards the beginning of its log (section 7) is not read
-//! here.
+//! Architecture Invariant: logs are complete. Log compaction (section 7) is not supported.
 
 mod commit;
 mod election;
@@ -23,7 +23,6 @@ use trace::settings::count;
 use trace::{Setting, SettingType, Settings, Value};
 use views::{RaftField, RaftViews};
 
-/// The checks of Raft.
 pub const CHECKS: [Check; 9] = [
     CHECK,
     election::CHECK,
@@ -36,7 +35,7 @@ pub const CHECKS: [Check; 9] = [
     commit::CHECK,
 ];
 
-/// What may be set, the same for all of them.
+/// All Raft checks share these settings.
 const SETTINGS: &[Setting] = &[
     word_setting("role", "role", "The field with the role of a node: a word, or true and false."),
     word_setting("leader", "leader", "The value of that field for a leader: a word, or `true`."),
@@ -67,12 +66,11 @@ const SETTINGS: &[Setting] = &[
     },
 ];
 
-/// One of Raft's properties.
 struct RaftProperty {
     check: &'static str,
-    /// Its violation.
+    /// The name under which a violation is reported.
     anomaly: &'static str,
-    /// What must be shown for it; of `any`, one at least.
+    /// The records must have all of these fields, and at least one of `any_of`.
     required: &'static [RaftField],
     any_of: &'static [RaftField],
     judge: fn(&RaftViews<'_>) -> Finding,
@@ -90,7 +88,7 @@ const PROPERTIES: [RaftProperty; 8] = [
 ];
 
 impl RaftProperty {
-    /// Judges by itself.
+    /// Runs this property as a check of its own.
     fn run(&self, evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvidence> {
         let views = RaftViews::read_available(evidence, settings, self.required, self.any_of)?;
         if let (false, Some(field)) = (self.can_judge(&views), self.any_of.first()) {
@@ -99,14 +97,14 @@ impl RaftProperty {
         Ok((self.judge)(&views))
     }
 
-    /// Whether the parts that it needs were read.
+    /// Returns whether the views have the fields that this property needs.
     fn can_judge(&self, views: &RaftViews<'_>) -> bool {
         let was_read = |field| views.fields.contains(field);
         self.required.iter().all(was_read) && (self.any_of.is_empty() || self.any_of.iter().any(was_read))
     }
 }
 
-/// Everything at once.
+/// Checks all properties at once.
 pub const CHECK: Check = Check {
     name: "raft",
     needs: EvidenceKind::Records,
@@ -151,7 +149,7 @@ fn run(evidence: &Evidence, settings: &Settings) -> Result<Finding, MalformedEvi
             }
         }
     }
-    // What was complete first is nearest to the cause.
+    // The violation whose witness ends first is closest to the root cause.
     anomalies.sort_by_key(|anomaly| anomaly.witness.last().copied());
     let verdict = match anomalies.first() {
         Some(Anomaly { reason, witness, .. }) => {

@@ -1,4 +1,4 @@
-//! State machine safety: no two nodes apply different entries at one index.
+//! Checks state machine safety: no two nodes apply different entries at the same index.
 
 use super::super::fields::{count_value, describe_second_node, locations};
 use super::logs::{LogId, LogPrefix};
@@ -30,7 +30,7 @@ pub(super) const CHECK: Check = Check {
 };
 
 fn judge(views: &RaftViews<'_>) -> Finding {
-    // What was applied at each index: the whole log up to there, and by whom.
+    // For each index, this holds the applied log up to it and the first view that applied it.
     let mut applied: Vec<(LogId, &RaftView<'_>)> = Vec::new();
     for view in &views.all {
         let mut conflict = None;

@@ -1,4 +1,4 @@
-//! A node's term never goes back, over restarts too.
+//! Checks that the term of a node never decreases, even across restarts.
 
 use super::super::fields::{count_value, locations};
 use super::views::{RaftField, RaftView, RaftViews};

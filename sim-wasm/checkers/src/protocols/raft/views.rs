@@ -1,4 +1,4 @@
-//! What nodes showed of themselves, read as Raft's state: figure 2 of the paper, as far as it is shown.
+//! Parses the views of nodes into the Raft state of figure 2 of the paper. Views may omit some fields.
 
 use super::super::fields::{
     Incarnations, field, has_field, live_records, missing_field, read_int, read_list, require_field,
@@ -10,7 +10,7 @@ use crate::verdict::MalformedEvidence;
 use std::collections::BTreeMap;
 use trace::{Settings, Value};
 
-/// A part of a node's state, by the setting that names its field.
+/// A field of a node's Raft state. A setting gives its name in the records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum RaftField {
     Role,
@@ -22,16 +22,14 @@ pub(super) enum RaftField {
 }
 
 impl RaftField {
-    /// All of them.
     pub(super) const ALL: [Self; 6] =
         [Self::Role, Self::Term, Self::Vote, Self::Log, Self::Commit, Self::Applied];
 
-    /// Refuses views of which none shows it.
+    /// Fails if no record has this field.
     pub(super) fn require(self, evidence: &Evidence, settings: &Settings) -> Result<(), MalformedEvidence> {
         require_field(&live_records(evidence)?, settings, self.setting())
     }
 
-    /// The setting.
     const fn setting(self) -> &'static str {
         match self {
             Self::Role => "role",
@@ -44,57 +42,55 @@ impl RaftField {
     }
 }
 
-/// What a node showed at one moment.
+/// The Raft state of one node in one record.
 pub(super) struct RaftView<'a> {
     pub record: &'a Record,
-    /// How often it had died before.
+    /// The number of earlier crashes of the node.
     pub incarnation: u32,
     pub is_leader: bool,
     pub term: Option<i64>,
     pub vote: Option<&'a Value>,
     pub log: Option<LogId>,
-    /// The index of the last entry that it knows to be committed.
+    /// The commit index.
     pub commit: Option<i64>,
-    /// The part of its log that it knows to be committed.
+    /// The prefix of the log up to the commit index.
     pub committed: LogId,
-    /// The part of its log that it knows to be committed, or has applied, whichever is longer.
+    /// The committed or the applied prefix of the log, whichever is longer.
     pub applied: LogId,
 }
 
 impl<'a> RaftView<'a> {
-    /// Whose it is.
     pub(super) fn node(&self) -> &'a str {
         &self.record.node
     }
 
-    /// The term that it leads.
+    /// Returns the current term if the node is leader.
     pub(super) fn leader_term(&self) -> Option<i64> {
         self.term.filter(|_| self.is_leader)
     }
 }
 
-/// All views, in order of time.
+/// All views, in chronological order.
 pub(super) struct RaftViews<'a> {
     pub all: Vec<RaftView<'a>>,
     pub logs: LogTrie<'a>,
-    /// The index of a log's first entry.
+    /// The index of a log's first entry: 0 or 1.
     first_index: i64,
-    /// Whether the commit index is kept over restarts.
+    /// Whether the commit index must survive a restart.
     pub is_durable: bool,
-    /// The parts that were read.
+    /// The fields that were parsed.
     pub fields: Vec<RaftField>,
 }
 
-/// How the fields are called.
 struct RaftViewParser<'a, 's> {
     settings: &'s Settings,
     views: RaftViews<'a>,
-    /// Of each node, its last log: as it was shown, and its prefixes from the shortest on.
+    /// The previous log of each node: its entries, and its prefixes from shortest to longest.
     last_logs: BTreeMap<&'a str, (&'a [Value], Vec<LogId>)>,
 }
 
 impl<'a> RaftViews<'a> {
-    /// Reads these parts; each must be shown by somebody.
+    /// Parses the given fields. Each must occur in at least one record.
     pub(super) fn read(
         evidence: &'a Evidence,
         settings: &Settings,
@@ -121,7 +117,7 @@ impl<'a> RaftViews<'a> {
         Ok(parser.views)
     }
 
-    /// Reads the parts that are needed, and those of the others that are shown.
+    /// Parses the required fields, and those optional fields that occur in a record.
     pub(super) fn read_available(
         evidence: &'a Evidence,
         settings: &Settings,
@@ -135,17 +131,17 @@ impl<'a> RaftViews<'a> {
         Self::read(evidence, settings, &fields)
     }
 
-    /// The index of the entry that ends a prefix of so many entries.
+    /// Returns the index of the last entry of a prefix with this length.
     pub(super) fn index(&self, length: usize) -> i64 {
         i64::try_from(length).unwrap_or(i64::MAX) - 1 + self.first_index
     }
 
-    /// How many entries there are up to an index.
+    /// Returns the number of entries up to and including `index`.
     fn length_up_to(&self, index: i64) -> usize {
         usize::try_from(index.saturating_sub(self.first_index).saturating_add(1)).unwrap_or(0)
     }
 
-    /// Whether an index says that something is committed.
+    /// Returns whether a commit index covers at least one entry.
     pub(super) fn covers_an_entry(&self, index: i64) -> bool {
         self.length_up_to(index) > 0
     }
@@ -210,7 +206,7 @@ impl<'a> RaftViewParser<'a, '_> {
     fn parse_log(&mut self, record: &'a Record) -> Result<Option<LogId>, MalformedEvidence> {
         let Some(name) = self.field_name(RaftField::Log) else { return Ok(None) };
         let delta = record.get(name).and_then(as_list_delta);
-        // What is known of the log before is of no use where only the new entries are at hand.
+        // A delta holds only the new entries, so there is no full log to compare the next record with.
         let entries = if delta.is_some() { Some(&[][..]) } else { read_list(record, name)? };
         let Some(entries) = entries else { return Ok(None) };
         let (last, mut path) = self.last_logs.remove(record.node.as_str()).unwrap_or((&[], Vec::new()));

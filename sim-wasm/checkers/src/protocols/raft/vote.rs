@@ -1,4 +1,4 @@
-//! One vote a term, over restarts too.
+//! Checks that a node votes for at most one candidate per term, even across restarts.
 
 use super::super::fields::{count_value, locations, unquoted};
 use super::views::{RaftField, RaftView, RaftViews};
