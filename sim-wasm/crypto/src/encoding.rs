@@ -1,34 +1,33 @@
-//! Bytes as text and back, for messages, which carry no bytes: hex and base64 (RFC 4648).
+//! Hex and base64 (RFC 4648). Programs need them because JSON messages can't contain bytes.
 
 use crate::error::CryptoError;
 use base64ct::{Base64, Encoding};
 
-/// Two digits for each byte, in small letters.
+/// Encodes each byte as two lowercase hex digits.
 #[must_use]
 pub fn hex(bytes: &[u8]) -> String {
     base16ct::lower::encode_string(bytes)
 }
 
-/// The bytes that the digits stand for; small and large letters are the same.
+/// Decodes hex digits in upper or lower case.
 ///
 /// # Errors
-/// When a character is no digit, or the number of digits is odd.
+/// Fails if a character is not a hex digit, or if the number of digits is odd.
 pub fn unhex(text: &str) -> Result<Vec<u8>, CryptoError> {
     let position = || first_invalid_position(text, |character| character.is_ascii_hexdigit());
     base16ct::mixed::decode_vec(text).map_err(|_| CryptoError::InvalidHex { position: position() })
 }
 
-/// Four characters for every three bytes, padded with `=`.
+/// Encodes with the standard alphabet, and pads with `=`.
 #[must_use]
 pub fn base64(bytes: &[u8]) -> String {
     Base64::encode_string(bytes)
 }
 
-/// The bytes that the characters stand for. Each run of bytes has one text only: padding must be there,
-/// and the bits that it leaves over must be zero.
+/// Decodes canonical base64: padding is required, and unused trailing bits must be zero.
 ///
 /// # Errors
-/// When the text is not one that [`base64`] gives.
+/// Fails for any text that [`base64`] would not produce.
 pub fn unbase64(text: &str) -> Result<Vec<u8>, CryptoError> {
     let position = || {
         first_invalid_position(text, |character| {
@@ -38,7 +37,6 @@ pub fn unbase64(text: &str) -> Result<Vec<u8>, CryptoError> {
     Base64::decode_vec(text).map_err(|_| CryptoError::InvalidBase64 { position: position() })
 }
 
-/// Where the first character stands that is none of those known.
 fn first_invalid_position(text: &str, is_valid: impl Fn(char) -> bool) -> Option<usize> {
     text.chars().position(|character| !is_valid(character))
 }

@@ -1,9 +1,9 @@
-//! Comparing secrets.
+//! Compares secrets in constant time.
 
 use subtle::ConstantTimeEq;
 
-/// Whether `a` and `b` are the same bytes. How long this takes tells their lengths and nothing else: not
-/// where they first differ, which `==` gives away.
+/// Compares two byte strings. The running time reveals only their lengths, while `==` also reveals the
+/// position of the first difference.
 #[must_use]
 pub fn equal(a: &[u8], b: &[u8]) -> bool {
     a.ct_eq(b).into()

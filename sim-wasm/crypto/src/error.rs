@@ -1,50 +1,42 @@
-//! What a caller can get wrong, each with a sentence for the learner that says what was wanted.
+//! Errors for invalid arguments, with messages that tell the learner what was expected.
 
 use std::fmt;
 
-/// Why a function gave no bytes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CryptoError {
-    /// Bytes of another length than the one wanted.
+    /// A byte string has the wrong length.
     Length {
-        /// What they should be, with its article.
+        /// The name of the argument with its article, such as "a nonce".
         subject: &'static str,
-        /// How many bytes that is.
         expected: usize,
-        /// How many there were.
         actual: usize,
     },
-    /// A number that is too small or too large.
+    /// A number is outside `min..=max`.
     Range {
-        /// What it counts, with its article.
+        /// The name of the argument with its article, such as "the number of rounds".
         subject: &'static str,
-        /// The smallest that will do.
         min: u64,
-        /// The largest that will do.
         max: u64,
-        /// What it was.
         actual: u64,
     },
-    /// A box that was not sealed with this key, nonce and associated data, or was changed since.
+    /// The key, nonce or associated data is wrong, or the ciphertext was modified.
     DecryptionFailed,
-    /// A public share with which everybody's shared secret is all zeros.
+    /// The peer's public key has small order, so the shared secret is all zeros.
     ZeroSecret,
-    /// Text that is no hexadecimal.
     InvalidHex {
-        /// The first character that is no digit, from 0; `None` when their number is odd.
+        /// The index of the first invalid character, or `None` if the number of digits is odd.
         position: Option<usize>,
     },
-    /// Text that is no base64.
     InvalidBase64 {
-        /// The first character that base64 does not have, from 0; `None` when length, padding or the
-        /// last bits are wrong.
+        /// The index of the first invalid character, or `None` if the length, the padding or the trailing
+        /// bits are wrong.
         position: Option<usize>,
     },
-    /// What should be unfolded is not what was folded.
+    /// The input of `decompress` is not an output of `compress`.
     Corrupt,
-    /// What should be unfolded would be larger than allowed.
+    /// The decompressed data would exceed the limit.
     TooLarge {
-        /// The largest number of bytes allowed.
+        /// The maximum size in bytes.
         limit: usize,
     },
 }
@@ -54,7 +46,7 @@ impl fmt::Display for CryptoError {
         match self {
             Self::Length { subject, expected, actual } => {
                 write!(f, "{subject} has {expected} bytes, and this one has {actual}")?;
-                // The commonest cause by far: a key that came by message, still as text.
+                // The most common cause is a key from a message that is still hex-encoded.
                 let is_hex = *actual == expected * 2;
                 f.write_str(if is_hex { "; is it still in hex? unhex() it first" } else { "" })
             }
@@ -94,18 +86,10 @@ impl fmt::Display for CryptoError {
 
 impl std::error::Error for CryptoError {}
 
-/// The bytes as an array.
-///
-/// # Errors
-/// When there are fewer or more.
 pub(crate) fn to_array<const N: usize>(subject: &'static str, bytes: &[u8]) -> Result<[u8; N], CryptoError> {
     bytes.try_into().map_err(|_| CryptoError::Length { subject, expected: N, actual: bytes.len() })
 }
 
-/// The number, if it lies between two others, both included.
-///
-/// # Errors
-/// When it does not.
 pub(crate) fn check_range(
     subject: &'static str,
     min: u64,

@@ -1,12 +1,12 @@
-//! Vetted primitives behind one plain face: what a learner's program may call to hash, to derive keys,
-//! to seal, to sign and to agree on a key, and the byte helpers that its Python lacks.
+//! Cryptography for learners' programs: hashes, key derivation, encryption, signatures and key agreement. It
+//! also has the byte helpers that the Python interpreter lacks.
 //!
-//! Every function takes bytes and gives bytes; what a caller can get wrong is a [`CryptoError`] with a
-//! sentence that says what was wanted. No input makes a function panic.
+//! Functions take and return bytes. Invalid input results in a [`CryptoError`] that says what was expected,
+//! never in a panic.
 //!
-//! Architecture Invariant: nothing here draws a random byte or reads a clock. Keys, seeds, nonces and
-//! salts come in as arguments, so equal arguments give equal bytes, natively and in wasm. No primitive
-//! is written here: each is another's, named in `ARCHITECTURE.md`.
+//! Architecture Invariant: this crate never generates random bytes or reads a clock. Keys, seeds, nonces and
+//! salts are arguments, so equal arguments give equal results, natively and in WebAssembly. All primitives
+//! come from the libraries that `ARCHITECTURE.md` lists.
 
 mod compression;
 mod encoding;

@@ -1,34 +1,32 @@
-//! Signatures: Ed25519 (RFC 8032). Deterministic, so signing needs no random bytes.
+//! Ed25519 signatures (RFC 8032). Signing is deterministic, so it needs no random bytes.
 
 use crate::error::{CryptoError, to_array};
 use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
 
-/// Bytes of the seed that is a signer's secret.
+/// The length of a seed, which is the signer's secret key.
 pub const SEED_BYTES: usize = 32;
-/// Bytes of a public key.
 pub const VERIFYING_KEY_BYTES: usize = 32;
-/// Bytes of a signature.
 pub const SIGNATURE_BYTES: usize = 64;
 
-/// The public key of a seed.
+/// Returns the public key for a seed.
 ///
 /// # Errors
-/// When the seed does not have [`SEED_BYTES`].
+/// Fails if the length of the seed is not [`SEED_BYTES`].
 pub fn ed25519_public(seed: &[u8]) -> Result<[u8; VERIFYING_KEY_BYTES], CryptoError> {
     Ok(signing_key(seed)?.verifying_key().to_bytes())
 }
 
-/// The signature of `message`.
+/// Returns the signature of `message`.
 ///
 /// # Errors
-/// When the seed does not have [`SEED_BYTES`].
+/// Fails if the length of the seed is not [`SEED_BYTES`].
 pub fn ed25519_sign(seed: &[u8], message: &[u8]) -> Result<[u8; SIGNATURE_BYTES], CryptoError> {
     Ok(signing_key(seed)?.sign(message).to_bytes())
 }
 
-/// Whether `signature` is one of `message` by who has the seed of `public`. Whatever is no key or no
-/// signature is simply not valid, as it would come from a stranger. Keys and points of small order, with
-/// which one signature fits many messages, are refused.
+/// Verifies a signature. A malformed key or signature gives `false` instead of an error, because it comes
+/// from an untrusted sender. Keys and points of small order are rejected, because they make one signature
+/// valid for many messages.
 #[must_use]
 pub fn ed25519_verify(public: &[u8], message: &[u8], signature: &[u8]) -> bool {
     let (Ok(public), Ok(signature)) = (public.try_into(), signature.try_into()) else { return false };

@@ -1,4 +1,4 @@
-//! Two thousand boxes, signatures and folds, each damaged in some way: every one is refused.
+//! Corrupts ciphertexts, signatures and compressed data at random, and checks that all of them are rejected.
 
 mod support;
 
@@ -32,7 +32,7 @@ fn corrupted_signatures_messages_and_keys_fail_verification() {
         let message = rng.bytes(length);
         let public = ed25519_public(&seed).unwrap();
         let signature = ed25519_sign(&seed, &message).unwrap();
-        // Signature, message and key in turn.
+        // The trials corrupt the signature, the message and the key in turn.
         let is_valid = match trial % 3 {
             0 => ed25519_verify(&public, &message, &rng.damaged(&signature)),
             1 => ed25519_verify(&public, &rng.damaged(&message), &signature),

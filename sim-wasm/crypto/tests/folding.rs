@@ -1,11 +1,11 @@
-//! What is folded comes back whole, never larger than allowed, and always as the same bytes.
+//! Tests that compression is lossless and deterministic, and respects its size limits.
 
 mod support;
 
 use crypto::{CryptoError, UNCOMPRESSED_BYTES_MAX, compress, decompress, hex, sha256};
 use support::Dice;
 
-/// Text of words from a small vocabulary, as logs and messages are.
+/// Returns text with a small vocabulary, like that of logs and messages.
 fn random_text(rng: &mut Dice, words: usize) -> Vec<u8> {
     let vocabulary =
         ["node", "leader", "append", "commit", "term", "index", "{\"type\": ", "12", "the", "log"];
@@ -13,7 +13,6 @@ fn random_text(rng: &mut Dice, words: usize) -> Vec<u8> {
     (0..words).map(word).collect::<String>().into_bytes()
 }
 
-/// Data of many kinds and lengths.
 fn samples() -> Vec<Vec<u8>> {
     let mut rng = Dice(7);
     let mut samples = vec![Vec::new(), vec![0], vec![7; 100_000]];
@@ -39,7 +38,7 @@ fn text_shrinks_and_random_data_barely_grows() {
     let compressed = compress(&text).unwrap().len();
     assert!(compressed * 3 < text.len(), "{} bytes of text to {compressed}", text.len());
     let noise = rng.bytes(50_000);
-    // A check of 4, and 5 for each block of at most 32 KiB that is stored as it is.
+    // The checksum takes 4 bytes, and each stored block of up to 32 KiB adds 5.
     assert!(compress(&noise).unwrap().len() <= noise.len() + 4 + 5 * 2);
 }
 
@@ -56,7 +55,8 @@ fn the_size_limit_is_exact() {
 
 #[test]
 fn a_decompression_bomb_is_rejected() {
-    // DEFLATE holds at most 258 bytes in 2 bits: 1,032 in one byte, and 1,020,000 in 989 and some headers.
+    // DEFLATE encodes at most 258 bytes in 2 bits, or 1,032 per byte. So 1,020,000 bytes need 989 plus
+    // headers.
     let bomb = compress(&vec![0; 1_020_000]).unwrap();
     assert!(bomb.len() <= 1_024, "{} bytes", bomb.len());
     assert_eq!(decompress(&bomb, 1_000_000), Err(CryptoError::TooLarge { limit: 1_000_000 }));
@@ -67,7 +67,7 @@ fn data_above_the_maximum_size_is_rejected_in_both_directions() {
     assert!(compress(&vec![0; UNCOMPRESSED_BYTES_MAX + 1]).is_err());
     let largest = compress(&vec![0; UNCOMPRESSED_BYTES_MAX]).unwrap();
     assert_eq!(decompress(&largest, usize::MAX).map(|data| data.len()), Ok(UNCOMPRESSED_BYTES_MAX));
-    // A longer one, as a forger would make it.
+    // An attacker can build larger input without `compress`.
     let deflated = miniz_oxide::deflate::compress_to_vec(&vec![0; UNCOMPRESSED_BYTES_MAX + 1], 6);
     let forged = [&sha256(&deflated)[..4], &deflated].concat();
     assert_eq!(decompress(&forged, usize::MAX), Err(CryptoError::TooLarge { limit: UNCOMPRESSED_BYTES_MAX }));
@@ -75,15 +75,15 @@ fn data_above_the_maximum_size_is_rejected_in_both_directions() {
 
 #[test]
 fn compressed_output_is_stable_because_it_appears_in_traces() {
-    // Not a published value: what the pinned codec gives. It changes with the codec, and then so do the
-    // digests of all runs that fold.
+    // This hash comes from the pinned codec, not from a standard. If it changes, so do the digests of all
+    // runs that use compression.
     let all: Vec<u8> = samples().iter().flat_map(|data| compress(data).unwrap()).collect();
     assert_eq!(hex(&sha256(&all)), "f6027ef93b03293d54298160b32f2b09b419bd36344ca709d5eed8ed56e6efea");
 }
 
 #[test]
 fn forged_input_never_causes_a_panic() {
-    // The check is no secret: a forger makes it fit. Then the decoder itself must hold.
+    // An attacker can compute a valid checksum, so the decoder itself must be robust.
     let mut rng = Dice(11);
     let deflated = &compress(&random_text(&mut rng, 300)).unwrap()[4..];
     let mut rejected = 0;
@@ -98,7 +98,7 @@ fn forged_input_never_causes_a_panic() {
             }
         }
     }
-    assert!(rejected > 10_000, "{rejected} of 20,000 are refused");
+    assert!(rejected > 10_000, "{rejected} of 20,000 were rejected");
     for length in 0..3_000 {
         let noise = rng.bytes(length % 300);
         let forged = [&sha256(&noise)[..4], &noise].concat();

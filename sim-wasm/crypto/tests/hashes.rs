@@ -1,4 +1,4 @@
-//! Hashes, tags and derived keys against the vectors that were published with them.
+//! Checks hashes, HMAC tags and derived keys against published test vectors.
 
 mod support;
 
@@ -7,7 +7,7 @@ use support::bytes;
 
 #[test]
 fn sha256_gives_the_published_hashes() {
-    // FIPS 180-4 as shown in RFC 6234, section 8.5: tests 1 to 4; and the empty message.
+    // These are the empty message and tests 1 to 4 of RFC 6234, section 8.5 (FIPS 180-4).
     let million = "a".repeat(1_000_000);
     let eighty = "01234567".repeat(80);
     let cases = [
@@ -55,7 +55,7 @@ fn hmac_sha256_gives_the_published_tags() {
 
 #[test]
 fn hkdf_gives_the_published_keys() {
-    // RFC 5869, appendix A.1 to A.3: those with SHA-256.
+    // These are the SHA-256 vectors of RFC 5869, appendix A.1 to A.3.
     let byte_range = |from: u8, to: u8| (from..=to).collect::<Vec<u8>>();
     let cases = [
         (
@@ -95,7 +95,8 @@ fn hkdf_rejects_lengths_out_of_range() {
 
 #[test]
 fn pbkdf2_gives_the_published_hashes() {
-    // RFC 7914, section 11. Each 32 bytes of PBKDF2 stand alone, so these are the first half of its 64.
+    // RFC 7914, section 11, gives 64 bytes. PBKDF2 computes each block of 32 independently, so the first half
+    // must match.
     let one = "55ac046e56e3089fec1691c22544b605f94185216dde0465e68b9d57c20dacbc";
     let many = "4ddcd8f60b98be21830cee5ef22701f9641a4418d04c0414aeff08876b34ab56";
     assert_eq!(pbkdf2(b"passwd", b"salt", 1).map(|hash| hex(&hash)).as_deref(), Ok(one));

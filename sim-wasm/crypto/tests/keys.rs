@@ -1,5 +1,4 @@
-//! Boxes, shares and signatures against the vectors that were published with them, and the keys, shares
-//! and signatures that must be refused.
+//! Checks encryption, key agreement and signatures against published test vectors, and tests invalid input.
 
 mod support;
 
@@ -9,7 +8,7 @@ use crypto::{
 };
 use support::bytes;
 
-/// A published box: key, nonce, associated data, plaintext, ciphertext and tag.
+/// The key, the nonce, the associated data, the plaintext, and the ciphertext with its tag.
 type AeadVector = (Vec<u8>, Vec<u8>, Vec<u8>, Vec<u8>, Vec<u8>);
 
 /// RFC 8439, section 2.8.2.
@@ -80,7 +79,8 @@ fn open_fails_if_any_input_differs() {
 
 #[test]
 fn x25519_gives_the_published_secrets() {
-    // RFC 7748, section 5.2, both vectors. The second share has its highest bit set, which is ignored.
+    // These are both vectors of RFC 7748, section 5.2. The second public key has its highest bit set, which
+    // must be ignored.
     let cases = [
         (
             "a546e36bf0527c9d3b16154b82465edd62144c0ac1fc5a18506a2244ba449ac4",
@@ -101,7 +101,7 @@ fn x25519_gives_the_published_secrets() {
 
 #[test]
 fn both_sides_agree_as_in_rfc_7748() {
-    // Section 6.1.
+    // The keys come from section 6.1.
     let alice = bytes("77076d0a7318a57d3c16c17251b26645df4c2f87ebc0992ab177fba51db92c2a");
     let bob = bytes("5dab087e624a8a4b79e17f8b83800ee66f3bb1292618b6fd1c2f8b27ff88e0eb");
     let (alice_public, bob_public) = (x25519_public(&alice).unwrap(), x25519_public(&bob).unwrap());
@@ -114,7 +114,8 @@ fn both_sides_agree_as_in_rfc_7748() {
 
 #[test]
 fn x25519_matches_rfc_7748_after_1000_iterations() {
-    // Section 5.2: the secret becomes the next share, the shared secret the next secret.
+    // As in section 5.2, the secret key becomes the next public key, and the result becomes the next secret
+    // key.
     let mut public_key = [0; 32];
     public_key[0] = 9;
     let mut secret = public_key;
@@ -211,7 +212,7 @@ fn a_key_of_small_order_fails_verification() {
 
 #[test]
 fn signatures_are_not_malleable() {
-    // S and S + L say the same to who does not look (RFC 8032, section 5.1.7, wants S < L).
+    // S + L satisfies the same equation as S, so RFC 8032, section 5.1.7, requires S < L.
     let order = bytes("edd3f55c1a631258d69cf7a2def9de1400000000000000000000000000000010");
     let (_, public, message, signature) = SIGNATURE_VECTORS[1];
     let mut signature = bytes(signature);

@@ -1,4 +1,4 @@
-//! Bytes as hex, base64 and numbers, against the published examples and back again.
+//! Tests hex, base64 and integer encoding with published examples and round trips.
 
 mod support;
 
@@ -7,7 +7,7 @@ use support::Dice;
 
 #[test]
 fn encodings_match_rfc_4648() {
-    // Section 10; hex is written there in large letters, which are read as well.
+    // The examples come from section 10, which writes hex in upper case.
     let cases = [
         ("", "", ""),
         ("f", "Zg==", "66"),
@@ -66,7 +66,7 @@ fn base64_errors_report_the_position() {
         ("=Zg=", None),
         ("====", None),
         ("Zg==Zg==", None),
-        // Padding bits that are not zero: a second text for the same byte.
+        // Non-zero trailing bits would give the same bytes a second encoding.
         ("Zh==", None),
         ("Zm9=", None),
     ];
@@ -92,7 +92,7 @@ fn only_canonical_encodings_are_accepted() {
             in_base64 += usize::from(!text.is_empty());
         }
     }
-    assert!(in_hex > 100 && in_base64 > 100, "{in_hex} and {in_base64} of 20,000 are read");
+    assert!(in_hex > 100 && in_base64 > 100, "{in_hex} and {in_base64} of 20,000 were accepted");
 }
 
 #[test]

@@ -1,9 +1,9 @@
-//! What the tests share: bytes from a vector's hex, and numbers from a seed.
+//! Test helpers that parse test vectors and generate random data.
 
-// Each test file uses its own part of this.
+// Each test binary uses only some of the helpers.
 #![allow(dead_code)]
 
-/// The bytes of a published vector; blanks between digits are of no account.
+/// Decodes the hex digits of a test vector, ignoring whitespace.
 pub fn bytes(digits: &str) -> Vec<u8> {
     let digits: Vec<u8> = digits.bytes().filter(|byte| !byte.is_ascii_whitespace()).collect();
     let pair = |pair: &[u8]| u8::from_str_radix(std::str::from_utf8(pair).unwrap(), 16).unwrap();
