@@ -1,27 +1,25 @@
-//! Maelstrom's error codes: which say for certain that an operation did not happen, and which leave
-//! it open.
+//! Maelstrom's error codes. A definite error means that the operation had no effect. After an indefinite
+//! error, it may or may not have taken effect.
 
-/// No answer came in time.
 pub const TIMEOUT: i64 = 0;
 
-/// Our own, for an answer that is not of the promised form: nobody knows what the node did. Codes from
-/// 1000 on are for such uses, and leave everything open.
+/// Netsplit's own code for a response that does not match its schema. Codes from 1000 on are reserved for
+/// custom use and are indefinite.
 pub const MALFORMED_RESPONSE: i64 = 1_000;
 
 /// An error code of Maelstrom's protocol.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ErrorCode {
-    /// The number in the answer's `code`.
+    /// The value of `code` in an error response.
     pub code: i64,
-    /// Its name.
     pub name: &'static str,
-    /// Whether it says for certain that the operation did not happen.
+    /// Whether the operation definitely had no effect.
     pub is_definite: bool,
-    /// Whether asking again, unchanged, may help.
+    /// Whether sending the same request again may succeed.
     pub is_retryable: bool,
 }
 
-/// All that have a name.
+/// All codes that Maelstrom defines.
 pub const ERRORS: [ErrorCode; 11] = [
     error(TIMEOUT, "timeout", false, true),
     error(1, "node-not-found", true, true),
@@ -40,13 +38,13 @@ const fn error(code: i64, name: &'static str, is_definite: bool, is_retryable: b
     ErrorCode { code, name, is_definite, is_retryable }
 }
 
-/// Whether the code says for certain that the operation did not happen. Codes without a name never do.
+/// Returns whether the operation definitely had no effect. Unknown codes are indefinite.
 #[must_use]
 pub fn is_definite(code: i64) -> bool {
     ERRORS.iter().any(|error| error.code == code && error.is_definite)
 }
 
-/// Whether asking again, unchanged, may help.
+/// Returns whether sending the same request again may succeed.
 #[must_use]
 pub fn is_retryable(code: i64) -> bool {
     ERRORS.iter().any(|error| error.code == code && error.is_retryable)

@@ -1,10 +1,9 @@
-//! Powers of whole numbers in whole numbers: what a skewed choice needs, with the same bits on every
-//! machine.
+//! Fixed-point powers for Zipf distributions. Unlike floating-point functions, they give the same bits on
+//! every platform.
 
-/// How many bits stand behind the point.
 const FRACTION_BITS: u32 = 32;
 
-/// The binary logarithm of `x`, at least 1, in 32 fractional bits, by repeated squaring of the mantissa.
+/// Returns the binary logarithm of the integer `x >= 1` in fixed point, by repeatedly squaring the mantissa.
 fn log2(x: u64) -> u64 {
     let whole = x.ilog2();
     let mut mantissa = u128::from(x) << (63 - whole);
@@ -19,8 +18,7 @@ fn log2(x: u64) -> u64 {
     (u64::from(whole) << FRACTION_BITS) | fraction
 }
 
-/// Two to the power of `x`, below 31 and in 32 fractional bits, in 32 fractional bits: a product of
-/// square roots of square roots of two.
+/// Returns `2^x` for `x < 31`, both in fixed point, as a product of repeated square roots of two.
 fn exp2(x: u64) -> u64 {
     let one = 1_u128 << FRACTION_BITS;
     let mut root = one * 2;
@@ -34,10 +32,10 @@ fn exp2(x: u64) -> u64 {
     product as u64
 }
 
-/// `2^32 / x^(hundredths / 100)` for `x` of at least 1, rounded down.
+/// Returns `2^32 / x^(hundredths / 100)` for `x >= 1`, rounded down.
 pub fn inverse_power(x: u64, hundredths: u64) -> u64 {
     let exponent = u128::from(log2(x)) * u128::from(hundredths) / 100;
-    // Halved as often as there are whole twos, so that the power itself stays near one.
+    // The integer part of the exponent becomes a shift, so that the computed power stays near one.
     let whole = (exponent >> FRACTION_BITS) as u32;
     let fraction = exponent as u64 & ((1 << FRACTION_BITS) - 1);
     let inverse = (1_u128 << (2 * FRACTION_BITS)) / u128::from(exp2(fraction));
@@ -50,7 +48,7 @@ mod tests {
 
     #[test]
     fn powers_match_reference_values() {
-        // 2^32 / x^(h / 100), by a calculator.
+        // The expected values of 2^32 / x^(h / 100) come from a calculator.
         for (x, hundredths, expected) in [
             (1, 90, 4294967296.000),
             (2, 100, 2147483648.000),

@@ -1,34 +1,31 @@
-//! Which of many keys an operation touches: all alike, or a few far more often than the rest, and the
-//! favourites may change.
+//! Chooses the key of an operation from a uniform or Zipf distribution, whose hot keys can change over time.
 
 use crate::draws::Draws;
 use crate::fixed_point::inverse_power;
 use std::sync::Arc;
 
-/// Keys by their popularity. Key 0 is the most popular one until the favourites change.
+/// Key 0 is the most popular key until the first shift.
 #[derive(Debug, Clone)]
 pub struct KeyDistribution {
     count: u64,
-    /// The sum of all weights up to each rank; none when all are alike.
+    /// The sum of all weights up to each rank, or `None` for a uniform distribution.
     cumulative_weights: Option<Arc<[u64]>>,
     shift: Option<HotKeyShift>,
     sample_count: u64,
 }
 
-/// How favourites change: as if every key moved on by so many places.
+/// A periodic rotation of the popularity ranks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct HotKeyShift {
-    /// After so many draws, again and again; at least 1.
+    /// The number of samples between shifts, at least 1.
     pub every: u64,
-    /// By so many keys.
+    /// The number of positions by which the keys rotate.
     pub by: u64,
 }
 
 impl KeyDistribution {
-    /// Most keys there may be.
     pub const COUNT_MAX: u64 = 100_000;
 
-    /// `count` keys, all alike.
     #[must_use]
     pub fn uniform(count: u64) -> Self {
         Self {
@@ -39,8 +36,8 @@ impl KeyDistribution {
         }
     }
 
-    /// `count` keys under Zipf's law: the key of rank `r`, from 1, is drawn in proportion to
-    /// `1 / r^(hundredths / 100)`. 0 makes all alike; 100 is the classic law.
+    /// Samples the key of rank `r`, counted from 1, in proportion to `1 / r^(hundredths / 100)`. With 0 the
+    /// distribution is uniform, and with 100 it is the classic Zipf's law.
     #[must_use]
     pub fn zipf(count: u64, hundredths: u64) -> Self {
         let keys = Self::uniform(count);
@@ -52,19 +49,17 @@ impl KeyDistribution {
         Self { cumulative_weights: Some(weights.collect()), ..keys }
     }
 
-    /// The same, with favourites that change.
     #[must_use]
     pub fn with_shift(self, shift: HotKeyShift) -> Self {
         Self { shift: Some(HotKeyShift { every: shift.every.max(1), by: shift.by }), ..self }
     }
 
-    /// How many there are.
     #[must_use]
     pub const fn count(&self) -> u64 {
         self.count
     }
 
-    /// Draws one, `0..count`.
+    /// Returns a key in `0..count`.
     pub fn sample(&mut self, draws: &mut Draws<'_>) -> u64 {
         let rank = self.sample_rank(draws);
         let shifted = self.shift.map_or(0, |shift| self.sample_count / shift.every * shift.by);

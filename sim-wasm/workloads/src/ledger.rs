@@ -1,5 +1,5 @@
-//! A backend that does what it is told and counts how often: the outside world, where a charge made
-//! twice is made twice. What proxies, retries and consumers really caused stands in its ledger.
+//! A backend that stands for the outside world, where a repeated charge is charged twice. It counts side
+//! effects, so that checks can see what proxies, retries and consumers really caused.
 
 use crate::draws::Draws;
 use crate::errors;
@@ -10,30 +10,30 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{Payload, ProcessId, Value};
 
-/// A process that answers
+/// A process that handles these requests:
 ///
-/// - `effect {id}` with `effect_ok {count}`: how often this id had its effect, this time included;
-/// - `request`, in the manner of HTTP, with status 200: a POST has an effect under its `idempotency-key`,
-///   or else its `request-id`;
-/// - `ledger` with `ledger_ok {effects}`: each id with its count, at once.
+/// - `effect {id}` returns `effect_ok {count}`: how often this ID has taken effect, including this time.
+/// - An HTTP-style `request` returns status 200. A POST has an effect under its `idempotency-key`, or else
+///   under its `request-id`.
+/// - `ledger` immediately returns `ledger_ok {effects}`, with the count of each ID.
 ///
-/// An effect happens when the work on it is done. It outlives a crash, as what is done in the world does;
-/// work under way does not.
+/// An effect happens when its service time has passed. Effects survive a crash, but requests in progress
+/// don't.
 #[derive(Debug, Clone)]
 pub struct EffectLedger {
     service_time: ServiceTime,
     cores: ServerCores,
     fails_every: u64,
     effects: BTreeMap<String, u64>,
-    /// Work under way, by the token of the timer that ends it.
+    /// The sender and body of each unfinished request, by the token of the timer that finishes it.
     in_progress: BTreeMap<u64, (ProcessId, Value)>,
     accepted_count: u64,
     finished_count: u64,
 }
 
 impl EffectLedger {
-    /// One with these service times and cores (see [`ServerCores::new`]). Every `fails_every`-th answer is an
-    /// error instead, 11 or status 503, and then nothing is done; none is when that is 0.
+    /// `slowness` describes the cores (see [`ServerCores::new`]). Every `fails_every`-th request has no
+    /// effect and returns error 11 (temporarily unavailable) or status 503. With 0, no request fails.
     #[must_use]
     pub fn new(service_time: ServiceTime, slowness: &[u64], fails_every: u64) -> Self {
         Self {
@@ -47,7 +47,7 @@ impl EffectLedger {
         }
     }
 
-    /// Each id with how often it had its effect.
+    /// Returns how often each ID has taken effect.
     #[must_use]
     pub const fn effects(&self) -> &BTreeMap<String, u64> {
         &self.effects
@@ -118,13 +118,11 @@ impl EffectLedger {
     }
 }
 
-/// The error of a ledger that fails on purpose.
 const TEMPORARILY_UNAVAILABLE: i64 = 11;
-/// The error of a request that makes no sense.
 const MALFORMED_REQUEST: i64 = 12;
 
 fn error(code: i64, text: &str) -> Value {
-    debug_assert!(errors::is_definite(code), "a ledger that says no has done nothing");
+    debug_assert!(errors::is_definite(code), "a ledger returns only definite errors");
     body("error", [("code", Value::Int(code)), ("text", Value::text(text))])
 }
 

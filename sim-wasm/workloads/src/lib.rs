@@ -1,14 +1,13 @@
-//! Clients that load a cluster: Maelstrom's ten workloads, mixes of requests as real systems see them,
-//! and the paces at which they are asked.
+//! Load generation: Maelstrom's ten workloads, realistic request mixes, and open-loop and closed-loop
+//! clients.
 //!
-//! Read [`Workload`] for what clients ask, [`LoadPlan`] for when and with what patience, [`Load`] for a
-//! workload under way, [`WORKLOADS`] for all there are. Facts about Maelstrom are its own, from its
-//! source of November 2025 with Jepsen 0.3.7; rates, mixes, timeouts, topologies and final reads are its
-//! defaults.
+//! A [`Workload`] generates requests, a [`LoadPlan`] sets their timing and timeouts, and a [`Load`] runs
+//! both. [`WORKLOADS`] lists all workloads. Facts about Maelstrom come from its source of November 2025 with
+//! Jepsen 0.3.7. Rates, mixes, timeouts, topologies and final reads are its defaults.
 //!
-//! Architecture Invariant: a workload knows requests and answers, nothing of time, clients or the world; a
-//! load knows these, and nothing of what is asked. Neither judges: what happened is written down as
-//! [`ClientOperation`]s, for checks. Neither brings trouble: that is the director's.
+//! Architecture Invariant: a workload handles the content of requests and responses. A load handles time,
+//! clients and the world, but no content. Neither checks results: a load only records [`ClientOperation`]s
+//! for the checks. Only the director injects faults.
 
 mod draws;
 mod errors;

@@ -1,5 +1,5 @@
-//! A workload under way: it gives its clients their requests, waits for answers with patience, and
-//! writes everything down. It belongs to a director, who hands it the cues that are its own.
+//! Runs a workload: assigns operations to clients, handles responses and timeouts, and records the results.
+//! The director owns a load and forwards its timers and messages.
 
 use crate::draws::Draws;
 use crate::operation::{ClientOperation, LoadCounters, OperationPurpose};
@@ -14,36 +14,33 @@ use trace::{ProcessId, Time};
 mod phases;
 mod requests;
 
-/// Where a load stands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LoadPhase {
-    /// Every client sends its set-up request.
+    /// Every client sends its setup request.
     SettingUp,
-    /// Operations begin.
+    /// Clients start operations.
     Running,
-    /// No operation begins any more; some are under way.
+    /// No new operations start, but some are still in flight.
     Draining,
-    /// All have ended. [`Load::finish`] is waited for, or the end of the recovery.
+    /// All operations have completed. The load waits for [`Load::finish`] or for the end of the recovery
+    /// time.
     Drained,
-    /// Final requests are made.
+    /// Clients send their final requests.
     Finishing,
-    /// All is over.
     Done,
 }
 
-/// A workload under way.
+/// A running workload.
 ///
-/// A client has one request outstanding, unless requests may overlap ([`crate::BusyPolicy::Overlap`]). Client `i` talks to
-/// node `i` modulo their number. One that does
-/// not know how its operation ended is replaced by a fresh one, as in Jepsen: its process goes on, its
-/// `session` grows.
+/// A client has one request outstanding, unless requests may overlap ([`crate::BusyPolicy::Overlap`]). Client
+/// `i` talks to node `i` modulo the number of nodes. After an indefinite outcome, a new logical client takes
+/// over, as in Jepsen: the process stays the same, but its `session` grows.
 ///
-/// Every draw is keyed by what it decides: when operation `n` arrives, who takes it, what it asks. So
-/// what is asked does not change when an answer comes later or not at all, except where a workload
-/// asks because of what it was answered.
+/// Every draw is keyed by its purpose, such as the arrival time, client or request of operation `n`. So a
+/// late or lost response does not change other requests, unless the workload reacts to responses.
 ///
-/// Its cues have tokens of which the highest bit is set; the lower 40 bits count them, what is between is
-/// the load's number. A clone goes on as this one would, in a copy of its world.
+/// Its timer tokens have the highest bit set, then the load's number, then a 40-bit sequence number. A clone
+/// in a forked world behaves like the original.
 #[derive(Debug, Clone)]
 pub struct Load {
     number: u16,
@@ -51,21 +48,21 @@ pub struct Load {
     plan: LoadPlan,
     nodes: Vec<ProcessId>,
     node_names: Vec<String>,
-    /// The clients, and behind them one more for each request that a client has under way besides its first.
+    /// One slot per client, followed by extra slots for overlapping requests.
     clients: Vec<ClientSlot>,
-    /// How many of them are clients.
+    /// The number of slots without the extra ones.
     client_count: usize,
     phase: LoadPhase,
-    /// When operations began to begin.
+    /// The time at which the setup ended.
     started_at: Time,
     gaps: Option<ArrivalProcess>,
-    /// When the last arrival was planned, in nanoseconds since `began`.
+    /// The time of the last scheduled arrival, relative to `started_at`.
     last_arrival_ns: u64,
-    /// Operations that wait for a client, by when they arrived.
+    /// The arrival times of the operations that wait for an idle client.
     waiting: VecDeque<Time>,
-    /// The client whose turn it is.
+    /// The position of the round robin in `clients`.
     next_client: usize,
-    /// Until when final requests begin.
+    /// No further final requests start after this time.
     finals_deadline: Time,
     timers: LoadTimers<LoadTimer>,
     setup_operations: Vec<ClientOperation>,
@@ -73,102 +70,95 @@ pub struct Load {
     counts: LoadCounters,
 }
 
-/// Operations that wait for a client at most.
+/// The maximum number of operations that wait for an idle client.
 const WAITING_MAX: usize = 10_000;
-/// Requests that may be under way at once where they overlap.
+/// The maximum number of overlapping requests.
 const IN_FLIGHT_MAX: usize = 10_000;
-/// Final requests of a client at most: where answers take no time, time alone ends nothing.
+/// The maximum number of final requests per client. The deadline is not enough if responses take no time.
 const FINALS_MAX: u32 = 10_000;
-/// How long a client in a closed loop waits at least when its answer took no time at all: without it
-/// simulated time would stand still.
+/// A closed-loop client waits at least this long after an instant response. Otherwise simulated time would
+/// never advance.
 const THINK_TIME_MIN: Time = Time::from_ms(1);
 
 #[derive(Debug, Clone)]
 struct ClientSlot {
     process: ProcessId,
     name: String,
-    /// Its place, or that of the client beside whose request it asks.
+    /// The index of the client that this slot belongs to.
     client_index: usize,
     session: u32,
-    /// Its last `msg_id`.
     last_msg_id: i64,
-    /// How many final requests it made.
     final_count: u32,
     state: SlotState,
 }
 
 #[derive(Debug, Clone, Copy)]
 enum SlotState {
-    /// Nothing: it is free.
     Idle,
-    /// It waits before it asks what it has to ask.
+    /// The client waits before it sends a planned request.
     Delaying,
-    /// It thinks until this stands first on the agenda.
+    /// The client of a closed loop waits until this timer ends its think time.
     Thinking(TimerKey),
-    /// It waits for an answer.
+    /// The client waits for a response.
     Waiting(InFlightRequest),
 }
 
-/// A request that waits for its answer, or its repetition.
+/// A request that waits for its response or for a retry.
 #[derive(Debug, Clone, Copy)]
 struct InFlightRequest {
     kind: OperationPurpose,
-    /// Its place among the operations, or those of the set-up.
+    /// The index in `operations`, or in `setup_operations` for a setup request.
     index: usize,
     msg_id: i64,
-    /// Its timeout, or when it is asked again.
+    /// The timer of the timeout or of the next retry.
     timer: TimerKey,
-    /// Whether an earlier request of the same operation may have had its effect.
+    /// Whether an earlier attempt of the same operation may have taken effect.
     is_indefinite: bool,
 }
 
 #[derive(Debug, Clone)]
 enum LoadTimer {
-    /// An operation arrives.
     Arrival,
-    /// A client in a closed loop has thought.
     ThinkTimeOver(usize),
-    /// A client sends what it had planned.
+    /// A client sends a planned request.
     Invoke(usize, OperationPurpose, PlannedRequest),
-    /// A client has waited long enough.
     Timeout(usize),
-    /// A client asks again.
     Retry(usize),
-    /// No more operations begin.
     TimeLimit,
-    /// The cluster had its time to recover.
     RecoveryOver,
 }
 
-/// What a draw decides.
+/// The decision that a draw is for. It is part of the draw's key, together with an index.
 #[derive(Debug, Clone, Copy)]
 enum DrawPurpose {
-    /// When an operation arrives; counted by arrival.
+    /// The time of an arrival, indexed by arrival.
     Arrival = 1,
-    /// Who takes it; counted by operation.
+    /// The client that runs an operation, indexed by operation.
     Client = 2,
-    /// What it asks; counted by operation.
+    /// The content of a request, indexed by operation.
     Request = 3,
-    /// How long a client thinks; counted by operation.
+    /// The think time of a client, indexed by operation.
     ThinkTime = 4,
-    /// What follows an answer; counted by operation.
+    /// The reaction to a response, indexed by operation.
     FollowUp = 5,
-    /// A final request; counted by round and client.
+    /// A final request, indexed by round and client.
     Final = 6,
 }
 
-/// Bits of a draw's count that number the draws for one thing.
+/// The number of low bits of a draw's key that count the draws of one decision.
 const DRAW_BITS: u32 = 16;
-/// Bits above which stands what is decided.
+/// The position of the purpose in a draw's key.
 const PURPOSE_SHIFT: u32 = 56;
 
 impl Load {
-    /// Begins a load at once: every client sends its set-up request, and the operations begin when all
-    /// of them have ended. `number` tells it from the other loads of the run. The clients must have
-    /// joined without a program, and are the load's own; nodes should have joined before.
+    /// Starts a load. Every client sends its setup request, and operations start when all of those have
+    /// completed. `number` must be unique among the loads of a run.
+    ///
+    /// The clients must have joined without a program and belong to this load only. The nodes should have
+    /// joined before.
     ///
     /// # Panics
-    /// When there is no client or no node.
+    /// Panics if there is no client or no node.
     pub fn start(
         world: &mut World,
         number: u16,
@@ -212,7 +202,7 @@ impl Load {
         load
     }
 
-    /// Takes a cue that came at its time. `false` when it is not one of this load's.
+    /// Handles a timer of the director. Returns `false` if the token does not belong to this load.
     pub fn on_timer(&mut self, token: u64, world: &mut World) -> bool {
         if !self.timers.owns(token) {
             return false;
@@ -224,14 +214,14 @@ impl Load {
         true
     }
 
-    /// Ends the run before its time limit. Operations under way go on to their ends.
+    /// Stops starting operations before the time limit. Operations in flight still complete.
     pub fn stop(&mut self, world: &mut World) {
         if self.phase == LoadPhase::Running {
             self.start_draining(world);
         }
     }
 
-    /// Makes the final requests, once all operations have ended. `false` when they have not.
+    /// Starts the final requests. Returns `false` and does nothing unless the load is drained.
     pub fn finish(&mut self, world: &mut World) -> bool {
         let is_drained = self.phase == LoadPhase::Drained;
         if is_drained {
@@ -240,48 +230,43 @@ impl Load {
         is_drained
     }
 
-    /// Where it stands.
     #[must_use]
     pub const fn phase(&self) -> LoadPhase {
         self.phase
     }
 
-    /// Whether all is over.
     #[must_use]
     pub const fn is_done(&self) -> bool {
         matches!(self.phase, LoadPhase::Done)
     }
 
-    /// Every operation so far, in order of beginning, the set-up apart.
+    /// Returns all operations so far in the order of invocation, without the setup.
     #[must_use]
     pub fn operations(&self) -> &[ClientOperation] {
         &self.operations
     }
 
-    /// The requests of the set-up.
     #[must_use]
     pub fn setup_operations(&self) -> &[ClientOperation] {
         &self.setup_operations
     }
 
-    /// What is only counted.
     #[must_use]
     pub const fn counts(&self) -> LoadCounters {
         self.counts
     }
 
-    /// The clients' processes, in order.
     pub fn clients(&self) -> impl Iterator<Item = ProcessId> + '_ {
         self.clients[..self.client_count].iter().map(|client| client.process)
     }
 
-    /// The highest number that its workload has given to something, see [`Workload::last_unique_number`].
+    /// See [`Workload::last_unique_number`].
     #[must_use]
     pub fn last_unique_number(&self) -> u64 {
         self.workload.last_unique_number()
     }
 
-    /// Lets `new` be asked from now on instead of `old`.
+    /// Sends future requests to `new` instead of `old`.
     pub fn replace_node(&mut self, old: ProcessId, new: ProcessId) {
         self.nodes.iter_mut().filter(|node| **node == old).for_each(|node| *node = new);
     }
@@ -320,7 +305,7 @@ impl ClientSlot {
     }
 }
 
-/// A client as its workload sees it; with all of them stands how many are clients.
+/// Describes the client of a slot to the workload.
 fn client_info<'a>(
     (slots, client_count): (&'a [ClientSlot], usize),
     nodes: &'a [String],

@@ -1,106 +1,96 @@
-//! When operations begin: at a rate of their own, whether or not the cluster keeps up (an open loop),
-//! or each client again as soon as it was answered (a closed loop).
+//! Decides when operations start. In an open loop they arrive at a given rate, even if the cluster falls
+//! behind. In a closed loop each client starts its next operation after the previous response.
 
 use crate::draws::Draws;
 use engine::Latency;
 use trace::Time;
 
-/// So many operations in so long.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Rate {
-    /// So many ...
     pub operations: u64,
-    /// ... in so long.
     pub per: Time,
 }
 
 impl Rate {
-    /// So many a second.
     #[must_use]
     pub const fn per_second(operations: u64) -> Self {
         Self { operations, per: Time::from_ms(1_000) }
     }
 
-    /// The mean time between two, in nanoseconds; `None` when there are none.
+    /// Returns the mean time between arrivals, or `None` if the rate is zero.
     fn mean_gap_ns(self) -> Option<u64> {
         Some((self.per.0.saturating_mul(1_000)).checked_div(self.operations)?.max(1))
     }
 }
 
-/// When operations begin.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Pace {
-    /// Operations arrive by themselves and are given to free clients.
+    /// Operations arrive independently of responses and are assigned to idle clients.
     Open {
-        /// How many arrive; 0 operations leave the clients idle.
+        /// A rate of zero leaves the clients idle.
         rate: Rate,
-        /// In what pattern.
         arrivals: Arrivals,
-        /// What happens when no client is free.
         busy: BusyPolicy,
-        /// Which of the free clients is taken.
         selection: ClientSelection,
     },
-    /// Each client asks, waits for the answer, thinks, and asks again: as many operations are under way
-    /// at once as there are clients.
+    /// Each client sends a request, waits for the response, waits for the think time, and repeats. So the
+    /// concurrency equals the number of clients.
     Closed {
-        /// How long it thinks; at least 1 ms when the answer took no time at all.
+        /// After an instant response, the think time is at least 1 ms.
         think_time: Latency,
     },
 }
 
-/// In what pattern operations arrive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Arrivals {
-    /// Gaps evenly from nothing to twice the mean, the first at once: as Maelstrom does it.
+    /// Gaps are uniform between zero and twice the mean, as in Maelstrom. The first arrival is immediate.
     Staggered,
-    /// Exponential gaps: arrivals that know nothing of each other.
+    /// Gaps are exponential, so arrivals are independent of each other.
     Poisson,
-    /// Always the same gap, the first at once.
+    /// All gaps are equal. The first arrival is immediate.
     Periodic,
-    /// Groups of `size` in one instant, as far apart as the rate demands, the first at once.
+    /// Operations arrive in evenly spaced groups. The first group is immediate.
     Bursts {
-        /// How many at once, at least 1.
+        /// The number of simultaneous arrivals, at least 1.
         size: u64,
     },
-    /// As `Poisson`, with a rate that goes evenly from the one set to another.
+    /// Poisson arrivals whose rate changes linearly from the initial rate to `to`.
     Ramp {
-        /// To this rate ...
         to: Rate,
-        /// ... in so long; it stays there.
+        /// The duration of the ramp. Afterwards the rate stays constant.
         over: Time,
     },
 }
 
-/// What happens when an operation arrives and no client is free.
+/// Decides what happens to an operation that arrives while all clients are busy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum BusyPolicy {
-    /// It waits for one, and no other arrives meanwhile: as Maelstrom does it.
+    /// It waits for a client, and arrivals stop in the meantime, as in Maelstrom.
     Wait,
-    /// It waits in line; others go on arriving behind it.
+    /// It waits in a queue, and arrivals continue.
     Queue,
-    /// It never begins, and is counted.
+    /// It is dropped and counted.
     Skip,
-    /// A client begins it all the same, beside the requests that it waits for: so a cluster that falls behind gets more
-    /// and more to do, as from real users.
+    /// A client starts it in addition to its requests in flight. So a cluster that falls behind gets more and
+    /// more work, as with real users.
     Overlap,
 }
 
-/// Which of the free clients is taken.
+/// Decides which idle client runs an operation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ClientSelection {
-    /// The next in turn: as Jepsen does it since 0.3.
+    /// Clients take turns, as in Jepsen since 0.3.
     RoundRobin,
-    /// Any, all equally likely: as Jepsen did it until 0.2.
+    /// All idle clients are equally likely, as in Jepsen up to 0.2.
     Random,
 }
 
-/// Tells the gaps between arrivals.
+/// Generates the gaps between arrivals.
 #[derive(Debug, Clone)]
 pub(crate) struct ArrivalProcess {
     rate: Rate,
     arrivals: Arrivals,
-    /// How many gaps were told.
+    /// The number of gaps generated so far.
     gap_count: u64,
 }
 
@@ -109,7 +99,7 @@ impl ArrivalProcess {
         Self { rate, arrivals, gap_count: 0 }
     }
 
-    /// How long after the beginning the first arrives, in nanoseconds; `None` when nothing does.
+    /// Returns the time from the start to the first arrival, or `None` if nothing ever arrives.
     pub fn first_ns(&self, draws: &mut Draws<'_>) -> Option<u64> {
         match self.arrivals {
             Arrivals::Staggered | Arrivals::Periodic | Arrivals::Bursts { .. } => {
@@ -120,7 +110,7 @@ impl ArrivalProcess {
         }
     }
 
-    /// How long after one that came so long after the beginning the next arrives, in nanoseconds.
+    /// Returns the gap after an arrival that came `elapsed` after the start.
     pub fn next_ns(&mut self, elapsed: Time, draws: &mut Draws<'_>) -> Option<u64> {
         self.gap_count += 1;
         match self.arrivals {
@@ -132,8 +122,8 @@ impl ArrivalProcess {
         }
     }
 
-    /// The gap before arrival `told` when arrivals come in groups of `size`, without a rounding error
-    /// that adds up.
+    /// Returns the gap before arrival `gap_count` for groups of `size`. It subtracts absolute times, so that
+    /// rounding errors don't accumulate.
     fn periodic_gap_ns(&self, size: u64) -> u64 {
         let at = |arrival: u64| {
             let group = u128::from(arrival / size * size);
@@ -142,8 +132,8 @@ impl ArrivalProcess {
         (at(self.gap_count) - at(self.gap_count - 1)) as u64
     }
 
-    /// Arrivals at the higher of the two rates, each of which counts with the chance that the rate of its
-    /// moment bears to that one: the thinning of Lewis and Shedler, 1979.
+    /// Uses thinning (Lewis and Shedler, 1979): candidates arrive at the peak rate, and each is kept with
+    /// probability current rate / peak rate.
     fn ramp_ns(&self, to: Rate, over: Time, elapsed: Time, draws: &mut Draws<'_>) -> Option<u64> {
         let (from, to) = (micro_per_second(self.rate), micro_per_second(to));
         let peak = from.max(to);
@@ -163,22 +153,21 @@ impl ArrivalProcess {
     }
 }
 
-/// Nanoseconds in a second, times millionths in one.
+/// Dividing this by a rate in millionths per second gives the mean gap in nanoseconds.
 const NS_TIMES_MICRO: u64 = 1_000_000_000_000_000;
 
-/// What lies between two rates when so much of a ramp is gone.
 fn interpolate(from: u64, to: u64, progress: Time, over: Time) -> u64 {
     let (progress, over) = (u128::from(progress.0), u128::from(over.0));
     ((u128::from(from) * (over - progress) + u128::from(to) * progress) / over) as u64
 }
 
-/// Millionths of an operation a second.
+/// Converts a rate to millionths of an operation per second.
 fn micro_per_second(rate: Rate) -> u64 {
     (u128::from(rate.operations) * 1_000_000_000_000 / u128::from(rate.per.0.max(1))) as u64
 }
 
 fn exponential_ns(mean: u64, draws: &mut Draws<'_>) -> u64 {
-    // The law takes its mean in any unit, and gives what it draws in the same.
+    // The sample has the same unit as the mean, so `Time` can hold nanoseconds here.
     draws.time(Latency::Exponential(Time(mean))).0
 }
 
@@ -189,7 +178,7 @@ mod tests {
     use engine::{Chooser, Draw, DrawKind, Random};
     use trace::Time;
 
-    /// The arrivals of the first so many seconds, in nanoseconds.
+    /// Returns the arrival times within the first `seconds`, in nanoseconds.
     fn arrivals(arrivals: Arrivals, rate: Rate, seconds: u64) -> Vec<u64> {
         let mut random = Random { seed: 5 };
         let mut sequence = 0;
@@ -210,8 +199,9 @@ mod tests {
 
     #[test]
     fn every_pattern_keeps_its_rate() {
-        // 1,000 a second for 100 seconds. Poisson: standard deviation 316; staggered: a gap of 1 ms has
-        // one of 0.577 ms, so 183. Six of them either way; the even patterns are exact.
+        // The rate is 1,000 per second for 100 seconds. The standard deviation of the count is 316 for
+        // Poisson arrivals, and 183 for staggered ones (0.577 ms per gap of 1 ms). The tolerance is six
+        // standard deviations. Periodic patterns are exact.
         for (pattern, tolerance) in [
             (Arrivals::Staggered, 1_100),
             (Arrivals::Poisson, 1_900),
@@ -233,8 +223,8 @@ mod tests {
 
     #[test]
     fn a_ramp_rises_linearly_and_a_ramp_to_zero_ends() {
-        // From 0 to 1,000 a second over 10 s: a quarter of its 5,000 in the first half; six standard
-        // deviations of 1,250 are 212.
+        // A ramp from 0 to 1,000 per second over 10 s has 5,000 arrivals, of which 1,250 are in the first
+        // half. Six standard deviations of those are 212.
         let ramp = |to| Arrivals::Ramp { to: Rate::per_second(to), over: Time::from_ms(10_000) };
         let rising = arrivals(ramp(1_000), Rate::per_second(0), 10);
         let first = rising.iter().filter(|at| **at < 5_000_000_000).count();

@@ -1,71 +1,63 @@
-//! How a workload is asked: at what pace, how long, with what patience, and how the run ends.
+//! The configuration of a load: its pace, duration, timeouts, retries and ending.
 
 use crate::pace::{Arrivals, BusyPolicy, ClientSelection, Pace, Rate};
 use engine::Latency;
 use trace::Time;
 
-/// How a workload is asked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LoadPlan {
-    /// When operations begin.
     pub pace: Pace,
-    /// For how long operations begin, from the end of the set-up on.
+    /// Operations start for this long after the setup has ended.
     pub time_limit: Time,
-    /// How many operations begin at most; final requests and those that follow up another one are not
-    /// counted.
+    /// Final requests and follow-up requests don't count towards this limit.
     pub operations_max: Option<u64>,
-    /// How long a client waits for each answer; the workload's own habit when nothing is said.
+    /// The timeout of each attempt. With `None`, the workload's default applies.
     pub timeout: Option<Time>,
-    /// How long after its arrival an operation is of no use any more. Requests then carry what is left
-    /// of it in whole milliseconds, under `left_ms`, and a client gives up when nothing is.
+    /// The time after its arrival at which a client gives up an operation. Requests then carry the remaining
+    /// whole milliseconds in the field `left_ms`.
     pub deadline: Option<Time>,
-    /// What a client does when a request fails.
     pub retries: RetryPolicy,
-    /// How it ends.
     pub finish_mode: FinishMode,
 }
 
-/// What a client does when no answer came in time, or an error that may pass.
+/// Decides how a client reacts to a timeout or a retryable error.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RetryPolicy {
-    /// How many more times it asks; 0 to give up at once, as Maelstrom's clients do.
+    /// With 0 the client gives up immediately, as Maelstrom's clients do.
     pub retries_max: u32,
-    /// How long it waits before it does.
+    /// The delay before a retry.
     pub backoff: Time,
-    /// Whether it waits twice as long each time.
+    /// Whether the delay doubles with each retry.
     pub is_exponential: bool,
-    /// Whether it turns to the next node each time.
+    /// Whether each retry goes to the next node.
     pub switches_node: bool,
 }
 
 impl RetryPolicy {
-    /// None.
     pub const NONE: Self =
         Self { retries_max: 0, backoff: Time::ZERO, is_exponential: false, switches_node: false };
 
-    /// How long it waits after so many requests, at least 1.
+    /// Returns the delay before the next retry. `attempts` must be at least 1.
     pub(crate) fn backoff_after(&self, attempts: u32) -> Time {
         let doublings = if self.is_exponential { (attempts - 1).min(20) } else { 0 };
         Time(self.backoff.0.saturating_mul(1 << doublings))
     }
 }
 
-/// How a load ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FinishMode {
-    /// It waits for [`crate::Load::finish`], so that the director can make the cluster well first.
+    /// The load waits for [`crate::Load::finish`], so that the director can heal the cluster first.
     Manual,
-    /// As Maelstrom: when the last operation ended, every fault is ended, so long is waited, and the
-    /// final requests are made. A workload that has none is over at once.
+    /// After the last operation, the load ends all faults, waits, and sends the final requests, as Maelstrom
+    /// does. A workload without final requests is done immediately.
     Maelstrom {
-        /// How long is waited; Maelstrom waits 10 s.
+        /// The wait before the final requests. Maelstrom uses 10 s.
         recovery: Time,
     },
 }
 
 impl LoadPlan {
-    /// Maelstrom's: so many operations a second for so long, staggered; heal, 10 s of rest, final
-    /// requests.
+    /// Returns Maelstrom's plan: staggered arrivals, then healing, 10 s of recovery, and the final requests.
     #[must_use]
     pub const fn maelstrom(rate: Rate, time_limit: Time) -> Self {
         let pace = Pace::Open {
@@ -78,7 +70,7 @@ impl LoadPlan {
         Self { pace, finish_mode, ..Self::with_defaults(time_limit) }
     }
 
-    /// Each client again and again for so long, as soon as it is answered; it ends by hand.
+    /// Returns a closed loop without think time, which the director finishes manually.
     #[must_use]
     pub const fn closed(time_limit: Time) -> Self {
         Self {

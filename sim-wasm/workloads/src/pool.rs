@@ -1,36 +1,33 @@
-//! A pool of keys as Elle keeps one: few at a time, some touched far more often than others, each
-//! replaced by a fresh one when it was written often enough.
+//! A key pool like Elle's. A few keys are active at a time, with exponentially skewed popularity. A key that
+//! reaches its limit of writes is replaced with a new one.
 
 use crate::draws::Draws;
 use std::collections::BTreeMap;
 
-/// The keys in use and how often each was written.
 #[derive(Debug, Clone)]
 pub struct KeyPool {
     active: Vec<u64>,
     writes_max: u64,
-    /// The number of the next write of each key.
+    /// The value of the next write to each key.
     next_value: BTreeMap<u64, u64>,
-    /// Writes are numbered behind this one ...
+    /// The values of each key start after this number.
     value_base: u64,
-    /// ... and this is the highest number so far.
+    /// The highest value written so far.
     last_value: u64,
 }
 
-/// What to do to a key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PoolAccess {
-    /// Read it.
     Read(u64),
-    /// Write to it this number, which it never had.
+    /// The key, and a value that was never written to it before.
     Write(u64, u64),
 }
 
 impl KeyPool {
-    /// Most keys there may be at a time: the rarest is drawn once in two to this power.
+    /// The maximum number of active keys. The rarest key then has a probability of about 2^-32.
     pub const COUNT_MAX: u64 = 32;
 
-    /// `count` keys, 1 to [`Self::COUNT_MAX`], each written at most so often.
+    /// `count` is clamped to between 1 and [`Self::COUNT_MAX`]. `writes_max` is the limit per key.
     #[must_use]
     pub fn new(count: u64, writes_max: u64) -> Self {
         let active = (0..count.clamp(1, Self::COUNT_MAX)).collect();
@@ -43,12 +40,12 @@ impl KeyPool {
         }
     }
 
-    /// A read or a write, equally likely. Each key in the pool is touched twice as often as the one before
-    /// it.
+    /// Returns a read or a write with equal probability. Each key is twice as likely as the one before it.
     pub fn next_access(&mut self, draws: &mut Draws<'_>) -> PoolAccess {
         loop {
             let is_write = draws.happens(1, 2);
-            // One of 2^count - 1 numbers: 1 of them has one binary digit, 2 have two, 4 three, ...
+            // Of the numbers from 1 to 2^count - 1, one has one binary digit, two have two, four have three,
+            // and so on.
             let index = (draws.below((1 << self.active.len()) - 1) + 1).ilog2() as usize;
             let key = self.active[index];
             if !is_write {
@@ -64,13 +61,13 @@ impl KeyPool {
         }
     }
 
-    /// The highest number of a write so far.
+    /// Returns the highest value written so far.
     #[must_use]
     pub const fn last_unique_number(&self) -> u64 {
         self.last_value
     }
 
-    /// Numbers the writes of each key behind this one.
+    /// Makes the values of every key start after `last_value`.
     pub const fn continue_numbers_after(&mut self, last_value: u64) {
         (self.value_base, self.last_value) = (last_value, last_value);
     }
@@ -107,7 +104,7 @@ mod tests {
             let (PoolAccess::Read(key) | PoolAccess::Write(key, _)) = access;
             *counts.entry(key).or_insert(0_u64) += 1;
         }
-        // Shares 1, 2, 4, 8 of 15: 2,000, 4,000, 8,000, 16,000; six standard deviations are 520 at most.
+        // The shares are 1, 2, 4 and 8 of 15, or 2,000 to 16,000. Six standard deviations are at most 520.
         for (key, count) in counts {
             assert!(count.abs_diff(2_000 << key) < 520, "{key}: {count}");
         }
@@ -121,7 +118,7 @@ mod tests {
                 assert!((1..=16).contains(&value) && written.insert((key, value)), "{key}: {value}");
             }
         }
-        // Half of 10,000 write, 16 to a key.
+        // Half of the 10,000 accesses are writes, and each key takes 16 of them.
         let keys: BTreeSet<u64> = written.iter().map(|(key, _)| *key).collect();
         assert!((290..=340).contains(&keys.len()), "{}", keys.len());
     }

@@ -1,5 +1,4 @@
-//! Workloads by name: the table from which documentation is made, and the making of one from what an
-//! author wrote.
+//! The table of all workloads. It is used to generate the documentation and to build a workload by name.
 
 use crate::maelstrom::{broadcast, counter, echo, g_set, kafka, lin_kv, txn, unique_ids};
 use crate::mixes::{cache, election, file, job, lock, proxy, queue, search, stream};
@@ -9,18 +8,12 @@ use trace::Value;
 use trace::nearest;
 use trace::{Setting, Settings};
 
-/// What there is to know about a workload.
 #[derive(Debug, Clone, Copy)]
 pub struct WorkloadInfo {
-    /// Its name.
     pub name: &'static str,
-    /// What its clients do.
     pub description: &'static str,
-    /// What may be set.
     pub settings: &'static [Setting],
-    /// Its requests and their answers.
     pub rpcs: &'static [Rpc],
-    /// Makes one.
     pub build: fn(&Settings) -> Box<dyn Workload>,
 }
 
@@ -47,10 +40,10 @@ pub const WORKLOADS: &[WorkloadInfo] = &[
     stream::INFO,
 ];
 
-/// Makes the workload called `name` with what was set about it.
+/// Builds the workload called `name` with an author's options.
 ///
 /// # Errors
-/// When there is none of that name, or an option is wrong: a sentence that names what was probably meant.
+/// Returns a message with a suggestion if the name is unknown or an option is invalid.
 pub fn build_workload(name: &str, options: &[(String, Value)]) -> Result<Box<dyn Workload>, String> {
     let Some(info) = WORKLOADS.iter().find(|info| info.name == name) else {
         let suggestion = nearest(name, WORKLOADS.iter().map(|info| info.name));

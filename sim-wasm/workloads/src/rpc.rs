@@ -1,58 +1,44 @@
-//! What a workload's requests and answers hold: the tables from which its documentation is made and
-//! against which answers are held. As in Maelstrom they are closed: an answer has what they name and
-//! nothing else.
+//! Schemas of requests and responses, which validate responses and generate the documentation. As in
+//! Maelstrom, a response must not have fields that its schema does not list.
 
 use trace::Value;
 
-/// A kind of request with its answer.
+/// The schema of one type of request and its response.
 #[derive(Debug, Clone, Copy)]
 pub struct Rpc {
-    /// The request's `type`; the answer's is this with `_ok`.
+    /// The `type` of the request. The type of the response has the suffix `_ok`.
     pub name: &'static str,
-    /// What it asks for.
     pub description: &'static str,
-    /// What the request holds beside `type` and `msg_id`.
+    /// The fields of the request besides `type` and `msg_id`.
     pub request: &'static [RpcField],
-    /// What the answer holds beside `type`, `in_reply_to` and perhaps `msg_id`.
+    /// The fields of the response besides `type`, `in_reply_to` and the optional `msg_id`.
     pub response: &'static [RpcField],
 }
 
-/// A field of a body.
 #[derive(Debug, Clone, Copy)]
 pub struct RpcField {
-    /// Its key.
     pub name: &'static str,
-    /// What stands under it.
     pub field_type: FieldType,
-    /// Whether it may be missing.
     pub is_optional: bool,
-    /// What it means, with its unit.
+    /// The text for the documentation, which includes the unit.
     pub description: &'static str,
 }
 
-/// What a field may hold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FieldType {
-    /// Any JSON value.
     Any,
-    /// A whole number.
     Int,
-    /// `true` or `false`.
     Bool,
-    /// Text.
     Text,
-    /// A list.
     List,
-    /// A map.
     Map,
 }
 
-/// A field that must be there.
+/// Declares a required field.
 pub(crate) const fn field(name: &'static str, field_type: FieldType, description: &'static str) -> RpcField {
     RpcField { name, field_type, is_optional: false, description }
 }
 
-/// A field that may be missing.
 pub(crate) const fn optional(
     name: &'static str,
     field_type: FieldType,
@@ -61,11 +47,10 @@ pub(crate) const fn optional(
     RpcField { name, field_type, is_optional: true, description }
 }
 
-/// Keys that every answer may have.
+/// Every response may have these keys.
 const ENVELOPE: [&str; 3] = ["type", "in_reply_to", "msg_id"];
 
 impl FieldType {
-    /// Whether `value` is one of these.
     #[must_use]
     pub const fn accepts(self, value: &Value) -> bool {
         match self {
@@ -78,7 +63,7 @@ impl FieldType {
         }
     }
 
-    /// In words, with its article.
+    /// Returns a noun phrase for use in a sentence.
     #[must_use]
     pub const fn description(self) -> &'static str {
         match self {
@@ -93,7 +78,8 @@ impl FieldType {
 }
 
 impl Rpc {
-    /// What is wrong with an answer that is no error, as the end of a sentence; `None` when nothing is.
+    /// Checks a success response against the schema. Returns the violation as the end of a sentence, if there
+    /// is one.
     #[must_use]
     pub fn validation_error(&self, response: &Value) -> Option<String> {
         let expected = format!("{}_ok", self.name);

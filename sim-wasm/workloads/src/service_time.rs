@@ -1,27 +1,24 @@
-//! How long a server works on a request, and how requests queue for its cores.
+//! Models a server: the service time of a request, and the queue for the server's cores.
 
 use crate::draws::Draws;
 use engine::Latency;
 use trace::Time;
 
-/// A law of service times.
+/// A distribution of service times.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ServiceTime {
-    /// As a travelling time is drawn: constant, uniform or exponential.
+    /// A constant, uniform or exponential distribution, as for network latency.
     Plain(Latency),
-    /// Usually the one, now and then the other: the slow one in thirty.
+    /// Most requests take the `usual` time, and a few take the `slow` time.
     Bimodal {
-        /// Usually.
         usual: Time,
-        /// Now and then ...
         slow: Time,
-        /// ... one time in so many, at least 1.
+        /// A request is slow with probability `1 / one_in`. The value is at least 1.
         one_in: u64,
     },
 }
 
 impl ServiceTime {
-    /// Draws one.
     #[must_use]
     pub fn sample(self, draws: &mut Draws<'_>) -> Time {
         match self {
@@ -40,13 +37,13 @@ impl ServiceTime {
 /// The cores of a server: each works on one request at a time, in order of arrival.
 #[derive(Debug, Clone)]
 pub struct ServerCores {
-    /// When each is free again, and how many times slower than others it is.
+    /// For each core, the time at which it becomes free and its slowdown factor.
     cores: Vec<(Time, u64)>,
 }
 
 impl ServerCores {
-    /// One for each number, which tells how many times slower than a good one it is; at least 1, and at
-    /// least one core.
+    /// Creates one core per slowdown factor. Factors below 1 count as 1, and there is always at least one
+    /// core.
     #[must_use]
     pub fn new(slowness: &[u64]) -> Self {
         let mut cores: Vec<(Time, u64)> =
@@ -57,14 +54,18 @@ impl ServerCores {
         Self { cores }
     }
 
-    /// Takes a request in at `now` that is so much work for a good core; gives when it will be done.
+    /// Queues a request that takes `work` on a full-speed core, and returns the time at which it finishes.
     pub fn enqueue(&mut self, now: Time, work: Time) -> Time {
-        let core = self.cores.iter_mut().min_by_key(|(free_at, _)| *free_at).expect("there is a core");
+        let core = self
+            .cores
+            .iter_mut()
+            .min_by_key(|(free_at, _)| *free_at)
+            .expect("the constructor creates at least one core");
         core.0 = core.0.max(now) + Time(work.0.saturating_mul(core.1));
         core.0
     }
 
-    /// Drops everything that was taken in.
+    /// Discards all queued work.
     pub fn clear(&mut self) {
         self.cores.iter_mut().for_each(|core| core.0 = Time::ZERO);
     }
@@ -81,7 +82,8 @@ mod tests {
         let ms = Time::from_ms;
         let mut cores = ServerCores::new(&[1, 4]);
         let done: Vec<Time> = (0..4).map(|_| cores.enqueue(ms(100), ms(10))).collect();
-        // The good core at 110, the slow one at 140, then the good one twice more.
+        // The fast core finishes at 110 and the slow one at 140. The fast core then takes both remaining
+        // requests.
         assert_eq!(done, [ms(110), ms(140), ms(120), ms(130)]);
         assert_eq!(cores.enqueue(ms(500), ms(10)), ms(510));
     }

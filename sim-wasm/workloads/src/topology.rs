@@ -1,30 +1,27 @@
-//! The shapes in which Maelstrom arranges a cluster for its broadcast workload: for each node those
-//! that are next to it.
+//! The topologies of Maelstrom's broadcast workload, which define the neighbours of each node.
 
 use trace::Value;
 
-/// A shape.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Topology {
-    /// One after another.
     Line,
-    /// Rows of as many nodes as the square root of their number, rounded up; the last may be short.
+    /// The row length is the square root of the number of nodes, rounded up. The last row may be shorter.
     Grid,
     /// A tree whose nodes have at most two children, filled from the left, row by row.
     Tree2,
-    /// A tree of at most three children a node.
+    /// A tree with at most three children per node.
     Tree3,
-    /// A tree of at most four children a node.
+    /// A tree with at most four children per node.
     Tree4,
-    /// Everybody next to everybody.
+    /// A complete graph.
     Total,
 }
 
-/// The names by which they are asked for; `tree` is `tree2`.
+/// The names that authors use. `tree` means `tree2`.
 pub const TOPOLOGIES: [&str; 7] = ["grid", "line", "total", "tree", "tree2", "tree3", "tree4"];
 
 impl Topology {
-    /// By its name in [`TOPOLOGIES`].
+    /// Returns `None` if the name is not in [`TOPOLOGIES`].
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
         Some(match name {
@@ -38,8 +35,7 @@ impl Topology {
         })
     }
 
-    /// For each of `nodes` nodes the places of its neighbours, in Maelstrom's order. A lone node has
-    /// none.
+    /// Returns the indices of each node's neighbours, in Maelstrom's order. A single node has none.
     #[must_use]
     pub fn neighbours(self, nodes: usize) -> Vec<Vec<usize>> {
         (0..nodes).map(|node| self.neighbours_of(node, nodes)).collect()
@@ -58,7 +54,7 @@ impl Topology {
         }
     }
 
-    /// The body of a `topology` message: each node's name with its neighbours' names.
+    /// Returns the content of a `topology` message: a map from each node's name to its neighbours' names.
     #[must_use]
     pub fn to_value(self, nodes: &[String]) -> Value {
         let names = |indices: &Vec<usize>| {
@@ -69,7 +65,7 @@ impl Topology {
     }
 }
 
-/// Below, above, right, left.
+/// The order of the neighbours is Maelstrom's.
 fn grid_neighbours(node: usize, nodes: usize) -> Vec<usize> {
     let side = (1..).find(|side| side * side >= nodes).unwrap_or(1);
     let below = Some(node + side).filter(|other| *other < nodes);
@@ -79,7 +75,7 @@ fn grid_neighbours(node: usize, nodes: usize) -> Vec<usize> {
     [below, above, right, left].into_iter().flatten().collect()
 }
 
-/// The parent, then the children: the rows of a full tree, numbered through.
+/// Returns the parent, then the children. Nodes are numbered in breadth-first order.
 fn tree_neighbours(children: usize, node: usize, nodes: usize) -> Vec<usize> {
     let parent = node.checked_sub(1).map(|before| before / children);
     let first = node * children + 1;
@@ -96,7 +92,7 @@ mod tests {
 
     #[test]
     fn topologies_have_as_many_edges_as_in_maelstrom() {
-        // 5 nodes: a row of 3 and one of 2. 25: 5 rows of 4 edges and 5 columns of 4.
+        // 5 nodes form a row of 3 and a row of 2. 25 nodes form 5 rows and 5 columns of 4 edges each.
         assert_eq!((edges(Topology::Grid, 5), edges(Topology::Grid, 25)), (5, 40));
         for tree in [Topology::Line, Topology::Tree2, Topology::Tree3, Topology::Tree4] {
             assert_eq!(edges(tree, 25), 24, "{tree:?}");

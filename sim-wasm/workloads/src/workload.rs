@@ -1,68 +1,62 @@
-//! What clients ask: the line between a workload, which knows requests and answers, and a
-//! [`crate::Load`], which knows clients, time and the world.
+//! The interface between a workload, which generates requests, and a [`crate::Load`], which handles clients,
+//! time and the world.
 
 use crate::draws::Draws;
 use crate::rpc::Rpc;
 use trace::{OpOutcome, Time, Value};
 
-/// How long a client waits for an answer unless the workload or the plan says otherwise; Maelstrom's.
+/// Maelstrom's timeout for a response. A workload or a plan can override it.
 pub const TIMEOUT_DEFAULT: Time = Time::from_ms(5_000);
 
-/// Who asks.
+/// The client for which a workload generates a request.
 #[derive(Debug, Clone, Copy)]
 pub struct ClientInfo<'a> {
-    /// The client's place among the clients, from 0.
+    /// The index among the clients of the load.
     pub index: usize,
-    /// How many clients there are.
     pub client_count: usize,
-    /// What the client is called.
     pub name: &'a str,
-    /// The nodes' names; the client's own node is the one at `client` modulo their number.
+    /// The names of all nodes. The client talks to the one at `index` modulo their number.
     pub nodes: &'a [String],
-    /// How often the client has been replaced by a fresh one, see [`Workload::should_replace_client`].
+    /// How often the client has been replaced (see [`Workload::should_replace_client`]).
     pub session: u32,
-    /// Simulated time.
     pub now: Time,
 }
 
-/// A request to come.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PlannedRequest {
-    /// Its body, `type` first, without `msg_id`.
+    /// The body has `type` as its first field and no `msg_id`.
     pub body: Value,
-    /// How long the client waits before it sends it.
+    /// The client waits this long before it sends the request.
     pub delay: Time,
 }
 
 impl PlannedRequest {
-    /// A request that is sent at once.
     #[must_use]
     pub const fn immediate(body: Value) -> Self {
         Self { body, delay: Time::ZERO }
     }
 }
 
-/// What clients ask of a cluster, and what they learn from its answers. Requests are bodies without
-/// `msg_id`, which the [`crate::Load`] adds.
+/// Generates the requests of clients and reacts to the responses. Requests are bodies without `msg_id`, which
+/// the [`crate::Load`] adds.
 pub trait Workload: Send + std::fmt::Debug {
-    /// Its kinds of requests, for answers to be held against.
+    /// Returns the schemas against which responses are validated.
     fn rpcs(&self) -> &'static [Rpc];
 
-    /// The request that each client sends to its node before the load begins.
+    /// Returns the request that each client sends to its node before the load starts.
     fn setup_request(&self, _client: &ClientInfo<'_>) -> Option<Value> {
         None
     }
 
-    /// Whether the client crashes before it asks again, and a fresh one takes its place.
+    /// Decides whether the client crashes before its next request, so that a new logical client takes over.
     fn should_replace_client(&mut self, _client: &ClientInfo<'_>, _draws: &mut Draws<'_>) -> bool {
         false
     }
 
-    /// The client's next request.
     fn next_request(&mut self, client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value;
 
-    /// Takes note of how a request ended. What it gives is asked by the same client next, before it is
-    /// free for another operation; it must come to an end.
+    /// Handles the outcome of a request, and may return a follow-up request. The same client sends that
+    /// before it takes another operation, so the chain of follow-ups must be finite.
     fn on_outcome(
         &mut self,
         _client: &ClientInfo<'_>,
@@ -73,13 +67,13 @@ pub trait Workload: Send + std::fmt::Debug {
         None
     }
 
-    /// Whether it has requests for the end, when the cluster is well again.
+    /// Returns whether clients send final requests after the cluster has recovered.
     fn has_final_requests(&self) -> bool {
         false
     }
 
-    /// The client's request number `nth`, from 0, for the end. What it learns there is not followed
-    /// up by [`Workload::on_outcome`].
+    /// Returns the client's final request number `nth`, counted from 0. Follow-ups from
+    /// [`Workload::on_outcome`] are ignored for final requests.
     fn final_request(
         &mut self,
         _client: &ClientInfo<'_>,
@@ -89,30 +83,30 @@ pub trait Workload: Send + std::fmt::Debug {
         None
     }
 
-    /// How long final requests may go on; each client finishes the one that it is at.
+    /// Returns for how long final requests may start. Requests in flight still complete.
     fn finals_time_limit(&self) -> Time {
         Time::from_ms(10_000)
     }
 
-    /// Whether a request of this type that failed in any way certainly did no harm: it changes nothing.
+    /// Returns whether requests of this type change nothing, so that every failure counts as definite.
     fn is_read_only(&self, _request_type: &str) -> bool {
         false
     }
 
-    /// How long a client waits for an answer.
+    /// Returns how long a client waits for a response.
     fn timeout(&self) -> Time {
         TIMEOUT_DEFAULT
     }
 
-    /// The highest number that it has given to a value, a record or a request, where these must differ in a run.
+    /// Returns the highest number used so far for values, records or requests that must be unique in a run.
     fn last_unique_number(&self) -> u64 {
         0
     }
 
-    /// Numbers what it gives from there on, as another one of its kind has used those before.
+    /// Skips the numbers that an earlier workload of the same kind has used.
     fn continue_numbers_after(&mut self, _last: u64) {}
 
-    /// A second one that goes on as this one would.
+    /// Returns a copy that behaves exactly like the original.
     fn fork(&self) -> Box<dyn Workload>;
 }
 
@@ -122,18 +116,18 @@ impl Clone for Box<dyn Workload> {
     }
 }
 
-/// A body, `type` first.
+/// Builds a message body with `type` as its first field.
 pub(crate) fn body<const N: usize>(message_type: &str, fields: [(&str, Value); N]) -> Value {
     let fields = fields.into_iter().map(|(key, value)| (key.to_owned(), value));
     Value::Map(std::iter::once(("type".to_owned(), Value::text(message_type))).chain(fields).collect())
 }
 
-/// The `type` of a body, empty when it has none.
+/// Returns the `type` of a body, or an empty string if it has none.
 pub(crate) fn type_of(body: &Value) -> &str {
     body.get("type").and_then(Value::as_text).unwrap_or_default()
 }
 
-/// The answer's body, when the operation was answered without an error.
+/// Returns the body of the response if the operation succeeded.
 pub(crate) fn success_body(outcome: &OpOutcome) -> Option<&Value> {
     match outcome {
         OpOutcome::Ok(payload) => match &**payload {
@@ -144,7 +138,7 @@ pub(crate) fn success_body(outcome: &OpOutcome) -> Option<&Value> {
     }
 }
 
-/// A whole number as a value; beyond 63 bits the largest.
+/// Converts an integer to a value, saturating at `i64::MAX`.
 pub(crate) fn int(number: impl TryInto<i64>) -> Value {
     Value::Int(number.try_into().unwrap_or(i64::MAX))
 }

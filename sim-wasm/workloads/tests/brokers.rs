@@ -1,4 +1,4 @@
-//! Workloads that learn from answers, against nodes that keep what they are given.
+//! Tests with stateful nodes: the Kafka workload against a broker, and the proxy workload against a ledger.
 
 mod support;
 
@@ -39,9 +39,11 @@ fn kafka_clients_commit_after_polls_and_finally_poll_every_message() {
         let finals = operations.iter().filter(|o| o.purpose == OperationPurpose::Final && o.client == client);
         let mut seen: BTreeMap<String, i64> = BTreeMap::new();
         for poll in finals {
-            let Some(Value::Map(messages)) = poll.response().unwrap().get("msgs") else { panic!("no map") };
+            let Some(Value::Map(messages)) = poll.response().unwrap().get("msgs") else {
+                panic!("expected a map")
+            };
             for (key, pairs) in messages {
-                let Value::List(pairs) = pairs else { panic!("no list") };
+                let Value::List(pairs) = pairs else { panic!("expected a list") };
                 *seen.entry(key.clone()).or_insert(0) += pairs.len() as i64;
             }
         }
@@ -60,25 +62,25 @@ fn each_kafka_client_is_replaced_every_thirty_seconds_or_so() {
             run.load().clients().filter_map(last).sum::<u32>()
         })
         .sum();
-    // Four clients, 60 s: one replaced each 7.5 s with a standard deviation of 4.3 s, 8 a run; of 80 in
-    // ten runs six standard deviations are 6 * 0.577 * sqrt(80) = 31.
+    // With four clients, one is replaced every 7.5 s (standard deviation 4.3 s), or 8 in a run of 60 s. For
+    // the 80 of ten runs, six standard deviations are 6 * 0.577 * sqrt(80) = 31.
     assert!((49..=111).contains(&replaced), "{replaced}");
 }
 
 // ---- the ledger ----------------------------------------------------------------------------------
 
-/// Loads one ledger with posts.
+/// A director that sends POST requests to one ledger.
 struct LedgerScenario {
     plan: LoadPlan,
     ledger: EffectLedger,
     load: Option<Load>,
     node: Option<ProcessId>,
     final_view: Option<Value>,
-    /// When the ledger is killed, to be back at once.
+    /// The time at which the ledger crashes and immediately restarts.
     crash_at: Option<Time>,
 }
 
-/// The token of the cue for that; a load's have their highest bit set.
+/// This can't collide with the load's timer tokens, which have their highest bit set.
 const CRASH_TOKEN: u64 = 1;
 
 impl Director for LedgerScenario {
@@ -132,9 +134,11 @@ fn run_ledger(plan: LoadPlan, ledger: EffectLedger) -> LedgerScenario {
     run(ledger_scenario(plan, ledger))
 }
 
-/// How often each effect happened.
+/// Returns how often each effect happened.
 fn effects(scenario: &LedgerScenario) -> Vec<i64> {
-    let Some(Value::Map(effects)) = &scenario.final_view else { panic!("a ledger shows its effects") };
+    let Some(Value::Map(effects)) = &scenario.final_view else {
+        panic!("a ledger's view is a map of its effects")
+    };
     effects.iter().map(|(_, count)| count.as_int().unwrap()).collect()
 }
 
@@ -156,7 +160,7 @@ fn a_ledger_counts_each_requested_effect_once() {
 
 #[test]
 fn premature_retries_duplicate_effects() {
-    // 300 ms of work, 200 ms of patience.
+    // The service time of 300 ms exceeds the timeout of 200 ms.
     let retries = RetryPolicy { retries_max: 3, ..RetryPolicy::NONE };
     let plan = LoadPlan { retries, timeout: Some(Time::from_ms(200)), ..plan() };
     let scenario = run_ledger(plan, EffectLedger::new(service_time(300), &[1; 50], 0));
@@ -177,13 +181,13 @@ fn a_ledger_can_fail_every_third_request() {
 
 #[test]
 fn requests_queue_when_all_cores_are_busy() {
-    // 20 a second at 100 ms: twice what one core does, half of what four do.
+    // 20 requests per second of 100 ms each are twice the capacity of one core, and half that of four.
     let latency_max_ms = |cores: &[u64]| {
         let scenario = run_ledger(plan(), EffectLedger::new(service_time(100), cores, 0));
         let operations = scenario.load.as_ref().unwrap().operations();
         operations.iter().map(|operation| operation.latency().unwrap().as_ms()).max().unwrap()
     };
-    // Three clients at most: three in line at one core, and the fourth waits for its turn.
+    // There are three clients, so three requests queue for the single core and the fourth waits for a client.
     assert!(latency_max_ms(&[1]) >= 300);
     assert!(latency_max_ms(&[1; 4]) < 200);
 }
@@ -195,7 +199,7 @@ fn a_crash_loses_requests_in_progress_but_keeps_effects() {
     let scenario = run(scenario);
     let operations = scenario.load.as_ref().unwrap().operations();
     let lost = operations.iter().filter(|operation| !operation.is_ok()).count();
-    // 20 a second for 90 ms each: about two under way at any moment.
+    // With 20 requests per second of 90 ms each, about two are in progress at any time.
     assert!((1..=3).contains(&lost), "{lost}");
     assert_eq!(effects(&scenario).len(), operations.len() - lost);
 }

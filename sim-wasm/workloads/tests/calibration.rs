@@ -1,6 +1,7 @@
-//! Maelstrom's published numbers for its tutorial's broadcast node: messages an operation, and stable
-//! latencies. <https://github.com/jepsen-io/maelstrom>, doc/03-broadcast/02-performance.md, measured in
-//! February 2021 at a rate of 100 for 20 s, with 5 nodes or 25 and as many clients.
+//! Compares messages per operation and stable latencies with Maelstrom's published numbers for its tutorial's
+//! broadcast node. The source is <https://github.com/jepsen-io/maelstrom>,
+//! doc/03-broadcast/02-performance.md. It was measured in February 2021 at a rate of 100 for 20 s, with 5 or
+//! 25 nodes and as many clients.
 
 mod support;
 
@@ -14,7 +15,7 @@ use workloads::{ClientSelection, LoadPlan, OperationPurpose, Pace, Rate};
 
 type NodeConstructor = fn() -> Box<dyn Process>;
 
-/// Clients are chosen as Jepsen 0.2.3 did it then.
+/// Clients are selected at random, as in Jepsen 0.2.3, which Maelstrom used at the time.
 fn plan() -> LoadPlan {
     let mut plan = LoadPlan::maelstrom(Rate::per_second(100), Time::from_ms(20_000));
     if let Pace::Open { selection, .. } = &mut plan.pace {
@@ -33,10 +34,10 @@ fn cluster(nodes: usize, topology: &str, program: NodeConstructor) -> LoadedClus
     )
 }
 
-// ---- messages an operation -----------------------------------------------------------------------
+// ---- messages per operation ----------------------------------------------------------------------
 
-/// A cluster, the messages between nodes that a broadcast costs there, and what was published, where
-/// anything was, for each operation, of which half are broadcasts.
+/// The expected messages between nodes for one cluster. `published` is per operation, and half of the
+/// operations are broadcasts.
 struct BroadcastCost {
     nodes: usize,
     topology: &'static str,
@@ -45,8 +46,8 @@ struct BroadcastCost {
     published: Option<f64>,
 }
 
-/// With E edges and n nodes, a node that tells all its neighbours puts a broadcast on each edge from both
-/// ends: 2E messages. If it leaves out who told it, every node but the first saves one: 2E - (n - 1).
+/// With E edges and n nodes, forwarding to all neighbours uses each edge in both directions: 2E messages. If
+/// nodes skip the sender, every node but the first saves one message: 2E - (n - 1).
 const COSTS: [BroadcastCost; 7] = [
     // 2 * 5.
     BroadcastCost {
@@ -112,7 +113,7 @@ impl BroadcastCost {
         };
         let mut cluster = cluster(self.nodes, self.topology, program);
         cluster.latency = Latency::Constant(Time::from_ms(1));
-        // Long runs say nothing more about a broadcast's cost, and this one sends most.
+        // This topology sends the most messages, and a shorter run shows the same cost per broadcast.
         if self.topology == "total" {
             cluster.plan.time_limit = Time::from_ms(2_000);
         }
@@ -138,8 +139,8 @@ fn messages_per_broadcast_follow_from_the_number_of_edges() {
     }
 }
 
-/// What part of the operations are broadcasts, over 20 seeds: the workload draws that, whatever the
-/// topology.
+/// Returns the lowest and highest fraction of broadcasts among the operations, over all seeds. It does not
+/// depend on the topology.
 fn broadcast_share_range(nodes: usize) -> (f64, f64) {
     let shares = (0..SEEDS).map(|seed| {
         let run = cluster(nodes, "tree2", || Box::new(flood())).run(seed);
@@ -152,7 +153,7 @@ fn broadcast_share_range(nodes: usize) -> (f64, f64) {
 fn messages_per_operation_match_the_published_values() {
     for nodes in [5, 25] {
         let (low, high) = broadcast_share_range(nodes);
-        // Of about 2,025 operations 25 are final reads; half of the others read.
+        // Of about 2,025 operations, 25 are final reads. Half of the others are reads.
         assert!(low < 0.5 && high > 0.5 - 0.5 * nodes as f64 / 2_025.0, "{low} to {high}");
         for cost in COSTS.iter().filter(|cost| cost.nodes == nodes) {
             let Some(published) = cost.published else { continue };
@@ -176,7 +177,7 @@ fn forwarding_back_to_the_sender_changes_the_message_count() {
 const QUANTILES: [&str; 4] = ["0.5", "0.95", "0.99", "1"];
 const SEEDS: u64 = 20;
 
-/// The quantiles of each seed's stable latencies, in milliseconds.
+/// Returns the quantiles of each seed's stable latencies, in milliseconds.
 fn measure(
     topology: &str,
     program: NodeConstructor,
@@ -189,7 +190,7 @@ fn measure(
         let mut engine = cluster.engine(seed);
         engine.world.keep_events(false);
         engine.run();
-        let load = engine.director.load.expect("a run begins its load");
+        let load = engine.director.load.expect("the director starts the load");
         let outcomes = stabilities(&entries(load.operations()));
         assert_eq!(
             load.operations().iter().filter(|operation| operation.purpose == OperationPurpose::Final).count(),
@@ -200,8 +201,8 @@ fn measure(
     (0..seeds).map(measure_seed).collect()
 }
 
-/// Those of the published quantiles that no seed reached from both sides: by how many milliseconds they
-/// lie below the least or above the most.
+/// Returns the published quantiles that lie outside the range of all seeds, with their signed distance in
+/// milliseconds.
 fn outliers(row: &str, published: [u64; 4], measured: &[[u64; 4]]) -> Vec<(&'static str, i64)> {
     let mut outliers = Vec::new();
     for (index, quantile) in QUANTILES.into_iter().enumerate() {
@@ -217,7 +218,7 @@ fn outliers(row: &str, published: [u64; 4], measured: &[[u64; 4]]) -> Vec<(&'sta
     outliers
 }
 
-/// Behind Maelstrom's receiver, which has the latency; the network has none.
+/// The network has no latency here, because [`MaelstromReceiver`] adds it.
 fn measure_with_receiver(topology: &str, program: NodeConstructor) -> Vec<[u64; 4]> {
     measure(topology, program, (Latency::Constant(Time::ZERO), CLIENT_LATENCY), SEEDS)
 }
@@ -230,8 +231,8 @@ const CONSTANT_10_MS: Latency = Latency::Constant(Time::from_ms(10));
 const CONSTANT_100_MS: Latency = Latency::Constant(Time::from_ms(100));
 const EXPONENTIAL_100_MS: Latency = Latency::Exponential(Time::from_ms(100));
 
-// A value drawn as twenty others were lies outside their range in 2 of 21 cases: of 24, two or three do.
-// Those that do are named.
+// A sample lies outside the range of 20 others from the same distribution with probability 2/21. So two or
+// three of the 24 published values are expected to be outliers. The tests list them.
 
 #[test]
 fn latencies_match_for_a_grid_at_100_ms() {
@@ -275,9 +276,9 @@ fn latencies_match_for_a_grid_at_10_ms() {
     assert_eq!(outliers("grid 10 ms", [11, 42, 56, 72], &measured), []);
 }
 
-/// Where everything arrives when it is due, a value reaches all others after 100 ms, and 48 reads a
-/// second begin at those, one in 20.8 ms: the last to miss it begins 20.8 ms * ln 2 = 14.4 ms before
-/// that in the median, at 85.6 ms. That 77 was measured is the receiver's doing.
+/// With punctual delivery, a value reaches all other nodes after 100 ms. They get 48 reads per second, or one
+/// every 20.8 ms. So the median last stale read starts 20.8 ms * ln 2 = 14.4 ms earlier, at 85.6 ms.
+/// Maelstrom measured 77 ms because of its receiver.
 #[test]
 fn latencies_differ_without_maelstroms_receiver() {
     let measured =

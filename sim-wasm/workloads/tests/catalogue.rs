@@ -1,4 +1,4 @@
-//! The table of workloads: that what it says is so, and that a slip is answered in words.
+//! Tests that every workload behaves as its table entry describes, and that invalid options are explained.
 
 mod support;
 
@@ -33,10 +33,13 @@ fn every_workload_runs_ten_seconds_against_stubs() {
     }
 }
 
-/// That a request has the fields that the table names, all of them and no others.
+/// Asserts that a request has exactly the fields of its schema.
 fn assert_matches_schema(info: &WorkloadInfo, operation: &ClientOperation) {
-    let rpc =
-        info.rpcs.iter().find(|rpc| rpc.name == operation.request_type()).expect("a request of the table");
+    let rpc = info
+        .rpcs
+        .iter()
+        .find(|rpc| rpc.name == operation.request_type())
+        .expect("every request has a schema");
     let Value::Map(pairs) = &operation.request else { panic!("a request is a map") };
     let mut names: Vec<&str> = pairs.iter().map(|(name, _)| name.as_str()).collect();
     assert_eq!(names.remove(0), "type");

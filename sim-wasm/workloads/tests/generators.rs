@@ -1,4 +1,5 @@
-//! What each workload asks, and how often: Maelstrom's distributions, and those that the mixes promise.
+//! Tests the requests that each workload generates against Maelstrom's distributions and the documented
+//! mixes.
 
 use engine::{Chooser, Draw, DrawKind, Random};
 use std::collections::{BTreeMap, BTreeSet};
@@ -6,7 +7,7 @@ use std::sync::Arc;
 use trace::{OpOutcome, Payload, Time, Value};
 use workloads::{ClientInfo, Draws, PlannedRequest, Workload, build_workload};
 
-/// A workload whose clients ask in turn, without a cluster.
+/// Runs a workload without a cluster.
 struct RequestGenerator {
     workload: Box<dyn Workload>,
     random: Random,
@@ -50,7 +51,7 @@ impl RequestGenerator {
         self.with_client(client, 0, |workload, info, draws| workload.next_request(info, draws))
     }
 
-    /// So many requests of the clients in turn.
+    /// Generates `count` requests, with clients taking turns.
     fn take(&mut self, count: usize) -> Vec<Value> {
         (0..count).map(|index| self.next(index % self.clients)).collect()
     }
@@ -75,7 +76,7 @@ fn histogram(requests: &[Value], key: &str) -> BTreeMap<i64, usize> {
     counts
 }
 
-/// Whether `count` of `of` draws is what a chance of `chance` in `odds` gives, to six standard deviations.
+/// Asserts that `count` of `total` samples is within six standard deviations of the expected share.
 fn assert_share(count: usize, total: usize, (numerator, denominator): (f64, f64), label: &str) {
     let share = numerator / denominator;
     let (expected, deviation) = (total as f64 * share, (total as f64 * share * (1.0 - share)).sqrt());
@@ -121,8 +122,8 @@ fn half_of_the_pn_counter_operations_add_minus_5_to_4() {
 
 #[test]
 fn a_g_counter_has_no_decrements() {
-    // Of ten parts five read, each delta has half a one; the five half ones below zero are left out: five
-    // of seven and a half read.
+    // Reads have weight 5, and each delta has weight 0.5. Without the five negative deltas, reads are 5 of
+    // 7.5.
     let requests = RequestGenerator::new("g-counter", &[], 3, 3).take(SAMPLES);
     assert_share(count(&requests, "read"), SAMPLES, (2.0, 3.0), "reads");
     let deltas = histogram(&requests, "delta");
@@ -134,7 +135,7 @@ fn a_g_counter_has_no_decrements() {
 
 #[test]
 fn lin_kv_sends_one_write_per_two_cas_over_five_values() {
-    // Two nodes: the first two of four clients read, the others change.
+    // With two nodes, the first two of four clients read and the others write.
     let mut generator = RequestGenerator::new("lin-kv", &[], 2, 4);
     let requests = generator.take(SAMPLES);
     for (index, request) in requests.iter().enumerate() {
@@ -163,7 +164,7 @@ fn a_group_changes_its_key_after_twenty_clients_have_used_it() {
         [0, 3, 4, 7].map(|client| key(&mut generator, client, 0)),
         [Some(0), Some(0), Some(1), Some(1)]
     );
-    // Client 0 is replaced eighteen times: with client 3 the twenty that may touch the key.
+    // Client 0 is replaced eighteen times. Together with client 3, that makes twenty users of the key.
     for session in 1..=18 {
         assert_eq!(key(&mut generator, 0, session), Some(0));
     }
@@ -186,10 +187,10 @@ fn transactions_have_elles_lengths_and_unique_writes() {
         let mut written = BTreeSet::new();
         let mut operation_count = 0;
         for request in &requests {
-            let Some(Value::List(txn)) = request.get("txn") else { panic!("no steps") };
+            let Some(Value::List(txn)) = request.get("txn") else { panic!("expected a transaction") };
             *lengths.entry(txn.len()).or_insert(0) += 1;
             for operation in txn {
-                let Value::List(operation) = operation else { panic!("a step is a list") };
+                let Value::List(operation) = operation else { panic!("an operation is a list") };
                 let (kind, key, value) =
                     (operation[0].as_text().unwrap(), operation[1].as_int().unwrap(), &operation[2]);
                 operation_count += 1;
@@ -203,7 +204,7 @@ fn transactions_have_elles_lengths_and_unique_writes() {
         }
         assert_eq!(lengths.keys().copied().collect::<Vec<_>>(), [1, 2, 3, 4]);
         lengths.values().for_each(|count| assert_share(*count, SAMPLES, (1.0, 4.0), name));
-        // A write that its key has no room for is drawn anew, which half the time makes it a read.
+        // A write to an exhausted key is drawn again, and half of those become reads.
         let share = written.len() as f64 / f64::from(operation_count);
         assert!((0.45..0.5).contains(&share), "{share}");
     }
@@ -299,7 +300,7 @@ fn a_record_contains_its_number_and_is_padded() {
         let path = request.get("path").and_then(Value::as_text).unwrap();
         match request_type(request) {
             "create" => assert!(paths.insert(path)),
-            kind => assert!(paths.contains(path), "{kind} before its file was made"),
+            kind => assert!(paths.contains(path), "{kind} before its file was created"),
         }
         if let Some(data) = request.get("data").and_then(Value::as_text) {
             assert!(data.len() == 32 && data.starts_with(&format!("<{records}>.")) && data.ends_with(".\n"));
@@ -375,7 +376,7 @@ fn a_job_is_polled_until_it_finishes() {
     assert!(generator.respond(0, &planned.body, running).is_some());
     assert_eq!(generator.respond(0, &planned.body, r#"{"type": "status_ok", "state": "done"}"#), None);
     assert!(generator.respond(0, &planned.body, running).is_some());
-    // Given up after three questions.
+    // The client gives up after three polls.
     assert_eq!(generator.respond(0, &planned.body, running), None);
 }
 
@@ -396,6 +397,7 @@ fn one_event_in_ten_is_late() {
         let now = Time::from_ms(generator.drawn).as_ms() as i64;
         late += usize::from(generator.next(0).get("at_ms").unwrap().as_int().unwrap() < now);
     }
-    // One in ten, less those few whose lateness is below a millisecond, and those at the very start.
+    // The share is slightly below one in ten: delays under a millisecond and those at the very start don't
+    // show.
     assert!((late as f64 / SAMPLES as f64 - 0.1).abs() < 0.015, "{late}");
 }

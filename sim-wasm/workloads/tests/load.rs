@@ -1,4 +1,4 @@
-//! How a load goes: rates and concurrency, time limits, beginning and end, the same again.
+//! Tests the rates, concurrency, limits, setup, final requests and determinism of a load.
 
 mod support;
 
@@ -10,7 +10,6 @@ use support::stub::StubBehaviour;
 use trace::{Digest, EventKind, Payload, Phase, Time, Value};
 use workloads::{Arrivals, BusyPolicy, ClientOperation, FinishMode, LoadPlan, OperationPurpose, Pace};
 
-/// The most operations under way at once.
 fn peak_concurrency(operations: &[ClientOperation]) -> usize {
     let concurrency_at = |time: Time| {
         let is_in_flight = |other: &&ClientOperation| {
@@ -23,15 +22,14 @@ fn peak_concurrency(operations: &[ClientOperation]) -> usize {
 
 // ---- open and closed loops -----------------------------------------------------------------------
 
-/// What a world has written down so far.
 fn trace_of(world: &engine::World) -> trace::Trace {
     engine::RunRecord::from(world.recorder().clone()).trace
 }
 
 #[test]
 fn an_open_loop_meets_its_rate() {
-    // Evenly 200 a second for 10 s: exactly 2,000. Staggered, a gap of 5 ms has a standard deviation of
-    // 2.9 ms: 26 operations; six of them.
+    // Periodic arrivals at 200 per second for 10 s give exactly 2,000 operations. A staggered gap of 5 ms has
+    // a standard deviation of 2.9 ms, so the count has one of 26. The tolerance is six times that.
     let periodic_run = echo(5, StubBehaviour::Responds, periodic(200, ms(10_000))).run(1);
     assert_completed(&periodic_run);
     assert_eq!(
@@ -45,7 +43,7 @@ fn an_open_loop_meets_its_rate() {
 
 #[test]
 fn arrivals_keep_their_rate_when_the_cluster_does_not_respond() {
-    // Five clients wait 5 s each for nothing; whoever finds none free is skipped.
+    // Five clients each wait for a timeout of 5 s. Arrivals in the meantime are skipped.
     let run =
         echo(5, StubBehaviour::IsSilent, open(10, Arrivals::Periodic, BusyPolicy::Skip, ms(10_000))).run(1);
     let counts = run.load().counts();
@@ -66,7 +64,7 @@ fn a_closed_loop_keeps_every_client_busy() {
     (cluster.clients, cluster.client_latency) = (4, Latency::Constant(ms(10)));
     let run = cluster.run(1);
     assert_completed(&run);
-    // A round trip of 20 ms, four clients, one second: 50 rounds.
+    // With a round trip of 20 ms, each of four clients runs 50 operations in one second.
     assert_eq!(run.load().operations().len(), 200);
     assert_eq!(peak_concurrency(run.load().operations()), 4);
 }
@@ -91,9 +89,9 @@ fn closed_loop_clients_wait_for_the_think_time() {
 
 #[test]
 fn a_waiting_operation_keeps_its_arrival_time() {
-    // One client at 100 ms an operation, 20 arrivals a second.
+    // One client needs 100 ms per operation, and 20 operations arrive per second.
     let run_with = |busy| {
-        // Skipping, it must be free a little before the next arrives.
+        // With `Skip`, the client must become idle just before the next arrival.
         let service = ms(if busy == BusyPolicy::Skip { 99 } else { 100 });
         let run =
             echo(1, StubBehaviour::RespondsAfter(service), open(20, Arrivals::Periodic, busy, SECOND)).run(1);
@@ -104,7 +102,7 @@ fn a_waiting_operation_keeps_its_arrival_time() {
     let (delays, counts) = run_with(BusyPolicy::Queue);
     assert_eq!(delays, [0, 50, 100, 150, 200, 250, 300, 350, 400, 450]);
     assert_eq!((counts.arrived, counts.expired), (20, 10));
-    // As Maelstrom: while one waits, no other arrives.
+    // As in Maelstrom, arrivals stop while one operation waits.
     let (delays, counts) = run_with(BusyPolicy::Wait);
     assert_eq!(delays, [0, 50, 50, 50, 50, 50, 50, 50, 50, 50]);
     assert_eq!((counts.arrived, counts.expired), (11, 1));
@@ -123,7 +121,7 @@ fn no_operation_starts_after_the_time_limit() {
         let run = cluster.run(1);
         assert_completed(&run);
         let last = run.load().operations().iter().map(|operation| operation.invoked_at).max().unwrap();
-        // A round trip of 14 ms in the closed loop.
+        // A round trip takes 14 ms in the closed loop.
         assert!((ms(986)..SECOND).contains(&last), "{last}");
     }
 }
@@ -169,7 +167,7 @@ fn all_setup_requests_complete_before_the_first_operation() {
         setup.iter().map(|request| &*run.trace().processes[request.node.index()].name).collect();
     assert_eq!(names, ["n0", "n1", "n2", "n0", "n1"]);
     assert_eq!(run.load().operations()[0].invoked_at, ms(40));
-    // No history tells of it.
+    // Setup requests don't appear in the history.
     let invoked = run.trace().events.iter().filter(|event| matches!(event.kind, EventKind::Invoke { .. }));
     assert_eq!(invoked.count(), run.load().operations().len());
 }
@@ -216,12 +214,12 @@ fn in_manual_mode_the_director_starts_the_final_requests() {
     engine.run_to(20);
     let load = engine.director.load.as_mut().unwrap();
     assert_eq!(load.phase(), workloads::LoadPhase::Running);
-    assert!(!load.finish(&mut engine.world), "operations are still to come");
+    assert!(!load.finish(&mut engine.world), "a running load can't finish");
     load.stop(&mut engine.world);
     assert_eq!(engine.run(), StopReason::Idle);
     let load = engine.director.load.as_mut().unwrap();
     assert_eq!(load.phase(), workloads::LoadPhase::Drained);
-    assert!(load.operations().len() < 10, "it was stopped before the time limit");
+    assert!(load.operations().len() < 10, "the load was stopped before the time limit");
     assert!(load.finish(&mut engine.world));
     assert_eq!(engine.run(), StopReason::Done);
     let finals = engine.director.load.as_ref().unwrap().operations().iter();
@@ -239,7 +237,7 @@ fn a_load_ignores_foreign_timers_and_messages() {
     let node = load.operations()[0].node;
     let payload = Arc::new(Payload::Body(Value::Null));
     assert!(!load.on_message(node, &payload, &mut engine.world));
-    // A director's own token, and one of load number 2.
+    // The first token belongs to the director, and the second to load number 2.
     assert!(!load.on_timer(1, &mut engine.world));
     assert!(!load.on_timer(1 << 63 | 2 << 40 | 1, &mut engine.world));
     assert!(load.on_timer(1 << 63 | 1 << 40 | 1, &mut engine.world));
@@ -290,7 +288,7 @@ fn a_snapshot_of_a_load_continues_like_the_original() {
         let snapshot = first.director.load.clone();
         let snapshot_length = snapshot.as_ref().map(|load| load.operations().len());
         first.run();
-        // The one that went on left the other as it was.
+        // Running the original does not change the snapshot.
         assert_eq!(snapshot.as_ref().map(|load| load.operations().len()), snapshot_length);
         let digest_after_restoring = |load| {
             let mut second = engine();

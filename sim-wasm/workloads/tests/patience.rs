@@ -1,4 +1,4 @@
-//! How patient a load's clients are: timeouts, errors, stale and malformed answers, retries, deadlines.
+//! Tests how clients handle timeouts, errors, stale and malformed responses, retries and deadlines.
 
 mod support;
 
@@ -8,8 +8,6 @@ use support::plans::{SECOND, assert_completed, echo, ms, open, periodic};
 use support::stub::StubBehaviour;
 use trace::{EventKind, OpOutcome, Payload, Value};
 use workloads::{Arrivals, BusyPolicy, LoadPlan, MALFORMED_RESPONSE, RetryPolicy};
-
-// ---- patience ------------------------------------------------------------------------------------
 
 #[test]
 fn a_timeout_is_indefinite_unless_the_request_is_read_only() {
@@ -44,7 +42,7 @@ fn errors_are_definite_or_indefinite_as_in_maelstrom() {
 
 #[test]
 fn a_stale_response_is_ignored() {
-    // The first answer comes after 6 s, a second after the client gave up and asked something else.
+    // The first response arrives after 6 s, one second after the client timed out and sent its next request.
     let behaviour = StubBehaviour::DelaysFirst(1, ms(6_000));
     let mut plan = periodic(1, ms(10_000));
     plan.timeout = Some(ms(5_000));
@@ -92,7 +90,7 @@ fn retrying(retries_max: u32) -> LoadPlan {
     LoadPlan { retries, timeout: Some(ms(300)), operations_max: Some(1), ..periodic(1, ms(60_000)) }
 }
 
-/// What the only client sent, and when.
+/// Returns the time and body of each message of the only client.
 fn sent(run: &LoadRun) -> Vec<(u64, Value)> {
     let client = run.load().clients().next().unwrap();
     let body = |payload: &Payload| match payload {
@@ -115,7 +113,7 @@ fn retries_repeat_the_request_within_one_operation() {
     let run = echo(1, StubBehaviour::DelaysFirst(2, ms(10_000)), retrying(5)).run(1);
     assert_completed(&run);
     let sent = sent(&run);
-    // 300 ms of patience, then 100, then 200 ms of pause.
+    // Each attempt times out after 300 ms, and the backoff is 100 ms, then 200 ms.
     assert_eq!(sent.iter().map(|(at, _)| *at).collect::<Vec<_>>(), [0, 400, 900]);
     let ids: Vec<i64> = sent.iter().map(|(_, body)| body.get("msg_id").unwrap().as_int().unwrap()).collect();
     assert_eq!(ids, [1, 2, 3]);
@@ -127,7 +125,7 @@ fn retries_repeat_the_request_within_one_operation() {
 
 #[test]
 fn a_definite_error_after_a_timeout_is_indefinite() {
-    // 22 would say that nothing happened; the first request may have been what changed the value.
+    // Error 22 (precondition failed) is definite, but the first attempt may have changed the value.
     let run = echo(1, StubBehaviour::IsSilentThenFails(1, 22), retrying(5)).run(1);
     assert!(matches!(run.load().operations()[0].outcome, Some(OpOutcome::Unknown { code: 22 })));
     assert_eq!(run.load().operations()[0].attempts, 2);
@@ -164,14 +162,14 @@ fn requests_carry_the_remaining_time_and_stop_at_the_deadline() {
     let run = echo(1, StubBehaviour::IsSilent, plan).run(1);
     let remaining: Vec<(u64, i64)> =
         sent(&run).iter().map(|(at, body)| (*at, body.get("left_ms").unwrap().as_int().unwrap())).collect();
-    // Asked at 0 and 400; the second is given up at 650, and no third would come before the deadline.
+    // Attempts start at 0 and 400. The second ends at the deadline of 650, so there is no third.
     assert_eq!(remaining, [(0, 650), (400, 250)]);
     assert_eq!(run.load().operations()[0].completed_at, Some(ms(650)));
 }
 
 #[test]
 fn an_expired_operation_never_starts() {
-    // One client at 30 ms an operation, 20 at once, of use for 100 ms: it begins at 0, 30, 60 and 90.
+    // 20 operations arrive at once and expire after 100 ms. The only client starts them at 0, 30, 60 and 90.
     let plan = open(20, Arrivals::Bursts { size: 20 }, BusyPolicy::Queue, SECOND);
     let plan = LoadPlan { deadline: Some(ms(100)), ..plan };
     let run = echo(1, StubBehaviour::RespondsAfter(ms(30)), plan).run(1);

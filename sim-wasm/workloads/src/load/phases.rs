@@ -1,4 +1,4 @@
-//! How a load goes from set-up to its end: when operations begin and who takes them.
+//! Moves a load through its phases, and decides when operations start and which client runs them.
 
 use super::{
     ClientSlot, DrawPurpose, FINALS_MAX, IN_FLIGHT_MAX, Load, LoadPhase, LoadTimer, OperationPurpose,
@@ -28,8 +28,6 @@ impl Load {
         }
     }
 
-    // ---- set-up --------------------------------------------------------------------------------
-
     pub(super) fn start_setup(&mut self, world: &mut World) {
         for client in 0..self.clients.len() {
             if let Some(body) = self.workload.setup_request(&self.client_info(client, world.now())) {
@@ -56,9 +54,7 @@ impl Load {
         }
     }
 
-    // ---- an open loop --------------------------------------------------------------------------
-
-    /// Plans an arrival so many nanoseconds after the last.
+    /// Schedules an arrival `gap_ns` after the previous one.
     fn schedule_arrival(&mut self, gap_ns: Option<u64>, world: &mut World) {
         let Some(gap) = gap_ns else { return };
         self.last_arrival_ns = self.last_arrival_ns.saturating_add(gap);
@@ -99,7 +95,7 @@ impl Load {
         self.schedule_next_arrival(world);
     }
 
-    /// Lets the client whose turn it is ask beside what it waits for.
+    /// Adds a slot for an overlapping request of the next client, and returns its index.
     fn add_slot(&mut self) -> usize {
         let client_index = self.next_client % self.client_count;
         self.next_client = (self.next_client + 1) % self.clients.len();
@@ -108,7 +104,6 @@ impl Load {
         self.clients.len() - 1
     }
 
-    /// Which client takes the next operation.
     fn select_idle_client(&mut self, world: &mut World) -> Option<usize> {
         let Pace::Open { selection, .. } = self.plan.pace else { return None };
         let count = self.clients.len();
@@ -129,7 +124,7 @@ impl Load {
         }
     }
 
-    /// Gives a client that became free what waits.
+    /// Assigns the oldest waiting operation that has not expired to an idle client.
     fn serve_waiting(&mut self, world: &mut World) {
         while let Some(arrived_at) = self.waiting.pop_front() {
             if self.plan.deadline.is_some_and(|deadline| arrived_at + deadline <= world.now()) {
@@ -148,13 +143,11 @@ impl Load {
         }
     }
 
-    /// While an operation waited, no other was planned: the next gap counts from now.
+    /// No arrival was scheduled while an operation waited, so the next gap counts from now.
     fn resume_arrivals(&mut self, world: &mut World) {
         self.last_arrival_ns = world.now().since(self.started_at).0.saturating_mul(1_000);
         self.schedule_next_arrival(world);
     }
-
-    // ---- a closed loop -------------------------------------------------------------------------
 
     fn start_think_time(&mut self, client: usize, index: usize, at_least: Time, world: &mut World) {
         let Pace::Closed { think_time } = self.plan.pace else { return };
@@ -170,9 +163,6 @@ impl Load {
         self.start_operation(client, world.now(), world);
     }
 
-    // ---- both ----------------------------------------------------------------------------------
-
-    /// A client begins an operation that arrived at `due`.
     fn start_operation(&mut self, client: usize, arrived_at: Time, world: &mut World) {
         let (number, index, now) = (self.number, self.counts.started as usize, world.now());
         let Self { workload, clients, client_count, node_names, .. } = self;
@@ -191,7 +181,7 @@ impl Load {
         }
     }
 
-    /// A client is free again; `index` is the operation that it ended.
+    /// `index` is the operation that the client has just completed.
     pub(super) fn on_client_idle(&mut self, client: usize, index: usize, world: &mut World) {
         match (self.phase, self.plan.pace) {
             (LoadPhase::Running, Pace::Closed { .. }) => {
@@ -205,7 +195,6 @@ impl Load {
         }
     }
 
-    /// No operation begins from now on.
     pub(super) fn start_draining(&mut self, world: &mut World) {
         if self.phase == LoadPhase::Running {
             self.phase = LoadPhase::Draining;
@@ -240,8 +229,6 @@ impl Load {
             }
         }
     }
-
-    // ---- the end -------------------------------------------------------------------------------
 
     pub(super) fn start_finals(&mut self, world: &mut World) {
         self.phase = LoadPhase::Finishing;

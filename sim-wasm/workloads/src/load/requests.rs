@@ -1,4 +1,4 @@
-//! How a client's operation goes: asked, answered or not, perhaps asked again, ended.
+//! The life cycle of one operation: invocation, response or timeout, retries, and completion.
 
 use super::{
     ClientSlot, DrawPurpose, InFlightRequest, Load, LoadTimer, OperationPurpose, SlotState, client_info,
@@ -11,11 +11,11 @@ use engine::World;
 use std::sync::Arc;
 use trace::{OpOutcome, Payload, ProcessId, Time, Value};
 
-/// The `msg_id` of a client that waits for nothing: no message has it.
+/// The `msg_id` between attempts. No request has it, so no response matches.
 const NO_MESSAGE: i64 = -1;
 
 impl Load {
-    /// Takes a message that reached a client. `false` when the client is none of this load's.
+    /// Handles a message to a client. Returns `false` if the client does not belong to this load.
     pub fn on_message(&mut self, client: ProcessId, payload: &Arc<Payload>, world: &mut World) -> bool {
         if !self.clients().any(|process| process == client) {
             return false;
@@ -34,7 +34,7 @@ impl Load {
         true
     }
 
-    /// The request of a process that a reply answers.
+    /// Finds the slot and the request that a response belongs to.
     fn find_request(&self, process: ProcessId, response: &Value) -> Option<(usize, InFlightRequest)> {
         let mut slots = self.clients.iter().enumerate().filter(|(_, client)| client.process == process);
         slots.find_map(|(slot, client)| match client.state {
@@ -43,7 +43,7 @@ impl Load {
         })
     }
 
-    /// A client begins a request that arrived at `due`.
+    /// Records a new operation and sends its first attempt.
     pub(super) fn invoke(
         &mut self,
         client: usize,
@@ -83,13 +83,12 @@ impl Load {
         self.send_attempt(client, world);
     }
 
-    /// Sends a client's request, for the first time or again.
     pub(super) fn send_attempt(&mut self, client: usize, world: &mut World) {
         let ClientSlot { state: SlotState::Waiting(mut request), client_index, .. } = self.clients[client]
         else {
             return;
         };
-        // Requests of one client that overlap share its numbers.
+        // Overlapping requests of one client share its sequence of message IDs.
         let last_msg_id = &mut self.clients[client_index].last_msg_id;
         *last_msg_id += 1;
         request.msg_id = *last_msg_id;
@@ -115,7 +114,7 @@ impl Load {
         world.send(process, node, payload);
     }
 
-    /// Whose turn it is to be asked.
+    /// Returns the receiver of the next attempt.
     fn node_for(&self, client: usize, request: InFlightRequest) -> ProcessId {
         let attempts = self.operation(request).attempts as usize;
         let offset = if self.plan.retries.switches_node { attempts } else { 0 };
@@ -137,7 +136,7 @@ impl Load {
         &mut list[request.index]
     }
 
-    /// When an operation of the load is of no use any more.
+    /// Only regular operations have a deadline. Setup, follow-up and final requests don't.
     fn deadline_of(&self, request: InFlightRequest) -> Option<Time> {
         let deadline = self.plan.deadline.filter(|_| request.kind == OperationPurpose::Load)?;
         Some(self.operation(request).arrived_at + deadline)
@@ -181,7 +180,7 @@ impl Load {
         }
     }
 
-    /// A request failed: it is asked again, or the operation ends.
+    /// Schedules a retry if the policy allows one, and otherwise completes the operation.
     fn on_failure(
         &mut self,
         client: usize,
@@ -209,7 +208,6 @@ impl Load {
         self.complete(client, request, outcome, world);
     }
 
-    /// An operation has ended.
     fn complete(&mut self, client: usize, request: InFlightRequest, outcome: OpOutcome, world: &mut World) {
         let now = world.now();
         let operation = self.operation_mut(request);
@@ -246,7 +244,7 @@ fn is_response_to(msg_id: i64, response: &Value) -> bool {
     response.get("in_reply_to").and_then(Value::as_int) == Some(msg_id)
 }
 
-/// A request as it is sent: with its `msg_id`, and what is left of its deadline.
+/// Adds the `msg_id` and the time that remains until the deadline.
 fn with_envelope(request: &Value, msg_id: i64, remaining: Option<Time>) -> Value {
     let Value::Map(pairs) = request else { return request.clone() };
     let mut pairs = pairs.clone();

@@ -1,4 +1,4 @@
-//! `broadcast`: values that are to reach every node, over a topology that is told first.
+//! The `broadcast` workload: clients send a topology, then values that must reach every node.
 
 use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
@@ -20,7 +20,7 @@ pub const INFO: WorkloadInfo = WorkloadInfo {
     rpcs: RPCS,
     build: |settings| {
         let topology = Topology::from_name(settings.choice("topology"));
-        let topology = topology.expect("only names of topologies are let through");
+        let topology = topology.expect("the setting accepts only names of topologies");
         Box::new(BroadcastWorkload { topology, next_value: 0 })
     },
 };

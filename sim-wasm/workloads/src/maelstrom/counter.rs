@@ -1,4 +1,4 @@
-//! `g-counter` and `pn-counter`: a number to which every node adds; only upwards, or both ways.
+//! The `g-counter` and `pn-counter` workloads: a replicated counter, without and with decrements.
 
 use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
@@ -54,8 +54,8 @@ impl Workload for CounterWorkload {
     }
 
     fn next_request(&mut self, _client: &ClientInfo<'_>, draws: &mut Draws<'_>) -> Value {
-        // Of four equal parts two are reads, one adds and one takes away; what is left out goes to
-        // those that are left.
+        // Reads, increments and decrements have the ratio 2:1:1. Without decrements, two of three operations
+        // are reads.
         let is_read = if self.has_decrements { draws.happens(1, 2) } else { draws.happens(2, 3) };
         if is_read {
             return body("read", []);

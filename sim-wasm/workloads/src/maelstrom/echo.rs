@@ -1,4 +1,4 @@
-//! `echo`: what is sent comes back.
+//! The `echo` workload: a node must return the value that it receives.
 
 use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
@@ -22,7 +22,6 @@ const RPCS: &[Rpc] = &[Rpc {
     response: &[field("echo", FieldType::Any, "the same value")],
 }];
 
-/// How many texts there are.
 const TEXT_COUNT: u64 = 128;
 
 #[derive(Debug, Clone)]

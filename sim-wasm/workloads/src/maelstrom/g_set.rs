@@ -1,4 +1,4 @@
-//! `g-set`: a set that only grows.
+//! The `g-set` workload: a replicated grow-only set.
 
 use crate::draws::Draws;
 use crate::registry::WorkloadInfo;

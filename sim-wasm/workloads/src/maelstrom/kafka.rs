@@ -1,7 +1,7 @@
-//! `kafka`: logs of messages, one a key, that clients append to and follow, noting how far they came.
+//! The `kafka` workload: clients append to one log per key, poll the logs and commit their offsets.
 //!
-//! Where Maelstrom makes a poll and the commit after it one operation, here they are two, so that both
-//! can be judged: the commit follows up the poll. Its `assign` is here the request that it makes.
+//! Maelstrom treats a poll and the following commit as one operation. Here the commit is a follow-up
+//! operation, so that both can be checked. Maelstrom's `assign` appears as the request that it sends.
 
 use crate::draws::Draws;
 use crate::pool::{KeyPool, PoolAccess};
@@ -102,23 +102,23 @@ struct KafkaWorkload {
     pool: KeyPool,
     assign_every: u64,
     crash_every: Time,
-    /// When the next client is replaced.
+    /// The time at which the next client is replaced.
     crashes_at: Option<Time>,
-    /// By client, what it polls next.
+    /// The offsets from which each client polls next.
     offsets: BTreeMap<usize, Offsets>,
-    /// The highest offsets sent and polled of keys of which not all that was sent was polled.
+    /// `sent` and `polled` hold the highest offsets of the keys that still have unpolled messages.
     sent: Offsets,
     polled: Offsets,
-    /// The highest offset of each key that anybody ever saw.
+    /// The highest offset of each key that any client has seen.
     seen: Offsets,
-    /// By client, what its final polls still have to reach.
+    /// The offsets that each client's final polls still have to reach.
     targets: BTreeMap<usize, Offsets>,
 }
 
 impl KafkaWorkload {
     fn assign_request(&self, key: u64, draws: &mut Draws<'_>) -> Value {
         let mut keys = vec![key.to_string()];
-        // A third of the time it looks for what was sent and nobody has polled.
+        // One in three assignments adds the keys that have unpolled messages.
         if draws.happens(1, 3) {
             keys.extend(self.sent.keys().filter(|unpolled| **unpolled != key.to_string()).cloned());
         }
@@ -149,7 +149,7 @@ impl KafkaWorkload {
         }
     }
 
-    /// Takes note of polled messages; gives what is to be committed.
+    /// Records polled messages and returns the offsets to commit.
     fn on_polled(&mut self, client: usize, response: &Value) -> Offsets {
         let mut highest = Offsets::new();
         let Some(Value::Map(messages)) = response.get("msgs") else { return highest };
@@ -182,7 +182,7 @@ fn raise_offset(offsets: &mut Offsets, key: &str, offset: i64) {
     *current = offset.max(*current);
 }
 
-/// The highest offset among `[offset, message]` pairs.
+/// Returns the highest offset among `[offset, message]` pairs.
 fn last_offset(pairs: &Value) -> Option<i64> {
     let Value::List(pairs) = pairs else { return None };
     let offset = |pair: &Value| match pair {
@@ -275,7 +275,7 @@ impl Workload for KafkaWorkload {
         if nth == 0 {
             targets.insert(client.index, seen.clone());
         }
-        // A client that was replaced, as each is at first, begins again.
+        // Every client is replaced before its first final poll, so it starts from offset 0.
         if nth == 0 {
             offsets.remove(&client.index);
         }

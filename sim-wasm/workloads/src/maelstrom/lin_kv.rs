@@ -1,4 +1,4 @@
-//! `lin-kv`: registers that behave as one, each worked on by a group of clients.
+//! The `lin-kv` workload: linearizable registers, each of which is used by one group of clients.
 
 use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
@@ -75,7 +75,6 @@ struct LinKvWorkload {
     values: u64,
     clients_per_key: usize,
     timeout: Time,
-    /// What each group works on.
     groups: BTreeMap<usize, ClientGroup>,
     next_key: u64,
 }
@@ -83,11 +82,10 @@ struct LinKvWorkload {
 #[derive(Debug, Clone)]
 struct ClientGroup {
     key: u64,
-    /// Clients that touched the key, each with its session.
+    /// The index and session of each client that has used the key.
     sessions: BTreeSet<(usize, u32)>,
 }
 
-/// What a client does in its group.
 enum GroupRole {
     Reader,
     Writer,
@@ -95,7 +93,6 @@ enum GroupRole {
 }
 
 impl LinKvWorkload {
-    /// Which group a client is in, and what it does there.
     fn group_and_role(client: &ClientInfo<'_>) -> (usize, GroupRole) {
         let nodes = client.nodes.len();
         let (group, position) = (client.index / (2 * nodes), client.index % (2 * nodes));

@@ -1,4 +1,4 @@
-//! Maelstrom's ten workloads, with its requests, generators and final reads. Each file tells one.
+//! Maelstrom's ten workloads, with its requests, generators and final reads.
 
 pub mod broadcast;
 pub mod counter;

@@ -1,4 +1,4 @@
-//! `txn-list-append` and `txn-rw-register`: transactions over many keys, as Elle draws them.
+//! The `txn-list-append` and `txn-rw-register` workloads: multi-key transactions, generated as in Elle.
 
 use crate::draws::Draws;
 use crate::pool::{KeyPool, PoolAccess};

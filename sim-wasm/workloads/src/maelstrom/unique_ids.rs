@@ -1,4 +1,4 @@
-//! `unique-ids`: ids that nobody else ever gets.
+//! The `unique-ids` workload: nodes must generate IDs that are unique in the cluster.
 
 use crate::draws::Draws;
 use crate::registry::WorkloadInfo;

@@ -1,5 +1,4 @@
-//! `cache`: keys of which a few are read far more often than the rest, now and then a scan of keys that
-//! nobody reads twice.
+//! The `cache` workload: reads with a few hot keys, and optional scans of keys that are read only once.
 
 use crate::draws::Draws;
 use crate::keys::{HotKeyShift, KeyDistribution};

@@ -1,4 +1,4 @@
-//! `election`: everybody asks who leads.
+//! The `election` workload: clients ask every node for the current leader.
 
 use crate::draws::Draws;
 use crate::registry::WorkloadInfo;

@@ -1,4 +1,4 @@
-//! `file`: files that are made, appended to and read.
+//! The `file` workload: clients create files, append records to them and read them.
 
 use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
@@ -72,7 +72,7 @@ struct FileWorkload {
     create_percent: u64,
     append_percent: u64,
     record_bytes: usize,
-    /// Files that somebody asked to be made.
+    /// The paths of all `create` requests so far, whether or not they succeeded.
     paths: Vec<String>,
     file_count: u64,
     record_count: u64,

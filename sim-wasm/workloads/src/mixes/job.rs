@@ -1,4 +1,4 @@
-//! `job`: work that is handed in and asked after until it is done.
+//! The `job` workload: clients submit jobs and poll their state until they finish.
 
 use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
@@ -72,7 +72,7 @@ struct JobWorkload {
     polls_max: u64,
     tenants: u64,
     submitted: u64,
-    /// By client, how often it has asked after its job.
+    /// The number of times that each client has polled its current job.
     polls: BTreeMap<usize, u64>,
 }
 

@@ -1,4 +1,4 @@
-//! `lock`: locks that are held for a while, on a lease.
+//! The `lock` workload: clients acquire, hold and release locks that have leases.
 
 use crate::draws::Draws;
 use crate::registry::WorkloadInfo;

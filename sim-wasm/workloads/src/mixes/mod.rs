@@ -1,5 +1,4 @@
-//! Mixes of requests as real systems see them. Tasks are written against their bodies. Each file tells
-//! one.
+//! Request mixes that are modelled on real systems. Tasks depend on the fields of their messages.
 
 pub mod cache;
 pub mod election;

@@ -1,4 +1,4 @@
-//! `proxy`: requests in the manner of HTTP, for proxies, gateways and balancers.
+//! The `proxy` workload: HTTP-style requests for proxies, gateways and load balancers.
 
 use crate::draws::Draws;
 use crate::keys::KeyDistribution;
@@ -59,7 +59,7 @@ const RPCS: &[Rpc] = &[Rpc {
     ],
 }];
 
-/// How many earlier posts may be said again.
+/// A repeated post is one of this many recent posts.
 const RECENT_POSTS_MAX: usize = 32;
 
 #[derive(Debug, Clone)]

@@ -1,4 +1,4 @@
-//! `queue`: values put in, taken out, and acknowledged when they are done with.
+//! The `queue` workload: clients enqueue values, dequeue them, and acknowledge them after processing.
 
 use crate::draws::Draws;
 use crate::registry::WorkloadInfo;
@@ -69,7 +69,7 @@ const RPCS: &[Rpc] = &[
     },
 ];
 
-/// The pause before a final request when the last one failed.
+/// The delay before a final request if the previous request failed.
 const RETRY_DELAY: Time = Time::from_ms(100);
 
 #[derive(Debug, Clone)]
@@ -80,9 +80,9 @@ struct QueueWorkload {
     slow_one_in: u64,
     slow_work: Time,
     next_value: u64,
-    /// Clients whose last request found nothing.
+    /// The clients that found the queue empty.
     found_empty: BTreeSet<usize>,
-    /// Clients whose last request failed.
+    /// The clients whose last request failed.
     failed: BTreeSet<usize>,
 }
 

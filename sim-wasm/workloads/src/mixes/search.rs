@@ -1,4 +1,4 @@
-//! `search`: documents of skewed words that are put in, changed and taken out, and questions about them.
+//! The `search` workload: clients index, delete and query documents whose words have a Zipf distribution.
 
 use crate::draws::Draws;
 use crate::keys::KeyDistribution;

@@ -1,4 +1,5 @@
-//! `stream`: events that are published, some of them late, and followed by readers with a cursor each.
+//! The `stream` workload: clients publish events, some of them late, and read the stream with one cursor
+//! each.
 
 use crate::draws::Draws;
 use crate::keys::KeyDistribution;
@@ -78,7 +79,7 @@ const RPCS: &[Rpc] = &[
     },
 ];
 
-/// The pause before a final request when the last one failed.
+/// The delay before a final request if the previous request failed.
 const RETRY_DELAY: Time = Time::from_ms(100);
 
 #[derive(Debug, Clone)]
@@ -89,11 +90,11 @@ struct StreamWorkload {
     lateness: Latency,
     fetch_size: u64,
     published: u64,
-    /// By client, from where it goes on.
+    /// The offset from which each client fetches next.
     cursors: BTreeMap<usize, i64>,
-    /// Clients whose last answer had no events.
+    /// The clients that received an empty list of events.
     at_end: BTreeSet<usize>,
-    /// Clients whose last request failed.
+    /// The clients whose last request failed.
     failed: BTreeSet<usize>,
 }
 

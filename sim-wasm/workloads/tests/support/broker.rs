@@ -1,11 +1,11 @@
-//! A node that keeps Maelstrom's kafka logs in memory: enough for one node to be right.
+//! A node that keeps the logs of the Kafka workload in memory. It is correct only as a single node.
 
 use engine::{Context, Effect, Input, Process};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{Payload, Value};
 
-/// Messages given of a key at a time.
+/// The maximum number of messages per key in one response.
 const POLLED_MAX: usize = 5;
 
 #[derive(Debug, Clone, Default)]
@@ -48,7 +48,7 @@ impl InMemoryBroker {
     }
 
     fn list(&self, request: &Value) -> Value {
-        let Some(Value::List(keys)) = request.get("keys") else { panic!("no keys") };
+        let Some(Value::List(keys)) = request.get("keys") else { panic!("expected a list of keys") };
         let committed = |key: &Value| {
             let key = key.as_text().unwrap();
             Some((key.to_owned(), self.committed.get(key)?.clone()))
@@ -60,7 +60,7 @@ impl InMemoryBroker {
 fn pairs(map: Option<&Value>) -> Vec<(String, Value)> {
     match map {
         Some(Value::Map(pairs)) => pairs.clone(),
-        _ => panic!("no map"),
+        _ => panic!("expected a map"),
     }
 }
 

@@ -1,4 +1,4 @@
-//! A director that makes a cluster, loads it once, and does nothing else.
+//! A director that creates a cluster and runs one load against it.
 
 use super::stub::{StubBehaviour, StubNode};
 use engine::{
@@ -7,17 +7,14 @@ use engine::{
 use trace::{EventKind, ProcessId, ProcessKind, Time, Trace, Value};
 use workloads::{Load, LoadPlan, Workload, build_workload};
 
-/// Makes a node's program.
 pub type NodeFactory = Box<dyn Fn() -> Box<dyn Process> + Send>;
 
-/// A cluster and its load.
 pub struct LoadedCluster {
     pub nodes: usize,
     pub clients: usize,
     pub program: NodeFactory,
-    /// Between nodes.
+    /// The latency between nodes.
     pub latency: Latency,
-    /// To and from clients.
     pub client_latency: Latency,
     pub workload: Box<dyn Workload>,
     pub plan: LoadPlan,
@@ -25,12 +22,11 @@ pub struct LoadedCluster {
 }
 
 impl LoadedCluster {
-    /// `nodes` nodes with a client each, without latency.
+    /// Creates a cluster with one client per node and no latency.
     pub fn new(nodes: usize, program: NodeFactory, workload: &str, plan: LoadPlan) -> Self {
         Self::with_options(nodes, program, workload, &[], plan)
     }
 
-    /// The same with stubs for nodes.
     pub fn with_stubs(
         nodes: usize,
         behaviour: StubBehaviour,
@@ -62,7 +58,6 @@ impl LoadedCluster {
         }
     }
 
-    /// Runs it to its end.
     pub fn run(self, seed: u64) -> LoadRun {
         let mut engine = self.engine(seed);
         let stop_reason = engine.run();
@@ -70,7 +65,7 @@ impl LoadedCluster {
         LoadRun { stop_reason, engine, trace }
     }
 
-    /// A run that has not begun.
+    /// Returns an engine that has not started yet.
     pub fn engine(self, seed: u64) -> Engine<Self> {
         let limits = Limits { events_max: 5_000_000, ..Limits::default() };
         Engine::new(World::new(Box::new(Random { seed }), limits), self)
@@ -92,25 +87,25 @@ impl LoadedCluster {
 impl Director for LoadedCluster {
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
         match (input, &mut self.load) {
-            // Clients ask when the nodes have started.
+            // The nodes join first, so they have started before clients send requests.
             (DirectorInput::Start, _) => {
                 let load = self.start(world);
                 self.load = Some(load);
             }
             (DirectorInput::Time { token }, Some(load)) => {
-                assert!(load.on_timer(token, world), "nobody's cue")
+                assert!(load.on_timer(token, world), "unknown timer token")
             }
             (DirectorInput::Message { client, payload, .. }, Some(load)) => {
-                assert!(load.on_message(client, payload, world), "nobody's client");
+                assert!(load.on_message(client, payload, world), "unknown client");
             }
             (DirectorInput::Stream { .. }, Some(_)) => panic!("a load has no connections"),
-            (_, None) => panic!("a cue before the start"),
+            (_, None) => panic!("an input arrived before the start"),
         }
         !self.load.as_ref().is_some_and(Load::is_done)
     }
 }
 
-/// A run that ended.
+/// A finished run.
 pub struct LoadRun {
     pub stop_reason: StopReason,
     pub engine: Engine<LoadedCluster>,
@@ -119,14 +114,14 @@ pub struct LoadRun {
 
 impl LoadRun {
     pub fn load(&self) -> &Load {
-        self.engine.director.load.as_ref().expect("every run begins its load")
+        self.engine.director.load.as_ref().expect("the director starts the load")
     }
 
     pub const fn trace(&self) -> &Trace {
         &self.trace
     }
 
-    /// Messages between nodes.
+    /// Counts the messages between nodes.
     pub fn server_messages(&self) -> usize {
         let is_node = |process: ProcessId| self.trace().processes[process.index()].kind == ProcessKind::Node;
         let is_between_nodes = |kind: &EventKind| matches!(kind, EventKind::Send { from, to, .. } if is_node(*from) && is_node(*to));

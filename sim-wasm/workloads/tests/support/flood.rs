@@ -1,16 +1,14 @@
-//! The broadcast node of Maelstrom's tutorial: tells its neighbours what it did not know, without
-//! acknowledgement.
+//! The broadcast node of Maelstrom's tutorial. It forwards each new value to its neighbours, without
+//! acknowledgements.
 
 use engine::{Context, Effect, Input, Process};
 use std::sync::Arc;
 use trace::{Payload, ProcessId, Value};
 
-/// What it does about the one who told it.
+/// Decides whether a node also forwards a value to the neighbour that sent it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Forwarding {
-    /// Tells it back.
     ToAll,
-    /// Leaves it out.
     SkipSender,
 }
 
@@ -19,7 +17,7 @@ pub struct TutorialNode {
     forwarding: Forwarding,
     neighbours: Vec<ProcessId>,
     messages: Vec<Value>,
-    /// By number, whether it is known: messages of the workload are small numbers.
+    /// The workload's values are small integers, so they serve as indices here.
     known: Vec<bool>,
 }
 
@@ -65,9 +63,9 @@ impl Process for TutorialNode {
             "topology" => self.topology(body.get("topology").unwrap(), context),
             "broadcast" => self.broadcast(delivery.from, body.get("message").unwrap(), context),
             "read" => response.push(("messages".to_owned(), Value::List(self.messages.clone()))),
-            _ => panic!("{request} is no request of this workload"),
+            _ => panic!("{request} is not a request of this workload"),
         }
-        // Neighbours ask without an id, and expect no answer.
+        // Messages from neighbours have no `msg_id` and need no response.
         let Some(id) = body.get("msg_id") else { return };
         response.push(("in_reply_to".to_owned(), id.clone()));
         let payload = Arc::new(Payload::Body(Value::Map(response)));

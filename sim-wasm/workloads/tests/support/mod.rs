@@ -1,5 +1,5 @@
-//! What the crate's tests share: a director that runs one load, nodes in Rust, and Maelstrom's own
-//! reckoning of what a broadcast cost.
+//! Shared test code: a director that runs one load, test nodes, and Maelstrom's calculation of stable
+//! latencies.
 
 #![allow(dead_code, reason = "each test file uses a part of this")]
 

@@ -1,4 +1,4 @@
-//! Short words for plans and clusters.
+//! Shorthands for load plans and clusters.
 
 use super::cluster::{LoadRun, LoadedCluster};
 use super::stub::StubBehaviour;
@@ -12,34 +12,32 @@ pub const fn ms(ms: u64) -> Time {
     Time::from_ms(ms)
 }
 
-/// An open loop of so many operations a second.
+/// Returns an open loop of `rate` operations per second.
 pub fn open(rate: u64, arrivals: Arrivals, busy: BusyPolicy, time_limit: Time) -> LoadPlan {
     let pace =
         Pace::Open { rate: Rate::per_second(rate), arrivals, busy, selection: ClientSelection::RoundRobin };
     LoadPlan { pace, ..staggered(rate, time_limit) }
 }
 
-/// The same, evenly.
 pub fn periodic(rate: u64, time_limit: Time) -> LoadPlan {
     open(rate, Arrivals::Periodic, BusyPolicy::Wait, time_limit)
 }
 
-/// The same, as Maelstrom does it.
 pub fn staggered(rate: u64, time_limit: Time) -> LoadPlan {
     LoadPlan::maelstrom(Rate::per_second(rate), time_limit)
 }
 
-/// A closed loop that ends as Maelstrom's runs end.
+/// Returns a closed loop that finishes like a Maelstrom run.
 pub fn closed(time_limit: Time) -> LoadPlan {
     LoadPlan { finish_mode: staggered(1, time_limit).finish_mode, ..LoadPlan::closed(time_limit) }
 }
 
-/// Stubs with a client each.
+/// Returns a cluster of stubs with one echo client each.
 pub fn echo(nodes: usize, behaviour: StubBehaviour, plan: LoadPlan) -> LoadedCluster {
     LoadedCluster::with_stubs(nodes, behaviour, "echo", plan)
 }
 
-/// That the run ended by itself, and every operation with it.
+/// Asserts that the run ended normally and that every operation completed.
 pub fn assert_completed(run: &LoadRun) {
     assert_eq!(run.stop_reason, StopReason::Done);
     assert!(run.load().operations().iter().all(|operation| operation.outcome.is_some()));

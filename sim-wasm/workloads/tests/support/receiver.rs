@@ -1,12 +1,12 @@
-//! A node as it ran when Maelstrom's latencies were measured: behind Maelstrom's receiver, and with a
-//! time of its own.
+//! Models the conditions of Maelstrom's latency measurements: its receiver thread, and the node's processing
+//! time.
 //!
-//! The receiver differs from a network in which every message arrives when it is due. One thread a node
-//! takes the message of the earliest deadline as soon as it lies in the queue, sleeps until that
-//! deadline in whole milliseconds, rounded down, and hands it over. What is sent meanwhile with an
-//! earlier deadline, such as everything that a client sends, waits behind it.
+//! Maelstrom does not deliver every message when it is due. One thread per node takes the queued message with
+//! the earliest deadline. It sleeps until that deadline, rounded down to whole milliseconds, and then
+//! delivers the message. Messages that arrive in the meantime wait, even with an earlier deadline, as all
+//! client requests have.
 //!
-//! The engine's network has no latency here: it is drawn, and waited for, at the receiver.
+//! The engine's network has no latency here, because the receiver draws the latency and waits for it.
 
 use engine::{Context, Delivery, Effect, Input, Latency, Process};
 use std::collections::BTreeMap;
@@ -14,32 +14,30 @@ use std::sync::Arc;
 use trace::{MessageId, Payload, ProcessId, Time};
 use workloads::Draws;
 
-// What the machine of the time took by itself was not told. These are ours, one set for all rows, such as
-// they are for an interpreter that logs each message, and pipes; without them, 505 ms over five hops of
-// 100 ms could not have been measured.
+// The overheads of the original machine were not published. These are our estimates for pipes and an
+// interpreter that logs each message, and all measurements share them. Without overheads, the published 505
+// ms for five hops of 100 ms would be impossible.
 
-/// How long the node's program works on a message.
 const HANDLER_TIME: Time = Time(450);
-/// How long it takes to put one message out.
 const SEND_TIME: Time = Time(100);
-/// How much later than asked a thread wakes.
+/// A sleeping thread wakes this much too late.
 const WAKE_DELAY: Time = Time(60);
-/// How long a message takes between a client's clock and its node, either way.
+/// The one-way latency between a client and its node.
 pub const CLIENT_LATENCY: Latency = Latency::Constant(Time(600));
 
-/// A node behind such a receiver; the node may set no timers.
+/// Wraps a node, which must not set timers.
 #[derive(Debug, Clone)]
 pub struct MaelstromReceiver<P> {
     node: P,
     latency: Latency,
-    /// By deadline and order of arrival.
+    /// The key is the deadline and the order of arrival.
     queue: BTreeMap<(Time, u64), BufferedMessage>,
     queued: u64,
-    /// What the thread sleeps on.
+    /// The message for whose deadline the thread is sleeping.
     current: Option<BufferedMessage>,
-    /// When the program has done what it was given.
+    /// The time at which the node finishes all delivered messages.
     free_at: Time,
-    /// What it puts out, by the token of the timer for it.
+    /// The delayed effects of the node, by timer token.
     outgoing: BTreeMap<u64, Effect>,
     sent: u64,
 }
@@ -51,7 +49,7 @@ struct BufferedMessage {
     payload: Arc<Payload>,
 }
 
-/// The token of the timer that ends the sleep; others are those of messages to put out.
+/// All other timer tokens are keys of `outgoing`.
 const WAKE_TOKEN: u64 = 0;
 
 impl<P: Process> MaelstromReceiver<P> {
@@ -82,7 +80,7 @@ impl<P: Process> MaelstromReceiver<P> {
         self.queue.insert((deadline, self.queued), BufferedMessage { from, message, payload });
     }
 
-    /// Takes messages until one of them must be slept on.
+    /// Delivers queued messages until one is not yet due, and then sleeps.
     fn dequeue(&mut self, context: &mut Context<'_>) {
         while self.current.is_none() {
             let Some(((deadline, _), message)) = self.queue.pop_first() else { return };
@@ -90,8 +88,8 @@ impl<P: Process> MaelstromReceiver<P> {
                 self.deliver(&message, context);
                 continue;
             }
-            // A little of the time has gone when it is looked at: a whole number of milliseconds is one
-            // less.
+            // Some time always passes before the thread reads the clock, so an exact number of milliseconds
+            // rounds down to one less.
             let remaining_ms = Time(deadline.since(context.now).0 - 1).as_ms();
             let after = Time::from_ms(remaining_ms) + WAKE_DELAY;
             context.effects.push(Effect::SetTimer { token: WAKE_TOKEN, after });
@@ -99,7 +97,7 @@ impl<P: Process> MaelstromReceiver<P> {
         }
     }
 
-    /// The program handles one message after another, and puts out what it sends in order.
+    /// The node handles messages one at a time, and its sends leave in order.
     fn deliver(&mut self, message: &BufferedMessage, context: &mut Context<'_>) {
         let BufferedMessage { from, message, payload } = message;
         let before = context.effects.len();
@@ -120,7 +118,7 @@ impl<P: Process + Clone + 'static> Process for MaelstromReceiver<P> {
         match input {
             Input::Message(delivery) => self.enqueue(&delivery, context),
             Input::Timer { token: WAKE_TOKEN } => {
-                let message = self.current.take().expect("it sleeps on a message");
+                let message = self.current.take().expect("the thread sleeps only while it holds a message");
                 self.deliver(&message, context);
             }
             Input::Timer { token } => context.effects.extend(self.outgoing.remove(&token)),
@@ -130,7 +128,7 @@ impl<P: Process + Clone + 'static> Process for MaelstromReceiver<P> {
     }
 
     fn on_crash(&mut self) {
-        unreachable!("nobody dies in a calibration");
+        unreachable!("no node crashes in a calibration");
     }
 
     fn fork(&self) -> Option<Box<dyn Process>> {

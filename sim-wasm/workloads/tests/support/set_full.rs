@@ -1,11 +1,11 @@
-//! Jepsen's set-full, as far as stable latencies go: how long after an element was known did a read
-//! still begin that missed it.
+//! The stable latency of Jepsen's set-full checker: the time from an element becoming known to the start of
+//! the last read that missed it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{EventId, Time, Value};
 use workloads::ClientOperation;
 
-/// A read or an add, as Jepsen's history has it: `None` for an end that never came or that says nothing.
+/// A read or an add. `completed` is `None` unless the operation succeeded.
 #[derive(Debug, Clone)]
 pub struct SetHistoryEntry {
     pub invoked: (EventId, Time),
@@ -19,18 +19,17 @@ pub enum SetAction {
     Read(BTreeSet<i64>),
 }
 
-/// What became of an element.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stability {
-    /// In every read that began late enough; so many milliseconds after it was known.
+    /// Every read that started more than this many milliseconds after the element was known contains it.
     Stable(u64),
-    /// Known, and absent from the last reads.
+    /// The element was known, but the last reads miss it.
     Lost,
-    /// Neither.
+    /// The element is neither stable nor lost.
     NeverRead,
 }
 
-/// The entries of a broadcast workload's operations.
+/// Converts the operations of a broadcast workload.
 pub fn entries(operations: &[ClientOperation]) -> Vec<SetHistoryEntry> {
     let entry = |operation: &ClientOperation| {
         let action = match operation.request_type() {
@@ -52,14 +51,13 @@ fn elements(response: &Value) -> BTreeSet<i64> {
 
 #[derive(Debug, Clone, Copy, Default)]
 struct ElementVisibility {
-    /// When it was first known: its add answered, or a read that has it.
+    /// The first completion of the element's add or of a read that contains it.
     known: Option<(EventId, Time)>,
-    /// The invocation, of the highest index, of a read that had it, and of one that had not.
+    /// `present` and `absent` are the latest invocations of reads with and without the element.
     present: Option<(EventId, Time)>,
     absent: Option<(EventId, Time)>,
 }
 
-/// What became of each element.
 pub fn stabilities(entries: &[SetHistoryEntry]) -> BTreeMap<i64, Stability> {
     let mut events: Vec<(EventId, bool, &SetHistoryEntry)> = Vec::new();
     for entry in entries {
@@ -74,7 +72,7 @@ pub fn stabilities(entries: &[SetHistoryEntry]) -> BTreeMap<i64, Stability> {
                 elements.insert(*element, ElementVisibility::default());
             }
             (SetAction::Add(element), true) => {
-                let element = elements.get_mut(element).expect("an end comes after its beginning");
+                let element = elements.get_mut(element).expect("a completion follows its invocation");
                 element.known = element.known.or(entry.completed);
             }
             (SetAction::Read(_), false) => {}
@@ -102,7 +100,7 @@ impl ElementVisibility {
         match (self.present, self.absent) {
             (Some(_), None) => Stability::Stable(0),
             (Some(present), Some(absent)) if absent.0 < present.0 => {
-                let known = self.known.expect("a read that has it makes it known").1;
+                let known = self.known.expect("an element that was read is known").1;
                 Stability::Stable(absent.1.since(known).as_ms())
             }
             (_, Some(absent)) if known_before(absent) => Stability::Lost,
@@ -111,12 +109,12 @@ impl ElementVisibility {
     }
 }
 
-/// Maelstrom's quantiles of the stable latencies, in milliseconds: 0.5, 0.95, 0.99 and 1.
+/// Returns Maelstrom's quantiles of the stable latencies, in milliseconds: 0.5, 0.95, 0.99 and 1.
 pub fn quantiles(stabilities: &BTreeMap<i64, Stability>) -> [u64; 4] {
     let stable = |stability: &Stability| if let Stability::Stable(ms) = stability { Some(*ms) } else { None };
     let mut latencies: Vec<u64> = stabilities.values().filter_map(stable).collect();
     latencies.sort_unstable();
-    assert!(!latencies.is_empty(), "nothing was stable");
+    assert!(!latencies.is_empty(), "no element was stable");
     [50, 95, 99, 100].map(|percent| latencies[(latencies.len() * percent / 100).min(latencies.len() - 1)])
 }
 
@@ -147,10 +145,11 @@ mod tests {
             add(13, None, 3),
             add(14, Some(22), 4),
             read(15, 16, &[2]),
-            // Begins before 0 is known, misses it: no staleness.
+            // This read misses 0 but starts before 0 is known, so it is not stale.
             read(18, 30, &[1, 2]),
             read(50, 51, &[0, 2]),
-            // The last that misses 1, 50 - 21 = 29 ms after it was known; and 80 - 16 = 64 for 2.
+            // The last read that misses 1 starts 50 - 21 = 29 ms after 1 was known. For 2, it is 80 - 16 = 64
+            // ms.
             read(80, 81, &[0, 1]),
             read(90, 91, &[0, 1, 2]),
         ];
@@ -158,16 +157,16 @@ mod tests {
         assert_eq!(stabilities[&0], Stability::Stable(0));
         assert_eq!(stabilities[&1], Stability::Stable(29));
         assert_eq!(stabilities[&2], Stability::Stable(64));
-        // Never known, so its absence means nothing; known and never seen.
+        // Element 3 was never known, so it may be absent. Element 4 was known but never read.
         assert_eq!(stabilities[&3], Stability::NeverRead);
         assert_eq!(stabilities[&4], Stability::Lost);
-        // Of 0, 29, 64: the median is the second, the rest the last.
+        // Of 0, 29 and 64, the median is 29, and all higher quantiles are 64.
         assert_eq!(quantiles(&stabilities), [29, 64, 64, 64]);
     }
 
     #[test]
     fn the_invocation_time_of_a_read_counts_not_its_completion() {
-        // The read that misses begins first and ends last.
+        // The stale read starts first and completes last.
         let history = [add(1, Some(2), 0), read(3, 20, &[]), read(10, 11, &[0])];
         assert_eq!(stabilities(&history)[&0], Stability::Stable(1));
     }

@@ -1,5 +1,5 @@
-//! A node that answers whatever a workload asks in the promised form, and means nothing by it; or that
-//! has one bad habit.
+//! A node that responds to any workload with placeholders that match the schema, or misbehaves in one chosen
+//! way.
 
 use engine::{Context, Effect, Input, Process};
 use std::collections::BTreeMap;
@@ -7,22 +7,18 @@ use std::sync::Arc;
 use trace::{Payload, ProcessId, Time, Value};
 use workloads::{FieldType, Rpc, RpcField, WORKLOADS};
 
-/// What it does with a request.
 #[derive(Debug, Clone)]
 pub enum StubBehaviour {
-    /// Answers at once.
     Responds,
-    /// Answers so much later.
     RespondsAfter(Time),
-    /// Answers the first so many so much later, others at once.
+    /// Delays the given number of first responses, and sends the others immediately.
     DelaysFirst(u64, Time),
-    /// Says nothing.
     IsSilent,
-    /// Says nothing to the first so many, then answers with this error.
+    /// Ignores the given number of first requests, and then responds with this error code.
     IsSilentThenFails(u64, i64),
-    /// Answers with this error.
+    /// Responds with this error code.
     Fails(i64),
-    /// Answers the set-up as promised, and all else so.
+    /// Responds with this JSON to everything except the setup request.
     RespondsWith(&'static str),
 }
 
@@ -36,20 +32,20 @@ pub struct StubNode {
 
 impl StubNode {
     pub fn new(workload: &str, behaviour: StubBehaviour) -> Self {
-        let info = WORKLOADS.iter().find(|info| info.name == workload).expect("a workload of the table");
+        let info = WORKLOADS.iter().find(|info| info.name == workload).expect("the workload exists");
         Self { rpcs: info.rpcs, behaviour, request_count: 0, delayed: BTreeMap::new() }
     }
 
     fn valid_response(&self, request: &Value) -> Value {
         let name = request.get("type").and_then(Value::as_text).expect("a request has a type");
-        let rpc = self.rpcs.iter().find(|rpc| rpc.name == name).expect("a request of the table");
+        let rpc = self.rpcs.iter().find(|rpc| rpc.name == name).expect("every request has a schema");
         let fields = rpc.response.iter().map(|field| (field.name.to_owned(), placeholder(field, request)));
         let head = [("type".to_owned(), Value::Text(format!("{name}_ok")))];
         Value::map(head.into_iter().chain(fields))
     }
 }
 
-/// The request's own field of that name, or else as little as fits.
+/// Returns the request's field of the same name, or else an empty value of the right type.
 fn placeholder(field: &RpcField, request: &Value) -> Value {
     let empty = match field.field_type {
         FieldType::Any => Value::Null,
@@ -63,7 +59,7 @@ fn placeholder(field: &RpcField, request: &Value) -> Value {
 }
 
 fn respond(to: ProcessId, request: &Value, respond: Value, context: &mut Context<'_>) {
-    let Value::Map(mut pairs) = respond else { panic!("a reply is a map") };
+    let Value::Map(mut pairs) = respond else { panic!("a response is a map") };
     pairs.push(("in_reply_to".to_owned(), request.get("msg_id").expect("a request has an id").clone()));
     context.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(Value::Map(pairs))) });
 }
@@ -77,7 +73,8 @@ impl Process for StubNode {
         let delivery = match input {
             Input::Message(delivery) => delivery,
             Input::Timer { token } => {
-                let (from, request) = self.delayed.remove(&token).expect("a timer for a request");
+                let (from, request) =
+                    self.delayed.remove(&token).expect("every timer belongs to a delayed request");
                 return respond(from, &request, self.valid_response(&request), context);
             }
             _ => return,
