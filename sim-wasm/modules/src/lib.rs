@@ -1,12 +1,12 @@
-//! Prebuilt programs in Rust: what a scenario can put into a cluster beside a learner's own, by name.
+//! Prebuilt programs in Rust, which a scenario can add to a cluster by name.
 //!
-//! Three kinds of them: the services of Maelstrom ([`services`](mod@services)), a world for learners' nodes to
-//! meet ([`task_services`](mod@world)), and reference nodes, one family a track ([`messages`](mod@messages),
-//! [`gossip`](mod@gossip)), which speak the messages of that track's tasks. `kit` is what the last two are
-//! written with.
+//! - `services` has the services of Maelstrom.
+//! - `task_services` has the services that learners' nodes call in some tasks.
+//! - `messages` and `gossip` have the reference nodes for the tasks of these two tracks.
+//! - [`kit`] is the framework for task services and reference nodes.
 //!
-//! Architecture Invariant: a module is an [`engine::Process`] like any other. It acts through its
-//! context alone, makes its choices through `Context::choose`, and knows no task, check or language.
+//! Architecture Invariant: a module is an ordinary [`engine::Process`]. It acts and makes random choices only
+//! through its context. It does not depend on tasks, checks or Python.
 
 mod gossip;
 pub mod kit;
@@ -20,41 +20,38 @@ pub use reference::reference;
 use engine::Process;
 use trace::{Setting, Settings, Value};
 
-/// What a module can be in a cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ModuleRole {
-    /// A member of the cluster.
+    /// The module runs as a member of the cluster.
     Node,
-    /// Somebody whom nodes and clients can ask, and who is no member.
+    /// The module runs outside the cluster, and handles requests from nodes and clients.
     Service,
 }
 
 /// A prebuilt program.
 #[derive(Debug, Clone, Copy)]
 pub struct Module {
-    /// What scenarios and pages call it.
+    /// The name that scenarios and the page use.
     pub name: &'static str,
-    /// What it does, and what it promises.
+    /// The behaviour and guarantees of the module, as Markdown for `docs/modules.md`.
     pub description: &'static str,
-    /// What it can be.
     pub role: ModuleRole,
-    /// What may be set about it.
     pub settings: &'static [Setting],
     factory: fn(&Settings) -> Box<dyn Process>,
 }
 
 impl Module {
-    /// One of it, as it begins.
+    /// Creates an instance of the module in its initial state.
     ///
     /// # Errors
-    /// A sentence about an option that there is not, or that has a wrong value.
+    /// Returns a message if an option is unknown or has an invalid value.
     pub fn create_process(&self, options: &[(String, Value)]) -> Result<Box<dyn Process>, String> {
         let settings = Settings::read(&format!("module \"{}\"", self.name), self.settings, options)?;
         Ok((self.factory)(&settings))
     }
 }
 
-/// Every module, family by family, each with its heading.
+/// All modules, grouped under the headings of `docs/modules.md`.
 pub const FAMILIES: &[(&str, &[Module])] = &[
     ("Maelstrom's services", services::MODULES),
     ("Services for tasks", task_services::MODULES),
@@ -62,12 +59,10 @@ pub const FAMILIES: &[(&str, &[Module])] = &[
     ("Gossip", gossip::MODULES),
 ];
 
-/// Every module of a role.
 pub fn modules(role: ModuleRole) -> impl Iterator<Item = &'static Module> {
     FAMILIES.iter().flat_map(|(_, modules)| *modules).filter(move |module| module.role == role)
 }
 
-/// The module of this name and role.
 #[must_use]
 pub fn module(role: ModuleRole, name: &str) -> Option<&'static Module> {
     modules(role).find(|module| module.name == name)

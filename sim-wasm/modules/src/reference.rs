@@ -18,7 +18,7 @@ second node.
 `echo {echo}` stands for a message of type `echo` with a field `echo`. `→` leads from a request to its response.
 ";
 
-/// The page.
+/// Returns the content of `docs/modules.md`.
 #[must_use]
 pub fn reference() -> String {
     let mut text = INTRODUCTION.to_owned();
@@ -59,7 +59,7 @@ mod tests {
     fn the_reference_page_is_up_to_date() {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/modules.md");
         if std::env::var_os("BLESS").is_some() {
-            std::fs::write(&path, reference()).expect("docs/ can be written to");
+            std::fs::write(&path, reference()).expect("docs/ is writable");
         }
         let actual = std::fs::read_to_string(&path).unwrap_or_default();
         assert!(

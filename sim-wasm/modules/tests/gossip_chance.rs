@@ -1,4 +1,4 @@
-//! The modules that leave to chance whom they tell: how many hear it, how soon, and what is repaired.
+//! Tests the coverage, speed and repair of the gossip modules that pick random peers.
 
 mod support;
 
@@ -8,7 +8,7 @@ use support::cluster::{
 };
 use trace::Value;
 
-// ---- random friends ------------------------------------------------------------------------------
+// ---- random-cast -- ------------------------------------------------------------------------------
 
 #[test]
 fn kermarrec_2003_a_fanout_of_ln_100_n_reaches_all_nodes_in_99_percent_of_broadcasts() {
@@ -18,13 +18,14 @@ fn kermarrec_2003_a_fanout_of_ln_100_n_reaches_all_nodes_in_99_percent_of_broadc
         actions.extend([(0, ClusterAction::SetLoss(1, 4)), (1_000, broadcast(seed as usize, 7))]);
         actions.extend(read_all(50, 2_000));
         let run = run_cluster(&["random-cast"; 50], seed, 10, &actions, 100);
-        // 12 friends: ln 5000 / 0.75 is 11.4.
+        // The fanout is 12, because ln 5000 / 0.75 is 11.4.
         let informed = run.values_read(50).iter().filter(|values_read| !values_read.is_empty()).count();
         assert_eq!(run.sent.len(), 12 * informed, "seed {seed}");
         reached += usize::from(informed == 50);
     }
-    // Of 50 broadcasts half a one misses somebody. Five or more do once in 5,000 such tests, and the seeds are fixed.
-    assert!(reached > 45, "{reached} of 50 broadcasts reached everybody");
+    // On average, 0.5 of 50 broadcasts miss a node. Five or more do so with probability 1/5,000, and the
+    // seeds are fixed.
+    assert!(reached > 45, "{reached} of 50 broadcasts reached all nodes");
 }
 
 #[test]
@@ -38,7 +39,7 @@ fn each_value_goes_to_different_random_peers() {
         to.sort_unstable();
         to
     };
-    // ln 4000 is 8.3: nine friends of 39.
+    // The fanout is 9, because ln 4000 is 8.3.
     assert!((0..20).all(|value| targets(value).len() == 9));
     assert!((1..20).all(|value| targets(value) != targets(0)));
 }
@@ -56,17 +57,17 @@ fn plan_returns_the_fanout_for_a_cluster_size_and_loss_rate() {
     );
 }
 
-// ---- rounds --------------------------------------------------------------------------------------
+// ---- push-pull -----------------------------------------------------------------------------------
 
 #[test]
 fn karp_2000_push_pull_reaches_64_nodes_in_about_twice_log3_n_rounds() {
     for seed in 0..10 {
         let mut actions = vec![(1_000, broadcast(5, 7))];
-        // log3 64 is 3.8, and as many rounds as that again are for ln ln 64 and bad luck.
+        // log3 64 is 3.8. Four more rounds cover ln ln 64 and random variation.
         actions.extend(read_all(64, 1_000 + 8 * 200));
         let run = run_cluster(&["push-pull"; 64], seed, 10, &actions, 100);
         assert!(run.all_have(64, &[7]), "seed {seed}");
-        // Every node has begun 14 rounds by 2,700 ms, each of an offer and its answer.
+        // By 2,700 ms each node has started at most 14 rounds, with two messages each.
         assert!(run.sent.len() <= 2 * 64 * 14, "seed {seed}: {}", run.sent.len());
     }
 }
@@ -101,13 +102,12 @@ fn nodes_that_start_together_run_their_rounds_at_different_times() {
     let run = run_cluster(&["push-pull"; 64], 1, 10, &[], 2_000);
     let first_offers = run.sent.iter().filter(|sent| sent.kind() == "offer" && sent.at_ms < 200);
     let times: BTreeSet<u64> = first_offers.map(|sent| sent.at_ms).collect();
-    // 64 draws of 200 moments: 55 different ones on average, give or take 3.
+    // 64 draws from 200 values give 55 different ones on average, with a standard deviation of 3.
     assert!(times.len() > 40, "{times:?}");
 }
 
-// ---- digests -------------------------------------------------------------------------------------
+// ---- digest-sync ---------------------------------------------------------------------------------
 
-/// So many texts of a kind.
 fn texts(prefix: &str, count: usize) -> Vec<Value> {
     (0..count).map(|number| Value::text(format!("{prefix} {number}"))).collect()
 }
@@ -117,7 +117,6 @@ fn load(node: usize, texts: Vec<Value>) -> (u64, ClusterAction) {
     (0, ClusterAction::Request(node, body))
 }
 
-/// How many texts travelled.
 fn texts_transferred(run: &ClusterRun) -> usize {
     run.sent.iter().map(|sent| sent.list_len("values")).sum()
 }
@@ -129,7 +128,7 @@ fn demers_1987_1_3_nodes_with_equal_state_exchange_only_digests() {
     let actions = [load(0, texts("old", 300)), load(1, backwards), load(1, texts("old", 20))];
     let run = run_cluster(&["digest-sync"; 2], 1, 10, &actions, 5_000);
     assert_eq!(run.sent.len(), run.of_type("digest").len());
-    // Ten exchanges of each node, of which the first or the last may be out of sight.
+    // Each node starts ten exchanges, but the first or the last may fall outside the run.
     assert!((18..=20).contains(&run.sent.len()), "{}", run.sent.len());
 }
 
@@ -153,7 +152,7 @@ fn a_pending_text_is_not_requested_from_a_second_peer() {
         actions.extend(read_all(9, 4_000));
         let run = run_cluster(&["digest-sync"; 9], seed, 50, &actions, 100);
         assert!(run.values_read(9).iter().all(|values_read| values_read.len() == 118), "seed {seed}");
-        // Each of 18 texts comes to 8 nodes that lack it.
+        // Each of the 18 texts goes to the 8 nodes that lack it.
         assert_eq!(texts_transferred(&run), 18 * 8, "seed {seed}");
     }
 }

@@ -1,5 +1,4 @@
-//! The modules that flood, over links as told or over a tree: what each promises and costs, and what it does not
-//! promise.
+//! Tests the guarantees, costs and limits of the modules that flood over a topology or a tree.
 
 mod support;
 
@@ -10,7 +9,7 @@ use trace::Value;
 const GRID: &str = r#"{"type": "topology", "topology": {"n1": ["n4", "n2"], "n2": ["n5", "n3", "n1"], "n3": ["n2"],
     "n4": ["n5", "n1"], "n5": ["n4", "n2"]}}"#;
 
-/// A broadcast of 7 at a node at 1 s, between these acts and a read of everybody 4 s later.
+/// Runs `actions`, broadcasts 7 from `origin` at 1 s, and reads all nodes at 5 s.
 fn run_one_broadcast(
     program: &str,
     nodes: usize,
@@ -61,7 +60,7 @@ fn values_are_read_in_order_of_first_arrival() {
 #[test]
 fn without_a_topology_a_flood_uses_all_peers() {
     let run = run_one_broadcast("flood", 4, 0, Vec::new());
-    // The first tells 3 others, and each of them the 2 that it did not hear it from.
+    // The origin sends to 3 peers, and each of them sends to the other 2.
     assert!(run.all_have(4, &[7]) && run.sent.len() == 3 + 3 * 2, "{run:?}");
 }
 
@@ -82,7 +81,8 @@ fn guerraoui_2006_a_stubborn_link_eventually_delivers_and_then_stops_sending() {
     actions.extend([(0, ClusterAction::Cut(1, 2)), (2_200, ClusterAction::Heal)]);
     let run = run_one_broadcast("stubborn-flood", 5, 0, actions);
     assert!(run.all_have(5, &[7]), "{run:?}");
-    // n2 has it at 1,010 ms and sends it to n3 every 500 ms: four times in vain, and once more.
+    // n2 gets the value at 1,010 ms and sends it to n3 every 500 ms. The fourth attempt is the first after
+    // the cut heals.
     let to_n3 = run.of_type("gossip").into_iter().filter(|sent| sent.to == 2);
     assert_eq!(to_n3.map(|sent| sent.at_ms).collect::<Vec<_>>(), [1_010, 1_510, 2_010, 2_510]);
     assert!(run.since(2_600).is_empty(), "{:?}", run.since(2_600));
@@ -120,7 +120,7 @@ fn a_stubborn_flood_survives_the_loss_of_every_second_message() {
 
 // ---- the tree ------------------------------------------------------------------------------------
 
-/// A topology that names so many nodes and links nobody.
+/// Returns a `topology` request that lists the nodes without any links.
 fn unlinked_topology(nodes: usize) -> String {
     let pairs: Vec<String> = (1..=nodes).rev().map(|number| format!(r#""n{number}": []"#)).collect();
     format!(r#"{{"type": "topology", "topology": {{{}}}}}"#, pairs.join(", "))
@@ -150,7 +150,8 @@ fn a_tree_of_25_nodes_has_a_diameter_and_degree_of_at_most_five() {
         let mut actions = request_all(25, &unlinked_topology(25));
         actions.push((1_000, broadcast(origin, 7)));
         let run = run_cluster(&["tree-cast"; 25], 1, 10, &actions, 1_000);
-        // The last to be told passes nothing on: whoever sends is four links away at the most.
+        // The last receiver does not forward the value, so every sender is at most four links from the
+        // origin.
         assert!(run.sent.iter().all(|sent| sent.at_ms <= 1_000 + 4 * 10), "from node {origin}: {run:?}");
         let sends = |node: usize| run.sent.iter().filter(|sent| sent.from == node).count();
         assert!((0..25).all(|node| sends(node) <= 5));
@@ -168,7 +169,7 @@ fn nodes_compute_the_same_tree_with_and_without_a_topology() {
 
 #[test]
 fn a_stubborn_tree_delivers_after_a_cut_heals() {
-    // In the order of the names n1 is the root, and n10, n11, n12 and n13 are its children.
+    // In name order, n1 is the root, and n10 to n13 are its children.
     let mut actions = request_all(25, &unlinked_topology(25));
     actions.extend([(0, ClusterAction::Cut(0, 9)), (2_200, ClusterAction::Heal)]);
     assert!(run_one_broadcast("stubborn-tree", 25, 0, actions.clone()).all_have(25, &[7]));
@@ -208,7 +209,8 @@ fn a_batch_has_at_most_100_values() {
 #[test]
 fn an_ack_removes_only_the_listed_values_from_the_outbox() {
     let mut actions = request_all(2, &unlinked_topology(2));
-    // The first flush after it is at 1,100 ms; its confirmation comes at 1,300 ms, when 2 and 3 are in the outbox.
+    // Value 1 is flushed at 1,100 ms. Its acknowledgement arrives at 1,300 ms, when 2 and 3 are in the
+    // outbox.
     actions.extend([(1_050, broadcast(0, 1)), (1_150, broadcast(0, 2)), (1_250, broadcast(0, 3))]);
     actions.extend(read_all(2, 3_000));
     let run = run_cluster(&["batch-cast"; 2], 1, 100, &actions, 100);

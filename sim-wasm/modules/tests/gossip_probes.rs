@@ -1,27 +1,26 @@
-//! The modules that watch each other: SWIM's probes, suspicions and rumours, section by section.
+//! Tests SWIM's probes, suspicions and updates. The test names cite sections of the paper.
 
 mod support;
 
 use support::cluster::{ClusterAction, ClusterRun, NodeMessage, run_cluster};
 use trace::Value;
 
-/// Looks every so many ms from one moment to another.
 fn periodic_views(from_ms: u64, until_ms: u64, every_ms: usize) -> Vec<(u64, ClusterAction)> {
     (from_ms..=until_ms).step_by(every_ms).map(|at_ms| (at_ms, ClusterAction::RecordViews)).collect()
 }
 
-/// Whom a node suspects, in a look.
 fn suspects(views: &[Option<Value>], node: usize) -> Option<Vec<&str>> {
     match views[node].as_ref()?.get("suspects")? {
         Value::List(names) => Some(names.iter().filter_map(Value::as_text).collect()),
-        other => panic!("no list: {other}"),
+        other => panic!("expected a list, got {other}"),
     }
 }
 
 #[test]
 fn swim_2002_4_3_all_nodes_suspect_a_crashed_node_within_two_passes() {
     for seed in 0..20 {
-        // 2 x 7 turns of a second, from the last probe that was answered to the end of the one that was not.
+        // At most 2 x 7 periods of 1 s pass between the last successful probe and the end of the first failed
+        // one.
         let mut actions = vec![(3_000, ClusterAction::Kill(4)), (17_010, ClusterAction::RecordViews)];
         actions.extend([(17_010, ClusterAction::Restart(4)), (31_020, ClusterAction::RecordViews)]);
         let run = run_cluster(&["probe-node"; 8], seed, 20, &actions, 0);
@@ -56,7 +55,7 @@ fn swim_2002_4_3_each_peer_is_probed_once_per_pass() {
             assert_eq!(pass, (0..6).filter(|other| *other != node).collect::<Vec<_>>(), "{targets:?}");
         }
     }
-    // One ping a node and second, and its answer, however many there are: 6 nodes, 51 or 52 turns.
+    // Each of the 6 nodes runs 51 or 52 periods, with one ping and one response per period.
     assert!((2 * 6 * 51..=2 * 6 * 52).contains(&run.sent.len()), "{}", run.sent.len());
 }
 
@@ -73,9 +72,9 @@ fn a_failed_indirect_probe_gets_no_response() {
 
 // ---- members -------------------------------------------------------------------------------------
 
-/// What a node believes of another, in a look.
+/// Returns the state and incarnation of `member` in the view of `node`.
 fn status(views: &[Option<Value>], node: usize, member: &str) -> (String, i64) {
-    let view = views[node].as_ref().unwrap_or_else(|| panic!("node {node} shows nothing"));
+    let view = views[node].as_ref().unwrap_or_else(|| panic!("node {node} has no view"));
     match view.get("members").and_then(|members| members.get(member)) {
         Some(Value::List(fields)) => (fields[0].as_text().unwrap().to_owned(), fields[1].as_int().unwrap()),
         other => panic!("node {node} shows {other:?} of {member}"),
@@ -97,7 +96,7 @@ fn all_are(state: &str, statuses: &[(String, i64)]) -> bool {
 #[test]
 fn swim_2002_4_2_a_crashed_node_is_declared_dead_and_rejoins_with_a_higher_incarnation() {
     for seed in 0..5 {
-        // 30 periods of 500 ms, and 12.
+        // Detection gets 30 periods of 500 ms, and rejoining gets 12.
         let actions = [
             (1_000, ClusterAction::Kill(3)),
             (16_000, ClusterAction::RecordViews),
@@ -131,7 +130,7 @@ fn swim_2002_4_2_only_the_suspect_raises_its_incarnation_to_refute() {
         let last = statuses(&run, run.views.len() - 1, "n4", &[]);
         assert!(last.iter().all(|status| *status == last[0]) && last[0].1 > 0, "seed {seed}: {last:?}");
         assert!(all_are("alive", &last), "seed {seed}: {last:?}");
-        // A claim of a greater life was made by n4 first.
+        // n4 must be the first to send its higher incarnation.
         let refutations = run
             .sent
             .iter()
@@ -140,7 +139,7 @@ fn swim_2002_4_2_only_the_suspect_raises_its_incarnation_to_refute() {
     }
 }
 
-/// What a message tells: (name, state, life).
+/// Returns the piggybacked updates as (name, state, incarnation).
 fn updates(body: &Value) -> Vec<(String, String, i64)> {
     let Some(Value::List(updates)) = body.get("updates") else { return Vec::new() };
     let text = |update: &Value, field: &str| update.get(field).and_then(Value::as_text).unwrap().to_owned();
@@ -163,7 +162,7 @@ fn swim_2002_4_1_updates_are_piggybacked_on_pings_and_eventually_stop() {
         assert!(count <= 6 && (count == 0 || matches!(sent.kind(), "ping" | "ping_ok")), "{sent:?}");
     }
     assert!(run.sent.iter().any(|sent| !updates(&sent.body).is_empty()));
-    // n8 is buried at 12 s at the latest; 40 periods later nobody tells of it any more.
+    // n8 is declared dead by 12 s, and 40 periods later all updates have stopped.
     let late: Vec<_> = run.since(32_000).into_iter().filter(|sent| !updates(&sent.body).is_empty()).collect();
     assert!(late.is_empty(), "{late:?}");
 }
@@ -173,7 +172,7 @@ fn swim_2002_4_1_a_message_carries_at_most_six_updates() {
     let actions: Vec<_> = (0..10).map(|node| (1_000, ClusterAction::Kill(node))).collect();
     let run = run_cluster(&["member-list"; 16], 1, 20, &actions, 20_000);
     assert_eq!(run.sent.iter().map(|sent| updates(&sent.body).len()).max(), Some(6));
-    // Those told least come first, so that each of ten deaths is told all the same.
+    // The least transmitted updates go first, so all ten deaths are still announced.
     let is_death_of =
         |name: String| move |update: &(String, String, i64)| update.0 == name && update.1 == "dead";
     let is_announced =

@@ -1,11 +1,11 @@
-//! The trees that mend themselves: what each costs when all is well, how it gets around deaths, and what it does not
-//! bring back.
+//! Tests the self-repairing trees: their cost without faults, how they bypass crashed nodes, and their
+//! limits.
 
 mod support;
 
 use support::cluster::{ClusterAction, ClusterRun, broadcast, read_all, request, request_all, run_cluster};
 
-/// A request that tells everybody these links, by places.
+/// Returns a `topology` request with links between these node indices.
 fn topology(nodes: usize, links: &[(usize, usize)]) -> String {
     let neighbours = |node: usize| {
         let others = links.iter().filter_map(move |(a, b)| match node {
@@ -20,12 +20,12 @@ fn topology(nodes: usize, links: &[(usize, usize)]) -> String {
     format!(r#"{{"type": "topology", "topology": {{{}}}}}"#, pairs.join(", "))
 }
 
-/// Values at these nodes, one a second from 1 s on: 0, 1, 2, ...
+/// Broadcasts 0, 1, 2 and so on from these nodes, one value per second, starting at 1 s.
 fn broadcasts(origins: &[usize]) -> Vec<(u64, ClusterAction)> {
     (0..).zip(origins).map(|(value, node)| (1_000 * (value as u64 + 1), broadcast(*node, value))).collect()
 }
 
-/// How many messages of a type were sent in each of so many seconds from 1 s on.
+/// Counts the messages of a type in each second, starting at 1 s.
 fn per_second(run: &ClusterRun, kind: &str, seconds: u64) -> Vec<usize> {
     let is_in = |at_ms: u64, second: u64| at_ms / 1_000 == second;
     (1..=seconds)
@@ -35,10 +35,10 @@ fn per_second(run: &ClusterRun, kind: &str, seconds: u64) -> Vec<usize> {
 
 // ---- eager and lazy links ------------------------------------------------------------------------
 
-/// The square of the lesson.
+/// This topology is the example from the lesson.
 const SQUARE: [(usize, usize); 4] = [(0, 1), (0, 2), (1, 3), (2, 3)];
 
-/// A ring of twenty, with 25 chords.
+/// Returns a ring of 20 nodes with 25 chords.
 fn ring() -> Vec<(usize, usize)> {
     let circle = (0..20).map(|node| (node, (node + 1) % 20));
     let chords = (0..20).map(|node| (node, (node + 7) % 20)).chain((0..5).map(|node| (node, node + 10)));
@@ -54,9 +54,9 @@ fn leitao_2007_the_first_flood_builds_a_tree() {
         actions.extend(read_all(20, 5_000));
         let run = run_cluster(&["eager-lazy"; 20], seed, 10, &actions, 100);
         assert!(run.all_have(20, &[0, 1, 2, 3]), "{:?}", run.values_read(20));
-        // Each of 45 links carries the first value from both ends, but for those over which 19 nodes first had it.
+        // The first value crosses all 45 links in both directions, except back along the 19 tree links.
         assert_eq!(per_second(&run, "gossip", 4), [2 * 45 - 19, 19, 19, 19]);
-        // Then it is two announcements for each of the 26 links outside the tree.
+        // Each later value causes two announcements on each of the 26 lazy links.
         assert_eq!(per_second(&run, "have", 4), [0, 52, 52, 52]);
         assert!(run.of_type("graft").is_empty());
     }
@@ -82,12 +82,13 @@ fn leitao_2007_a_graft_repairs_the_tree_for_the_next_value() {
         actions.extend(broadcasts(&[0, 0, 0]));
         actions.push((1_500, ClusterAction::Kill(crashed)));
         let run = run_cluster(&["eager-lazy"; 4], 1, 10, &actions, 900);
-        // Announced to n4 at 2,020 ms, if the dead one was its way; asked for 200 ms later, and there 20 ms after that.
+        // If the crashed node was n4's parent, n4 gets an announcement at 2,020 ms. It grafts 200 ms later,
+        // and has the value after another 20 ms.
         let grafts: Vec<_> = run.of_type("graft").iter().map(|sent| (sent.at_ms, sent.from)).collect();
         let to_n4: Vec<_> = run.of_type("gossip").into_iter().filter(|sent| sent.to == 3).collect();
         let last_ms = to_n4.last().map(|sent| sent.at_ms);
         assert!(grafts.is_empty() || grafts == [(2_220, 3)], "{grafts:?}");
-        assert_eq!(last_ms, Some(3_010), "without n{} the tree is mended: {to_n4:?}", crashed + 1);
+        assert_eq!(last_ms, Some(3_010), "without n{} the tree should be repaired: {to_n4:?}", crashed + 1);
     }
 }
 
@@ -102,14 +103,15 @@ fn only_a_crash_on_the_tree_path_causes_a_graft() {
     assert_eq!(grafts(1) + grafts(2), 1);
 }
 
-/// n4 has its values from n1, and is next to n2 and n3, too.
+/// n4 gets its values from n1, and also has links to n2 and n3.
 const FAN: [(usize, usize); 5] = [(0, 1), (0, 2), (0, 3), (1, 3), (2, 3)];
 
 #[test]
 fn a_missing_value_is_requested_from_each_announcer_in_turn() {
     let mut actions = request_all(4, &topology(4, &FAN));
     actions.extend(broadcasts(&[0, 0]));
-    // The first value made n1 its way; the second is announced by n2 and n3, whom n4's questions do not reach.
+    // The first value makes n1 the parent of n4. n2 and n3 announce the second, but n4's grafts don't reach
+    // them.
     actions.extend([
         (1_500, ClusterAction::Cut(0, 3)),
         (1_500, ClusterAction::Cut(3, 1)),
@@ -147,9 +149,9 @@ fn ids_are_not_reused_after_a_restart() {
     assert_eq!(counts, [1, 2, 2, 2]);
 }
 
-// ---- going around the dead -----------------------------------------------------------------------
+// ---- detour-tree --------- -----------------------------------------------------------------------
 
-/// Of 25 nodes n1 is the root, by name; n10, n11, n12 and n13 are its children, by their places 9, 10, 11 and 12.
+/// In name order, n1 is the root. Its children are n10 to n13, at indices 9 to 12.
 const TREE: [&str; 25] = ["detour-tree"; 25];
 
 #[test]
@@ -171,8 +173,8 @@ fn leitao_2007_the_node_that_detects_a_crash_bypasses_the_crashed_node() {
     let run = run_cluster(&TREE, 1, 50, &actions, 100);
     assert!(live.iter().all(|node| run.responses.iter().any(|(from, response)| from == node
         && support::json("[0, 1]") == *response.get("messages").unwrap_or(&trace::Value::Null))));
-    // The first value waits 150 ms for the root, the second does not; either goes to each of 23 others once, and the
-    // first to the root in vain.
+    // Both values go once to each of the 23 other live nodes. The first also goes to the root, and waits 150
+    // ms for the timeout.
     assert_eq!(per_second(&run, "gossip", 2), [24, 23]);
     let to_n11 = run.of_type("gossip").into_iter().filter(|sent| sent.to == 10);
     assert_eq!(to_n11.map(|sent| sent.at_ms).collect::<Vec<_>>(), [1_150, 2_000]);
@@ -200,18 +202,18 @@ fn chandra_1996_a_recovered_node_is_cleared_and_gets_the_missed_values() {
         actions.extend(read_all(25, 5_000));
         let run = run_cluster(&TREE, 1, 50, &actions, 100);
         assert!(run.all_have(25, &[0, 1, 2, 3]), "{:?}", run.values_read(25));
-        // Each of those next to it held it dead, and holds it dead no more.
+        // Every neighbour of the root suspected it, and has now cleared the suspicion.
         let repairs: std::collections::BTreeSet<_> =
             run.of_type("missed").iter().map(|sent| (sent.from, sent.to)).collect();
         assert_eq!(repairs.into_iter().collect::<Vec<_>>(), [(9, 0), (10, 0), (11, 0), (12, 0)]);
         let last = run.since(4_700);
-        assert!(last.is_empty(), "all is silent again: {last:?}");
+        assert!(last.is_empty(), "traffic should have stopped: {last:?}");
     }
 }
 
 #[test]
 fn a_reported_bypass_causes_a_probe_but_no_suspicion() {
-    // Somebody says that the root was gone around; it is there, and answers n10's probe.
+    // The message claims that the root was bypassed, but the root responds to n10's probe.
     let warning = r#"{"type": "gossip", "message": 7, "around": ["n1", "n99", 3]}"#;
     let mut actions = vec![(100, request(9, warning)), (1_000, broadcast(9, 8))];
     actions.extend((1..25).map(|node| (2_000, request(node, r#"{"type": "read"}"#))));

@@ -1,11 +1,11 @@
-//! Bodies that are no requests: each is answered with error 12 and a sentence, and nothing panics.
+//! Tests that services reject malformed requests with error 12 and an explanation, and never panic.
 
 mod support;
 
 use support::{SERVICES, ScriptStep, error_code, json, request, run_service};
 use trace::Value;
 
-/// Bodies that no service takes, with words that the answer must have.
+/// Each entry is a body and a fragment of the expected error text.
 const INVALID_FOR_ALL: &[(&str, &str)] = &[
     ("null", "a request is a map"),
     ("true", "a request is a map"),
@@ -27,7 +27,7 @@ const INVALID_FOR_ALL: &[(&str, &str)] = &[
     (r#"{"type": "ts", "msg_id": [[[[]]]]}"#, "\"msg_id\" is a whole number"),
 ];
 
-/// Bodies that no store takes, with words that the answer must have.
+/// Each entry is a body and a fragment of the expected error text.
 const INVALID_FOR_STORES: &[(&str, &str)] = &[
     (r#"{"type": "read"}"#, "a read needs a \"key\""),
     (r#"{"type": "read", "keys": ["x"]}"#, "a read needs a \"key\""),
@@ -50,7 +50,7 @@ const INVALID_FOR_STORES: &[(&str, &str)] = &[
 fn assert_rejected(name: &str, table: &[(&str, &str)]) {
     let steps: Vec<ScriptStep> = table.iter().map(|(body, _)| request(0, body)).collect();
     let actual = run_service(name, 1, &steps);
-    assert_eq!(actual.len(), table.len(), "{name}: each gets one reply");
+    assert_eq!(actual.len(), table.len(), "{name}: expected one response per request");
     for ((body, fragment), response) in table.iter().zip(&actual) {
         assert_eq!(error_code(response), Some(12), "{name}: {body} got {response}");
         let text = response.get("text").and_then(Value::as_text).unwrap_or_default();
@@ -76,7 +76,7 @@ fn a_rejected_request_changes_nothing() {
         let mut steps = vec![request(0, r#"{"type": "write", "key": "x", "value": 5}"#)];
         steps.extend(INVALID_FOR_STORES.iter().map(|(body, _)| request(0, body)));
         let read = request(0, r#"{"type": "read", "key": "x"}"#);
-        // Often enough for both replicas of lww-kv to have met.
+        // These reads give the two replicas of lww-kv enough chances to merge.
         steps.extend(std::iter::repeat_n(read, 30));
         let actual = run_service(name, 1, &steps);
         assert_eq!(actual.last(), Some(&json(r#"{"type": "read_ok", "value": 5}"#)), "{name}");
@@ -154,8 +154,11 @@ fn every_random_request_gets_one_well_formed_response() {
             let kind = response.get("type").and_then(Value::as_text).unwrap_or_default();
             assert!(kinds.contains(&kind), "{name}: {step:?} got {response}");
             assert_eq!(kind == "error", error_code(response).is_some(), "{name}: {step:?} got {response}");
-            counts[codes.iter().position(|known| *known == error_code(response)).expect("a known code")] += 1;
+            counts[codes
+                .iter()
+                .position(|known| *known == error_code(response))
+                .expect("services use only the listed error codes")] += 1;
         }
     }
-    assert!(counts.iter().all(|count| *count > 100), "every kind of reply is met: {counts:?}");
+    assert!(counts.iter().all(|count| *count > 100), "every kind of response should occur: {counts:?}");
 }

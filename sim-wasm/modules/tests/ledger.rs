@@ -1,6 +1,6 @@
-//! The ledger keeps its promises in any weather that leaves its disk whole; each of its six twins keeps them when it is
-//! calm, and breaks one in the weather of which its author did not think (Birrell and Nelson, Implementing Remote
-//! Procedure Calls, 1984, section 3.1).
+//! Tests that the ledger keeps its guarantees under all faults that leave its disk intact. Each buggy variant
+//! must pass without faults, and fail under specific ones. See Birrell and Nelson, Implementing Remote
+//! Procedure Calls (1984, section 3.1).
 
 use engine::{
     CrashMode, CrashPolicy, Director, DirectorInput, Engine, Latency, Limits, LinkScope, Links, Probability,
@@ -20,22 +20,22 @@ const BUGGY_LEDGERS: [&str; 6] = [
     "ledger-acks-before-sync",
 ];
 
-/// One purchase each so often, at the fronts by turns, as long as the shop is open.
+/// The purchases alternate between the two frontends.
 const PURCHASE_INTERVAL_MS: u64 = 50;
 const LOAD_DURATION_MS: u64 = 4_000;
 
-/// When all trouble ends: soon enough for whoever still waits then.
+/// All faults end at this time, before any frontend stops retrying.
 const HEAL_MS: u64 = 5_000;
 
-/// When everybody has been told something: 10 s after the last purchase, and the 200 ms of an attempt.
+/// By this time all purchases have ended: the last one takes at most 10 s, plus 200 ms for an attempt.
 const STATEMENT_MS: u64 = 15_000;
 
 const TICK_MS: u64 = 10;
 
-/// How long a front asks before it says that nobody knows.
+/// A frontend must retry for this long before it reports an unknown outcome.
 const RETRY_DURATION_MS: u64 = 10_000;
 
-/// What happens at a time, in ms.
+/// Injects faults. It is called on every tick with the current time in ms.
 type LedgerFaults = Box<dyn FnMut(u64, &mut World, &ShopProcesses) + Send>;
 
 #[derive(Debug, Clone, Copy)]
@@ -49,7 +49,7 @@ struct ShopDirector {
     processes: ShopProcesses,
     faults: LedgerFaults,
     ms: u64,
-    /// Purchases by `msg_id`: the amount, which is each one's own, and when.
+    /// The amount and time of each purchase, by `msg_id`. Amounts are unique, so they identify charges.
     purchases: BTreeMap<i64, (i64, u64)>,
     responses: BTreeMap<i64, (Value, u64)>,
     charges: Option<Vec<Value>>,
@@ -96,12 +96,12 @@ impl ShopDirector {
             _ => {
                 let number = body.get("in_reply_to").and_then(Value::as_int).unwrap();
                 let previous = self.responses.insert(number, (body.clone(), self.ms));
-                assert_eq!(previous, None, "purchase {number} was answered twice");
+                assert_eq!(previous, None, "purchase {number} got two responses");
             }
         }
     }
 
-    /// Which promises were broken.
+    /// Returns the names of the violated guarantees.
     fn violations(&self) -> Vec<&'static str> {
         let charges = self.charges.as_deref().unwrap();
         let number = |entry: &Value, field| entry.get(field).and_then(Value::as_int);
@@ -114,13 +114,13 @@ impl ShopDirector {
             let Some((response, responded_ms)) = self.responses.get(id) else { continue };
             match number(response, "code") {
                 None if !receipts.contains(&number(response, "receipt")) => {
-                    violations.push("charged for good")
+                    violations.push("charge is durable")
                 }
                 None => {}
                 Some(0) if responded_ms - bought_ms >= RETRY_DURATION_MS => {}
-                Some(0) => violations.push("asks for 10 s"),
+                Some(0) => violations.push("retries for 10 s"),
                 Some(_) if entries.is_empty() => {}
-                Some(_) => violations.push("no means no"),
+                Some(_) => violations.push("refusal is not charged"),
             }
         }
         violations.dedup();
@@ -132,7 +132,7 @@ impl Director for ShopDirector {
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
         match input {
             DirectorInput::Message { payload, .. } => {
-                let Payload::Body(body) = &**payload else { panic!("a node sends bodies, not {payload:?}") };
+                let Payload::Body(body) = &**payload else { panic!("expected a JSON body, got {payload:?}") };
                 self.on_response(body);
             }
             _ => self.tick(world),
@@ -141,7 +141,7 @@ impl Director for ShopDirector {
     }
 }
 
-/// The shop, when all is over, of a module in some weather.
+/// Runs the workload against a ledger module, and returns the director with the results.
 fn run_shop(name: &str, seed: u64, faults: LedgerFaults) -> ShopDirector {
     let module = module(ModuleRole::Node, name).unwrap_or_else(|| panic!("there is no module {name}"));
     let mut world = World::new(Box::new(Random { seed }), Limits::default());
@@ -149,7 +149,7 @@ fn run_shop(name: &str, seed: u64, faults: LedgerFaults) -> ShopDirector {
     let mut join = |name: &str| {
         world
             .join(name, ProcessKind::Node, Some(module.create_process(&[]).unwrap()))
-            .expect("the world has room")
+            .expect("three nodes are within the limit")
     };
     let (frontends, ledger) = ([join("n1"), join("n2")], join("n3"));
     let customer = world.join("c1", ProcessKind::Client, None).unwrap();
@@ -177,9 +177,9 @@ fn without_faults_each_buggy_ledger_behaves_like_the_correct_one() {
     }
 }
 
-// ---- the weather of which somebody did not think --------------------------------------------------------------
+// ---- targeted faults ----------------------------------------------------------------------------
 
-/// For a while no answer reaches the first front.
+/// Cuts the link from the ledger to the first frontend for an interval.
 fn lose_responses(from_ms: u64, to_ms: u64) -> LedgerFaults {
     let mut cut = None;
     Box::new(move |ms, world, processes| {
@@ -192,7 +192,7 @@ fn lose_responses(from_ms: u64, to_ms: u64) -> LedgerFaults {
     })
 }
 
-/// The ledger dies at a moment, and starts again 300 ms later.
+/// Crashes the ledger when the trigger fires, and restarts it 300 ms later.
 fn crash_ledger(trigger: fn(&ShopProcesses) -> Trigger) -> LedgerFaults {
     let mut down_since = None;
     Box::new(move |ms, world, processes| {
@@ -224,31 +224,35 @@ fn after_ack(processes: &ShopProcesses) -> Trigger {
 
 #[test]
 fn each_bug_violates_a_guarantee_under_specific_faults() {
-    // The first front is asked at 1,050 ms and answered at 1,111: 20 there, 20 at the bank, 1 for the sync, 20 back. That
-    // answer is lost; the next one comes at 1,211, before the front asks again.
+    // The first frontend gets a purchase at 1,050 ms. Its response is due at 1,111: 20 ms each way, 20 at the
+    // bank and 1 for the sync. That response is lost, and the response for the next purchase arrives at
+    // 1,211, before the retry.
     type Case = (&'static str, &'static str, fn() -> LedgerFaults);
     let table: [Case; 6] = [
         ("ledger-new-key-per-try", "charged once", || lose_responses(1_090, 1_130)),
-        ("ledger-replies-by-sender", "charged for good", || lose_responses(1_090, 1_130)),
-        ("ledger-gives-up", "asks for 10 s", || lose_responses(1_000, 2_300)),
+        ("ledger-replies-by-sender", "charge is durable", || lose_responses(1_090, 1_130)),
+        ("ledger-gives-up", "retries for 10 s", || lose_responses(1_000, 2_300)),
         ("ledger-four-keys", "charged once", || lose_responses(1_000, 2_300)),
         ("ledger-forgets-keys", "charged once", || crash_ledger(after_sync)),
-        ("ledger-acks-before-sync", "charged for good", || crash_ledger(after_ack)),
+        ("ledger-acks-before-sync", "charge is durable", || crash_ledger(after_ack)),
     ];
     for (name, guarantee, faults) in table {
         for seed in 1..=20 {
             let violations = run_shop(name, seed, faults()).violations();
-            assert!(violations.contains(&guarantee), "{name} came through with seed {seed}: {violations:?}");
+            assert!(
+                violations.contains(&guarantee),
+                "{name} kept its guarantee with seed {seed}: {violations:?}"
+            );
             assert_eq!(
                 run_shop("ledger", seed, faults()).violations(),
                 [""; 0],
-                "the sound one in that of {name}"
+                "the correct ledger, with the faults for {name}"
             );
         }
     }
 }
 
-// ---- any weather ----------------------------------------------------------------------------------------------
+// ---- random faults ------------------------------------------------------------------------------
 
 /// Numbers from a seed, for weather.
 struct Dice(u64);
@@ -263,7 +267,8 @@ impl Dice {
     }
 }
 
-/// Whatever a storm may do, drawn anew each 50 ms; half of what it does goes on until it does it again, or until the end.
+/// Injects a random fault every 50 ms with probability 1/3. Half of the fault kinds last until they are
+/// changed or healed.
 fn random_faults(seed: u64) -> LedgerFaults {
     let mut rng = Dice(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1);
     Box::new(move |ms, world, processes| {
@@ -345,7 +350,10 @@ fn the_correct_ledger_keeps_its_guarantees_under_random_faults() {
     }
     assert!(
         acknowledged > SEEDS as usize * 80 / 2,
-        "{acknowledged} purchases of {SEEDS} x 80 were confirmed: nothing was tried"
+        "{acknowledged} purchases of {SEEDS} x 80 succeeded, too few for a useful test"
     );
-    assert!(failures.iter().all(|failures| *failures > 0), "this weather is too mild for some: {failures:?}");
+    assert!(
+        failures.iter().all(|failures| *failures > 0),
+        "the faults did not expose every bug: {failures:?}"
+    );
 }

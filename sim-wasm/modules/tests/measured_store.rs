@@ -1,4 +1,4 @@
-//! The measured store: how rare its rounds are, and that its figures are those of the notes.
+//! Tests the gossip period of `measured-store`, and the statistics that it computes from measurements.
 
 mod support;
 
@@ -7,7 +7,6 @@ use support::cluster::{ClusterAction, ClusterRun, request, run_cluster};
 use support::{ScriptStep, json, run_process};
 use trace::Value;
 
-/// The report of these notes at a moment.
 fn report(measurements: &str, now_ms: i64) -> Value {
     let node = module(ModuleRole::Node, "measured-store").unwrap().create_process(&[]).unwrap();
     let body = format!(r#"{{"type": "report", "notes": {measurements}, "at": {now_ms}}}"#);
@@ -16,7 +15,7 @@ fn report(measurements: &str, now_ms: i64) -> Value {
 
 #[test]
 fn a_put_converges_when_the_last_node_has_it_or_a_newer_one() {
-    // n1 puts tea at 100 and again at 300; n2 hears only of the second, at 450.
+    // n1 puts tea at 100 and at 300 ms. n2 receives only the second put, at 450 ms.
     let measurements = r#"{
         "n1": {"heard": [[100, "tea", 7, "n1"], [300, "tea", 9, "n1"]], "gets": [],
                "sent": {"exchange": 5, "exchange_ok": 1}},
@@ -31,7 +30,7 @@ fn an_unconverged_put_counts_with_its_age_and_a_recent_put_is_ignored() {
     let measurements = r#"{
         "n1": {"heard": [[100, "tea", 7, "n1"], [2000, "jam", 9, "n1"]], "gets": [], "sent": {}},
         "n2": {"heard": [[150, "tea", 6, "n2"]], "gets": [], "sent": {}}}"#;
-    // The put at n2 is at n1 already, as something newer: before it was made.
+    // n2's put converges immediately, because n1 already has a newer version.
     let expected = r#"{"type": "report_ok", "p50": 0, "p99": 2900, "messages": 0.0, "stale": null}"#;
     assert_eq!(report(measurements, 3_000), json(expected));
 }
@@ -56,7 +55,7 @@ fn empty_measurements_give_null_statistics() {
     assert_eq!(support::error_code(&report("7", 5_000)), Some(12));
 }
 
-/// So many nodes that are told that of 100 messages so many are lost, and what they do for two seconds.
+/// Starts the nodes with an expected loss rate, puts a value, and reads all nodes two seconds later.
 fn run_one_put(nodes: usize, loss: &str) -> ClusterRun {
     let body = format!(r#"{{"type": "begin", "loss": {loss}}}"#);
     let mut actions: Vec<(u64, ClusterAction)> = (0..nodes).map(|node| (0, request(node, &body))).collect();
@@ -67,8 +66,8 @@ fn run_one_put(nodes: usize, loss: &str) -> ClusterRun {
 
 #[test]
 fn karp_2000_twice_the_rounds_that_a_value_needs_fit_into_two_seconds() {
-    // 1,000 ms over log3 n + ln ln n, times the square of what arrives:
-    // 10: 2.096 + 0.834 = 2.930; 25: 2.930 + 1.169 = 4.099 and 0.81; 40: 3.358 + 1.305 = 4.663 and 4 / 9.
+    // The period is 1,000 ms x (1 - loss)^2 / (log3 n + ln ln n). The divisor is 2.096 + 0.834 for 10 nodes,
+    // 2.930 + 1.169 for 25, and 3.358 + 1.305 for 40.
     for (nodes, loss, period) in [(10, "0", 341), (25, "0.1", 197), (40, "0.333333", 95), (3, "1", 1)] {
         let run = run_one_put(nodes, loss);
         let periods = run.responses.iter().filter_map(|(_, response)| response.get("period")?.as_int());
@@ -81,7 +80,7 @@ fn a_put_reaches_all_nodes_within_two_seconds() {
     let run = run_one_put(10, "0");
     let actual = run.responses.iter().filter(|(_, response)| response.get("value") == Some(&Value::Int(5)));
     assert_eq!(actual.count(), 10);
-    // Ten nodes, a round each 341 ms, for 3,100 ms.
+    // Ten nodes each run a round every 341 ms for 3,100 ms.
     let rounds = run.of_type("exchange").len();
     assert!((90..=100).contains(&rounds), "{rounds}");
 }

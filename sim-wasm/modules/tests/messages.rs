@@ -1,4 +1,4 @@
-//! The nodes of the track on messages, each asked what it promises, and what it does when the network is not kind.
+//! Tests the guarantees of the nodes of the messages track, with and without network faults.
 
 mod support;
 
@@ -6,7 +6,7 @@ use support::cluster::{ClusterAction, ClusterRun, request, run_cluster, run_with
 use support::{error_code, json};
 use trace::Value;
 
-/// The answers of a cluster whose links take 10 ms.
+/// Runs a cluster with 10 ms latency, and returns its responses to the client.
 fn responses(programs: &[&str], actions: &[(u64, ClusterAction)]) -> Vec<Value> {
     responses_of(&run_cluster(programs, 1, 10, actions, 3_000))
 }
@@ -19,10 +19,10 @@ fn codes(responses: &[Value]) -> Vec<Option<i64>> {
     responses.iter().map(error_code).collect()
 }
 
-/// What the first node shows under a name, look by look.
+/// Returns one field from each recorded view of n1.
 fn view_field(run: &ClusterRun, name: &str) -> Vec<Value> {
     let first = |views: &Vec<Option<Value>>| views[0].as_ref().and_then(|view| view.get(name)).cloned();
-    run.views.iter().map(|views| first(views).expect("it shows this")).collect()
+    run.views.iter().map(|views| first(views).expect("the view has this field")).collect()
 }
 
 #[test]
@@ -87,7 +87,7 @@ fn an_init_that_leaves_out_the_node_itself_changes_nothing() {
 
 // ---- strict-boxes -----------------------------------------------------------------------------------
 
-/// What a node that reads lines answers to these, one after the other.
+/// Sends raw lines to `strict-boxes` in order, and returns its responses.
 fn responses_to_lines(lines: &[&str]) -> Vec<Value> {
     let actions: Vec<_> = (0..)
         .zip(lines)
@@ -113,7 +113,7 @@ fn lines_that_expect_no_response_are_ignored() {
         line(r#"{"type": "read", "msg_id": true}"#),
         line(r#"{"type": "read", "msg_id": 1.0}"#),
         line(r#"{"type": "error", "msg_id": 1, "in_reply_to": 2, "code": 12}"#),
-        // Nobody has this name, so nobody can be told.
+        // The sender does not exist, so a response has no destination.
         line(r#"{"type": "read", "msg_id": 1}"#).replace("c1", "c77"),
     ];
     let lines: Vec<_> = noise.iter().map(String::as_str).collect();
@@ -129,7 +129,7 @@ fn a_rejected_request_has_no_partial_effect() {
         r#"{"type": "add", "msg_id": 3, "box": "a", "delta": true}"#,
         r#"{"type": "eat", "msg_id": 4, "box": "a"}"#,
         r#"{"type": ["add"], "msg_id": 5}"#,
-        // The one box could take it, the other one could not.
+        // This is valid for box c, but would overflow box b.
         r#"{"type": "move", "msg_id": 6, "from": "c", "to": "b", "n": 9223372036854775807}"#,
         r#"{"type": "read", "msg_id": 7}"#,
     ];
@@ -156,7 +156,7 @@ fn a_move_within_one_box_changes_nothing() {
 
 // ---- reserving-shop ---------------------------------------------------------------------------------
 
-/// A shop with one radio, and an auditor that takes so long, and refuses one verdict in so many.
+/// Runs a shop with one radio in stock, and an auditor with these settings.
 fn run_shop(after_ms: i64, refuses_one_in: i64, takes_at_ms: &[u64]) -> ClusterRun {
     let options = [("after_ms", after_ms), ("refuses_one_in", refuses_one_in)]
         .map(|(name, n)| (name.to_owned(), Value::Int(n)));
@@ -185,7 +185,7 @@ fn a_refused_reservation_returns_to_the_stock() {
 
 #[test]
 fn an_approval_after_500_ms_is_ignored() {
-    // Twice 10 ms on the way: 499 ms are in time, 501 are not.
+    // With a round trip of 20 ms, the approvals arrive after 499 and 501 ms.
     assert_eq!(codes(&responses_of(&run_shop(479, 0, &[1]))), [None, None]);
     let run = run_shop(481, 0, &[1, 700]);
     assert_eq!(codes(&responses_of(&run)), [None, Some(11), Some(11)]);
@@ -200,7 +200,7 @@ fn relay(to: &str, article: i64, after_ms: i64, timeout_ms: i64) -> ClusterActio
     request(0, &body)
 }
 
-/// The prices that customers were told, `None` where it was an error.
+/// Returns the price in each response, or `None` for an error.
 fn prices(responses: &[Value]) -> Vec<Option<i64>> {
     let price =
         |response: &Value| response.get("answer").and_then(|response| response.get("price")?.as_int());
@@ -223,7 +223,7 @@ fn errors_are_relayed_and_a_timeout_gives_error_0() {
 
 #[test]
 fn late_and_duplicate_responses_are_ignored() {
-    // Twice 10 ms on the way and 100 ms at n2: the first call is over by then.
+    // The round trip takes 20 ms and the lookup 100 ms, so the first call times out.
     let actions = [
         (0, ClusterAction::SetDuplication(1, 1)),
         (0, relay("n2", 1, 100, 110)),
@@ -238,7 +238,7 @@ fn late_and_duplicate_responses_are_ignored() {
 
 #[test]
 fn a_response_to_an_earlier_incarnation_is_ignored() {
-    // Both are the first question of their life; the first answer comes at 120 ms, the second at 180.
+    // Each request is the first of its incarnation. The responses arrive at 120 and 180 ms.
     let actions = [
         (0, relay("n2", 1, 100, 500)),
         (50, ClusterAction::Kill(0)),
@@ -269,7 +269,7 @@ fn each_response_is_in_the_slot_of_its_sender() {
 
 #[test]
 fn a_round_ends_at_its_quorum_or_its_deadline() {
-    // Twice 10 ms on the way; with n3 dead there are two answers and no third.
+    // The round trip takes 20 ms. n3 has crashed, so only two responses arrive.
     for (need, open) in [(2, [2, 0, 0]), (3, [3, 1, 0])] {
         let snapshots = [1, 21, 201].map(|at_ms| (at_ms, ClusterAction::RecordViews));
         let actions: Vec<_> =
@@ -290,7 +290,7 @@ fn a_duplicate_response_does_not_count_twice() {
         (199, ClusterAction::RecordViews),
     ];
     let run = run_cluster(&["scatter-gather"; 4], 1, 10, &actions, 500);
-    // Each of two shops answers twice or more, and the round still waits for n3.
+    // Two shops each respond at least twice, but the round still waits for n3.
     assert!(run.of_type("price_ok").iter().map(|sent| sent.deliveries).sum::<usize>() >= 4);
     assert_eq!(view_field(&run, "open"), [Value::Int(1)]);
     assert_eq!(run.responses.len(), 1);
@@ -322,7 +322,7 @@ fn the_oldest_call_expires_first() {
         let body = r#"{"type": "price", "article": 1}"#;
         json(&format!(r#"{{"type": "relay", "msg_id": {n}, "to": "n2", "ask": {body}}}"#))
     };
-    // All are given up by one sweep, at 2,500 ms.
+    // The sweep at 2,500 ms expires all calls.
     let actions: Vec<_> =
         (1..=9_i64).map(|n| (n.unsigned_abs() * 10, ClusterAction::Request(0, numbered(n)))).collect();
     let actions: Vec<_> = [(0, ClusterAction::Kill(1))].into_iter().chain(actions).collect();

@@ -1,4 +1,4 @@
-//! Servers that do nothing twice, by numbers that their clients give: what they remember, and for how long.
+//! Tests the servers that deduplicate requests by the sequence numbers of their clients.
 
 mod support;
 
@@ -12,7 +12,7 @@ fn number(body: &Value, field: &str) -> Option<i64> {
     body.get(field).and_then(Value::as_int)
 }
 
-/// The answers of a type, from whichever node.
+/// Returns the responses of a type from all nodes.
 fn of_type<'a>(run: &'a ClusterRun, kind: &str) -> Vec<&'a Value> {
     let has_type = |body: &&Value| body.get("type") == Some(&Value::text(kind));
     run.responses.iter().map(|(_, body)| body).filter(has_type).collect()
@@ -20,7 +20,7 @@ fn of_type<'a>(run: &'a ClusterRun, kind: &str) -> Vec<&'a Value> {
 
 // ---- windowed-counter -----------------------------------------------------------------------------------------
 
-/// A copy of a request of c1 comes; its delta is 10 for number 1, 20 for number 2, and so on.
+/// Returns a request from c1 whose delta is 10 times its sequence number.
 fn add(incarnation: i64, seq: i64, done_below: i64) -> ClusterAction {
     let delta = 10 * seq;
     request(
@@ -32,7 +32,7 @@ fn add(incarnation: i64, seq: i64, done_below: i64) -> ClusterAction {
     )
 }
 
-/// The totals that were told, in order, and the one at the end.
+/// Returns the totals in all `add_ok` responses, and the final total.
 fn totals(actions: &[ClusterAction]) -> (Vec<Option<i64>>, Option<i64>) {
     let mut timed: Vec<(u64, ClusterAction)> = (0..).step_by(50).zip(actions.iter().cloned()).collect();
     timed.push((50 * actions.len() as u64, request(0, r#"{"type": "read"}"#)));
@@ -90,7 +90,7 @@ fn buy(frontend: usize, seq: i64) -> ClusterAction {
     )
 }
 
-/// Two fronts and a ledger; a statement is asked for in the end.
+/// Runs two frontends and a backend, and requests a statement at the end.
 fn run_shop(seed: u64, actions: &[(u64, ClusterAction)]) -> ClusterRun {
     let last_ms = actions.iter().map(|(at_ms, _)| *at_ms).max().unwrap_or_default();
     let mut all = actions.to_vec();
@@ -105,7 +105,7 @@ fn receipts_charged(run: &ClusterRun) -> Vec<Option<i64>> {
     }
 }
 
-/// What the fronts said: the receipt, or the code.
+/// Returns the receipt and error code of each response from a frontend.
 fn outcomes(run: &ClusterRun) -> Vec<(Option<i64>, Option<i64>)> {
     let from_frontends = run.responses.iter().filter(|(index, _)| *index != LEDGER);
     from_frontends.map(|(_, body)| (number(body, "receipt"), number(body, "code"))).collect()
@@ -118,14 +118,14 @@ fn a_purchase_has_one_outcome_across_frontends_and_crashes() {
     let mut actions = vec![(0, buy(0, 1)), (0, buy(1, 1)), (500, buy(1, 1))];
     actions.extend(restart(0, 1_000));
     actions.extend(restart(LEDGER, 1_000));
-    // It dies while it decides the next one: at the bank from 2,010 to 2,030, and asked again by the front.
+    // The backend crashes while it waits for the bank (2,010 to 2,030 ms), so the frontends must retry.
     actions.extend([(1_500, buy(0, 1)), (2_000, buy(0, 2)), (2_000, buy(1, 2))]);
     actions.extend(restart(LEDGER, 2_025));
     let mut refused = 0;
     for seed in 1..=40 {
         let run = run_shop(seed, &actions);
         let results = outcomes(&run);
-        assert_eq!(results.len(), 6, "each message is answered, seed {seed}");
+        assert_eq!(results.len(), 6, "expected one response per request, seed {seed}");
         assert!(
             results[..4].iter().all(|outcome| *outcome == results[0]) && results[4] == results[5],
             "seed {seed}: {results:?}"
@@ -134,7 +134,7 @@ fn a_purchase_has_one_outcome_across_frontends_and_crashes() {
         assert_eq!(receipts_charged(&run), receipts, "seed {seed}");
         refused += [results[0].1, results[4].1].iter().filter(|code| **code == Some(14)).count();
     }
-    // One in six of 80, with a standard deviation of 3.3.
+    // The bank refuses one sixth of the 80 purchases on average, with a standard deviation of 3.3.
     assert!((1..=30).contains(&refused), "{refused} were refused");
 }
 
@@ -159,6 +159,7 @@ fn a_frontend_backs_off_and_reports_an_unknown_outcome_after_10_s() {
     );
     assert_eq!(outcomes(&run), [(None, Some(0))]);
     let attempts_ms: Vec<u64> = run.of_type("charge").iter().map(|sent| sent.at_ms).collect();
-    // Waits of 150, 300, 600 and then 1,000 ms, each up to twice as long: 3 + 4 attempts at least, 3 + 9 at most.
+    // The timeouts are 150, 300, 600 and then 1,000 ms, plus up to 100% jitter. That gives from 3 + 4 to 3 +
+    // 9 attempts.
     assert!((7..=13).contains(&attempts_ms.len()) && attempts_ms.last() >= Some(&8_000), "{attempts_ms:?}");
 }

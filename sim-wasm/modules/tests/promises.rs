@@ -1,6 +1,5 @@
-//! What each store promises and what it does not: seq-kv shows old states but never goes back, lww-kv
-//! loses writes, lin-kv does neither. The same question put to another store gets the other answer, so
-//! each check here can say no.
+//! Tests the consistency models: seq-kv has stale but monotonic reads, lww-kv loses writes, and lin-kv has no
+//! anomalies. The checks also run against the other stores, to show that they can fail.
 
 mod support;
 
@@ -16,13 +15,13 @@ fn read(client: usize) -> ScriptStep {
     request(client, r#"{"type": "read", "key": "x"}"#)
 }
 
-/// One client counts up, the other reads after each write: what it read.
+/// One client writes increasing numbers. Returns the values that a second client reads after each write.
 fn observed_values(name: &str, seed: u64) -> Vec<i64> {
     let steps: Vec<ScriptStep> = (1..=20).flat_map(|n| [write(0, n), read(1)]).collect();
     run_service(name, seed, &steps).iter().skip(1).step_by(2).map(number_read).collect()
 }
 
-/// In how many runs a reader is shown something older than the newest, and in how many it goes back.
+/// Returns the number of runs with a stale read, and the number with non-monotonic reads.
 fn count_anomalies(name: &str) -> (usize, usize) {
     let runs: Vec<Vec<i64>> = SEEDS.map(|seed| observed_values(name, seed)).collect();
     let is_stale = |run: &&Vec<i64>| run.iter().zip(1..).any(|(read, newest)| *read < newest);
@@ -35,20 +34,23 @@ fn seq_kv_reads_can_be_stale_but_are_monotonic() {
     let runs = SEEDS.count();
     assert_eq!(count_anomalies("lin-kv"), (0, 0));
     let (stale, non_monotonic) = count_anomalies("seq-kv");
-    assert!(stale > runs / 2 && non_monotonic == 0, "{stale} of {runs} runs stale, {non_monotonic} go back");
+    assert!(
+        stale > runs / 2 && non_monotonic == 0,
+        "{stale} of {runs} runs stale, {non_monotonic} non-monotonic"
+    );
     let (stale, non_monotonic) = count_anomalies("lww-kv");
     assert!(
         stale > runs / 2 && non_monotonic > runs / 2,
-        "{stale} of {runs} runs stale, {non_monotonic} go back"
+        "{stale} of {runs} runs stale, {non_monotonic} non-monotonic"
     );
 }
 
-/// Whether each client that wrote reads its own write just after, in every run.
+/// Returns whether, in every run, each client reads its own latest write or a later one.
 fn has_read_your_writes(name: &str) -> bool {
     SEEDS.into_iter().all(|seed| {
         let steps: Vec<ScriptStep> =
             (1..=20).flat_map(|n| [write(0, 2 * n), write(1, 2 * n + 1), read(0), read(1)]).collect();
-        // Client 0's write was followed by client 1's: it may be shown either.
+        // Client 1 writes after client 0, so client 0 may read either value.
         let actual = run_service(name, seed, &steps);
         (1..)
             .zip(actual.chunks(4))
@@ -68,7 +70,7 @@ fn seq_kv_shows_the_last_32_states_and_none_before() {
     let steps: Vec<ScriptStep> = (1..=100).map(|n| write(0, n)).chain([read(1)]).collect();
     let observed = (0..1_000).map(|seed| number_read(&run_service("seq-kv", seed, &steps)[100]));
     let observed: std::collections::BTreeSet<i64> = observed.collect();
-    // A thousand draws among 32 miss one of them with a chance of 32 * (31/32)^1000 < 10^-12.
+    // 1,000 draws miss one of 32 values with a probability of at most 32 * (31/32)^1000 < 10^-12.
     assert_eq!(observed, (69..=100).collect());
 }
 
@@ -85,8 +87,8 @@ fn seq_kv_reads_are_monotonic_for_a_client_that_fell_far_behind() {
 
 #[test]
 fn a_write_without_effect_may_be_ordered_in_the_past() {
-    // The example of Maelstrom's page: after c0 writes 1, c1 makes it 2, and c0 writes 1 again, c1 may
-    // still read 2: the second 1 was put before the 2.
+    // This example is from Maelstrom's documentation. c1 may still read 2, because c0's second write can be
+    // ordered before the cas.
     let steps =
         [write(0, 1), request(1, r#"{"type": "cas", "key": "x", "from": 1, "to": 2}"#), write(0, 1), read(1)];
     let final_read = |seed| {
@@ -97,7 +99,7 @@ fn a_write_without_effect_may_be_ordered_in_the_past() {
     assert!(final_reads.contains(&1) && final_reads.contains(&2), "{final_reads:?}");
 }
 
-/// What everybody reads in the end, after two clients wrote 1 and then 2, both of them acknowledged.
+/// Returns the value that all clients eventually read after acknowledged writes of 1 and then 2.
 fn converged_value(name: &str, seed: u64) -> i64 {
     let mut steps = vec![write(0, 1), write(1, 2)];
     steps.extend((0..40).map(|n| read(n % 3)));
@@ -127,7 +129,7 @@ fn in_lww_kv_a_write_never_loses_to_one_that_it_has_seen() {
         error_code(&actual[3]).is_none().then(|| actual.last().map(number_read))
     };
     let final_reads: Vec<i64> = (0..1_000).filter_map(final_read).flatten().collect();
-    // 11 can still win: it may have been stamped on the other replica, with a clock further on.
+    // 11 can still win, because it may have got a higher timestamp on the other replica.
     assert!(
         final_reads.len() > 300
             && final_reads.contains(&99)

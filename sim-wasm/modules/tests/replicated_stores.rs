@@ -1,5 +1,5 @@
-//! The stores that gossip, by the properties of their merges: a state that comes late, twice or in another order changes
-//! nothing, and what has won goes on winning.
+//! Tests that the merges of the replicated stores give the same result for late, duplicated and reordered
+//! states.
 
 mod support;
 
@@ -7,13 +7,11 @@ use modules::{ModuleRole, module};
 use support::{ScriptStep, json, request, run_process};
 use trace::Value;
 
-/// The last reply of a node to these lines.
 fn last_response(name: &str, steps: &[ScriptStep]) -> Value {
     let node = module(ModuleRole::Node, name).unwrap().create_process(&[]).unwrap();
     run_process(node, 1, steps).pop().unwrap()
 }
 
-/// Every order of these.
 fn permutations<T: Clone>(items: &[T]) -> Vec<Vec<T>> {
     let Some((first, rest)) = items.split_first() else { return vec![vec![]] };
     let with_first = |order: Vec<T>| {
@@ -23,7 +21,7 @@ fn permutations<T: Clone>(items: &[T]) -> Vec<Vec<T>> {
     permutations(rest).into_iter().flat_map(with_first).collect()
 }
 
-/// Whether a node that is shown these states, in every order and each twice, answers a question always so.
+/// Delivers the states in every order, each state twice, and asserts that `query` always returns `expected`.
 fn assert_converges(name: &str, states: &[&str], query: &str, expected: &str) {
     for order in permutations(states) {
         let exchanges = order.iter().chain(&order).map(|state| request(0, state));
@@ -86,7 +84,7 @@ fn the_greater_timestamp_wins_in_any_delivery_order() {
     );
 }
 
-/// Far above any clock.
+/// This timestamp is far ahead of any clock.
 const FUTURE_ENTRY: &str = r#"{"type": "exchange", "table": {"tea": [9000000000000000, "n9", 30]}}"#;
 
 #[test]
@@ -126,7 +124,7 @@ fn malformed_states_are_ignored() {
         r#"{"type": "exchange", "table": {"milk": [7, "n1"], "tea": [1.5, "n1", 4]}}"#,
         r#"{"type": "exchange", "table": [], "added": [1.5, true, null]}"#,
     ];
-    // A set answers every exchange, a store those that show a table.
+    // The set responds to every exchange, but the store responds only to those with a `table`.
     let steps: Vec<ScriptStep> = invalid.iter().map(|body| request(0, body)).collect();
     let set = last_response("two-phase-set", &steps);
     assert_eq!(set, json(r#"{"type": "exchange_ok", "added": [], "removed": []}"#));

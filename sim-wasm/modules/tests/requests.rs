@@ -1,4 +1,4 @@
-//! What each request of each service is answered with, errors and their sentences included.
+//! Tests the exact responses of the Maelstrom services, including their error texts.
 
 mod support;
 
@@ -8,7 +8,7 @@ use trace::Value;
 
 const STORES: [&str; 3] = ["lin-kv", "seq-kv", "lww-kv"];
 
-/// One client's dialogue: each request with the whole reply that it must get.
+/// Sends each request from the same client, and compares the whole response.
 fn assert_responses(name: &str, cases: &[(&str, Value)]) {
     let steps: Vec<ScriptStep> = cases.iter().map(|(body, _)| request(0, body)).collect();
     let actual = run_service(name, 0, &steps);
@@ -18,7 +18,6 @@ fn assert_responses(name: &str, cases: &[(&str, Value)]) {
     }
 }
 
-/// The error that answers request number `msg_id`.
 fn error(msg_id: i64, code: i64, text: &str) -> Value {
     Value::map([
         ("type", Value::text("error")),
@@ -86,12 +85,12 @@ fn a_cas_can_create_its_key_except_in_lww_kv() {
     let created = json(r#"{"type": "cas_ok", "in_reply_to": 1}"#);
     let read = r#"{"type": "read", "key": "x"}"#;
     for name in ["lin-kv", "seq-kv"] {
-        // The creator has seen the state that it made.
+        // A client always sees its own write.
         assert_responses(
             name,
             &[(create, created.clone()), (read, json(r#"{"type": "read_ok", "value": 7}"#))],
         );
-        // A key that exists is compared all the same.
+        // If the key exists, the cas still compares its value.
         let repeated = run_service(name, 0, &[request(0, create), request(0, create)]);
         assert_eq!(error_code(&repeated[1]), Some(22), "{name}: {}", repeated[1]);
     }
@@ -143,7 +142,7 @@ fn a_service_loses_its_state_in_a_crash() {
     assert_eq!(actual[2], json(r#"{"type": "ts_ok", "ts": 0}"#));
 }
 
-/// Hands what it gets to a program, or to a copy of it made earlier.
+/// Wraps a process. A `fork` message saves a copy, and a `swap` message continues with that copy.
 struct ForkingProcess {
     program: Box<dyn engine::Process>,
     copy: Option<Box<dyn engine::Process>>,
@@ -157,7 +156,7 @@ impl engine::Process for ForkingProcess {
             match body.get("type").and_then(Value::as_text) {
                 Some("fork") => self.copy = self.program.fork(),
                 Some("swap") => {
-                    self.program = self.copy.take().expect("a service can be copied");
+                    self.program = self.copy.take().expect("services support forking");
                 }
                 _ => {}
             }

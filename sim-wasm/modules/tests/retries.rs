@@ -1,4 +1,4 @@
-//! Nodes that ask again: when, how often, and what they make of what they hear.
+//! Tests the nodes that retry: the timing and number of attempts, and the outcomes that they report.
 
 mod support;
 
@@ -12,7 +12,7 @@ fn number(body: &Value, field: &str) -> Option<i64> {
     body.get(field).and_then(Value::as_int)
 }
 
-/// What n1 has told its clients.
+/// Returns n1's responses to the client.
 fn responses(run: &ClusterRun) -> Vec<&Value> {
     run.responses.iter().filter(|(index, _)| *index == 0).map(|(_, body)| body).collect()
 }
@@ -21,7 +21,6 @@ fn codes(run: &ClusterRun) -> Vec<Option<i64>> {
     responses(run).into_iter().map(|body| number(body, "code")).collect()
 }
 
-/// When n1 asked.
 fn attempt_times_ms(run: &ClusterRun) -> Vec<u64> {
     run.sent.iter().filter(|sent| sent.from == 0).map(|sent| sent.at_ms).collect()
 }
@@ -32,7 +31,7 @@ const STORE: usize = 1;
 const PUT: &str = r#"{"type": "errand", "msg_id": 7, "deadline": 3000,
     "ask": {"type": "put", "key": "room-7", "value": "Ada", "version": 5}}"#;
 
-/// A `retrier` beside a store in which room 7 has version 5, through these acts.
+/// Runs a `retrier` with a store in which `room-7` has version 5.
 fn run_retrier(latency_ms: u64, actions: &[(u64, ClusterAction)]) -> ClusterRun {
     let mut all = vec![(0, request(STORE, r#"{"type": "fill", "cells": {"room-7": ["Zoe", 5]}}"#))];
     all.extend_from_slice(actions);
@@ -45,7 +44,7 @@ fn set_busy(busy: bool) -> ClusterAction {
 
 #[test]
 fn a_late_success_of_the_first_attempt_completes_the_request() {
-    // There and back it is 250 ms: one more attempt leaves after 200, and none after 400.
+    // The round trip takes 250 ms, so there is a retry after 200 ms but none after 400 ms.
     let run = run_retrier(125, &[(10, request(0, PUT))]);
     let success = json(r#"{"type": "put_ok", "key": "room-7", "version": 6, "in_reply_to": 7}"#);
     assert_eq!(responses(&run), [&success]);
@@ -59,8 +58,8 @@ fn an_error_while_another_attempt_is_pending_gives_an_unknown_outcome() {
         &[(10, ClusterAction::Cut(STORE, 0)), (10, request(0, PUT)), (150, ClusterAction::Heal)],
     );
     assert_eq!(codes(&run), [Some(0)]);
-    assert_eq!(attempt_times_ms(&run), [10, 210], "after the no nothing more is sent");
-    assert_eq!(run.of_type("put_ok").len(), 1, "its own first attempt was in its way");
+    assert_eq!(attempt_times_ms(&run), [10, 210], "no attempt should follow the error");
+    assert_eq!(run.of_type("put_ok").len(), 1, "the first attempt should have succeeded");
 }
 
 #[test]
@@ -71,7 +70,7 @@ fn an_error_is_forwarded_if_no_attempt_is_pending() {
         &[(10, set_busy(true)), (20, request(0, &stale_put)), (150, set_busy(false))],
     );
     assert_eq!(codes(&run), [Some(22)]);
-    assert_eq!(attempt_times_ms(&run), [20, 220], "after an 11 the next attempt has its time as usual");
+    assert_eq!(attempt_times_ms(&run), [20, 220], "error 11 (busy) should not change the retry interval");
 }
 
 #[test]
@@ -84,10 +83,10 @@ fn a_request_ends_at_its_deadline_and_leaves_no_pending_attempts() {
     ];
     let run = run_retrier(LATENCY_MS, &actions);
     assert_eq!(codes(&run), [Some(0)]);
-    // One each 200 ms: 3,000 / 200.
+    // One attempt every 200 ms gives 3,000 / 200 attempts.
     assert_eq!(attempt_times_ms(&run).len(), 15);
     let pending = |snapshot: usize| run.views[snapshot][0].as_ref().and_then(|view| number(view, "open"));
-    // At 10, 210, ..., 810.
+    // The first view has the five attempts from 10 to 810 ms.
     assert_eq!((pending(0), pending(1)), (Some(5), Some(0)));
 }
 
@@ -118,7 +117,7 @@ fn price() -> ClusterAction {
     request(0, r#"{"type": "price", "msg_id": 3}"#)
 }
 
-/// How long n1 waited between its tries, each of which is given up after 100 ms.
+/// Returns the gaps between n1's attempts, minus the timeout of 100 ms.
 fn backoff_delays_ms(run: &ClusterRun) -> Vec<u64> {
     attempt_times_ms(run).windows(2).map(|pair| pair[1] - pair[0] - 100).collect()
 }
@@ -135,7 +134,8 @@ fn the_backoff_is_uniform_below_a_limit_that_doubles_up_to_2000_ms() {
         }
     }
     assert_eq!(percentages.len(), 50 * limits.len());
-    // Of 400 even draws 80 fall into a fifth, with a standard deviation of 8; five of these are to spare.
+    // Of 400 uniform draws, 80 fall into each fifth, with a standard deviation of 8. The bounds allow five
+    // standard deviations.
     let (low, high) = (
         percentages.iter().filter(|percent| **percent < 20),
         percentages.iter().filter(|percent| **percent >= 80),
@@ -164,7 +164,7 @@ fn the_client_retries_until_it_succeeds_and_then_resets_its_backoff() {
 #[test]
 fn a_response_from_the_wrong_sender_is_ignored() {
     let mut actions = vec![(0, ClusterAction::Kill(SERVER)), (0, price())];
-    // The client plays the server, under the numbers that a first life may use.
+    // The client forges responses with the message IDs that the first incarnation uses.
     let forged = |call: i64| format!(r#"{{"type": "work_ok", "in_reply_to": {}}}"#, (1_i64 << 32) + call);
     actions.extend((0..3).map(|call| (20, request(0, &forged(call)))));
     assert_eq!(responses(&run_backoff_client(1, &actions, 500)), [&Value::Null; 0]);
@@ -178,7 +178,7 @@ fn run_chain(actions: &[(u64, ClusterAction)]) -> ClusterRun {
     run_with_services(&[("server", "queue-server", &[])], &["retry-budget"; 3], 1, 2, actions, 5_000)
 }
 
-/// So many requests, one in each 25 ms.
+/// Schedules one request every 25 ms.
 fn requests(from_ms: u64, count: u64) -> Vec<(u64, ClusterAction)> {
     let work = |id| request(0, &format!(r#"{{"type": "work", "id": {id}, "msg_id": {id}}}"#));
     (0..count).map(|id| (from_ms + 25 * id, work(id))).collect()
@@ -196,7 +196,7 @@ fn three_layers_call_a_crashed_server_at_most_1_331_n_plus_34_times() {
         let run = run_chain(&actions);
         let (calls, requests) = (server_call_count(&run), count as usize);
         assert!(calls >= requests && 1_000 * calls <= 1_331 * requests + 34_000, "{calls} for {requests}");
-        assert_eq!(codes(&run), vec![Some(0); requests], "each is told that nobody knows");
+        assert_eq!(codes(&run), vec![Some(0); requests], "every outcome should be unknown");
     }
 }
 
@@ -204,7 +204,8 @@ fn three_layers_call_a_crashed_server_at_most_1_331_n_plus_34_times() {
 fn each_layer_attempts_a_single_request_three_times_within_its_budget() {
     let mut actions = vec![(0, ClusterAction::Kill(CHAIN_SERVER))];
     actions.extend(requests(0, 1));
-    // 3 x 3 x 3 need 2 + 6 + 18 retries, of which n3 can pay ten: n2 asks it 9 times, and each earns a tenth.
+    // n2 calls n3 nine times. n3 would need 18 retries, but its budget allows only ten, because nine requests
+    // earn less than a token.
     assert_eq!(server_call_count(&run_chain(&actions)), 9 + 10);
 }
 

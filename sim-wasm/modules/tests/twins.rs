@@ -1,5 +1,5 @@
-//! Stores beside deliberately dumb twins: whole states, copied at each step, as the definitions read. The
-//! same draws must give the same answers.
+//! Compares the stores with simple reference models that copy their whole state for each request. The same
+//! random choices must give the same responses.
 
 mod support;
 
@@ -11,9 +11,9 @@ use trace::{Payload, ProcessId, Value};
 
 type KvSnapshot = BTreeMap<String, Value>;
 
-/// What one request is answered with by a plain map, and the map afterwards.
+/// Applies a request to a plain map, and returns the response and the new map.
 fn apply(state: &KvSnapshot, body: &Value) -> (Value, KvSnapshot) {
-    let field = |name: &str| body.get(name).cloned().expect("requests of this test are whole");
+    let field = |name: &str| body.get(name).cloned().expect("the test generates only valid requests");
     let (key, mut after) = (field("key").to_json(), state.clone());
     let response = match (body.get("type").and_then(Value::as_text).unwrap(), state.get(&key)) {
         ("read", Some(value)) => {
@@ -57,7 +57,7 @@ impl<M: KvModel> Process for KvModelProcess<M> {
     }
 }
 
-/// seq-kv: a list of whole states, the last 32 of which can be seen.
+/// A list of full snapshots, of which the last 32 are visible.
 #[derive(Default)]
 struct SeqKvModel {
     states: VecDeque<KvSnapshot>,
@@ -90,7 +90,7 @@ impl KvModel for SeqKvModel {
     }
 }
 
-/// lww-kv: two clocks and maps; every value with the stamp that it was written at.
+/// Two replicas, each with a clock, its values and their timestamps.
 #[derive(Default)]
 struct LwwKvModel([(u64, KvSnapshot, BTreeMap<String, u64>); 2]);
 
@@ -118,7 +118,7 @@ impl KvModel for LwwKvModel {
     }
 }
 
-/// Requests by four clients over three keys, from a seed.
+/// Returns requests from four clients for three keys.
 fn random_requests(seed: u64) -> Vec<ScriptStep> {
     let mut state = seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1;
     let mut roll = move |sides: u64| {
@@ -139,7 +139,6 @@ fn random_requests(seed: u64) -> Vec<ScriptStep> {
     (0..300).map(|n| request(n * 7 % 4, &random_body())).collect()
 }
 
-/// What matters of replies: all but the sentences.
 fn without_error_texts(responses: &[Value]) -> Vec<(Option<Value>, Option<Value>, Option<i64>)> {
     let summarize = |response: &Value| {
         (response.get("type").cloned(), response.get("value").cloned(), error_code(response))
@@ -156,7 +155,7 @@ fn assert_matches_model<M: KvModel>(name: &str) {
         let first_difference = actual.iter().zip(&expected).position(|(actual, expected)| actual != expected);
         assert_eq!((first_difference, actual.len()), (None, expected.len()), "{name}, seed {seed}");
         let linearizable = without_error_texts(&run_service("lin-kv", seed, &steps));
-        assert_ne!(linearizable, expected, "{name}, seed {seed}: a linearizable store would be seen");
+        assert_ne!(linearizable, expected, "{name}, seed {seed}: the model should differ from lin-kv");
     }
 }
 

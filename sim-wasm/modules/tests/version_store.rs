@@ -1,5 +1,4 @@
-//! The store that keeps what nothing comes after, by the properties of its versions; and the audit of a store that does
-//! not.
+//! Tests the version vectors of `version-store`, and its audit of lost puts.
 
 mod support;
 
@@ -7,7 +6,6 @@ use modules::{ModuleRole, module};
 use support::{ScriptStep, error_code, json, request, run_process};
 use trace::Value;
 
-/// The last reply of a node to these lines.
 fn last_response(steps: &[ScriptStep]) -> Value {
     let node = module(ModuleRole::Node, "version-store").unwrap().create_process(&[]).unwrap();
     run_process(node, 1, steps).pop().unwrap()
@@ -17,14 +15,14 @@ fn swap(versions: &[&str]) -> ScriptStep {
     request(0, &format!(r#"{{"type": "swap", "table": {{"tea": [{}]}}}}"#, versions.join(", ")))
 }
 
-/// What is shown for tea after these lines: the values, and what has been seen.
+/// Runs the steps, and returns the values and version vector of the key `tea`.
 fn get_tea(mut steps: Vec<ScriptStep>) -> (Value, Value) {
     steps.push(request(0, r#"{"type": "get", "key": "tea"}"#));
     let actual = last_response(&steps);
     (actual.get("values").unwrap().clone(), actual.get("seen").unwrap().clone())
 }
 
-/// The table of the explanation: 4 and 5 come after 3, and 6 after all.
+/// These are the versions from the module's documentation: 4 and 5 supersede 3, and 6 supersedes all.
 const THREE: &str = r#"{"value": 3, "node": "n2", "number": 1, "seen": {}, "ms": 9}"#;
 const FOUR: &str = r#"{"value": 4, "node": "n3", "number": 1, "seen": {"n2": 1}, "ms": 7}"#;
 const FIVE: &str = r#"{"value": 5, "node": "n1", "number": 1, "seen": {"n2": 1}, "ms": 8}"#;
@@ -96,7 +94,7 @@ fn puts_in_the_causal_past_of_a_final_read_are_not_lost() {
         {"value": 5, "read": [3], "ok": true}, {"value": 6, "read": [5], "ok": false}"#;
     assert_eq!(audit(changes, r#"{"tea": [6]}"#), json("[4]"));
     assert_eq!(audit(changes, r#"{"tea": [4, 5]}"#), json("[]"));
-    // 6 was not confirmed: nobody was promised anything.
+    // The put of 6 was not acknowledged, so it does not count as lost.
     assert_eq!(audit(changes, r#"{"tea": [4]}"#), json("[5]"));
     assert_eq!(audit(changes, "{}"), json("[3, 4, 5]"));
 }

@@ -1,4 +1,4 @@
-//! The world's modules, each asked what it promises.
+//! Tests the task services `store` and `auditor`.
 
 mod support;
 

@@ -1,17 +1,16 @@
-//! `batch-cast`: the tree, with fewer and fuller messages. Each neighbour has an outbox. What is new goes in, and
-//! every 100 ms all that is in goes out in one message, which is confirmed by one. With one batch and one
-//! confirmation on each of 24 links, both ways, in T ms, a load of 100 operations a second costs 960 / T messages an
-//! operation at the most; the price is a wait of T / 2 before each link on average, and of T at the most. Nagle (RFC
-//! 896, 1984) holds small packets back in the same spirit, until the last was confirmed.
+//! `batch-cast`: tree broadcast with batching. New values collect in one outbox per neighbour. Every 100 ms,
+//! the node sends each outbox as one message, which gets one acknowledgement.
 //!
-//! A value leaves an outbox when a confirmation names it, and in no other way: what came in while the batch was
-//! under way stays. A value that was sent and not confirmed for 300 ms is due again, a confirmation being back after
-//! 200 ms. An outbox with nothing due sends nothing, and no message holds more than 100 values, whatever has piled
-//! up.
+//! Assume 24 links, a flush interval of T ms and 100 operations per second. Batches and acknowledgements in
+//! both directions then cost at most 960 / T messages per operation. In return, each hop adds a delay of T /
+//! 2 on average and T at most. Nagle's algorithm (RFC 896, 1984) makes a similar trade.
 //!
-//! It promises what `stubborn-tree` does, and as little across a crash.
+//! A value stays in the outbox until an acknowledgement lists it. The node resends it after 300 ms, since a
+//! round trip takes 200 ms. A batch is never empty and has at most 100 values.
 //!
-//! Between nodes: `gossip {messages}`, answered with `gossip_ok {messages}`.
+//! The guarantees are those of `stubborn-tree`, so a crash can lose values.
+//!
+//! Nodes send `gossip {messages}` and respond with `gossip_ok {messages}`.
 
 use super::overlay::{Overlay, OverlayKind};
 use super::values::BroadcastValues;
@@ -20,7 +19,6 @@ use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::ProcessId;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "batch-cast",
     description: "The tree of `tree-cast` with batching. It collects new values for each neighbour and sends them every \
@@ -30,16 +28,13 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(BatchCast::new())),
 };
 
-/// From one flush of all outboxes to the next.
 const FLUSH_INTERVAL_MS: u64 = 100;
-/// After so long without a confirmation a value is due again.
+/// A value is sent again if it is still unacknowledged after this time.
 const RESEND_MS: u64 = 300;
-/// Values in a message at the most.
 const BATCH_VALUES_MAX: usize = 100;
-/// The only timer.
 const FLUSH_TIMER: u64 = 0;
 
-/// What waits for a neighbour's confirmation: the places of values, and when each was sent last, if it was.
+/// Maps the index of each unacknowledged value to the time in ms when it was last sent, if ever.
 type Outbox = BTreeMap<usize, Option<u64>>;
 
 #[derive(Debug, Clone)]
@@ -95,7 +90,6 @@ impl BatchCast {
     }
 }
 
-/// Whether a value that was sent at a moment, or never, is to be sent now.
 fn is_due(sent_ms: Option<u64>, now_ms: u64) -> bool {
     sent_ms.is_none_or(|sent_ms| now_ms - sent_ms >= RESEND_MS)
 }

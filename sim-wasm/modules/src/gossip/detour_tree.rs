@@ -1,38 +1,45 @@
-//! `detour-tree`: the tree, when inner nodes die. In a tree there is one way from each node to each other, so whoever
-//! falls out takes a branch along. But every node can reach every node; the tree only says who tells whom. So a neighbour
-//! that does not confirm a value within 150 ms is held dead, and its work is done in its place: its other neighbours,
-//! parent and children alike, are told, and if one of them is silent, too, it is gone around in the same way.
+//! `detour-tree`: tree broadcast that bypasses crashed nodes.
+//!
+//! A tree has one path between any two nodes, so a crash cuts off a whole branch. But the network still
+//! connects all nodes. If a neighbour does not acknowledge a value within 150 ms, the sender suspects it. The
+//! sender then sends the value to the suspect's other neighbours, and bypasses those too if they time out.
 //!
 //! ```text
-//!       p                 a sends 17 to D, and hears nothing for 150 ms.
-//!       |                 Then a tells p, b and c:   gossip 17, around [D]
-//!       D   (dead)        Later values go to p, b and c at once.
+//!       p                 a sends 17 to D, and gets no response for 150 ms.
+//!       |                 Then a sends to p, b and c:   gossip 17, around [D]
+//!       D   (crashed)     Later values go directly to p, b and c.
 //!     / | \
-//!    a  b  c              If b is silent as well:    gossip 17, around [D, b], to the children of b
+//!    a  b  c              If b times out too, a sends to b's children:   gossip 17, around [D, b]
 //! ```
 //!
-//! `around` says whose work is done already, so that p, b and c do not go around D in turn and tell everybody again. It
-//! is a warning as well, but second-hand: it may be older than D's return. Whoever reads it asks D itself, and only
-//! one's own silence from a node makes one hold it dead; else two could go on warning each other for ever. Whoever holds a
-//! node dead asks its neighbours as well, who are its own to tell now, and asks the dead one each second. The answer
-//! to a `probe` lists what is there; the rest is sent in a `missed`, which is passed on to nobody: everybody else has it.
+//! `around` lists the nodes that were already bypassed, so that p, b and c don't repeat that work. The list
+//! may be out of date, so a receiver probes D, and suspects it only after a timeout of its own. Otherwise two
+//! nodes could renew each other's suspicion forever.
 //!
-//! It promises that a value whose first keeper lives comes to every live node, after a timeout for each dead one in a row
-//! that was not known to be dead, and later at once; that it costs what `stubborn-tree` does, probes apart; and that a
-//! node which comes back has all it missed within a second and a round trip. One gap stays: a node that has confirmed a
-//! value and dies while it waits for a silent neighbour leaves that neighbour's branch without it. Repair at each hop
-//! cannot close it; comparing digests, as `digest-sync` does, can.
+//! A node probes a suspect every second. It also probes the suspect's neighbours, because it now sends to
+//! them. When the suspect responds with its values, the node sends the rest in `missed`. The receiver does
+//! not forward these, because all other nodes have them.
 //!
-//! | from | message | answer |
+//! Guarantees:
+//!
+//! - A value reaches every live node if its origin stays alive. Each newly detected crash on the path adds
+//!   one timeout.
+//! - Apart from probes, the cost is that of `stubborn-tree`.
+//! - A node that recovers has all missed values within a second plus a round trip.
+//!
+//! One gap remains: a node may acknowledge a value and then crash while it waits for an unresponsive
+//! neighbour. That neighbour's branch never gets the value. Hop-by-hop repair can't fix this, but
+//! anti-entropy as in `digest-sync` can.
+//!
+//! | from | message | response |
 //! | --- | --- | --- |
 //! | node | `gossip {message, around}` | `gossip_ok {message}` |
-//! | node | `probe {}` | `probe_ok {messages}`: what is there |
+//! | node | `probe {}` | `probe_ok {messages}`, with all values of the node |
 //! | node | `missed {messages}` | none |
 //!
-//! Suspicions that may be wrong and are taken back: Chandra and Toueg, Unreliable Failure Detectors for Reliable
-//! Distributed Systems (1996), of which the timeouts here are the plainest kind. What a failure does to a broadcast tree:
-//! Leitão, Pereira and Rodrigues, Epidemic Broadcast Trees (2007), on fault tolerance and tree repair; there lazy links
-//! do what the known shape of the tree does here, see `eager-lazy`.
+//! The timeouts are the simplest detector in the sense of Chandra and Toueg, Unreliable Failure Detectors for
+//! Reliable Distributed Systems (1996). Leitão, Pereira and Rodrigues, Epidemic Broadcast Trees (2007),
+//! repair a tree with lazy links instead: see `eager-lazy`.
 
 use super::overlay::{Overlay, OverlayKind, tree_neighbours};
 use super::values::BroadcastValues;
@@ -41,7 +48,6 @@ use crate::{Module, ModuleRole};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{ProcessId, Value};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "detour-tree",
     description: "The tree of `tree-cast` with failure handling. If a neighbour does not acknowledge a value within 150 \
@@ -52,39 +58,37 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(DetourTree::default())),
 };
 
-/// A confirmation is back after 100 ms in the task.
+/// A round trip takes 100 ms in the task.
 const ACK_TIMEOUT_MS: u64 = 150;
-/// From one probe of a dead node to the next.
 const PROBE_INTERVAL_MS: u64 = 1_000;
 
-/// What a node waits for an answer to.
+/// A request that waits for its response.
 #[derive(Debug, Clone)]
 enum DetourRequest {
-    /// Whether this node has a value, by its place, after those were gone around.
+    /// Delivers the value at `index`.
     Gossip { to: ProcessId, index: usize, bypassed: Vec<ProcessId> },
-    /// Whether it is there; `is_first` if it has not been silent to the one before.
+    /// Checks whether a node is alive. `is_first` is false if the previous probe timed out.
     Probe { to: ProcessId, is_first: bool },
 }
 
 #[derive(Debug, Clone, Default)]
 struct DetourTree {
     values: BroadcastValues,
-    /// The places of those that came as news, and were passed on. Others were only brought as missed.
+    /// The indices of the values that were forwarded. The other values arrived only in `missed`.
     forwarded: BTreeSet<usize>,
-    /// Who is sent nothing but probes.
+    /// These nodes get only probes.
     suspected: BTreeSet<ProcessId>,
-    /// Who is being asked whether it is there.
     being_probed: BTreeSet<ProcessId>,
-    /// Questions without an answer, by number. Each has a timer of this name; the timer of a dead node's next probe has
-    /// the number of that node, which is smaller than that of any question.
+    /// The requests by message ID, which is also the token of their timeout. The timer for a suspect's next
+    /// probe uses the node's ID, which is below all message IDs.
     pending: BTreeMap<u64, DetourRequest>,
     last_msg_id: u64,
 }
 
 impl DetourTree {
-    // ---- questions ------------------------------------------------------------------------------
+    // ---- requests -------------------------------------------------------------------------------
 
-    /// Puts a question; silence counts after 150 ms.
+    /// Sends a request that times out after [`ACK_TIMEOUT_MS`].
     fn send_request(
         &mut self,
         kind: &str,
@@ -127,7 +131,7 @@ impl DetourTree {
         bypassed.into_iter().for_each(|node| self.start_probing(node, context));
     }
 
-    /// Keeps a value and passes it on, the first time that it comes as news.
+    /// Stores a value, and forwards it unless it was forwarded before.
     fn store_and_forward(
         &mut self,
         value: &Value,
@@ -136,7 +140,7 @@ impl DetourTree {
         context: &mut NodeContext<'_, '_>,
     ) {
         let index = self.values.insert(value).or_else(|| self.values.index_of(value));
-        let index = index.expect("a value that is not new is known");
+        let index = index.expect("the value was just inserted or was already stored");
         if self.forwarded.insert(index) {
             let targets = Overlay::new(OverlayKind::Tree).neighbours_except(sender, context);
             for node in targets.into_iter().filter(|node| !bypassed.contains(node)) {
@@ -145,7 +149,7 @@ impl DetourTree {
         }
     }
 
-    /// Sees to it that a value comes to a node, or to those behind it.
+    /// Sends a value to a node, or to the nodes behind it if it is suspected.
     fn send_value(
         &mut self,
         to: ProcessId,
@@ -161,8 +165,8 @@ impl DetourTree {
         self.send_request("gossip", fields, DetourRequest::Gossip { to, index, bypassed }, context);
     }
 
-    /// Tells the neighbours of a dead node in its place, but for the one on this side. With each dead node in a row
-    /// `around` grows, and nobody in it is told: this ends.
+    /// Sends a value to the other neighbours of a suspect. The recursion ends because `bypassed` grows with
+    /// each call and its nodes are skipped.
     fn bypass(
         &mut self,
         suspect: ProcessId,
@@ -178,9 +182,9 @@ impl DetourTree {
         }
     }
 
-    // ---- who is there ---------------------------------------------------------------------------
+    // ---- failure detection ----------------------------------------------------------------------
 
-    /// Asks a node whether it is there, unless it is being asked already.
+    /// Probes a node unless a probe is already in progress.
     fn start_probing(&mut self, node: ProcessId, context: &mut NodeContext<'_, '_>) {
         if node != context.me() && self.being_probed.insert(node) {
             self.send_request(
@@ -192,7 +196,8 @@ impl DetourTree {
         }
     }
 
-    /// A node was silent to a probe. At the first time its neighbours are asked, too: they are this one's to tell now.
+    /// Schedules the next probe. The first timeout also starts probes of the suspect's neighbours, because
+    /// this node now sends to them.
     fn on_probe_timeout(&mut self, node: ProcessId, is_first: bool, context: &mut NodeContext<'_, '_>) {
         context.set_timer(node.0.into(), PROBE_INTERVAL_MS - ACK_TIMEOUT_MS);
         if is_first {
@@ -201,7 +206,7 @@ impl DetourTree {
         }
     }
 
-    /// A node has answered a probe. If it was held dead, it is brought what it has missed, and told by itself from now on.
+    /// Clears any suspicion, and sends a former suspect the values that it missed.
     fn on_probe_response(
         &mut self,
         node: ProcessId,
@@ -221,7 +226,7 @@ impl Protocol for DetourTree {
     }
 
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
-        // So that no answer to a question of an earlier life is taken for one to a question of this.
+        // IDs include the incarnation, so that responses to requests from before a crash never match.
         self.last_msg_id = u64::from(context.incarnation()) << 32;
     }
 
@@ -234,7 +239,8 @@ impl Protocol for DetourTree {
             ("gossip", _) => self.on_gossip(message, context),
             ("gossip_ok" | "probe_ok", _) => self.on_response(message, context),
             ("probe", _) => context.reply(message, "probe_ok", [("messages", self.values.to_list())]),
-            // If one of these still comes as news, somebody counts on its being passed on.
+            // Don't mark these as forwarded. If one arrives later in `gossip`, its sender relies on this node
+            // to forward it.
             ("missed", _) => message.list("messages").iter().for_each(|value| {
                 self.values.insert(value);
             }),

@@ -1,33 +1,36 @@
-//! `digest-sync`: anti-entropy for states that are too large to be shown whole. Two nodes find what differs by three
-//! questions, each narrower than the one before, and texts travel only at the end (Demers and others, Epidemic
-//! Algorithms for Replicated Database Maintenance, 1987, section 1.3, compare checksums first; Merkle, 1987, and
-//! Dynamo, 2007, section 4.7, make a tree of them, of which this is the first row).
+//! `digest-sync`: anti-entropy for states that are too large to send in full. Two nodes narrow down their
+//! differences in three steps, and only then transfer texts.
+//!
+//! Demers and others, Epidemic Algorithms for Replicated Database Maintenance (1987, section 1.3), also
+//! compare checksums first. The digests here are one level of a Merkle tree (Merkle, 1987; Dynamo, 2007,
+//! section 4.7).
 //!
 //! ```text
 //! n1                                                        n2
-//!   -- digest: a number for each of 64 buckets ----------->   compares: 3 and 17 differ
-//!   <- ids: all that I have in buckets 3 and 17 -----------
-//!   -- trade: I want these two, and offer you that one --->
+//!   -- digest: a checksum for each of 64 buckets --------->   buckets 3 and 17 differ
+//!   <- ids: all of n2's IDs in buckets 3 and 17 -----------
+//!   -- trade: requests two IDs and offers one ------------>
 //!   <- values: two texts ----------------------------------
-//!   <- trade: I want that one -----------------------------
+//!   <- trade: requests the offered ID ---------------------
 //!   -- values: one text ---------------------------------->
 //! ```
 //!
-//! The id of a text is the first 48 bits of its SHA-256. Its bits 32 to 37 tell its bucket; a bucket's number is the
-//! XOR of the lower 32 bits of all ids in it. So equal buckets have equal numbers, in whatever order the texts came,
-//! and other ones have other numbers but for one case in 2^32. While nothing is new an exchange is one message.
+//! The ID of a text is the first 48 bits of its SHA-256, and bits 32 to 37 select its bucket. A bucket's
+//! checksum is the XOR of the lower 32 bits of its IDs, so it does not depend on their order. Different
+//! buckets have the same checksum with a probability of 2^-32. If two nodes agree, an exchange takes one
+//! message.
 //!
-//! It promises that everybody comes to have every text that outlives its first keeper, and that where nothing is
-//! lost a text travels once to each node that lacks it: what was asked for is not asked for again, of anybody, for
-//! 400 ms. Nothing is ever taken away: a text that one node has is news to the other, so deletion needs more than
-//! this.
+//! Every text eventually reaches all nodes, unless its origin crashes before passing it on. Without message
+//! loss, a node receives each text once, because it does not request a text again for 400 ms. Deletion is not
+//! supported: a peer would send the deleted text back.
 //!
-//! | from | message | answer |
+//! | from | message | response |
 //! | --- | --- | --- |
 //! | node | `digest {digest}` | `ids {buckets, ids}`, if a bucket differs |
-//! | node | `ids {buckets, ids}` | `trade {want, offer}`, if there is something to want or to offer |
-//! | node | `trade {want, offer}` | `values {values}`, a hundred a message; and a `trade`, if an offer is wanted |
-//! | client | `broadcast {message}` | `broadcast_ok`: a text; and `load {messages}`, `load_ok`: many |
+//! | node | `ids {buckets, ids}` | `trade {want, offer}`, unless both lists are empty |
+//! | node | `trade {want, offer}` | `values {values}` in batches of 100, and `trade` to accept an offer |
+//! | client | `broadcast {message}`, with one text | `broadcast_ok` |
+//! | client | `load {messages}`, with many texts | `load_ok` |
 //! | client | `read {}` | `read_ok {messages}` |
 
 use super::values::BroadcastValues;
@@ -36,7 +39,6 @@ use crate::{Module, ModuleRole};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::{Digest, Value};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "digest-sync",
     description: "Anti-entropy with digests. Every 500 ms it compares 64 digests with one random node. Where digests \
@@ -47,16 +49,13 @@ pub const MODULE: Module = Module {
 };
 
 const BUCKETS: usize = 64;
-/// From one exchange that it begins to the next.
 const EXCHANGE_INTERVAL_MS: u64 = 500;
-/// Longer than any trip there and back: what was asked for and has not come by then is not coming.
+/// This exceeds any round trip, so a text that has not arrived by then was lost.
 const REQUEST_TIMEOUT_MS: u64 = 400;
-/// Texts in a message at the most.
 const BATCH_TEXTS_MAX: usize = 100;
-/// The only timer.
 const EXCHANGE_TIMER: u64 = 0;
 
-/// Stands for a text: the first 48 bits of its hash.
+/// The first 48 bits of a text's hash.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct TextId(u64);
 
@@ -81,11 +80,10 @@ impl TextId {
 
 #[derive(Debug, Clone)]
 struct DigestSync {
-    /// What it knows, and where each text stands in it.
     values: BroadcastValues,
     indices: BTreeMap<TextId, usize>,
     digests: [u64; BUCKETS],
-    /// When somebody was last asked for a text that has not come yet.
+    /// The time of the last request for each text that has not arrived yet.
     requested_ms: BTreeMap<TextId, u64>,
 }
 
@@ -106,7 +104,7 @@ impl DigestSync {
         self.add_to_digests(index);
     }
 
-    /// Enters a new text into the digests. One that is known must not come here: a second XOR takes it out again.
+    /// Call this only once per text, because a second XOR would remove the text from its digest.
     fn add_to_digests(&mut self, index: Option<usize>) {
         let Some((index, text)) = index.and_then(|index| Some((index, self.values.get(index).as_text()?)))
         else {
@@ -122,14 +120,13 @@ impl DigestSync {
         list(self.digests.iter().map(|number| Value::Int(number.cast_signed())))
     }
 
-    /// The ids here that belong to one of these buckets.
     fn ids_in(&self, buckets: &[Value]) -> Vec<TextId> {
         let is_selected: Vec<bool> =
             (0..BUCKETS).map(|bucket| buckets.contains(&Value::Int(bucket as i64))).collect();
         self.indices.keys().copied().filter(|id| is_selected[id.bucket()]).collect()
     }
 
-    /// Names what is here in the buckets that differ. Where none does there is nothing to say.
+    /// Responds with the local IDs in all buckets that differ. If no bucket differs, there is no response.
     fn on_digest(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let remote = message.list("digest");
         let differs = |bucket: &usize| {
@@ -145,7 +142,7 @@ impl DigestSync {
         }
     }
 
-    /// Asks for what is lacking here, and offers what is lacking there.
+    /// Requests the texts that this node lacks, and offers those that the peer lacks.
     fn on_ids(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let remote = parse_ids(message.list("ids"));
         let mut offer = self.ids_in(message.list("buckets"));
@@ -156,7 +153,7 @@ impl DigestSync {
         }
     }
 
-    /// Those that are neither here nor on their way, which from now on they are.
+    /// Returns the IDs that are neither stored nor recently requested, and marks them as requested.
     fn mark_requested(&mut self, candidates: impl Iterator<Item = TextId>, now_ms: u64) -> Vec<TextId> {
         let is_pending = |requested_ms: &u64| now_ms - requested_ms < REQUEST_TIMEOUT_MS;
         let mut missing = Vec::new();
@@ -169,7 +166,7 @@ impl DigestSync {
         missing
     }
 
-    /// Sends what is wanted, and asks for what is offered.
+    /// Sends the requested texts, and requests the offered ones.
     fn on_trade(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let requested = parse_ids(message.list("want"));
         let indices: Vec<usize> = requested.iter().filter_map(|id| self.indices.get(id)).copied().collect();
@@ -184,12 +181,10 @@ impl DigestSync {
     }
 }
 
-/// A list of ids.
 fn ids(ids: impl IntoIterator<Item = TextId>) -> Value {
     list(ids.into_iter().map(TextId::to_value))
 }
 
-/// The ids in a list, each once.
 fn parse_ids(values: &[Value]) -> BTreeSet<TextId> {
     values.iter().filter_map(Value::as_int).map(|id| TextId(id.cast_unsigned())).collect()
 }

@@ -1,37 +1,33 @@
-//! `eager-lazy`: a tree that grows out of a flood, and heals itself. Where a value comes by two ways, one of them was not
-//! needed, and the node that got it twice knows which: the later one. So it asks that neighbour to keep further values to
-//! itself, and only to say that it has them. What is left of the flood after some values is a tree; the other links are
-//! still there, for the day on which the tree breaks.
+//! `eager-lazy`: Plumtree, a broadcast tree that forms from a flood and repairs itself.
 //!
-//! Each link is used in one of two ways, and each end notes which. Over an **eager** one a value is sent at once, over a
-//! **lazy** one its id is announced. All are eager at first.
+//! An **eager** link carries values, and a **lazy** link only announces their IDs. All links start eager. A
+//! node that receives a duplicate asks its sender to make that link lazy. After a few values the eager links
+//! form a spanning tree, and the lazy links remain as backups.
 //!
 //! ```text
-//! n1 --- n2     17 at n1: n2 and n3 both bring it to n4, n3 second:    n4 -- prune --> n3     n3 - n4 is lazy
-//! |      |      18 at n1: n2 brings it to n4; n3 only says so:         n3 -- have 18 --> n4
-//! n3 --- n4     n2 dies, 19 at n1: n3 says so, 200 ms go by:           n4 -- graft 19 --> n3  n3 - n4 is eager
+//! n1 --- n2   17 at n1: n4 gets it from n2, then from n3:     n4 -- prune --> n3     n3 - n4 is lazy
+//! |      |    18 at n1: n2 sends it, n3 only announces it:    n3 -- have 18 --> n4
+//! n3 --- n4   n2 crashes, 19 at n1: n4 waits for 200 ms:      n4 -- graft 19 --> n3  n3 - n4 is eager
 //! ```
 //!
-//! An announcement goes straight across while the value takes the tree, so it is often there first, and is given 200 ms
-//! before anybody is asked. Then those who announced the value are asked one after the other, 100 ms apart: the first may
-//! be dead, too. A second copy from the neighbour that brought the first is the network's doing, and prunes nothing.
+//! An announcement often arrives before its value, which takes a longer path. So a node waits 200 ms before
+//! it requests the value. It then tries the announcers in turn, 100 ms apart, because they may have crashed
+//! too. A second copy from the same neighbour is a network duplicate and prunes nothing.
 //!
-//! It promises, once there is a tree, n - 1 deliveries of a value and two announcements for each link outside the tree;
-//! and that a value goes around deaths and cuts as long as the links that are left join all nodes, without anybody
-//! knowing who is dead. It does not promise anything to whoever was away or cut off from everybody: old values are
-//! announced once, and not again, which is what `push-pull` and `digest-sync` are for. Neither does it look for short
-//! ways: the tree is as the first copies made it, and as the repairs left it.
+//! Once the tree exists, a value costs n - 1 deliveries, plus two announcements per lazy link. Values reach
+//! all nodes without a failure detector, as long as the working links connect them. A node that was down or
+//! isolated never gets old values: `push-pull` and `digest-sync` solve that.
 //!
-//! | from | message | what it says |
+//! | from | message | meaning |
 //! | --- | --- | --- |
-//! | node | `gossip {id, message}` | here is a value |
-//! | node | `prune {}` | I had that already: let our link be lazy |
-//! | node | `have {id}` | I have this one |
-//! | node | `graft {id}` | I have waited in vain: send it, and let our link be eager |
-//! | client | `broadcast {message}`, `read {}` | see [`super::values`]: a value that is known already is not spread anew |
+//! | node | `gossip {id, message}` | delivers a value |
+//! | node | `prune {}` | makes the link lazy |
+//! | node | `have {id}` | announces a value |
+//! | node | `graft {id}` | requests a value and makes the link eager |
+//! | client | `broadcast {message}`, `read {}` | see [`super::values`]; known values are not spread again |
 //!
-//! Leitão, Pereira and Rodrigues, Epidemic Broadcast Trees (2007): Plumtree, its sections on gossip and tree construction
-//! and on fault tolerance and tree repair, without that on optimization, in which a shorter link takes another's place.
+//! This implements tree construction and repair from Leitão, Pereira and Rodrigues, Epidemic Broadcast Trees
+//! (2007). It leaves out their optimisation, which swaps links to shorten paths.
 
 use super::overlay::{Overlay, OverlayKind};
 use super::values::BroadcastValues;
@@ -40,7 +36,6 @@ use crate::{Module, ModuleRole};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use trace::{ProcessId, Value};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "eager-lazy",
     description: "Plumtree. It sends values along a spanning tree, which it learns from the first flood, and only IDs over all \
@@ -51,26 +46,24 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(EagerLazy::new(Overlay::new(OverlayKind::Topology)))),
 };
 
-/// A value that is on its way over the tree is seldom behind its announcement by more than this.
+/// A value on the tree rarely arrives more than this long after its announcement.
 const ANNOUNCEMENT_TIMEOUT_MS: u64 = 200;
-/// A graft and its value take less; then it is the turn of the next who announced it.
+/// This exceeds the round trip of a graft. After it, the node tries the next announcer.
 const GRAFT_TIMEOUT_MS: u64 = 100;
 
-/// A value that is here.
 #[derive(Debug, Clone)]
 struct ReceivedValue {
-    /// Its place among the values.
     index: usize,
-    /// Who brought it first; a client, perhaps.
+    /// The neighbour or client that sent the first copy.
     sender: ProcessId,
 }
 
-/// A value of which this node has been told that there is one.
+/// A value that was announced but has not arrived.
 #[derive(Debug, Clone)]
 struct MissingValue {
-    /// The name of the timer that looks for it.
+    /// The token of the timer for the next graft.
     token: u64,
-    /// Who has announced it and was not asked for it yet, in the order in which they did.
+    /// The neighbours that have not been sent a graft yet, in the order of their announcements.
     announcers: VecDeque<ProcessId>,
 }
 
@@ -82,15 +75,14 @@ struct EagerLazy {
     values: BroadcastValues,
     received: BTreeMap<String, ReceivedValue>,
     missing: BTreeMap<String, MissingValue>,
-    /// The id that each timer looks for.
+    /// Maps timer tokens to the IDs of missing values.
     timers: BTreeMap<u64, String>,
-    /// How many ids this life has given.
+    /// The number of IDs that this incarnation has created.
     id_count: u64,
     last_token: u64,
 }
 
 impl EagerLazy {
-    /// One that knows nothing yet.
     fn new(overlay: Overlay) -> Self {
         Self {
             overlay,
@@ -106,22 +98,22 @@ impl EagerLazy {
 
     // ---- gossip and tree construction -----------------------------------------------------------
 
-    /// An id that no other value has, not even one of a former life of this node.
+    /// Returns an ID that is unique across nodes and restarts.
     fn new_id(&mut self, context: &NodeContext<'_, '_>) -> String {
         self.id_count += 1;
         format!("{}-{}-{}", context.name(context.me()), context.incarnation(), self.id_count)
     }
 
-    /// A neighbour sends a value: the first copy makes its link one of the tree, a second one takes its link out.
+    /// The first copy of a value makes its link eager. A copy from another neighbour makes that link lazy.
     fn on_gossip(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (Some(id), Some(value)) = (message.text("id"), message.get("message")) else { return };
         let first_sender = self.received.get(id).map(|received| received.sender);
         match first_sender {
             None => {
                 self.lazy.remove(&message.from);
-                // Somebody may have broadcast the same value under another id.
+                // A client may have broadcast the same value at another node, under a different ID.
                 let index = self.values.insert(value).or_else(|| self.values.index_of(value));
-                let index = index.expect("a value that is not new is known");
+                let index = index.expect("the value was just inserted or was already stored");
                 self.store_and_forward(id.to_owned(), ReceivedValue { index, sender: message.from }, context);
             }
             Some(sender) if sender == message.from => {}
@@ -132,7 +124,7 @@ impl EagerLazy {
         }
     }
 
-    /// Passes a new value on: the eager links get it, the lazy ones its id.
+    /// Sends a new value over the eager links, and its ID over the lazy links.
     fn store_and_forward(&mut self, id: String, received: ReceivedValue, context: &mut NodeContext<'_, '_>) {
         if let Some(missing) = self.missing.remove(&id) {
             self.timers.remove(&missing.token);
@@ -155,7 +147,7 @@ impl EagerLazy {
 
     // ---- tree repair ----------------------------------------------------------------------------
 
-    /// A neighbour has a value, which most likely is on its way here: it is not asked for at once.
+    /// Starts a timer instead of requesting the value, because the value is probably already in flight.
     fn on_have(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(id) = message.text("id").filter(|id| !self.received.contains_key(*id)) else { return };
         if !self.missing.contains_key(id) {
@@ -170,7 +162,7 @@ impl EagerLazy {
         }
     }
 
-    /// A value is still missing: the next who announced it is asked. When all were, the next announcement begins anew.
+    /// Sends a graft to the next announcer. If none is left, the node waits for a new announcement.
     fn request_missing(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         let Some(id) = self.timers.get(&token) else { return };
         let next_announcer = self.missing.get_mut(id).and_then(|missing| missing.announcers.pop_front());
@@ -184,10 +176,10 @@ impl EagerLazy {
         context.set_timer(token, GRAFT_TIMEOUT_MS);
     }
 
-    /// A neighbour has waited in vain: its place in the tree is here now.
+    /// Adds the link to the tree, and sends the requested value.
     fn on_graft(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         self.lazy.remove(&message.from);
-        // A former life of this node may have announced it.
+        // The value is unknown if this node announced it before a crash.
         let Some((id, received)) = message.text("id").and_then(|id| self.received.get_key_value(id)) else {
             return;
         };

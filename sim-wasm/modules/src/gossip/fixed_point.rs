@@ -1,23 +1,23 @@
-//! Shares of messages, and logarithms, in whole numbers: the machine's own logarithms differ from one machine to the
-//! next.
+//! Fractions and logarithms in fixed-point arithmetic, because floating-point logarithms differ between
+//! platforms.
 
 use trace::Value;
 
-/// The whole of something, where shares of it are counted: a share of messages is so many of these.
+/// Fractions such as loss rates are in parts per million (ppm).
 pub(super) const MILLION: u64 = 1_000_000;
 
-/// How many fractional bits a logarithm has here.
+/// The number of fractional bits in a logarithm.
 pub(super) const FRACTION_BITS: u32 = 32;
 
-/// `ln 2` with as many fractional bits.
+/// The value of `ln 2` with [`FRACTION_BITS`] fractional bits.
 const LN_2: u128 = 2_977_044_472;
 
-/// A share of messages, as a client writes it: 0.25. Whole millionths are exact enough.
+/// Converts a number from 0 to 1, such as 0.25, to parts per million.
 pub(super) fn parse_ppm(value: &Value) -> Option<u64> {
     match value {
         Value::Int(0) => Some(0),
         Value::Int(1) => Some(MILLION),
-        // Multiplying and rounding give the same on every machine; it is logarithms that do not.
+        // Unlike logarithms, multiplication and rounding give the same result on every platform.
         Value::Float(fraction) if (0.0..=1.0).contains(fraction) => {
             Some((fraction * MILLION as f64).round() as u64)
         }
@@ -25,11 +25,12 @@ pub(super) fn parse_ppm(value: &Value) -> Option<u64> {
     }
 }
 
-/// The natural logarithm of a number from 1 up, with [`FRACTION_BITS`] fractional bits: the binary one by squaring
-/// the mantissa again and again.
+/// Returns the natural logarithm with [`FRACTION_BITS`] fractional bits. It computes log2 bit by bit, by
+/// repeatedly squaring the mantissa. An input of 0 counts as 1.
 pub(super) fn ln(number: u64) -> u128 {
     let exponent = number.max(1).ilog2();
-    // A mantissa lies in [1, 2), its square in [1, 4); from 2 on the square is halved, and a bit set.
+    // The mantissa is in [1, 2), so its square is in [1, 4). A square of 2 or more is halved and sets the
+    // next bit.
     let mut mantissa = u128::from(number.max(1)) << (63 - exponent);
     let mut log2 = u128::from(exponent);
     for _ in 0..FRACTION_BITS {
@@ -41,9 +42,9 @@ pub(super) fn ln(number: u64) -> u128 {
     (log2 * LN_2) >> FRACTION_BITS
 }
 
-/// `ln ln` of a number from 3 up, with as many fractional bits.
+/// Returns `ln(ln(number))` with [`FRACTION_BITS`] fractional bits. Inputs below 3 count as 3.
 pub(super) fn ln_ln(number: u64) -> u128 {
-    let logarithm = u64::try_from(ln(number.max(3))).expect("the logarithm of 64 bits is less than 45");
+    let logarithm = u64::try_from(ln(number.max(3))).expect("the logarithm of a u64 is less than 45");
     ln(logarithm) - u128::from(FRACTION_BITS) * LN_2
 }
 
@@ -51,7 +52,6 @@ pub(super) fn ln_ln(number: u64) -> u128 {
 mod tests {
     use super::{FRACTION_BITS, ln, ln_ln};
 
-    /// In thousandths.
     fn thousandths(logarithm: u128) -> u128 {
         (logarithm * 1_000) >> FRACTION_BITS
     }

@@ -1,22 +1,20 @@
-//! `flood`: news spreads as it does in a village. Whoever hears something new tells all neighbours but the one it
-//! came from; whoever has heard it already says nothing. So it ends, and it reaches everybody who can be reached
-//! (Segall, Distributed Network Protocols, 1983, calls it propagation of information).
+//! `flood`: broadcast by flooding. A node forwards a new value to all neighbours except the sender, and
+//! ignores known values. So the flood terminates and reaches every connected node. Segall, Distributed
+//! Network Protocols (1983), calls this propagation of information.
 //!
-//! Each link can carry a value once from either end, and each node but the first saves the copy that would go back to
-//! whoever told it: 2 x links - (nodes - 1) messages a broadcast.
+//! A broadcast costs 2 x links - (nodes - 1) messages. Each link carries the value in both directions, except
+//! back to the neighbour from which a node first got it.
 //!
-//! Nothing is confirmed and nothing is sent again: one lost message can leave a part of the cluster without the
-//! value for good. A copy that comes twice is harmless. What a node knew is gone when it crashes, and nobody tells
-//! it again.
+//! There are no acknowledgements or retries, so one lost message can leave part of the cluster without the
+//! value. Duplicates are harmless. A node that crashes loses its values permanently.
 //!
-//! Between nodes: `gossip {message}`, which wants no answer.
+//! Nodes send `gossip {message}`, which has no response.
 
 use super::overlay::{Overlay, OverlayKind};
 use super::values::BroadcastValues;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "flood",
     description: "Flooding. It sends every new value once to each neighbour except the one that it came from. There are no \
@@ -26,7 +24,6 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(FloodNode::new(Overlay::new(OverlayKind::Topology)))),
 };
 
-/// A flood over some links.
 #[derive(Debug, Clone)]
 pub(super) struct FloodNode {
     overlay: Overlay,
@@ -34,7 +31,6 @@ pub(super) struct FloodNode {
 }
 
 impl FloodNode {
-    /// One that knows nothing yet.
     pub fn new(overlay: Overlay) -> Self {
         Self { overlay, values: BroadcastValues::default() }
     }

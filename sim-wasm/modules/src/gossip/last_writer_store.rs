@@ -1,24 +1,22 @@
-//! `last-writer-store`: a store of keys and values of which every node has a copy, which can be changed at any of them at
-//! any time, cut off or not.
+//! `last-writer-store`: a replicated last-writer-wins key-value store. Every node accepts writes, even during
+//! a partition.
 //!
-//! Every change gets a stamp, the milliseconds of its node's clock and the node's name; where two nodes differ, the
-//! greater stamp wins. As no two changes have the same stamp, all nodes choose the same winner, in whatever order they
-//! hear of them. Clocks differ, so the milliseconds are raised above those of any stamp that the node has seen: whoever
-//! reads a value at a node and then puts another one there replaces what was read, however slow that clock is. A
-//! removal is an entry as well, with a stamp and no value, so that an older put which still travels finds it and loses.
+//! Each write gets a unique timestamp: the node's clock in ms, and its name. The greater timestamp wins, so
+//! all nodes pick the same winner in any order of delivery. Clocks differ, so a new timestamp is raised above
+//! all that the node has seen. A put therefore replaces any value that was read at the same node. A removal
+//! leaves a tombstone, which wins over older puts that are still in flight.
 //!
-//! It promises that nodes which can reach each other agree in the end, and that a confirmed change survives a crash of
-//! its node. It does not promise that a confirmed change is ever seen: of two that did not know each other one is thrown
-//! away, and nobody is told.
+//! Connected nodes eventually agree, and an acknowledged write survives a crash of its node. But one of two
+//! concurrent writes is discarded without notice.
 //!
-//! | message | what it is |
+//! | request | response |
 //! | --- | --- |
-//! | `put {key, value}`, `remove {key}` | a change by a client; `put_ok` or `remove_ok` once it is durable |
-//! | `get {key}` | `get_ok {value}`; null for nothing |
-//! | `exchange {table}` | a peer's entries, `{key: [ms, node, value]}`, once in every round of 200 ms; `exchange_ok {table}` is this node's, as they were before |
+//! | `put {key, value}`, `remove {key}` | `put_ok` or `remove_ok`, once the change is durable |
+//! | `get {key}` | `get_ok {value}`, with null for a missing key |
+//! | `exchange {table}`, sent to a peer every 200 ms | `exchange_ok {table}`, from before the merge |
 //!
-//! Johnson and Thomas, "The Maintenance of Duplicate Databases" (RFC 677, 1975); the clock that is set forward by what it
-//! hears is Lamport's (1978).
+//! A table has the form `{key: [ms, node, value]}`. The design is from Johnson and Thomas, The Maintenance of
+//! Duplicate Databases (RFC 677, 1975), with a Lamport clock (1978).
 
 use super::change_log::{PendingChanges, read_change_log, run_round, start_rounds};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
@@ -26,7 +24,6 @@ use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::Value;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "last-writer-store",
     description: "Last-writer-wins store. Each value has a timestamp and the name of its node. Every 200 ms it exchanges \
@@ -37,24 +34,23 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(LastWriterStore::default())),
 };
 
-/// The greater one wins: the milliseconds decide, and if they tie, the name, as text.
+/// The time in ms and the node's name. The name breaks ties, and is compared as text.
 pub(super) type LwwTimestamp = (i64, String);
 
-/// That the entry of a key became the one with this stamp.
+/// A key whose entry changed, with its new timestamp.
 pub(super) type KeyUpdate = (String, LwwTimestamp);
 
-/// The store of one node.
 #[derive(Debug, Clone, Default)]
 pub(super) struct LastWriterStore {
-    /// Null is the value of a removed key.
+    /// A null value is the tombstone of a removed key.
     table: BTreeMap<String, (LwwTimestamp, Value)>,
-    /// The greatest milliseconds of all stamps that this node has seen or given.
+    /// The greatest time in any timestamp that this node has seen or created.
     newest_ms: i64,
     pending: PendingChanges,
 }
 
 impl LastWriterStore {
-    /// Keeps the greater stamp of each key; tells which entries became other ones.
+    /// Keeps the entry with the greater timestamp for each key, and returns the keys that changed.
     pub fn merge(&mut self, entries: &Value) -> Vec<KeyUpdate> {
         let Value::Map(entries) = entries else { return Vec::new() };
         let mut updates = Vec::new();
@@ -69,12 +65,12 @@ impl LastWriterStore {
         updates
     }
 
-    /// Takes up what this node had written down.
+    /// Replays the change log after a start.
     pub fn recover(&mut self, context: &mut NodeContext<'_, '_>) -> Vec<KeyUpdate> {
         read_change_log(context).iter().flat_map(|change| self.merge(change)).collect()
     }
 
-    /// A sync has ended: the change that it made durable meets what is here, and is confirmed.
+    /// Applies and acknowledges the change that a sync made durable.
     pub fn commit(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) -> Vec<KeyUpdate> {
         let Some(change) = self.pending.on_synced(token, ok) else { return Vec::new() };
         let updates = self.merge(&change.delta);
@@ -82,7 +78,7 @@ impl LastWriterStore {
         updates
     }
 
-    /// The stamp of a key's entry; that of nothing is smaller than any other.
+    /// Returns the timestamp of a key. A missing key has the smallest timestamp.
     pub fn timestamp(&self, key: &str) -> LwwTimestamp {
         self.table.get(key).map_or((0, String::new()), |(timestamp, _)| timestamp.clone())
     }
@@ -94,12 +90,13 @@ impl LastWriterStore {
         Value::map(self.table.iter().map(|(key, current)| (key.clone(), entry(current))))
     }
 
-    /// All that is here, for a peer.
+    /// Returns the fields of an `exchange` message.
     pub fn state(&self) -> Fields {
         vec![("table", self.table())]
     }
 
-    /// Stamps a change and writes it down. It meets what is here once it is durable: until then a newer entry may come.
+    /// Assigns a timestamp to a change and logs it. The change is merged once it is durable, and a newer
+    /// entry may arrive before that.
     fn write(&mut self, message: &Message<'_>, value: Value, context: &mut NodeContext<'_, '_>) {
         let Some(key) = message.text("key") else { return context.reply_error(message, 12, "a key is text") };
         let clock_ms = i64::try_from(context.clock_ms()).unwrap_or(i64::MAX);
@@ -108,7 +105,6 @@ impl LastWriterStore {
         self.pending.write(Value::map([(key, Value::List(entry))]), message, context);
     }
 
-    /// Answers a get.
     pub fn get(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let current = message.text("key").and_then(|key| self.table.get(key));
         context.reply(
@@ -119,7 +115,7 @@ impl LastWriterStore {
     }
 }
 
-/// `[ms, node, value]`; `None` for what is no entry.
+/// Parses `[ms, node, value]`.
 fn parse_entry(entry: &Value) -> Option<(LwwTimestamp, Value)> {
     let Value::List(parts) = entry else { return None };
     let [Value::Int(ms), Value::Text(node), value] = parts.as_slice() else { return None };

@@ -1,20 +1,22 @@
-//! What a store that lets the greater stamp win loses though all clocks are exact: how to make `last-writer-store` lose a
-//! put, and how to find out afterwards which were lost.
+//! Shows that `last-writer-store` loses puts even with exact clocks. It provides a plan that loses a put, and
+//! an audit that finds lost puts in a history.
 //!
-//! A put is lost if it was confirmed, is not read in the end, and nothing that is read comes after it. So an audit
-//! begins at the end: what is read last is not lost, nor what whoever put that had read, and so on back, through puts
-//! that were not confirmed as well, for they may have happened.
+//! An acknowledged put is lost if the final reads return neither its value nor a value that causally follows
+//! it. So the audit starts at the final reads, and follows the values that each writer had read. It also
+//! follows unacknowledged puts, because they may have taken effect.
 //!
-//! | message | answer |
+//! | request | response |
 //! | --- | --- |
-//! | `plan {}` | `plan_ok {plan}`: n3 is cut off, and both sides replace the same price |
-//! | `audit {history}` | `audit_ok {lost}`, of `{changes: [{read, value, ok}], last: {key: [value]}}` |
+//! | `plan {}` | `plan_ok {plan}`: isolate n3, and write the same key on both sides |
+//! | `audit {history}` | `audit_ok {lost}` |
+//!
+//! A history has the form `{changes: [{read, value, ok}], last: {key: [value]}}`.
 
 use crate::kit::{Message, NodeContext, list};
 use std::collections::{BTreeMap, BTreeSet};
 use trace::Value;
 
-/// The put of 4 is not heard of at n1 when 5 is put there, and has the smaller stamp.
+/// The put of 4 is lost: n1 has not seen it when 5 is put there, and 4 has the smaller timestamp.
 const PLAN: &str = r#"{
     "cut": {"node": "n3", "from": 500, "until": 1500},
     "changes": [
@@ -24,11 +26,10 @@ const PLAN: &str = r#"{
     ]
 }"#;
 
-/// Answers what is asked about losses.
 pub(super) fn handle_request(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
     match (message.kind, message.get("history")) {
         ("plan", _) => {
-            let plan = Value::from_json(PLAN).expect("it is JSON");
+            let plan = Value::from_json(PLAN).expect("PLAN is valid JSON");
             context.reply(message, "plan_ok", [("plan", plan)]);
         }
         ("audit", Some(history)) => context.reply(message, "audit_ok", [("lost", lost_values(history))]),
@@ -37,7 +38,7 @@ pub(super) fn handle_request(message: &Message<'_>, context: &mut NodeContext<'_
     }
 }
 
-/// The confirmed values that nothing which is read in the end comes after.
+/// Returns the acknowledged values that are not in the causal past of the final reads.
 fn lost_values(history: &Value) -> Value {
     let changes = items(history.get("changes"));
     let value_of = |change: &Value| change.get("value").and_then(Value::as_int);
@@ -48,7 +49,7 @@ fn lost_values(history: &Value) -> Value {
         _ => Vec::new(),
     };
     let mut visited = BTreeSet::new();
-    // Each value is followed once: this ends.
+    // The loop ends even if the history has cycles, because each value is expanded only once.
     while let Some(value) = stack.pop() {
         if visited.insert(value) {
             stack.extend(numbers(reads_by_value.get(&value).copied()));

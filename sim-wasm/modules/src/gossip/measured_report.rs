@@ -1,11 +1,11 @@
-//! The figures of a cluster of `measured-store`, from the notes of all its nodes; see [`super::measured_store`].
+//! Computes the statistics of a cluster from the measurements of its nodes: see [`super::measured_store`].
 
 use super::last_writer_store::LwwTimestamp;
 use super::measured_store::CONVERGENCE_TARGET_MS;
 use crate::kit::{Message, NodeContext};
 use trace::Value;
 
-/// A line of a note: that a node had an entry of this key and stamp at this moment.
+/// A record that a node had this version of a key at time `at_ms`.
 #[derive(Debug)]
 struct KeyObservation {
     at_ms: i64,
@@ -13,7 +13,6 @@ struct KeyObservation {
     timestamp: LwwTimestamp,
 }
 
-/// What one node has noted.
 #[derive(Debug)]
 struct NodeMeasurements {
     node: String,
@@ -22,7 +21,6 @@ struct NodeMeasurements {
     sent: i64,
 }
 
-/// Answers a request for a report.
 pub(super) fn handle_request(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
     let (Some(Value::Map(measurements)), Some(now_ms)) =
         (message.get("notes"), message.get("at").and_then(parse_ms))
@@ -58,7 +56,8 @@ fn statistics(nodes: &[NodeMeasurements], now_ms: i64) -> Vec<(&'static str, Val
     ]
 }
 
-/// Until the last node has the put or a newer one; until now, if one of them still has not.
+/// Returns the time until the last node has this put or a newer one. If a node still lacks it, the time runs
+/// until `now_ms`.
 fn convergence_time_ms(put: &KeyObservation, nodes: &[NodeMeasurements], now_ms: i64) -> i64 {
     let covers_put =
         |observation: &&KeyObservation| observation.key == put.key && observation.timestamp >= put.timestamp;
@@ -68,25 +67,25 @@ fn convergence_time_ms(put: &KeyObservation, nodes: &[NodeMeasurements], now_ms:
     nodes.iter().map(arrival).max().unwrap_or(now_ms) - put.at_ms
 }
 
-/// Whether a get might have given this put, and gave an older one.
+/// Returns whether `get` came after `put` but returned an older version.
 fn is_missed_by(put: &KeyObservation, get: &KeyObservation) -> bool {
     put.key == get.key && put.at_ms < get.at_ms && put.timestamp > get.timestamp
 }
 
-/// The one at place `percent` / 100 x count, rounded up, of what is sorted.
+/// Returns the nearest-rank percentile, or null for an empty list.
 fn percentile(sorted: &[i64], percent: usize) -> Value {
     let rank = (sorted.len() * percent).div_ceil(100);
     rank.checked_sub(1).and_then(|before| sorted.get(before)).map_or(Value::Null, |time| Value::Int(*time))
 }
 
-/// Dividing gives the same on every machine.
+/// Floating-point division is safe in traces, because its result is the same on every platform.
 fn ratio(part: i64, total: usize) -> Value {
     if total == 0 { Value::Null } else { Value::Float(part as f64 / total as f64) }
 }
 
-// ---- what was noted ------------------------------------------------------------------------------
+// ---- parsing ------ ------------------------------------------------------------------------------
 
-/// Milliseconds, whole ones; a director may tell them with a fraction.
+/// Rounds down, because a scenario may send fractional milliseconds.
 fn parse_ms(value: &Value) -> Option<i64> {
     match value {
         Value::Int(ms) => Some(*ms),
@@ -112,7 +111,7 @@ fn parse_measurements(node: &str, value: &Value) -> NodeMeasurements {
     }
 }
 
-/// `[at, key, ms, node]`; `None` for what is no line.
+/// Parses `[at, key, ms, node]`.
 fn parse_observation(observation: &Value) -> Option<KeyObservation> {
     let Value::List(parts) = observation else { return None };
     let [at_ms, Value::Text(key), Value::Int(ms), Value::Text(node)] = parts.as_slice() else { return None };

@@ -1,35 +1,41 @@
-//! `measured-store`: the store of `last-writer-store`, with rounds no more frequent than they need be, and notes of what
-//! happens, from which any node can tell how fast, how cheap and how fresh the whole cluster is.
+//! `measured-store`: a `last-writer-store` that gossips as rarely as possible, and measures convergence time,
+//! message cost and staleness.
 //!
-//! In each round whoever has a value tells one peer and is asked by about one, so those who have it become three times as
-//! many: n nodes need log3 n rounds, and ln ln n more for the last few (Karp, Schindelhauer, Shenker and Vöcking,
-//! Randomized Rumor Spreading, 2000). An exchange works if neither the question nor the answer is lost:
+//! In each round, a node with a value pushes it to one peer, and about one peer pulls it. So the number of
+//! copies triples, and n nodes need log3 n rounds, plus ln ln n for the last few. See Karp, Schindelhauer,
+//! Shenker and Vöcking, Randomized Rumor Spreading (2000). An exchange needs both its request and its
+//! response to arrive:
 //!
 //! ```text
 //! rounds = (log3 n + ln ln n) / (1 - loss)^2          period = 2,000 ms / (2 x rounds)
 //! ```
 //!
-//! Twice as many rounds as a value needs as a rule fit into two seconds: bad luck is paid for, and nothing else.
+//! The factor 2 is a safety margin for values that need more rounds than usual.
 //!
-//! A report is made from the notes of all nodes. A put begins where its own node notes it. It has arrived at a node with
-//! the first entry there of that key whose stamp is as great or greater; while it has not arrived, it is as late as it is
-//! old. Leaving it out would flatter.
+//! A report combines the measurements of all nodes. A put starts when its own node records it. It has reached
+//! a node once that node has the key with the same or a greater timestamp. A put that has not arrived yet
+//! counts with its age, because omitting it would make the result look too good.
 //!
-//! | figure | what it is |
+//! | statistic | meaning |
 //! | --- | --- |
-//! | `p50`, `p99` | the ms until a put has reached all, by place in the sorted list of those that are 2,000 ms old or older |
-//! | `messages` | questions and answers of all nodes, for each put |
-//! | `stale` | the share of gets that gave less than had been put before, after Bailis and others, Probabilistically Bounded Staleness (2012) |
+//! | `p50`, `p99` | ms until a put has reached all nodes, over the puts that are at least 2,000 ms old |
+//! | `messages` | requests and responses of all nodes, per put |
+//! | `stale` | the fraction of gets that missed an earlier put |
 //!
-//! It promises what `last-writer-store` does, and that 99 of 100 puts reach all nodes within two seconds, if the share of
-//! lost messages is what it was told. Notes are memory: after a crash a node begins new ones with what its disk has.
+//! Staleness follows Bailis and others, Probabilistically Bounded Staleness (2012).
 //!
-//! | message | what it is |
+//! The guarantees of `last-writer-store` apply. If the given loss rate is right, 99% of puts also reach all
+//! nodes within two seconds. Measurements are in memory, so after a crash they start again from the change
+//! log.
+//!
+//! | request | response |
 //! | --- | --- |
-//! | `begin {loss}` | `begin_ok {period}`: the rounds begin, at a moment of the node's own |
+//! | `begin {loss}` | `begin_ok {period}`; the rounds start after a random delay |
 //! | `put`, `get`, `exchange` | as in `last-writer-store` |
-//! | `notes` | `notes_ok {notes}`: `{heard: [[at, key, ms, node]], gets: the same, sent: {exchange, exchange_ok}}` |
-//! | `report {notes, at}` | `report_ok {p50, p99, messages, stale}`, from `{node: notes}`; null where there is nothing to measure |
+//! | `notes` | `notes_ok {notes: {heard, gets, sent: {exchange, exchange_ok}}}` |
+//! | `report {notes: {node: notes}, at}` | `report_ok {p50, p99, messages, stale}`, null if without data |
+//!
+//! `heard` and `gets` are lists of `[at, key, ms, node]`.
 
 use super::fixed_point::{FRACTION_BITS, MILLION, ln, ln_ln, parse_ppm};
 use super::last_writer_store::{KeyUpdate, LastWriterStore, LwwTimestamp};
@@ -38,7 +44,6 @@ use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
 use crate::{Module, ModuleRole};
 use trace::Value;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "measured-store",
     description: "The `last-writer-store`, with the longest pause between exchanges that still spreads a put to all nodes \
@@ -49,25 +54,24 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(MeasuredStore::default())),
 };
 
-/// In this time 99 of 100 puts are to reach all.
+/// 99% of puts should reach all nodes within this time.
 pub(super) const CONVERGENCE_TARGET_MS: u64 = 2_000;
-/// The token of the timer of rounds. Syncs have tokens of their own.
+/// Timer tokens and sync tokens are separate, so they can't collide.
 const ROUND_TIMER: u64 = 0;
 
 #[derive(Debug, Clone, Default)]
 struct MeasuredStore {
     store: LastWriterStore,
     period_ms: u64,
-    /// When an entry became which one.
+    /// The time, key and new timestamp of each change to the table.
     updates: Vec<Value>,
-    /// When a get was answered with which one.
+    /// The time, key and returned timestamp of each get.
     gets: Vec<Value>,
-    /// How many of its own questions and answers it has sent.
     requests_sent: i64,
     responses_sent: i64,
 }
 
-/// How long a round of n nodes is, where a share of all messages is lost.
+/// Returns the time between rounds for `n` nodes, by the formula in the module's comment.
 fn period_ms(n: u64, loss_ppm: u64) -> u64 {
     let rounds = (ln(n.max(3)) << FRACTION_BITS) / ln(3) + ln_ln(n);
     let (million, delivery_ppm) = (u128::from(MILLION), u128::from(MILLION.saturating_sub(loss_ppm)));
@@ -87,7 +91,6 @@ impl MeasuredStore {
         context.set_random_timer(ROUND_TIMER, self.period_ms);
     }
 
-    /// Notes what has come.
     fn record_updates(&mut self, updates: Vec<KeyUpdate>, context: &NodeContext<'_, '_>) {
         self.updates
             .extend(updates.into_iter().map(|(key, timestamp)| observation(&key, &timestamp, context)));

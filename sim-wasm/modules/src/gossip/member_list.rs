@@ -1,28 +1,29 @@
-//! `member-list`: who is alive, suspect or dead, as one belief of the whole cluster: SWIM (Das, Gupta and Motivala,
-//! 2002). It probes as `probe-node` does, one node in 500 ms: see [`super::probing`]. What it learns rides along on
-//! pings and their answers (section 4.1), so that news costs no messages of its own.
+//! `member-list`: SWIM group membership (Das, Gupta and Motivala, 2002). A node probes one peer every 500 ms:
+//! see [`super::probing`]. Membership updates are piggybacked on pings and their responses (section 4.1), so
+//! they need no extra messages.
 //!
-//! A silent node is suspect, which is a question (section 4.2). The rumour reaches the accused, who refutes it. Only
-//! who has not done so after 15 turns is dead. As rumours overtake each other, each claim names a *life* of the node
-//! that it is about (SWIM: its incarnation number), and of two claims the greater wins:
+//! A node that fails a probe becomes a suspect (section 4.2). It is declared dead unless it refutes the
+//! suspicion within 15 periods. Updates can arrive out of order, so each has an incarnation number, and the
+//! greater status wins:
 //!
 //! ```text
 //! (0 alive) < (0 suspect) < (0 dead) < (1 alive) < (1 suspect) < ...
 //! ```
 //!
-//! Only the node itself raises its life: to answer an accusation, and at each start by a million, which no life uses
-//! up in answers. The number of starts stands on its disk, synced before it sends or answers anything. Hence a node
-//! that comes back outbids whatever was said of it while it was dead.
+//! Only the node itself raises its incarnation: by one to refute a suspicion, and by a million at each start.
+//! It syncs its number of starts to disk before it sends anything. So a restarted node overrides all earlier
+//! updates about it.
 //!
-//! A piece of news is told 18 times by each node, at most 6 on a message, those told least first; then it is silent.
-//! That is four or five times the doublings that sixteen nodes need, so losses do not matter (Demers and others,
-//! 1987, section 1.4, on when to stop telling a rumour).
+//! Each node transmits an update 18 times. A message carries the 6 updates that were transmitted least often.
+//! Sixteen nodes need only four doublings, so this tolerates message loss (Demers and others, 1987, section
+//! 1.4).
 //!
-//! It promises that a dead node comes to be dead to all, that an accused one which can be heard within 15 turns is
-//! not, and silence in calm. It does not promise that all believe the same at the same moment, nor that two halves
-//! of a cut cluster find each other again: each counts the other dead, and who is dead is probed no more.
+//! All nodes eventually declare a crashed node dead. A suspect that is reachable within 15 periods stays
+//! alive, and a stable cluster sends no updates. Nodes may disagree for a while. The sides of a partition may
+//! never rejoin, because nodes that are declared dead get no more probes.
 //!
-//! Its view is `{"members": {name: [state, life]}}`. An update is `{name, state, life}`, in a list `updates`.
+//! The view is `{"members": {name: [state, incarnation]}}`. Messages carry a list `updates` of `{name, state,
+//! life}`, where `life` is the incarnation.
 
 use super::probing::{Membership, Prober};
 use crate::kit::{Fields, Message, NodeContext, ProtocolProcess, list};
@@ -30,7 +31,6 @@ use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "member-list",
     description: "SWIM. It pings one node every 500 ms, and its pings and responses carry news about which nodes are \
@@ -42,18 +42,17 @@ pub const MODULE: Module = Module {
 };
 
 const PERIOD_MS: u64 = 500;
-/// So long a suspect has to answer the accusation.
+/// A suspect is declared dead unless it refutes the suspicion within this time.
 const SUSPICION_TIMEOUT_MS: u64 = 15 * PERIOD_MS;
-/// Updates on a message at the most.
 const UPDATES_PER_MESSAGE_MAX: usize = 6;
-/// So often a node tells one piece of news.
+/// Each node transmits an update this many times.
 const TRANSMISSIONS_MAX: u32 = 18;
-/// A start raises the life by so much.
+/// This exceeds the number of refutations that a node can make between two starts.
 const INCARNATIONS_PER_START: i64 = 1_000_000;
-/// Has a line for each start.
+/// The file has one line per start.
 const STARTS_FILE: &str = "starts";
 
-/// Within a life the greater wins.
+/// Within one incarnation, a later variant overrides an earlier one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum MemberState {
     Alive,
@@ -74,7 +73,7 @@ impl MemberState {
     }
 }
 
-/// What is said of a node. The order of the fields is the order of claims.
+/// The derived ordering decides which status wins, so the order of the fields matters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct MemberStatus {
     incarnation: i64,
@@ -82,7 +81,7 @@ struct MemberStatus {
 }
 
 impl MemberStatus {
-    /// What everybody takes for true of everybody at first.
+    /// Every node has this status until an update about it arrives.
     const INITIAL: Self = Self { incarnation: 0, state: MemberState::Alive };
 
     fn parse(update: &Value) -> Option<Self> {
@@ -95,9 +94,9 @@ impl MemberStatus {
 
 #[derive(Debug, Clone, Default)]
 struct MemberList {
-    /// Of whom there was news: the claim, and since when it is believed.
+    /// The latest status of each node that had an update, and the time in ms when it was set.
     statuses: BTreeMap<ProcessId, (MemberStatus, u64)>,
-    /// Whose news is still told, and how often it was.
+    /// The updates that are still being spread, with the number of transmissions so far.
     transmissions: BTreeMap<ProcessId, u32>,
 }
 
@@ -106,18 +105,19 @@ impl MemberList {
         self.statuses.get(&node).map_or(MemberStatus::INITIAL, |(status, _)| *status)
     }
 
-    /// Takes this for true from now on, and begins to tell it.
+    /// Records a status and starts to spread it.
     fn set_status(&mut self, node: ProcessId, status: MemberStatus, context: &NodeContext<'_, '_>) {
         self.statuses.insert(node, (status, context.now_ms()));
         self.transmissions.insert(node, 0);
     }
 
-    /// Believes what is greater than what it knows. If that is about itself, it answers.
+    /// Accepts an update that overrides the known status. If the update is about this node, the node refutes
+    /// it instead.
     fn apply_update(&mut self, update: &Value, context: &NodeContext<'_, '_>) {
         let node = update.get("name").and_then(Value::as_text).and_then(|name| context.lookup(name));
         let (Some(node), Some(status)) = (node, MemberStatus::parse(update)) else { return };
         if status <= self.status(node) {
-            // To tell again what is old would keep it going for ever.
+            // Spreading an old update again would keep it circulating forever.
             return;
         }
         let is_about_me = node == context.me();
@@ -143,12 +143,12 @@ impl Membership for MemberList {
         Self::default()
     }
 
-    /// Counts its starts before it takes part.
+    /// Records this start on disk. The node stays inactive until the sync completes.
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) -> bool {
         let starts = context.read_lines(STARTS_FILE).map(|lines| lines.len());
         match starts.and_then(|starts| context.append_line(STARTS_FILE, "started").map(|()| starts)) {
             Ok(starts) => {
-                let starts = i64::try_from(starts).expect("a disk is too small for so many lines");
+                let starts = i64::try_from(starts).expect("the disk size limits the number of lines");
                 let status = MemberStatus {
                     incarnation: starts.saturating_mul(INCARNATIONS_PER_START),
                     state: MemberState::Alive,
@@ -161,7 +161,7 @@ impl Membership for MemberList {
         false
     }
 
-    /// What a failed sync covered is lost, so the start has to be counted again.
+    /// A failed sync loses the appended line, so the start must be recorded again.
     fn on_synced(&mut self, ok: bool, context: &mut NodeContext<'_, '_>) -> bool {
         if !ok {
             return self.on_start(context);
@@ -172,7 +172,7 @@ impl Membership for MemberList {
         true
     }
 
-    /// Whoever has been suspect for long enough is dead.
+    /// Declares nodes dead whose suspicion has timed out.
     fn on_period(&mut self, context: &NodeContext<'_, '_>) {
         let now_ms = context.now_ms();
         let has_expired = |(status, since_ms): &(MemberStatus, u64)| {
@@ -214,10 +214,11 @@ impl Membership for MemberList {
         }
     }
 
-    /// Word is no news: only its own refutation clears a suspect, or others would not believe it.
+    /// A successful probe changes nothing. Only a refutation clears a suspect, because other nodes accept
+    /// only a higher incarnation.
     fn on_probe_success(&mut self, _node: ProcessId) {}
 
-    /// Suspects who is taken for alive, in the life in which it is known: the accused has the last word.
+    /// Suspects the node without raising its incarnation, so that the node can refute the suspicion.
     fn on_probe_failure(&mut self, node: ProcessId, context: &NodeContext<'_, '_>) {
         let status = self.status(node);
         if status.state == MemberState::Alive {

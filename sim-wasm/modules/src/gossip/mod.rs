@@ -1,5 +1,7 @@
-//! Nodes of the track on gossip: they speak what its tasks speak. `values`, `links`, `shares`, `probing` and `changes`
-//! are what several of them share; `measured_report` and `lost_puts` are the parts of a store that look back.
+//! Reference nodes for the tasks of the gossip track.
+//!
+//! `values`, `overlay`, `fixed_point`, `probing` and `change_log` contain shared code. `measured_report` and
+//! `lost_puts` analyse the history of a store.
 
 mod batch_cast;
 mod change_log;
@@ -27,7 +29,7 @@ mod version_store;
 
 use crate::Module;
 
-/// Every one of them, in the order of the tasks.
+/// The modules are listed in the order of their tasks.
 pub const MODULES: &[Module] = &[
     flood::MODULE,
     stubborn_flood::MODULE,

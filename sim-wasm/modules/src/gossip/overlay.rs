@@ -1,28 +1,28 @@
-//! Whom a node passes values on to. A client's `topology {topology}` names every node with those next to it, as
-//! `{"n1": ["n2", "n4"], "n2": ...}`. Some modules keep to it. Others take only the names from it, and work out a
-//! tree: nobody hands it out, and all come to the same one, because all sort the same names.
+//! The overlay network, which decides to which neighbours a node forwards values.
 //!
-//! Until a client has told anything, a node goes by what the scenario has laid down: whom it may reach, and who is
-//! there.
+//! A client's `topology {topology}` lists the neighbours of every node: `{"n1": ["n2", "n4"], "n2": ...}`.
+//! Some modules use these links. Others use only the names and build a tree from them. All nodes compute the
+//! same tree, because they sort the same names.
+//!
+//! Until a `topology` arrives, a node uses the neighbours and members that the scenario set.
 
 use crate::kit::{Message, NodeContext};
 use std::collections::BTreeSet;
 use trace::{ProcessId, Value};
 
-/// Children of a node in the tree. Of 25 nodes no two are more than five links apart then, and none has more than
-/// five neighbours; with three children it is six links, with two eight.
+/// With 25 nodes, four children give a diameter of five links and at most five neighbours. Three children
+/// give a diameter of six, and two give eight.
 const CHILDREN_MAX: usize = 4;
 
-/// How a node chooses those that it passes values on to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum OverlayKind {
-    /// Those that the topology puts next to it.
+    /// The neighbours are those in the topology.
     Topology,
-    /// Its parent and its children in a tree of all nodes, filled row by row in the order of their names.
+    /// The neighbours are the parent and children in a tree of all nodes, filled level by level in name
+    /// order.
     Tree,
 }
 
-/// A node's neighbours, by a plan.
 #[derive(Debug, Clone)]
 pub(super) struct Overlay {
     kind: OverlayKind,
@@ -30,17 +30,16 @@ pub(super) struct Overlay {
 }
 
 impl Overlay {
-    /// Nobody has told a topology yet.
     pub const fn new(kind: OverlayKind) -> Self {
         Self { kind, configured: None }
     }
 
-    /// The same at the beginning of a life.
+    /// Returns the state after a crash, which loses the topology.
     pub const fn restarted(&self) -> Self {
         Self::new(self.kind)
     }
 
-    /// A client tells the topology. One that leaves this node out tells it nothing.
+    /// Applies a `topology` message, unless it does not mention this node.
     pub fn on_topology(&mut self, message: &Message<'_>, context: &NodeContext<'_, '_>) {
         let Some(Value::Map(pairs)) = message.get("topology") else { return };
         let me = context.name(context.me());
@@ -56,7 +55,6 @@ impl Overlay {
         });
     }
 
-    /// All neighbours.
     pub fn neighbours(&self, context: &NodeContext<'_, '_>) -> Vec<ProcessId> {
         self.configured.clone().unwrap_or_else(|| match self.kind {
             OverlayKind::Topology => context.neighbours(),
@@ -64,13 +62,14 @@ impl Overlay {
         })
     }
 
-    /// All neighbours but whoever told it. A client is no neighbour, so then it is all of them.
+    /// Returns the nodes to which a value from `sender` must be forwarded. If the sender is a client, these
+    /// are all neighbours.
     pub fn neighbours_except(&self, sender: ProcessId, context: &NodeContext<'_, '_>) -> Vec<ProcessId> {
         self.neighbours(context).into_iter().filter(|neighbour| *neighbour != sender).collect()
     }
 }
 
-/// Those next to a node in the tree of all nodes that there are, without this node itself.
+/// Returns the neighbours of `node` in the tree of the whole cluster, except the local node.
 pub(super) fn tree_neighbours(node: ProcessId, context: &NodeContext<'_, '_>) -> Vec<ProcessId> {
     tree_neighbours_by_name(
         context,
@@ -79,15 +78,14 @@ pub(super) fn tree_neighbours(node: ProcessId, context: &NodeContext<'_, '_>) ->
     )
 }
 
-/// The others among these names, each once.
+/// Looks up names, and drops duplicates, unknown names and the local node.
 fn resolve_peers<'a>(context: &NodeContext<'_, '_>, names: impl Iterator<Item = &'a str>) -> Vec<ProcessId> {
     let others: BTreeSet<_> =
         names.filter_map(|name| context.lookup(name)).filter(|node| *node != context.me()).collect();
     others.into_iter().collect()
 }
 
-/// The others next to a name in the tree of all these names. The children of place i are the places `CHILDREN` x i + 1
-/// and those after it, so its parent is at (i - 1) / `CHILDREN`.
+/// The children of index i start at `CHILDREN_MAX * i + 1`, so its parent is at `(i - 1) / CHILDREN_MAX`.
 fn tree_neighbours_by_name<'a>(
     context: &NodeContext<'_, '_>,
     node_name: &str,

@@ -1,13 +1,12 @@
-//! `probe-node`: a failure detector. Each second it asks one other node whether it is there, and if nothing comes
-//! back, three others to try it: see [`super::probing`] for the probes and their messages. Who was silent to all of
-//! them is a suspect; one word of it in a later turn, and it is none.
+//! `probe-node`: a failure detector. Every second it probes one peer, first directly and then through three
+//! other nodes: see [`super::probing`]. If the probe fails, it suspects the peer until a later probe
+//! succeeds.
 //!
-//! It promises completeness: who is dead is suspected by everybody within 2 n turns. It cannot promise accuracy, as
-//! no detector can where messages may be lost or late (Chandra and Toueg, 1996): with one in ten lost, one turn in
-//! 130 suspects a node that is well. Nodes do not tell each other whom they suspect: that, and a verdict, is
-//! `member-list`.
+//! The detector is complete: all nodes suspect a crashed node within 2 n periods. No detector can also be
+//! accurate if messages can be lost or late (Chandra and Toueg, 1996). With 10% loss, one probe in 130
+//! suspects a healthy node. Unlike in `member-list`, nodes don't share suspicions or declare nodes dead.
 //!
-//! Its view is `{"suspects": [names]}`.
+//! The view is `{"suspects": [names]}`.
 
 use super::probing::{Membership, Prober};
 use crate::kit::{Fields, NodeContext, ProtocolProcess, list};
@@ -15,7 +14,6 @@ use crate::{Module, ModuleRole};
 use std::collections::BTreeSet;
 use trace::{ProcessId, Value};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "probe-node",
     description: "Failure detector. Every second it pings one node from a shuffled list. If the node does not respond \

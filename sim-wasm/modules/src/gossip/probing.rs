@@ -1,13 +1,12 @@
-//! The probes of SWIM (Das, Gupta and Motivala, 2002, sections 3.1 and 4.3), which `probe-node` and `member-list`
-//! share; what they believe of whom is their own affair, see [`Membership`].
+//! The probes of SWIM (Das, Gupta and Motivala, 2002, sections 3.1 and 4.3). `probe-node` and `member-list`
+//! share them, and handle the results in their own [`Membership`].
 //!
-//! In each turn a node asks one other whether it is there. If nothing has come back after 200 ms, it asks three
-//! others to try, since the link between the two may be cut or a message lost while both are well. If nobody has had
-//! word of it by the end of the turn, that is taken for silence. So a node sends as much in a cluster of a thousand
-//! as in one of eight.
+//! In each protocol period, a node pings one peer. After 200 ms without a response, it asks three other nodes
+//! to ping that peer, because only the direct link may have failed. The probe fails if no response arrives by
+//! the end of the period. So the load per node does not depend on the cluster size.
 //!
-//! Whose turn it is goes by a shuffled list, and when that is used up it is shuffled anew: of n others each is asked
-//! once in n turns, and waits 2 n - 1 turns at the most.
+//! Targets come from a shuffled list, which is shuffled again after each pass. With n peers, two probes of
+//! the same peer are at most 2 n - 1 periods apart.
 //!
 //! ```text
 //!  ms   n2                                          n7                  n5
@@ -17,100 +16,90 @@
 //!       <----------------------------- ping_req_ok
 //! ```
 //!
-//! `ping` is answered with `ping_ok`, `ping_req {target}` with `ping_req_ok {target}` if the target has answered
-//! within the turn, and else not at all. News may ride on `ping` and `ping_ok`.
+//! The response to `ping` is `ping_ok`, and both can carry membership updates. `ping_req {target}` gets
+//! `ping_req_ok {target}` only if the target responds within the period.
 
 use crate::kit::{Fields, Message, NodeContext, Protocol};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
-/// For so long the other may answer for itself.
+/// Indirect probes start if the target has not responded after this time.
 const DIRECT_TIMEOUT_MS: u64 = 200;
-/// So many others are asked to try.
 const INDIRECT_PROBES: usize = 3;
-/// The two timers: a turn begins, and others are asked.
 const PERIOD_TIMER: u64 = 0;
 const INDIRECT_PROBE_TIMER: u64 = 1;
 
-/// What a node makes of the word and the silence of others.
+/// Tracks the state of peers from the results of probes.
 pub(super) trait Membership: Clone + Send + 'static {
-    /// From one turn to the next.
     const PERIOD_MS: u64;
 
-    /// The same at the beginning of a life.
+    /// Returns the state after a crash.
     fn restarted(&self) -> Self;
 
-    /// A life begins; tells whether turns can begin, and others be answered, at once.
+    /// Returns whether the node can start to send and handle probes immediately.
     fn on_start(&mut self, _context: &mut NodeContext<'_, '_>) -> bool {
         true
     }
 
-    /// A sync has ended; tells whether turns can begin now.
+    /// Returns whether the node can start to send and handle probes after this sync.
     fn on_synced(&mut self, _ok: bool, _context: &mut NodeContext<'_, '_>) -> bool {
         false
     }
 
-    /// A turn begins.
+    /// Runs at the start of each protocol period.
     fn on_period(&mut self, _context: &NodeContext<'_, '_>) {}
 
-    /// Whether it is of use to probe this one.
     fn should_probe(&self, _node: ProcessId) -> bool {
         true
     }
 
-    /// Whether this one may be asked to probe another.
     fn can_relay_probe(&self, _node: ProcessId) -> bool {
         true
     }
 
-    /// What rides along on a `ping` or `ping_ok`.
+    /// Returns the fields to piggyback on a `ping` or `ping_ok`.
     fn take_updates(&mut self, _context: &NodeContext<'_, '_>) -> Fields {
         Vec::new()
     }
 
-    /// Takes what rode along.
+    /// Applies the piggybacked fields of a received message.
     fn apply_updates(&mut self, _message: &Message<'_>, _context: &NodeContext<'_, '_>) {}
 
-    /// In its turn, there was word from this one.
     fn on_probe_success(&mut self, node: ProcessId);
 
-    /// In its turn, there was none.
     fn on_probe_failure(&mut self, node: ProcessId, context: &NodeContext<'_, '_>);
 
-    /// What checks may look at.
+    /// Returns the state that checks can read.
     fn view(&self, context: &NodeContext<'_, '_>) -> Value;
 
-    /// What the inspector shows.
+    /// Returns the names and values that the inspector shows.
     fn variables(&self) -> Fields;
 }
 
-/// A node that probes others, and believes something.
 #[derive(Debug, Clone)]
 pub(super) struct Prober<M> {
     membership: M,
-    /// Whether it takes part. Until then it is as if it were not there.
+    /// An inactive node ignores all messages.
     is_active: bool,
-    /// Who is still to come before all are shuffled again.
+    /// The peers that have not been probed in this pass.
     remaining_targets: Vec<ProcessId>,
-    /// Whom this turn is for, as long as there is no word from it.
+    /// The target of this period's probe, until it responds.
     target: Option<ProcessId>,
-    /// The number of the last question.
     last_msg_id: i64,
-    /// Questions without an answer, by number.
+    /// The requests that wait for a response, by message ID.
     pending: BTreeMap<i64, PendingProbe>,
 }
 
-/// A question to another node.
 #[derive(Debug, Clone)]
 struct PendingProbe {
     to: ProcessId,
-    /// Until when an answer is of use.
+    /// A response after this time is ignored.
     deadline_ms: u64,
-    /// Who asked this one to ask; nobody if it was for its own turn.
+    /// This is `None` if the request belongs to this node's own probe.
     requester: Option<ProbeRequester>,
 }
 
-/// Who waits for word of a target.
+/// The sender of a `ping_req`.
 #[derive(Debug, Clone)]
 struct ProbeRequester {
     from: ProcessId,
@@ -118,7 +107,6 @@ struct ProbeRequester {
 }
 
 impl<M: Membership> Prober<M> {
-    /// One that has not begun.
     pub const fn new(membership: M) -> Self {
         Self {
             membership,
@@ -132,7 +120,7 @@ impl<M: Membership> Prober<M> {
 
     fn activate(&mut self, context: &mut NodeContext<'_, '_>) {
         self.is_active = true;
-        // So that no answer to a question of an earlier life is taken for one to a question of this.
+        // IDs include the incarnation, so that responses to requests from before a crash never match.
         self.last_msg_id = i64::from(context.incarnation()) << 32;
         context.set_random_timer(PERIOD_TIMER, M::PERIOD_MS);
     }
@@ -165,7 +153,7 @@ impl<M: Membership> Prober<M> {
         }
     }
 
-    /// Each of the others once, in random order, before anybody comes again; nobody when none is worth asking.
+    /// Returns each peer once per pass, in random order, or `None` if no peer should be probed.
     fn next_target(&mut self, context: &mut NodeContext<'_, '_>) -> Option<ProcessId> {
         for _ in 0..2 {
             while let Some(node) = self.remaining_targets.pop() {
@@ -198,7 +186,7 @@ impl<M: Membership> Prober<M> {
         self.ping(PendingProbe { to, deadline_ms, requester }, context);
     }
 
-    /// An answer has come: to this node's own question, or to one that it put for another.
+    /// Completes this node's own probe, or reports success to the sender of a `ping_req`.
     fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(msg_id) = message.in_reply_to() else { return };
         let is_from_target = |request: &PendingProbe| request.to == message.from;
@@ -247,7 +235,7 @@ impl<M: Membership> Protocol for Prober<M> {
         }
         match message.kind {
             "ping" => {
-                // What it tells comes first, so that who is accused can answer at once.
+                // Apply the updates first, so that the response can already refute a suspicion.
                 self.membership.apply_updates(message, context);
                 let updates = self.membership.take_updates(context);
                 context.reply(message, "ping_ok", updates);

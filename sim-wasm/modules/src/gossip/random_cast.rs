@@ -1,23 +1,21 @@
-//! `random-cast`: whoever hears something new tells K others, drawn anew at random for each value; nobody keeps a
-//! list of who knows what, and nobody waits. It ends because those who have heard a value keep still, and it needs
-//! no neighbours, no tree and no confirmations. The price: it reaches everybody only with a certain chance.
+//! `random-cast`: probabilistic broadcast. A node forwards each new value to K random peers, and ignores
+//! known values. It needs no topology and no acknowledgements, but a value may miss some nodes.
 //!
-//! K friends each, of whose messages a share `loss` is lost, give a node K (1 - loss) copies on average, and none
-//! with a chance of e^-(K (1 - loss)). Over n nodes this adds up to 1 in 100 where
+//! With fanout K, a node receives K (1 - loss) copies on average, and none with probability e^-(K (1 -
+//! loss)). So 99% of broadcasts reach all n nodes if
 //!
 //! ```text
-//! K = ln(100 n) / (1 - loss), rounded up, and never more than the n - 1 others
+//! K = ln(100 n) / (1 - loss), rounded up, and at most n - 1
 //! ```
 //!
-//! so that 99 of 100 broadcasts reach everybody (Kermarrec, Massoulié and Ganesh, Probabilistic Reliable
-//! Dissemination in Large-Scale Systems, 2003). A broadcast costs about n K messages. Whoever was missed stays
-//! without the value: nothing is repaired, which is what `push-pull` is for.
+//! See Kermarrec, Massoulié and Ganesh, Probabilistic Reliable Dissemination in Large-Scale Systems (2003). A
+//! broadcast costs about n K messages. Unlike in `push-pull`, a node that misses a value never gets it.
 //!
-//! | from | message | answer |
+//! | from | message | response |
 //! | --- | --- | --- |
 //! | node | `gossip {message}` | none |
-//! | client | `expect {loss}` | `expect_ok`: this share of the messages between nodes will be lost; 0 until then |
-//! | client | `plan {n, loss}` | `plan_ok {friends}`: K for another cluster |
+//! | client | `expect {loss}` | `expect_ok`; sets the expected loss rate between nodes, which starts at 0 |
+//! | client | `plan {n, loss}` | `plan_ok {friends}`, with K for such a cluster |
 
 use super::fixed_point::{FRACTION_BITS, MILLION, ln, parse_ppm};
 use super::values::BroadcastValues;
@@ -25,7 +23,6 @@ use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use trace::Value;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "random-cast",
     description: "Random gossip. It sends every new value to ln(100 n) / (1 - loss) random nodes, so that 99 of 100 \
@@ -38,11 +35,11 @@ pub const MODULE: Module = Module {
 #[derive(Debug, Clone, Default)]
 struct RandomCast {
     values: BroadcastValues,
-    /// Of [`MILLION`] messages between nodes so many get lost, as far as anybody knows.
+    /// The expected loss rate between nodes, in parts per million.
     expected_loss_ppm: u64,
 }
 
-/// How many others each of n nodes tells.
+/// Returns the number of peers to which each of `n` nodes forwards a value.
 fn fanout(n: u64, loss_ppm: u64) -> u64 {
     let others = n.saturating_sub(1);
     let delivery_ppm = MILLION.saturating_sub(loss_ppm);
@@ -74,7 +71,7 @@ impl RandomCast {
     }
 }
 
-/// Answers how many friends another cluster takes.
+/// Responds with the fanout for a given cluster size and loss rate.
 fn on_plan(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
     let n = message.int("n").and_then(|n| u64::try_from(n).ok()).filter(|n| *n > 0);
     let (Some(n), Some(loss_ppm)) = (n, message.get("loss").and_then(parse_ppm)) else {

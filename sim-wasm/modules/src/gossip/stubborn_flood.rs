@@ -1,18 +1,15 @@
-//! `stubborn-flood`: the flood, over links that lose. Whoever gets a value confirms it, be it new or not; whoever
-//! sent it sends it again every 500 ms until that confirmation comes. A lost message and a lost confirmation look
-//! alike to the sender, so copies must be expected: each is confirmed, and the first is kept. That makes stubborn
-//! links out of lossy ones (Guerraoui and Rodrigues, Introduction to Reliable Distributed Programming, 2006, chapter
-//! 2).
+//! `stubborn-flood`: flooding over lossy links. The sender repeats a value every 500 ms until the receiver
+//! acknowledges it. The sender can't distinguish a lost value from a lost acknowledgement, so the receiver
+//! acknowledges duplicates too. These are the stubborn links of Guerraoui and Rodrigues, Introduction to
+//! Reliable Distributed Programming (2006, chapter 2).
 //!
-//! It promises: a value that one node has confirmed to a client comes to all nodes, once the links are whole for
-//! long enough, and then all is silent. It never gives up, for no silence is long enough to prove that nobody is
-//! there. It does not promise anything across a crash: what was not confirmed is forgotten with all the rest, and
-//! nobody brings the forgotten values back.
+//! Once the links work for long enough, every acknowledged broadcast reaches all nodes, and the traffic
+//! stops. A node never stops retrying, because no timeout proves that a neighbour has crashed. A node that
+//! crashes permanently loses its values and its pending retries.
 //!
-//! Where nothing is lost it costs twice what a flood does: each message and its confirmation. A client never waits
-//! for any of that.
+//! Without loss, the acknowledgements double the cost of `flood`. Clients don't wait for them.
 //!
-//! Between nodes: `gossip {message}`, answered with `gossip_ok {message}`.
+//! Nodes send `gossip {message}` and respond with `gossip_ok {message}`.
 
 use super::overlay::{Overlay, OverlayKind};
 use super::values::BroadcastValues;
@@ -21,7 +18,6 @@ use crate::{Module, ModuleRole};
 use std::collections::BTreeSet;
 use trace::{ProcessId, Value};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "stubborn-flood",
     description: "Flooding with retries. It sends every new value to each neighbour except the one that it came from, and \
@@ -31,20 +27,18 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(StubbornFlood::new(Overlay::new(OverlayKind::Topology)))),
 };
 
-/// More than any trip there and back in the tasks: up to 200 ms, and 50 more where lines are narrow.
+/// This exceeds any round trip in the tasks: up to 200 ms, plus 50 ms if bandwidth is limited.
 const RESEND_MS: u64 = 500;
 
-/// A flood over some links that confirms and sends again.
 #[derive(Debug, Clone)]
 pub(super) struct StubbornFlood {
     overlay: Overlay,
     values: BroadcastValues,
-    /// Which value was sent to whom and not confirmed yet. Each has a timer of its own, so that none is sent again
-    /// before its confirmation can be back.
+    /// Each entry has its own timer, so that no value is resent before its acknowledgement can arrive.
     unacknowledged: BTreeSet<PendingGossip>,
 }
 
-/// A value, by its place, on its way to a neighbour.
+/// The index of a value that was sent to a neighbour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct PendingGossip {
     to: ProcessId,
@@ -53,22 +47,20 @@ struct PendingGossip {
 
 impl PendingGossip {
     fn new(to: ProcessId, index: usize) -> Self {
-        Self { to, index: u32::try_from(index).expect("a run ends long before so many values") }
+        Self { to, index: u32::try_from(index).expect("a run has fewer than 2^32 values") }
     }
 
-    /// The name of its timer: the place in the upper half, the neighbour in the lower.
+    /// Returns the timer token: the index is in the upper 32 bits, and the neighbour is in the lower 32.
     const fn token(self) -> u64 {
         (self.index as u64) << 32 | self.to.0 as u64
     }
 
-    /// The errand whose timer has this name.
     const fn from_token(token: u64) -> Self {
         Self { to: ProcessId(token as u32), index: (token >> 32) as u32 }
     }
 }
 
 impl StubbornFlood {
-    /// One that knows nothing yet.
     pub fn new(overlay: Overlay) -> Self {
         Self { overlay, values: BroadcastValues::default(), unacknowledged: BTreeSet::new() }
     }
@@ -76,7 +68,7 @@ impl StubbornFlood {
     fn on_topology(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         self.overlay.on_topology(message, context);
         let neighbours = self.overlay.neighbours(context);
-        // Whoever is no neighbour any more may never confirm.
+        // Stop sending to former neighbours, because they may never acknowledge.
         let (retained, dropped) =
             self.unacknowledged.iter().partition::<BTreeSet<_>, _>(|gossip| neighbours.contains(&gossip.to));
         self.unacknowledged = retained;
@@ -89,7 +81,7 @@ impl StubbornFlood {
         context.set_timer(gossip.token(), RESEND_MS);
     }
 
-    /// That neighbour has that value. What others have, and what else it has, this does not say.
+    /// Stops the retries for only this neighbour and this value.
     fn on_ack(&mut self, from: ProcessId, value: &Value, context: &mut NodeContext<'_, '_>) {
         let Some(index) = self.values.index_of(value) else { return };
         let gossip = PendingGossip::new(from, index);
@@ -110,7 +102,7 @@ impl Protocol for StubbornFlood {
         }
         let new_index = match (message.kind, message.get("message")) {
             ("gossip", Some(value)) => {
-                // A known one too: the last confirmation may be lost.
+                // Acknowledge duplicates too, because the previous acknowledgement may have been lost.
                 context.reply(message, "gossip_ok", [("message", value.clone())]);
                 self.values.insert(value)
             }

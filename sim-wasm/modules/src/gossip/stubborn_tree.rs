@@ -1,22 +1,20 @@
-//! `stubborn-tree`: the tree of `tree-cast` and the confirmations of `stubborn-flood`. In a tree of n nodes a
-//! broadcast costs n - 1 messages and as many confirmations, the fewest there can be if none may get lost; half of
-//! Maelstrom's operations are reads, which makes n - 1 an operation.
+//! `stubborn-tree`: the tree of `tree-cast` with the retries of `stubborn-flood`. A broadcast to n nodes
+//! costs n - 1 messages and as many acknowledgements, the minimum for reliable delivery. Half of Maelstrom's
+//! operations are reads, so that is n - 1 messages per operation.
 //!
-//! With four children a node, five links lead from leaf to leaf among 25, and the busiest node sends to five others.
-//! With more children ways are shorter, until one node does all the sending and its line is full; with fewer they
-//! are longer.
+//! With four children per node, 25 nodes are at most five links apart, and the busiest node sends to five
+//! others. More children would shorten the paths, but could saturate the bandwidth of a parent.
 //!
-//! A link of the tree that is cut holds up all that is behind it, until it is whole and the next resend is due. Of a
-//! crash it promises as little as `stubborn-flood`.
+//! A cut link blocks its subtree until the first retry after it heals. As in `stubborn-flood`, a crash can
+//! lose values.
 //!
-//! Between nodes: `gossip {message}`, answered with `gossip_ok {message}`.
+//! Nodes send `gossip {message}` and respond with `gossip_ok {message}`.
 
 use super::overlay::{Overlay, OverlayKind};
 use super::stubborn_flood::StubbornFlood;
 use crate::kit::ProtocolProcess;
 use crate::{Module, ModuleRole};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "stubborn-tree",
     description: "The tree of `tree-cast` with retries. It sends every new value again every 500 ms until each neighbour \

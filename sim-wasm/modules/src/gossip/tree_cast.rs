@@ -1,24 +1,22 @@
-//! `tree-cast`: the flood, over a tree. A flood is dear because of circles: where two ways lead to a node, it is told
-//! twice. A tree has no circles and n - 1 links, and everybody is told once: n - 1 messages a broadcast, the fewest
-//! there can be (Dalal and Metcalfe, Reverse Path Forwarding of Broadcast Packets, 1978, compare it with other
-//! ways).
+//! `tree-cast`: flooding over a spanning tree. Cycles make a flood expensive, because nodes receive
+//! duplicates. A tree has no cycles, so a broadcast costs the minimum of n - 1 messages. Dalal and Metcalfe,
+//! Reverse Path Forwarding of Broadcast Packets (1978), compare this with other methods.
 //!
-//! The grid that a client tells is not kept to: any node can send to any other, so only the names count. Each node
-//! sorts them, finds its place, and knows its parent and its four children: see [`super::overlay`]. No two of 25 nodes
-//! are more than five links apart.
+//! Any node can send to any other, so the module uses only the names in a client's topology. Each node sorts
+//! them to find its parent and its four children: see [`super::overlay`]. In a cluster of 25, nodes are at
+//! most five links apart.
 //!
-//! The price: there is no second way. One lost message, or one dead node, and all behind it miss the value for good;
-//! `stubborn-tree` confirms and sends again. Everybody must have been told the same names, and a cluster of several
-//! programs spreads values only if all of them have the same tree.
+//! A tree has no redundant paths. After one lost message or crash, a whole subtree misses the value;
+//! `stubborn-tree` adds retries. All nodes must get the same names and compute the same tree, even if they
+//! run different programs.
 //!
-//! Between nodes: `gossip {message}`, which wants no answer.
+//! Nodes send `gossip {message}`, which has no response.
 
 use super::flood::FloodNode;
 use super::overlay::{Overlay, OverlayKind};
 use crate::kit::ProtocolProcess;
 use crate::{Module, ModuleRole};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "tree-cast",
     description: "Broadcast over a tree in which each node has up to four children. Every node computes the tree from the \

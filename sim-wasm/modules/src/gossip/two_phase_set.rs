@@ -1,22 +1,19 @@
-//! `two-phase-set`: a set of which every node has a copy, which can be changed at any of them at any time, cut off or not.
+//! `two-phase-set`: a replicated set. Every node accepts changes, even during a partition.
 //!
-//! What is taken out of a set leaves nothing behind that could be passed on: "I do not have 17" may mean that it was
-//! removed, or that nobody has told me yet. So a removal is written down, too. Each node keeps two sets, all that was ever
-//! added and all that was ever removed, and both only grow; what is in the set is the first without the second. Two
-//! nodes merge by two unions. A union does not mind in which order states come, how old they are or how often, so late
-//! and doubled messages do no harm, and nodes that have heard of the same changes hold the same.
+//! A plain set can't distinguish a removed element from one that has not arrived yet. So each node keeps two
+//! grow-only sets, the added and the removed elements, and reads return their difference. A merge takes the
+//! union of each. Union is commutative and idempotent, so late and duplicated messages are harmless.
 //!
-//! It promises that nodes which can reach each other agree in the end, that a confirmed change survives a crash of its
-//! node (it is synced before the answer), and that a removal wins over every add, a later one included: what was removed
-//! never comes back. It does not forget: what was removed is kept for good.
+//! Connected nodes eventually agree, and an acknowledged change survives a crash of its node. A removal wins
+//! over every add, even a later one. The tombstones of removed elements are kept forever.
 //!
-//! | message | what it is |
+//! | request | response |
 //! | --- | --- |
-//! | `add {element}`, `remove {element}` | a change by a client; `add_ok` or `remove_ok` once it is durable |
-//! | `read` | `read_ok {value}`, what is in the set |
-//! | `exchange {added, removed}` | a peer's two sets, once in every round of 200 ms; `exchange_ok {added, removed}` is this node's, as it was before |
+//! | `add {element}`, `remove {element}` | `add_ok` or `remove_ok`, once the change is durable |
+//! | `read` | `read_ok {value}`, with the elements of the set |
+//! | `exchange {added, removed}`, every 200 ms | `exchange_ok {added, removed}`, from before the merge |
 //!
-//! Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free Replicated Data Types" (2011): the 2P-Set.
+//! This is the 2P-Set of Shapiro, Preguiça, Baquero and Zawirski, Conflict-free Replicated Data Types (2011).
 
 use super::change_log::{PendingChanges, read_change_log, run_round, start_rounds};
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
@@ -24,7 +21,6 @@ use crate::{Module, ModuleRole};
 use std::collections::BTreeSet;
 use trace::Value;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "two-phase-set",
     description: "Two-phase set (2P-set). It keeps all elements that were ever added and all that were ever removed, and \
@@ -51,7 +47,7 @@ impl TwoPhaseSet {
         vec![("added", to_list(&self.added)), ("removed", to_list(&self.removed))]
     }
 
-    /// Writes a change down; it counts, and is confirmed, once it is durable.
+    /// Logs a change. It is applied and acknowledged once it is durable.
     fn write(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(element) = message.int("element") else {
             return context.reply_error(message, 12, "an element is a whole number");
@@ -63,7 +59,7 @@ impl TwoPhaseSet {
     }
 }
 
-/// The whole numbers of a list.
+/// Returns the integers in a list, and skips all other items.
 fn numbers(value: Option<&Value>) -> impl Iterator<Item = i64> {
     let items = match value {
         Some(Value::List(items)) => items.as_slice(),
@@ -108,7 +104,7 @@ impl Protocol for TwoPhaseSet {
     }
 
     fn on_synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
-        // What others have seen must not go away in a crash: only now may it be seen.
+        // Apply the change only now, so that a crash can't undo a change that others have seen.
         if let Some(change) = self.pending.on_synced(token, ok) {
             self.merge(&change.delta);
             change.acknowledge(context);

@@ -1,29 +1,29 @@
-//! What a node of this track knows: values, each once, in the order in which they first came; and how it answers the
-//! clients of Maelstrom's broadcast workload about them. How a value goes on from here is each module's own affair.
+//! Stores a node's broadcast values, and handles the client requests of Maelstrom's broadcast workload. Each
+//! module decides how to forward values.
 //!
-//! | request | answer |
+//! | request | response |
 //! | --- | --- |
-//! | `broadcast {message}` | `broadcast_ok`, at once: this node has it, which says nothing about the others |
-//! | `read {}` | `read_ok {messages}`: all that this node has, each value once |
-//! | `topology {topology}` | `topology_ok`; what it tells is for [`super::overlay`] |
-//! | `figures {figures}` | none: a referee tells what a load came to, and the node shows it |
+//! | `broadcast {message}` | `broadcast_ok`, immediately, before other nodes have the value |
+//! | `read {}` | `read_ok {messages}`, with each value of this node once |
+//! | `topology {topology}` | `topology_ok`; [`super::overlay`] reads the content |
+//! | `figures {figures}` | none; the node publishes the scenario's results as metrics |
 //!
-//! Anything else that asks for an answer is refused with code 10, a broadcast without a value with code 12.
+//! Other requests get error 10 (not supported). A broadcast without a value gets error 12 (malformed).
 
 use crate::kit::{Message, NodeContext, list};
 use std::collections::BTreeMap;
 use trace::Value;
 
-/// Values in the order of first arrival.
+/// A set of values that keeps the order of first arrival.
 #[derive(Debug, Clone, Default)]
 pub(super) struct BroadcastValues {
-    /// The place of each, by its JSON.
+    /// Maps the JSON of each value to its index in `in_order`.
     indices: BTreeMap<String, usize>,
     in_order: Vec<Value>,
 }
 
 impl BroadcastValues {
-    /// Keeps a value; its place, if it is new.
+    /// Returns the index of the value if it is new, or `None` for a duplicate.
     pub fn insert(&mut self, value: &Value) -> Option<usize> {
         let (text, index) = (value.to_json(), self.in_order.len());
         if self.indices.contains_key(&text) {
@@ -34,22 +34,20 @@ impl BroadcastValues {
         Some(index)
     }
 
-    /// Where a known value stands.
     pub fn index_of(&self, value: &Value) -> Option<usize> {
         self.indices.get(&value.to_json()).copied()
     }
 
-    /// The value at a place that [`BroadcastValues::insert`] has given.
+    /// The index must come from [`Self::insert`] or [`Self::index_of`].
     pub fn get(&self, index: usize) -> &Value {
         &self.in_order[index]
     }
 
-    /// All of them.
     pub fn to_list(&self) -> Value {
         list(self.in_order.iter().cloned())
     }
 
-    /// All that are not among these.
+    /// Returns a list of all values that are not in `excluded`.
     pub fn without(&self, excluded: &[Value]) -> Value {
         let mut is_included = vec![true; self.in_order.len()];
         excluded.iter().filter_map(|value| self.index_of(value)).for_each(|index| is_included[index] = false);
@@ -57,7 +55,7 @@ impl BroadcastValues {
         list(included.map(|(value, _)| value.clone()))
     }
 
-    /// Answers a client; the place of a value that was broadcast, if it is new.
+    /// Responds to a client. If the request broadcasts a new value, returns the index of that value.
     pub fn handle_client_request(
         &mut self,
         message: &Message<'_>,
@@ -81,7 +79,6 @@ impl BroadcastValues {
     }
 }
 
-/// Shows the numbers that a referee tells.
 fn publish_metrics(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
     let Some(Value::Map(metrics)) = message.get("figures") else { return };
     for (name, value) in metrics {

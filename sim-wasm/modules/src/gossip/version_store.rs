@@ -1,33 +1,34 @@
-//! `version-store`: a store of which every node has a copy, and in which no confirmed put is thrown away by a clock.
+//! `version-store`: a replicated multi-value store, which never discards an acknowledged put because of a
+//! clock.
 //!
-//! Whoever reads a price at one node and puts another there does so after the one that was read. Whoever puts a
-//! price without having heard of the other does not, however much later it is: **later is not after**. Neither of two
-//! such puts can be dropped by rule, since only people know which is right. So both stay, until somebody who has
-//! read both puts one value.
+//! A put causally follows the values that its client had read. Two puts are concurrent if neither follows the
+//! other, however far apart in time they are. Only a client can resolve such a conflict. So both values stay
+//! until a client that has read both puts a new value.
 //!
-//! Each node numbers the puts it takes. A `get` tells, beside the values, what its client has now seen: for each node the
-//! greatest number, a version vector (Parker and others, Detection of Mutual Inconsistency in Distributed Systems,
-//! 1983). The client hands that in with its next put, so each version has a number of its own and knows
-//! what it comes after (Preguiça and others, Dotted Version Vectors, 2010).
+//! Each node numbers its puts. A `get` returns a version vector, which has the greatest number per node that
+//! the client has now seen. See Parker and others, Detection of Mutual Inconsistency in Distributed Systems
+//! (1983). The client sends the vector with its next put, so each version has its own number and its causal
+//! past. See Preguiça and others, Dotted Version Vectors (2010).
 //!
 //! ```text
 //! value   put at    the client had seen
 //!     3   n2, 1st   {}
 //!     4   n3, 1st   {n2: 1}
-//!     5   n1, 1st   {n2: 1}                 n3's 1st is not in here: 4 and 5 both stay
-//!     6   n1, 2nd   {n1: 1, n2: 1, n3: 1}   comes after all of them, and stays alone
+//!     5   n1, 1st   {n2: 1}                 concurrent with 4, so both stay
+//!     6   n1, 2nd   {n1: 1, n2: 1, n3: 1}   supersedes all others
 //! ```
 //!
-//! It promises that nodes which can reach each other come to show the same values, that a confirmed put is shown, or
-//! something that comes after it, and that it survives a crash of its node. It does not promise one value: whoever
-//! reads must be ready for several.
+//! Connected nodes eventually return the same values. An acknowledged put survives a crash, and stays visible
+//! until it is superseded. Clients must expect several values per key.
 //!
-//! | message | what it is |
+//! | request | response |
 //! | --- | --- |
-//! | `put {key, value, seen}` | a change by a client; `put_ok` once it is durable |
+//! | `put {key, value, seen}` | `put_ok`, once the put is durable |
 //! | `get {key}` | `get_ok {values, seen}` |
-//! | `swap {table}` | a peer's versions, `{key: [{value, node, number, seen, ms}]}`, once in every round of 200 ms; `swap_ok {table}` is this node's, as it was before |
-//! | `plan {}`, `audit {history}` | what a store without such versions loses: see [`super::lost_puts`] |
+//! | `swap {table}`, sent to a peer every 200 ms | `swap_ok {table}`, from before the merge |
+//! | `plan {}`, `audit {history}` | see [`super::lost_puts`] |
+//!
+//! A table has the form `{key: [{value, node, number, seen, ms}]}`.
 
 use super::change_log::{PendingChanges, read_change_log, run_round, start_rounds};
 use super::lost_puts;
@@ -36,7 +37,6 @@ use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::Value;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "version-store",
     description: "Multi-value store. For each key it keeps all versions that no other version replaces. Clients send a \
@@ -47,23 +47,22 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(VersionStore::default())),
 };
 
-/// For each node the greatest number of its puts that somebody has seen.
+/// Maps each node to the number of its latest put that a client has seen.
 type VersionVector = BTreeMap<String, i64>;
 
-/// One put.
+/// The value of one put, with its causal past.
 #[derive(Debug, Clone, PartialEq)]
 struct DottedVersion {
     value: Value,
     node: String,
-    /// Which of the node's puts it is, from 1.
+    /// The sequence number of the put at its node, starting at 1.
     number: i64,
     seen: VersionVector,
-    /// What its node's clock showed, for people to look at.
+    /// The node's wall-clock time, for display only.
     ms: i64,
 }
 
 impl DottedVersion {
-    /// Reads one; `None` for what is no version.
     fn parse(value: &Value) -> Option<Self> {
         Some(Self {
             value: value.get("value")?.clone(),
@@ -84,7 +83,7 @@ impl DottedVersion {
         ])
     }
 
-    /// Whether whoever put this one had read the other, or something that came after it.
+    /// Returns whether this version's writer had read `other` or one of its successors.
     fn supersedes(&self, other: &Self) -> bool {
         self.seen.get(&other.node).is_some_and(|number| *number >= other.number)
     }
@@ -99,7 +98,7 @@ fn encode_vector(seen: &VersionVector) -> Value {
     Value::map(seen.iter().map(|(node, number)| (node.clone(), Value::Int(*number))))
 }
 
-/// All that no other one covers, each once.
+/// Returns the versions that are not superseded, without duplicates.
 fn latest_versions(all: &[DottedVersion]) -> Vec<DottedVersion> {
     let mut latest: Vec<DottedVersion> = Vec::new();
     for version in all {
@@ -113,7 +112,7 @@ fn latest_versions(all: &[DottedVersion]) -> Vec<DottedVersion> {
 #[derive(Debug, Clone, Default)]
 struct VersionStore {
     table: BTreeMap<String, Vec<DottedVersion>>,
-    /// The number of the last put that this node took.
+    /// The sequence number of the last put at this node.
     last_number: i64,
     pending: PendingChanges,
 }
@@ -134,7 +133,7 @@ impl VersionStore {
         vec![("table", Value::map(self.table.iter().map(|(key, versions)| (key.clone(), encode(versions)))))]
     }
 
-    /// Writes a put down; it counts, and is confirmed, once it is durable.
+    /// Logs a put. It is applied and acknowledged once it is durable.
     fn put(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (Some(key), Some(value)) = (message.text("key"), message.get("value")) else {
             return context.reply_error(message, 12, "a put has a key, which is text, and a value");
@@ -150,7 +149,7 @@ impl VersionStore {
         self.pending.write(Value::map([(key, list([version.to_value()]))]), message, context);
     }
 
-    /// Tells all values that are kept, and what whoever has read them has seen.
+    /// Responds with all concurrent values, and a version vector that covers them.
     fn get(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let versions = message.text("key").and_then(|key| self.table.get(key)).map_or(&[][..], Vec::as_slice);
         let mut seen = VersionVector::new();
@@ -173,7 +172,7 @@ impl Protocol for VersionStore {
 
     fn on_start(&mut self, context: &mut NodeContext<'_, '_>) {
         for change in read_change_log(context) {
-            // Each line is a put of this node.
+            // Each log entry is one local put, so counting them restores the sequence number.
             self.last_number += 1;
             self.merge(&change);
         }

@@ -1,20 +1,20 @@
-//! The questions of a program that have no answer yet: a table from the number of each to what it was asked for.
+//! Matches RPC responses to pending requests by message ID.
 //!
-//! An answer names its question's number and nothing else about it, so that all which is to be done with it has to
-//! lie here. Whoever takes an entry out has ended the call: a late answer, a copy of it, or a timer that comes after it
-//! finds nothing, and so does an answer from anybody but whoever was asked. A number holds the life that asked and a
-//! count, so that an answer to a former life finds nothing, too (Birrell and Nelson, Implementing Remote Procedure
-//! Calls, 1984, on simple calls).
+//! A response carries only the ID of its request, so the table stores the state that is needed to handle it.
+//! Removing an entry ends the call: later responses, duplicates and timers find nothing. Responses from the
+//! wrong sender are ignored too.
+//!
+//! An ID includes the incarnation, so a response to a request from before a crash never matches. See Birrell
+//! and Nelson, Implementing Remote Procedure Calls (1984), on simple calls.
 
 use super::{Message, NodeContext};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
-/// So many questions a life may ask before its numbers would run into those of the next. Those of the first life begin
-/// here, so that lower tokens are free for a program's other timers.
+/// IDs are also timer tokens. Incarnations start at 1, so tokens below this value are free for other timers.
 const IDS_PER_INCARNATION: i64 = 1 << 32;
 
-/// Open calls, each with whom it went to and what it was asked for.
+/// The calls that wait for a response, each with its destination and the caller's state `T`.
 #[derive(Debug, Clone)]
 pub struct RpcTable<T> {
     pending: BTreeMap<i64, (ProcessId, T)>,
@@ -28,7 +28,7 @@ impl<T> Default for RpcTable<T> {
 }
 
 impl<T> RpcTable<T> {
-    /// Asks: sends a copy of this body with a number of its own, which is returned.
+    /// Sends `request` with a new message ID, and returns that ID.
     pub fn send(
         &mut self,
         to: ProcessId,
@@ -48,7 +48,7 @@ impl<T> RpcTable<T> {
         msg_id
     }
 
-    /// Asks, and has a timer come after so many ms, whose token is the number: [`Self::expire`] ends the call then.
+    /// Sends `request` and sets a timer. The timer handler must pass the token to [`Self::expire`].
     pub fn send_with_timeout(
         &mut self,
         timeout_ms: u64,
@@ -61,7 +61,7 @@ impl<T> RpcTable<T> {
         context.set_timer(msg_id.unsigned_abs(), timeout_ms);
     }
 
-    /// Ends the call that this answers, and says what it was for; `None` when nobody waits for it.
+    /// Ends the call that `message` responds to and returns its state, or `None` if no such call is pending.
     pub fn complete(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) -> Option<T> {
         let msg_id = message.in_reply_to()?;
         self.pending.get(&msg_id).filter(|(to, _)| *to == message.from)?;
@@ -69,17 +69,17 @@ impl<T> RpcTable<T> {
         self.abandon(msg_id)
     }
 
-    /// Ends the call whose timer has come, and says what it was for; `None` when it is another timer.
+    /// Ends the call that timed out and returns its state, or `None` if the token belongs to another timer.
     pub fn expire(&mut self, token: u64) -> Option<T> {
         self.abandon(i64::try_from(token).ok()?)
     }
 
-    /// Ends the call of this number without an answer, and says what it was for.
+    /// Ends a call without a response and returns its state. This does not cancel the call's timer.
     pub fn abandon(&mut self, msg_id: i64) -> Option<T> {
         self.pending.remove(&msg_id).map(|(_, state)| state)
     }
 
-    /// Ends all calls that were asked for such a thing, without an answer.
+    /// Ends all calls whose state matches, and cancels their timers.
     pub fn abandon_if(&mut self, should_abandon: impl Fn(&T) -> bool, context: &mut NodeContext<'_, '_>) {
         self.pending.retain(|msg_id, (_, state)| {
             let is_abandoned = should_abandon(state);
@@ -90,17 +90,17 @@ impl<T> RpcTable<T> {
         });
     }
 
-    /// The call that was asked first of those that are open.
+    /// Returns the ID and state of the oldest pending call.
     pub fn oldest(&self) -> Option<(i64, &T)> {
         self.pending.first_key_value().map(|(msg_id, (_, state))| (*msg_id, state))
     }
 
-    /// What the open calls were asked for, the oldest first.
+    /// Returns the states of all pending calls, oldest first.
     pub fn states(&self) -> impl Iterator<Item = &T> {
         self.pending.values().map(|(_, state)| state)
     }
 
-    /// How many are open.
+    /// Returns the number of pending calls as a value for views and the inspector.
     pub fn count(&self) -> Value {
         Value::Int(i64::try_from(self.pending.len()).unwrap_or(i64::MAX))
     }

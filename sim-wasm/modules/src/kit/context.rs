@@ -1,62 +1,59 @@
-//! What a module's program has at hand while it handles something: who there is, and ways to act.
+//! The API for a module's handlers: cluster membership, time, randomness, messages, disk and logging.
 
 use super::Message;
 use engine::{Context, DiskError, Effect};
 use std::sync::Arc;
 use trace::{Payload, ProcessId, Time, Value};
 
-/// A program's surroundings, for the length of one step.
+/// A process's access to the simulation during one handler call.
 #[derive(Debug)]
 pub struct NodeContext<'a, 'b> {
     pub(super) context: &'a mut Context<'b>,
 }
 
 impl<'b> NodeContext<'_, 'b> {
-    // ---- who there is ---------------------------------------------------------------------------
+    // ---- membership -----------------------------------------------------------------------------
 
-    /// Who it is.
     pub fn me(&self) -> ProcessId {
         self.context.me
     }
 
-    /// What a process is called.
     pub fn name(&self, process: ProcessId) -> &'b str {
         self.context.directory.name(process)
     }
 
-    /// Who has this name.
     pub fn lookup(&self, name: &str) -> Option<ProcessId> {
         self.context.directory.id(name)
     }
 
-    /// The members of the cluster, in order of joining.
+    /// Returns the members of the cluster in the order in which they joined.
     pub fn nodes(&self) -> Vec<ProcessId> {
         self.context.directory.nodes.clone()
     }
 
-    /// All members but itself.
+    /// Returns all nodes except this one.
     pub fn peers(&self) -> Vec<ProcessId> {
         self.nodes().into_iter().filter(|node| *node != self.context.me).collect()
     }
 
-    /// Those next to it: as the scenario said, or all its peers.
+    /// Returns the neighbours in the scenario's topology, or all peers if there is no topology.
     pub fn neighbours(&self) -> Vec<ProcessId> {
         self.context.directory.neighbours.get(&self.context.me).cloned().unwrap_or_else(|| self.peers())
     }
 
-    // ---- time and chance ------------------------------------------------------------------------
+    // ---- time and randomness --------------------------------------------------------------------
 
-    /// Milliseconds of this life, whole ones.
+    /// Returns the monotonic time since the start of this incarnation, rounded down.
     pub fn now_ms(&self) -> u64 {
         self.context.now.as_ms()
     }
 
-    /// What its wall clock shows, in milliseconds since 1970.
+    /// Returns the wall-clock time in milliseconds since 1970.
     pub fn clock_ms(&self) -> u64 {
         self.context.clock.as_ms()
     }
 
-    /// Which of its lives this is, from 1.
+    /// Returns 1 after the first start, and one more after each restart.
     pub fn incarnation(&self) -> u32 {
         self.context.incarnation
     }
@@ -81,31 +78,29 @@ impl<'b> NodeContext<'_, 'b> {
         drawn
     }
 
-    /// Wakes the program after so many ms; a token in use is set anew.
+    /// Sets a timer that fires after `ms`. It replaces a pending timer with the same token.
     pub fn set_timer(&mut self, token: u64, ms: u64) {
         self.context.effects.push(Effect::SetTimer { token, after: Time::from_ms(ms) });
     }
 
-    /// Wakes the program at a moment drawn from the next so many ms: whoever begins its rounds with this does not keep
-    /// step with others that were started together.
+    /// Sets a timer with a random delay below `ms`. This jitter keeps nodes that start together from running
+    /// their rounds at the same time.
     pub fn set_random_timer(&mut self, token: u64, ms: u64) {
         let delay_ms = self.context.choose(ms);
         self.set_timer(token, delay_ms);
     }
 
-    /// Does not wake it after all.
     pub fn cancel_timer(&mut self, token: u64) {
         self.context.effects.push(Effect::CancelTimer { token });
     }
 
-    /// Occupies a core for so many ms; a timer of this token comes when it is done.
+    /// Occupies a CPU core for `ms`, and then fires a timer with this token.
     pub fn start_work(&mut self, token: u64, ms: u64) {
         self.context.effects.push(Effect::Work { token, cost: Time::from_ms(ms) });
     }
 
     // ---- messages -------------------------------------------------------------------------------
 
-    /// Puts a message on the wire.
     pub fn send(
         &mut self,
         to: ProcessId,
@@ -115,12 +110,12 @@ impl<'b> NodeContext<'_, 'b> {
         self.send_body(to, Value::map([("type", Value::text(kind))].into_iter().chain(fields)));
     }
 
-    /// Puts a message on the wire whose body is made already.
+    /// Sends a complete body, which must include its `type`.
     pub fn send_body(&mut self, to: ProcessId, body: Value) {
         self.context.effects.push(Effect::Send { to, payload: Arc::new(Payload::Body(body)) });
     }
 
-    /// Answers a message: with `in_reply_to` when it has a `msg_id`.
+    /// Sends a response, with `in_reply_to` if `message` has a `msg_id`.
     pub fn reply(
         &mut self,
         message: &Message<'_>,
@@ -131,8 +126,8 @@ impl<'b> NodeContext<'_, 'b> {
         self.send(message.from, kind, in_reply_to.into_iter().chain(fields));
     }
 
-    /// Refuses a request with one of Maelstrom's codes and a sentence. An error is not refused, for two that do not
-    /// understand each other would never stop.
+    /// Responds with one of Maelstrom's error codes and an explanation. It never responds to an error,
+    /// because two nodes could then exchange errors forever.
     pub fn reply_error(&mut self, message: &Message<'_>, code: i64, text: impl Into<String>) {
         if message.kind == "error" {
             return;
@@ -142,18 +137,18 @@ impl<'b> NodeContext<'_, 'b> {
 
     // ---- the disk -------------------------------------------------------------------------------
 
-    /// Adds a line to a file.
+    /// Appends `line` and a newline to a file.
     ///
     /// # Errors
-    /// When the disk is full.
+    /// Fails if the disk is full.
     pub fn append_line(&mut self, file: &str, line: &str) -> Result<(), DiskError> {
         self.context.disk.append(file, format!("{line}\n").as_bytes(), self.context.effects)
     }
 
-    /// The whole lines of a file; none when it is not there. A torn last line is left out.
+    /// Returns the complete lines of a file, without a torn last line. A missing file counts as empty.
     ///
     /// # Errors
-    /// When the file cannot be read.
+    /// Fails if the file is unreadable.
     pub fn read_lines(&mut self, file: &str) -> Result<Vec<String>, DiskError> {
         match self.context.disk.read(file, self.context.effects) {
             Ok(bytes) => {
@@ -169,11 +164,11 @@ impl<'b> NodeContext<'_, 'b> {
         }
     }
 
-    /// Cuts off what stands behind the last whole line of a file: a crash can leave half of one, and the next line that
-    /// is added would be glued to it.
+    /// Removes the partial last line that a crash can leave. Otherwise the next appended line would be joined
+    /// to it.
     ///
     /// # Errors
-    /// When the file cannot be read.
+    /// Fails if the file is unreadable.
     pub fn truncate_torn_line(&mut self, file: &str) -> Result<(), DiskError> {
         let bytes = match self.context.disk.read(file, self.context.effects) {
             Ok(bytes) => bytes,
@@ -187,19 +182,19 @@ impl<'b> NodeContext<'_, 'b> {
         self.context.disk.truncate(file, complete_length, self.context.effects)
     }
 
-    /// Makes what a file holds now survive a crash; answered by `synced` with this token.
+    /// Starts to make the current content of a file durable. The result arrives in `on_synced` with this
+    /// token.
     pub fn sync(&mut self, file: &str, token: u64) {
         self.context.disk.sync(file, token, self.context.effects);
     }
 
-    // ---- what can be seen -----------------------------------------------------------------------
+    // ---- logs and metrics -----------------------------------------------------------------------
 
-    /// Shows a line on the timeline.
+    /// Logs a line, which the timeline shows.
     pub fn log(&mut self, line: impl Into<String>) {
         self.context.effects.push(Effect::Log(line.into()));
     }
 
-    /// Shows a number.
     pub fn metric(&mut self, name: &str, value: Value) {
         self.context.effects.push(Effect::Metric { name: name.to_owned(), value });
     }

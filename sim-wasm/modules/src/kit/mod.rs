@@ -1,5 +1,5 @@
-//! What modules are written with: a program takes messages and timers that have been read for it, and acts through a
-//! [`NodeContext`], so that a module's file holds its protocol and nothing else.
+//! The framework for modules. A [`Protocol`] receives parsed messages and timers, and acts through a
+//! [`NodeContext`]. So the file of a module contains only its protocol logic.
 
 mod calls;
 mod context;
@@ -11,51 +11,50 @@ pub use context::NodeContext;
 pub use message::{Message, list};
 pub use reply_to::ReplyTo;
 
-/// Fields of a message, in order.
+/// The fields of a message body, in the order in which they are sent.
 pub type Fields = Vec<(&'static str, Value)>;
 
 use engine::{Context, Delivery, Input, Process};
 use trace::{Payload, Value, Variable};
 
-/// A module's protocol. What does not differ from one life to the next is set when it is made; everything else is
-/// memory, which [`Protocol::restarted`] gives anew after a crash.
+/// The state and event handlers of a module.
 pub trait Protocol: Clone + Send + 'static {
-    /// The same program at the beginning of a life.
+    /// Returns the state after a crash. It keeps the configuration and resets everything that was in memory.
     fn restarted(&self) -> Self;
 
-    /// It begins to run.
+    /// Runs at the start of each incarnation.
     fn on_start(&mut self, _context: &mut NodeContext<'_, '_>) {}
 
-    /// A message with a body that has a type arrived.
+    /// Handles a message. Messages without a `type` never reach this handler.
     fn on_message(&mut self, on_message: &Message<'_>, context: &mut NodeContext<'_, '_>);
 
-    /// Whether it reads whole lines as they stand on the wire, damaged ones, too: all that arrives goes to
-    /// [`Protocol::on_line`] then, and nothing to [`Protocol::message`].
+    /// If this returns true, all input goes to [`Protocol::on_line`] instead of [`Protocol::on_message`],
+    /// including corrupted lines.
     fn reads_lines(&self) -> bool {
         false
     }
 
-    /// A line arrived, which need not be JSON.
+    /// Handles a raw line, which may not be valid JSON.
     fn on_line(&mut self, _line: &str, _context: &mut NodeContext<'_, '_>) {}
 
-    /// A timer of its own has come, or work is done.
+    /// Handles a timer that fired, or the end of [`NodeContext::start_work`].
     fn on_timer(&mut self, _token: u64, _context: &mut NodeContext<'_, '_>) {}
 
-    /// A sync of its own has ended; `ok` when what it covered is durable.
+    /// Handles the end of a sync. The data is durable only if `ok` is true.
     fn on_synced(&mut self, _token: u64, _ok: bool, _context: &mut NodeContext<'_, '_>) {}
 
-    /// What checks may look at, named as in the tasks whose messages it speaks.
+    /// Returns the state that checks can read, with the field names that the module's tasks use.
     fn view(&self, _context: &NodeContext<'_, '_>) -> Option<Value> {
         None
     }
 
-    /// What the inspector shows: (name, value).
+    /// Returns the names and values that the inspector shows.
     fn variables(&self) -> Vec<(&'static str, Value)> {
         Vec::new()
     }
 }
 
-/// A program as a process.
+/// Adapts a [`Protocol`] to the engine's [`Process`] trait.
 #[derive(Debug, Clone)]
 pub struct ProtocolProcess<P>(pub P);
 
@@ -102,7 +101,7 @@ impl<P: Protocol> Process for ProtocolProcess<P> {
     }
 }
 
-/// What arrived, as the line that was on the wire.
+/// Returns a delivered message as a line of text, including its envelope.
 fn raw_line(delivery: Delivery<'_>, context: &NodeContext<'_, '_>) -> String {
     match &**delivery.payload {
         Payload::Text(line) => line.clone(),

@@ -1,23 +1,21 @@
-//! Somebody who is owed an answer, for programs that cannot give it at once.
+//! A handle for responding to a request later, after its handler has returned.
 
 use super::{Message, NodeContext};
 use trace::{ProcessId, Value};
 
-/// Who asked, and under which number.
+/// The sender and ID of a request. Responding consumes the handle, so a request gets only one response.
 #[derive(Debug, Clone)]
 pub struct ReplyTo {
-    /// Who.
     pub sender: ProcessId,
     msg_id: Option<Value>,
 }
 
 impl ReplyTo {
-    /// Whoever sent this.
     pub fn new(message: &Message<'_>) -> Self {
         Self { sender: message.from, msg_id: message.get("msg_id").cloned() }
     }
 
-    /// Answers, with `in_reply_to` when there was a number. Nobody is owed a second answer.
+    /// Sends a response, with `in_reply_to` if the request had a `msg_id`.
     pub fn reply(
         self,
         kind: &str,
@@ -28,12 +26,12 @@ impl ReplyTo {
         context.send(self.sender, kind, in_reply_to.into_iter().chain(fields));
     }
 
-    /// Refuses, with one of Maelstrom's codes and a sentence.
+    /// Responds with one of Maelstrom's error codes and an explanation.
     pub fn reply_error(self, code: i64, text: impl Into<String>, context: &mut NodeContext<'_, '_>) {
         self.reply("error", [("code", Value::Int(code)), ("text", Value::Text(text.into()))], context);
     }
 
-    /// Answers with what somebody else has said; only the numbers of the envelope are those of this question.
+    /// Forwards a response from another process, replacing its message IDs with the ID of this request.
     pub fn forward(self, response: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Value::Map(pairs) = response.body else { return };
         let is_payload = |(field, _): &&(String, Value)| field != "msg_id" && field != "in_reply_to";

@@ -1,24 +1,22 @@
-//! `backoff-client`: asks a server until it answers, and waits between its tries for longer and longer, for a time that is
-//! drawn. Longer waits spare a server that is in trouble. The draw is for its return: all who were silenced at the same
-//! moment, and wait by the same rule, would come back at the same moment and bury it again.
+//! `backoff-client`: retries with exponential backoff and full jitter. Growing delays relieve an overloaded
+//! server. Jitter keeps clients that failed together from retrying together and overloading it again.
 //!
-//! A try is given up after 100 ms. After `n` tries in vain it waits for anything between 0 and a limit, which is 100 ms at
-//! first, doubles with each try, and is never more than 2,000 (Metcalfe and Boggs, Ethernet, 1976, where the
-//! interval doubles with each collision; full jitter in Brooker, Exponential Backoff And Jitter, 2015). The next call
-//! begins at 100 again: an answer says that the trouble is over.
+//! An attempt times out after 100 ms. The client then waits for a random time between 0 and a limit. The
+//! limit starts at 100 ms for each request, and doubles with each failure up to 2,000 ms. See Metcalfe and
+//! Boggs, Ethernet (1976), and Brooker, Exponential Backoff And Jitter (2015).
 //!
-//! What it promises: sixty of them that lost a server together ask it 3 times in 50 ms on average when it is back, and
-//! each is answered. What it does not: that fewer requests are made in the long run (that takes a budget, see
-//! `retry-budget`), nor that the server works on a request once.
+//! After an outage, 60 clients send 3 requests per 50 ms on average, and each gets a response. Backoff does
+//! not limit the total number of retries: see `retry-budget`. The server may process a request more than
+//! once.
 //!
-//! `price {}` is answered with `price_ok {}` when the service `queue-server` has answered a `work {}`, or with its `error`.
+//! For each `price {}`, the node sends `work {}` to the service `queue-server`. It then responds with
+//! `price_ok {}`, or forwards the server's `error`.
 
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::Value;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "backoff-client",
     description: "Exponential backoff with full jitter. `price {}` → `price_ok {}`, after the service `queue-server` has \
@@ -33,16 +31,16 @@ const ATTEMPT_TIMEOUT_MS: u64 = 100;
 const BACKOFF_MS_INITIAL: u64 = 100;
 const BACKOFF_MS_MAX: u64 = 2_000;
 
-/// How long a wait may be after so many tries in vain, 1 or more.
+/// Returns the longest delay before the next attempt. `failures` must be at least 1.
 fn backoff_limit_ms(failures: u32) -> u64 {
-    // After five doublings the limit is above its maximum, and it stays there.
+    // Five doublings exceed the maximum, and capping the shift prevents an overflow.
     BACKOFF_MS_MAX.min(BACKOFF_MS_INITIAL << (failures - 1).min(5))
 }
 
 #[derive(Debug, Clone, Default)]
 struct BackoffClient {
     last_id: u64,
-    /// By number, which is also that of the timer of its wait.
+    /// The requests by ID, which is also the token of their backoff timer.
     requests: BTreeMap<u64, BackoffRequest>,
     attempts: RpcTable<u64>,
 }
@@ -50,7 +48,6 @@ struct BackoffClient {
 #[derive(Debug, Clone)]
 struct BackoffRequest {
     reply_to: ReplyTo,
-    /// How many tries it has had in vain.
     failures: u32,
 }
 

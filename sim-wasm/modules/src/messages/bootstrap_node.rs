@@ -1,26 +1,24 @@
-//! `bootstrap-node`: a node that has to be told who it is. The same program runs on every node, and when it was written
-//! nobody knew how many there would be: so a first message, `init`, names the node and all members of its cluster. On
-//! a network nothing comes first for sure. Whoever asks too early is refused with code 11, which promises that nothing
-//! was done; whoever sends an `init` again is answered again, and what the newest one says counts; and after a crash the
-//! node knows nothing until it is told anew, for its cluster may have changed.
+//! `bootstrap-node`: a node that learns its name and the cluster's members from an `init` message.
 //!
-//! It promises that what it says follows from the newest `init` of this life. It cannot promise that this is still true:
-//! while a cluster grows from three to five, two nodes of the old list and three of the new one are majorities of
-//! different lists and need not share a member (Ongaro and Ousterhout, In Search of an Understandable Consensus
-//! Algorithm, 2014, section 6, is about the way out).
+//! Other requests can arrive before `init`. They get error 11 (temporarily unavailable), which means that
+//! they had no effect. The node responds to every `init`, and uses the latest. After a crash it waits for a
+//! new `init`, because the cluster may have changed.
 //!
-//! | message | answer |
+//! The configuration can be out of date. While a cluster grows from three nodes to five, a majority of the
+//! old list need not overlap one of the new list. Ongaro and Ousterhout, In Search of an Understandable
+//! Consensus Algorithm (2014, section 6), solve this.
+//!
+//! | request | response |
 //! | --- | --- |
 //! | `init {node_id, node_ids}` | `init_ok` |
-//! | `who {}` | `who_ok {node_id, peers, majority}`, or an `error` with code 11 before any `init` |
+//! | `who {}` | `who_ok {node_id, peers, majority}`, or error 11 before the first `init` |
 //!
-//! `init` and its error codes are Maelstrom's. A majority is the smallest number that is more than half.
+//! `init` and the error codes come from Maelstrom. A majority is the smallest number that is more than half.
 
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, list};
 use crate::{Module, ModuleRole};
 use trace::Value;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "bootstrap-node",
     description: "Learns its own name and the names of all nodes from `init {node_id, node_ids}`. `who {}` → `who_ok \
@@ -36,7 +34,7 @@ struct BootstrapNode {
     config: Option<ClusterConfig>,
 }
 
-/// What an `init` has said.
+/// The content of an `init` message.
 #[derive(Debug, Clone)]
 struct ClusterConfig {
     node_id: String,
@@ -44,7 +42,7 @@ struct ClusterConfig {
 }
 
 impl ClusterConfig {
-    /// Reads one; `None` for one that leaves out who is meant, or who is a member.
+    /// Returns `None` if a field is missing, or if `node_ids` does not contain `node_id`.
     fn parse(message: &Message<'_>) -> Option<Self> {
         let names = message.list("node_ids").iter().map(|name| name.as_text().map(str::to_owned));
         let init =

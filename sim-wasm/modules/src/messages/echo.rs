@@ -1,16 +1,13 @@
-//! `echo`: the smallest server there is. It reads who asks and under which number, and sends the same value back to
-//! that one under that number. It remembers nobody, so that a crash costs it nothing: each request that arrives gets
-//! one answer, and a copy of it another, for to this server they are two requests.
+//! `echo`: a minimal server for Maelstrom's `echo` and `init`. It keeps no state about clients, so a crash
+//! loses nothing, and a duplicated request gets a second response.
 //!
-//! Now and then it greets its peers with an echo of its own, so that nodes are seen to be each other's clients, too. It
-//! answers Maelstrom's `echo`, and `init` for whoever sends one. An `echo_ok` is somebody else's answer: to
-//! echo it as well would keep two such nodes busy with each other for good.
+//! It also sends periodic `echo` requests to its peers, to show that nodes can be clients too. It ignores
+//! `echo_ok`, because two nodes that echo responses would never stop.
 
 use crate::kit::{Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use trace::Value;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "echo",
     description: "Responds to each `echo {echo}` with `echo_ok {echo}`, which has the same value. Every 250 ms it also \
@@ -20,7 +17,6 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(EchoNode { greetings: 0 })),
 };
 
-/// How often it greets, and the timer for it.
 const GREETING_INTERVAL_MS: u64 = 250;
 const GREETING_TIMER: u64 = 1;
 

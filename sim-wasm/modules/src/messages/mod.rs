@@ -1,4 +1,4 @@
-//! Nodes of the track on messages: they speak what its tasks speak.
+//! Reference nodes for the tasks of the messages track.
 
 mod backoff_client;
 mod bootstrap_node;
@@ -18,7 +18,6 @@ mod windowed_counter;
 
 use crate::Module;
 
-/// Every one of them.
 pub const MODULES: &[Module] = &[
     echo::MODULE,
     bootstrap_node::MODULE,

@@ -1,31 +1,31 @@
-//! `open-loop`: drives another node at a rate, measures what its calls felt, and keeps a log of the wire. Who waits for an
-//! answer before he asks again, a closed loop, makes fewest calls just when the other is slow, and so measures what no user
-//! felt (Schroeder, Wierman, Harchol-Balter, Open Versus Closed: A Cautionary Tale, 2006; Gil Tene calls it coordinated
-//! omission). Users do not wait for each other, and this does not either.
+//! `open-loop`: sends requests to another node at a fixed rate, measures their latency, and logs its
+//! messages.
 //!
-//! Call number i leaves i x 1000 / rate ms after the drive began, and 1 ms more for preparing it: each moment is counted
-//! from the beginning, so that no lateness adds up. A call's time begins when it leaves. One that is given up counts with
-//! the time for which it was waited, since so long its caller was kept. The last 100 messages that came or left are kept
-//! in a ring, each with its moment.
+//! A closed loop waits for each response, so it sends the fewest requests exactly when the server is slow.
+//! Its latencies are therefore too optimistic, which Gil Tene calls coordinated omission. See Schroeder,
+//! Wierman and Harchol-Balter, Open Versus Closed: A Cautionary Tale (2006).
 //!
-//! What it promises: as many calls in a second as was said, whatever comes back, and percentiles of all of them. What it
-//! does not: to find out more than a single rate tells; and a new drive ends the one before. It drives nodes of a cluster,
-//! while the service `load-driver` drives from outside.
+//! Call i is sent i x 1000 / rate ms after the start, plus 1 ms of preparation. All times are relative to the
+//! start, so delays don't accumulate. Latency is measured from sending, and a call that times out counts with
+//! its timeout.
 //!
-//! | message | answer |
+//! A load test measures one rate, and a new test replaces the previous one. This module runs on a node, while
+//! the service `load-driver` runs outside the cluster.
+//!
+//! | request | response |
 //! | --- | --- |
 //! | `ask {number}` | `ask_ok {number}`, after 2 ms of work |
-//! | `drive {to, rate, seconds, timeout}` | `drive_ok {}`, at once |
-//! | `report {}` | `report_ok {report}`: `{per_second, p50, p99}` of the last drive, in whole numbers |
+//! | `drive {to, rate, seconds, timeout}` | `drive_ok {}`, immediately |
+//! | `report {}` | `report_ok {report}`, with the integers `{per_second, p50, p99}` of the last test |
 //!
-//! Its view is `{"ring": [{time, direction, src, dest, type}]}`, the oldest first; the time is in ms of this life.
+//! The view is `{"ring": [{time, direction, src, dest, type}]}`, with the last 100 messages, oldest first.
+//! Times are in ms since the node started.
 
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, RpcTable};
 use crate::{Module, ModuleRole};
 use std::collections::{BTreeMap, VecDeque};
 use trace::{ProcessId, Value};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "open-loop",
     description: "Sends requests at a constant rate, without waiting for responses. `drive {to, rate, seconds, timeout}` → \
@@ -40,27 +40,26 @@ pub const MODULE: Module = Module {
 const MESSAGE_LOG_MAX: usize = 100;
 const RESPOND_MS: u64 = 2;
 const PREPARE_MS: u64 = 1;
-/// Calls of a drive at the most.
+/// This limit applies to each load test.
 const CALLS_MAX: u64 = 1_000_000;
-/// The timer of the next call; pieces of work are counted from 1.
+/// The tokens of CPU work start at 1, so they don't collide with this one.
 const NEXT_CALL_TIMER: u64 = 0;
 
 #[derive(Debug, Clone, Default)]
 struct OpenLoopNode {
     message_log: VecDeque<Value>,
     load: Option<LoadTest>,
-    /// Calls without an answer, each with the moment at which it left.
+    /// The state of each call is the time in ms when it was sent.
     calls: RpcTable<u64>,
     work: BTreeMap<u64, CpuWork>,
     last_work_token: u64,
 }
 
-/// What the core is busy with.
 #[derive(Debug, Clone)]
 enum CpuWork {
-    /// An answer: to whom, and the fields of it.
+    /// Sends `ask_ok` with these fields when the work is done.
     Respond(ProcessId, Fields),
-    /// The question of this call of the drive that began at this moment.
+    /// Sends a request when the work is done. `started_ms` identifies its load test.
     Prepare { number: u64, started_ms: u64 },
 }
 
@@ -71,10 +70,9 @@ struct LoadTest {
     seconds: u64,
     timeout_ms: u64,
     started_ms: u64,
-    /// How many calls have begun.
     started_count: u64,
     response_count: u64,
-    /// How long each call that is over took.
+    /// The latency of each finished call, including those that timed out.
     latencies_ms: Vec<u64>,
 }
 
@@ -95,7 +93,7 @@ impl LoadTest {
         })
     }
 
-    /// When the next call is due, as long as there is one.
+    /// Returns the time of the next call, or `None` if all calls have started.
     fn next_ms(&self) -> Option<u64> {
         let is_finished = self.started_count == self.rate * self.seconds;
         (!is_finished).then(|| self.started_ms + self.started_count * 1_000 / self.rate)
@@ -105,7 +103,7 @@ impl LoadTest {
         let mut latencies_ms = self.latencies_ms.clone();
         latencies_ms.sort_unstable();
         let number = |number: u64| Value::Int(i64::try_from(number).unwrap_or(i64::MAX));
-        // Half of the divisor makes it the nearest whole number.
+        // Adding half of the divisor rounds to the nearest integer.
         let per_second = (self.response_count + self.seconds / 2) / self.seconds;
         Value::map([
             ("per_second", number(per_second)),
@@ -115,14 +113,14 @@ impl LoadTest {
     }
 }
 
-/// The smallest of these that at least so many in 100 do not exceed; 0 when there are none.
+/// Returns the nearest-rank percentile, or 0 for an empty list.
 fn percentile(sorted: &[u64], percent: usize) -> u64 {
     let rank = (sorted.len() * percent).div_ceil(100);
     rank.checked_sub(1).and_then(|index| sorted.get(index)).copied().unwrap_or_default()
 }
 
 impl OpenLoopNode {
-    // ---- the log of the wire --------------------------------------------------------------------
+    // ---- message log ------- --------------------------------------------------------------------
 
     fn record(
         &mut self,
@@ -143,7 +141,7 @@ impl OpenLoopNode {
         ]));
     }
 
-    /// Everything that leaves leaves here, but for calls.
+    /// Logs and sends a message. All outgoing messages except calls must use this function.
     fn send(&mut self, to: ProcessId, kind: &str, fields: Fields, context: &mut NodeContext<'_, '_>) {
         self.record("out", (context.me(), to), kind, context);
         context.send(to, kind, fields);
@@ -194,7 +192,7 @@ impl OpenLoopNode {
         self.start_due_calls(context);
     }
 
-    /// Begins what is due: more than one call when the node stood still.
+    /// Several calls can be due at once if the node was paused.
     fn start_due_calls(&mut self, context: &mut NodeContext<'_, '_>) {
         let now_ms = context.now_ms();
         while let Some(load) = &mut self.load
@@ -226,7 +224,6 @@ impl OpenLoopNode {
     }
 }
 
-/// The fields of an answer to this.
 fn response_fields(message: &Message<'_>, fields: Fields) -> Fields {
     let in_reply_to = message.get("msg_id").map(|id| ("in_reply_to", id.clone()));
     in_reply_to.into_iter().chain(fields).collect()
@@ -255,7 +252,7 @@ impl Protocol for OpenLoopNode {
                 Some(report) => self.reply(message, "report_ok", vec![("report", report)], context),
                 None => self.reply_error(message, 20, "nothing has been driven", context),
             },
-            // Two that refuse each other's refusals would never stop.
+            // Two nodes that respond to errors with errors would never stop.
             "error" => {}
             _ => self.reply_error(message, 10, "it drives, reports and is asked", context),
         }

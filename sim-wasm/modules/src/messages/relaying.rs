@@ -1,13 +1,14 @@
-//! What `rpc-relay`, `sweep-relay` and `scatter-gather` share: they pass on what customers want to know of other nodes,
-//! and say themselves what an article costs. A price tells whose it is, so that an answer to another question shows.
+//! Shared code of `rpc-relay`, `sweep-relay` and `scatter-gather`, which relay client requests and quote
+//! prices. A price encodes its node and article, so checks can detect a mismatched response.
 
 use crate::kit::{Message, NodeContext, ReplyTo};
 use trace::{ProcessId, Value};
 
-/// Nobody knows: the question may be lost, or the answer, or both are merely slow.
+/// After a timeout, the request or the response may be lost, or only late.
 const OUTCOME_UNKNOWN: i64 = 0;
 
-/// Whom a customer's `relay {to, ask}` wants to ask what; others are refused.
+/// Returns the destination and body in `relay {to, ask}`. If either is invalid, responds with error 12
+/// (malformed).
 pub(super) fn parse_request<'a>(
     message: &Message<'a>,
     context: &mut NodeContext<'_, '_>,
@@ -24,23 +25,22 @@ pub(super) fn parse_request<'a>(
     to.zip(request)
 }
 
-/// The answer has come: the customer is told all of it, a refusal, too.
+/// Sends the client the whole response, even if it is an error.
 pub(super) fn reply(client: ReplyTo, response: &Message<'_>, context: &mut NodeContext<'_, '_>) {
     client.reply("relay_ok", [("answer", response.body.clone())], context);
 }
 
-/// No answer has come in time.
 pub(super) fn reply_timeout(client: ReplyTo, context: &mut NodeContext<'_, '_>) {
     client.reply_error(OUTCOME_UNKNOWN, "no answer has come in time", context);
 }
 
-/// What an article costs at this node: at n3, where nodes are 1,000 apart, article 7 costs 3,007.
+/// Returns the price at this node. For example, with a step of 1,000, article 7 costs 3,007 at n3.
 pub(super) fn price(article: i64, price_step: i64, context: &NodeContext<'_, '_>) -> Value {
     let number = context.name(context.me()).trim_start_matches('n').parse().unwrap_or(0_i64);
     Value::Int(number.saturating_mul(price_step).saturating_add(article))
 }
 
-/// Answers `price {article}` at once, or refuses what names no article.
+/// Responds to `price {article}` immediately.
 pub(super) fn reply_price(message: &Message<'_>, price_step: i64, context: &mut NodeContext<'_, '_>) {
     match message.int("article") {
         Some(article) => {

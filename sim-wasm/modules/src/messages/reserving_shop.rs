@@ -1,29 +1,27 @@
-//! `reserving-shop`: a shop that may sell a piece only after an auditor has approved, which takes a while, in which
-//! others want the same piece. If it looked at its shelf, asked, and then took the piece away, two buyers could both
-//! have seen the last one. So it takes the piece off the shelf before it asks. Each such claim is settled once: a yes
-//! uses it up; a no, or 500 ms of silence, puts one piece back on the shelf as it stands by then (Garcia-Molina and
-//! Salem, Sagas, 1987: a step that was taken early has one that takes it back).
+//! `reserving-shop`: a shop that needs an auditor's approval for each sale. If it checked the stock and then
+//! waited, two buyers could both get the last item. So it reserves the item before it calls the auditor.
 //!
-//! It promises to sell no more than it had, and that what was granted and what is left make what there was as soon as no
-//! claim is open. What it does not: to sell whenever it could. A buyer who comes while the last piece is claimed is
-//! sent away, even if that claim comes to nothing later. And a verdict that comes after 500 ms counts no more. A
-//! crash forgets shelf and claims.
+//! An approval completes the sale. A refusal, or a timeout after 500 ms, adds one item back to the current
+//! stock. This is a compensating action (Garcia-Molina and Salem, Sagas, 1987).
 //!
-//! | message | answer |
+//! The shop never oversells. When no reservation is pending, sold and remaining items add up to the initial
+//! stock. But it rejects a buyer while the last item is reserved, even if that reservation is released later.
+//! It ignores late approvals, and a crash loses the stock and all reservations.
+//!
+//! | request | response |
 //! | --- | --- |
-//! | `take {item}` | `take_ok {item}`, or an `error`: 22 none left, 14 refused, 11 no verdict in time |
-//! | `fill {stock}` | `fill_ok`: each item named in it has so many pieces now |
-//! | `ping {}` | `pong`, at once |
+//! | `take {item}` | `take_ok {item}`, or error 22 (out of stock), 14 (refused) or 11 (audit timed out) |
+//! | `fill {stock}` | `fill_ok`; sets the quantity of each listed item |
+//! | `ping {}` | `pong`, immediately |
 //!
-//! It asks the service or actor `auditor` with `audit {item, buyer}`, which answers `audit_ok {approved}`. Its view is
-//! `{"stock": {item: pieces}}`.
+//! The shop sends `audit {item, buyer}` to the service or actor `auditor`, which responds with `audit_ok
+//! {approved}`. The view is `{"stock": {item: quantity}}`.
 
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::Value;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "reserving-shop",
     description: "A shop that reserves an item before it asks the `auditor`. `fill {stock}` sets the stock. `take {item}` \
@@ -34,10 +32,8 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(ReservingShop::empty())),
 };
 
-/// So long the auditor may take.
 const AUDIT_TIMEOUT_MS: u64 = 500;
 
-/// Errors: nobody has said no, the answer is no, there is none.
 const UNAVAILABLE: i64 = 11;
 const REFUSED: i64 = 14;
 const OUT_OF_STOCK: i64 = 22;
@@ -48,7 +44,7 @@ struct ReservingShop {
     reservations: RpcTable<Reservation>,
 }
 
-/// A piece that lies on no shelf, until it is known whose it is.
+/// An item that was removed from the stock while its audit is pending.
 #[derive(Debug, Clone)]
 struct Reservation {
     item: String,

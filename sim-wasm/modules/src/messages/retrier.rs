@@ -1,30 +1,27 @@
-//! `retrier`: asks again until something is settled, and tells no more than it knows. Where messages are lost, one try is
-//! not enough; and whoever tries again has to think of what the earlier tries may have done.
+//! `retrier`: retries a request until its outcome is known or its deadline passes.
 //!
-//! - Attempts leave 200 ms apart, until the deadline of the errand. Each has a number of its own, and all are listened to
-//!   until then: where the way there and back takes 250 ms, it is the first that is answered while the second is under way.
-//! - A yes to any attempt settles the errand. Error 11, busy, does nothing: the next attempt leaves in its time.
-//! - Any other no would be the same the next time, so nothing more is sent. But it speaks for its own attempt alone: if
-//!   another is still unanswered, that one may have been done, and may even be what the no is about. Then it is told as
-//!   error 0: nobody knows. So is silence until the deadline.
+//! - It sends an attempt every 200 ms, each with its own message ID. It accepts a response to any attempt,
+//!   because a round trip can take longer than 200 ms.
+//! - A success completes the request. Error 11 (busy) is ignored, and the next attempt follows as usual.
+//! - Any other error would repeat, so it ends the retries. If another attempt is still pending, that attempt
+//!   may have succeeded and caused the error. The client then gets error 0 (outcome unknown), as it does at
+//!   the deadline.
 //!
-//! What it promises: an end by the deadline, and that whoever is told yes or no is told what has happened. What it does
-//! not: that a request is done once. It may be done by any number of its attempts, unless the store looks to that, here by
-//! versions (Birrell and Nelson, Implementing Remote Procedure Calls, 1984; the "maybe" of 6.5840's
-//! key-value lab).
+//! Every request ends by its deadline, and a definite response is always correct. A request may be executed
+//! several times unless the store prevents it, as `store` does with versions. See Birrell and Nelson,
+//! Implementing Remote Procedure Calls (1984), and the "maybe" error of MIT 6.5840's key-value lab.
 //!
-//! | message | answer |
+//! | request | response |
 //! | --- | --- |
-//! | `errand {ask, deadline}` | what the service `store` says to `ask`, or an `error`: 0 when nobody knows |
+//! | `errand {ask, deadline}` | the response of the service `store` to `ask`, or error 0 |
 //!
-//! Its view is `{"open": how many attempts may still be answered}`. A crash forgets its errands.
+//! The view is `{"open": number of pending attempts}`. A crash loses all pending requests.
 
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "retrier",
     description: "Sends requests to the service `store` and retries them. `errand {ask, deadline}` sends `ask` every 200 \
@@ -36,7 +33,6 @@ pub const MODULE: Module = Module {
 };
 
 const RETRY_INTERVAL_MS: u64 = 200;
-/// The codes of an outcome that nobody knows, of a store that has done nothing for now, and of a request that is none.
 const OUTCOME_UNKNOWN: i64 = 0;
 const BUSY: i64 = 11;
 const MALFORMED: i64 = 12;
@@ -44,9 +40,9 @@ const MALFORMED: i64 = 12;
 #[derive(Debug, Clone, Default)]
 struct Retrier {
     last_id: u64,
-    /// By number, which is also that of the timer for the next attempt.
+    /// The requests by ID, which is also the token of their retry timer.
     requests: BTreeMap<u64, RetriedRequest>,
-    /// The attempts that may still be answered, each with its errand.
+    /// The state of each attempt is the ID of its request.
     attempts: RpcTable<u64>,
 }
 
@@ -86,7 +82,7 @@ impl Retrier {
         self.attempt(self.last_id, context);
     }
 
-    /// The next attempt, or the end.
+    /// Sends the next attempt, or gives up if the deadline has passed.
     fn attempt(&mut self, id: u64, context: &mut NodeContext<'_, '_>) {
         let Some(request) = self.requests.get(&id) else { return };
         let remaining_ms = request.deadline_ms.saturating_sub(context.now_ms());

@@ -1,26 +1,27 @@
-//! `retry-budget`: a layer in a chain of services, which asks again when a call fails, but for all its requests together
-//! not more often than it can pay for. A lost message is worth a retry. A server that answers nobody is not; and where each
-//! of three layers tries three times, a request becomes 27 calls just when the server can do none. That keeps an outage
-//! alive long after its cause is gone (Bronson and others, Metastable Failures in Distributed Systems, 2021).
+//! `retry-budget`: one layer in a chain of services, with a shared limit on retries.
 //!
-//! So a node has one purse for all retries. The first try of a request is free, and earns a tenth of a token; a retry
-//! costs one; ten tokens are saved at most, and a life begins with ten (gRPC's retry throttling, by Eisen and Gribkoff,
-//! 2017; Site Reliability Engineering, 2016, chapter 21). Without a token the error goes up at once: to wait for one
-//! would make a queue.
+//! If each of three layers makes three attempts, one request causes 27 calls to a server that is already
+//! failing. This can prolong an outage after its cause is gone (Bronson and others, Metastable Failures in
+//! Distributed Systems, 2021).
 //!
-//! What it promises: who is asked m times, in any stretch of time, asks the next one 1.1 m + 10 times at most, so the
-//! server below three layers is called at most 1.331 n + 33.1 times for n requests. What it does not: that a request is
-//! worked on once, nor that there is a retry for each failure while many fail.
+//! So each node has a token bucket. A first attempt is free and earns a tenth of a token, and a retry costs
+//! one token. The bucket starts full and holds ten tokens. Without a token the node returns the error
+//! immediately, because waiting would build a queue. See gRPC's retry throttling (Eisen and Gribkoff, 2017)
+//! and Site Reliability Engineering (2016, chapter 21).
 //!
-//! `work {id}` is passed down, from each node to the one that joined after it, and from the last to the service `server`;
-//! the answer is passed up. A layer makes three tries at most, with no pause between. It waits 100 ms for each when it is
-//! the lowest; the others wait for three tries of the layer below and 50 ms more. Silence is told as error 0.
+//! A layer that gets m requests in any interval makes at most 1.1 m + 10 calls. So n requests cause at most
+//! 1.331 n + 33.1 calls below three layers. A request may be processed more than once, and not every failure
+//! is retried.
+//!
+//! Each node forwards `work {id}` to the node that joined after it, and the last node forwards it to the
+//! service `server`. A layer makes at most three attempts, without backoff. The last layer's timeout is 100
+//! ms. Every other layer waits for three timeouts of the next layer, plus 50 ms. A final timeout results in
+//! error 0 (outcome unknown).
 
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
 use trace::{ProcessId, Value};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "retry-budget",
     description: "One layer of a chain of services. It forwards `work {id}` to the next node, and the last node forwards \
@@ -32,11 +33,10 @@ pub const MODULE: Module = Module {
 };
 
 const ATTEMPTS_MAX: u32 = 3;
-/// How long the lowest layer waits for an answer, and how much longer than all tries of the one below the others do.
 const LAST_LAYER_TIMEOUT_MS: u64 = 100;
 const TIMEOUT_MARGIN_MS: u64 = 50;
 
-/// What can be spent on retries, in tenths of a token, so that ten tenths are one.
+/// The balance of the token bucket, in tenths of a token.
 #[derive(Debug, Clone, Copy)]
 struct RetryBudget(i64);
 
@@ -48,7 +48,7 @@ impl RetryBudget {
         self.0 = Self::MAX.min(self.0 + 1);
     }
 
-    /// Pays for a retry; says whether there was a token to pay with.
+    /// Takes one token for a retry, or returns false if there is none.
     const fn try_withdraw(&mut self) -> bool {
         let has_token = self.0 >= Self::TOKEN;
         if has_token {
@@ -76,7 +76,7 @@ impl RetryLayer {
         Self { budget: RetryBudget(RetryBudget::MAX), attempts: RpcTable::default() }
     }
 
-    /// One more try, which somebody has paid for.
+    /// For a retry, the caller must already have taken a token from the budget.
     fn send_attempt(&mut self, request: ForwardedRequest, context: &mut NodeContext<'_, '_>) {
         let Some((downstream, timeout_ms)) = downstream(context) else {
             request.reply_to.reply_error(0, "there is nobody below", context);
@@ -101,7 +101,7 @@ impl RetryLayer {
     }
 }
 
-/// Who is asked, and how long it takes at most.
+/// Returns the next process in the chain, and the timeout in ms for a call to it.
 fn downstream(context: &NodeContext<'_, '_>) -> Option<(ProcessId, u64)> {
     let mut later_nodes = context.nodes().into_iter().skip_while(|node| *node != context.me()).skip(1);
     let Some(next) = later_nodes.next() else {

@@ -1,18 +1,16 @@
-//! `rpc-relay`: remote procedure calls, with all that `rpc` is made of. Each question goes out under a number of its own,
-//! which its answer repeats; a table says who waits for which number; and a timer for each call ends it when nothing has
-//! come. Whatever comes later, or twice, finds nobody waiting. As each life has numbers of its own, an answer
-//! to a former one settles nothing either (Birrell and Nelson, Implementing Remote Procedure Calls, 1984, on simple calls).
+//! `rpc-relay`: remote procedure calls with one timeout per call. Each request has a unique message ID, which
+//! its response repeats. The node ignores late responses, duplicates, and responses to requests from before a
+//! crash. See Birrell and Nelson, Implementing Remote Procedure Calls (1984), on simple calls.
 //!
-//! It promises that a customer is told the answer to the very question that it asked, or code 0 when its timeout is over,
-//! and never both; calls do not wait for each other. What it does not: that the question was not heard when it
-//! says 0. Nobody knows that: the question may be lost, or the answer, or the other node is merely slow.
+//! A client gets either the response to its own request or error 0 (timeout), never both. Calls don't block
+//! each other. After a timeout, the other node may still have received the request.
 //!
-//! | message | answer |
+//! | request | response |
 //! | --- | --- |
-//! | `relay {to, ask, timeout}` | `relay_ok {answer}`: the whole body that came back, or an `error` with code 0 |
-//! | `price {article, after}` | `price_ok {price}` after so many ms, or an `error` with code 20 from article 100 on |
+//! | `relay {to, ask, timeout}` | `relay_ok {answer}` with the whole response body, or error 0 |
+//! | `price {article, after}` | `price_ok {price}` after `after` ms; error 20 (not found) from article 100 |
 //!
-//! Its view is `{"open": calls}`.
+//! The view is `{"open": number of pending calls}`.
 
 use super::relaying;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
@@ -20,7 +18,6 @@ use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::Value;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "rpc-relay",
     description: "Forwards requests. `relay {to, ask, timeout}` sends `ask` to the node `to` → `relay_ok {answer}`, or \
@@ -30,19 +27,18 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(RpcRelay::new())),
 };
 
-/// There are so many articles, and the price of one at n3 is so much more than at n2.
+/// This is also the price step between nodes, so that all prices are different.
 const ARTICLE_COUNT: i64 = 100;
 
-/// There is no such article.
 const NOT_FOUND: i64 = 20;
 
-/// Timers of prices that are looked up have this bit, those of calls have not.
+/// This bit distinguishes the timers of price lookups from the timeouts of calls.
 const LOOKUP_TIMER_BIT: u64 = 1 << 63;
 
 #[derive(Debug, Clone)]
 struct RpcRelay {
     calls: RpcTable<ReplyTo>,
-    /// Who waits for the price of which article, by timer.
+    /// The client and article of each lookup, by timer token.
     pending_lookups: BTreeMap<u64, (ReplyTo, i64)>,
     lookup_count: u64,
 }

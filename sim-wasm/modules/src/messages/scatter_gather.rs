@@ -1,18 +1,18 @@
-//! `scatter-gather`: asks many nodes one thing at the same time, so that the wait is that for the slowest and not the sum
-//! of all. A round has a slot for each node that it asks, and each of its questions leads to one slot. So answers may come
-//! in any order, and a copy fills no second slot. What ends a round is the last answer that it needs or its deadline,
-//! whichever is first; its other questions are forgotten then (Cooper, Replicated Distributed Programs, 1985, calls this a
-//! collator; Dean and Barroso, The Tail at Scale, 2013, say why it pays not to wait for the slowest).
+//! `scatter-gather`: sends one request to many nodes in parallel, so that their latencies don't add up.
 //!
-//! It promises that each slot holds what its own node said to this very question, that a round ends once, and when. What
-//! it does not: that a node with an empty slot is dead. It may be slow, or a message was lost.
+//! A round has one slot per node. So responses may arrive in any order, and a duplicate never counts twice.
+//! The round ends once, when it has enough responses or at its deadline, and abandons its remaining calls. An
+//! empty slot does not prove that a node has crashed: it may be slow, or a message was lost.
 //!
-//! | message | answer |
+//! Cooper, Replicated Distributed Programs (1985), calls this a collator. Dean and Barroso, The Tail at Scale
+//! (2013), explain the benefit of not waiting for the slowest node.
+//!
+//! | request | response |
 //! | --- | --- |
-//! | `compare {shops, article, need, deadline}` | `compare_ok {answers}`: what each said, `null` for silence |
+//! | `compare {shops, article, need, deadline}` | `compare_ok {answers}`: a response or `null` per shop |
 //! | `price {article}` | `price_ok {price}` |
 //!
-//! Its view is `{"open": questions}`.
+//! The view is `{"open": number of pending calls}`.
 
 use super::relaying;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable, list};
@@ -20,7 +20,6 @@ use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "scatter-gather",
     description: "Sends a request to several nodes at once. `compare {shops, article, need, deadline}` → `compare_ok \
@@ -31,14 +30,14 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(ScatterGather::new())),
 };
 
-/// The price of an article at n3 is so much more than at n2.
+/// The price of an article grows by this amount from each node to the next.
 const PRICE_STEP: i64 = 1_000;
 
 #[derive(Debug, Clone)]
 struct ScatterGather {
-    /// Each question's round, and its slot there.
+    /// The state of each call is the ID of its round and the index of its slot.
     calls: RpcTable<(u64, usize)>,
-    /// Rounds that are not over, by number, which is also that of the timer of their deadline.
+    /// The unfinished rounds by ID, which is also the token of their deadline timer.
     rounds: BTreeMap<u64, GatherRound>,
     last_id: u64,
 }
@@ -57,7 +56,6 @@ impl GatherRound {
     }
 }
 
-/// What a customer wants.
 struct CompareRequest {
     shops: Vec<ProcessId>,
     request: Value,
@@ -113,7 +111,7 @@ impl ScatterGather {
         }
     }
 
-    /// A round is over: its customer is told, and its questions are forgotten.
+    /// Responds to the client, and abandons the remaining calls of the round.
     fn finish(&mut self, round_id: u64, context: &mut NodeContext<'_, '_>) {
         let Some(round) = self.rounds.remove(&round_id) else { return };
         context.cancel_timer(round_id);

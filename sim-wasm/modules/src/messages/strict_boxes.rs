@@ -1,29 +1,30 @@
-//! `strict-boxes`: a server that trusts no line. What comes over a wire may have been damaged, or made by somebody's
-//! half-finished program; so each line is looked at as a whole before anything is done, and there are three ends for it.
-//! Where nobody can be answered, or nobody waits, the server is silent: the line is no JSON, tells no sender or no
-//! `msg_id`, or is an answer itself, for two nodes that answer each other's errors never stop. What cannot be done is
-//! refused, with code 10 for a type that it does not know and 12 for anything else. Only the rest is done.
+//! `strict-boxes`: a server that validates raw input, which may be corrupted or come from a buggy client. It
+//! handles each line in one of three ways:
 //!
-//! It promises that no line stops it, and that its boxes are the sum of what it accepted: a refused request has changed
-//! nothing, not even half. What it does not: that a damaged line is noticed. `"delta": 5` that became `"delta": 4`
-//! is in order, and wrong; only a checksum that its sender made would show it (Stone and Partridge, When the CRC and
-//! TCP Checksum Disagree, 2000). A crash empties its boxes.
+//! - It ignores a line that is not JSON, or has no sender or `msg_id`. It also ignores responses, because two
+//!   nodes could otherwise exchange errors forever.
+//! - It rejects an unknown type with error 10 (not supported), and any other invalid request with error 12
+//!   (malformed).
+//! - It executes a valid request.
 //!
-//! | message | answer |
+//! No input stops the server, and a rejected request changes nothing. But validation can't detect that
+//! `"delta": 5` became `"delta": 4`. That needs a checksum from the sender (Stone and Partridge, When the CRC
+//! and TCP Checksum Disagree, 2000). A crash empties all boxes.
+//!
+//! | request | response |
 //! | --- | --- |
 //! | `add {box, delta}` | `add_ok` |
 //! | `move {from, to, n}` | `move_ok` |
-//! | `read {}` | `read_ok {boxes}`: what each holds |
+//! | `read {}` | `read_ok {boxes}`, with the amount in each box |
 //!
-//! Every 100 ms it sends each peer an `add` of its own, so that answers come to it, too. A number beyond 64 bits cannot
-//! be read here, and a sum that would grow so large is refused with 12.
+//! Every 100 ms the node sends an `add` to each peer, so that it also receives responses. Numbers must fit
+//! into 64 bits, and a request that would overflow a box gets error 12.
 
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::Value;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "strict-boxes",
     description: "Validates raw lines. It carries out `add`, `move` and `read` requests for its boxes, and returns error \
@@ -34,11 +35,9 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(StrictBoxes::default())),
 };
 
-/// How often it sends its peers something, and the timer for it.
 const RESTOCK_INTERVAL_MS: u64 = 100;
 const RESTOCK_TIMER: u64 = 1;
 
-/// Codes of Maelstrom.
 const NOT_SUPPORTED: i64 = 10;
 const MALFORMED: i64 = 12;
 
@@ -48,7 +47,7 @@ struct StrictBoxes {
     sent: i64,
 }
 
-/// A request that is in order.
+/// A request that has passed validation.
 enum BoxRequest<'a> {
     Add { to: &'a str, delta: i64 },
     Move { from: &'a str, to: &'a str, n: i64 },
@@ -56,7 +55,7 @@ enum BoxRequest<'a> {
 }
 
 impl<'a> BoxRequest<'a> {
-    /// Reads a request, or says with which code it is refused and why.
+    /// Parses a request, or returns the error code and text for its response.
     fn parse(body: &'a Value) -> Result<Self, (i64, &'static str)> {
         let malformed = (MALFORMED, "a field is missing, or of another type");
         let text = |field| body.get(field).and_then(Value::as_text).ok_or(malformed);
@@ -70,7 +69,7 @@ impl<'a> BoxRequest<'a> {
     }
 }
 
-/// A line that somebody waits about.
+/// A line whose sender expects a response.
 struct RequestEnvelope {
     src: String,
     dest: Value,
@@ -79,7 +78,7 @@ struct RequestEnvelope {
 }
 
 impl RequestEnvelope {
-    /// Reads a line; `None` where nobody can be answered, or nobody waits.
+    /// Returns `None` if a response is impossible or not expected.
     fn parse(line: &str) -> Option<Self> {
         let envelope = Value::from_json(line).ok()?;
         let body = envelope.get("body")?;
@@ -96,7 +95,7 @@ impl RequestEnvelope {
 }
 
 impl StrictBoxes {
-    /// Does a request, wholly or not at all: the sums are worked out before anything is changed.
+    /// Applies a request atomically: it computes all new amounts before it changes a box.
     fn apply(&mut self, request: &BoxRequest<'_>) -> Result<Fields, (i64, &'static str)> {
         let (kind, changes) = match *request {
             BoxRequest::Add { to, delta } => ("add_ok", vec![(to, i128::from(delta))]),
@@ -146,14 +145,14 @@ impl Protocol for StrictBoxes {
         let fields = result.unwrap_or_else(|(code, text)| {
             vec![("type", Value::text("error")), ("code", Value::Int(code)), ("text", Value::text(text))]
         });
-        // The wire may have damaged the name: then there is nobody to tell.
+        // If the sender's name was corrupted, the response has no destination.
         if let Some(sender) = context.lookup(&envelope.src) {
             let in_reply_to = ("in_reply_to", Value::Int(envelope.msg_id));
             context.send_body(sender, Value::map(fields.into_iter().chain([in_reply_to])));
         }
     }
 
-    /// All that arrives comes to [`Protocol::on_line`].
+    /// This is never called, because all input goes to [`Protocol::on_line`].
     fn on_message(&mut self, _message: &Message<'_>, _context: &mut NodeContext<'_, '_>) {}
 
     fn on_timer(&mut self, _token: u64, context: &mut NodeContext<'_, '_>) {

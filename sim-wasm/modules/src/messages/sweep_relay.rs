@@ -1,26 +1,26 @@
-//! `sweep-relay`: calls whose answers never come, and one timer for all of them. An answer takes its own call out of the
-//! table; for the others somebody has to look, or the table grows until memory is full. A timer for each call, as
-//! `rpc-relay` has it, is set and taken back for every answer. This node looks every 500 ms instead, whether or not
-//! anybody asks anything, and gives up every call that is 2,000 ms old by then, the oldest first (as Cassandra does with
-//! its RequestCallbacks; Varghese and Lauck, Hashed and Hierarchical Timing Wheels, 1987, on what timers cost).
+//! `sweep-relay`: expires all pending calls with one periodic timer.
 //!
-//! It promises that each call has one outcome: its answer, told as soon as it comes, or code 0 between 2,000 and 2,500 ms
-//! after it was asked. Age is measured with the time since its start, so that a wall clock that jumps changes nothing.
-//! What it does not: to be punctual, or that the question was not heard when it says 0.
+//! Calls without a response must expire, or their table grows without limit. `rpc-relay` sets and cancels a
+//! timer for every call. This node instead sweeps the table every 500 ms, and expires the calls that are
+//! 2,000 ms old, oldest first. Cassandra's RequestCallbacks does the same. For the cost of timers, see
+//! Varghese and Lauck, Hashed and Hierarchical Timing Wheels (1987).
 //!
-//! | message | answer |
+//! Each call has one outcome: its response, forwarded immediately, or error 0 (timeout) after 2,000 to 2,500
+//! ms. Ages use the monotonic clock, so jumps of the wall clock have no effect. After a timeout, the other
+//! node may still have received the request.
+//!
+//! | request | response |
 //! | --- | --- |
-//! | `relay {to, ask}` | `relay_ok {answer}`: the whole body that came back, or an `error` with code 0 |
+//! | `relay {to, ask}` | `relay_ok {answer}` with the whole response body, or error 0 |
 //! | `price {article}` | `price_ok {price}` |
 //!
-//! Its view is `{"open": calls}`.
+//! The view is `{"open": number of pending calls}`.
 
 use super::relaying;
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, RpcTable};
 use crate::{Module, ModuleRole};
 use trace::Value;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "sweep-relay",
     description: "Forwards requests. `relay {to, ask}` sends `ask` to the node `to` → `relay_ok {answer}`. Every 500 ms it \
@@ -31,14 +31,13 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(SweepRelay { calls: RpcTable::default() })),
 };
 
-/// A call that has been open for so long is given up.
+/// A sweep expires the calls that are at least this old.
 const AGE_MS_MAX: u64 = 2_000;
 
-/// How often it looks, and the timer for it.
 const SWEEP_INTERVAL_MS: u64 = 500;
 const SWEEP_TIMER: u64 = 1;
 
-/// The price of an article at n3 is so much more than at n2.
+/// The price of an article grows by this amount from each node to the next.
 const PRICE_STEP: i64 = 10_000;
 
 #[derive(Debug, Clone)]
@@ -60,7 +59,7 @@ impl SweepRelay {
         }
     }
 
-    /// Behind the first call that is young enough all are younger still.
+    /// Ends the oldest call if it has expired. Otherwise no other call has expired either.
     fn expire_oldest(&mut self, now_ms: u64) -> Option<ReplyTo> {
         let (msg_id, call) = self.calls.oldest()?;
         if now_ms - call.sent_ms < AGE_MS_MAX {

@@ -1,27 +1,29 @@
-//! `windowed-counter`: does no request twice, and remembers just enough for that. To a server a copy of a request looks
-//! like a request. It could keep every answer that it ever gave, or the newest thousand, and meet a copy of one older than
-//! that. Which answers can still be asked for, only the client knows; so it says it.
+//! `windowed-counter`: deduplicates requests with bounded memory. A server can't keep every response, and a
+//! fixed-size cache misses old duplicates. Only the client knows which responses it still needs, so it tells
+//! the server.
 //!
-//! A client numbers its requests 1, 2, 3, ... (`seq`), and puts into each the lowest number of which it has no answer yet
-//! (`done_below`). What is below that mark is over: its answers are dropped, and the mark alone tells that a late copy of
-//! it is nothing new. A client that restarts counts anew, in a higher `life`; the former ones are over then. Marks and
-//! lives come with late copies, too, so they only ever grow (Birrell and Nelson, Implementing Remote Procedure Calls,
-//! 1984; Lee and others, Implementing Linearizability at Large Scale and Low Latency, 2015).
+//! A client numbers its requests from 1 (`seq`). Each request carries a watermark (`done_below`), the lowest
+//! number that has no response yet. The server drops the responses below the watermark, and ignores late
+//! duplicates of those requests. A restarted client counts from 1 again, with a higher incarnation (`life`).
+//! Late duplicates carry old watermarks and incarnations, so the server never lowers either.
 //!
-//! Each run is a line of the journal, and nothing is told before that is safe. What the lines say is done once more after a
-//! crash, in their order, which gives the same sums, windows and answers.
+//! The server logs each executed request, and responds only after the sync. After a crash it replays the
+//! journal, which restores the total, the windows and the responses. After a failed sync it stops responding
+//! until it restarts.
 //!
-//! What it promises: each request is run at most once, and as long as it is open each copy gets the same answer; of a
-//! client with 8 requests open it keeps 8 answers and two numbers. What it does not: to notice a client that numbers two
-//! requests alike, or says done and asks again. When a sync fails it trusts its disk no more, and is silent until it is
-//! restarted.
+//! Each request is executed at most once, and its duplicates get the same response. For a client with 8
+//! pending requests, the server stores 8 responses and two numbers. It can't detect a client that reuses a
+//! number, or retries below its own watermark.
 //!
-//! | message | answer |
+//! | request | response |
 //! | --- | --- |
-//! | `add {client, life, seq, done_below, delta}` | `add_ok {total}`; nothing for a request that is over |
-//! | `read {}` | `read_ok {total, runs}`: what was added up, and each run as `[client, life, seq]` |
+//! | `add {client, life, seq, done_below, delta}` | `add_ok {total}`, or none if the request is obsolete |
+//! | `read {}` | `read_ok {total, runs}`, with each executed request as `[client, life, seq]` |
 //!
-//! Its view is the most that it keeps of one client: `{"answers_for_one_client", "other_values_for_one_client"}`.
+//! The view has the largest state of any client: `{"answers_for_one_client", "other_values_for_one_client"}`.
+//!
+//! See Birrell and Nelson, Implementing Remote Procedure Calls (1984), and Lee and others, Implementing
+//! Linearizability at Large Scale and Low Latency (2015).
 
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess, ReplyTo, list};
 use crate::{Module, ModuleRole};
@@ -29,7 +31,6 @@ use engine::DiskError;
 use std::collections::BTreeMap;
 use trace::Value;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "windowed-counter",
     description: "Counts every request exactly once, even if it arrives several times: `add {client, life, seq, \
@@ -41,10 +42,9 @@ pub const MODULE: Module = Module {
 };
 
 const JOURNAL_FILE: &str = "journal";
-/// The life and the mark, which are kept of each client beside its answers.
+/// Besides the responses, the server stores a client's incarnation and watermark.
 const OTHER_VALUES_PER_CLIENT: i64 = 2;
 
-/// A client's request.
 #[derive(Debug, Clone)]
 struct AddRequest {
     client: String,
@@ -55,7 +55,7 @@ struct AddRequest {
 }
 
 impl AddRequest {
-    /// Reads one from a message, or from a line of the journal.
+    /// Parses a message body or a journal entry.
     fn parse(body: &Value) -> Option<Self> {
         let number = |field| body.get(field).and_then(Value::as_int);
         Some(Self {
@@ -78,22 +78,20 @@ impl AddRequest {
     }
 }
 
-/// What is remembered of a client.
+/// The deduplication state of one client.
 #[derive(Debug, Clone, Default)]
 struct DedupWindow {
     incarnation: i64,
     done_below: i64,
-    /// The total that was told for each number from the mark on.
+    /// Maps each executed `seq` from the watermark on to the total in its response.
     responses: BTreeMap<i64, i64>,
 }
 
-/// What a copy is to a window that has heard what the copy says.
 enum DedupStatus {
-    /// Its request is over: nobody waits.
+    /// The client no longer waits for a response.
     Obsolete,
-    /// Its request was run, with this answer.
+    /// The request was already executed, and returned this total.
     Duplicate(i64),
-    /// It is the first.
     New,
 }
 
@@ -119,22 +117,21 @@ impl DedupWindow {
 
 #[derive(Debug, Clone, Default)]
 struct WindowedCounter {
-    /// Whether its disk can be trusted.
     is_disk_healthy: bool,
     total: i64,
     executions: Vec<Value>,
     windows: BTreeMap<String, DedupWindow>,
-    /// Who waits for which sync, to be told which total.
+    /// The client and total of each response that waits for the disk, by sync token.
     waiting: BTreeMap<u64, (ReplyTo, i64)>,
     last_sync_token: u64,
 }
 
 impl WindowedCounter {
-    /// Does what was written down: what the disk has after a crash is safe.
+    /// Replays the journal. It needs no sync, because data that survived a crash is durable.
     fn recover(&mut self, context: &mut NodeContext<'_, '_>) -> Result<(), DiskError> {
         context.truncate_torn_line(JOURNAL_FILE)?;
         for line in context.read_lines(JOURNAL_FILE)? {
-            // Noise that a crash has left is no request.
+            // Skip lines that a crash corrupted.
             let Some(add) = Value::from_json(&line).ok().as_ref().and_then(AddRequest::parse) else {
                 continue;
             };
@@ -165,11 +162,11 @@ impl WindowedCounter {
         let total = match self.windows.entry(add.client.clone()).or_default().advance(&add) {
             DedupStatus::Obsolete => return,
             DedupStatus::Duplicate(total) => total,
-            // Where there is no room for the line, nothing is done; who asks again may have more luck.
+            // The disk is full. Drop the request, so that the client retries it.
             DedupStatus::New if context.append_line(JOURNAL_FILE, &add.to_line()).is_err() => return,
             DedupStatus::New => self.execute(&add),
         };
-        // The line of an earlier copy may not be safe yet either.
+        // A duplicate needs a sync too, because the original's journal entry may not be durable yet.
         self.last_sync_token += 1;
         self.waiting.insert(self.last_sync_token, (ReplyTo::new(message), total));
         context.sync(JOURNAL_FILE, self.last_sync_token);

@@ -1,19 +1,18 @@
-//! Keys of a store: any JSON value, ordered.
+//! Makes any JSON value usable as the key of an ordered map.
 
 use trace::Value;
 
-/// A key, as the one text that equal values share.
+/// The canonical JSON of a value.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct StoreKey(String);
 
 impl StoreKey {
-    /// The key that a value is.
     pub fn new(value: &Value) -> Self {
         Self(sorted(value).to_json())
     }
 }
 
-/// The value with the keys of its maps in order, for maps that differ only in it are equal.
+/// Sorts the keys of all nested maps, because their order must not affect equality.
 fn sorted(value: &Value) -> Value {
     match value {
         Value::Null | Value::Bool(_) | Value::Int(_) | Value::Float(_) | Value::Text(_) => value.clone(),

@@ -1,4 +1,4 @@
-//! `lin-kv`, a linearizable key-value store: one map, and one request at a time.
+//! `lin-kv`: a linearizable key-value store. It applies one request at a time to a single map.
 
 use crate::services::key::StoreKey;
 use crate::services::rpc::{RpcService, ServiceError, ServiceRequest, ServiceResponse};
@@ -9,7 +9,6 @@ use trace::Value;
 
 const RULES: KvRules = KvRules { can_create: true, location: "" };
 
-/// The store's state.
 #[derive(Debug, Clone, Default)]
 pub(super) struct LinKv {
     values: BTreeMap<StoreKey, Value>,

@@ -1,10 +1,9 @@
-//! `lin-tso`, a linearizable timestamp oracle: each `ts` gets the next whole number.
+//! `lin-tso`: a linearizable timestamp oracle. Each `ts` request returns the next integer.
 
 use crate::services::rpc::{RpcService, ServiceError, ServiceRequest, ServiceResponse};
 use engine::Context;
 use trace::Value;
 
-/// The oracle's state.
 #[derive(Debug, Clone, Default)]
 pub(super) struct LinTso {
     next: i64,

@@ -1,9 +1,9 @@
-//! `lww-kv`, an eventually consistent key-value store, made to show what can go wrong: some replicas that
-//! each answer on their own, and of two writes to a key the one with the higher stamp wins.
+//! `lww-kv`: an eventually consistent key-value store that shows anomalies on purpose. Its replicas respond
+//! independently, and the write with the higher timestamp wins.
 //!
-//! With each request one replica, drawn at random, is first merged into another; the request then runs on
-//! a third draw. Stamps are Lamport's (1978): a replica's clock goes on with each of its writes, and never
-//! stands behind a clock that was merged into it.
+//! Before each request, one random replica is merged into another. A third random choice selects the replica
+//! that serves the request. Timestamps come from Lamport clocks (1978), which advance with each write and
+//! take the maximum in a merge.
 
 use crate::services::key::StoreKey;
 use crate::services::rpc::{RpcService, ServiceError, ServiceRequest, ServiceResponse};
@@ -12,12 +12,11 @@ use engine::Context;
 use std::collections::BTreeMap;
 use trace::Value;
 
-/// How many replicas there are. Maelstrom's page says five, its code makes two.
+/// Maelstrom's documentation says five replicas, but its code creates two.
 const REPLICAS: usize = 2;
 
 const RULES: KvRules = KvRules { can_create: false, location: " on the replica that was asked" };
 
-/// The store's state.
 #[derive(Debug, Clone, Default)]
 pub(super) struct LwwKv {
     replicas: [LwwReplica; REPLICAS],
@@ -43,7 +42,7 @@ impl RpcService for LwwKv {
     ) -> Result<ServiceResponse, ServiceError> {
         let command = KvCommand::parse(request)?;
         let [from, into, serving] = [(); 3].map(|()| context.choose(REPLICAS as u64) as usize);
-        // One replica merged into itself is as it was.
+        // This skips the merge of a replica into itself, which would change nothing.
         if let Ok([from, into]) = self.replicas.get_disjoint_mut([from, into]) {
             into.merge(from);
         }
@@ -52,7 +51,7 @@ impl RpcService for LwwKv {
 }
 
 impl LwwReplica {
-    /// Takes over what another has written later, or at the same stamp.
+    /// Copies each value of `other` whose timestamp is at least as high as the local one.
     fn merge(&mut self, other: &Self) {
         self.clock = self.clock.max(other.clock);
         for (key, remote) in &other.values {

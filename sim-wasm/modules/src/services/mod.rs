@@ -1,9 +1,8 @@
-//! The services of Maelstrom (<https://github.com/jepsen-io/maelstrom>, `doc/services.md`): nodes that a
-//! cluster may lean on, each with one promise. They keep everything in memory: a service that is killed
-//! has lost it all.
+//! The services of Maelstrom (<https://github.com/jepsen-io/maelstrom>, `doc/services.md`), each with its own
+//! consistency model. They keep their state in memory, so a crash loses all of it.
 //!
-//! Where Maelstrom is silent a request gets an answer here: error 10 for a type that a service does not
-//! know, error 12 for a body that is no request.
+//! Unlike in Maelstrom, invalid requests get a response: error 10 (not supported) for an unknown type, and
+//! error 12 (malformed) for an invalid body.
 
 mod key;
 mod lin_kv;
@@ -20,7 +19,6 @@ use lww_kv::LwwKv;
 use rpc::ServiceProcess;
 use seq_kv::SeqKv;
 
-/// Every one of them.
 pub const MODULES: &[Module] = &[
     Module {
         name: "lin-kv",

@@ -1,13 +1,13 @@
-//! Request in, reply out: what all services have in common. Each request gets exactly one reply, an
-//! answer or an error with Maelstrom's code and a sentence.
+//! Parses requests and builds responses for all Maelstrom services. Each request gets exactly one response: a
+//! result, or an error with a code and an explanation.
 
 use engine::{Context, Effect, Input, Process};
 use std::sync::Arc;
 use trace::{Payload, ProcessId, Value};
 
-/// What a service does beyond reading requests and writing replies. Its default is its empty state.
+/// The logic of a service. `Default` must return its empty state.
 pub(super) trait RpcService: Clone + Default + Send + 'static {
-    /// Answers one request, or refuses it; one that is refused has changed no value.
+    /// Handles one request. A request that fails must not change any stored value.
     fn serve(
         &mut self,
         request: &ServiceRequest<'_>,
@@ -15,7 +15,7 @@ pub(super) trait RpcService: Clone + Default + Send + 'static {
     ) -> Result<ServiceResponse, ServiceError>;
 }
 
-/// A service as a process.
+/// Adapts an [`RpcService`] to the engine's [`Process`] trait.
 #[derive(Debug, Clone, Default)]
 pub(super) struct ServiceProcess<S>(S);
 
@@ -38,12 +38,10 @@ impl<S: RpcService> Process for ServiceProcess<S> {
     }
 }
 
-/// A request: a body with a type.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct ServiceRequest<'a> {
-    /// Who asks.
     pub from: ProcessId,
-    /// Its type.
+    /// The `type` field of the body.
     pub kind: &'a str,
     body: &'a Value,
 }
@@ -68,12 +66,12 @@ impl<'a> ServiceRequest<'a> {
         }
     }
 
-    /// The value of a field that must be there; it may be null.
+    /// Returns a required field, whose value may be null.
     pub fn field(&self, name: &str) -> Result<&'a Value, ServiceError> {
         self.body.get(name).ok_or_else(|| malformed(format!(r#"a {} needs a "{name}""#, self.kind)))
     }
 
-    /// The value of a field that is true or false, and false when it is not there.
+    /// Returns an optional boolean field, which defaults to false.
     pub fn flag(&self, name: &str) -> Result<bool, ServiceError> {
         match self.body.get(name) {
             None => Ok(false),
@@ -84,7 +82,7 @@ impl<'a> ServiceRequest<'a> {
         }
     }
 
-    /// Refuses it for its type, where the service knows only these.
+    /// Returns the error for an unknown request type. `supported` lists the valid types.
     pub fn not_supported(&self, supported: &str) -> ServiceError {
         let kind = quote(&Value::text(self.kind));
         ServiceError {
@@ -94,35 +92,27 @@ impl<'a> ServiceRequest<'a> {
     }
 }
 
-/// What a request gets when all is well.
 #[derive(Debug, Clone)]
 pub(super) struct ServiceResponse {
-    /// The type of the reply.
+    /// The `type` field of the body.
     pub kind: &'static str,
-    /// What the reply holds besides.
+    /// The name and value of the result, if there is one.
     pub field: Option<(&'static str, Value)>,
 }
 
-/// What a request gets otherwise.
 #[derive(Debug, Clone)]
 pub(super) struct ServiceError {
-    /// What went wrong, for programs.
     pub code: ServiceErrorCode,
-    /// What went wrong, in a sentence.
     pub text: String,
 }
 
-/// The error codes of Maelstrom that services use. All of them are definite: what was asked for has not
-/// happened and never will.
+/// The Maelstrom error codes that services use. All are definite: the request had no effect and never will.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum ServiceErrorCode {
-    /// This service has no such request.
     NotSupported = 10,
-    /// The body is not what a request of its type looks like.
     MalformedRequest = 12,
-    /// The request was for a key that does not exist.
     KeyDoesNotExist = 20,
-    /// The key does not hold what the request expects of it.
+    /// The key does not have the value that a cas expects.
     PreconditionFailed = 22,
 }
 
@@ -141,10 +131,9 @@ fn response_body(msg_id: Option<&Value>, outcome: Result<ServiceResponse, Servic
     Value::map([("type", Value::text(kind))].into_iter().chain(in_reply_to).chain(fields))
 }
 
-/// The longest value that an error quotes, in characters.
 const QUOTED_CHARS_MAX: usize = 60;
 
-/// A value as an error quotes it.
+/// Returns a value as JSON for an error text, shortened if necessary.
 pub(super) fn quote(value: &Value) -> String {
     let json = value.to_json();
     match json.char_indices().nth(QUOTED_CHARS_MAX) {

@@ -1,15 +1,13 @@
-//! `seq-kv`, a sequentially consistent key-value store: all see the same states in the same order, but
-//! a client may be shown an old one.
+//! `seq-kv`: a sequentially consistent key-value store. All clients see the same states in the same order,
+//! but a client may see an old state.
 //!
-//! The last [`VISIBLE_STATES`] states can be seen. A client is shown one of those that are not older than the
-//! last that it saw. A request that would change something goes to the newest state instead, and makes
-//! the next.
+//! A request runs on one of the last [`VISIBLE_STATES`] states, and never on one before the last that its
+//! client saw. If it would change that state, it runs on the newest state instead and creates the next one.
 //!
-//! A state is not kept as a whole: each key has its values with the number of the state since which it
-//! holds them, so that a write costs the same however many keys there are.
+//! The store keeps versions per key instead of full snapshots, so a write does not copy the other keys.
 //!
-//! Maelstrom counts a client that has fallen out of its ring as being where it was, and can later show it
-//! an older state than it has seen. Here such a client is taken to the oldest state of the ring first.
+//! In Maelstrom, a client that falls behind the ring buffer can later see a state older than one it has seen.
+//! Here such a client first advances to the oldest visible state.
 
 use crate::services::key::StoreKey;
 use crate::services::rpc::{RpcService, ServiceError, ServiceRequest, ServiceResponse};
@@ -18,23 +16,22 @@ use engine::Context;
 use std::collections::{BTreeMap, VecDeque};
 use trace::{ProcessId, Value};
 
-/// How many states can be seen, the newest included.
+/// This count includes the newest state.
 const VISIBLE_STATES: u64 = 32;
 
 const RULES: KvRules = KvRules { can_create: true, location: " in the state that this client was shown" };
 
-/// The store's state.
 #[derive(Debug, Clone, Default)]
 pub(super) struct SeqKv {
     /// The number of the newest state; the empty one is 0.
     newest: u64,
-    /// What each key has held, oldest first.
+    /// The versions of each key, oldest first.
     versions: BTreeMap<StoreKey, VecDeque<KeyVersion>>,
     /// The number of the last state that each client has seen.
     last_seen: BTreeMap<ProcessId, u64>,
 }
 
-/// What a key holds from one state on.
+/// The value of a key from state number `since` on.
 #[derive(Debug, Clone)]
 struct KeyVersion {
     since: u64,
@@ -62,7 +59,7 @@ impl RpcService for SeqKv {
 }
 
 impl SeqKv {
-    /// The number of the oldest state that can still be seen.
+    /// Returns the number of the oldest visible state.
     const fn oldest(&self) -> u64 {
         self.newest.saturating_sub(VISIBLE_STATES - 1)
     }
@@ -72,8 +69,8 @@ impl SeqKv {
         versions.iter().rev().find(|version| version.since <= state).map(|version| &version.value)
     }
 
-    /// Runs a request on the newest state and makes the next one of it, even where nothing changes after
-    /// all: an old state may have promised more than the newest keeps.
+    /// Runs a command on the newest state and creates the next state, even if the command fails. A cas that
+    /// matched an old state can fail on the newest.
     fn apply_to_newest(
         &mut self,
         client: ProcessId,
@@ -93,7 +90,7 @@ impl SeqKv {
         let (oldest, since) = (self.oldest(), self.newest);
         let versions = self.versions.entry(key).or_default();
         versions.push_back(KeyVersion { since, value });
-        // What a key held before the oldest state nobody can see any more.
+        // Drop the versions that no visible state contains.
         while versions.get(1).is_some_and(|version| version.since <= oldest) {
             versions.pop_front();
         }

@@ -1,23 +1,22 @@
-//! Read, write and cas, as all three key-value stores understand them: what each does to the one key
-//! that it names. Which value of the key it meets is what the stores differ in.
+//! Implements read, write and cas (compare-and-set) for all three key-value stores. The stores differ in
+//! which version of a key a request sees.
 
 use crate::services::key::StoreKey;
 use crate::services::rpc::{ServiceError, ServiceErrorCode, ServiceRequest, ServiceResponse, quote};
 use trace::Value;
 
-/// What a store says of itself.
+/// The behaviour that differs between the stores.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct KvRules {
-    /// Whether a cas may create its key.
+    /// If this is true, the store supports `create_if_not_exists` in a cas.
     pub can_create: bool,
-    /// Where the value that a request met stands, for errors; begins with a space, or is empty.
+    /// A phrase for error texts that says where the value was read. It is empty or starts with a space.
     pub location: &'static str,
 }
 
-/// A request to a store, read and found whole.
+/// A validated request to a key-value store.
 #[derive(Debug, Clone)]
 pub(super) struct KvCommand<'a> {
-    /// The key.
     pub key: StoreKey,
     raw_key: &'a Value,
     operation: KvOperation<'a>,
@@ -31,7 +30,6 @@ enum KvOperation<'a> {
 }
 
 impl<'a> KvCommand<'a> {
-    /// Reads a request.
     pub fn parse(request: &ServiceRequest<'a>) -> Result<Self, ServiceError> {
         if !["read", "write", "cas"].contains(&request.kind) {
             return Err(request.not_supported("read, write and cas"));
@@ -51,8 +49,8 @@ impl<'a> KvCommand<'a> {
 }
 
 impl KvRules {
-    /// What a request gets whose key holds `current`, and what the key holds from then on if the request
-    /// writes.
+    /// Applies a command to the current value of its key. Returns the response, and the new value if the
+    /// command writes.
     pub fn apply<'a>(
         self,
         command: &KvCommand<'a>,

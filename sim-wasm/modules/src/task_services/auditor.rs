@@ -1,17 +1,15 @@
-//! `auditor`: somebody who must be asked before a sale, takes a while, and now and then says no. It knows nothing of
-//! stocks and remembers no sale: whoever asks twice about the same purchase gets two verdicts, which may differ. That is
-//! what makes it a good neighbour to learn with, since all the care is left to the one who asks.
+//! `auditor`: approves or refuses sales after a delay. It does not track stock or past sales, so two requests
+//! for the same purchase can get different decisions. The learner's node must handle that.
 //!
-//! `audit {item, buyer}` is answered with `audit_ok {item, buyer, approved}` after a delay. Of every so many verdicts
-//! in a row exactly one is a no, at a place that is drawn anew each time, so that a run cannot be lucky.
-//! `approve_all {}` ends the noes, and is answered with `approve_all_ok`.
+//! The response to `audit {item, buyer}` is `audit_ok {item, buyer, approved}`. Each block of
+//! `refuses_one_in` decisions has exactly one refusal at a random position, so no run avoids refusals by
+//! luck. `approve_all {}` turns refusals off, and gets `approve_all_ok`.
 
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Settings, Value, count};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "auditor",
     description: "Approves or refuses purchases after a delay: `audit {item, buyer}` → `audit_ok {item, buyer, approved}`. \
@@ -33,10 +31,10 @@ pub const MODULE: Module = Module {
 struct Auditor {
     delay_ms: u64,
     refuses_one_in: usize,
-    /// Verdicts left in this block, and which of them, counted from the end, is the no.
+    /// This counts down, and the auditor refuses when it equals `refusal_position`.
     remaining_in_block: usize,
     refusal_position: usize,
-    /// Whom it owes which verdict, by timer.
+    /// The responses by timer token.
     pending: BTreeMap<u64, DelayedResponse>,
     last_token: u64,
 }
@@ -49,7 +47,7 @@ struct DelayedResponse {
 
 impl Auditor {
     fn new(settings: &Settings) -> Self {
-        let one_in = usize::try_from(settings.count("refuses_one_in")).expect("it is at most 1,000");
+        let one_in = usize::try_from(settings.count("refuses_one_in")).expect("the setting is at most 1,000");
         Self {
             delay_ms: settings.count("after_ms"),
             refuses_one_in: one_in,

@@ -1,18 +1,20 @@
-//! `load-driver`: an open loop. It sends a request every so often whatever comes back, as people do who know nothing of
-//! each other. A driver that waits for an answer before it asks again, a closed loop, asks less just when the server is
-//! slow, and so never sees how long others would have waited (Schroeder, Wierman, Harchol-Balter, Open Versus Closed: A
-//! Cautionary Tale, 2006; Gil Tene calls it coordinated omission).
+//! `load-driver`: an open-loop load generator. Like independent users, it sends requests at a fixed rate
+//! without waiting for responses.
 //!
-//! `drive {dest, rate, ms, body, timeout}` begins: `rate` requests a second for `ms` milliseconds, each `body` with an `id`
-//! of its own, 1, 2, 3, ...; it is answered with `drive_ok {sent, answered, errors, p50, p99}` when the last has been
-//! answered or given up. Latencies are in whole ms; what was not answered within `timeout` counts as `timeout`.
+//! A closed loop sends less when the server is slow, and so underestimates latency. Gil Tene calls this
+//! coordinated omission. See Schroeder, Wierman and Harchol-Balter, Open Versus Closed: A Cautionary Tale
+//! (2006).
+//!
+//! `drive {dest, rate, ms, body, timeout}` sends `rate` requests per second for `ms` milliseconds. Each is
+//! `body` plus an `id` that counts from 1. One timeout after the last request, the driver responds with
+//! `drive_ok {sent, answered, errors, p50, p99}`. Latencies are in whole ms, and a request that times out
+//! counts as `timeout`.
 
 use crate::kit::{Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "load-driver",
     description: "Sends requests at a constant rate, without waiting for responses. `drive {dest, rate, ms, body, \
@@ -24,10 +26,9 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(LoadDriver::default())),
 };
 
-/// Requests of an order at the most.
+/// This limit applies to each job.
 const REQUESTS_MAX: i64 = 1_000_000;
 
-/// The timer of the next request, and of the end; no request's number reaches them.
 const NEXT_REQUEST_TIMER: u64 = u64::MAX;
 const END_TIMER: u64 = u64::MAX - 1;
 
@@ -38,7 +39,7 @@ struct LoadDriver {
 
 #[derive(Debug, Clone)]
 struct LoadJob {
-    /// Who asked for it, and under which number.
+    /// The sender of the `drive` request.
     from: ProcessId,
     msg_id: Option<Value>,
     dest: ProcessId,
@@ -50,7 +51,7 @@ struct LoadJob {
     sent: i64,
     responses: i64,
     errors: i64,
-    /// When each open request was sent.
+    /// Maps the ID of each pending request to the time in ms when it was sent.
     pending: BTreeMap<i64, u64>,
     latencies_ms: Vec<u64>,
 }
@@ -79,7 +80,8 @@ impl LoadJob {
         })
     }
 
-    /// Sends what is due: the n-th request n / rate after the beginning, so that no lateness adds up.
+    /// Sends all requests that are due. Their times are relative to the start, so that delays don't
+    /// accumulate.
     fn send_due(&mut self, context: &mut NodeContext<'_, '_>) {
         let elapsed_ms = i64::try_from(context.now_ms() - self.started_ms).unwrap_or(i64::MAX);
         while self.sent < self.count && self.due_ms(self.sent) <= elapsed_ms {
@@ -91,7 +93,10 @@ impl LoadJob {
         }
         if self.sent < self.count {
             let delay_ms = self.due_ms(self.sent) - elapsed_ms;
-            context.set_timer(NEXT_REQUEST_TIMER, u64::try_from(delay_ms).expect("what is due was sent"));
+            context.set_timer(
+                NEXT_REQUEST_TIMER,
+                u64::try_from(delay_ms).expect("all due requests were sent above"),
+            );
         } else {
             context.set_timer(END_TIMER, self.timeout_ms);
         }

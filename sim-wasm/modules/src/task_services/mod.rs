@@ -1,4 +1,5 @@
-//! What learners' nodes meet: servers that take their time or refuse, and a caller that does not wait.
+//! Services for the scenarios of tasks: servers that are slow or reject requests, and an open-loop load
+//! generator.
 
 mod auditor;
 mod load_driver;
@@ -7,5 +8,4 @@ mod store;
 
 use crate::Module;
 
-/// Every one of them.
 pub const MODULES: &[Module] = &[auditor::MODULE, store::MODULE, queue_server::MODULE, load_driver::MODULE];

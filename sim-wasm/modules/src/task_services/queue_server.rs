@@ -1,17 +1,15 @@
-//! `queue-server`: one core and one queue, first in, first out. Each request occupies the core for the same while, so
-//! that with 5 ms it can do 200 a second and not one more. It does not know who still waits: a request whose caller has
-//! given up costs as much as any other, and that is how retries bury a server (Bronson and others, Metastable Failures in
-//! Distributed Systems, 2021).
+//! `queue-server`: a server with one core and a FIFO queue. Every request takes the same time, so 5 ms gives
+//! a capacity of 200 requests per second. It also processes requests whose client has timed out, so retries
+//! can overload it. See Bronson and others, Metastable Failures in Distributed Systems (2021).
 //!
-//! `work {id?}` is answered with `work_ok {id?, served}` when its turn has come and the work is done; `served` counts what
-//! it has finished in all its lives. A crash empties the queue; a pause holds it up.
+//! The response to `work {id?}` is `work_ok {id?, served}`, where `served` counts the finished requests of
+//! all incarnations. A crash empties the queue, and a pause blocks it.
 
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value, count};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "queue-server",
     description: "Processes requests one at a time, in the order in which they arrive, and needs the same time for each: \
@@ -33,7 +31,7 @@ struct QueueServer {
     work_ms: u64,
     served: i64,
     last_token: u64,
-    /// Who waits for which piece of work, and what the answer says besides.
+    /// The client and response fields of each queued request, by work token.
     pending: BTreeMap<u64, (ProcessId, Fields)>,
 }
 

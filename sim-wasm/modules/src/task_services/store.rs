@@ -1,24 +1,25 @@
-//! `store`: values with versions. A `put` names the version that it has seen, and is done only if that is still the one
-//! that is held; so of two who write at once, one is told. Nobody is remembered, however: a `put` that comes twice is two
-//! requests, and the second is refused because the first has raised the version. Whoever sends a `put` again after
-//! silence and is refused cannot tell a stranger's write from its own, which is the "maybe" of 6.5840's key-value lab.
+//! `store`: a key-value store with optimistic concurrency control. A `put` succeeds only if it names the
+//! current version, so one of two concurrent writers gets an error.
 //!
-//! | request | answer |
+//! The store does not deduplicate requests. A retried `put` fails if its first attempt already raised the
+//! version. The client then can't distinguish its own write from another client's. This is the "maybe" error
+//! of MIT 6.5840's key-value lab.
+//!
+//! | request | response |
 //! | --- | --- |
 //! | `get {key}` | `get_ok {key, value, version}` |
-//! | `put {key, value, version}` | `put_ok {key, version}`: it holds the value now, its version is one higher; 0 names a key that is not there yet |
-//! | `fill {cells}` | `fill_ok`: `{key: [value, version]}` is held from now on, beside what is held |
-//! | `busy {busy}` | `busy_ok`: from now on every get and put is refused with code 11, or no more |
+//! | `put {key, value, version}` | `put_ok {key, version}` with the next version; version 0 creates a key |
+//! | `fill {cells}` | `fill_ok`; adds the entries `{key: [value, version]}` |
+//! | `busy {busy}` | `busy_ok`; turns error 11 for all gets and puts on or off |
 //!
-//! Errors are definite, and say that this request did nothing: 10 for a type it does not know, 11 busy, 12 malformed,
-//! 20 no such key, 22 another version. What it holds survives its crashes.
+//! All errors mean that the request had no effect: 10 (not supported), 11 (busy), 12 (malformed), 20 (no such
+//! key) and 22 (different version). The entries survive a crash.
 
 use crate::kit::{Fields, Message, NodeContext, Protocol, ProtocolProcess};
 use crate::{Module, ModuleRole};
 use std::collections::BTreeMap;
 use trace::{Setting, SettingType, Value};
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "store",
     description: "A store in which every value has a version. `get {key}` → `get_ok {key, value, version}`. `put {key, \

@@ -1,5 +1,5 @@
-//! A cluster of modules, and what happens to it, moment by moment. What its clients were answered, what its nodes showed
-//! and what went over the wire is kept.
+//! A test harness that runs a cluster of modules through a schedule of requests and faults. It records the
+//! responses, the views and the messages between nodes.
 
 use super::json;
 use engine::{
@@ -10,57 +10,50 @@ use modules::{ModuleRole, module};
 use std::sync::Arc;
 use trace::{EventKind, MessageId, Payload, ProcessId, ProcessKind, Time, Trace, Value};
 
-/// Something that happens.
+/// An entry of a test's schedule. Nodes are identified by index, so 0 is n1.
 #[derive(Debug, Clone)]
 pub enum ClusterAction {
-    /// A client asks a node, by its place in the cluster.
     Request(usize, Value),
-    /// A client sends a node a line as it stands, which need not be JSON.
+    /// The client sends a line that need not be JSON.
     RawLine(usize, String),
-    /// Of so many messages between nodes so many are lost from now on.
+    /// Sets the probability of loss between nodes, as numerator and denominator.
     SetLoss(u32, u32),
-    /// Of so many messages between nodes so many come twice from now on.
+    /// Sets the probability of duplication between nodes, as numerator and denominator.
     SetDuplication(u32, u32),
-    /// From the first node to the second nothing comes through from now on.
+    /// Cuts the link from the first node to the second, in that direction only.
     Cut(usize, usize),
-    /// The network is well again.
     Heal,
     Kill(usize),
     Restart(usize),
     Pause(usize),
     Resume(usize),
-    /// What all nodes show is noted.
     RecordViews,
 }
 
-/// A client's request to a node.
 pub fn request(node: usize, body: &str) -> ClusterAction {
     ClusterAction::Request(node, json(body))
 }
 
-/// A client broadcasts a number at a node.
 pub fn broadcast(node: usize, value: i64) -> ClusterAction {
     request(node, &format!(r#"{{"type": "broadcast", "message": {value}}}"#))
 }
 
-/// A client's read of each of so many nodes, at a moment.
 pub fn read_all(nodes: usize, at_ms: u64) -> Vec<(u64, ClusterAction)> {
     (0..nodes).map(|node| (at_ms, request(node, r#"{"type": "read"}"#))).collect()
 }
 
-/// The same request of each of so many nodes, at the beginning.
+/// Sends the same request to every node at time 0.
 pub fn request_all(nodes: usize, body: &str) -> Vec<(u64, ClusterAction)> {
     (0..nodes).map(|node| (0, request(node, body))).collect()
 }
 
-/// A message between nodes, as it was sent.
 #[derive(Debug, Clone)]
 pub struct NodeMessage {
     pub at_ms: u64,
     pub from: usize,
     pub to: usize,
     pub body: Value,
-    /// How many copies of it arrived.
+    /// This is 0 if the message was lost, and above 1 if it was duplicated.
     pub deliveries: usize,
     message: MessageId,
 }
@@ -70,7 +63,6 @@ impl NodeMessage {
         self.body.get("type").and_then(Value::as_text).unwrap_or_default()
     }
 
-    /// How many values this field of it holds.
     pub fn list_len(&self, field: &str) -> usize {
         match self.body.get(field) {
             Some(Value::List(values)) => values.len(),
@@ -79,19 +71,18 @@ impl NodeMessage {
     }
 }
 
-/// What came of it.
 #[derive(Debug, Default)]
 pub struct ClusterRun {
-    /// Each answer to a client: from which node, and what.
+    /// The responses to the client, each with the index of its sender.
     pub responses: Vec<(usize, Value)>,
-    /// What each node showed, look by look.
+    /// The views of all nodes, for each [`ClusterAction::RecordViews`].
     pub views: Vec<Vec<Option<Value>>>,
-    /// The messages between nodes.
+    /// The messages between nodes, in the order in which they were sent.
     pub sent: Vec<NodeMessage>,
 }
 
 impl ClusterRun {
-    /// What each node listed when it was last read, in its order.
+    /// Returns the result of the last read at each node.
     pub fn values_read(&self, nodes: usize) -> Vec<Vec<Value>> {
         (0..nodes).map(|node| self.last_read(node)).collect()
     }
@@ -104,31 +95,30 @@ impl ClusterRun {
         self.responses.iter().rev().find_map(list).unwrap_or_else(|| panic!("node {node} was not read"))
     }
 
-    /// Whether the last read of each node listed these, each once, in whatever order.
+    /// Returns whether the last read at each node returned exactly `values`, in any order. `values` must be
+    /// sorted.
     pub fn all_have(&self, nodes: usize, values: &[i64]) -> bool {
         self.values_read(nodes).iter().all(|values_read| sorted(values_read) == values)
     }
 
-    /// The messages of a type.
     pub fn of_type(&self, kind: &str) -> Vec<&NodeMessage> {
         self.sent.iter().filter(|sent| sent.kind() == kind).collect()
     }
 
-    /// The messages that were sent at this moment or later.
+    /// Returns the messages that were sent at time `ms` or later.
     pub fn since(&self, ms: u64) -> Vec<&NodeMessage> {
         self.sent.iter().filter(|sent| sent.at_ms >= ms).collect()
     }
 }
 
-/// The numbers among these, in order.
 fn sorted(values: &[Value]) -> Vec<i64> {
     let mut numbers: Vec<i64> = values.iter().filter_map(Value::as_int).collect();
     numbers.sort_unstable();
     numbers
 }
 
-/// Runs n1, n2, ..., each played by the module so named, with links that take `link_ms`, through these acts, and lets
-/// `rest_ms` pass after the last.
+/// Runs the modules in `programs` as n1, n2 and so on. Each action has its time in ms, and the run ends
+/// `settle_ms` after the last.
 pub fn run_cluster(
     programs: &[&str],
     seed: u64,
@@ -139,10 +129,10 @@ pub fn run_cluster(
     run_with_services(&[], programs, seed, latency_ms, actions, settle_ms)
 }
 
-/// A service: its name, who plays it, and with which options.
+/// The name, module and options of a service.
 pub type ServiceSpec<'a> = (&'a str, &'a str, &'a [(String, Value)]);
 
-/// The same with services beside the nodes. Their places are those after the last node's.
+/// Works like [`run_cluster`], and adds services. Their indices follow those of the nodes.
 pub fn run_with_services(
     services: &[ServiceSpec<'_>],
     programs: &[&str],
@@ -179,7 +169,6 @@ pub fn run_with_services(
     run
 }
 
-/// The messages from node to node.
 fn messages_between(nodes: &[ProcessId], trace: &Trace) -> Vec<NodeMessage> {
     let index_of = |process: &ProcessId| nodes.iter().position(|node| node == process);
     let mut messages: Vec<NodeMessage> = Vec::new();
@@ -258,8 +247,12 @@ impl Director for ClusterDirector {
                 None => return false,
             },
             DirectorInput::Message { from, payload, .. } => {
-                let Payload::Body(body) = &**payload else { panic!("a module sends bodies") };
-                let index = self.nodes.iter().position(|node| *node == from).expect("only nodes answer");
+                let Payload::Body(body) = &**payload else { panic!("expected a JSON body") };
+                let index = self
+                    .nodes
+                    .iter()
+                    .position(|node| *node == from)
+                    .expect("only nodes and services respond");
                 self.run.responses.push((index, body.clone()));
             }
             DirectorInput::Stream { .. } => {}

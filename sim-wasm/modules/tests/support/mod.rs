@@ -1,6 +1,6 @@
-//! A tiny director: clients ask one service one thing after another, and every reply is kept.
+//! A test harness that sends requests to one process, one at a time, and collects the responses.
 
-// Each test file uses its own part of this.
+// Each test binary uses only some of the helpers.
 #![allow(dead_code)]
 
 pub mod cluster;
@@ -10,21 +10,18 @@ use modules::{ModuleRole, module};
 use std::sync::Arc;
 use trace::{Payload, ProcessId, ProcessKind, Value};
 
-/// What happens next.
 #[derive(Debug, Clone)]
 pub enum ScriptStep {
-    /// Client number so much asks; the next line waits for the reply.
+    /// The client with this index sends a request. The next step waits for the response.
     Request(usize, Value),
-    /// The service is killed and starts again.
+    /// The process crashes and restarts.
     Restart,
 }
 
-/// JSON as a value.
 pub fn json(text: &str) -> Value {
     Value::from_json(text).unwrap_or_else(|error| panic!("{text}: {error}"))
 }
 
-/// A line in which a client asks this.
 pub fn request(client: usize, body: &str) -> ScriptStep {
     ScriptStep::Request(client, json(body))
 }
@@ -32,14 +29,14 @@ pub fn request(client: usize, body: &str) -> ScriptStep {
 /// The services of Maelstrom; the first three are stores.
 pub const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
 
-/// The replies of a service to these lines, in order.
+/// Runs a script against the named service, and returns its responses in order.
 pub fn run_service(name: &str, seed: u64, steps: &[ScriptStep]) -> Vec<Value> {
     let service = module(ModuleRole::Service, name).unwrap_or_else(|| panic!("there is no service {name}"));
     let program = service.create_process(&[]).unwrap();
     run_process(program, seed, steps)
 }
 
-/// The replies of a program to these lines, in order.
+/// Runs a script against a process, and returns its responses in order.
 pub fn run_process(program: Box<dyn Process>, seed: u64, steps: &[ScriptStep]) -> Vec<Value> {
     let mut world = World::new(Box::new(Random { seed }), Limits::default());
     let server = world.join("service", ProcessKind::Service, Some(program)).unwrap();
@@ -53,7 +50,6 @@ pub fn run_process(program: Box<dyn Process>, seed: u64, steps: &[ScriptStep]) -
     engine.director.responses
 }
 
-/// The highest number of a client.
 const CLIENT_INDEX_MAX: usize = 3;
 
 struct SequentialClient {
@@ -67,7 +63,7 @@ struct SequentialClient {
 impl Director for SequentialClient {
     fn handle(&mut self, input: DirectorInput<'_>, world: &mut World) -> bool {
         if let DirectorInput::Message { payload, .. } = input {
-            let Payload::Body(body) = &**payload else { panic!("a service sends bodies, not {payload:?}") };
+            let Payload::Body(body) = &**payload else { panic!("expected a JSON body, got {payload:?}") };
             self.responses.push(body.clone());
         }
         while let Some(step) = self.steps.get(self.next) {
@@ -88,12 +84,11 @@ impl Director for SequentialClient {
     }
 }
 
-/// The code of an error, `None` of an answer.
 pub fn error_code(response: &Value) -> Option<i64> {
     response.get("code").and_then(Value::as_int)
 }
 
-/// The number that was read; 0 for a key that does not exist yet.
+/// Returns the number in a read response, or 0 if the key does not exist.
 pub fn number_read(response: &Value) -> i64 {
     match response.get("value") {
         Some(value) => value.as_int().unwrap_or_else(|| panic!("no number was read: {response}")),

@@ -1,9 +1,10 @@
-//! The keeper of the ledger: one charge a key, in one line of the journal, told to nobody before that line is safe.
+//! The ledger's backend: it logs one charge per idempotency key, and responds only when that charge is
+//! durable.
 //!
-//! A disk that fails a sync has forgotten what it should have written, and perhaps pieces of what was written since. So
-//! the keeper then does what it does after a crash: it forgets what it believed, and reads what is there (Rebello and
-//! others, Can Applications Recover from fsync Failures?, 2020). While it cannot read or write its journal it says nothing,
-//! and fronts ask again.
+//! A failed sync loses the unsynced data, and possibly parts of later writes. So the backend then discards
+//! its state and reads the journal again, as after a crash. See Rebello and others, Can Applications Recover
+//! from fsync Failures? (2020). While it can't read or write the journal, it does not respond, and the
+//! frontends retry.
 
 use super::{BACKEND_TOKEN_BIT, LedgerBug};
 use crate::kit::{Fields, Message, NodeContext, ReplyTo, list};
@@ -13,16 +14,16 @@ use trace::Value;
 
 const JOURNAL_FILE: &str = "journal";
 
-/// How long the bank looks at a charge.
 const BANK_DELAY_MS: u64 = 20;
 
-/// How many keys one remembers that thinks it enough.
+/// The limit with [`LedgerBug::FourKeys`].
 const BUGGY_KEYS_MAX: usize = 4;
 
-/// The code for a key of another amount.
+/// The error code for a key that was already used with a different amount.
 const AMOUNT_MISMATCH: i64 = 22;
 
-/// The sync after which a journal that was read again can be believed; no charge has this number.
+/// The token of the sync that completes the recovery from a failed sync. Charge IDs start at 1, so no charge
+/// uses it.
 const RECOVERY_SYNC_TOKEN: u64 = BACKEND_TOKEN_BIT;
 
 #[derive(Debug, Clone)]
@@ -31,21 +32,19 @@ pub(super) struct KeyedBackend {
     journal: JournalState,
     charged: BTreeMap<String, Charge>,
     in_progress: BTreeMap<String, PendingCharge>,
-    /// Which key a timer or a sync is about.
+    /// Maps timer and sync tokens to idempotency keys.
     keys: BTreeMap<u64, String>,
     last_id: u64,
-    /// The last receipt that was written down.
     last_receipt: i64,
 }
 
-/// What is known of the journal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum JournalState {
-    /// It has not been read, or cannot be.
+    /// The journal has not been read yet, or is unreadable.
     Closed,
-    /// It has been read, and what it says may still be lost.
+    /// The journal has been read, but its content may not be durable.
     Syncing,
-    /// What it says is safe, but for charges that are under way.
+    /// The content is durable, except for charges in progress.
     Open,
 }
 
@@ -55,7 +54,7 @@ struct Charge {
     receipt: i64,
 }
 
-/// A charge that is being made: whoever asks for it again waits for the same receipt.
+/// A charge in progress. Duplicate requests wait for the same receipt.
 #[derive(Debug, Clone)]
 struct PendingCharge {
     amount: i64,
@@ -76,7 +75,7 @@ impl KeyedBackend {
         }
     }
 
-    /// What a crash has left on the disk is safe.
+    /// Recovers from the journal. It needs no sync, because data that survived a crash is durable.
     pub(super) fn start(&mut self, context: &mut NodeContext<'_, '_>) {
         if self.read_journal(context).is_ok() {
             self.journal = JournalState::Open;
@@ -105,7 +104,7 @@ impl KeyedBackend {
         }
     }
 
-    // ---- a charge ---------------------------------------------------------------------------------------
+    // ---- charging ---------------------------------------------------------------------------------------
 
     pub(super) fn charge(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let (Some(key), Some(amount)) = (message.text("key"), message.int("amount")) else {
@@ -152,7 +151,7 @@ impl KeyedBackend {
         context.set_timer(token, BANK_DELAY_MS);
     }
 
-    /// The bank has nothing against it: it is written down.
+    /// Logs the charge, which the bank always approves, and starts a sync.
     pub(super) fn on_bank_decision(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         let Some(key) = self.keys.get(&token).cloned() else { return };
         let Some(in_progress) = self.in_progress.get_mut(&key) else { return };
@@ -163,7 +162,7 @@ impl KeyedBackend {
             ("receipt", Value::Int(in_progress.receipt)),
         ];
         if context.append_line(JOURNAL_FILE, &Value::map(line).to_json()).is_err() {
-            // There is no room. Nothing was done, and whoever asks again may have more luck.
+            // The disk is full. Drop the charge, so that the frontend retries it.
             self.keys.remove(&token);
             self.in_progress.remove(&key);
             return;
@@ -189,7 +188,7 @@ impl KeyedBackend {
         }
     }
 
-    /// A charge is made: all who wait for it are told.
+    /// Records the charge as complete, and responds to all waiting requests.
     fn commit(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         let Some(key) = self.keys.remove(&token) else { return };
         let Some(PendingCharge { amount, receipt, waiters }) = self.in_progress.remove(&key) else { return };
@@ -199,7 +198,7 @@ impl KeyedBackend {
         }
     }
 
-    // ---- what can be seen -------------------------------------------------------------------------------
+    // ---- inspection ----- -------------------------------------------------------------------------------
 
     pub(super) fn statement(message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Ok(lines) = context.read_lines(JOURNAL_FILE) else {
@@ -218,7 +217,7 @@ impl KeyedBackend {
     }
 }
 
-/// What a line of the journal says; `None` for one that no keeper has written, such as noise after a crash.
+/// Returns `None` for an invalid line, such as one that a crash corrupted.
 fn parse_line(line: &str) -> Option<(String, Charge)> {
     let line = Value::from_json(line).ok()?;
     let number = |field| line.get(field).and_then(Value::as_int);

@@ -1,29 +1,28 @@
-//! A front: whoever buys is answered once the ledger has answered, however many attempts that takes.
+//! The ledger's frontend: it retries each charge with the same idempotency key, and passes the result to the
+//! customer.
 
 use super::LedgerBug;
 use crate::kit::{Fields, Message, NodeContext, ReplyTo, list};
 use std::collections::BTreeMap;
 use trace::{ProcessId, Value};
 
-/// How long it waits for an answer before it asks again.
 const RETRY_INTERVAL_MS: u64 = 200;
 
-/// How often it asks before it says that nobody knows: for 10 s.
+/// This many attempts take 10 s.
 const ATTEMPTS_MAX: u64 = 50;
 
-/// The same for one that gives up.
+/// The limit with [`LedgerBug::GivesUp`].
 const BUGGY_ATTEMPTS_MAX: u64 = 5;
 
-/// The code of an outcome that nobody knows.
 const OUTCOME_UNKNOWN: i64 = 0;
 
 #[derive(Debug, Clone)]
 pub(super) struct KeyedFrontend {
     bug: Option<LedgerBug>,
     backend: Option<ProcessId>,
-    /// What has no answer yet, by number, which is also that of its timer.
+    /// The purchases by ID, which is also the token of their retry timer.
     pending: BTreeMap<u64, PendingPurchase>,
-    /// Which purchase a question was about, by its `msg_id`.
+    /// Maps the `msg_id` of each attempt to its purchase.
     purchase_ids: BTreeMap<i64, u64>,
     last_purchase_id: u64,
     last_msg_id: i64,
@@ -65,7 +64,7 @@ impl KeyedFrontend {
         self.attempt(self.last_purchase_id, context);
     }
 
-    /// Asks the ledger, or says that nobody knows when it has asked often enough.
+    /// Sends the next attempt, or reports an unknown outcome if no attempts are left.
     pub(super) fn attempt(&mut self, id: u64, context: &mut NodeContext<'_, '_>) {
         let gives_up_early = self.bug == Some(LedgerBug::GivesUp);
         let attempts_max = if gives_up_early { BUGGY_ATTEMPTS_MAX } else { ATTEMPTS_MAX };
@@ -78,7 +77,7 @@ impl KeyedFrontend {
         purchase.attempts += 1;
         self.last_msg_id += 1;
         self.purchase_ids.insert(self.last_msg_id, id);
-        // As old as the purchase, and as new: no other front has this name, no other life this number.
+        // The key is the same for all attempts of a purchase. The node's name and incarnation make it unique.
         let mut key = format!("{}-{}-{id}", context.name(context.me()), context.incarnation());
         if self.bug == Some(LedgerBug::NewKeyPerTry) {
             key = format!("{key}-{}", purchase.attempts);
@@ -92,7 +91,7 @@ impl KeyedFrontend {
         context.set_timer(id, RETRY_INTERVAL_MS);
     }
 
-    /// The ledger has answered, perhaps an attempt of long ago.
+    /// Handles the response to any attempt of a pending purchase, not only to the latest.
     pub(super) fn on_response(&mut self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         if Some(message.from) != self.backend {
             return;

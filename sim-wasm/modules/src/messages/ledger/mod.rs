@@ -1,28 +1,25 @@
-//! `ledger`: charges every customer exactly once while messages are lost, come twice and overtake each other, and while
-//! whoever keeps the books dies in the middle of writing them. Nobody can make a message arrive exactly once; what can be
-//! done is to ask until there is an answer, and to see to it that asking twice does nothing twice. That takes two sides,
-//! and every node runs both: the last node of the cluster keeps the [`ledger`](keeper), all others are [`frontends`](front).
+//! `ledger`: charges each purchase exactly once, despite lost, duplicated and reordered messages and crashes.
+//! It combines retries with idempotency keys. Every node runs both parts, but the last node acts as the
+//! [`backend`], and each other node as a [`frontend`].
 //!
-//! - A front makes one key for each purchase, and puts it into every attempt (Birrell and Nelson, Implementing Remote
-//!   Procedure Calls, 1984, on simple calls: a call identifier, and a callee that knows it again). It waits 200 ms for an
-//!   answer to an attempt, takes a late one as well, and goes on for 10 s. Then it says that nobody knows.
-//! - The ledger asks the bank for 20 ms, writes the charge, its key and its receipt in one line, and tells nobody before
-//!   that line is safe on disk. A key that it has met gets the receipt of its one charge; with another amount it is
-//!   refused. After a crash it reads in its journal which keys those are.
+//! - A frontend creates one idempotency key per purchase, and sends it with every attempt. It retries every
+//!   200 ms, and also accepts late responses. After 10 s it returns error 0 (outcome unknown).
+//! - The backend waits 20 ms for the bank. It logs the charge, key and receipt in one line, and responds only
+//!   after the sync. A known key gets its original receipt, or an error if the amount differs. After a crash,
+//!   the backend recovers the keys from its journal.
 //!
-//! What it promises: no purchase is charged twice; whoever has a receipt is charged for good, under that receipt; an error
-//! other than 0 means that nothing was charged; whoever is told 0 was told so after 10 s. What it does not: that a purchase
-//! is charged while the ledger cannot be reached, or that anything is left of a disk that somebody has wiped. A front that
-//! dies forgets the purchases it was busy with.
+//! No purchase is charged twice, and a charge with a receipt is never lost unless the disk is wiped. Any
+//! error except 0 means that nothing was charged. Purchases can't complete while the backend is unreachable,
+//! and a frontend that crashes loses its pending purchases. The key is the call identifier of Birrell and
+//! Nelson, Implementing Remote Procedure Calls (1984).
 //!
-//! | message | answer |
+//! | request | response |
 //! | --- | --- |
-//! | `buy {amount}`, at a front | `buy_ok {receipt}`, or an `error`: 0 when nobody knows |
-//! | `charge {key, amount}`, at the ledger | `charge_ok {receipt}`, or an `error`: 22 for a key of another amount |
-//! | `statement {}`, at the ledger | `statement_ok {charges}`: a list of `{key, amount, receipt}` |
+//! | `buy {amount}`, to a frontend | `buy_ok {receipt}`, or an `error` |
+//! | `charge {key, amount}`, to the backend | `charge_ok {receipt}`, or error 22 (key has another amount) |
+//! | `statement {}`, to the backend | `statement_ok {charges}`, a list of `{key, amount, receipt}` |
 //!
-//! Six twins have a [`LedgerBug`] each: a thing that was left out, or done in the wrong order, by somebody who tried the program
-//! out in calm weather. There they do what the sound one does, message by message.
+//! Six variants each have one [`LedgerBug`]. Without faults, they behave like the correct ledger.
 
 mod backend;
 mod frontend;
@@ -34,7 +31,7 @@ use engine::Process;
 use frontend::KeyedFrontend;
 use trace::Settings;
 
-/// The sound one.
+/// The correct ledger, without any bug.
 pub const MODULE: Module = Module {
     name: "ledger",
     description: "Charges customers exactly once. The last node keeps the ledger, and all other nodes are front ends. At a \
@@ -46,24 +43,18 @@ pub const MODULE: Module = Module {
     factory: |_| node(None),
 };
 
-/// Its twin with [`LedgerBug::NewKeyPerTry`].
 pub const NEW_KEY_PER_TRY: Module =
     buggy_variant("ledger-new-key-per-try", |_| node(Some(LedgerBug::NewKeyPerTry)));
 
-/// Its twin with [`LedgerBug::RepliesBySender`].
 pub const REPLIES_BY_SENDER: Module =
     buggy_variant("ledger-replies-by-sender", |_| node(Some(LedgerBug::RepliesBySender)));
 
-/// Its twin with [`LedgerBug::GivesUp`].
 pub const GIVES_UP: Module = buggy_variant("ledger-gives-up", |_| node(Some(LedgerBug::GivesUp)));
 
-/// Its twin with [`LedgerBug::FourKeys`].
 pub const FOUR_KEYS: Module = buggy_variant("ledger-four-keys", |_| node(Some(LedgerBug::FourKeys)));
 
-/// Its twin with [`LedgerBug::ForgetsKeys`].
 pub const FORGETS_KEYS: Module = buggy_variant("ledger-forgets-keys", |_| node(Some(LedgerBug::ForgetsKeys)));
 
-/// Its twin with [`LedgerBug::AcksBeforeSync`].
 pub const ACKS_BEFORE_SYNC: Module =
     buggy_variant("ledger-acks-before-sync", |_| node(Some(LedgerBug::AcksBeforeSync)));
 
@@ -76,25 +67,24 @@ fn node(bug: Option<LedgerBug>) -> Box<dyn Process> {
     Box::new(ProtocolProcess(LedgerNode::new(bug)))
 }
 
-/// What is wrong with a ledger, and why somebody thought it right.
+/// A deliberate bug that only faults can expose.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum LedgerBug {
-    /// A front makes a key for each attempt: each message is something new, is it not?
+    /// The frontend creates a new idempotency key for each attempt.
     NewKeyPerTry,
-    /// A front takes what comes from the ledger for the answer to the purchase that has waited longest: answers come in
-    /// the order of the questions, as long as none is lost, late or doubled.
+    /// The frontend matches every response to the oldest pending purchase. This fails if responses are lost,
+    /// late or duplicated.
     RepliesBySender,
-    /// A front makes five attempts and then says that nobody knows: a second is long enough for anybody.
+    /// The frontend gives up after five attempts, which take only one second.
     GivesUp,
-    /// The ledger knows its last four keys: who would ask about an older one?
+    /// The backend remembers only the last four keys.
     FourKeys,
-    /// The ledger counts its receipts on where they ended, and begins its keys anew in each life.
+    /// After a crash, the backend recovers its receipt counter but not its keys.
     ForgetsKeys,
-    /// The ledger answers when the line is written, and syncs meanwhile: so customers wait less.
+    /// The backend responds before the sync has completed.
     AcksBeforeSync,
 }
 
-/// A node of the cluster.
 #[derive(Debug, Clone)]
 struct LedgerNode {
     bug: Option<LedgerBug>,
@@ -108,7 +98,7 @@ impl LedgerNode {
     }
 }
 
-/// Timers of the keeper have this bit, those of the front have not.
+/// This bit distinguishes the backend's timers from the frontend's.
 const BACKEND_TOKEN_BIT: u64 = 1 << 63;
 
 impl Protocol for LedgerNode {

@@ -1,4 +1,5 @@
-//! The keeper of the ledger: one outcome a purchase, in one line of the journal, told to nobody before that line is safe.
+//! The numbered ledger's backend: it logs one outcome per purchase, and responds only when that outcome is
+//! durable.
 
 use super::{OUTCOME_UNKNOWN, Purchase, PurchaseId};
 use crate::kit::{Fields, Message, NodeContext, ReplyTo};
@@ -7,39 +8,36 @@ use std::collections::BTreeMap;
 use trace::Value;
 
 const JOURNAL_FILE: &str = "journal";
-/// How long the bank looks at a charge; of so many it refuses one.
 const BANK_DELAY_MS: u64 = 20;
 const REFUSES_ONE_IN: usize = 6;
-/// The code of a purchase that the bank has refused.
+/// The error code for a purchase that the bank refused.
 const REFUSED: i64 = 14;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct NumberedBackend {
-    /// Whether its disk can be trusted.
     is_disk_healthy: bool,
-    /// Of each customer the highest number that was decided, and what came of it.
+    /// The highest decided sequence number of each customer, with its outcome.
     latest: BTreeMap<String, (i64, ChargeOutcome)>,
     in_progress: BTreeMap<PurchaseId, PendingDecision>,
-    /// Which purchase a timer or a sync is about.
+    /// Maps timer and sync tokens to purchases.
     purchase_ids: BTreeMap<u64, PurchaseId>,
     last_token: u64,
-    /// The last receipt that was written down.
     last_receipt: i64,
 }
 
-/// A receipt, or none for what was refused.
+/// The receipt, or `None` if the bank refused the purchase.
 type ChargeOutcome = Option<i64>;
 
 #[derive(Debug, Clone)]
 struct PendingDecision {
     amount: i64,
-    /// What is written down, and not safe yet.
+    /// The outcome that was logged but is not durable yet.
     outcome: ChargeOutcome,
     waiters: Vec<ReplyTo>,
 }
 
 impl NumberedBackend {
-    /// What a crash has left on the disk is safe.
+    /// Recovers from the journal. It needs no sync, because data that survived a crash is durable.
     pub(super) fn start(&mut self, context: &mut NodeContext<'_, '_>) {
         self.is_disk_healthy = self.read_journal(context).is_ok();
     }
@@ -61,7 +59,7 @@ impl NumberedBackend {
         }
     }
 
-    // ---- a charge -------------------------------------------------------------------------------
+    // ---- charging -------------------------------------------------------------------------------
 
     pub(super) fn charge(
         &mut self,
@@ -75,7 +73,7 @@ impl NumberedBackend {
         let (customer, seq) = &purchase.id;
         match self.latest.get(customer) {
             Some((last, outcome)) if seq == last => reply_outcome(ReplyTo::new(message), *outcome, context),
-            // The customer has bought since, so nobody waits; but a front may still be asking.
+            // The customer has moved on to a later purchase, but a frontend may still be retrying this one.
             Some((last, _)) if seq < last => {
                 context.reply_error(message, OUTCOME_UNKNOWN, "this purchase is over")
             }
@@ -94,7 +92,7 @@ impl NumberedBackend {
         context.set_timer(self.last_token, BANK_DELAY_MS);
     }
 
-    /// The bank has looked at it: yes or no, it is written down.
+    /// Logs the bank's approval or refusal, and starts a sync.
     pub(super) fn on_bank_decision(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
         let Some(id) = self.purchase_ids.get(&token) else { return };
         let Some(in_progress) = self.in_progress.get_mut(id) else { return };
@@ -104,7 +102,7 @@ impl NumberedBackend {
         let receipt = in_progress.outcome.map_or(Value::Null, Value::Int);
         let line = Value::map(purchase.fields().into_iter().chain([("receipt", receipt)]));
         if context.append_line(JOURNAL_FILE, &line.to_json()).is_err() {
-            // There is no room. Nothing was decided, and whoever asks again may have more luck.
+            // The disk is full. Drop the decision, so that the frontend retries the charge.
             self.in_progress.remove(&purchase.id);
             self.purchase_ids.remove(&token);
             return;
@@ -113,7 +111,7 @@ impl NumberedBackend {
         context.sync(JOURNAL_FILE, token);
     }
 
-    /// An outcome is safe: all who wait for it are told.
+    /// Responds to all waiting requests once their outcome is durable.
     pub(super) fn on_synced(&mut self, token: u64, ok: bool, context: &mut NodeContext<'_, '_>) {
         self.is_disk_healthy &= ok;
         let Some(id) = self.purchase_ids.remove(&token).filter(|_| self.is_disk_healthy) else { return };
@@ -124,7 +122,7 @@ impl NumberedBackend {
         }
     }
 
-    // ---- what can be seen -----------------------------------------------------------------------
+    // ---- inspection ----- -----------------------------------------------------------------------
 
     pub(super) fn statement(&self, message: &Message<'_>, context: &mut NodeContext<'_, '_>) {
         let Some(lines) = context.read_lines(JOURNAL_FILE).ok().filter(|_| self.is_disk_healthy) else {
@@ -143,7 +141,7 @@ impl NumberedBackend {
     }
 }
 
-/// What a line of the journal says; `None` for one that no keeper has written, such as noise after a crash.
+/// Returns `None` for an invalid line, such as one that a crash corrupted.
 fn parse_line(line: &str) -> Option<(PurchaseId, ChargeOutcome)> {
     let line = Value::from_json(line).ok()?;
     let id = Purchase::parse(&line)?.id;

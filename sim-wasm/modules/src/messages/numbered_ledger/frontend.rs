@@ -1,5 +1,5 @@
-//! A front: asks the ledger until it answers, for 10 s at most, and for each purchase only once at a time, however many
-//! messages want it.
+//! The numbered ledger's frontend: it retries each charge for up to 10 s. Duplicate requests for a purchase
+//! share one retry loop.
 
 use super::{OUTCOME_UNKNOWN, Purchase, PurchaseId};
 use crate::kit::{Fields, Message, NodeContext, ReplyTo, RpcTable};
@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use trace::Value;
 
 const RETRY_DURATION_MS: u64 = 10_000;
-/// How long it waits for the first answer, and at most: an outage lasts, so it asks less and less often. A wait is longer
-/// by a part that is drawn, up to as much again, so that fronts do not keep step.
+/// The timeout doubles with each attempt, to send less during an outage. Jitter adds up to 100%, so that
+/// frontends don't retry at the same time.
 const TIMEOUT_MS_INITIAL: u64 = 150;
 const TIMEOUT_MS_MAX: u64 = 1_000;
 
@@ -49,7 +49,7 @@ impl NumberedFrontend {
         self.attempt(&id, context);
     }
 
-    /// Asks the ledger, or says that nobody knows when it has asked for long enough.
+    /// Sends the next attempt, or reports an unknown outcome if the deadline has passed.
     fn attempt(&mut self, id: &PurchaseId, context: &mut NodeContext<'_, '_>) {
         let Some(request) = self.pending.get_mut(id) else { return };
         let remaining_ms = request.deadline_ms.saturating_sub(context.now_ms());
@@ -72,7 +72,7 @@ impl NumberedFrontend {
         );
     }
 
-    /// A timer has come; tells whether it was one of its calls'.
+    /// Retries the call that timed out. Returns false if the token belongs to another timer.
     pub(super) fn on_timeout(&mut self, token: u64, context: &mut NodeContext<'_, '_>) -> bool {
         let Some(id) = self.calls.expire(token) else { return false };
         self.attempt(&id, context);

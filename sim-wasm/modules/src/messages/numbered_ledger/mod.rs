@@ -1,25 +1,25 @@
-//! `numbered-ledger`: charges every purchase once, whichever fronts ask for it and whoever dies. In `ledger` the front
-//! gives a purchase its name; if the front dies, so does the name, and a customer who goes to another front pays twice.
-//! Here the name comes from whoever is there from beginning to end, the customer: she numbers what she buys. The last
-//! node of the cluster keeps the [ledger](keeper), all others are [fronts](front).
+//! `numbered-ledger`: charges each purchase exactly once, even if the customer switches frontends.
 //!
-//! - The ledger decides a purchase once, yes or no, writes that down, and tells it to every copy when it is safe: who was
-//!   told no must not be charged by a bank that has changed its mind. One record a customer is enough, that of her highest
-//!   number: who sends 8 is done with 7 (Lee and others, Implementing Linearizability at Large Scale and Low Latency,
-//!   2015).
-//! - A front only goes on: it asks the ledger until that answers, less and less often, and after 10 s says that nobody
-//!   knows (Saltzer, Reed and Clark, End-to-End Arguments in System Design, 1984: what lies between the ends need not
-//!   remember).
+//! In `ledger`, the frontend creates the idempotency key. If it crashes, a customer who retries at another
+//! frontend pays twice. Here the customer numbers the purchases. The last node acts as the [`backend`], and
+//! each other node as a [`frontend`].
 //!
-//! What it promises: no purchase is charged twice; all fronts tell the same about it, other than 0; whoever has a receipt
-//! is charged for good. What it does not: to know an outcome while the ledger cannot be reached, or what became of a
-//! number below the last. When a sync fails, the ledger trusts its disk no more, and is silent until it is restarted.
+//! - The backend decides each purchase once, logs the outcome, and returns it for every duplicate. It logs
+//!   refusals too, so that a retry can't charge a refused purchase. It keeps only the latest outcome per
+//!   customer, because a customer who sends 8 has finished 7. See Lee and others, Implementing
+//!   Linearizability at Large Scale and Low Latency (2015).
+//! - A frontend retries with backoff, and returns error 0 (outcome unknown) after 10 s. It needs no durable
+//!   state (Saltzer, Reed and Clark, End-to-End Arguments in System Design, 1984).
 //!
-//! | message | answer |
+//! No purchase is charged twice, and a charge with a receipt is never lost. All frontends report the same
+//! outcome or error 0. The outcome is unknown while the backend is unreachable, and for numbers below the
+//! latest. After a failed sync, the backend stops responding until it restarts.
+//!
+//! | request | response |
 //! | --- | --- |
-//! | `buy {customer, seq, amount}`, at a front | `buy_ok {receipt}`, or an `error`: 14 refused, 0 nobody knows |
-//! | `charge {customer, seq, amount}`, at the ledger | the same |
-//! | `statement {}`, at the ledger | `statement_ok {charges}`: a list of `{customer, seq, amount, receipt}` |
+//! | `buy {customer, seq, amount}`, to a frontend | `buy_ok {receipt}`, error 14 (refused) or error 0 |
+//! | `charge {customer, seq, amount}`, to the backend | the same |
+//! | `statement {}`, to the backend | `statement_ok {charges: [{customer, seq, amount, receipt}]}` |
 
 mod backend;
 mod frontend;
@@ -30,7 +30,6 @@ use backend::NumberedBackend;
 use frontend::NumberedFrontend;
 use trace::Value;
 
-/// The module.
 pub const MODULE: Module = Module {
     name: "numbered-ledger",
     description: "Charges customers exactly once, by the number that each customer gives to a purchase. The last node \
@@ -42,13 +41,11 @@ pub const MODULE: Module = Module {
     factory: |_| Box::new(ProtocolProcess(NumberedLedgerNode::default())),
 };
 
-/// The code of an outcome that nobody knows.
 const OUTCOME_UNKNOWN: i64 = 0;
 
-/// What a purchase is called: by its customer, and the customer's number for it.
+/// The customer's name and sequence number.
 type PurchaseId = (String, i64);
 
-/// What a customer wants.
 #[derive(Debug, Clone)]
 struct Purchase {
     id: PurchaseId,
@@ -56,7 +53,7 @@ struct Purchase {
 }
 
 impl Purchase {
-    /// Reads one from a message, or from a line of the journal.
+    /// Parses a message body or a journal entry.
     fn parse(body: &Value) -> Option<Self> {
         let number = |field| body.get(field).and_then(Value::as_int);
         let customer = body.get("customer")?.as_text()?.to_owned();
@@ -101,7 +98,7 @@ impl Protocol for NumberedLedgerNode {
     }
 
     fn on_timer(&mut self, token: u64, context: &mut NodeContext<'_, '_>) {
-        // Fronts have no timers but those of their calls.
+        // The frontend's only timers are call timeouts, so all other timers belong to the backend.
         if !self.frontend.on_timeout(token, context) {
             self.backend.on_bank_decision(token, context);
         }
