@@ -1,16 +1,16 @@
-//! Refuses expressions too deep to walk. A flat text such as `1+1+1+...` or `a.b.c...` parses into a
-//! tree as deep as it is long, and walking or dropping that tree needs a stack that a worker has not.
+//! Rejects expressions whose syntax tree is too deep. Text such as `1+1+1+...` parses into a tree as deep as
+//! it is long. Walking or dropping that tree would overflow a web worker's stack.
 //!
-//! One pass over the tokens overestimates the depth: nothing is parsed before it is known to be safe.
+//! One pass over the tokens computes an upper bound of the depth before the parser runs.
 
 use ruff_python_ast::token::TokenKind;
 use ruff_python_parser::Mode;
 use ruff_python_parser::lexer::lex;
 
-/// Operators, attributes, calls and subscripts in a row, nested ones counted. Nobody writes as many.
+/// The maximum number of chained operators, attributes, calls and subscripts, including nested ones.
 const CHAIN_MAX: u32 = 400;
 
-/// Where a source first goes too deep, as a byte offset.
+/// Returns the byte offset at which the source first exceeds the depth limit.
 pub fn find_too_deep(source: &str) -> Option<usize> {
     let mut lexer = lex(source, Mode::Module);
     let mut chains = vec![OperatorChain::default()];
@@ -28,12 +28,12 @@ pub fn find_too_deep(source: &str) -> Option<usize> {
     }
 }
 
-/// What stands in a row inside one pair of brackets.
+/// Counts the chained operations inside one pair of brackets.
 #[derive(Debug, Default)]
 struct OperatorChain {
-    /// Since the last comma or the like.
+    /// The number of operations since the last separator.
     length: u32,
-    /// The longest so far: what the brackets as a whole may be deep.
+    /// The longest chain so far, which bounds the depth of the bracketed expression.
     length_max: u32,
 }
 
@@ -70,7 +70,7 @@ fn extend_innermost(chains: &mut [OperatorChain], count: u32) {
     }
 }
 
-/// Tokens that put one more level on what stands before them.
+/// Returns whether the token adds a tree level above the preceding expression.
 const fn is_chaining(kind: TokenKind) -> bool {
     matches!(
         kind,
@@ -91,7 +91,7 @@ const fn is_chaining(kind: TokenKind) -> bool {
     )
 }
 
-/// Tokens between which expressions stand side by side.
+/// Returns whether the token separates sibling expressions.
 const fn is_separator(kind: TokenKind) -> bool {
     matches!(
         kind,

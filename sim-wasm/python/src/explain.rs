@@ -1,5 +1,4 @@
-//! Exceptions in words that help: what was raised, where in the author's own lines, and, where it is
-//! known, what to do about it.
+//! Turns Python exceptions into diagnostics with a message, the author's source lines and advice.
 
 use crate::api;
 use crate::interpreter::TOO_MANY_CALLS;
@@ -8,11 +7,11 @@ use crate::source::PythonScript;
 use monty_types::{ExcType, MontyException, StackFrame};
 use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 
-/// Most frames shown: of a deep recursion the ends say enough.
+/// Longer tracebacks lose their middle, because both ends are enough to understand a deep recursion.
 const FRAMES_MAX: usize = 12;
 
-/// An exception as a diagnostic. `sources` are those of its interpreter with the names that tracebacks give them; the
-/// last is the author's own.
+/// Converts an exception to a diagnostic. `sources` pairs each script with its name in tracebacks; the
+/// author's own script comes last.
 pub fn diagnostic(
     exception: &MontyException,
     sources: &[(&PythonScript, &str)],
@@ -52,7 +51,7 @@ fn frame(raw: &StackFrame, script: &PythonScript) -> TracebackFrame {
     }
 }
 
-/// A line of a source, without its indentation, cut at a length that can be shown.
+/// Trims a source line and truncates it for display.
 pub fn shorten_line(line: &str) -> String {
     const CODE_CHARS_MAX: usize = 200;
     let line = line.trim();
@@ -67,13 +66,13 @@ fn exception_message(exception: &MontyException) -> String {
     format_exception(&exception.exc_type().to_string(), &replace_internal_names(message))
 }
 
-/// An exception's kind and text, under the name by which programs know the kind.
+/// Formats an exception as `Kind: text`, using the kind's name in programs.
 pub fn format_exception(kind: &str, text: &str) -> String {
     let kind = if kind == CONNECTION_ERROR.to_string() { "ConnectionError" } else { kind };
     if text.is_empty() { kind.to_owned() } else { format!("{kind}: {text}") }
 }
 
-/// A message cut at a length that can be read, in which things have the names that programs use.
+/// Truncates a message and replaces the prelude's internal names with the public ones.
 pub fn replace_internal_names(message: &str) -> String {
     const MESSAGE_CHARS_MAX: usize = 500;
     const PUBLIC_NAMES: &[(&str, &str)] = &[
@@ -100,8 +99,8 @@ pub fn replace_internal_names(message: &str) -> String {
     PUBLIC_NAMES.iter().fold(message, |message, (internal, public)| message.replace(internal, public))
 }
 
-/// What is said and advised when the interpreter had to be stopped; `None` when the program ended by
-/// an exception of its own.
+/// Returns the message and advice if a limit stopped the interpreter, or `None` if the program itself raised
+/// the exception.
 pub fn limit_explanation(exception: &MontyException) -> Option<(String, String)> {
     let message = exception.message().unwrap_or_default();
     let (summary, advice) = match exception.exc_type() {
@@ -125,7 +124,7 @@ pub fn limit_explanation(exception: &MontyException) -> Option<(String, String)>
     Some((summary.to_owned(), advice.to_owned()))
 }
 
-/// A complaint about a step that printed more than the rest of the run has room for.
+/// Reports a handler whose printed lines exceeded the limit on effects.
 pub fn too_many_effects() -> Diagnostic {
     let max = engine::Limits::default().effects_per_handler_max;
     Diagnostic {
@@ -142,7 +141,7 @@ pub fn too_many_effects() -> Diagnostic {
 
 const TOO_MANY_EFFECTS_ADVICE: &str = "Look for a loop that sends or logs forever.";
 
-/// What to do about an exception; `given` is the given file that raised it, if one did.
+/// Returns advice for an exception. `given_file` is set if the task's given code raised it.
 fn advice(exception: &MontyException, origin: Origin, given_file: Option<&str>) -> Option<String> {
     let message = exception.message().unwrap_or_default();
     let text = match exception.exc_type() {
@@ -184,7 +183,7 @@ fn modules() -> Vec<&'static str> {
     monty::builtin_module_names().to_vec()
 }
 
-/// What a message says that its author could not know to be about waiting, floods or limits.
+/// Returns advice for common mistakes with `await`, views and limits.
 fn misuse_advice(message: &str) -> Option<String> {
     const ADVICE: &[(&str, &str)] = &[
         (
@@ -223,7 +222,7 @@ fn misuse_advice(message: &str) -> Option<String> {
     ADVICE.iter().find(|(pattern, _)| message.contains(pattern)).map(|(_, advice)| (*advice).to_owned())
 }
 
-/// How something is called, of which a message says that it was called wrongly.
+/// Shows the signature of the API function whose name starts the error message.
 fn usage_advice(message: &str, origin: Origin) -> Option<String> {
     if origin != Origin::Program {
         return None;
@@ -241,7 +240,7 @@ fn name_advice(message: &str, origin: Origin, given_file: Option<&str>) -> Optio
     if api::internal_name(table, name).is_some() {
         return Some(format!("Import it: `from sim import {name}`."));
     }
-    // Of short names too many are near.
+    // Short names are close to too many others for a useful suggestion.
     if let Some(suggestion) = api::nearest(table, name).filter(|_| name.len() > 4) {
         return Some(format!("Did you mean `{suggestion}`? Import it: `from sim import {suggestion}`."));
     }
@@ -253,7 +252,7 @@ fn name_advice(message: &str, origin: Origin, given_file: Option<&str>) -> Optio
     }
 }
 
-/// What to write instead of what the interpreter has not.
+/// Suggests a replacement for a Python feature that the interpreter lacks.
 fn missing_feature_advice(message: &str) -> Option<String> {
     const ADVICE: &[(&str, &str)] = &[
         ("'del'", "Write `d.pop(key)` instead of `del d[key]`, and `x = None` instead of `del x`."),
@@ -274,7 +273,7 @@ fn missing_feature_advice(message: &str) -> Option<String> {
     })
 }
 
-/// What most often is wrong with a line that does not parse.
+/// Checks a line that doesn't parse for the most common mistakes.
 pub fn syntax_advice(source: &str, line: u32) -> Option<String> {
     let text = source.lines().nth(line.saturating_sub(1) as usize)?.trim_end();
     let block_keywords =

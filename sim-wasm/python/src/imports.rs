@@ -1,5 +1,5 @@
-//! Imports of a source: what `from sim import ...` stands for takes its place, and what cannot be
-//! imported is refused with the name that was meant.
+//! Rewrites `from sim import ...` and `from lib.x import ...` into assignments, and suggests corrections for
+//! unknown names.
 
 use crate::api::{self, Export};
 use crate::rewrite::{TextEdit, replace_import};
@@ -10,17 +10,17 @@ use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
 use trace::{Diagnostic, Origin};
 
-/// What a source imports, and the edits that resolve it.
+/// The imports of a source, and the edits that resolve them.
 #[derive(Debug)]
 pub struct Imports<'a> {
     source: SourceText<'a>,
     table: &'static [Export],
     pub edits: Vec<TextEdit>,
-    /// What is imported from `sim`: (name, line).
+    /// The names imported from `sim`, with their line numbers.
     pub names: Vec<(String, u32)>,
-    /// Each name of `sim` with what the source calls it.
+    /// Pairs of a name in `sim` and the local name that the source binds it to.
     pub local_names: Vec<(String, String)>,
-    /// Modules of `lib`.
+    /// The imported modules of `lib`.
     pub library: BTreeSet<String>,
     error: Option<Diagnostic>,
 }
@@ -36,7 +36,7 @@ impl<'a> Visitor<'a> for Imports<'_> {
 }
 
 impl<'a> Imports<'a> {
-    /// The imports of a source, `table` being what `sim` offers to it.
+    /// Collects the imports of a source. `table` lists the names that it may import from `sim`.
     pub fn collect(
         source: SourceText<'a>,
         table: &'static [Export],

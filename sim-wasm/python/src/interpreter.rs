@@ -1,5 +1,5 @@
-//! One interpreter, suspended between steps: sources are fed to it one after the other, then its
-//! driver runs until every worker waits, and goes on when a waiting call is answered.
+//! Wraps one interpreter that is suspended between handler calls. The caller feeds it sources in order. It
+//! then runs until all coroutines wait, and resumes when a pending host call is resolved.
 
 use crate::resource_limits::{record_exceeded_limit, scale_time_limit};
 use monty::{Dump, MontyRepl, ReplProgress, ReplResolveFutures, ReplStartError, SessionRef};
@@ -13,66 +13,60 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-/// Memory that all programs of a run may use together; enforced where the executable installs the
-/// interpreter's allocator, which counts what the whole process has.
+/// The bytes that all programs of a run may use together. The limit applies only if the executable installs
+/// the interpreter's allocator, which counts the whole OS process.
 const MEMORY_MAX: usize = 256 * 1024 * 1024;
 
-/// Runs that this process judges at the same time: each has its share of what the process may have.
 static PARALLEL_RUNS: AtomicUsize = AtomicUsize::new(1);
 
-/// Says how many runs this process judges at the same time, 1 unless said. Otherwise runs side by side would use up
-/// each other's memory. Gives the number before.
+/// Sets how many runs this OS process judges in parallel (default 1), and returns the previous number. The
+/// memory limit scales with it, so that runs don't use up each other's memory.
 pub fn set_parallel_runs(runs: usize) -> usize {
     PARALLEL_RUNS.swap(runs.max(1), Ordering::Relaxed)
 }
 
-/// What tracebacks call a source, with its number.
+/// Tracebacks name each source with this prefix and a number.
 const SCRIPT_NAME: &str = "netsplit";
 
-/// How deep functions may call each other. Each level costs native stack, which a worker has little of.
+/// Each Python call uses native stack, and a web worker has little of it.
 const RECURSION_MAX: usize = 200;
 
-/// Text printed between two host calls that is kept; the rest is dropped.
+/// Output beyond this size between two host calls is dropped.
 const PRINTED_BYTES_MAX: usize = 64 * 1024;
 
-/// Who answers the calls that a program makes.
+/// Serves the calls that a program makes to the simulation.
 pub trait Host {
-    /// Answers a call of a host function.
+    /// Serves a call. If the response is pending, `id` identifies the call in [`Interpreter::resolve`].
     fn call(&mut self, id: u32, name: &str, args: &CallArgs) -> HostResponse;
 
-    /// What a wall clock shows, in microseconds since 1970.
+    /// Returns the wall clock time in microseconds since 1970.
     fn wall_clock(&self) -> u64;
 
-    /// Shows a printed line.
     fn print(&mut self, line: String);
 
-    /// Counts what a program asks for, be it a call, a name or the system. Each time its clock begins
-    /// anew, so that a loop of nothing else would never be stopped by it. Tells whether it may go on.
+    /// Counts a function call, name lookup or OS call, and returns whether the program may continue. Each of
+    /// them restarts the time limit, which therefore can't stop a loop of calls.
     fn admit_call(&mut self) -> bool;
 }
 
-/// What the exception says that ends a program which asks without end.
+/// The exception message when [`Host::admit_call`] stops a program.
 pub const TOO_MANY_CALLS: &str = "asked without end";
 
-/// What the exception says that ends a program whose top level waits.
 const TOP_LEVEL_AWAIT: &str =
     "`await` doesn't work at the top level, which runs before simulated time begins";
 
-/// An answer to a host call.
+/// The result of a host call.
 #[derive(Debug, Clone)]
 pub enum HostResponse {
-    /// A value, at once.
     Value(MontyObject),
-    /// An exception, at once.
     Raise(ExcType, String),
-    /// Later: whoever called waits until [`Interpreter::resolve`].
+    /// The caller waits until [`Interpreter::resolve`].
     Pending,
-    /// Never: the program ends here.
+    /// The program terminates at this call.
     Abort,
 }
 
 impl HostResponse {
-    /// Nothing to say.
     pub fn none() -> Self {
         Self::Value(MontyObject::none())
     }
@@ -87,23 +81,22 @@ impl HostResponse {
     }
 }
 
-/// How long an interpreter may compute.
+/// Limits the wall time for which an interpreter may compute.
 #[derive(Debug, Clone, Copy)]
 pub enum TimeLimit {
-    /// From one pause to the next.
+    /// Applies from each resumption to the next suspension.
     PerResume(Duration),
-    /// For each source that it is fed, all stretches together.
+    /// Applies to the total time spent on each source.
     PerSource(Duration),
 }
 
 impl TimeLimit {
-    /// What a learner wrote is taken to spin when it computes for so long without a pause. Whoever looks at a page
-    /// waits for it; a native runner rather waits out a busy machine.
+    /// Learner code that computes this long counts as an endless loop. The browser's limit is shorter because
+    /// a user is waiting; native runs must tolerate a busy machine.
     pub const LEARNER_CODE: Self =
         Self::PerResume(Duration::from_millis(if cfg!(target_arch = "wasm32") { 1_000 } else { 3_000 }));
 }
 
-/// An interpreter that is fed, then driven.
 #[derive(Debug)]
 pub struct Interpreter {
     state: InterpreterState,
@@ -113,7 +106,7 @@ pub struct Interpreter {
 enum InterpreterState {
     Idle(Box<MontyRepl>),
     Blocked(Box<ReplProgress>),
-    /// A copy that nobody has used yet, written down: many of a run's copies never are.
+    /// A fork that has not run yet. Deserialization is lazy because many snapshots are never resumed.
     Serialized(Arc<[u8]>),
     Terminated,
 }
@@ -121,8 +114,8 @@ enum InterpreterState {
 type ReplResult = Result<ReplProgress, Box<ReplStartError>>;
 
 impl Interpreter {
-    /// An interpreter in which `random` starts from `seed`. What computes for longer than it may is
-    /// stopped: wall time, a brake and never a verdict.
+    /// Creates an interpreter whose `random` module starts from `seed`. The time limit uses wall time, so
+    /// exceeding it never decides a verdict.
     pub fn new(seed: u64, time_limit: TimeLimit) -> Self {
         let policy = OsPolicy {
             datetime: DateTimeSource::CallHost,
@@ -146,7 +139,7 @@ impl Interpreter {
         Self { state: InterpreterState::Idle(Box::new(repl)) }
     }
 
-    /// What the source fed next will be called in tracebacks.
+    /// Returns the name that tracebacks will use for the next source.
     pub fn next_script_name(&self) -> String {
         match &self.state {
             InterpreterState::Idle(repl) => repl.next_script_name(),
@@ -156,10 +149,7 @@ impl Interpreter {
         }
     }
 
-    /// Runs a source from top to bottom.
-    ///
-    /// # Errors
-    /// The exception that ended it.
+    /// Runs a source until it ends or waits. An uncaught exception terminates the interpreter.
     pub fn feed(&mut self, source: &str, host: &mut dyn Host) -> Result<(), MontyException> {
         self.deserialize();
         let InterpreterState::Idle(repl) = std::mem::replace(&mut self.state, InterpreterState::Terminated)
@@ -171,10 +161,8 @@ impl Interpreter {
         self.drive(progress, printer, host)
     }
 
-    /// Answers a call that waits, and goes on until every worker waits again.
-    ///
-    /// # Errors
-    /// The exception that no worker caught: it ends the session.
+    /// Resolves a pending call and runs until all coroutines wait again. An uncaught exception terminates the
+    /// interpreter.
     pub fn resolve(
         &mut self,
         id: u32,
@@ -187,14 +175,13 @@ impl Interpreter {
         self.drive(progress, printer, host)
     }
 
-    /// Ends a program that waits although its driver does not run yet; gives where it waits.
+    /// Aborts a program that is blocked on a top-level `await`, and returns an exception that points at it.
     pub fn abort_top_level_await(&mut self) -> Option<MontyException> {
         let blocked = self.take_blocked()?;
         let exception = MontyException::new(ExcType::RuntimeError, Some(TOP_LEVEL_AWAIT.to_owned()));
         blocked.abort(exception, PrintWriter::Disabled).err().map(|failure| failure.error)
     }
 
-    /// Takes the waiting program out, if it waits.
     fn take_blocked(&mut self) -> Option<ReplResolveFutures> {
         self.deserialize();
         match std::mem::replace(&mut self.state, InterpreterState::Terminated) {
@@ -209,8 +196,8 @@ impl Interpreter {
         }
     }
 
-    /// A second interpreter in the same state; `None` when this one cannot be copied. It costs some
-    /// 80 kB of encoding and decoding, and more as the program holds more.
+    /// Copies the interpreter, or returns `None` if its state can't be serialized. A copy takes about 80 kB
+    /// plus the program's data.
     pub fn fork(&self) -> Option<Self> {
         let state = match &self.state {
             InterpreterState::Idle(repl) => SessionRef::Idle(repl),
@@ -224,8 +211,8 @@ impl Interpreter {
         Some(Self { state: InterpreterState::Serialized(bytes.into()) })
     }
 
-    /// Makes an interpreter of a copy that was only written down. The bytes are our own, so that they can
-    /// always be read; were it not so, the program would have ended.
+    /// Restores a serialized fork. [`Self::fork`] wrote the bytes, so loading should not fail; if it does,
+    /// the program terminates.
     fn deserialize(&mut self) {
         let InterpreterState::Serialized(bytes) = &self.state else { return };
         self.state = match Dump::load(bytes).map(|dump| dump.state) {
@@ -262,10 +249,9 @@ impl Interpreter {
     }
 }
 
-/// Lets the host answer what a program asks for.
 fn serve_request(request: ReplProgress, printer: &mut PrintBuffer, host: &mut dyn Host) -> ReplResult {
     match request {
-        // What nothing defines is taken for a function of the host's as soon as it is called.
+        // The interpreter treats a call of any undefined name as a host call.
         ReplProgress::FunctionCall(call) if !is_host_function(&call.function_name) => {
             let not_found = ExtFunctionResult::NotFound(call.function_name.clone());
             call.resume(not_found, printer.writer())
@@ -290,7 +276,7 @@ fn serve_request(request: ReplProgress, printer: &mut PrintBuffer, host: &mut dy
     }
 }
 
-/// Ends a program at what it asks for; no `except` of its own can keep it from ending.
+/// Terminates a program at its current request. The program can't catch this exception.
 fn abort_with_timeout(request: ReplProgress, message: &str) -> MontyException {
     let exception = || MontyException::new(ExcType::TimeoutError, Some(message.to_owned()));
     let result = match request {
@@ -311,7 +297,7 @@ fn is_host_function(name: &str) -> bool {
     name.starts_with("_sim_")
 }
 
-/// Names that nothing defines: the host's own begin with `_sim_`.
+/// Resolves a name that the program doesn't define.
 fn look_up_name(name: &str) -> NameLookupResult {
     if is_host_function(name) {
         NameLookupResult::Value(MontyObject::function(name, None))
@@ -349,7 +335,7 @@ fn os_call(id: u32, call: &OsFunctionCall, host: &mut dyn Host) -> ExtFunctionRe
     }
 }
 
-/// Gathers printed text into lines.
+/// Collects printed text into lines.
 #[derive(Debug, Default)]
 struct PrintBuffer {
     text: String,

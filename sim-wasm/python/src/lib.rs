@@ -1,13 +1,13 @@
-//! Python for Netsplit: a learner's source becomes an engine process, an author's `scenarios.py` a
-//! director of the run. Everything here drives the `monty` interpreter, which has no access to
-//! anything but what it is given.
+//! Runs Python in a simulation: a learner's program as an engine process, and `scenarios.py` as the director
+//! of a run. Both use the `monty` interpreter, which can access only what its host provides.
 //!
-//! Read [`program`] for how the files of a node's program fit together, [`source`] for what is done to a text before it
-//! runs, [`interpreter`] for how an interpreter is
-//! suspended and resumed, `node` and `director` for the two kinds of programs.
+//! - `program` combines the files of a node's program.
+//! - `source` parses and rewrites a file before it runs.
+//! - `interpreter` suspends and resumes an interpreter.
+//! - `node` and `director` are the hosts for the two kinds of programs.
 //!
-//! Architecture Invariant: no other crate names the interpreter or its parser. Nothing of a run
-//! depends on addresses, hashes of bytes, or the platform's floats.
+//! Architecture Invariant: no other crate uses the interpreter or its parser. A run never depends on
+//! addresses, the interpreter's own hashes, or the platform's floats.
 
 mod api;
 mod depth;

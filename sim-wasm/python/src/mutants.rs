@@ -1,9 +1,9 @@
-//! Mutants of a program: the same text with one small thing wrong, as a hand slips. Whoever wrote a task's scenarios
-//! asks with them whether a solution could be wrong in that place without anybody noticing.
+//! Generates mutants: copies of a program with one small change. Task authors use them to find bugs that no
+//! scenario detects.
 //!
-//! The kinds are those of mutation testing (DeMillo, Lipton, Sayward, Hints on Test Data Selection, 1978), chosen for
-//! programs that wait and try again: a condition negated, a boundary moved, a constant off by one, a line removed, two
-//! lines swapped, an `await` dropped, a loop that goes round once.
+//! The operators come from mutation testing (DeMillo, Lipton, Sayward, Hints on Test Data Selection, 1978)
+//! and suit programs that wait and retry. They negate a condition, shift a boundary, change a constant by
+//! one, remove or swap lines, drop an `await`, or run a loop once.
 
 use crate::source::SourceText;
 use ruff_python_ast::visitor::{Visitor, walk_body, walk_expr, walk_stmt};
@@ -11,20 +11,20 @@ use ruff_python_ast::{BoolOp, CmpOp, Expr, ModModule, Number, Operator, Stmt};
 use ruff_text_size::{Ranged, TextRange};
 use trace::{Diagnostic, Origin};
 
-/// A program with one thing wrong.
+/// A program with one mutation applied.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Mutant {
-    /// The line, from 1.
+    /// The changed line, counted from 1.
     pub line: u32,
-    /// The top-level function in which it lies.
+    /// The top-level function that contains the change.
     pub function: String,
-    /// What was done: `not (left > 0)`, `without await`.
+    /// The change in words, such as `not (left > 0)` or `without await`.
     pub description: String,
-    /// The whole text.
+    /// The complete mutated program.
     pub source: String,
 }
 
-/// Every mutant of these top-level functions of a program, in order; those that could not even be read are left out.
+/// Returns all mutants of these top-level functions in order, except those that don't parse.
 #[must_use]
 pub fn mutants(source: &str, functions: &[&str]) -> Vec<Mutant> {
     let Ok(module) = parse(source) else { return Vec::new() };
@@ -47,7 +47,6 @@ fn parse(source: &str) -> Result<ModModule, Diagnostic> {
     SourceText::new(source, Origin::Program).parse()
 }
 
-/// One thing done to the text.
 struct SourceMutation {
     range: TextRange,
     replacement: String,
@@ -132,7 +131,7 @@ impl MutationCollector<'_> {
         self.replace(test.range(), format!("not ({})", self.text(test.range())));
     }
 
-    /// `while` becomes a loop that goes round once at the most.
+    /// Replaces `while` with a loop of at most one iteration.
     fn run_loop_once(&mut self, statement: TextRange, test: &Expr) {
         let head = TextRange::new(statement.start(), test.range().end());
         let replacement = format!("for _once in range(1 if {} else 0)", self.text(test.range()));
@@ -151,7 +150,7 @@ impl MutationCollector<'_> {
         }
     }
 
-    /// Exchanges what stands between the two sides of an expression.
+    /// Replaces the operator between the `left` and `right` operands.
     fn replace_operator(
         &mut self,
         expr: &Expr,
@@ -206,7 +205,7 @@ impl MutationCollector<'_> {
     }
 }
 
-/// Whether a statement is one that stands on a line by itself and does something.
+/// Returns whether a statement has an effect and contains no block.
 const fn is_simple(stmt: &Stmt) -> bool {
     matches!(
         stmt,

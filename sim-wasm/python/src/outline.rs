@@ -1,20 +1,20 @@
-//! What a source defines and uses at its top level: how the files of one program fit together follows from it.
+//! Finds the names that a source defines and uses at its top level. [`crate::program`] needs them to combine
+//! files.
 
 use ruff_python_ast::visitor::{Visitor, walk_expr, walk_stmt};
 use ruff_python_ast::{Expr, ExprContext, Parameters, Stmt, StmtFunctionDef};
 use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
 
-/// The top level of a source.
 #[derive(Debug, Default)]
 pub struct Outline<'a> {
-    /// Functions with the range that they take, decorators included.
+    /// Each function's name and text range, including its decorators.
     pub functions: Vec<(&'a str, TextRange)>,
-    /// What makes a node act by itself or answer: `on("read")`, `start`, `every`.
+    /// The handlers and timers that the source registers, such as `on("read")`, `start` and `every`.
     pub registrations: BTreeSet<String>,
-    /// Every name that is bound here.
+    /// The names bound at the top level.
     pub definitions: BTreeSet<String>,
-    /// Names that are used and bound nowhere in this source.
+    /// The names that the source uses but never binds.
     pub free_names: BTreeSet<&'a str>,
 }
 
@@ -51,7 +51,7 @@ impl<'a> Outline<'a> {
     }
 }
 
-/// What `@node.on("read")` or `@node.start` registers.
+/// Returns `on("read")` for `@node.on("read")`, and `start` for `@node.start`.
 fn registration(decorator: &Expr) -> Option<String> {
     match decorator {
         Expr::Attribute(attribute) => Some(attribute.attr.to_string()),
@@ -66,14 +66,14 @@ fn registration(decorator: &Expr) -> Option<String> {
     }
 }
 
-/// `every` or `after`, where a statement calls one of them.
+/// Returns `every` or `after` if the statement calls that function.
 fn timer_name(statement: &Expr) -> Option<String> {
     let Expr::Call(call) = statement else { return None };
     let Expr::Name(name) = &*call.func else { return None };
     ["every", "after"].contains(&name.id.as_str()).then(|| name.id.to_string())
 }
 
-/// The names that a statement uses and binds, functions inside of it included.
+/// The names that a statement uses and binds, including those in nested functions.
 #[derive(Default)]
 struct NameUses<'a> {
     used: BTreeSet<&'a str>,
@@ -138,7 +138,7 @@ impl<'a> Visitor<'a> for NameUses<'a> {
     }
 }
 
-/// The variables that statements of a body assign, in it or in its blocks, functions apart.
+/// Returns the variables assigned in a body and its nested blocks, but not in functions or classes.
 pub fn assigned_names(body: &[Stmt]) -> BTreeSet<String> {
     let mut names = AssignedNames(BTreeSet::new());
     names.visit_body(body);

@@ -1,8 +1,8 @@
-//! A node's program: the files that a task gives and the learner's own source. They are loaded into one interpreter one
-//! after the other and share one namespace, so the learner writes only the functions that the task is about.
+//! A node's program consists of the task's given files and the learner's source. They load in order into one
+//! namespace, so the learner writes only the functions that the task teaches.
 //!
-//! A function that stands in a later file replaces the one of the same name in an earlier file. The earlier one is
-//! blanked out before it runs, so that its decorators register nothing.
+//! A function in a later file overrides one of the same name in an earlier file. The earlier function is
+//! blanked out, so its decorators register nothing.
 
 use crate::api::NODE;
 use crate::imports::Imports;
@@ -18,27 +18,21 @@ use trace::{Diagnostic, Origin};
 /// The files of a node's program, ready to run.
 #[derive(Debug, Clone)]
 pub struct NodeProgram {
-    /// In the order in which they are loaded; the learner's own is the last.
+    /// The files in load order, with the learner's source last.
     pub(crate) files: Vec<PythonScript>,
 }
 
 impl NodeProgram {
-    /// A program that needs no other file.
-    ///
-    /// # Errors
-    /// What is wrong with the text, in its author's words.
+    /// Parses a program that has no given files.
     pub fn single(source: &str) -> Result<Self, Diagnostic> {
         Self::new(&[], &[], source)
     }
 
-    /// The learner's source with the files that its task gives. Of the learner's functions those in `replaced` are left
-    /// out, so that the given ones run in their place.
+    /// Parses the learner's source together with the task's given files. The learner's functions named in
+    /// `replaced` are omitted, so the given versions run instead.
     ///
-    /// A source that does by itself what the given files do is taken alone: programs from before there was given code
-    /// hold all of it.
-    ///
-    /// # Errors
-    /// What is wrong with a text, in its author's words.
+    /// A self-contained source runs without the given files, because programs from the first release include
+    /// that code themselves.
     pub fn new(given: &[GivenFile], replaced: &[String], own: &str) -> Result<Self, Diagnostic> {
         let given = given.iter().map(|file| SourceText {
             file: Some(&file.name),
@@ -57,7 +51,7 @@ impl NodeProgram {
         Ok(Self { files: files.scripts(replaced)? })
     }
 
-    /// The first of `withheld` that this program imports, as a complaint.
+    /// Reports the first import of a name in `withheld`.
     pub(crate) fn find_withheld_import(&self, withheld: &[String]) -> Option<Diagnostic> {
         self.files.iter().find_map(|file| {
             let (name, line) = file.imports.iter().find(|(name, _)| withheld.contains(name))?;
@@ -67,18 +61,18 @@ impl NodeProgram {
         })
     }
 
-    /// The text of a line, without its indentation; `file` is the name of a given file.
+    /// Returns a line without its indentation. `file` names a given file, or is `None` for the learner's
+    /// source.
     pub(crate) fn line(&self, file: Option<&str>, line: u32) -> &str {
         self.files.iter().find(|script| script.file.as_deref() == file).map_or("", |script| script.line(line))
     }
 
-    /// The top-level variables of all files, sorted.
+    /// Returns the top-level variables of all files.
     pub(crate) fn variables(&self) -> BTreeSet<&str> {
         self.files.iter().flat_map(|file| &file.variables).map(String::as_str).collect()
     }
 }
 
-/// The files of a program while they are read.
 struct ParsedFiles<'a> {
     sources: &'a [SourceText<'a>],
     modules: &'a [ModModule],
@@ -111,7 +105,7 @@ impl ParsedFiles<'_> {
         Ok(with_edits.collect())
     }
 
-    /// The functions of a file that another file's take the place of.
+    /// Returns the ranges of this file's functions that another file overrides.
     fn overridden_functions(&self, index: usize, replaced: &[String]) -> Vec<TextRange> {
         let last = self.outlines.len() - 1;
         let is_replaced = |name: &str| replaced.iter().any(|replaced| replaced == name);
@@ -128,8 +122,8 @@ impl ParsedFiles<'_> {
     }
 }
 
-/// Whether the last source does by itself what the others do: it imports `node`, registers something that they register,
-/// and needs nothing that they define.
+/// Returns whether the last source replaces the given files. It must import `node`, repeat one of their
+/// registrations, and use none of their definitions.
 fn is_self_contained(outlines: &[Outline<'_>]) -> bool {
     let Some((own, given)) = outlines.split_last() else { return true };
     let shares_registration = given.iter().any(|file| !file.registrations.is_disjoint(&own.registrations));

@@ -1,6 +1,6 @@
-//! Which limit stopped an interpreter. It measures its computing time by the wall clock, and its memory as that of the
-//! whole process. So a runner that judges several programs at once has to find out whether one of them really reached its
-//! limit, or only waited for a core or shared the memory with another.
+//! Records which resource limit stopped an interpreter. The interpreter measures wall time and the memory of
+//! the whole OS process. A runner that judges programs in parallel must therefore check whether other runs
+//! caused the stop.
 
 use monty_types::{ExcType, MontyException};
 use std::cell::Cell;
@@ -9,9 +9,7 @@ use std::time::Duration;
 /// A limit that stopped an interpreter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ExceededLimit {
-    /// It computed for too long.
     Time,
-    /// It used too much memory.
     Memory,
 }
 
@@ -20,8 +18,8 @@ thread_local! {
     static EXCEEDED: Cell<Option<ExceededLimit>> = const { Cell::new(None) };
 }
 
-/// Does `work` on this thread. Its interpreters may compute `patience` times as long as usual. Tells which limit stopped
-/// the last of them that was stopped.
+/// Runs `work` with this thread's interpreter time limits multiplied by `factor`. Also returns the last limit
+/// that stopped an interpreter.
 pub fn with_time_factor<T>(factor: u32, work: impl FnOnce() -> T) -> (T, Option<ExceededLimit>) {
     EXCEEDED.set(None);
     let previous = TIME_FACTOR.replace(factor);
@@ -30,12 +28,12 @@ pub fn with_time_factor<T>(factor: u32, work: impl FnOnce() -> T) -> (T, Option<
     (result, EXCEEDED.take())
 }
 
-/// A time limit for an interpreter of this thread.
+/// Applies the factor of [`with_time_factor`].
 pub fn scale_time_limit(limit: Duration) -> Duration {
     limit.saturating_mul(TIME_FACTOR.get())
 }
 
-/// Notes it when an interpreter ended because of a limit.
+/// Records the limit that caused the exception, if any, and passes the exception on.
 pub fn record_exceeded_limit(exception: MontyException) -> MontyException {
     let is_time_limit = || exception.message().is_some_and(|message| message.contains("time limit exceeded"));
     match exception.exc_type() {

@@ -1,5 +1,5 @@
-//! What is put into an author's text before it runs, always without moving a line, so that every error
-//! points at what its author wrote.
+//! Rewrites a source before it runs. No edit moves a line, so every error points at the line that the author
+//! wrote.
 
 use crate::api::{ApiEntry, NODE_PAGE};
 use crate::source::SourceText;
@@ -8,10 +8,10 @@ use ruff_python_ast::{Expr, ExprCall, Stmt};
 use ruff_text_size::{Ranged, TextRange, TextSize};
 use std::collections::BTreeSet;
 
-/// A range of the text, and what comes in its place.
+/// A range of the text and its replacement.
 pub type TextEdit = (TextRange, String);
 
-/// The source with each range replaced; ranges are apart from each other.
+/// Applies the edits, which must not overlap.
 pub fn apply(source: &str, mut edits: Vec<TextEdit>) -> String {
     edits.sort_by_key(|(range, _)| (range.start(), range.end()));
     let mut text = String::with_capacity(source.len());
@@ -25,7 +25,7 @@ pub fn apply(source: &str, mut edits: Vec<TextEdit>) -> String {
     text
 }
 
-/// The edits with these ranges blanked out, line for line.
+/// Adds edits that replace `ranges` with empty lines, and drops the edits inside those ranges.
 pub fn blank_out(text: &str, ranges: &[TextRange], mut edits: Vec<TextEdit>) -> Vec<TextEdit> {
     edits.retain(|(edited, _)| !ranges.iter().any(|range| range.contains_range(*edited)));
     edits.extend(ranges.iter().map(|range| (*range, "\n".repeat(text[*range].matches('\n').count()))));
@@ -36,16 +36,14 @@ fn insert(edits: &mut Vec<TextEdit>, at: TextSize, text: String) {
     edits.push((TextRange::empty(at), text));
 }
 
-/// A place in the source as it is told to the host: its line, from 1, and the name of a given file.
+/// Formats a location as arguments of a host call: the line, counted from 1, and the name of a given file.
 fn location_arguments(source: SourceText<'_>, at: TextSize) -> String {
     let line = source.position(at.to_usize()).0;
     source.file.map_or_else(|| line.to_string(), |file| format!("{line}, {file:?}"))
 }
 
-// ---- loops that count their rounds -----------------------------------------------------------------
-
-/// Puts a call of `_sim_tick(line)` into every round of every loop: slow, and good for one thing,
-/// finding the loop that does not end.
+/// Inserts `_sim_tick(line)` into every loop iteration. This is slow, so only the replay that locates an
+/// endless loop uses it.
 pub struct LoopInstrumenter<'a> {
     source: SourceText<'a>,
     pub edits: Vec<TextEdit>,
@@ -60,13 +58,13 @@ impl<'a> LoopInstrumenter<'a> {
         format!("_sim_tick({})", location_arguments(self.source, stmt.range().start()))
     }
 
-    /// Ticks whenever the expression is evaluated, which keeps its value.
+    /// Ticks whenever the expression is evaluated, without changing its value.
     fn wrap(&mut self, expression: &Expr, tick: &str) {
         insert(&mut self.edits, expression.range().start(), format!("{tick} or ("));
         insert(&mut self.edits, expression.range().end(), ")".to_owned());
     }
 
-    /// Ticks whenever a body begins.
+    /// Ticks whenever execution enters the body.
     fn instrument_body(&mut self, body: &[Stmt], tick: &str) {
         match body.first() {
             Some(Stmt::If(block)) => self.wrap(&block.test, tick),
@@ -99,7 +97,6 @@ impl<'a> Visitor<'a> for LoopInstrumenter<'a> {
     }
 }
 
-/// Whether a statement may follow another on the same line.
 const fn may_follow_semicolon(stmt: &Stmt) -> bool {
     matches!(
         stmt,
@@ -116,20 +113,18 @@ const fn may_follow_semicolon(stmt: &Stmt) -> bool {
     )
 }
 
-// ---- what the interpreter lacks or would not tell --------------------------------------------------
-
-/// Makes up for what the interpreter cannot do: exceptions take one text there, so whatever else they
-/// are given becomes one; and a call that should have been awaited is told of.
+/// Works around two gaps in the interpreter. Its exceptions accept only one string, so other arguments are
+/// converted. It also doesn't warn about a missing `await`, so a warning is inserted.
 pub struct Workarounds<'a> {
     source: SourceText<'a>,
     awaitables: &'a BTreeSet<String>,
     edits: Vec<TextEdit>,
 }
 
-/// Methods that give something to await, and whose names nothing else has.
+/// Awaitable methods that the name alone identifies, because no built-in type has a method of that name.
 const AWAITABLE_METHODS: [&str; 3] = ["sync", "slow_hash", "writable"];
 
-/// Exceptions that the interpreter has built in.
+/// The interpreter's built-in exceptions.
 const EXCEPTIONS: &[&str] = &[
     "ArithmeticError",
     "AssertionError",
@@ -161,7 +156,7 @@ const EXCEPTIONS: &[&str] = &[
 ];
 
 impl<'a> Workarounds<'a> {
-    /// The repairs of a source with these statements; `awaited` as from [`awaited`].
+    /// Returns the edits for a source. `awaitables` comes from [`awaitable_names`].
     pub fn collect(
         source: SourceText<'a>,
         body: &'a [Stmt],
@@ -172,7 +167,7 @@ impl<'a> Workarounds<'a> {
         workarounds.edits
     }
 
-    /// What is called, if it gives something to await.
+    /// Returns the name of the called function if its result must be awaited.
     fn awaitable_name(&self, call: &'a ExprCall) -> Option<&'a str> {
         match &*call.func {
             Expr::Name(name) => Some(name.id.as_str()).filter(|name| self.awaitables.contains(*name)),
@@ -218,8 +213,8 @@ impl<'a> Visitor<'a> for Workarounds<'a> {
     }
 }
 
-/// What a program of these files must await: the functions of `sim` that wait, by the names that `known_as` gives them,
-/// and the program's own `async def`s.
+/// Returns the functions whose result must be awaited: the program's own `async def`s, and those of `sim`
+/// under their local names.
 pub fn awaitable_names<'a>(
     files: impl IntoIterator<Item = &'a [Stmt]>,
     local_names: &[(String, String)],
@@ -232,7 +227,6 @@ pub fn awaitable_names<'a>(
     imported.map(|(_, local_name)| local_name.clone()).chain(own).collect()
 }
 
-/// The functions of a source by name: those that wait, and the others.
 #[derive(Default)]
 struct FunctionNames<'a> {
     asynchronous: BTreeSet<&'a str>,
@@ -249,8 +243,8 @@ impl<'a> Visitor<'a> for FunctionNames<'a> {
     }
 }
 
-/// Lets the timers that given code starts at its top level find their function by name when they fire, so that a later
-/// file may define it: `every(100, gossip)` becomes `every(100, lambda: gossip())`.
+/// Rewrites a top-level `every(100, gossip)` in given code to `every(100, lambda: gossip())`, so that a later
+/// file can define the function.
 pub fn late_bind_timers(body: &[Stmt]) -> Vec<TextEdit> {
     let mut edits = Vec::new();
     for stmt in body {
@@ -267,7 +261,7 @@ pub fn late_bind_timers(body: &[Stmt]) -> Vec<TextEdit> {
     edits
 }
 
-/// What an import leaves behind, on as many lines as it took.
+/// Replaces an import with assignments that span the same number of lines.
 pub fn replace_import(source: &str, range: TextRange, mut assignments: Vec<String>) -> TextEdit {
     let lines = "\n".repeat(source[range].matches('\n').count());
     let has_next_statement =
@@ -275,7 +269,7 @@ pub fn replace_import(source: &str, range: TextRange, mut assignments: Vec<Strin
     if has_next_statement
         && let Some((name, value)) = assignments.last().and_then(|last| last.split_once('='))
     {
-        // The lines are kept inside brackets, or what follows would begin one of its own.
+        // The line breaks go inside brackets, or the following `;` would start a line.
         let last = format!("{name}=({value}{lines})");
         assignments.pop();
         assignments.push(last);

@@ -1,7 +1,6 @@
-//! What is done to a text before it runs: it is parsed, its imports from `sim` are replaced by what
-//! they stand for (on the same lines, so that every error points at the line its author wrote), what
-//! the interpreter lacks is made up for (see [`crate::rewrite`]), and its top-level names are noted for
-//! the inspector. How the files of a node's program fit together is decided in [`crate::program`].
+//! Prepares one file for the interpreter. It parses the text, resolves imports from `sim`, applies
+//! [`crate::rewrite`], and collects top-level variables for the inspector. [`crate::program`] combines the
+//! files of a node's program.
 
 use crate::api::{self, Export};
 use crate::imports::Imports;
@@ -15,13 +14,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 
-/// Longest source accepted, in bytes.
 pub const SOURCE_BYTES_MAX: usize = 256 * 1024;
 
-/// A text as its author wrote it.
+/// A source before any rewriting.
 #[derive(Debug, Clone, Copy)]
 pub struct SourceText<'a> {
-    /// The name of a given file; `None` for the source of whoever is to mend what is wrong.
+    /// The name of a given file, or `None` for the author's own source.
     pub file: Option<&'a str>,
     pub text: &'a str,
     pub origin: Origin,
@@ -61,7 +59,7 @@ impl<'a> SourceText<'a> {
         }
     }
 
-    /// Line and column, both from 1, of a byte offset.
+    /// Returns the line and column of a byte offset, both counted from 1.
     pub fn position(self, offset: usize) -> (u32, u32) {
         let before = &self.text[..offset.min(self.text.len())];
         let line = before.matches('\n').count() + 1;
@@ -99,40 +97,32 @@ impl<'a> SourceText<'a> {
     }
 }
 
-/// A source that parses, ready to run.
+/// A parsed and rewritten source, ready to run.
 #[derive(Debug, Clone)]
 pub struct PythonScript {
-    /// The name of a given file; `None` for the source of whoever is to mend what is wrong.
+    /// The name of a given file, or `None` for the author's own source.
     pub(crate) file: Option<Arc<str>>,
-    /// What the interpreter gets.
+    /// The rewritten text that the interpreter runs.
     pub(crate) text: Arc<str>,
-    /// The same with a call of `_sim_tick(line)` in every round of every loop: slow, and good for one
-    /// thing, finding the loop that does not end.
+    /// `text` with `_sim_tick(line)` in every loop iteration, for locating an endless loop.
     pub(crate) instrumented_text: Arc<str>,
-    /// What its author wrote.
     pub(crate) original: Arc<str>,
-    /// Variables assigned at the top level, sorted.
+    /// The variables assigned at the top level, sorted by name.
     pub(crate) variables: Vec<String>,
-    /// What it imports from `sim`: (name, line).
+    /// The names imported from `sim`, with their line numbers.
     pub(crate) imports: Vec<(String, u32)>,
-    /// Modules of `lib` that it imports.
+    /// The imported modules of `lib`.
     pub(crate) library: BTreeSet<String>,
     pub(crate) origin: Origin,
 }
 
 impl PythonScript {
-    /// A scenario file or a library module.
-    ///
-    /// # Errors
-    /// What is wrong with the text.
+    /// Parses a scenario file or a library module.
     pub fn scenarios(source: &str) -> Result<Self, Diagnostic> {
         Self::parse(SourceText::new(source, Origin::Scenario), api::DIRECTOR)
     }
 
-    /// A learner's storm.
-    ///
-    /// # Errors
-    /// What is wrong with the text, in its author's words.
+    /// Parses a learner's fault schedule.
     pub fn fault_schedule(source: &str) -> Result<Self, Diagnostic> {
         Self::parse(SourceText::new(source, Origin::Program), api::FAULT_SCHEDULE)
     }
@@ -148,7 +138,7 @@ impl PythonScript {
         Ok(Self::with_edits(source, &module, imports, edits, &[]))
     }
 
-    /// The script that these edits make of a source; the ranges of `left_out` do not run.
+    /// Applies the edits to a source, and blanks out the `omitted` ranges.
     pub(crate) fn with_edits(
         source: SourceText<'_>,
         module: &ModModule,
@@ -174,21 +164,17 @@ impl PythonScript {
         }
     }
 
-    /// The text of a line, without its indentation.
+    /// Returns an original line, counted from 1, without its indentation.
     pub(crate) fn line(&self, line: u32) -> &str {
         self.original.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default().trim()
     }
 
-    /// The source as its author wrote it.
     pub(crate) fn source(&self) -> SourceText<'_> {
         SourceText { file: self.file.as_deref(), text: &self.original, origin: self.origin }
     }
 }
 
-/// The names of the functions defined at the top level of a source, in order.
-///
-/// # Errors
-/// What is wrong with the text.
+/// Returns the names of a source's top-level functions, in order.
 pub fn function_names(source: &str) -> Result<Vec<String>, Diagnostic> {
     let module = SourceText::new(source, Origin::Program).parse()?;
     let name = |stmt: &Stmt| match stmt {

@@ -1,9 +1,8 @@
-//! What becomes of sources, line by line.
+//! Tests how sources are rewritten.
 
 use super::*;
 use crate::program::NodeProgram;
 
-/// A program's only file.
 fn program(source: &str) -> Result<PythonScript, Diagnostic> {
     NodeProgram::single(source).map(|mut program| program.files.remove(0))
 }

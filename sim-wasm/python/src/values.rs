@@ -1,14 +1,13 @@
-//! Between the interpreter's values and those of messages.
+//! Converts between interpreter objects and message values.
 //!
-//! A value may share its parts, so that a small one reads out as an enormous one: whatever is read here
-//! is counted, and refused when it grows too large.
+//! A small Python object with shared parts can expand into a huge value. Every conversion therefore has a
+//! size budget.
 
 use engine::Limits;
 use monty_types::{MontyObject, ObjectRef};
 use std::fmt::{self, Write as _};
 use trace::Value;
 
-/// A value as an argument of the interpreter.
 pub fn to_python(value: &Value) -> MontyObject {
     match value {
         Value::Null => MontyObject::none(),
@@ -23,10 +22,7 @@ pub fn to_python(value: &Value) -> MontyObject {
     }
 }
 
-/// A value of the interpreter as one that a message may hold.
-///
-/// # Errors
-/// Why it may not, in the learner's words, as an end to "a message cannot hold ...".
+/// Converts an object to a message value. The error completes the sentence "a message cannot hold ...".
 pub fn from_python(object: ObjectRef<'_>) -> Result<Value, String> {
     let Limits { message_values_max, message_bytes_max, .. } = Limits::default();
     convert(
@@ -40,16 +36,12 @@ pub fn from_python(object: ObjectRef<'_>) -> Result<Value, String> {
     )
 }
 
-/// Values that a view or a shown variable may be made of; more than a message, as nobody carries it.
+/// Views and inspected variables may be larger than messages, because they are never sent.
 const VIEW_VALUES_MAX: usize = 200_000;
 
-/// Bytes of text in a view or a shown variable.
 const VIEW_BYTES_MAX: usize = 4 * 1024 * 1024;
 
-/// A value of the interpreter as one that a check may look at.
-///
-/// # Errors
-/// As [`from_python`].
+/// Works like [`from_python`], with the larger limits for views and facts.
 pub fn view_from_python(object: ObjectRef<'_>) -> Result<Value, String> {
     convert(
         object,
@@ -58,7 +50,7 @@ pub fn view_from_python(object: ObjectRef<'_>) -> Result<Value, String> {
     )
 }
 
-/// What may still be read.
+/// The number of values and text bytes that a conversion may still produce.
 struct SizeBudget {
     values: usize,
     values_max: usize,
@@ -129,13 +121,13 @@ fn convert_pair(
     }
 }
 
-/// A value for eyes: what is no JSON is shown as Python shows it, cut at a sensible length.
+/// Converts an object for the inspector. If JSON can't hold it, the result is its truncated Python text.
 pub fn to_display_value(object: ObjectRef<'_>) -> Value {
     const DISPLAY_CHARS_MAX: usize = 4_000;
     view_from_python(object).unwrap_or_else(|_| Value::Text(to_text(object, DISPLAY_CHARS_MAX)))
 }
 
-/// What a complaint calls a value that it did not expect.
+/// Describes an unexpected value for an error message.
 pub fn describe_value(object: ObjectRef<'_>) -> String {
     const DESCRIPTION_CHARS_MAX: usize = 80;
     let text = to_text(object, DESCRIPTION_CHARS_MAX);
@@ -150,11 +142,11 @@ pub fn describe_value(object: ObjectRef<'_>) -> String {
     }
 }
 
-/// A value as Python's `str` shows it, without the addresses of objects, which differ from machine to
-/// machine; cut after so many characters.
+/// Formats a value like Python's `str`, truncated to `chars_max`. Object addresses are removed because they
+/// differ between machines.
 pub fn to_text(object: ObjectRef<'_>, chars_max: usize) -> String {
     let mut buffer = BoundedString { text: String::new(), bytes_max: chars_max.saturating_mul(4) };
-    // Writing fails when the text is long enough: what is there by then is what is shown.
+    // The write fails when the buffer is full, which stops the formatting early.
     let is_complete = write!(buffer, "{object}").is_ok();
     let text = without_addresses(buffer.text);
     match text.char_indices().nth(chars_max) {
@@ -164,7 +156,7 @@ pub fn to_text(object: ObjectRef<'_>, chars_max: usize) -> String {
     }
 }
 
-/// A text that refuses to grow beyond a length.
+/// A string whose writes fail once it reaches `bytes_max`.
 struct BoundedString {
     text: String,
     bytes_max: usize,
@@ -183,7 +175,7 @@ impl fmt::Write for BoundedString {
     }
 }
 
-/// `Repr("<function 'f' at 0x1c>")`, as the interpreter hands such objects out, becomes `<function 'f'>`.
+/// Turns the interpreter's `Repr("<function 'f' at 0x1c>")` into `<function 'f'>`.
 fn without_addresses(text: String) -> String {
     ["\"", "'"].into_iter().fold(text, |text, quote| {
         let (prefix, suffix) = (format!("Repr({quote}<"), format!(">{quote})"));
@@ -205,7 +197,7 @@ fn unwrap_reprs(text: &str, prefix: &str, suffix: &str) -> String {
 mod tests {
     use super::*;
 
-    /// A list of two of the one before, and so on: small to hold, enormous to read out.
+    /// Returns nested pairs with 2^`times` leaves.
     fn doubled(times: usize) -> MontyObject {
         (0..times).fold(MontyObject::int(1), |inner, _| MontyObject::list([inner.clone(), inner]))
     }

@@ -1,6 +1,5 @@
-//! What `scenarios.py` finds in `sim`: what may be imported, and what the reference page says of each. The
-//! host reads a call's arguments by the signatures that stand there, and its complaints quote them, with
-//! what stands between backquotes behind the last "For example".
+//! The `sim` API for `scenarios.py`. The host binds arguments to the signatures in these tables, and its
+//! errors quote the signatures and examples.
 
 mod checks;
 mod faults;
@@ -9,7 +8,7 @@ mod setup;
 
 use super::{ApiPage, Export, name};
 
-/// What `scenarios.py` may import.
+/// The names that `scenarios.py` may import.
 pub const DIRECTOR: &[Export] = &[
     name("scenario", "_sim_scenario"),
     name("cluster", "_sim_cluster"),
@@ -45,7 +44,7 @@ pub const DIRECTOR: &[Export] = &[
     name("exponential", "_sim_exponential"),
 ];
 
-/// What a learner's storm may import.
+/// The names that a learner's fault schedule may import.
 pub const FAULT_SCHEDULE: &[Export] = &[
     name("net", "_sim_net_object"),
     name("fault", "_sim_fault_object"),
@@ -61,7 +60,6 @@ pub const FAULT_SCHEDULE: &[Export] = &[
     name("exponential", "_sim_exponential"),
 ];
 
-/// What there is to say of each, in the order of the reference page.
 pub const DIRECTOR_PAGE: ApiPage = ApiPage {
     file: "director.md",
     title: "What a scenario may use",

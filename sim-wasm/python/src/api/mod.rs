@@ -1,5 +1,5 @@
-//! The names that `from sim import ...` offers, and what each is inside: the tables from which
-//! imports are resolved, misspellings corrected, calls checked and reference pages made.
+//! Tables of everything that `sim` offers. They are used to resolve imports, correct misspellings, check
+//! arguments and generate the reference pages.
 
 mod director;
 mod node;
@@ -12,59 +12,50 @@ pub use reference::reference;
 /// A name that a program may import.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Export {
-    /// As it is imported.
     pub name: &'static str,
-    /// What it is called inside.
+    /// The name of its definition in the prelude or the host.
     pub internal_name: &'static str,
 }
 
-/// Something that a program may use, as the reference pages tell it.
+/// A function, decorator or field on a reference page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ApiEntry {
-    /// As it is written: `send`, `net.loss`. Behind a function of the host's that is called
-    /// `_sim_net_loss` inside stands the entry `net.loss`.
+    /// The public name, such as `send` or `net.loss`. The host function of `net.loss` is `_sim_net_loss`.
     pub name: &'static str,
-    /// How it is called, brackets included: `(chance, of, everywhere=False)`; empty for what is not
-    /// called. Before the brackets stands `await ` when it gives something to await, and `@` when it
-    /// stands above a function.
+    /// The parameter list with its brackets, or empty for a field. The prefix `await ` marks an awaitable
+    /// function, and `@` a decorator.
     pub signature: &'static str,
-    /// What it does: shapes, units, what it gives back, what it raises.
+    /// Markdown that covers the arguments, units, result and exceptions.
     pub description: &'static str,
 }
 
-/// Entries that belong together.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ApiSection {
-    /// Its heading.
     pub title: &'static str,
-    /// What is true of all of them; may be empty.
+    /// An introduction that applies to all entries. It may be empty.
     pub description: &'static str,
-    /// In the order of the page.
     pub entries: &'static [ApiEntry],
 }
 
-/// A page of reference.
+/// A generated reference page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ApiPage {
-    /// Its file, in `docs/`.
+    /// The file name in `docs/`.
     pub file: &'static str,
-    /// Its heading.
     pub title: &'static str,
-    /// What stands above the sections.
+    /// The introduction above the sections.
     pub description: &'static str,
-    /// In their order.
     pub sections: &'static [ApiSection],
-    /// A whole program, which the tests run.
+    /// A complete program, which the tests run.
     pub example: &'static str,
 }
 
 impl ApiPage {
-    /// Everything that the page tells of.
     pub fn entries(&self) -> impl Iterator<Item = &'static ApiEntry> {
         self.sections.iter().flat_map(|section| section.entries)
     }
 
-    /// The entry behind a function of the host's.
+    /// Returns the entry `net.loss` for `_sim_net_loss`.
     pub fn entry_for_host_function(&self, internal_name: &str) -> Option<&'static ApiEntry> {
         let called = internal_name.strip_prefix("_sim_")?.as_bytes();
         self.entries().find(|entry| {
@@ -74,14 +65,14 @@ impl ApiPage {
         })
     }
 
-    /// The entry of this name.
     pub fn entry(&self, name: &str) -> Option<&'static ApiEntry> {
         self.entries().find(|entry| entry.name == name)
     }
 }
 
 impl ApiEntry {
-    /// It as a program writes it: `await rpc(dest, body, timeout=1000)`, `@node.on(type)`, `node.id`.
+    /// Formats the entry as code, such as `await rpc(dest, body, timeout=1000)`, `@node.on(type)` or
+    /// `node.id`.
     pub fn usage(&self) -> String {
         let (prefix, brackets) = match self.signature.as_bytes() {
             [b'@', ..] => ("@", &self.signature[1..]),
@@ -91,7 +82,6 @@ impl ApiEntry {
         format!("{prefix}{}{brackets}", self.name)
     }
 
-    /// Whether it gives something to await.
     pub fn is_awaitable(&self) -> bool {
         self.signature.starts_with("await ")
     }
@@ -113,12 +103,11 @@ const fn entry(name: &'static str, signature: &'static str, description: &'stati
     ApiEntry { name, signature, description }
 }
 
-/// The inside of an offered name.
 pub fn internal_name(table: &'static [Export], name: &str) -> Option<&'static str> {
     table.iter().find(|export| export.name == name).map(|export| export.internal_name)
 }
 
-/// The offered name that `wanted` most probably meant.
+/// Returns the closest exported name within an edit distance of 2.
 pub fn nearest(table: &'static [Export], name: &str) -> Option<&'static str> {
     let best = trace::nearest(name, table.iter().map(|export| export.name));
     (trace::distance(best, name) <= 2).then_some(best)

@@ -1,4 +1,4 @@
-//! What a node's program finds in `sim`: the names, and what the reference page says of each.
+//! The `sim` API for a node's program.
 
 mod bytes;
 mod handlers;
@@ -6,7 +6,7 @@ mod storage;
 
 use super::{ApiPage, Export, name};
 
-/// What a node's program may import.
+/// The names that a node's program may import.
 pub const NODE: &[Export] = &[
     name("node", "_sim_node"),
     name("send", "_sim_send"),
@@ -34,7 +34,6 @@ pub const NODE: &[Export] = &[
     name("metric", "_sim_metric"),
 ];
 
-/// What there is to say of each, in the order of the reference page.
 pub const NODE_PAGE: ApiPage = ApiPage {
     file: "node.md",
     title: "What a node's program may use",

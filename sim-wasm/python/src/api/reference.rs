@@ -1,11 +1,10 @@
-//! The reference pages: the tables of what programs may use, as Markdown. They are kept in `docs/`, and
-//! a test says when a page there is not what its table tells.
+//! Renders the API tables as the Markdown pages in `docs/`. A test fails when a page is out of date.
 
 use super::{ApiEntry, ApiPage, ApiSection, DIRECTOR_PAGE, NODE_PAGE};
 use crate::director::{render_checks, render_workloads};
 use std::fmt::Write as _;
 
-/// Every page, by the name of its file in `docs/`.
+/// Returns the file name and the content of every page.
 #[must_use]
 pub fn reference() -> Vec<(&'static str, String)> {
     let director = render_page(&DIRECTOR_PAGE) + &render_workloads();
@@ -45,7 +44,7 @@ mod tests {
     use crate::api::{Export, NODE};
     use std::path::Path;
 
-    /// Pages that must be written anew are, when this is set.
+    /// If this environment variable is set, the test rewrites the pages.
     const BLESS: &str = "BLESS";
 
     #[test]
@@ -59,7 +58,7 @@ mod tests {
             let found = std::fs::read_to_string(&path).unwrap_or_default();
             assert!(
                 found == page,
-                "docs/{file} is stale: BLESS=1 cargo test -p netsplit-python writes it anew"
+                "docs/{file} is stale: BLESS=1 cargo test -p netsplit-python regenerates it"
             );
         }
     }
@@ -77,7 +76,7 @@ mod tests {
     fn exports_and_entries_match() {
         let belongs = |entry: &ApiEntry, name: &Export| {
             let first = entry.name.split('.').next().unwrap_or_default();
-            // What `connect` and an accept step give is a `conn`.
+            // A `conn` is not imported: it comes from `connect` or an accept handler.
             first == name.name || (first == "conn" && name.name == "connect")
         };
         for name in NODE {
@@ -90,9 +89,9 @@ mod tests {
 
     const PRELUDE: &str = include_str!("../prelude/node.py");
 
-    /// The public fields and methods of a class of the prelude.
+    /// Returns the public fields and methods of a prelude class.
     fn members(class: &str) -> Vec<&'static str> {
-        let body = PRELUDE.split(&format!("class {class}:\n")).nth(1).expect("the class is there");
+        let body = PRELUDE.split(&format!("class {class}:\n")).nth(1).expect("the prelude defines the class");
         let body = body.split("\n\n\n").next().unwrap_or_default();
         let mut names: Vec<&str> =
             body.lines().filter_map(member).filter(|name| !name.starts_with('_')).collect();

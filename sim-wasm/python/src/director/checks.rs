@@ -1,4 +1,4 @@
-//! Checks that a scenario asks by name: what they are given, and what is noted of what they find.
+//! Runs the checks that a scenario calls: collects their evidence and records their outcomes.
 
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, HostResult, required_text};
@@ -15,21 +15,19 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use trace::{EventId, EventKind, Figure, OpId, Time, Trace, Value};
 
-/// What a check is asked about.
+/// The `of` argument of a check.
 enum CheckSubject<'a> {
-    /// The whole run.
     WholeRun,
     /// The operations of a workload.
     Load(&'a ObjectRef<'a>),
-    /// Some operations, or facts that the scenario wrote down.
+    /// A list of operations, or of facts that the scenario recorded.
     Items(Vec<ObjectRef<'a>>),
 }
 
-/// Figures of a run at the most.
 const FIGURES_MAX: usize = 16;
 
 impl DirectorHost<'_> {
-    /// `check.NAME(name, of, **options)`.
+    /// Implements `check.NAME(name, of, **options)`.
     pub(super) fn run_check(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let check = called_check(arguments);
         let name = arguments.text("name")?;
@@ -51,7 +49,8 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Value(to_python(&finding.as_value())))
     }
 
-    /// `measure.NAME(of, **options)`: what a check finds, and nothing noted.
+    /// Implements `measure.NAME(of, **options)`, which returns a check's finding without recording an
+    /// outcome.
     pub(super) fn measure(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let check = called_check(arguments);
         let options = read_options(check, arguments)?;
@@ -63,7 +62,7 @@ impl DirectorHost<'_> {
         }
     }
 
-    /// Keeps a number for whoever compares runs.
+    /// Records a number that the page compares across runs.
     pub(super) fn figure(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let finite = |name| {
             let number =
@@ -97,7 +96,7 @@ impl DirectorHost<'_> {
         Ok(HostResponse::none())
     }
 
-    /// The first failure of a check stands; else that nobody can say.
+    /// Keeps the first failure of a check. Without a failure, the first unknown outcome overrides any pass.
     fn record_outcome(&mut self, name: &str, mut outcome: ScenarioVerdict) {
         let previous = self.state.outcomes.get(name);
         let keeps_previous = matches!(
@@ -117,7 +116,7 @@ impl DirectorHost<'_> {
         self.state.outcomes.insert(name.to_owned(), outcome);
     }
 
-    /// `unplaced` are marks that no event stands behind.
+    /// Records a finding. `synthetic` locations refer to no real event, so the witness omits them.
     fn record_finding(&mut self, name: &str, finding: &Finding, synthetic: &BTreeSet<Location>) {
         let outcome = match &finding.verdict {
             checkers::Verdict::Pass => ScenarioVerdict::Holds,
@@ -135,7 +134,7 @@ impl DirectorHost<'_> {
         self.record_outcome(name, outcome);
     }
 
-    /// An answer of no sense is the program's fault, a request of no sense the scenario's.
+    /// A malformed response or view fails the program. A malformed request is an error in the scenario.
     fn malformed_evidence(
         &self,
         arguments: &Arguments<'_>,
@@ -155,9 +154,7 @@ impl DirectorHost<'_> {
         }
     }
 
-    // ---- evidence ------------------------------------------------------------------------------
-
-    /// What a check judges, and the marks of facts that name no event.
+    /// Returns the evidence for a check, and the synthetic locations of facts that name no event.
     fn evidence(
         &mut self,
         check: &Check,
@@ -229,15 +226,15 @@ impl DirectorHost<'_> {
     }
 }
 
-/// What Python or a check itself has another use for: as an argument such a setting ends in `_`.
+/// Python or the check's signature already uses these names, so their keyword arguments end in `_`.
 const RESERVED_NAMES: [&str; 3] = ["is", "from", "of"];
 
-/// A setting as it is written in a call: `is_="leader"`.
+/// Returns the keyword for a setting, such as `is_` for `is`.
 fn keyword_for_setting(setting: &str) -> String {
     if RESERVED_NAMES.contains(&setting) { format!("{setting}_") } else { setting.to_owned() }
 }
 
-/// What is set about a check, by the names of its settings.
+/// Returns the keyword arguments under the names of the check's settings.
 fn read_options(check: &Check, arguments: &Arguments<'_>) -> Result<Vec<(String, Value)>, PyError> {
     let options = arguments.options(view_from_python)?.into_iter().map(|(name, value)| {
         let matching = check.settings.iter().find(|setting| keyword_for_setting(setting.name) == name);
@@ -251,7 +248,7 @@ fn called_check(arguments: &Arguments<'_>) -> &'static Check {
     checkers::find_check(name).expect("the methods are made from the table of checks")
 }
 
-/// The operations behind a list of what `call` gave, of `ops()`, or of events' numbers.
+/// Finds the operations in a list of `call` results, `ops()` entries or event numbers.
 fn selected_operations(
     items: &[ObjectRef<'_>],
     trace: &Trace,
@@ -275,8 +272,9 @@ fn field<'a>(item: ObjectRef<'a>, name: &str) -> Option<ObjectRef<'a>> {
     item.pairs()?.into_iter().find(|(key, _)| key.as_str() == Some(name)).map(|(_, value)| value)
 }
 
-/// A fact is a dict: `who` (or `node`, `client`, `process`), `at` in ms, `event` or `events`, and whatever the check
-/// reads. One that names no event is placed behind all that had happened by then, and the second value tells of it.
+/// Reads a fact, and returns whether it names an event. A fact is a dict with `who` (or `node`, `client`,
+/// `process`), `at` in ms, `event` or `events`, and the check's fields. Without an event, it is located at
+/// the last event up to its time.
 fn read_fact(
     item: ObjectRef<'_>,
     trace: &Trace,
@@ -293,7 +291,7 @@ fn read_fact(
     let process = ["who", "node", "client", "process"].iter().find_map(text).unwrap_or_default().to_owned();
     let at = match value.get("at") {
         Some(Value::Int(ms)) => Some(Time::from_ms(u64::try_from(*ms).unwrap_or_default())),
-        // Exact: microseconds of a run fit a float's 53 bits.
+        // This is exact, because a run's microseconds fit a float's 53 bits.
         Some(Value::Float(ms)) if *ms >= 0.0 => Some(Time((ms * 1_000.0).round() as u64)),
         _ => None,
     };
@@ -323,9 +321,6 @@ fn capitalize(message: &str) -> String {
     characters.next().map_or_else(String::new, |first| first.to_uppercase().chain(characters).collect())
 }
 
-// ---- the page ----------------------------------------------------------------------------------
-
-/// The checks, for the reference page.
 pub fn render_checks() -> String {
     let mut text = String::from(CHECKS_INTRODUCTION);
     for family in FAMILIES {

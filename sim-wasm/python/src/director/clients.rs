@@ -1,4 +1,4 @@
-//! What clients ask, what they are answered, and what reaches actors.
+//! The clients and actors of a scenario: their requests, responses and one-way messages.
 
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, HostResult, event_to_python, required_text, time_to_python};
@@ -11,17 +11,15 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{EventId, OpId, OpOutcome, Payload, ProcessId, ProcessKind, Time, Value};
 
-/// What clients have asked.
 #[derive(Debug, Default, Clone)]
 pub struct ClientRequests {
-    /// Open operations, numbered over the whole run.
+    /// The requests that await a response, by a number that is unique in the run.
     pending: BTreeMap<i64, PendingCall>,
-    /// Which open operation a client gave which `msg_id`.
     number_by_msg_id: BTreeMap<(ProcessId, i64), i64>,
-    /// The last `msg_id` of each client: each counts for itself, as real ones do.
+    /// Each client has its own `msg_id` counter, as real clients do.
     last_msg_ids: BTreeMap<ProcessId, i64>,
     received: BTreeMap<ProcessId, Vec<MontyObject>>,
-    /// When a client was last answered, and how often one had asked again by then without any time in between.
+    /// The time of the last response, and the number of requests sent since then at that same instant.
     last_response: (Time, u32),
     next_number: i64,
 }
@@ -32,29 +30,25 @@ struct PendingCall {
     client: ProcessId,
     msg_id: i64,
     node: ProcessId,
-    /// How long an answer is waited for.
     timeout: Time,
-    /// Whoever awaits the answer, once someone does.
+    /// The host call to resume, once the scenario awaits the response.
     call: Option<u32>,
 }
 
 impl ClientRequests {
-    /// Whether clients keep asking at one instant, so that simulated time cannot go on.
+    /// Returns whether clients keep sending requests at one instant, so that simulated time can't advance.
     pub const fn is_livelocked(&self) -> bool {
         self.last_response.1 >= REQUESTS_PER_INSTANT_MAX
     }
 }
 
-/// How long an answer is waited for, unless it is said.
 const DEFAULT_TIMEOUT: Time = Time::from_ms(1_000);
 
-/// Requests behind answers of the same instant that are taken for a loop when the run does not get on.
+/// If a run is aborted after this many requests at one instant, the scenario is reported as an endless loop.
 const REQUESTS_PER_INSTANT_MAX: u32 = 1_000;
 
 impl DirectorHost<'_> {
-    // ---- asking ------------------------------------------------------------------------------
-
-    /// The client or actor on whose behalf a call is.
+    /// Returns the client whose method was called.
     pub(super) fn calling_client(&self, arguments: &Arguments<'_>) -> Result<ProcessId, PyError> {
         self.resolve_name(arguments.receiver)
     }
@@ -106,8 +100,6 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Pending)
     }
 
-    // ---- being answered ----------------------------------------------------------------------
-
     pub(super) fn time_out_request(&mut self, number: i64) {
         let Some(request) = self.state.requests.pending.remove(&number) else { return };
         self.state.requests.number_by_msg_id.remove(&(request.client, request.msg_id));
@@ -123,7 +115,8 @@ impl DirectorHost<'_> {
         }
     }
 
-    /// A message is where a client or an actor sees it; `to` is whom it was meant for.
+    /// Handles a message that reached a client or an actor. `to` differs from `receiver` if the message was
+    /// tapped or intercepted.
     pub(super) fn on_message(
         &mut self,
         receiver: ProcessId,
@@ -164,11 +157,9 @@ impl DirectorHost<'_> {
         self.resume_caller(request.call, to_python(body), event);
     }
 
-    // ---- messages without an answer ----------------------------------------------------------
-
     pub(super) fn client_send(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let (from, to) = (self.calling_client(arguments)?, self.process_argument(arguments, "node")?);
-        // Text as a body is sent as it is.
+        // A string body is sent as raw text.
         let payload = match arguments.get("body").and_then(|body| body.as_str()) {
             Some(text) => Payload::Text(text.to_owned()),
             None => Payload::Body(arguments.value("body")?),
@@ -183,7 +174,7 @@ impl DirectorHost<'_> {
         Ok(HostResponse::none())
     }
 
-    /// An actor or a client speaks, or somebody in the middle forwards.
+    /// Sends a message from an actor or a client, or forwards an intercepted one.
     pub(super) fn actor_send(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let (from, to) =
             (self.process_argument(arguments, "src")?, self.process_argument(arguments, "dest")?);
@@ -212,8 +203,6 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Value(MontyObject::list(all)))
     }
 
-    // ---- who speaks --------------------------------------------------------------------------
-
     pub(super) fn join_client(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let name = match arguments.optional_text("name")? {
             Some(name) => name.to_owned(),
@@ -234,7 +223,7 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Value(MontyObject::string(name)))
     }
 
-    /// Why nobody of this name could join.
+    /// Explains why a process of this name could not be added.
     pub(super) fn join_error(&self, name: &str) -> String {
         let max = self.world.limits().processes_max;
         if self.world.directory().id(name).is_some() {
@@ -245,7 +234,7 @@ impl DirectorHost<'_> {
     }
 }
 
-/// The body of a payload, also when it came as text.
+/// Returns the body of a payload, parsing it if it is raw text.
 pub(super) fn body_of(payload: &Payload) -> Option<Value> {
     match payload {
         Payload::Body(body) => Some(body.clone()),

@@ -1,4 +1,4 @@
-//! Who takes part: nodes and what they run, services, actors, clients' names.
+//! Cluster membership: adds, replaces and removes nodes and services, and chooses their programs.
 
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, HostResult};
@@ -11,15 +11,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use trace::{Diagnostic, Origin, ProcessId, ProcessKind, Value};
 use workloads::{TOPOLOGIES, Topology};
 
-/// Who plays the nodes and services of a scenario.
+/// Creates the programs for a scenario's nodes and services.
 pub trait ProgramProvider: Send {
-    /// The program of one more node, `name`: the submission, or another by its name.
+    /// Creates the program for node `name`: the named `program`, or by default the submission.
     fn node(&mut self, name: &str, rules: &NodeRules, program: Option<&str>) -> ProvidedProgram;
 
-    /// A provided service by what it is, with what is set about it.
+    /// Creates the program for a prebuilt service.
     fn service(&mut self, module: &str, options: &[(String, Value)]) -> ProvidedProgram;
 
-    /// A second cast that goes on as this one would; `None` when it cannot be copied.
+    /// Copies the provider for a snapshot, or returns `None` if that is impossible.
     fn fork(&self) -> Option<Box<dyn ProgramProvider>>;
 }
 
@@ -31,18 +31,18 @@ pub enum ProvidedProgram {
     Refused(Box<Diagnostic>),
 }
 
-/// Who has which part.
+/// The processes that the scenario has created.
 #[derive(Debug, Default, Clone)]
 pub struct Participants {
     client_count: u32,
     node_count: u32,
-    /// The rules of the last cluster.
+    /// The rules of the last `cluster` call.
     rules: Option<NodeRules>,
     cores: u32,
-    /// Each node's own rules, and the program that it was given by name: for its replacement.
+    /// Each node's rules and named program, which a replacement node inherits.
     node_configs: BTreeMap<ProcessId, (NodeRules, Option<String>)>,
     actors: BTreeSet<ProcessId>,
-    /// Links in the middle of which somebody has stood: what that one held back may go on later.
+    /// Every link that was ever intercepted. An actor may forward a held message after the interception ends.
     pub(super) intercepted_links: BTreeSet<(ProcessId, ProcessId)>,
 }
 
@@ -55,7 +55,7 @@ impl Participants {
         self.actors.insert(process);
     }
 
-    /// The next `c...` that nobody is called.
+    /// Returns the next unused name of the form `c1`, `c2`, ...
     pub(super) fn next_client_name(&mut self, world: &World) -> String {
         next_name("c", &mut self.client_count, world)
     }
@@ -114,7 +114,7 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Value(self.name_of(node)))
     }
 
-    /// A node under the rules of the last cluster.
+    /// Adds a node with the rules of the last `cluster` call.
     pub(super) fn add_node(
         &mut self,
         arguments: &Arguments<'_>,
@@ -149,8 +149,8 @@ impl DirectorHost<'_> {
         Ok(node)
     }
 
-    /// The program of a part. One that a scenario should not have asked for is told at its line; one that
-    /// cannot run ends the scenario.
+    /// Raises the scenario's own mistake at its calling line. An error in the program itself ends the
+    /// scenario.
     fn accept_program(
         &mut self,
         arguments: &Arguments<'_>,
@@ -180,9 +180,7 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Value(MontyObject::string(name)))
     }
 
-    // ---- coming and going ----------------------------------------------------------------------
-
-    /// Another program for a dead node's next life.
+    /// Sets the program that a crashed node runs after its next restart.
     pub(super) fn install(
         &mut self,
         arguments: &Arguments<'_>,
@@ -227,8 +225,6 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Value(MontyObject::string(new)))
     }
 
-    // ---- neighbours ----------------------------------------------------------------------------
-
     fn set_neighbours(&mut self, arguments: &Arguments<'_>, joined: &[ProcessId]) -> Result<(), PyError> {
         let Some(value) = arguments.get("neighbours") else { return Ok(()) };
         if let Some(pairs) = value.pairs() {
@@ -266,7 +262,7 @@ impl DirectorHost<'_> {
         Ok(())
     }
 
-    /// Whoever takes a node's place has its neighbours, and is theirs.
+    /// Puts the new node in the old node's place in the topology.
     fn inherit_neighbours(&mut self, old: ProcessId, new: ProcessId) {
         let graph = self.world.directory().neighbours.clone();
         for (node, mut others) in graph {
@@ -277,10 +273,8 @@ impl DirectorHost<'_> {
     }
 }
 
-/// Steps of a node that can wait at once at the most.
 const WORKERS_MAX: u32 = 512;
 
-/// What a cluster lays down for its nodes.
 fn read_rules(arguments: &Arguments<'_>) -> Result<NodeRules, PyError> {
     let expected = "a list of names of the node API, such as [\"rpc\", \"node.peers\"]";
     let names = arguments.items("without", expected)?.unwrap_or_default();
@@ -292,7 +286,7 @@ fn read_rules(arguments: &Arguments<'_>) -> Result<NodeRules, PyError> {
     Ok(NodeRules { withheld, crash_on_error, workers: workers as usize })
 }
 
-/// The nodes that run another program, each with its name.
+/// Returns pairs of a node name and a program name.
 fn read_programs(arguments: &Arguments<'_>) -> Result<Vec<(String, String)>, PyError> {
     let Some(value) = arguments.get("programs") else { return Ok(Vec::new()) };
     let error = || {

@@ -1,4 +1,4 @@
-//! What a scenario is told of the faults of its run: which, when, until when, and whom they were about.
+//! Implements `trace.faults()`, which lists each fault with its kind, duration and affected processes.
 
 use super::host::{DirectorHost, HostResult, event_to_python, time_to_python};
 use super::queries::{dict, list_response};
@@ -34,7 +34,6 @@ impl DirectorHost<'_> {
     }
 }
 
-/// What scenarios call a fault.
 const fn kind_name(kind: &FaultKind) -> &'static str {
     match kind {
         FaultKind::Loss { .. } => "loss",
@@ -79,7 +78,7 @@ fn touched(kind: &FaultKind) -> Vec<ProcessId> {
     }
 }
 
-/// So many in so many, for what acts by chance.
+/// Returns the numerator and denominator of a probabilistic fault.
 const fn probability_of(kind: &FaultKind) -> Option<(u32, u32)> {
     match kind {
         FaultKind::Loss { numerator, denominator }

@@ -1,9 +1,8 @@
-//! A storm that a learner wrote: a program of faults and waiting, let loose by a scenario on nodes that are not the
-//! learner's. It runs in an interpreter of its own, so that its names and the scenario's never meet, and it may use
-//! what makes trouble and nothing that judges, plays or looks inside.
+//! Runs a learner's fault schedule against prebuilt nodes. It has its own interpreter, so it shares no names
+//! with the scenario. It may inject faults and wait, but it can't run checks, act as a process or read a
+//! node's memory.
 //!
-//! Its calls come to the same host as the scenario's. A number that no other session gives tells whose a waiting call
-//! is.
+//! The schedule and the scenario use the same host. One bit in the call ID tells their pending calls apart.
 
 use super::arguments::{Arguments, PyError};
 use super::functions::generated_prelude;
@@ -18,16 +17,15 @@ use crate::source::PythonScript;
 use monty_types::{CallArgs, ExcType, MontyException, MontyObject};
 use trace::{Diagnostic, Origin, Time};
 
-/// What marks a waiting call as a storm's.
+/// An interpreter's own call IDs never grow large enough to set this bit.
 const SCHEDULE_CALL_BIT: u32 = 1 << 31;
 
-/// Objects all of whose methods make trouble, end it, or look at a machine from outside.
+/// The methods of these objects inject faults, end them, or inspect a machine from outside.
 const ALLOWED_OBJECTS: [&str; 4] = ["net.", "fault.", "clock.", "disks."];
 
-/// What a storm may do besides.
 const TIME_FUNCTIONS: [&str; 3] = ["sleep", "now", "moment"];
 
-/// What would decide the outcome instead of the weather.
+/// These functions could break any protocol, so they would make the task trivial.
 const FORBIDDEN: [&str; 8] = [
     "net.authenticated",
     "net.tap",
@@ -39,7 +37,7 @@ const FORBIDDEN: [&str; 8] = [
     "fault.replace",
 ];
 
-/// What does no harm: it ends trouble, or only looks.
+/// These functions end a fault or only read, so they don't count as actions.
 const HARMLESS: [&str; 9] = [
     "net.mend",
     "net.heal",
@@ -52,29 +50,23 @@ const HARMLESS: [&str; 9] = [
     "disks.counters",
 ];
 
-/// How long it may rage, unless it is said.
 const DEFAULT_DURATION: Time = Time::from_ms(60_000);
 
-/// Harmful calls that are kept; more are counted and forgotten.
+/// Further faults still take effect, but aren't recorded.
 const ACTIONS_MAX: usize = 10_000;
 
-/// Who makes a call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum HostCaller {
-    /// The scenario.
     Scenario,
-    /// The learner's storm.
     FaultSchedule,
 }
 
-/// What is known of the storm of a run.
 #[derive(Debug, Default, Clone)]
 pub struct FaultScheduleState {
-    /// The scenario's call that waits for its end, and the token of its time limit.
+    /// The scenario's pending `run` call, and the token of its timeout.
     waiter: Option<(u32, u64)>,
-    /// Whether it is to begin.
     pub(super) should_start: bool,
-    /// What it did that does harm, in order.
+    /// The faults injected so far, in order.
     actions: Vec<InjectedFault>,
 }
 
@@ -84,7 +76,7 @@ struct InjectedFault {
     at: Time,
 }
 
-/// Whether a call that can do harm ends it instead: nothing more is lost, a node is as fast as it was.
+/// Returns whether the arguments turn the fault off, as in `net.loss(0, 1)` or `fault.slow(name, 100)`.
 fn ends_fault(name: &str, raw_args: &CallArgs) -> bool {
     let (position, parameter) = match name {
         "net.loss" | "net.duplicate" | "net.corrupt" | "net.reorder" => (0, "chance"),
@@ -102,7 +94,7 @@ fn ends_fault(name: &str, raw_args: &CallArgs) -> bool {
     value.as_bool() == Some(false) || value.as_int() == Some(neutral)
 }
 
-/// The call's number as the stage knows it.
+/// Makes a call ID unique across both interpreters.
 pub fn tag_call(call: u32, caller: HostCaller) -> u32 {
     match caller {
         HostCaller::Scenario => call,
@@ -110,7 +102,7 @@ pub fn tag_call(call: u32, caller: HostCaller) -> u32 {
     }
 }
 
-/// Whose a waiting call is, and the number by which its session knows it.
+/// Reverses [`tag_call`].
 pub const fn untag_call(call: u32) -> (HostCaller, u32) {
     if call & SCHEDULE_CALL_BIT == 0 {
         (HostCaller::Scenario, call)
@@ -120,7 +112,7 @@ pub const fn untag_call(call: u32) -> (HostCaller, u32) {
 }
 
 impl DirectorHost<'_> {
-    /// The scenario lets the storm loose, and waits for its end.
+    /// Requests the start of the fault schedule, and suspends the caller until it ends.
     pub(super) fn run_fault_schedule(&mut self, call: u32, arguments: &Arguments<'_>) -> HostResult {
         if self.state.schedule.waiter.is_some() || self.state.schedule.should_start {
             return Err(arguments.value_error("it rages already"));
@@ -139,7 +131,7 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Value(MontyObject::list(self.state.schedule.actions.iter().map(action))))
     }
 
-    /// It has ended, or may go on no longer.
+    /// Resumes the scenario after the schedule has returned or timed out.
     pub(super) fn finish_fault_schedule(&mut self) {
         if let Some((call, token)) = self.state.schedule.waiter.take() {
             self.state.waits.remove(&token);
@@ -147,12 +139,11 @@ impl DirectorHost<'_> {
         }
     }
 
-    /// Whether the storm still rages.
     pub(super) const fn is_fault_schedule_running(&self) -> bool {
         self.state.schedule.waiter.is_some()
     }
 
-    /// Whether a storm may make this call; what does harm is noted.
+    /// Rejects a call that a fault schedule may not make, and records a call that injects a fault.
     pub(super) fn admit_schedule_call(&mut self, name: &str, raw_args: &CallArgs) -> Result<(), PyError> {
         let is_allowed =
             ALLOWED_OBJECTS.iter().any(|object| name.starts_with(object)) || TIME_FUNCTIONS.contains(&name);
@@ -176,7 +167,7 @@ impl DirectorHost<'_> {
     }
 }
 
-/// Feeds a storm to an interpreter of its own, and begins it.
+/// Starts a fault schedule in a new interpreter. Both results include the script's traceback name.
 pub fn start(
     script: &PythonScript,
     seed: u64,
@@ -195,11 +186,11 @@ pub fn start(
     Ok((interpreter, file))
 }
 
-/// What ended a storm, for the learner who wrote it.
+/// Explains the exception that ended a fault schedule to the learner.
 pub fn explain_schedule_error(exception: &MontyException, script: &PythonScript, file: &str) -> Diagnostic {
     let message = exception.message().unwrap_or_default();
     let mut diagnostic = explain_exception(exception, script, file);
-    // It is a program like any other: what stops it is told as of a step.
+    // A schedule has the same limits as a handler, so it gets the same explanations.
     if let Some((summary, advice)) = explain::limit_explanation(exception) {
         (diagnostic.message, diagnostic.advice) = (summary.replace("a handler", "`storm`"), Some(advice));
     }

@@ -1,4 +1,4 @@
-//! What a scenario may do to processes: kill, stop, slow, corrupt, rob, and plan their deaths.
+//! Process faults: crashes, restarts, pauses, slow CPUs, Byzantine behaviour and data theft.
 
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, HostResult};
@@ -9,7 +9,7 @@ use engine::{ByzantineRules, CrashMode, Trigger, TriggerAction, World};
 use monty_types::MontyObject;
 use trace::{DiskOp, ProcessId};
 
-/// What a death may be planned for.
+/// The operation at which a scheduled crash happens.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum CrashPoint {
     Disk(Option<DiskOp>),
@@ -30,12 +30,11 @@ impl CrashPoint {
     }
 }
 
-/// An operation on the disk, as programs call it.
 pub(super) fn parse_disk_op(name: &str) -> Option<DiskOp> {
     DiskOp::ALL.into_iter().find(|op| op.name() == name)
 }
 
-/// The operations on the disk, for a complaint.
+/// Lists the disk operations for an error message.
 pub(super) fn disk_op_names() -> String {
     DiskOp::ALL.map(DiskOp::name).join(", ")
 }
@@ -50,8 +49,6 @@ impl DirectorHost<'_> {
         action(self.world, process);
         Ok(HostResponse::none())
     }
-
-    // ---- dying ---------------------------------------------------------------------------------
 
     pub(super) fn kill(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let (process, crash_mode) = (self.fault_target(arguments)?, read_crash_mode(arguments)?);
@@ -115,8 +112,6 @@ impl DirectorHost<'_> {
         Ok(HostResponse::none())
     }
 
-    // ---- computing -----------------------------------------------------------------------------
-
     pub(super) fn set_speed(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let process = self.hardware_target(arguments)?;
         let percent = arguments.count("percent", 1, 1_000)?;
@@ -130,8 +125,6 @@ impl DirectorHost<'_> {
         self.world.set_cores(process, cores.unwrap_or(1) as usize);
         Ok(HostResponse::none())
     }
-
-    // ---- lying and robbing ---------------------------------------------------------------------
 
     pub(super) fn set_byzantine(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let process = self.hardware_target(arguments)?;
@@ -166,7 +159,6 @@ impl DirectorHost<'_> {
     }
 }
 
-/// How a process is to die.
 fn read_crash_mode(arguments: &Arguments<'_>) -> Result<CrashMode, PyError> {
     let erases_disk = arguments.choice("disk", &[("keep", false), ("erase", true)])?.unwrap_or(false);
     Ok(CrashMode { erases_disk, silent: arguments.flag("silent", false)? })
@@ -178,7 +170,7 @@ fn unknown_crash_point(name: &str, after: bool) -> String {
     format!("{name:?} is nothing to die of; there is send, receive{synced}, disk, {ops}")
 }
 
-/// What was said and does not narrow this trigger.
+/// Returns a filter argument that was passed but doesn't apply to this crash point.
 fn inapplicable_filter(arguments: &Arguments<'_>, point: &CrashPoint) -> Option<&'static str> {
     let filters: &[&str] = match point {
         CrashPoint::Disk(_) | CrashPoint::Synced => &["file"],

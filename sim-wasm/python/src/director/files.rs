@@ -1,5 +1,5 @@
-//! The files that a scenario is made of: `scenarios.py` and the modules of `lib` that it imports. Each has its own
-//! names (see [`super::mangling`]), and what goes wrong in `lib` is told with its line there and the scenario's.
+//! Loads `scenarios.py` and the modules of `lib` that it imports. Each file has its own namespace (see
+//! [`super::mangling`]). An error in `lib` reports both the module's line and the scenario's line.
 
 use super::mangling::{self, FileNamespace, MissingName, demangle, markers_before};
 use super::script::explain_exception;
@@ -9,7 +9,7 @@ use monty_types::MontyException;
 use std::collections::BTreeSet;
 use trace::{Diagnostic, Origin, Severity, TracebackFrame};
 
-/// The files of a scenario: whoever is imported stands before whoever imports it, and `scenarios.py` is the last.
+/// The files in dependency order, with `scenarios.py` last.
 #[derive(Debug, Clone)]
 pub struct ScenarioFiles(Vec<ScenarioFile>);
 
@@ -21,10 +21,7 @@ struct ScenarioFile {
 }
 
 impl ScenarioFiles {
-    /// Reads the source and what it imports; `library` holds (name, text) of the modules that may be imported.
-    ///
-    /// # Errors
-    /// What is wrong with them, for the author.
+    /// Parses the source and its imports. `library` holds the name and text of each importable module.
     pub fn parse(source: &str, library: &[(String, String)]) -> Result<Self, Diagnostic> {
         let mut resolver = ImportResolver { library, files: Vec::new(), import_stack: Vec::new() };
         resolver.add(None, source)?;
@@ -32,14 +29,15 @@ impl ScenarioFiles {
         Ok(Self(resolver.files))
     }
 
-    /// What the interpreter gets, in order.
+    /// Returns the rewritten texts in load order.
     pub fn texts(&self) -> impl Iterator<Item = &str> {
         self.0.iter().map(|file| &*file.script.text)
     }
 
-    /// What ended a scenario. `fed` holds what tracebacks call the files, as far as they were fed.
+    /// Converts an exception to a diagnostic. `script_names` holds the traceback names of the files loaded so
+    /// far.
     pub fn explain(&self, exception: &MontyException, script_names: &[String]) -> Diagnostic {
-        let (main, modules) = self.0.split_last().expect("there is a scenarios.py");
+        let (main, modules) = self.0.split_last().expect("scenarios.py is always loaded");
         let name = script_names.get(modules.len()).map_or("", String::as_str);
         let mut diagnostic = explain_exception(exception, &main.script, name);
         for frame in &mut diagnostic.frames {
@@ -68,13 +66,14 @@ impl ScenarioFiles {
     }
 }
 
-/// What happened, with its line in a module of `lib`: the frames of a diagnostic are lines of `scenarios.py`.
+/// Appends a location in `lib` to the message, because a diagnostic's frames can point only into
+/// `scenarios.py`.
 fn with_module_location(message: &str, module: &str, line: u32, code: &str) -> String {
     let code = if code.is_empty() { String::new() } else { format!(": `{code}`") };
     format!("{message}, in lib/{module}.py line {line}{code}")
 }
 
-/// The line on which a source imports a module of `lib`.
+/// Returns the line on which a script imports a module of `lib`.
 fn import_frame(module: &str, script: &PythonScript) -> Option<TracebackFrame> {
     let is_import = |line: &str| {
         let mut words = line.split_whitespace();
@@ -92,12 +91,11 @@ fn import_frame(module: &str, script: &PythonScript) -> Option<TracebackFrame> {
     })
 }
 
-// ---- reading -----------------------------------------------------------------------------------------
-
 struct ImportResolver<'a> {
     library: &'a [(String, String)],
     files: Vec<ScenarioFile>,
-    /// The modules whose imports are being read, each imported by the one before it.
+    /// The modules that are being resolved, each imported by the previous one. A repeat means an import
+    /// cycle.
     import_stack: Vec<String>,
 }
 
@@ -106,7 +104,7 @@ impl ImportResolver<'_> {
         let script = PythonScript::scenarios(text).map_err(|error| locate_in_module(error, module))?;
         for name in &script.library {
             self.import(name).map_err(|mut error| {
-                // Of a chain of imports the scenario's own line is shown.
+                // The outermost import wins, so the diagnostic shows the scenario's own line.
                 error.frames = import_frame(name, &script).into_iter().collect();
                 error
             })?;
@@ -140,7 +138,7 @@ impl ImportResolver<'_> {
     }
 }
 
-/// Gives each file its own names.
+/// Gives each file its own namespace.
 fn mangle_files(files: &mut [ScenarioFile]) -> Result<(), Diagnostic> {
     let parsed = files.iter().map(|file| {
         SourceText::new(&file.script.text, Origin::Scenario)
@@ -166,7 +164,6 @@ fn mangle_files(files: &mut [ScenarioFile]) -> Result<(), Diagnostic> {
     Ok(())
 }
 
-/// A name is imported that its module does not have.
 fn missing_name_error(
     missing: &MissingName,
     file: &ScenarioFile,
@@ -183,7 +180,7 @@ fn missing_name_error(
     locate_in_module(error, file.module.as_deref())
 }
 
-/// A complaint about a file, which may be a module of `lib`.
+/// Moves the diagnostic's location into its message if the file is a module of `lib`.
 pub fn locate_in_module(mut error: Diagnostic, module: Option<&str>) -> Diagnostic {
     if let Some(module) = module
         && let Some(frame) = error.frames.pop()

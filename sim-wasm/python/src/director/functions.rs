@@ -1,5 +1,5 @@
-//! The table of what a scenario may call: each name with what it does. The names are those of the
-//! reference page, whose signatures the arguments are read by.
+//! The dispatch table of the functions that a scenario may call. Each name has an entry on the reference
+//! page, which supplies its signature.
 
 use super::arguments::{Arguments, CallSpec};
 use super::host::{DirectorHost, HostResult, time_to_python};
@@ -12,17 +12,16 @@ use std::fmt::Write as _;
 use std::sync::LazyLock;
 use workloads::WORKLOADS;
 
-/// What a call does; the number is that of whoever waits for its answer.
+/// The `u32` is the ID of the host call, which a function needs to respond later.
 type HostImplementation = fn(&mut DirectorHost<'_>, u32, &Arguments<'_>) -> HostResult;
 
-/// Something that a scenario may call.
 pub struct HostFunction {
     pub spec: CallSpec,
     pub run: HostImplementation,
 }
 
-/// The objects on which powers are called, each with the class that it is of inside. Methods of other
-/// objects are made by the prelude, and have the object's own name in front of their arguments.
+/// The singleton objects and their generated classes. The prelude defines all other objects, whose methods
+/// pass the receiver as the first argument.
 const OBJECTS: [(&str, &str); 7] = [
     ("net", "_SimNet"),
     ("fault", "_SimFault"),
@@ -36,7 +35,7 @@ const OBJECTS: [(&str, &str); 7] = [
 /// The class whose methods are the workloads.
 const WORKLOAD_CLASS: &str = "_SimWorkload";
 
-/// The objects whose methods are the checks; the prelude makes them.
+/// The prelude objects whose methods are the checks.
 const CHECK_OBJECTS: [&str; 2] = ["check", "measure"];
 
 const FUNCTIONS: &[(&str, HostImplementation)] = &[
@@ -46,7 +45,7 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("moment", |host, call, arguments| host.wait_for_trigger(call, arguments)),
     ("heal", |host, _, arguments| host.begin_heal(arguments)),
     ("view", |host, _, arguments| host.view(arguments)),
-    // ---- who is there --------------------------------------------------------------------------
+    // Cluster, clients and actors
     ("cluster", |host, _, arguments| host.cluster(arguments)),
     ("join", |host, _, arguments| host.join(arguments)),
     ("service", |host, _, arguments| host.service(arguments)),
@@ -62,7 +61,7 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("conn.reset", |host, _, arguments| host.reset_stream(arguments)),
     ("streams.open", |host, _, arguments| host.open_streams(arguments)),
     ("actor_send", |host, _, arguments| host.actor_send(arguments)),
-    // ---- the network ---------------------------------------------------------------------------
+    // Network faults
     ("net.loss", |host, _, arguments| host.set_random_fault(arguments, World::set_loss)),
     ("net.duplicate", |host, _, arguments| host.set_random_fault(arguments, World::set_duplication)),
     ("net.corrupt", |host, _, arguments| host.corrupt(arguments)),
@@ -82,7 +81,7 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("net.tap", |host, _, arguments| host.tap(arguments)),
     ("net.through", |host, _, arguments| host.intercept(arguments)),
     ("net.authenticated", |host, _, arguments| host.set_authenticated(arguments)),
-    // ---- processes -----------------------------------------------------------------------------
+    // Process faults
     ("fault.kill", |host, _, arguments| host.kill(arguments)),
     ("fault.power_cut", |host, _, arguments| host.power_cut(arguments)),
     ("fault.restart", |host, _, arguments| host.restart(arguments)),
@@ -96,7 +95,7 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("fault.lies", |host, _, arguments| host.set_byzantine(arguments)),
     ("fault.honest", |host, _, arguments| host.set_honest(arguments)),
     ("fault.steal", |host, _, arguments| host.steal(arguments)),
-    // ---- machines ------------------------------------------------------------------------------
+    // Clocks and disks
     ("clock.date", |host, _, arguments| host.set_date(arguments)),
     ("clock.skew", |host, _, arguments| host.shift_clock(arguments, World::skew_clock)),
     ("clock.drift", |host, _, arguments| host.set_drift(arguments)),
@@ -115,11 +114,11 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("disks.files", |host, _, arguments| host.disk_files(arguments)),
     ("disks.durable", |host, _, arguments| host.durable_files(arguments)),
     ("disks.counters", |host, _, arguments| host.disk_counters(arguments)),
-    // ---- a learner's storm --------------------------------------------------------------------
+    // Fault schedules
     ("storm.run", |host, call, arguments| host.run_fault_schedule(call, arguments)),
     ("storm.actions", |host, _, _| host.fault_schedule_actions()),
     ("trace.faults", |host, _, _| host.faults()),
-    // ---- load ----------------------------------------------------------------------------------
+    // Workloads
     ("workload.NAME", |host, _, arguments| host.start_load(arguments)),
     ("w.run", |host, call, arguments| host.run_load(call, arguments)),
     ("w.finish", |host, call, arguments| host.finish_load(call, arguments)),
@@ -127,12 +126,12 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("w.ops", |host, _, arguments| host.load_ops(arguments)),
     ("w.counts", |host, _, arguments| host.load_counts(arguments)),
     ("w.clients", |host, _, arguments| host.load_clients(arguments)),
-    // ---- judging -------------------------------------------------------------------------------
+    // Checks
     ("figure", |host, _, arguments| host.figure(arguments)),
     ("watch", |host, _, arguments| host.watch_views(arguments)),
     ("check.NAME", |host, _, arguments| host.run_check(arguments)),
     ("measure.NAME", |host, _, arguments| host.measure(arguments)),
-    // ---- reading the trace ---------------------------------------------------------------------
+    // Trace queries
     ("trace.messages", |host, _, arguments| host.messages(arguments)),
     ("trace.troubles", |host, _, _| host.errors()),
     ("trace.starts", |host, _, arguments| host.starts(arguments)),
@@ -143,11 +142,11 @@ const FUNCTIONS: &[(&str, HostImplementation)] = &[
     ("trace.cause", |host, _, arguments| host.causes(arguments)),
 ];
 
-/// The power behind a function of the host's: `_sim_net_loss` is `net.loss`.
+/// Looks up a function by its internal name, such as `_sim_net_loss`.
 pub fn host_function(internal_name: &str) -> Option<&'static HostFunction> {
     static TABLE: LazyLock<BTreeMap<String, HostFunction>> = LazyLock::new(|| {
         let build = |(name, run): &(&'static str, HostImplementation)| {
-            let entry = DIRECTOR_PAGE.entry(name).expect("every power has an entry: a test says so");
+            let entry = DIRECTOR_PAGE.entry(name).expect("a test checks that every function has an entry");
             let object = name.split_once('.').map(|(object, _)| object);
             let has_receiver =
                 object.is_some_and(|object| !OBJECTS.iter().any(|(known, _)| *known == object));
@@ -158,12 +157,11 @@ pub fn host_function(internal_name: &str) -> Option<&'static HostFunction> {
     TABLE.get(internal_name)
 }
 
-/// What the host's function behind a name is called.
 fn host_function_name(name: &str) -> String {
     format!("_sim_{}", name.replace('.', "_"))
 }
 
-/// The part of the prelude that the tables make: the objects with their methods, and the workloads.
+/// Generates the Python code that defines the singleton objects, the workloads and the checks.
 pub fn generated_prelude() -> &'static str {
     static TEXT: LazyLock<String> = LazyLock::new(|| {
         let mut text = String::new();
@@ -196,7 +194,7 @@ pub fn generated_prelude() -> &'static str {
     &TEXT
 }
 
-/// The methods of an object, `workload` and the judges among them.
+/// Returns the method names of an object, including `workload`, `check` and `measure`.
 pub fn methods(object: &str) -> BTreeSet<String> {
     if CHECK_OBJECTS.contains(&object) {
         return all_checks().map(|check| check.name.to_owned()).collect();
@@ -209,7 +207,7 @@ pub fn methods(object: &str) -> BTreeSet<String> {
     matching.map(|(_, method)| method.to_owned()).collect()
 }
 
-/// The object that is of a class inside.
+/// Returns the public name of the object of an internal class.
 pub fn object_of(class: &str) -> Option<&'static str> {
     let other_objects = [
         ("workload", WORKLOAD_CLASS),
@@ -227,7 +225,6 @@ mod tests {
     use super::*;
     use crate::api::{ApiEntry, DIRECTOR};
 
-    /// What the prelude does by itself.
     const DEFINED_IN_PRELUDE: [&str; 15] = [
         "scenario",
         "constant",
@@ -253,7 +250,11 @@ mod tests {
         }
         for entry in DIRECTOR_PAGE.entries() {
             let has_function = FUNCTIONS.iter().any(|(name, _)| *name == entry.name);
-            assert!(has_function || DEFINED_IN_PRELUDE.contains(&entry.name), "{} does nothing", entry.name);
+            assert!(
+                has_function || DEFINED_IN_PRELUDE.contains(&entry.name),
+                "{} has no implementation",
+                entry.name
+            );
         }
     }
 
@@ -268,7 +269,7 @@ mod tests {
             );
         }
         for entry in DIRECTOR_PAGE.entries() {
-            // What a client, a connection and a load can do is reached through what gives them.
+            // Clients, connections and workloads are returned by functions, not imported.
             let is_returned = ["c", "conn", "w"].contains(&first(entry));
             assert!(is_returned || DIRECTOR.iter().any(|name| name.name == first(entry)), "{}", entry.name);
         }
@@ -278,7 +279,8 @@ mod tests {
     fn prelude_methods_and_entries_match() {
         let prelude = include_str!("../prelude/director.py");
         for (class, object) in [("_SimClient", "c"), ("_SimConn", "conn"), ("_SimLoad", "w")] {
-            let body = prelude.split(&format!("class {class}:\n")).nth(1).expect("the class is there");
+            let body =
+                prelude.split(&format!("class {class}:\n")).nth(1).expect("the prelude defines the class");
             let body = body.split("\n\n\n").next().unwrap_or_default();
             let defined = body.lines().filter_map(|line| line.split("def ").nth(1)?.split('(').next());
             let defined: BTreeSet<&str> = defined.filter(|name| !name.starts_with('_')).collect();

@@ -1,4 +1,4 @@
-//! What a scenario may do to clocks and disks, and see of them.
+//! Injects clock and disk faults, and lets a scenario inspect clocks and disks.
 
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, HostResult, time_to_python};
@@ -9,8 +9,6 @@ use monty_types::MontyObject;
 use trace::{ProcessId, ProcessKind, Time};
 
 impl DirectorHost<'_> {
-    // ---- clocks --------------------------------------------------------------------------------
-
     pub(super) fn set_date(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let text = arguments.text("text")?;
         let date = parse_date(text).ok_or_else(|| {
@@ -45,7 +43,7 @@ impl DirectorHost<'_> {
 
     pub(super) fn set_drift(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let process = self.hardware_target(arguments)?;
-        // A clock that stands still or goes back would never let a timer fire.
+        // A clock that stops or runs backwards would never fire a timer.
         let ppm = arguments.integer("ppm", -900_000, 9_000_000)?.and_then(|ppm| i32::try_from(ppm).ok());
         self.world.set_drift(process, ppm.unwrap_or_default());
         Ok(HostResponse::none())
@@ -66,8 +64,6 @@ impl DirectorHost<'_> {
         let process = self.hardware_target(arguments)?;
         Ok(HostResponse::Value(time_to_python(self.world.wall_clock(process).unwrap_or_default())))
     }
-
-    // ---- disks ---------------------------------------------------------------------------------
 
     pub(super) fn set_disk_rules(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let update = DiskRulesUpdate::read(arguments)?;
@@ -190,7 +186,7 @@ impl DirectorHost<'_> {
     }
 }
 
-/// What is to change about disks; `None` stays as it is.
+/// A partial update of disk rules. A field that is `None` keeps its value.
 struct DiskRulesUpdate {
     capacity: Option<usize>,
     sector: Option<usize>,
@@ -229,7 +225,7 @@ impl DiskRulesUpdate {
     }
 }
 
-/// A date such as `2026-03-01 12:00`, as microseconds since 1970.
+/// Parses a date such as `2026-03-01 12:00` into the time since 1970.
 fn parse_date(text: &str) -> Option<Time> {
     let (day, time) = text.split_once(' ').unwrap_or((text, "00:00"));
     let numbers =
@@ -252,7 +248,7 @@ fn parse_date(text: &str) -> Option<Time> {
     Some(Time(u64::try_from(seconds).ok()? * 1_000_000))
 }
 
-/// A number of up to four digits.
+/// Parses a number of one to four digits.
 fn parse_digits(text: &str) -> Option<i64> {
     let is_short = (1..=4).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
     if is_short { text.parse().ok() } else { None }

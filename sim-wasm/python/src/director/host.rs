@@ -1,5 +1,5 @@
-//! What a scenario may ask for: the host behind `../prelude/director.py`. Calls come in here and go to
-//! their powers; what has happened in the run comes in here and makes waiting calls ready.
+//! The host behind `../prelude/director.py`. It dispatches a scenario's calls, and resolves pending calls
+//! when inputs arrive from the engine.
 
 use super::arguments::{Arguments, PyError};
 use super::fault_schedule::{HostCaller, tag_call};
@@ -12,7 +12,7 @@ use engine::{DirectorInput, ProcessState, World};
 use monty_types::{CallArgs, ExcType, MontyObject, ObjectRef};
 use trace::{Diagnostic, EventId, Phase, ProcessId, ProcessKind, Time};
 
-/// The host of one stretch of a scenario.
+/// Serves host calls from one resumption of a scenario to its next suspension.
 pub struct DirectorHost<'a> {
     pub state: &'a mut ScenarioState,
     pub world: &'a mut World,
@@ -21,7 +21,6 @@ pub struct DirectorHost<'a> {
 }
 
 impl<'a> DirectorHost<'a> {
-    /// The host of what `caller` asks.
     pub fn new(
         state: &'a mut ScenarioState,
         world: &'a mut World,
@@ -122,7 +121,7 @@ impl DirectorHost<'_> {
             .collect::<Result<_, _>>()?;
         let seeds =
             raw_args.arg(3).and_then(|seeds| seeds.as_int()).and_then(|seeds| u32::try_from(seeds).ok());
-        // The name of a function, which the file it is in has marked.
+        // The function's name was mangled when its file was loaded.
         let name = demangle(&required_text(raw_args.arg(0), "a scenario's name")?);
         self.state.declarations.push(ScenarioDeclaration {
             name: name.clone(),
@@ -133,9 +132,7 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Value(MontyObject::string(name)))
     }
 
-    // ---- time --------------------------------------------------------------------------------
-
-    /// Notes what has happened; answers become ready.
+    /// Handles an input from the engine, and queues responses for the calls that waited for it.
     pub fn on_input(&mut self, on_input: DirectorInput<'_>) {
         self.state.reset_call_count();
         match on_input {
@@ -194,9 +191,6 @@ impl DirectorHost<'_> {
         HostResponse::none()
     }
 
-    // ---- names -------------------------------------------------------------------------------
-
-    /// The process that an object names.
     pub(super) fn resolve_name(&self, name: Option<ObjectRef<'_>>) -> Result<ProcessId, PyError> {
         let name = required_text(name, "a name")?;
         let directory = self.world.directory();
@@ -219,7 +213,6 @@ impl DirectorHost<'_> {
         })
     }
 
-    /// The process that an argument names.
     pub(super) fn process_argument(
         &self,
         arguments: &Arguments<'_>,
@@ -229,7 +222,6 @@ impl DirectorHost<'_> {
         self.resolve_name(arguments.get(argument)).map_err(|(_, message)| arguments.value_error(message))
     }
 
-    /// The process that an argument names, if there is one.
     pub(super) fn optional_process_argument(
         &self,
         arguments: &Arguments<'_>,
@@ -238,7 +230,8 @@ impl DirectorHost<'_> {
         arguments.get(argument).map(|_| self.process_argument(arguments, argument)).transpose()
     }
 
-    /// The node or service that the argument `name` names: clients are the scenario's own.
+    /// Returns the node or service in the argument `name`. Faults never act on clients, which belong to the
+    /// scenario.
     pub(super) fn fault_target(&self, arguments: &Arguments<'_>) -> Result<ProcessId, PyError> {
         let process = self.process_argument(arguments, "name")?;
         match self.world.kind(process) {
@@ -250,7 +243,7 @@ impl DirectorHost<'_> {
         }
     }
 
-    /// As [`Self::fault_target`], for what acts on a machine: it must have one.
+    /// Works like [`Self::fault_target`], but also rejects actors, which have no clock, CPU or disk.
     pub(super) fn hardware_target(&self, arguments: &Arguments<'_>) -> Result<ProcessId, PyError> {
         let process = self.fault_target(arguments)?;
         if self.state.participants.is_actor(process) {
@@ -262,7 +255,7 @@ impl DirectorHost<'_> {
         Ok(process)
     }
 
-    /// The processes that a list of names stands for; all nodes when there is none.
+    /// Resolves a list of names. The default is all nodes.
     pub(super) fn process_list_argument(
         &self,
         arguments: &Arguments<'_>,
@@ -283,20 +276,20 @@ impl DirectorHost<'_> {
         MontyObject::string(self.world.directory().name(process))
     }
 
-    /// Whether a process is dead.
     pub(super) fn is_down(&self, process: ProcessId) -> bool {
         matches!(self.world.state(process), Some(ProcessState::Dead | ProcessState::Removed))
     }
 }
 
-/// Names, the first dozen of them.
+/// Lists the first few names for an error message.
 fn abbreviate_names(names: &[&str]) -> String {
     const NAMES_MAX: usize = 12;
     let listed = names[..names.len().min(NAMES_MAX)].join(", ");
     if names.len() > NAMES_MAX { format!("{listed}, ...") } else { listed }
 }
 
-/// Milliseconds, with the microseconds as a fraction: exact, since both fit a float's 53 bits.
+/// Converts a time to milliseconds with a fraction. No microsecond is lost, because the value fits a float's
+/// 53 bits.
 pub(super) fn time_to_python(at: Time) -> MontyObject {
     if at.0.is_multiple_of(1_000) {
         return MontyObject::int(at.as_ms() as i64);
@@ -304,7 +297,7 @@ pub(super) fn time_to_python(at: Time) -> MontyObject {
     MontyObject::float(at.0 as f64 / 1_000.0)
 }
 
-/// The number that the prelude gives in front.
+/// Returns the ID that the prelude passes as the first argument.
 fn first_integer(raw_args: &CallArgs) -> i64 {
     raw_args.arg(0).and_then(|number| number.as_int()).unwrap_or_default()
 }

@@ -1,5 +1,5 @@
-//! Node programs that belong to the course: `cluster(programs={"n2": "lib/worker.py"})`. They run as a learner's
-//! program does; but what goes wrong in them is the course's fault, and its line is one of `lib`.
+//! Runs node programs that belong to the course, as in `cluster(programs={"n2": "lib/worker.py"})`. They run
+//! like a learner's program, but their errors are attributed to the scenario and point into `lib`.
 
 use super::files::locate_in_module;
 use crate::node::{NodeRules, ScriptNodes};
@@ -7,7 +7,7 @@ use crate::program::NodeProgram;
 use engine::{Context, Effect, Input, Process, ViewUpdate};
 use trace::{Diagnostic, Origin, Value, Variable};
 
-/// Makes the nodes of a run that play one program of `lib`.
+/// Creates the nodes that run one program of `lib`.
 #[derive(Debug)]
 pub struct LibraryNodes {
     nodes: ScriptNodes,
@@ -15,27 +15,20 @@ pub struct LibraryNodes {
 }
 
 impl LibraryNodes {
-    /// Nodes of `lib/<module>.py`, which has this text.
-    ///
-    /// # Errors
-    /// What is wrong with the text, for its author.
+    /// Parses `text`, the content of `lib/<module>.py`.
     pub fn new(module: &str, text: &str) -> Result<Self, Diagnostic> {
         let program =
             NodeProgram::new(&[], &[], text).map_err(|error| attribute_to_scenario(error, module))?;
         Ok(Self { nodes: ScriptNodes::new(program), module: module.to_owned() })
     }
 
-    /// One more node. What a task withholds is withheld from learners, and not from its own programs.
-    ///
-    /// # Errors
-    /// None that a program without withheld names has.
+    /// Creates a node. Withheld names apply only to learners, so this program may use the whole API.
     pub fn node(&self, rules: &NodeRules) -> Result<Box<dyn Process>, Diagnostic> {
         let node = self.nodes.node(&NodeRules { withheld: Vec::new(), ..rules.clone() })?;
         Ok(Box::new(LibraryProcess { node: Box::new(node), module: self.module.clone() }))
     }
 }
 
-/// A complaint about a program of `lib`, as one about the scenario that chose it.
 fn attribute_to_scenario(error: Diagnostic, module: &str) -> Diagnostic {
     Diagnostic { origin: Origin::Scenario, ..locate_in_module(error, Some(module)) }
 }

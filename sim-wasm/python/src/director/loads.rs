@@ -1,4 +1,4 @@
-//! Workloads of a scenario: beginning them, handing them what is theirs, reading what they noted.
+//! Starts a scenario's workloads, routes timers and messages to them, and returns their operations.
 
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, HostResult, event_to_python, time_to_python};
@@ -15,7 +15,7 @@ use workloads::{
     OperationPurpose, Pace, Rate, RetryPolicy, build_workload,
 };
 
-/// The loads of a run, in order of beginning.
+/// The workloads of a run, in the order in which they started.
 #[derive(Debug, Default, Clone)]
 pub struct ScenarioLoads {
     started: Vec<StartedLoad>,
@@ -23,20 +23,20 @@ pub struct ScenarioLoads {
 
 #[derive(Debug, Clone)]
 struct StartedLoad {
-    /// What kind of workload it is.
+    /// The name of the workload's kind, such as `lin-kv`.
     name: String,
     load: Load,
-    /// Whether it ends by itself, as Maelstrom's do.
+    /// Whether it sends its final requests without `w.finish()`, as in Maelstrom.
     finishes_automatically: bool,
-    /// Who waits for which stage of it.
+    /// The pending host calls, each with the phase that it waits for.
     waiters: Vec<(u32, LoadPhase)>,
 }
 
-/// What a load that is still under way may number, at most.
+/// The size of the range of unique values that a running workload reserves.
 const NUMBERS_MAX: u64 = 1_000_000;
 
 impl ScenarioLoads {
-    /// Behind which number the next workload of a kind has to begin, for no value to come twice.
+    /// Returns the number after which the next workload of this kind must start, so that no value repeats.
     fn last_reserved_number(&self, name: &str) -> u64 {
         let same_kind = self.started.iter().filter(|started| started.name == name);
         let last = same_kind.map(|started| match started.load.phase() {
@@ -49,18 +49,14 @@ impl ScenarioLoads {
     }
 }
 
-/// Loads of a run at the most.
 const LOADS_MAX: usize = 64;
 
-/// Clients of a load at the most.
 const CLIENTS_MAX: u32 = 100;
 
-/// How long operations begin, unless it is said: as Maelstrom's.
+/// The default matches Maelstrom's time limit.
 const DEFAULT_DURATION: Time = Time::from_ms(10_000);
 
 impl DirectorHost<'_> {
-    // ---- beginning -----------------------------------------------------------------------------
-
     pub(super) fn start_load(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let name = arguments.receiver.and_then(|name| name.as_str()).unwrap_or_default();
         let options = arguments.options(from_python)?;
@@ -84,7 +80,7 @@ impl DirectorHost<'_> {
             clients.push(joined.ok_or_else(|| arguments.value_error(self.join_error(&client)))?);
         }
         let finishes_automatically = plan.finish_mode != FinishMode::Manual;
-        let index = u16::try_from(number).expect("there are fewer than 65,536");
+        let index = u16::try_from(number).expect("LOADS_MAX fits a u16");
         let load = Load::start(self.world, index, workload, plan, clients, nodes);
         self.state.loads.started.push(StartedLoad {
             name: name.to_owned(),
@@ -95,14 +91,12 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Value(MontyObject::int(number as i64)))
     }
 
-    /// A node was replaced by another one of its name: clients find that one.
+    /// Redirects all clients to the node that replaced one of the same name.
     pub(super) fn redirect_loads(&mut self, old: ProcessId, new: ProcessId) {
         self.state.loads.started.iter_mut().for_each(|started| started.load.replace_node(old, new));
     }
 
-    // ---- what is theirs ------------------------------------------------------------------------
-
-    /// A time came that the scenario did not wait for itself.
+    /// Offers the workloads a timer that the scenario itself didn't set.
     pub(super) fn on_load_timer(&mut self, token: u64) {
         let mut loads = self.state.loads.started.iter_mut();
         if loads.any(|started| started.load.on_timer(token, self.world)) {
@@ -110,7 +104,7 @@ impl DirectorHost<'_> {
         }
     }
 
-    /// A message came to a client; tells whether that client is a load's.
+    /// Delivers a message if the client belongs to a workload, and returns whether it does.
     pub(super) fn deliver_to_load(&mut self, client: ProcessId, payload: &Arc<Payload>) -> bool {
         let mut loads = self.state.loads.started.iter_mut();
         let is_consumed = loads.any(|started| started.load.on_message(client, payload, self.world));
@@ -120,7 +114,7 @@ impl DirectorHost<'_> {
         is_consumed
     }
 
-    /// Answers those who wait for what has come about.
+    /// Resumes the calls whose workload has reached the awaited phase.
     fn wake_load_waiters(&mut self) {
         let mut ready = Vec::new();
         for started in &mut self.state.loads.started {
@@ -134,9 +128,7 @@ impl DirectorHost<'_> {
         ready.into_iter().for_each(|call| self.state.respond(call, HostResponse::none()));
     }
 
-    // ---- calls ---------------------------------------------------------------------------------
-
-    /// Lets something be done with the load that a call is about.
+    /// Applies `action` to the workload whose method was called.
     fn with_load<T>(
         &mut self,
         arguments: &Arguments<'_>,
@@ -188,7 +180,7 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Value(MontyObject::list(objects)))
     }
 
-    /// The operations of a load as the trace knows them, and where its final ones were called.
+    /// Returns the IDs of a workload's operations, and the invocation events of its final operations.
     pub(super) fn load_operations(
         &mut self,
         number: &ObjectRef<'_>,
@@ -268,8 +260,6 @@ impl DirectorHost<'_> {
     }
 }
 
-// ---- the plan ----------------------------------------------------------------------------------
-
 fn read_plan(arguments: &Arguments<'_>) -> Result<LoadPlan, PyError> {
     let until = arguments.duration("until")?.unwrap_or(DEFAULT_DURATION);
     let finish_mode = match arguments.flag("maelstrom", false)? {
@@ -292,7 +282,7 @@ fn read_plan(arguments: &Arguments<'_>) -> Result<LoadPlan, PyError> {
     })
 }
 
-/// Operations a second at the most.
+/// The highest rate, in operations per second.
 const RATE_MAX: u32 = 100_000;
 
 fn read_pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
@@ -343,7 +333,6 @@ fn read_pace(arguments: &Arguments<'_>) -> Result<Pace, PyError> {
     })
 }
 
-/// The page's table of workloads: what each asks, and what may be set.
 pub fn render_workloads() -> String {
     use std::fmt::Write as _;
     let mut text = String::from("\n## The workloads\n");
@@ -372,7 +361,7 @@ mod tests {
 
     #[test]
     fn no_workload_option_is_shadowed_by_a_common_parameter() {
-        let entry = DIRECTOR_PAGE.entry("workload.NAME").expect("it has an entry");
+        let entry = DIRECTOR_PAGE.entry("workload.NAME").expect("workloads are documented");
         for workload in workloads::WORKLOADS {
             for setting in workload.settings {
                 assert!(

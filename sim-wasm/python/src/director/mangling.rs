@@ -1,9 +1,10 @@
-//! Each file of a scenario has its own names. The interpreter has one namespace for all that it is fed, so a
-//! function `who` of the scenario would replace the `who` that a module of `lib` calls. Every name that a file binds
-//! at its top level is therefore marked: its identifier ends in characters that Python allows there and that nobody
-//! sees. No line and no word on it moves, and [`demangle`] takes the marks out of whatever is shown.
+//! Gives each file of a scenario its own namespace by name mangling. The interpreter has one global
+//! namespace, so a scenario's function could replace a function of the same name in `lib`.
 //!
-//! A class keeps its bare name while it is the only one of that name, because its values show it when they are printed.
+//! Every top-level name therefore gets a suffix of invisible characters that Python allows in identifiers. No
+//! line moves, and [`demangle`] removes the suffixes from all displayed text.
+//!
+//! The first class of each name stays unmangled, because printing an instance shows its class name.
 
 use crate::rewrite::{TextEdit, apply};
 use ruff_python_ast::visitor::{Visitor, walk_except_handler, walk_expr, walk_pattern, walk_stmt};
@@ -14,18 +15,17 @@ use ruff_python_ast::{
 use ruff_text_size::TextRange;
 use std::collections::BTreeSet;
 
-/// One of the variation selectors: part of an identifier, and invisible.
+/// A Unicode variation selector, which is invisible and valid in an identifier.
 const MARKER: char = '\u{E0100}';
 
-/// What stands for a module of `lib` after its import was read: `_lib_probe.ask` is the `ask` of `lib/probe.py`.
+/// Rewritten imports use this prefix: `_lib_probe.ask` means `ask` in `lib/probe.py`.
 pub const LIBRARY_PREFIX: &str = "_lib_";
 
-/// A text without the marks, as its author wrote it.
 pub fn demangle(text: &str) -> String {
     text.replace(MARKER, "")
 }
 
-/// How many columns of a line the marks before a place take.
+/// Counts the markers before a column, so that error positions can be corrected.
 pub fn markers_before(line: &str, column: u32) -> u32 {
     let before = line.chars().take(column.saturating_sub(1) as usize);
     u32::try_from(before.filter(|character| *character == MARKER).count()).unwrap_or_default()
@@ -34,15 +34,15 @@ pub fn markers_before(line: &str, column: u32) -> u32 {
 /// The top-level names of one file.
 #[derive(Debug, Clone, Default)]
 pub struct FileNamespace {
-    /// How many marks its names have.
+    /// The length of the suffix, which differs for each file.
     marker_count: usize,
     bound: BTreeSet<String>,
-    /// Classes that keep their bare names.
     unmangled_classes: BTreeSet<String>,
 }
 
 impl FileNamespace {
-    /// The names that the `number`th file binds; `classes` are the bare ones of the files before it.
+    /// Collects a file's top-level names. `classes` accumulates the unmangled class names of all files so
+    /// far.
     pub fn of(module: &ModModule, file_index: usize, classes: &mut BTreeSet<String>) -> Self {
         let mut top = TopLevelBindings::default();
         top.visit_body(&module.body);
@@ -51,17 +51,14 @@ impl FileNamespace {
         Self { marker_count: file_index + 1, bound: top.bound, unmangled_classes }
     }
 
-    /// Whether the file binds this name.
     pub fn contains(&self, name: &str) -> bool {
         self.bound.contains(name)
     }
 
-    /// All of them.
     pub fn all(&self) -> impl Iterator<Item = &str> {
         self.bound.iter().map(String::as_str)
     }
 
-    /// What the interpreter calls a name of this file.
     pub fn mangled_name(&self, name: &str) -> String {
         let marker_count = if self.is_mangled(name) { self.marker_count } else { 0 };
         name.chars().chain(std::iter::repeat_n(MARKER, marker_count)).collect()
@@ -72,19 +69,17 @@ impl FileNamespace {
     }
 }
 
-/// A name of `lib` that a module there does not have.
+/// An imported name that its module of `lib` doesn't define.
 #[derive(Debug, PartialEq, Eq)]
 pub struct MissingName {
     pub module: String,
     pub name: String,
-    /// Where it is asked for, as an offset in the text.
+    /// The byte offset of the import.
     pub offset: usize,
 }
 
-/// The text of a file in which its own names are marked and those of `lib` are the modules' own.
-///
-/// # Errors
-/// The first name that a module of `lib` does not have.
+/// Mangles a file's own names and resolves its references to `lib`. Fails at the first name that a module
+/// doesn't define.
 pub fn mangle<'a>(
     text: &str,
     module: &ModModule,
@@ -106,21 +101,19 @@ pub fn mangle<'a>(
     }
 }
 
-// ---- what is bound at the top level ------------------------------------------------------------------
-
-/// Collects what statements bind where they stand, and what functions in them call `global`.
+/// Collects the names that are bound at the top level or declared `global` in functions.
 #[derive(Default)]
 struct TopLevelBindings {
     bound: BTreeSet<String>,
     classes: BTreeSet<String>,
     globals: BTreeSet<String>,
-    /// How many functions and classes are around the statement.
+    /// The number of enclosing functions and classes.
     depth: usize,
 }
 
 impl TopLevelBindings {
     fn bind(&mut self, name: &str) {
-        // What the playground offers is nobody's own.
+        // All files share the prelude's names.
         if self.depth == 0 && !name.starts_with("_sim_") {
             self.bound.insert(name.to_owned());
         }
@@ -189,7 +182,7 @@ const fn exception_name(handler: &ExceptHandler) -> Option<&Identifier> {
     handler.name.as_ref()
 }
 
-/// What a pattern binds by itself.
+/// Returns the name that the pattern itself binds, ignoring its subpatterns.
 const fn captured_name(pattern: &Pattern) -> Option<&Identifier> {
     match pattern {
         Pattern::MatchAs(capture) => capture.name.as_ref(),
@@ -199,22 +192,20 @@ const fn captured_name(pattern: &Pattern) -> Option<&Identifier> {
     }
 }
 
-/// What an import binds; a module inside another one keeps its name, which is the outer one's.
+/// Returns the name that an import binds. `import a.b` can't be renamed with `as`, so it returns `None`.
 fn bound_name(alias: &Alias) -> Option<&Identifier> {
     alias.asname.as_ref().or_else(|| Some(&alias.name).filter(|name| !name.contains(['.', '*'])))
 }
 
-// ---- marking -----------------------------------------------------------------------------------------
-
-/// Marks every use of the file's names. Variables of functions that are called like one are marked as well, which
-/// changes nothing; parameters and members are not, because others call them by their names.
+/// Mangles every use of a file's top-level names. Local variables of the same name are mangled too, which is
+/// harmless. Parameters and class members are not, because other files refer to them by name.
 struct Mangler<'a, F> {
     names: &'a FileNamespace,
     library: F,
     edits: Vec<TextEdit>,
-    /// Parameters of the functions around.
+    /// The parameters of the enclosing functions.
     parameters: BTreeSet<&'a str>,
-    /// Directly in a class: the members so far.
+    /// The members defined so far, while visiting statements directly in a class body.
     members: Option<BTreeSet<String>>,
     missing: Option<MissingName>,
 }
@@ -227,7 +218,7 @@ impl<'a, 'n, F: Fn(&str) -> Option<&'n FileNamespace>> Mangler<'a, F> {
         }
     }
 
-    /// A name that is given a value, or a definition's: directly in a class it is a member.
+    /// Mangles an assigned or defined name, unless it is a class member.
     fn mangle_binding(&mut self, name: &Identifier) {
         if self.members.is_none() {
             self.mangle_identifier(name, name.range);
@@ -246,7 +237,6 @@ impl<'a, 'n, F: Fn(&str) -> Option<&'n FileNamespace>> Mangler<'a, F> {
         self.in_function_scope(&function.parameters, &globals, |mangler| mangler.visit_body(&function.body));
     }
 
-    /// Does something in the scope of a function with these parameters.
     fn in_function_scope(
         &mut self,
         parameters: &'a Parameters,
@@ -275,7 +265,7 @@ impl<'a, 'n, F: Fn(&str) -> Option<&'n FileNamespace>> Mangler<'a, F> {
         self.members = outer;
     }
 
-    /// `_lib_probe.ask` becomes what `lib/probe.py` has under that name.
+    /// Replaces `_lib_probe.ask` with the mangled name of `ask` in `lib/probe.py`.
     fn resolve_library_name(&mut self, module: &str, name: &str, range: TextRange) {
         match (self.library)(module) {
             Some(names) if names.contains(name) => self.edits.push((range, names.mangled_name(name))),
@@ -306,7 +296,7 @@ impl<'a, 'n, F: Fn(&str) -> Option<&'n FileNamespace>> Visitor<'a> for Mangler<'
         }
     }
 
-    /// They are never evaluated.
+    /// Annotations are never evaluated.
     fn visit_annotation(&mut self, _: &'a Expr) {}
 
     fn visit_expr(&mut self, expr: &'a Expr) {
@@ -337,7 +327,7 @@ impl<'a, 'n, F: Fn(&str) -> Option<&'n FileNamespace>> Visitor<'a> for Mangler<'
                 }
                 None => self.visit_expr(&lambda.body),
             },
-            // It has a scope of its own, in which the members of a class around it are not seen.
+            // A comprehension has its own scope and can't see the members of an enclosing class.
             Expr::ListComp(_) | Expr::SetComp(_) | Expr::DictComp(_) | Expr::Generator(_) => {
                 let members = self.members.take();
                 walk_expr(self, expr);

@@ -1,4 +1,4 @@
-//! Messages as scenarios see them, with what became of their copies.
+//! Converts messages, with the deliveries and drops of their copies, into dicts for scenarios.
 
 use super::clients::body_of;
 use super::host::{event_to_python, time_to_python};
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use trace::{DropReason, EventId, EventKind, MessageId, Payload, ProcessId, Time, Value};
 
-/// Which messages are wanted.
+/// A field that is `None` matches every message.
 #[derive(Debug, Default)]
 pub struct MessageFilter {
     pub from: Option<ProcessId>,
@@ -25,7 +25,7 @@ struct MessageCopies {
     dropped: Vec<(Time, EventId, DropReason)>,
 }
 
-/// A message as it reached a client or an actor.
+/// Converts a message that reached a client or an actor.
 pub fn received_to_python(
     world: &World,
     from: ProcessId,
@@ -52,7 +52,7 @@ fn text_of(payload: &Payload) -> MontyObject {
     }
 }
 
-/// The messages that pass the filter, in sending order.
+/// Returns the messages that match the filter, in the order in which they were sent.
 pub fn list(recorder: &Recorder, directory: &Directory, filter: &MessageFilter) -> MontyObject {
     let copies = copies_by_message(recorder);
     let name = |id: ProcessId| MontyObject::string(recorder.processes[id.index()].name.as_str());

@@ -1,7 +1,7 @@
-//! `scenarios.py`: the author's Python as the director of a run.
+//! Runs `scenarios.py` as the director of a simulation.
 //!
-//! Read `powers` for the table of what a scenario may call, `given` for how arguments are read, `host` for
-//! what comes in and goes out, `script` for how it is suspended and resumed.
+//! `functions` lists what a scenario may call, `host` dispatches calls and engine inputs, and `script`
+//! suspends and resumes the scenario.
 
 mod arguments;
 mod checks;

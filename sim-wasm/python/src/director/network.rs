@@ -1,4 +1,5 @@
-//! What a scenario may do to the network.
+//! Network faults and link settings: loss, duplication, corruption, reordering, partitions, taps and
+//! interceptions.
 
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, HostResult};
@@ -10,12 +11,10 @@ use engine::{
 use monty_types::{MontyObject, ObjectRef};
 use trace::{FaultId, ProcessId, ProcessKind};
 
-/// A fault by chance, as the world takes it.
+/// A method of the world that starts or ends a probabilistic fault.
 type RandomFaultSetter = fn(&mut World, Option<(Probability, LinkScope)>);
 
 impl DirectorHost<'_> {
-    // ---- chance --------------------------------------------------------------------------------
-
     pub(super) fn set_random_fault(
         &mut self,
         arguments: &Arguments<'_>,
@@ -38,8 +37,6 @@ impl DirectorHost<'_> {
         self.world.set_reordering(read_probability_and_scope(arguments)?, delay_max);
         Ok(HostResponse::none())
     }
-
-    // ---- links ---------------------------------------------------------------------------------
 
     pub(super) fn set_latency(
         &mut self,
@@ -65,8 +62,6 @@ impl DirectorHost<'_> {
         Ok(HostResponse::none())
     }
 
-    // ---- cuts ----------------------------------------------------------------------------------
-
     pub(super) fn partition(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let links = self.partition_links(arguments)?;
         Ok(self.cut(links))
@@ -79,7 +74,7 @@ impl DirectorHost<'_> {
         Ok(self.register_cut(vec![fault]))
     }
 
-    /// The links between groups, or those that a shape cuts.
+    /// Returns the links to cut, for either explicit groups or a named shape.
     fn partition_links(&mut self, arguments: &Arguments<'_>) -> Result<Links, PyError> {
         let links = match arguments.rest.as_slice() {
             [] => {
@@ -173,7 +168,7 @@ impl DirectorHost<'_> {
         self.register_cut(vec![fault])
     }
 
-    /// A cut's number, for its mending.
+    /// Returns a handle that `net.heal` accepts to end these faults.
     fn register_cut(&mut self, faults: Vec<FaultId>) -> HostResponse {
         self.state.next_cut += 1;
         self.state.cuts.insert(self.state.next_cut, faults);
@@ -200,8 +195,6 @@ impl DirectorHost<'_> {
         self.state.cuts.clear();
         Ok(HostResponse::none())
     }
-
-    // ---- third parties -------------------------------------------------------------------------
 
     fn add_third_party(
         &mut self,
@@ -241,7 +234,7 @@ fn shape_names() -> String {
     PartitionShape::ALL.iter().map(|(name, ..)| format!("{name:?}")).collect::<Vec<_>>().join(", ")
 }
 
-/// `(chance, of, everywhere)`; a chance of 0 ends the fault.
+/// Reads `(chance, of, everywhere)`. A probability of 0 returns `None`, which ends the fault.
 fn read_probability_and_scope(
     arguments: &Arguments<'_>,
 ) -> Result<Option<(Probability, LinkScope)>, PyError> {
@@ -249,7 +242,7 @@ fn read_probability_and_scope(
     Ok(arguments.split_probability()?.map(|probability| (probability, scope)))
 }
 
-/// What is to change about a link; `None` stays as it is.
+/// A partial update of link rules. A field that is `None` keeps its value.
 struct LinkRulesUpdate {
     latency: Option<Latency>,
     loss: Option<Probability>,
@@ -262,7 +255,6 @@ struct LinkRulesUpdate {
     segment_sizes: Option<(u32, u32)>,
 }
 
-/// Bytes that a buffer may have at the most.
 const BUFFER_BYTES_MAX: u32 = 16 * 1024 * 1024;
 
 impl LinkRulesUpdate {

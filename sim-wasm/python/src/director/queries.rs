@@ -1,4 +1,5 @@
-//! What a scenario sees of the run: views, lives, disks, connections, counts, causes.
+//! Read-only queries about a run: views, errors, starts, crashes, disk operations, connections, statistics
+//! and causes.
 
 use super::arguments::Arguments;
 use super::host::{DirectorHost, HostResult, event_to_python, time_to_python};
@@ -9,12 +10,11 @@ use monty_types::MontyObject;
 use std::collections::BTreeMap;
 use trace::{ConnectionId, Event, EventId, EventKind, Payload, ProcessId, StreamEvent, Time, Value};
 
-/// A dict of the interpreter.
 pub(super) fn dict<const N: usize>(pairs: [(&str, MontyObject); N]) -> MontyObject {
     MontyObject::dict(pairs.map(|(key, value)| (MontyObject::string(key), value)))
 }
 
-/// Files as a dict: text where they are text, bytes where they are not.
+/// Converts files to a dict. Valid UTF-8 becomes `str`, and other content becomes `bytes`.
 pub(super) fn files_to_python<'a>(files: impl Iterator<Item = (&'a str, Option<&'a [u8]>)>) -> MontyObject {
     let content = |data: &[u8]| match std::str::from_utf8(data) {
         Ok(text) => MontyObject::string(text),
@@ -38,7 +38,6 @@ pub(super) fn list_response(items: impl IntoIterator<Item = MontyObject>) -> Hos
 }
 
 impl DirectorHost<'_> {
-    /// Everything that happened so far, with its number.
     pub(super) fn events(&self) -> impl Iterator<Item = (EventId, &Event)> {
         self.world.recorder().log.iter().enumerate().map(|(index, event)| (event_id(index), event))
     }
@@ -59,7 +58,7 @@ impl DirectorHost<'_> {
         Ok(HostResponse::Value(messages::list(self.world.recorder(), self.world.directory(), &filter)))
     }
 
-    /// Exceptions in steps and refused sends so far.
+    /// Returns the handler exceptions and rejected sends so far.
     pub(super) fn errors(&self) -> HostResult {
         let found = self.events().filter_map(|(event, Event { at, kind, .. })| match kind {
             EventKind::ProgramError { process, message, line } => Some(dict([
@@ -89,7 +88,7 @@ impl DirectorHost<'_> {
         self.event_times(arguments, is_crash)
     }
 
-    /// When something happened to a process.
+    /// Returns the times of the matching events for the process in the argument `name`.
     fn event_times(
         &self,
         arguments: &Arguments<'_>,
@@ -160,7 +159,7 @@ impl DirectorHost<'_> {
         ])))
     }
 
-    /// The events that led to one, the earliest first.
+    /// Returns the causal chain of an event, earliest first.
     pub(super) fn causes(&self, arguments: &Arguments<'_>) -> HostResult {
         let log = &self.world.recorder().log;
         let last = i64::try_from(log.len()).unwrap_or(i64::MAX) - 1;
@@ -209,7 +208,6 @@ impl DirectorHost<'_> {
     }
 }
 
-/// What is known of a connection.
 #[derive(Debug, Default)]
 struct ConnectionSummary {
     from: Option<ProcessId>,

@@ -1,4 +1,4 @@
-//! Loading `scenarios.py` and what it imports.
+//! Parses a task's `scenarios.py` and lists the scenarios that it declares.
 
 use super::cluster::{ProgramProvider, ProvidedProgram};
 use super::fault_schedule::HostCaller;
@@ -16,16 +16,16 @@ use trace::{Diagnostic, Severity, Value};
 
 pub(super) const PRELUDE: &str = include_str!("../prelude/director.py");
 
-/// A scenario as its file declares it.
+/// The arguments of one `@scenario` decorator.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ScenarioDeclaration {
-    /// Its function.
+    /// The name of the decorated function.
     pub name: String,
-    /// The sentence that tells what happens in it.
+    /// One sentence that tells learners what happens.
     pub title: String,
-    /// The checks it claims, `activity` apart.
+    /// The checks that the scenario must evaluate, not including `activity`.
     pub checks: Vec<String>,
-    /// How many seeds its author wants it run under.
+    /// The number of seeds to run it with.
     pub seeds: u32,
 }
 
@@ -33,29 +33,23 @@ pub struct ScenarioDeclaration {
 #[derive(Debug, Clone)]
 pub struct Scenarios {
     pub(super) files: ScenarioFiles,
-    /// The learner's storm, where the submission is one.
+    /// The learner's submission, in tasks that ask for a fault schedule.
     pub(super) fault_schedule: Option<PythonScript>,
 }
 
 impl Scenarios {
-    /// Parses the sources; `library` holds (name, text) of the modules that may be imported.
-    ///
-    /// # Errors
-    /// What is wrong with them, for the author.
+    /// Parses the source and its imports. `library` holds the name and text of each importable module.
     pub fn parse(source: &str, library: &[(String, String)]) -> Result<Self, Diagnostic> {
         Ok(Self { files: ScenarioFiles::parse(source, library)?, fault_schedule: None })
     }
 
-    /// The same, with a learner's storm for `storm.run()` to let loose.
+    /// Sets the learner's fault schedule, which `fault_schedule.run()` starts.
     #[must_use]
     pub fn with_fault_schedule(self, fault_schedule: PythonScript) -> Self {
         Self { fault_schedule: Some(fault_schedule), ..self }
     }
 
-    /// What the file declares, without running anything.
-    ///
-    /// # Errors
-    /// The exception that its top level raised.
+    /// Runs the file's top level, but no scenario, and returns the declarations.
     pub fn declarations(&self) -> Result<Vec<ScenarioDeclaration>, Diagnostic> {
         let mut state = ScenarioState::default();
         let mut world = World::new(Box::new(engine::Random { seed: 0 }), engine::Limits::default());
@@ -68,7 +62,7 @@ impl Scenarios {
         Ok(state.declarations)
     }
 
-    /// Feeds everything up to the scenario file; notes what tracebacks call each file.
+    /// Loads the prelude and all files, and appends each file's traceback name to `script_names`.
     pub(super) fn load(
         &self,
         interpreter: &mut Interpreter,
@@ -84,7 +78,7 @@ impl Scenarios {
     }
 }
 
-/// For a dry run: nobody plays.
+/// Rejects every program, because no process may start while declarations are collected.
 struct NoPrograms;
 
 impl NoPrograms {

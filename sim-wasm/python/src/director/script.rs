@@ -1,4 +1,4 @@
-//! A scenario as an engine director: its Python, suspended at every `await`.
+//! Implements the engine's [`Director`] with a Python scenario that is suspended at every `await`.
 
 use super::cluster::ProgramProvider;
 use super::fault_schedule::{self, HostCaller, explain_schedule_error, untag_call};
@@ -15,29 +15,28 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use trace::{Diagnostic, Figure, Origin, Severity, TracebackFrame};
 
-/// How long the code of a scenario may compute in all. It is trusted, but it reads whole traces, and a program can
-/// make these long. A native runner rather waits out a busy machine.
+/// The total computing time of a scenario. Its code is trusted, but it reads whole traces, which a learner's
+/// program can make long. The native limit is higher to tolerate a busy machine.
 pub(super) const TIME_LIMIT: TimeLimit = TimeLimit::PerSource(COMPUTE_TIME_MAX);
 
 const COMPUTE_TIME_MAX: Duration = Duration::from_secs(if cfg!(target_arch = "wasm32") { 20 } else { 30 });
 
-/// A scenario being played.
+/// A running scenario.
 pub struct ScriptDirector {
     scenarios: Scenarios,
     name: String,
     interpreter: Interpreter,
     state: ScenarioState,
     provider: Box<dyn ProgramProvider>,
-    /// What tracebacks call the scenario's files.
+    /// The traceback names of the scenario's files.
     script_names: Vec<String>,
-    /// The learner's storm while it rages, and what tracebacks call it.
+    /// The interpreter of the learner's fault schedule once it has started, and its traceback name.
     fault_schedule: Option<(Interpreter, String)>,
-    /// Where the scenario waited when its run came to no end of its own.
     blocked_at: Option<String>,
 }
 
 impl ScriptDirector {
-    /// A scenario by name, and who plays its nodes.
+    /// Creates a director for the scenario called `name`.
     #[must_use]
     pub fn new(scenarios: Scenarios, name: &str, provider: Box<dyn ProgramProvider>) -> Self {
         Self {
@@ -52,43 +51,42 @@ impl ScriptDirector {
         }
     }
 
-    /// What was checked so far: by check, how it stands.
+    /// Returns the outcome so far of each evaluated check.
     #[must_use]
     pub const fn outcomes(&self) -> &BTreeMap<String, ScenarioVerdict> {
         &self.state.outcomes
     }
 
-    /// What was measured to be seen.
+    /// Returns the numbers recorded with `figure()`.
     #[must_use]
     pub fn figures(&self) -> &[Figure] {
         &self.state.figures
     }
 
-    /// What the file declares.
     #[must_use]
     pub fn declarations(&self) -> &[ScenarioDeclaration] {
         &self.state.declarations
     }
 
-    /// Whether the scenario came to its own end.
+    /// Returns whether the scenario function has returned.
     #[must_use]
     pub const fn is_done(&self) -> bool {
         self.state.is_done
     }
 
-    /// Whether it could not go on: a diagnostic says why.
+    /// Returns whether an error stopped the scenario. A diagnostic gives the reason.
     #[must_use]
     pub const fn has_failed(&self) -> bool {
         self.state.has_failed
     }
 
-    /// Whether it waits for a moment of the run, which may never come.
+    /// Returns whether a `wait_for` is pending, whose trigger may never fire.
     #[must_use]
     pub fn is_waiting_for_trigger(&self) -> bool {
         self.state.waits.values().any(|wait| matches!(wait, PendingWait::Trigger { .. }))
     }
 
-    /// The line at which the scenario still waited when its run was ended, where that tells something.
+    /// Returns the line at which the scenario was waiting when the run ran out of events or time.
     #[must_use]
     pub fn blocked_at(&self) -> Option<&str> {
         self.blocked_at.as_deref()
@@ -136,8 +134,6 @@ impl ScriptDirector {
         }
     }
 
-    // ---- the learner's storm -------------------------------------------------------------------
-
     fn start_fault_schedule(&mut self, world: &mut World) {
         let seed = world.choose(u64::MAX);
         let mut host =
@@ -152,7 +148,7 @@ impl ScriptDirector {
         }
     }
 
-    /// A storm whose time is over is not answered any more.
+    /// Resumes the fault schedule, unless its time limit has passed.
     fn resume_fault_schedule(&mut self, call: u32, response: HostResponse, world: &mut World) {
         let mut host =
             DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::FaultSchedule);
@@ -174,7 +170,8 @@ impl ScriptDirector {
         self.state.has_failed = true;
     }
 
-    /// The lines at which the scenario waits. It does not go on after this: only an exception has lines.
+    /// Returns the frames at which the scenario waits. Only exceptions carry a traceback, so this raises one,
+    /// and the scenario can't continue.
     fn interrupt_for_traceback(&mut self, world: &mut World) -> Vec<TracebackFrame> {
         let Some(call) = self.state.last_pending() else { return Vec::new() };
         let mut host = DirectorHost::new(&mut self.state, world, &mut *self.provider, HostCaller::Scenario);
@@ -185,10 +182,10 @@ impl ScriptDirector {
         }
     }
 
-    /// The scenario cannot go on.
+    /// Stops the scenario with a diagnostic, and returns `false` for [`Director::handle`].
     fn fail(&mut self, diagnostic: Diagnostic, world: &mut World) -> bool {
-        // The end of a done scenario may tear down workers that still wait; a program that cannot be run
-        // has been told why.
+        // A finished scenario may raise while its waiting workers are torn down. A failed one already has a
+        // diagnostic.
         if !self.state.is_done && !self.state.has_failed {
             world.diagnose(diagnostic);
             self.state.has_failed = true;
@@ -263,7 +260,8 @@ const ASYNCIO_ADVICE: &str = "Import `gather` and `start` from `sim`: `start(...
 
 const FRACTION_ADVICE: &str = "`now()` and other times can have a fraction: write `int(now())`.";
 
-/// What ended a scenario, for its author, and for whoever's program made it too long.
+/// Explains the exception that ended a scenario. A timeout also addresses the learner, whose program may have
+/// caused it.
 pub(super) fn explain_exception(exception: &MontyException, script: &PythonScript, file: &str) -> Diagnostic {
     let mut diagnostic = explain::diagnostic(exception, &[(script, file)], Severity::Fatal);
     let message = exception.message().unwrap_or_default();
@@ -294,7 +292,7 @@ pub(super) fn explain_exception(exception: &MontyException, script: &PythonScrip
     diagnostic
 }
 
-/// What is said and advised about a method that an object does not have.
+/// Returns a message and advice if the error is about an unknown method of an API object.
 fn explain_missing_method(message: &str) -> Option<(String, Option<String>)> {
     let (class, rest) = message.strip_prefix('\'')?.split_once("' object has no attribute '")?;
     let object = object_of(class)?;
@@ -312,7 +310,6 @@ const LIVELOCK_MESSAGE: &str = "the scenario sends requests without end, and no 
 const LIVELOCK_ADVICE: &str = "Wait between two requests, `await sleep(1)`, or give clients a latency: \
                              `cluster(clients=constant(1))`.";
 
-/// A scenario that waits without end.
 fn endless_loop_error(message: &str) -> Diagnostic {
     Diagnostic {
         severity: Severity::Fatal,

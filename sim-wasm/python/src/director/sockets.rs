@@ -1,4 +1,4 @@
-//! Connections of a scenario's clients.
+//! Implements the byte-stream connections of a scenario's clients.
 
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, HostResult};
@@ -10,21 +10,18 @@ use monty_types::{ExcType, MontyObject, ObjectRef};
 use std::collections::BTreeMap;
 use trace::Time;
 
-/// What clients hold of connections, and what they wait for.
 #[derive(Debug, Default, Clone)]
 pub struct ClientSockets {
-    /// By the number that the scenario knows.
+    /// The scenario refers to each socket by an integer handle.
     by_handle: BTreeMap<i64, Socket>,
     last_handle: i64,
     waiters: BTreeMap<u32, SocketWaiter>,
 }
 
-/// Somebody who waits for a connection.
 #[derive(Debug, Clone)]
 struct SocketWaiter {
     socket: Socket,
     condition: SocketCondition,
-    /// The token of the end of its patience.
     timeout_token: Option<u64>,
 }
 
@@ -35,15 +32,11 @@ enum SocketCondition {
     Writable,
 }
 
-/// How long an answer to the asking for a connection is waited for, unless it is said.
 const DEFAULT_CONNECT_TIMEOUT: Time = Time::from_ms(1_000);
 
-/// Bytes that one read gives at the most.
 const READ_BYTES_MAX: u32 = 16 * 1024 * 1024;
 
 impl DirectorHost<'_> {
-    // ---- calls ---------------------------------------------------------------------------------
-
     pub(super) fn connect(&mut self, call: u32, arguments: &Arguments<'_>) -> HostResult {
         let (client, node) = (self.calling_client(arguments)?, self.process_argument(arguments, "node")?);
         let timeout = arguments.duration("timeout")?.unwrap_or(DEFAULT_CONNECT_TIMEOUT);
@@ -131,16 +124,14 @@ impl DirectorHost<'_> {
         }
     }
 
-    /// Whether there is room to write; if not, it will be told when there is.
+    /// Returns whether the send buffer has room. If it is full, the engine sends a notification later.
     fn poll_writable(&mut self, socket: Socket) -> Result<bool, StreamError> {
         self.world.with_streams(|streams| match streams.free_space(socket) {
-            // With no room this writes nothing, and asks to be told.
+            // Writing to a full buffer transfers nothing, but subscribes to the notification.
             0 => streams.write(socket, &[0]).map(|_| false),
             _ => Ok(true),
         })
     }
-
-    // ---- waiting -------------------------------------------------------------------------------
 
     fn wait_for_socket(
         &mut self,
@@ -154,7 +145,7 @@ impl DirectorHost<'_> {
         self.state.sockets.waiters.insert(call, SocketWaiter { socket, condition, timeout_token });
     }
 
-    /// A waiting call has its answer.
+    /// Resolves a pending call and cancels its timeout.
     fn resume_socket_waiter(&mut self, call: u32, response: HostResponse) {
         if let Some(timeout_token) =
             self.state.sockets.waiters.remove(&call).and_then(|waiter| waiter.timeout_token)
@@ -164,12 +155,11 @@ impl DirectorHost<'_> {
         self.state.respond(call, response);
     }
 
-    /// A waiting call's patience has come to its end.
     pub(super) fn on_socket_timeout(&mut self, call: u32) {
         let Some(waiter) = self.state.sockets.waiters.get(&call).cloned() else { return };
         let message = match waiter.condition {
             SocketCondition::Open => {
-                // Nobody will take what opens later.
+                // The reset prevents the connection from opening later without an owner.
                 let _ = self.world.with_streams(|streams| streams.reset(waiter.socket));
                 "nobody answered who was asked for a connection"
             }
@@ -179,7 +169,6 @@ impl DirectorHost<'_> {
         self.resume_socket_waiter(call, HostResponse::Raise(ExcType::TimeoutError, message.to_owned()));
     }
 
-    /// Something happened to a connection of a client.
     pub(super) fn on_socket_event(&mut self, socket: Socket, event: Notice) {
         match event {
             Notice::Accepted => {}
@@ -205,7 +194,7 @@ impl DirectorHost<'_> {
                 }
             }
             Notice::Writable => {
-                // It tells of what happened: the room may have been taken since.
+                // Another write may have filled the buffer since the notification was sent.
                 if let Some((call, _)) =
                     self.find_waiter(socket, |condition| condition == SocketCondition::Writable)
                     && self.poll_writable(socket).unwrap_or(true)
@@ -226,7 +215,7 @@ impl DirectorHost<'_> {
         found.map(|(call, waiter)| (*call, waiter.condition))
     }
 
-    /// Whoever waits for this connection waits in vain.
+    /// Raises the error in every call that waits on this socket.
     fn fail_socket_waiters(&mut self, socket: Socket, error: StreamError) {
         while let Some((call, _)) = self.find_waiter(socket, |_| true) {
             let (kind, message) = connection_error(error);
@@ -234,7 +223,7 @@ impl DirectorHost<'_> {
         }
     }
 
-    /// What can be read at once; `None` when nothing can.
+    /// Returns `None` if the read would block.
     fn try_read(&mut self, socket: Socket, limit: usize) -> Option<HostResponse> {
         match self.world.with_streams(|streams| streams.read(socket, limit)) {
             Ok(ReadResult::Bytes(data)) => Some(HostResponse::Value(MontyObject::bytes(data))),

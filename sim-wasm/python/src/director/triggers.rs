@@ -1,4 +1,4 @@
-//! Waiting for a moment of the run rather than for a time.
+//! Implements `wait_for`, which suspends a scenario until a matching event happens.
 
 use super::arguments::{Arguments, PyError};
 use super::faults::{disk_op_names, parse_disk_op};
@@ -8,7 +8,7 @@ use crate::interpreter::HostResponse;
 use engine::{Trigger, TriggerAction};
 use trace::DiskOp;
 
-/// The kinds of moments, of which a call names one, each with what else may narrow it.
+/// The kinds of triggers, each with the filters that apply to it. A call must name exactly one kind.
 const KINDS: [(&str, &[&str]); 6] = [
     ("sent", &["type", "src", "dest", "receivers"]),
     ("delivered", &["type", "src", "dest", "receivers"]),
@@ -18,7 +18,6 @@ const KINDS: [(&str, &[&str]); 6] = [
     ("said", &["node"]),
 ];
 
-/// All that may narrow a moment.
 const FILTERS: [&str; 6] = ["type", "src", "dest", "receivers", "node", "file"];
 
 impl DirectorHost<'_> {
@@ -78,7 +77,7 @@ impl DirectorHost<'_> {
     }
 }
 
-/// What narrows a kind by its own argument; `None` for True.
+/// Returns the filter in a shorthand such as `sent="vote"`, or `None` for `sent=True`.
 fn true_or_text<'a>(arguments: &Arguments<'a>, kind: &str) -> Result<Option<&'a str>, PyError> {
     let value = arguments.get(kind);
     match (value.and_then(|value| value.as_str()), value.and_then(|value| value.as_bool())) {

@@ -1,5 +1,5 @@
-//! Watched views as the records that checks read. A run keeps only what changed in them; a check is given the fields
-//! that it may read, or the records of a long run would be far larger than the run.
+//! Converts watched views into records for checks. A run stores only the changes of each view. Complete
+//! records would be far larger than the run, so a check gets only the fields that it may read.
 
 use super::arguments::{Arguments, PyError};
 use super::host::{DirectorHost, HostResult};
@@ -9,17 +9,17 @@ use engine::{CurrentViews, FieldChange, ViewChange, ViewSnapshot, World};
 use std::collections::BTreeSet;
 use trace::{Setting, Value};
 
-/// Values that a field may be made of and still be given to every check.
+/// Every check receives the fields that consist of at most this many values.
 const SMALL_VALUES_MAX: usize = 32;
 
-/// Values that all records of a check may be made of: some 200 MB.
+/// The total number of values in a check's records, which take about 200 MB.
 const VALUES_MAX: usize = 4_000_000;
 
-/// The setting of a log that may be told by what is new in it.
+/// This setting names a log field, which records encode as a delta.
 const LOG_SETTING: &str = "log";
 
 impl DirectorHost<'_> {
-    /// `watch("n1", fields=["term"])`: views are written down from here on.
+    /// Implements `watch("n1", fields=["term"])`, which starts recording views.
     pub(super) fn watch_views(&mut self, arguments: &Arguments<'_>) -> HostResult {
         let processes = arguments.rest.iter().map(|name| {
             self.resolve_name(Some(*name)).map_err(|(_, message)| arguments.value_error(message))
@@ -35,7 +35,7 @@ impl DirectorHost<'_> {
         Ok(HostResponse::none())
     }
 
-    /// What the watched views were, for a check with these options.
+    /// Returns the recorded views, reduced to the fields that the check may read.
     pub(super) fn view_records(
         &mut self,
         check: &Check,
@@ -54,11 +54,12 @@ impl DirectorHost<'_> {
     }
 }
 
-/// What a check may read.
+/// An overestimate of the fields that a check reads.
 struct FieldSelection {
-    /// Every text that is set for it, the names of fields among them; `None` when it reads whole views.
+    /// All strings in the check's settings, which include the field names. `None` means that it reads whole
+    /// views.
     strings: Option<Vec<String>>,
-    /// The field with a log of Raft.
+    /// The field that holds a Raft log.
     log: Option<String>,
 }
 
@@ -79,7 +80,7 @@ impl FieldSelection {
         Self { strings: (!reads_all).then_some(strings), log }
     }
 
-    /// Whether a field may be read, for all that is known: its name, or a path into it, is set somewhere.
+    /// Returns whether any setting mentions the field, possibly as part of a path.
     fn includes(&self, field: &str) -> bool {
         self.strings.as_ref().is_none_or(|strings| strings.iter().any(|string| string.contains(field)))
     }
@@ -97,13 +98,13 @@ fn collect_strings(value: &Value, strings: &mut Vec<String>) {
     }
 }
 
-/// A record for each change of a view; `None` when they would be too large.
+/// Returns one record per view change, or `None` if they exceed [`VALUES_MAX`].
 fn records(world: &World, selection: &FieldSelection) -> Option<Vec<Record>> {
     let (mut views, mut seen_processes) = (CurrentViews::default(), BTreeSet::new());
     let mut remaining = VALUES_MAX;
     let record = |snapshot: &ViewSnapshot| {
         views.apply(snapshot);
-        // The first record has all fields, so that a complaint about a missing one can list them.
+        // The first record has all fields, so that an error about a missing field can list them.
         let is_first = seen_processes.insert(snapshot.process);
         let view = match views.get(snapshot.process) {
             None => Value::Null,
@@ -123,7 +124,7 @@ fn records(world: &World, selection: &FieldSelection) -> Option<Vec<Record>> {
     world.views().map(record).collect()
 }
 
-/// A field for a record; `None` when the check has no use for it.
+/// Returns the field's value for a record, or `None` if the check doesn't need it.
 fn select_field(
     name: &str,
     value: &Value,
@@ -152,7 +153,7 @@ fn change_of<'a>(name: &str, snapshot: &'a ViewSnapshot) -> Option<&'a FieldChan
     fields.iter().find(|(known, _)| known == name).map(|(_, field)| field)
 }
 
-/// Whether a value is made of so few others; looks at no more of them than that.
+/// Returns whether the value has at most `remaining` parts, without visiting more than that.
 fn is_small(value: &Value, remaining: &mut usize) -> bool {
     let Some(rest) = remaining.checked_sub(1) else { return false };
     *remaining = rest;

@@ -1,14 +1,13 @@
-//! The journal of a life: its beginning and its inputs, from which it can be lived again. What its
-//! inputs do not tell is in [`super::outcomes`].
+//! Records the inputs of one incarnation for replay. [`super::io_log`] records the results that the inputs
+//! don't determine.
 
 use engine::{Context, Delivery, Input, Notice, Socket};
 use std::sync::Arc;
 use trace::{MessageId, Payload, ProcessId, Time};
 
-/// Inputs of a life that are kept; failures behind them are told without lines.
+/// Errors after this many inputs are reported without a traceback.
 const ENTRIES_MAX: usize = 100_000;
 
-/// What a life began with, and what happened to it since.
 #[derive(Debug, Clone)]
 pub struct InputLog {
     pub seed: u64,
@@ -16,7 +15,6 @@ pub struct InputLog {
     entries: Vec<LoggedInput>,
 }
 
-/// What the clocks of a process showed.
 #[derive(Debug, Clone, Copy)]
 pub struct ClockReadings {
     pub now: Time,
@@ -24,7 +22,6 @@ pub struct ClockReadings {
     pub uncertainty: Time,
 }
 
-/// An input and when it came.
 #[derive(Debug, Clone)]
 pub struct LoggedInput {
     input: OwnedInput,
@@ -55,31 +52,27 @@ impl ClockReadings {
 }
 
 impl InputLog {
-    /// The journal of a life that begins.
     pub const fn new(context: &Context<'_>) -> Self {
         Self { seed: context.seed, start_clocks: ClockReadings::of(context), entries: Vec::new() }
     }
 
-    /// Notes an input.
     pub fn record(&mut self, input: Input<'_>, context: &Context<'_>) {
         if let Some(input) = OwnedInput::from(input).filter(|_| self.is_complete()) {
             self.entries.push(LoggedInput { input, clocks: ClockReadings::of(context) });
         }
     }
 
-    /// Whether every input of the life is there.
+    /// Returns whether the log holds every input since the node started.
     pub const fn is_complete(&self) -> bool {
         self.entries.len() < ENTRIES_MAX
     }
 
-    /// The inputs, in order.
     pub fn entries(&self) -> &[LoggedInput] {
         &self.entries
     }
 }
 
 impl LoggedInput {
-    /// The input.
     pub const fn input(&self) -> Input<'_> {
         self.input.as_input()
     }

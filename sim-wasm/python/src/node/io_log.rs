@@ -1,35 +1,28 @@
-//! What came of what a program did to its disk and its connections: the one thing in a life that is not
-//! a function of its inputs, since faults have a hand in it. It is kept, and given again when the life
-//! is lived again to explain a failure; nothing is done then.
+//! Records the results of a node's disk and socket calls. Faults affect these results, so the inputs alone
+//! don't determine them. A replay returns the recorded results instead of doing the I/O.
 
 use super::arguments::{NodePyError, data_of};
 use crate::interpreter::HostResponse;
 use monty_types::ObjectRef;
 use std::collections::VecDeque;
 
-/// What a call of a program comes to.
 pub type NodeHostResult = Result<HostResponse, NodePyError>;
 
-/// Outcomes of a life that are kept.
+/// An incarnation that exceeds either limit can't be replayed.
 const RESULTS_MAX: usize = 100_000;
 
-/// Bytes of a life's outcomes that are kept.
 const BYTES_MAX: usize = 4 * 1024 * 1024;
 
-/// Outcomes, in the order in which they came about.
 #[derive(Debug, Clone, Default)]
 pub struct IoLog {
-    /// Each with the number of effects that it had.
+    /// The results in call order, each with the number of effects that the call had.
     results: VecDeque<(NodeHostResult, usize)>,
     bytes: usize,
-    /// Whether there were more than are kept.
     has_overflowed: bool,
-    /// Whether they are given again.
     is_replaying: bool,
 }
 
 impl IoLog {
-    /// Keeps what came of something, and how many effects it had.
     pub fn record(&mut self, result: &NodeHostResult, effects: usize) {
         self.bytes += estimated_bytes(result);
         self.has_overflowed |= self.results.len() >= RESULTS_MAX || self.bytes > BYTES_MAX;
@@ -40,19 +33,18 @@ impl IoLog {
         }
     }
 
-    /// What came of the next thing; `None` in a life that is lived for the first time. Where a life that
-    /// is lived again comes further than the first, it ends.
+    /// Returns the next recorded result, or `None` outside a replay. A replay that runs past the end of the
+    /// log aborts.
     pub fn next_replayed(&mut self) -> Option<(NodeHostResult, usize)> {
         self.is_replaying.then(|| self.results.pop_front().unwrap_or((Ok(HostResponse::Abort), 0)))
     }
 
-    /// The same for a life that is lived again; `None` when not all are there.
+    /// Returns a copy that replays the results, or `None` if the log is incomplete.
     pub fn for_replay(&self) -> Option<Self> {
         (!self.has_overflowed).then(|| Self { is_replaying: true, ..self.clone() })
     }
 }
 
-/// About how many bytes an outcome takes.
 fn estimated_bytes(result: &NodeHostResult) -> usize {
     const OVERHEAD_BYTES: usize = 64;
     let data_bytes = |object: ObjectRef<'_>| data_of(object).map_or(0, <[u8]>::len);
@@ -83,7 +75,7 @@ mod tests {
     #[test]
     fn results_replay_in_order_and_then_the_program_aborts() {
         let mut log = IoLog::default();
-        assert!(log.next_replayed().is_none(), "a first life has none");
+        assert!(log.next_replayed().is_none(), "only a replay returns results");
         log.record(&text(1), 1);
         log.record(&Err((monty_types::ExcType::OSError, "full".to_owned())), 0);
         let mut replay = log.for_replay().unwrap();

@@ -1,4 +1,4 @@
-//! A node's program: a [`PythonScript`] as an engine process.
+//! Runs a node's Python program as an engine process.
 
 mod arguments;
 mod host;

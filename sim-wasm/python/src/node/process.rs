@@ -1,8 +1,7 @@
-//! A learner's program as an engine process: its lives, its failures, and how these are explained.
+//! Implements the engine's [`Process`] for a learner's program, and explains the program's errors.
 //!
-//! A worker that catches an exception loses the lines it came through. So the inputs of a life are
-//! kept, and the first time something new is raised the life is lived again up to that job, this
-//! time without catching it. That costs nothing while nothing goes wrong.
+//! An exception loses its traceback when a worker catches it. So each new exception triggers a replay of the
+//! incarnation, in which the failing job runs uncaught. Programs without errors are never replayed.
 
 use super::NodeRules;
 use super::input_log::InputLog;
@@ -17,13 +16,13 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use trace::{Diagnostic, Origin, Severity, TracebackFrame, Value, Variable};
 
-/// Different exceptions of a run that are explained by living again.
+/// The number of distinct exceptions per run that get a replay.
 const REPLAYS_MAX: usize = 12;
 
-/// What is known of the exceptions of a run, shared by its nodes.
+/// The diagnostics by exception type and text, shared by all nodes of a run.
 type DiagnosticCache = Arc<Mutex<BTreeMap<(String, String), Diagnostic>>>;
 
-/// Makes the nodes of a run that play one learner's script.
+/// Creates the nodes that run one Python program.
 #[derive(Debug)]
 pub struct ScriptNodes {
     program: Arc<NodeProgram>,
@@ -31,16 +30,12 @@ pub struct ScriptNodes {
 }
 
 impl ScriptNodes {
-    /// Nodes of this program.
     #[must_use]
     pub fn new(program: NodeProgram) -> Self {
         Self { program: Arc::new(program), cache: DiagnosticCache::default() }
     }
 
-    /// One more node under these rules.
-    ///
-    /// # Errors
-    /// Which withheld name the script imports.
+    /// Creates a node, or fails if the program imports a name that the rules withhold.
     pub fn node(&self, rules: &NodeRules) -> Result<ScriptProcess, Diagnostic> {
         match self.program.find_withheld_import(&rules.withheld) {
             Some(diagnostic) => Err(diagnostic),
@@ -59,7 +54,7 @@ pub struct ScriptProcess {
     input_log: Option<InputLog>,
     reads_text: bool,
     accepts_connections: bool,
-    /// Calls of `crypto` in the lives before this one, by name.
+    /// The calls of each `crypto` function in earlier incarnations.
     past_crypto_calls: BTreeMap<&'static str, u64>,
 }
 
@@ -78,7 +73,7 @@ impl ScriptProcess {
         }
     }
 
-    /// How often each function of `crypto` was called, in all lives together.
+    /// Returns the number of calls of each `crypto` function, over all incarnations.
     #[must_use]
     pub fn crypto_calls(&self) -> BTreeMap<&'static str, u64> {
         let mut calls = self.past_crypto_calls.clone();
@@ -95,8 +90,8 @@ impl ScriptProcess {
         self.finish(result, ReplayTarget::Nothing, context);
     }
 
-    /// Adds what is to be said at the end of a stretch: it must get through, whatever a step has asked
-    /// for before.
+    /// Appends the errors and the exit of a handler call. They must fit within the limit on effects, so they
+    /// displace earlier effects if necessary.
     fn finish(
         &mut self,
         result: Result<(), MontyException>,
@@ -114,7 +109,7 @@ impl ScriptProcess {
         context.effects.extend(effects);
     }
 
-    /// Adds the text of the lines that a complaint names by number.
+    /// Adds the source text to frames that have only a line number.
     fn fill_source_lines(&self, effect: &mut Effect) {
         if let Effect::ProgramError(diagnostic) = effect {
             for frame in diagnostic.frames.iter_mut().filter(|frame| frame.code.is_empty()) {
@@ -143,7 +138,7 @@ impl ScriptProcess {
             effects.push(Effect::ProgramError(Box::new(explain::too_many_effects())));
         }
         match result {
-            // It has ended as it wanted to.
+            // `node.exit()` aborts the interpreter, which is not an error.
             Err(_) if has_exited => {
                 self.take_runtime();
                 effects.push(Effect::Exit);
@@ -154,21 +149,21 @@ impl ScriptProcess {
         effects
     }
 
-    /// The interpreter goes; its calls stay counted.
+    /// Removes the runtime, but keeps its counts of `crypto` calls.
     fn take_runtime(&mut self) -> Option<NodeRuntime> {
         let runtime = self.runtime.take()?;
         add_counts(&mut self.past_crypto_calls, &runtime.state.crypto_calls);
         Some(runtime)
     }
 
-    /// What becomes of a program whose interpreter has ended.
+    /// Returns a crash if the program raised the exception, or aborts the run if a limit caused it.
     fn termination_effect(
         &mut self,
         exception: &MontyException,
         target: ReplayTarget,
         context: &Context<'_>,
     ) -> Effect {
-        // Gone before its end is explained: that may need the memory it holds.
+        // The interpreter is dropped first, because the replay may need its memory.
         let (script_names, last_job, io_logs) =
             self.take_runtime().map_or_else(Default::default, |runtime| {
                 (
@@ -192,7 +187,7 @@ impl ScriptProcess {
         Effect::Abort(Box::new(diagnostic))
     }
 
-    /// Lets the program show its view.
+    /// Evaluates the program's view with `inspect`.
     fn inspect_view(
         &mut self,
         context: &mut Context<'_>,
@@ -219,7 +214,7 @@ impl ScriptProcess {
         diagnostic
     }
 
-    /// Lives this life again until the failing job raises, and explains what it raised.
+    /// Replays the incarnation until the failing job raises, and explains that exception.
     fn replay_failure(&self, failure: &HandlerFailure, context: &Context<'_>) -> Option<Diagnostic> {
         let target = if failure.job == 0 { ReplayTarget::View } else { ReplayTarget::Job(failure.job) };
         let state = &self.runtime.as_ref()?.state;
@@ -232,14 +227,14 @@ impl ScriptProcess {
         };
         let (runtime, replayed) = recording.replay(false, target, context)?;
         let exception = replayed.err()?;
-        // The interpreter calls some by their module's name too: `json.JSONDecodeError`.
+        // The interpreter qualifies some names with their module, such as `json.JSONDecodeError`.
         let kind = exception.exc_type().to_string();
         (kind.rsplit('.').next() == Some(failure.exception.0.as_str()))
             .then(|| self.diagnostic(&exception, &runtime.script_names, Severity::Error))
     }
 
-    /// Where no line is known, lives a life again with loops that count their rounds, and tells in
-    /// which it was stopped.
+    /// Replays the incarnation with instrumented loops, and adds the loop that hit the limit to the
+    /// diagnostic.
     fn locate_endless_loop(
         &self,
         diagnostic: &mut Diagnostic,
@@ -256,7 +251,7 @@ impl ScriptProcess {
         }
     }
 
-    /// An exception as a diagnostic; `files` is what its interpreter calls the program's.
+    /// Converts an exception to a diagnostic. `script_names` are the traceback names of the program's files.
     fn diagnostic(
         &self,
         exception: &MontyException,
@@ -275,12 +270,12 @@ fn add_counts(totals: &mut BTreeMap<&'static str, u64>, counts: &BTreeMap<&'stat
     }
 }
 
-/// Whether a step left by an exception that no `except Exception` catches: it ends the process.
+/// Returns whether the exception escapes `except Exception` and therefore ends the process.
 fn is_exit(failure: &HandlerFailure) -> bool {
     matches!(failure.exception.0.as_str(), "SystemExit" | "KeyboardInterrupt" | "BaseException")
 }
 
-/// Nothing that a look wants to happen does, complaints apart: so its end is a complaint too.
+/// An inspection may only report errors, so a crash or an abort becomes an error too.
 fn downgrade_to_error(effect: Effect) -> Effect {
     match effect {
         Effect::Crash(diagnostic) | Effect::Abort(diagnostic) => Effect::ProgramError(diagnostic),
@@ -288,8 +283,8 @@ fn downgrade_to_error(effect: Effect) -> Effect {
     }
 }
 
-/// What the prelude shows of a view that is a map: `[field]` is gone, `[field, value]` is new, and of a list
-/// `[field, kept, more]` tells how many items stayed and what follows them.
+/// Parses the prelude's delta of a dict view. `[field]` removes a field, and `[field, value]` sets it.
+/// `[field, kept, more]` keeps the first `kept` items of a list and appends `more`.
 fn parse_view_changes(view: Option<Value>) -> ViewUpdate {
     let field = |change: &Value| {
         let Value::List(parts) = change else { return None };
@@ -309,7 +304,6 @@ fn parse_view_changes(view: Option<Value>) -> ViewUpdate {
     }
 }
 
-/// A failure told without lines.
 fn diagnostic_without_traceback(failure: &HandlerFailure) -> Diagnostic {
     let (kind, text) = &failure.exception;
     Diagnostic {
@@ -370,7 +364,7 @@ impl Process for ScriptProcess {
     fn variables(&mut self, context: &mut Context<'_>) -> Vec<Variable> {
         let Some(runtime) = &mut self.runtime else { return Vec::new() };
         runtime.state.variables.clear();
-        // A look that fails shows what it saw until then.
+        // A failed inspection still returns the variables collected so far.
         let _ = runtime.inspect("variables", context);
         std::mem::take(&mut runtime.state.variables)
     }

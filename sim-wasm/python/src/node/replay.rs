@@ -1,5 +1,5 @@
-//! Living a life again, to find the lines of what went wrong in it: the same inputs, the same outcomes,
-//! and nothing of it happens.
+//! Replays one incarnation of a node to get the traceback of an error. The replay uses the recorded inputs
+//! and I/O results, and has no effect on the run.
 
 use super::NodeRules;
 use super::input_log::InputLog;
@@ -10,7 +10,7 @@ use engine::{Context, Disk, DiskRules, Drive, Random, Streams};
 use monty_types::MontyException;
 use trace::Time;
 
-/// What a life that is lived again lets arrive here, uncaught, with the lines it came through.
+/// The code whose exception the replay leaves uncaught, so that it keeps its traceback.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ReplayTarget {
     Nothing,
@@ -27,18 +27,18 @@ impl ReplayTarget {
     }
 }
 
-/// A life as it was so far.
+/// Everything needed to replay the current incarnation.
 pub struct NodeRecording<'a> {
     pub program: &'a NodeProgram,
     pub rules: &'a NodeRules,
     pub input_log: &'a InputLog,
-    /// What came of what it did, and of the last look at it.
+    /// The I/O results of the handlers, and those of the last inspection.
     pub io_logs: (&'a IoLog, &'a IoLog),
 }
 
 impl NodeRecording<'_> {
-    /// Lives it again, up to its end so far; `None` when not all of it is known. `ticks` says that its
-    /// loops count their rounds.
+    /// Replays all recorded inputs, or returns `None` if a log is incomplete. `count_iterations` runs the
+    /// version with instrumented loops.
     pub fn replay(
         &self,
         count_iterations: bool,
@@ -69,7 +69,7 @@ impl NodeRecording<'_> {
             streams: &mut streams,
             signer: context.signer,
             effects: &mut effects,
-            // A script draws its random numbers itself, from its seed.
+            // The chooser is unused, because a script draws random numbers from its own seed.
             chooser: &mut chooser,
             choices: &mut choices,
         };

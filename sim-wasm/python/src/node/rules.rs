@@ -1,20 +1,18 @@
-//! What a scenario lays down for its nodes.
+//! The settings that a scenario's `cluster(...)` call applies to its nodes.
 
-/// What a scenario lays down for its nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NodeRules {
-    /// Names of `sim` that may not be imported; fields of `node` (`node.ids`) that are not there; and
-    /// what else has a dot (`node.accept`, `crypto.seal`), which may not be called.
+    /// The API names that the task forbids. A plain name can't be imported, a field (`node.ids`) is absent,
+    /// and a method (`crypto.seal`) raises when called.
     pub withheld: Vec<String>,
-    /// Whether an exception that leaves a step stops the process, as it stops one without a
-    /// supervisor.
+    /// Whether an uncaught exception in a handler crashes the process, as it would without a supervisor.
     pub crash_on_error: bool,
-    /// Steps of a node that may wait at once, 1 to [`NodeRules::WORKERS_MAX`].
+    /// The number of handlers that may wait concurrently, from 1 to [`NodeRules::WORKERS_MAX`].
     pub workers: usize,
 }
 
 impl NodeRules {
-    /// The most steps of a node that may wait at once. Each costs some memory from the start.
+    /// Each worker takes memory from the start, even while it is idle.
     pub const WORKERS_MAX: usize = 512;
 }
 

@@ -1,4 +1,5 @@
-//! One life of a node's program: an interpreter, its workers, and what they wait for.
+//! Runs one incarnation of a node: turns engine inputs into jobs, and hands the jobs to worker coroutines in
+//! the interpreter.
 
 use super::NodeRules;
 use super::arguments::NodePyError;
@@ -13,31 +14,29 @@ use monty_types::{ExcType, MontyException, MontyObject};
 use std::fmt::Write as _;
 use trace::{Payload, ProcessId, Value};
 
-/// Jobs that may wait for a worker.
+/// The number of jobs that may wait for a worker. Further jobs are dropped.
 const BACKLOG_MAX: usize = 10_000;
 
-/// What the exception says that ends a program which is woken again and again at the same instant.
+/// The exception message for a program that keeps waking up at the same instant.
 pub const TOO_MANY_WAKEUPS: &str = "simulated time stands still";
 
 const PRELUDE: &str = include_str!("../prelude/node.py");
 
-/// A life in progress.
 #[derive(Debug)]
 pub struct NodeRuntime {
     interpreter: Interpreter,
-    /// What it waits for.
     pub state: IncarnationState,
-    /// Steps that may wait at once.
+    /// The number of handlers that may wait concurrently.
     workers: usize,
     job_count: u64,
     uncaught_job: Option<u64>,
-    /// What the interpreter calls the program's files, in their order.
+    /// The traceback names of the program's files, in load order.
     pub script_names: Vec<String>,
 }
 
 impl NodeRuntime {
-    /// A life that has not begun. The job numbered `watched` runs without its worker catching what it
-    /// raises, so that the exception arrives here with the lines it came through.
+    /// Creates a runtime that has not started. The worker doesn't catch exceptions of `uncaught_job`, so they
+    /// keep their traceback.
     pub fn new(context: &Context<'_>, rules: &NodeRules, uncaught_job: Option<u64>) -> Self {
         let interpreter = Interpreter::new(context.seed, TimeLimit::LEARNER_CODE);
         let state = IncarnationState::new(context.incarnation, context.seed, rules);
@@ -45,10 +44,8 @@ impl NodeRuntime {
         Self { interpreter, state, workers, job_count: 0, uncaught_job, script_names: Vec::new() }
     }
 
-    /// Loads the program and runs its start steps. `ticks` says that its loops count their rounds.
-    ///
-    /// # Errors
-    /// The exception that ended it.
+    /// Loads the program and runs its start handlers. `count_iterations` loads the version with instrumented
+    /// loops.
     pub fn start(
         &mut self,
         program: &NodeProgram,
@@ -63,7 +60,7 @@ impl NodeRuntime {
             if let Some(last) = self.script_names.last_mut()
                 && self.interpreter.next_script_name() == name
             {
-                // An empty source uses up no name: the next one gets it.
+                // An empty source doesn't use up its name, so the name belongs to the next source.
                 last.clear();
             }
             if let Some(exception) = self.interpreter.abort_top_level_await() {
@@ -78,10 +75,7 @@ impl NodeRuntime {
         self.interpreter.feed(source, &mut host(&mut self.state, context))
     }
 
-    /// Lets the program handle an input.
-    ///
-    /// # Errors
-    /// The exception that ended it.
+    /// Handles one input. An error means that the interpreter has terminated.
     pub fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) -> Result<(), MontyException> {
         if !self.state.admit_wakeup(context.now) {
             return Err(MontyException::new(ExcType::TimeoutError, Some(TOO_MANY_WAKEUPS.to_owned())));
@@ -120,7 +114,7 @@ impl NodeRuntime {
         self.enqueue(HandlerJob { kind, key, argument }, context);
     }
 
-    /// A message that was meant for another. What the wire has damaged is lost here.
+    /// Handles an intercepted or overheard message. Corrupted messages are dropped.
     fn on_third_party_message(
         &mut self,
         kind: &'static str,
@@ -211,7 +205,7 @@ impl NodeRuntime {
         }
     }
 
-    /// Answers what can be answered and hands out jobs, until every worker waits.
+    /// Resolves ready calls and assigns queued jobs until every worker waits.
     fn run_until_blocked(&mut self, context: &mut Context<'_>) -> Result<(), MontyException> {
         loop {
             let (call, response) = if let Some(ready) = self.state.ready.pop_front() {
@@ -239,7 +233,7 @@ impl NodeRuntime {
         ]))
     }
 
-    /// A second life in the same state, if the interpreter can be copied.
+    /// Copies the runtime, or returns `None` if the interpreter can't be copied.
     pub fn fork(&self) -> Option<Self> {
         Some(Self {
             interpreter: self.interpreter.fork()?,
@@ -251,16 +245,13 @@ impl NodeRuntime {
         })
     }
 
-    /// How many jobs were handed out; the last one's number.
+    /// Returns the number of assigned jobs, which is also the number of the latest job.
     pub const fn job_count(&self) -> u64 {
         self.job_count
     }
 
-    /// Wakes the looker, who runs the view (`what` is "view", or "watch" to let what it raises arrive
-    /// here) or shows every variable.
-    ///
-    /// # Errors
-    /// The exception that ended the program.
+    /// Resumes the inspector coroutine. The request "variables" reports all variables, "view" evaluates the
+    /// view, and "watch" evaluates it without catching exceptions.
     pub fn inspect(&mut self, request: &str, context: &mut Context<'_>) -> Result<(), MontyException> {
         if request != "watch" {
             self.state.inspection_io_log = IoLog::default();
@@ -268,10 +259,7 @@ impl NodeRuntime {
         self.resume_inspector(MontyObject::string(request), context)
     }
 
-    /// Lets the looker show how these fields of the view changed since the last time.
-    ///
-    /// # Errors
-    /// The exception that ended the program.
+    /// Makes the inspector report how these fields of the view changed since the last inspection.
     pub fn inspect_changes(
         &mut self,
         fields: &[String],
@@ -311,7 +299,7 @@ fn host<'a>(state: &'a mut IncarnationState, context: &'a mut Context<'_>) -> No
     }
 }
 
-/// A message as a step takes it.
+/// Builds the `msg` argument of a handler.
 fn envelope(from: ProcessId, to: ProcessId, body: &Value, context: &Context<'_>) -> Value {
     let name = |id| Value::text(context.directory.name(id));
     Value::Map(vec![
@@ -321,15 +309,14 @@ fn envelope(from: ProcessId, to: ProcessId, body: &Value, context: &Context<'_>)
     ])
 }
 
-/// What whoever waits at a connection is answered when something happens to it; `None` when it is not
-/// what he waits for.
+/// Returns the response for a call that waits on a socket, or `None` if the event doesn't concern it.
 fn socket_response(event: Notice, interest: SocketInterest, handle: i64) -> Option<HostResponse> {
     let raise = |(kind, message): NodePyError| Some(HostResponse::Raise(kind, message));
     match (event, interest) {
         (Notice::Opened, SocketInterest::Opened) => Some(HostResponse::Value(MontyObject::int(handle))),
         (Notice::Refused, SocketInterest::Opened) => raise(connection_refused()),
         (Notice::Reset, SocketInterest::Opened) => raise(connect_timeout()),
-        // Whoever reads or writes looks again, and finds out what it is.
+        // The prelude retries the read or write, which then returns the data or the error.
         (Notice::Readable, SocketInterest::Readable) | (Notice::Writable, SocketInterest::Writable) => {
             Some(HostResponse::none())
         }
@@ -340,7 +327,8 @@ fn socket_response(event: Notice, interest: SocketInterest, handle: i64) -> Opti
     }
 }
 
-/// The source fed last: it knows the program's variables by name, and never comes to an end.
+/// Generates the last source to load. It lists the program's variables for the inspector, and runs the
+/// workers forever.
 fn driver_source(program: &NodeProgram, workers: usize) -> String {
     let mut source = String::from("def _sim_variables():\n    pass\n");
     for name in program.variables() {

@@ -1,8 +1,7 @@
-//! Of the reference: load, and what is judged.
+//! Reference entries for workloads, checks and trace queries.
 
 use crate::api::{ApiSection, entry};
 
-/// Clients that load a cluster.
 pub const LOAD: ApiSection = ApiSection {
     title: "Load",
     description: "`w` is what `workload.NAME(...)` returns. `NAME` is one of the workloads below, with `_` instead of \
@@ -54,7 +53,6 @@ pub const LOAD: ApiSection = ApiSection {
     ],
 };
 
-/// Checks, and the reading of the trace.
 pub const CHECKS: ApiSection = ApiSection {
     title: "Checks and the trace",
     description: "",

@@ -1,8 +1,7 @@
-//! Of the reference: what a scenario may do to the network and to processes.
+//! Reference entries for network faults, process faults and learners' fault schedules.
 
 use crate::api::{ApiSection, entry};
 
-/// The network.
 pub const NETWORK: ApiSection = ApiSection {
     title: "The network",
     description: "`net.loss(1, 4)` loses one message in four. These faults act between nodes, and with `everywhere=True` \
@@ -126,7 +125,6 @@ pub const NETWORK: ApiSection = ApiSection {
     ],
 };
 
-/// Processes.
 pub const PROCESSES: ApiSection = ApiSection {
     title: "Processes",
     description: "These faults act on nodes and services, never on clients. `heal` restarts crashed processes, continues \
@@ -210,7 +208,6 @@ pub const PROCESSES: ApiSection = ApiSection {
     ],
 };
 
-/// The submission, where it is a storm.
 pub const FAULT_SCHEDULES: ApiSection = ApiSection {
     title: "A learner's storm",
     description: "In a task with `submission = \"storm\"`, the learner writes the faults: `async def storm()`, with \

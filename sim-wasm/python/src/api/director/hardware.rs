@@ -1,8 +1,7 @@
-//! Of the reference: what a scenario may do to clocks and disks, and see of them.
+//! Reference entries for clock and disk faults.
 
 use crate::api::{ApiSection, entry};
 
-/// Clocks.
 pub const CLOCKS: ApiSection = ApiSection {
     title: "Clocks",
     description: "`now()` and the timers of a process use its monotonic clock, which can run too fast or too slow. \
@@ -56,7 +55,6 @@ pub const CLOCKS: ApiSection = ApiSection {
     ],
 };
 
-/// Disks.
 pub const DISKS: ApiSection = ApiSection {
     title: "Disks",
     description: "",

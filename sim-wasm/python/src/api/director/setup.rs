@@ -1,8 +1,7 @@
-//! Of the reference: what sets a scene: the cluster, its clients, its connections, its actors, time.
+//! Reference entries for setting up a scenario: the cluster, time, clients, connections and actors.
 
 use crate::api::{ApiSection, entry};
 
-/// A scenario, its cluster and its time.
 pub const SCENARIO: ApiSection = ApiSection {
     title: "A scenario, its cluster and its time",
     description: "An `async def` with `@scenario` above it. The same program, scenario and seed always give the \
@@ -103,7 +102,6 @@ pub const SCENARIO: ApiSection = ApiSection {
     ],
 };
 
-/// Callers and their connections.
 pub const CLIENTS: ApiSection = ApiSection {
     title: "Clients and their connections",
     description: "Clients are played by the scenario. `c` is what `client()` returns, and `conn` what `c.connect` \
@@ -186,7 +184,6 @@ pub const CLIENTS: ApiSection = ApiSection {
     ],
 };
 
-/// Services that a scenario plays.
 pub const ACTORS: ApiSection = ApiSection {
     title: "Actors",
     description: "Actors are services that the scenario plays.",

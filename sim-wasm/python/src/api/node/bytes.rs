@@ -1,4 +1,4 @@
-//! What a node does with bytes: signing, packing, compressing, encrypting.
+//! Reference entries for signatures, packing, compression and cryptography.
 
 use crate::api::{ApiSection, entry};
 

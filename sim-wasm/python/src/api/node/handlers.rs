@@ -1,4 +1,4 @@
-//! What a node knows, handles, sends and waits for.
+//! Reference entries for a node's identity, handlers, messages, timers and output.
 
 use crate::api::{ApiSection, entry};
 

@@ -1,4 +1,4 @@
-//! What a node keeps on its disk, and the connections that it has to others.
+//! Reference entries for a node's disk and connections.
 
 use crate::api::{ApiSection, entry};
 

@@ -1,5 +1,5 @@
-//! Cryptography: the primitives of the `crypto` crate, with a node's own random bytes and a price in
-//! simulated time where one is wanted.
+//! Exposes the `crypto` crate to programs. It adds per-node random bytes, and charges simulated time for
+//! password hashing.
 
 use super::NodeHost;
 use super::pure::crypto_error;
@@ -9,16 +9,14 @@ use crate::node::io_log::NodeHostResult;
 use monty_types::MontyObject;
 use trace::Time;
 
-/// Bytes that one call of `random_bytes` gives at most.
 const RANDOM_BYTES_MAX: i64 = 65_536;
 
-/// What the most costly slow hash costs, in milliseconds.
 const PBKDF2_COST_MS_MAX: i64 = 10_000;
 
-/// Rounds of a slow hash. Its price is paid in simulated time: the learner's own machine need not pay.
+/// Few rounds are enough, because the cost is charged in simulated time instead of real time.
 const PBKDF2_ROUNDS: u32 = 64;
 
-/// As how many bytes of hashing a call counts that computes with keys of two parts.
+/// A public-key operation counts as hashing this many bytes.
 const PUBLIC_KEY_COST_BYTES: usize = 64 * 1024;
 
 impl NodeHost<'_> {
@@ -57,7 +55,7 @@ impl NodeHost<'_> {
         Ok(bytes(output))
     }
 
-    /// Counts the bytes that a primitive goes through.
+    /// Counts the data against the limit on host calls, and passes it on.
     fn charge<'a>(&mut self, data: &'a [u8]) -> &'a [u8] {
         self.charge_bytes(data.len());
         data
@@ -121,7 +119,8 @@ impl NodeHost<'_> {
         output.map(bytes).map_err(|error| crypto_error(arguments, &error))
     }
 
-    /// The next bytes of this life's own stream: apart from Python's `random`, and from everybody else.
+    /// Returns the next bytes of this incarnation's stream, which is independent of Python's `random` and of
+    /// other nodes.
     fn random_bytes(
         &mut self,
         arguments: &NodeArguments<'_>,

@@ -1,4 +1,4 @@
-//! The node's disk.
+//! Implements the `disk` object of a node's program.
 
 use super::NodeHost;
 use crate::interpreter::HostResponse;
@@ -26,7 +26,7 @@ impl NodeHost<'_> {
         }
     }
 
-    /// What costs nothing.
+    /// Metadata queries take no simulated time and have no effects.
     fn read_metadata(&self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let disk = self.disk.disk();
         if operation == "list" {
@@ -43,7 +43,7 @@ impl NodeHost<'_> {
     fn read(&mut self, operation: &str, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let content = self.read_content(arguments);
         let content = match content {
-            // A file that is not there has no lines, as after the very first start.
+            // A missing file has no lines, so recovery code also works on the first start.
             Err(FileReadError::Disk(DiskError::Missing(_))) if operation == "read_lines" => Vec::new(),
             Err(FileReadError::Disk(error)) => return Err(disk_error(error)),
             Err(FileReadError::Arguments(error)) => return Err(error),
@@ -62,7 +62,7 @@ impl NodeHost<'_> {
         let offset = arguments.byte_count("at", "at, a place in the file,")?.unwrap_or(0);
         let length = arguments.byte_count("length", "length, a number of bytes,")?;
         if self.state.is_inspecting {
-            // Whoever looks must leave no trace: no cost, no count, no planned death.
+            // An inspection reads a copy, so it takes no time, changes no counter and triggers no crash.
             let mut copy = self.disk.disk().clone();
             return Ok(copy.read_at(name, offset, length.unwrap_or(usize::MAX))?.to_vec());
         }
@@ -110,7 +110,6 @@ impl NodeHost<'_> {
     }
 }
 
-/// Why something could not be read.
 enum FileReadError {
     Arguments(NodePyError),
     Disk(DiskError),

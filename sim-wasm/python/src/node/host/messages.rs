@@ -1,4 +1,4 @@
-//! Messages: what a program sends, in whose name, and the answers that it waits for.
+//! Implements `send`, `emit` and `rpc` for a node's program.
 
 use super::NodeHost;
 use crate::interpreter::HostResponse;
@@ -11,10 +11,10 @@ use monty_types::{CallArgs, ExcType};
 use std::sync::Arc;
 use trace::{Payload, ProcessId, Severity, Time, Value};
 
-/// Characters of a name that are repeated in a complaint.
+/// Error messages truncate names to this length.
 const NAME_CHARS_MAX: usize = 80;
 
-/// Reading a byte of a message from the interpreter's values takes as long as handling so many of a file.
+/// Converting one byte of a message takes as much real time as processing this many bytes of a file.
 const MESSAGE_COST_FACTOR: usize = 4;
 
 impl NodeHost<'_> {
@@ -69,7 +69,7 @@ impl NodeHost<'_> {
         format!("nobody is called {name:?}; there is {}", self.directory.names().join(", "))
     }
 
-    /// Puts a line of text on the wire, if it is an envelope that this node may send.
+    /// Sends a line of JSON if it is a valid envelope from this node.
     pub(super) fn emit(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let Some(line) = arguments.get("text").and_then(|line| line.as_str()) else {
             return Err((ExcType::TypeError, "emit takes one line of JSON, a str".to_owned()));
@@ -86,8 +86,8 @@ impl NodeHost<'_> {
         Ok(HostResponse::none())
     }
 
-    /// The receiver and the body of a line. That nobody has the receiver's name is only worth a note:
-    /// it may have come in with a message that the wire had damaged.
+    /// Returns the receiver and the body. An unknown receiver is only a note, because its name may come from
+    /// a corrupted message.
     fn parse_envelope(&self, line: &str) -> Result<(ProcessId, Value), (Severity, String)> {
         let error = |reason: String| (Severity::Error, reason);
         let bytes_max = Limits::default().message_bytes_max;
@@ -128,7 +128,7 @@ impl NodeHost<'_> {
         Ok(HostResponse::Pending)
     }
 
-    /// A message of a type for which the program has no step: refused, if it asks for an answer.
+    /// Responds with error 10 (not supported) if a message without a handler is a request.
     pub(super) fn reject_unhandled(&mut self, raw_args: &CallArgs) -> NodeHostResult {
         let Some(message) = raw_args.arg(0).and_then(|message| view_from_python(message).ok()) else {
             return Ok(HostResponse::none());

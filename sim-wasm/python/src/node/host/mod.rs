@@ -1,5 +1,5 @@
-//! What a node's program may ask for: the host functions behind `../prelude/node.py`. They note what
-//! is asked; [`super::runtime`] decides what comes of it.
+//! The host behind `prelude/node.py`. Its functions turn a program's calls into effects and pending calls,
+//! which [`super::runtime`] resolves later.
 
 mod crypto;
 mod disk;
@@ -20,19 +20,18 @@ use engine::{Directory, Drive, Effect, Limits, Signer, Streams};
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::{ProcessId, Time, Value};
 
-/// Most timers and waiting calls of one node.
+/// The limit on one node's timers and pending calls together.
 const WAITING_MAX: usize = 10_000;
 
-/// Calls, names and the like that a program may ask for before it lets time go on.
+/// The limit on host calls, name lookups and OS calls while handling one input.
 const CALLS_PER_INPUT_MAX: u32 = 200_000;
 
-/// Bytes of whose handling a program may ask for as for one call.
+/// Processing this many bytes counts as one host call.
 const BYTES_PER_CALL: usize = 1024;
 
-/// Start steps of one program.
 const START_HANDLERS_MAX: i64 = 1_000;
 
-/// What a look at a node may not ask for: it would change how the run goes on.
+/// A view may not call these functions, because inspecting a node must not change the run.
 const MUTATING_FUNCTIONS: &[&str] = &[
     "node.exit",
     "disk.append",
@@ -53,7 +52,7 @@ const MUTATING_FUNCTIONS: &[&str] = &[
     "unfold",
 ];
 
-/// The host of one stretch of a program.
+/// Serves host calls from one resumption of a program to its next suspension.
 pub struct NodeHost<'a> {
     pub state: &'a mut IncarnationState,
     pub me: ProcessId,
@@ -97,10 +96,10 @@ impl Host for NodeHost<'_> {
 }
 
 impl NodeHost<'_> {
-    /// What the reference page tells of.
+    /// Calls a function that the reference page documents.
     fn call_public(&mut self, entry: &'static ApiEntry, id: u32, raw_args: &CallArgs) -> NodeHostResult {
         let name = entry.name;
-        // What is imported by its own name is withheld when it is imported.
+        // Withheld names without a dot were already rejected at their import.
         if name.contains('.') && self.state.is_withheld(name) {
             return Err((ExcType::AttributeError, format!("`{name}` isn't available in this task")));
         }
@@ -141,7 +140,7 @@ impl NodeHost<'_> {
         }
     }
 
-    /// What the prelude alone asks for.
+    /// Calls a function that only the prelude uses.
     fn call_internal(&mut self, id: u32, name: &str, raw_args: &CallArgs) -> NodeHostResult {
         match name {
             "_sim_next" => {
@@ -172,9 +171,7 @@ impl NodeHost<'_> {
         }
     }
 
-    // ---- who ---------------------------------------------------------------------------------
-
-    /// (id, ids, peers, neighbours), each `None` where the task withholds it.
+    /// Returns `(id, ids, peers, neighbours)`, with `None` for each field that the task withholds.
     fn identity(&self) -> MontyObject {
         let names =
             |ids: &[ProcessId]| MontyObject::list(ids.iter().map(|id| text(self.directory.name(*id))));
@@ -196,7 +193,7 @@ impl NodeHost<'_> {
         )
     }
 
-    /// It registers a step of a kind, or ends.
+    /// Handles `node.exit()` and the registration of handlers.
     fn call_node_method(&mut self, method: &str) -> HostResponse {
         match method {
             "exit" => {
@@ -221,15 +218,13 @@ impl NodeHost<'_> {
         Ok(HostResponse::none())
     }
 
-    // ---- how much ----------------------------------------------------------------------------
-
-    /// Whether this step may do so many more things.
+    /// Fails unless this handler call may have `count` more effects.
     fn check_effect_limit(&self, count: usize) -> Result<(), NodePyError> {
         let max = Limits::default().effects_per_handler_max;
         if self.effects.len() + count <= max { Ok(()) } else { Err(too_many_effects()) }
     }
 
-    /// Whether the program may wait for one more thing, which takes so many effects.
+    /// Fails unless the program may start one more wait, which has this many effects.
     fn check_wait_limit(&self, effects: usize) -> Result<(), NodePyError> {
         self.check_effect_limit(effects)?;
         let socket_waiters: usize = self.state.socket_waiters.values().map(Vec::len).sum();
@@ -242,17 +237,16 @@ impl NodeHost<'_> {
         ))
     }
 
-    /// Counts the handling of so many bytes among what the program asks for: it takes real time.
+    /// Counts processed bytes against the limit on host calls, because they take real time.
     fn charge_bytes(&mut self, bytes: usize) {
         let calls = u32::try_from(bytes / BYTES_PER_CALL).unwrap_or(u32::MAX);
         self.state.call_count = self.state.call_count.saturating_add(calls);
     }
 
-    /// Does something whose outcome is not a function of the program's inputs; in a life that is lived
-    /// again it is not done, and comes out as it did.
+    /// Performs I/O and records its result. A replay skips the I/O and returns the recorded result.
     fn record_or_replay(&mut self, io: impl FnOnce(&mut Self) -> NodeHostResult) -> NodeHostResult {
         if let Some((recorded, effects)) = self.io_log().next_replayed() {
-            // They count as they did, and go nowhere.
+            // Placeholders make the replay reach the limit on effects at the same point.
             self.effects.extend((0..effects).map(|_| Effect::Log(String::new())));
             return recorded;
         }

@@ -1,4 +1,4 @@
-//! What is shown of a node and told about it.
+//! A node's output: log lines, metrics, views, variables and diagnostics.
 
 use super::NodeHost;
 use crate::interpreter::HostResponse;
@@ -10,16 +10,14 @@ use engine::Effect;
 use monty_types::{CallArgs, ExcType};
 use trace::{Diagnostic, Origin, Severity, Value, Variable};
 
-/// Characters of a line that are kept here; the engine cuts it further.
+/// The engine truncates log lines further.
 const LINE_CHARS_MAX: usize = 4_000;
 
-/// Characters of an exception's text that are kept.
 const FAILURE_CHARS_MAX: usize = 500;
 
-/// Characters of a name that are kept.
 const NAME_CHARS_MAX: usize = 80;
 
-/// Rounds of loops in one stretch after which a step that was seen to spin is taken to do so there.
+/// The replay of a timed-out handler stops after this many iterations, and reports the current loop.
 const ITERATIONS_MAX: u32 = 100_000;
 
 impl NodeHost<'_> {
@@ -59,7 +57,7 @@ impl NodeHost<'_> {
         HostResponse::none()
     }
 
-    /// A call that gives something to await stood alone on its line: told once for each line.
+    /// Reports an awaitable whose result was discarded, once per source line.
     pub(super) fn report_missing_await(&mut self, raw_args: &CallArgs) -> HostResponse {
         let name = raw_args.arg(0).map(|name| values::to_text(name, NAME_CHARS_MAX)).unwrap_or_default();
         let location =
@@ -121,7 +119,7 @@ impl NodeHost<'_> {
     }
 }
 
-/// The place that a call of the prelude names from its `first` argument on: a line and perhaps a given file.
+/// Reads a line number and an optional file name, starting at argument `first`.
 fn read_location(raw_args: &CallArgs, first: usize) -> Option<SourceLine> {
     let line =
         raw_args.arg(first).and_then(|line| line.as_int()).and_then(|line| u32::try_from(line).ok())?;

@@ -1,4 +1,4 @@
-//! What is computed at once from the arguments: signatures, numbers as bytes, squeezed bytes, hashes.
+//! Host functions without I/O: signatures, integer packing, compression and salted hashes.
 
 use super::NodeHost;
 use crate::interpreter::HostResponse;
@@ -9,20 +9,19 @@ use crypto::CryptoError;
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::{Time, Value};
 
-/// Bytes that a core folds in a microsecond, and that it unfolds.
+/// The simulated throughput of one core.
 const COMPRESS_BYTES_PER_MICROSECOND: u64 = 50;
 const DECOMPRESS_BYTES_PER_MICROSECOND: u64 = 200;
 
 impl NodeHost<'_> {
-    // ---- signatures --------------------------------------------------------------------------
-
     pub(super) fn sign(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let body = canonical_body(arguments)?;
         self.charge_bytes(body.len());
         Ok(HostResponse::Value(MontyObject::string(format_signature(self.notary.sign(self.me, &body)))))
     }
 
-    /// What a liar may have sent, a name or a mark of no use, is no error.
+    /// An unknown signer or a malformed signature returns `False` instead of raising, because a Byzantine
+    /// node may have sent it.
     pub(super) fn verify(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let node = arguments.labelled_text("node", "node, the name of who should have signed,")?;
         let body = canonical_body(arguments)?;
@@ -35,11 +34,10 @@ impl NodeHost<'_> {
         Ok(HostResponse::Value(MontyObject::bool(is_valid)))
     }
 
-    // ---- bytes -------------------------------------------------------------------------------
-
     pub(super) fn pack(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let width = arguments.integer_in("width", "width, a number of bytes,", 1..=8, None)?;
-        // Python's numbers may be wider than those that come in here, by the one bit that has no sign.
+        // The interpreter passes integers as `i64`, so the upper half of the `u64` range is parsed from its
+        // text.
         let wide = arguments.get("number").filter(|number| number.type_name() == "int");
         let wide =
             wide.filter(|number| number.as_float().is_some_and(|number| (1e18..2e19).contains(&number)));
@@ -53,7 +51,7 @@ impl NodeHost<'_> {
         })
     }
 
-    /// Gives its two halves of 32 bits, as numbers of 64 do not all fit.
+    /// Returns the high and low 32 bits, because a `u64` may not fit the interpreter's `i64`.
     pub(super) fn unpack(&mut self, arguments: &NodeArguments<'_>) -> NodeHostResult {
         let data = arguments.bytes("data", "what is unpacked")?;
         let number = crypto::unpack(data).map_err(|_| {
@@ -83,7 +81,7 @@ impl NodeHost<'_> {
         self.occupy_core(id, cost, Some(MontyObject::bytes(plain)))
     }
 
-    /// A number for a text or bytes that is another in each life of a node, as Python's `hash` gives.
+    /// Implements `hash` for text and bytes. As in CPython, the result differs in each incarnation.
     pub(super) fn salted_hash(&mut self, raw_args: &CallArgs) -> NodeHostResult {
         let value = raw_args.arg(0);
         let data = value.and_then(data_of).unwrap_or_default();
@@ -98,7 +96,6 @@ fn bytes(bytes: Vec<u8>) -> HostResponse {
     HostResponse::Value(MontyObject::bytes(bytes))
 }
 
-/// What a primitive complains about, in the words that it has for it.
 pub(super) fn crypto_error(arguments: &NodeArguments<'_>, error: &CryptoError) -> NodePyError {
     (ExcType::ValueError, format!("{}: {error}", arguments.entry.name))
 }
@@ -107,7 +104,7 @@ fn format_signature(format_signature: u64) -> String {
     format!("{format_signature:016x}")
 }
 
-/// A body as one text, whatever the order in which its keys were put in.
+/// Serializes the body with sorted keys, so that insertion order doesn't affect a signature.
 fn canonical_body(arguments: &NodeArguments<'_>) -> Result<String, NodePyError> {
     let name = arguments.entry.name;
     let Some(body) = arguments.get("body") else { return Ok(Value::Null.to_json()) };

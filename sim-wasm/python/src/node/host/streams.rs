@@ -1,5 +1,5 @@
-//! Connections: what a program does with its ends. A program names an end by a number; whose it is is
-//! asked of the world each time.
+//! Implements a node's byte-stream connections. A program refers to a socket by an integer handle, so each
+//! operation checks who owns it.
 
 use super::NodeHost;
 use crate::interpreter::HostResponse;
@@ -10,10 +10,8 @@ use engine::{ReadResult, Side, Socket, StreamError, StreamRules};
 use monty_types::{CallArgs, ExcType, MontyObject};
 use trace::ConnectionId;
 
-/// Connections that a node may have open at once.
 const OPEN_CONNECTIONS_MAX: usize = 1_000;
 
-/// Connections that a node may ask for in one life.
 const CONNECTS_PER_INCARNATION_MAX: u32 = 50_000;
 
 impl NodeHost<'_> {
@@ -76,7 +74,7 @@ impl NodeHost<'_> {
         }
     }
 
-    /// The next bytes; `None` where nothing has arrived yet.
+    /// Returns the next bytes, or Python's `None` if the read would block.
     fn read_socket(&mut self, socket: Socket, limit: usize) -> NodeHostResult {
         self.check_owner(socket)?;
         Ok(HostResponse::Value(match self.streams.read(socket, limit).map_err(stream_error)? {
@@ -93,18 +91,18 @@ impl NodeHost<'_> {
         self.check_owner(socket)?;
         let has_room = self.streams.free_space(socket) > 0;
         if !has_room {
-            // A write that takes nothing: only whoever was held up is told of room.
+            // Writing to a full buffer transfers nothing, but subscribes to the notification that there is
+            // room.
             self.streams.write(socket, &[0]).map_err(stream_error)?;
         }
         Ok(HostResponse::Value(MontyObject::bool(has_room)))
     }
 
-    /// Whether an end is this process's own.
     fn check_owner(&self, socket: Socket) -> Result<(), NodePyError> {
         if self.streams.owner(socket) == Some(self.me) { Ok(()) } else { Err(unknown_connection()) }
     }
 
-    /// Who is at the other end.
+    /// Returns the name of the process at the other end.
     pub(super) fn peer(&mut self, raw_args: &CallArgs) -> NodeHostResult {
         let socket = socket_from_handle(integer_at(raw_args, 0, "peer")?).ok_or_else(unknown_connection)?;
         if self.state.is_withheld("conn.peer") {
@@ -116,7 +114,7 @@ impl NodeHost<'_> {
         })
     }
 
-    /// Waits until something happens to an end.
+    /// Suspends the caller until the socket is readable or writable.
     pub(super) fn wait_for_socket(&mut self, id: u32, raw_args: &CallArgs) -> NodeHostResult {
         let handle = integer_at(raw_args, 0, "read")?;
         let for_writing = raw_args.arg(1).is_some_and(|for_writing| for_writing.is_truthy());
@@ -127,7 +125,7 @@ impl NodeHost<'_> {
     }
 }
 
-/// What a program calls an end.
+/// Encodes the connection and the side in one integer.
 pub fn socket_handle(socket: Socket) -> i64 {
     i64::from(socket.connection.0) * 2 + i64::from(socket.side == Side::Responder)
 }
@@ -146,12 +144,10 @@ fn unknown_connection() -> NodePyError {
     stream_error(StreamError::Unknown)
 }
 
-/// What is said of a connection that was asked for and refused.
 pub fn connection_refused() -> NodePyError {
     stream_error(StreamError::Refused)
 }
 
-/// What is said of a connection that was asked for when nobody has answered.
 pub fn connect_timeout() -> NodePyError {
     let message = "no response for a long time: the node is unreachable or down";
     (CONNECTION_ERROR, message.to_owned())

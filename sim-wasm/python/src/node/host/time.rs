@@ -1,4 +1,4 @@
-//! Time: sleeping, working, timers, clocks, and steps that wait for one another.
+//! Implements sleeping, CPU work, timers, clock intervals and mailboxes for a node's program.
 
 use super::NodeHost;
 use crate::interpreter::HostResponse;
@@ -23,7 +23,7 @@ impl NodeHost<'_> {
         self.occupy_core(id, cost, None)
     }
 
-    /// Occupies a core; whoever called goes on behind that, with `result`.
+    /// Occupies a core for `cost`, and then resumes the caller with `result`.
     pub(super) fn occupy_core(&mut self, id: u32, cost: Time, result: Option<MontyObject>) -> NodeHostResult {
         self.check_wait_limit(1)?;
         let token = self.register_token(TimerPurpose::Wake { call: id });
@@ -50,28 +50,26 @@ impl NodeHost<'_> {
         Ok(HostResponse::Value(MontyObject::int(token as i64)))
     }
 
-    /// A new token, and what it is for.
     pub(super) fn register_token(&mut self, purpose: TimerPurpose) -> u64 {
         self.state.next_token += 1;
         self.state.timers.insert(self.state.next_token, purpose);
         self.state.next_token
     }
 
-    /// Sets a timer under a new token.
+    /// Sets a timer and returns its token.
     pub fn set_timer(&mut self, after: Time, purpose: TimerPurpose) -> u64 {
         let token = self.register_token(purpose);
         self.effects.push(Effect::SetTimer { token, after });
         token
     }
 
-    /// Takes a timer back.
     pub fn cancel_timer(&mut self, token: u64) {
         if self.state.timers.remove(&token).is_some() {
             self.effects.push(Effect::CancelTimer { token });
         }
     }
 
-    /// Between which two whole milliseconds the true time lies.
+    /// Returns bounds on the true time, rounded outwards to whole milliseconds.
     pub(super) fn interval(&self) -> MontyObject {
         let earliest = self.clock.0.saturating_sub(self.uncertainty.0) / 1_000;
         let latest = self.clock.0.saturating_add(self.uncertainty.0).div_ceil(1_000);
@@ -79,8 +77,6 @@ impl NodeHost<'_> {
             [earliest, latest].map(|ms| MontyObject::int(i64::try_from(ms).unwrap_or(i64::MAX))),
         )
     }
-
-    // ---- mailboxes ---------------------------------------------------------------------------
 
     pub(super) fn new_mailbox_id(&mut self) -> MontyObject {
         self.state.next_mailbox += 1;
